@@ -7,18 +7,19 @@
 #include "sim/import/delimited_text.h"
 #include "store/util/ascii.h"
 
-static void set(struct fc_builder *builder, enum fc_graph_element element, const char *name,
-                uint32_t index, struct fc_span text)
+static void set_attribute(struct fc_builder *builder, enum fc_graph_element element,
+                          const char *name, uint32_t index, struct fc_span text)
 {
     fc_builder_text(builder, fc_builder_attribute(builder, element, fc_span_str(name)), index,
                     text);
 }
 
+/* A capacity of 0 means that none is installed, so the speed stays unknown. */
 static void set_capacity(struct fc_builder *builder, uint32_t edge, struct fc_span text)
 {
     double capacity;
     if (!fc_parse_number(text, &capacity) || capacity != 0)
-        set(builder, FC_GRAPH_EDGES, "capacity", edge, text);
+        set_attribute(builder, FC_GRAPH_EDGES, "capacity", edge, text);
 }
 
 static void note_unused(struct fc_builder *builder)
@@ -32,7 +33,7 @@ static void note_unused(struct fc_builder *builder)
 enum section { OUTSIDE, META, NODES, LINKS, OTHER };
 
 /* The first words of a line, without its parentheses. */
-static size_t split(struct fc_span line, struct fc_span words[4])
+static size_t split_words(struct fc_span line, struct fc_span words[4])
 {
     size_t count = 0;
     for (size_t at = 0; at < line.len && line.data[at] != '#' && count < 4; at++) {
@@ -54,7 +55,8 @@ static void read_entry(struct fc_builder *builder, enum section section,
     } else if (section == NODES && (count == 1 || count == 3)) {
         uint32_t node = fc_builder_node(builder, words[0]);
         for (size_t i = 1; i < count; i++)
-            set(builder, FC_GRAPH_NODES, i == 1 ? "longitude" : "latitude", node, words[i]);
+            set_attribute(builder, FC_GRAPH_NODES, i == 1 ? "longitude" : "latitude", node,
+                          words[i]);
     } else if (section == LINKS && count >= 3) {
         uint32_t from = fc_builder_node(builder, words[1]);
         uint32_t edge = fc_builder_edge(builder, from, fc_builder_node(builder, words[2]));
@@ -75,8 +77,10 @@ void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
     builder->maybe_drawing = true;
     while (builder->err == FC_OK && fc_rows_next(&table)) {
         struct fc_span words[4];
-        size_t count = split(table.raw, words);
+        size_t count = split_words(table.raw, words);
         builder->line = table.line;
+        /* A section opens with "NAME (" and closes with ")", which has no words. "?" starts the
+         * file's header. */
         if (count == 0 || fc_ascii_begins(words[0], "?"))
             section = OUTSIDE;
         else if (section != OUTSIDE)
@@ -87,6 +91,7 @@ void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
                       : fc_ascii_eq(words[0], "LINKS") ? LINKS
                                                        : OTHER;
     }
+
     fc_builder_allocated(builder, !table.failed);
     if (section == NODES || section == LINKS)
         fc_builder_fail(builder, FC_E_FORMAT, "the file ends inside a section: missing ')'");
@@ -100,12 +105,12 @@ void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
 struct reader {
     struct fc_builder *builder;
     XML_Parser parser;
-    struct fc_buf text;
+    struct fc_buf text; /* the character data since the last tag */
     bool in_node, in_link, in_installed, pixels;
     uint32_t node, ends[2], edge; /* FC_TOPOLOGY_NONE: not read yet */
 };
 
-static const char *value_of(const char **attributes, const char *name)
+static const char *xml_attribute(const char **attributes, const char *name)
 {
     for (; *attributes; attributes += 2)
         if (strcmp(attributes[0], name) == 0)
@@ -113,16 +118,17 @@ static const char *value_of(const char **attributes, const char *name)
     return "";
 }
 
-static void on_start(void *context, const char *name, const char **attributes)
+static void on_start(void *ctx, const char *name, const char **attributes)
 {
-    struct reader *reader = context;
+    struct reader *reader = ctx;
     reader->builder->line = (unsigned)XML_GetCurrentLineNumber(reader->parser);
     fc_buf_clear(&reader->text);
     if (strcmp(name, "nodes") == 0) {
-        reader->pixels = strcmp(value_of(attributes, "coordinatesType"), "pixel") == 0;
+        reader->pixels = strcmp(xml_attribute(attributes, "coordinatesType"), "pixel") == 0;
     } else if (strcmp(name, "node") == 0) {
         reader->in_node = true;
-        reader->node = fc_builder_node(reader->builder, fc_span_str(value_of(attributes, "id")));
+        reader->node =
+            fc_builder_node(reader->builder, fc_span_str(xml_attribute(attributes, "id")));
     } else if (strcmp(name, "link") == 0) {
         reader->in_link = true;
         reader->ends[0] = reader->ends[1] = reader->edge = FC_TOPOLOGY_NONE;
@@ -131,7 +137,8 @@ static void on_start(void *context, const char *name, const char **attributes)
     }
 }
 
-static void end_in_link(struct reader *reader, const char *name, struct fc_span text)
+/* Handles the end tag of a <link>, or of an element inside it. */
+static void on_end_in_link(struct reader *reader, const char *name, struct fc_span text)
 {
     struct fc_builder *builder = reader->builder;
     bool is_capacity = reader->in_installed && strcmp(name, "capacity") == 0;
@@ -140,6 +147,7 @@ static void end_in_link(struct reader *reader, const char *name, struct fc_span 
     if (reader->edge == FC_TOPOLOGY_NONE && reader->ends[0] != FC_TOPOLOGY_NONE &&
         reader->ends[1] != FC_TOPOLOGY_NONE)
         reader->edge = fc_builder_edge(builder, reader->ends[0], reader->ends[1]);
+
     reader->in_link = strcmp(name, "link") != 0;
     reader->in_installed &= strcmp(name, "preInstalledModule") != 0;
     if ((is_capacity || !reader->in_link) && reader->edge == FC_TOPOLOGY_NONE)
@@ -148,29 +156,29 @@ static void end_in_link(struct reader *reader, const char *name, struct fc_span 
         set_capacity(builder, reader->edge, text);
 }
 
-static void on_end(void *context, const char *name)
+static void on_end(void *ctx, const char *name)
 {
-    struct reader *reader = context;
+    struct reader *reader = ctx;
     struct fc_builder *builder = reader->builder;
     struct fc_span text = fc_ascii_trim(fc_buf_span(&reader->text));
     fc_builder_allocated(builder, fc_buf_check(&reader->text) == FC_OK);
     if (reader->in_link)
-        end_in_link(reader, name, text);
+        on_end_in_link(reader, name, text);
     else if (reader->in_node && (strcmp(name, "x") == 0 || strcmp(name, "y") == 0))
-        set(builder, FC_GRAPH_NODES,
-            reader->pixels   ? "pixel coordinates"
-            : name[0] == 'x' ? "longitude"
-                             : "latitude",
-            reader->node, text);
+        set_attribute(builder, FC_GRAPH_NODES,
+                      reader->pixels   ? "pixel coordinates"
+                      : name[0] == 'x' ? "longitude"
+                                       : "latitude",
+                      reader->node, text);
     else if (strcmp(name, "unit") == 0 && fc_ascii_eq(text, "MBITPERSEC"))
         builder->file_unit[FC_ROLE_BANDWIDTH] = 1e6;
     reader->in_node &= strcmp(name, "node") != 0;
     fc_buf_clear(&reader->text);
 }
 
-static void on_text(void *context, const char *text, int len)
+static void on_text(void *ctx, const char *text, int len)
 {
-    struct reader *reader = context;
+    struct reader *reader = ctx;
     for (int i = 0; i < len; i++)
         fc_buf_append(&reader->text, fc_ascii_space((uint8_t)text[i]) ? " " : text + i, 1);
 }

@@ -7,13 +7,14 @@
 #include "sim/import/builder.h"
 
 /* The values of one attribute that have no unit of their own. */
-struct plain {
+struct unitless_stats {
     uint64_t count;
     double min, max;
     bool fractional;
 };
 
-/* "a, b, c": the node and edge attributes with values, or only those that are unused. */
+/* Writes the names of the attributes that have values as "a, b, ...", and returns how many there
+ * are. */
 static uint64_t list_attributes(const struct fc_builder *builder, enum fc_graph_element element,
                                 bool only_unused, char *out, size_t size)
 {
@@ -36,6 +37,7 @@ static uint64_t list_attributes(const struct fc_builder *builder, enum fc_graph_
     return count;
 }
 
+/* Fails if the user chose an attribute for this role that no edge has. */
 static void check_choice(struct fc_builder *builder, enum fc_role role)
 {
     const char *choice = builder->settings.attribute[role];
@@ -56,11 +58,13 @@ static void choose_latency(struct fc_builder *builder)
     size_t best = SIZE_MAX;
     for (size_t i = 0; i < builder->edge_count; i++) {
         const struct fc_raw_edge *edge = &builder->edges[i];
-        size_t number = edge->attribute[FC_ROLE_LATENCY];
+        size_t attribute_id = edge->attribute[FC_ROLE_LATENCY];
         if (!isnan(edge->value[FC_ROLE_LATENCY]) &&
-            (best == SIZE_MAX || builder->attributes[number].rank < builder->attributes[best].rank))
-            best = number;
+            (best == SIZE_MAX ||
+             builder->attributes[attribute_id].rank < builder->attributes[best].rank))
+            best = attribute_id;
     }
+
     for (size_t i = 0; i < builder->edge_count; i++)
         if (builder->edges[i].attribute[FC_ROLE_LATENCY] != best)
             builder->edges[i].value[FC_ROLE_LATENCY] = NAN;
@@ -69,7 +73,7 @@ static void choose_latency(struct fc_builder *builder)
             builder->attributes[i].role = FC_ROLE_UNUSED;
 }
 
-static void survey(struct fc_builder *builder, struct plain *plains)
+static void collect_unitless_stats(struct fc_builder *builder, struct unitless_stats *all_stats)
 {
     for (size_t i = 0; i < builder->edge_count; i++) {
         struct fc_raw_edge *edge = &builder->edges[i];
@@ -84,41 +88,44 @@ static void survey(struct fc_builder *builder, struct plain *plains)
             double value = edge->value[role];
             if (isnan(value) || edge->converted >> role & 1)
                 continue;
-            struct plain *plain = &plains[edge->attribute[role]];
-            plain->min = plain->count == 0 || value < plain->min ? value : plain->min;
-            plain->max = plain->count == 0 || value > plain->max ? value : plain->max;
-            plain->fractional |= value != floor(value);
-            plain->count++;
+            struct unitless_stats *stats = &all_stats[edge->attribute[role]];
+            stats->min = stats->count == 0 || value < stats->min ? value : stats->min;
+            stats->max = stats->count == 0 || value > stats->max ? value : stats->max;
+            stats->fractional |= value != floor(value);
+            stats->count++;
         }
     }
 }
 
 static double guess_unit(struct fc_builder *builder, const struct fc_attribute *attribute,
-                         const struct plain *plain)
+                         const struct unitless_stats *stats)
 {
     if (attribute->role == FC_ROLE_LENGTH)
-        return 1e3; /* reported with the latencies that follow from lengths */
+        return 1e3; /* kilometres; latency_estimate.c adds the note */
     if (attribute->role == FC_ROLE_BANDWIDTH) {
-        bool bits = plain->max >= 1e6;
-        fc_builder_note(builder, "bandwidth-unit", plain->count,
+        bool in_bps = stats->max >= 1e6;
+        fc_builder_note(builder, "bandwidth-unit", stats->count,
                         "link speeds in %s (%g to %g) have no unit and are assumed to be %s; "
                         "state it with --bandwidth-unit (bandwidth_unit in a scenario)",
-                        attribute->name, plain->min, plain->max, bits ? "bit/s" : "Mbit/s");
-        return bits ? 1 : 1e6;
+                        attribute->name, stats->min, stats->max, in_bps ? "bit/s" : "Mbit/s");
+        return in_bps ? 1 : 1e6;
     }
-    bool us = (attribute->whole_us && !plain->fractional) ||
-              plain->max * 1e3 > FC_TOPOLOGY_LATENCY_MAX_US;
-    fc_builder_note(builder, "latency-unit", plain->count,
-                    "the values in %s (%g to %g) have no unit and are assumed to be latencies in "
-                    "%s%s; state the unit with --latency-unit (latency_unit in a scenario)",
-                    attribute->name, plain->min, plain->max, us ? "microseconds" : "milliseconds",
-                    us && plain->max < 1000 ? ", which is unusually low for a wide-area network"
-                                            : "");
-    return us ? 1 : 1e3;
+
+    bool in_us = (attribute->whole_us && !stats->fractional) ||
+                 stats->max * 1e3 > FC_TOPOLOGY_LATENCY_MAX_US;
+    fc_builder_note(
+        builder, "latency-unit", stats->count,
+        "the values in %s (%g to %g) have no unit and are assumed to be latencies in "
+        "%s%s; state the unit with --latency-unit (latency_unit in a scenario)",
+        attribute->name, stats->min, stats->max, in_us ? "microseconds" : "milliseconds",
+        in_us && stats->max < 1000 ? ", which is unusually low for a wide-area network" : "");
+    return in_us ? 1 : 1e3;
 }
 
-static void settle_unit(struct fc_builder *builder, struct fc_attribute *attribute,
-                        const struct plain *plain)
+/* The user's unit wins, then the one in the attribute's name, then the file's, and last a guess.
+ * Also decides whether the values are round-trip times. */
+static void resolve_unit(struct fc_builder *builder, struct fc_attribute *attribute,
+                         const struct unitless_stats *stats)
 {
     const struct fc_import_settings *settings = &builder->settings;
     enum fc_role role = attribute->role;
@@ -126,8 +133,9 @@ static void settle_unit(struct fc_builder *builder, struct fc_attribute *attribu
         attribute->unit = settings->unit[role];
     if (attribute->unit == 0)
         attribute->unit = builder->file_unit[role];
-    if (attribute->unit == 0 && plain->count > 0)
-        attribute->unit = guess_unit(builder, attribute, plain);
+    if (attribute->unit == 0 && stats->count > 0)
+        attribute->unit = guess_unit(builder, attribute, stats);
+
     if (role != FC_ROLE_LATENCY)
         attribute->round_trip = false;
     else if (settings->round_trip != FC_UNSTATED)
@@ -139,9 +147,11 @@ static void settle_unit(struct fc_builder *builder, struct fc_attribute *attribu
                         attribute->name);
 }
 
+/* Converts a measure to its base unit. A value out of range is dropped; for a latency, that is an
+ * error. */
 static void convert(struct fc_builder *builder, struct fc_raw_edge *edge, enum fc_role role)
 {
-    static const double max[] = {FC_TOPOLOGY_LATENCY_MAX_US, FC_FASTEST_BPS, 4e9};
+    static const double max[] = {FC_TOPOLOGY_LATENCY_MAX_US, FC_FASTEST_BPS, 4e9}; /* by role */
     const struct fc_attribute *attribute = &builder->attributes[edge->attribute[role]];
     double given = edge->value[role];
     double value = edge->converted >> role & 1 ? given : given * attribute->unit;
@@ -176,15 +186,17 @@ void fc_build_units(struct fc_builder *builder)
     check_choice(builder, FC_ROLE_BANDWIDTH);
     if (builder->err != FC_OK)
         return;
-    struct plain *plains = calloc(builder->attribute_count + 1, sizeof *plains);
-    if (!fc_builder_allocated(builder, plains != NULL))
+    struct unitless_stats *all_stats = calloc(builder->attribute_count + 1, sizeof *all_stats);
+    if (!fc_builder_allocated(builder, all_stats != NULL))
         return;
+
     choose_latency(builder);
-    survey(builder, plains);
+    collect_unitless_stats(builder, all_stats);
     for (size_t i = 0; i < builder->attribute_count; i++)
         if (builder->attributes[i].role <= FC_ROLE_LENGTH)
-            settle_unit(builder, &builder->attributes[i], &plains[i]);
-    free(plains);
+            resolve_unit(builder, &builder->attributes[i], &all_stats[i]);
+    free(all_stats);
+
     for (size_t i = 0; i < builder->edge_count; i++)
         for (enum fc_role role = FC_ROLE_LATENCY; role <= FC_ROLE_LENGTH; role++)
             if (!isnan(builder->edges[i].value[role]))

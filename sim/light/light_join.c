@@ -67,6 +67,7 @@ bool fc_light_registry_has(const struct fc_light_node *node, uint32_t other)
     return at < count && colluders[at] == other;
 }
 
+/* A node accepts connections from the nodes in its registry and in its bootstrap list. */
 bool fc_light_accepts(void *ctx, uint32_t from, uint32_t to)
 {
     const struct fc_light *light = ctx;

@@ -7,6 +7,7 @@
 
 #include "sim/light/light.h"
 
+/* What a node knows, as a bit mask. */
 enum fc_light_knowledge {
     FC_KNOWS_COLLUDERS = 1 << 0, /* their registry records */
     FC_KNOWS_REGISTRY = 1 << 1,  /* all records */
@@ -21,9 +22,9 @@ struct fc_light_joining {
     void *ctx;
     /* The part of its knowledge that a node reveals to a peer. */
     unsigned (*reveals)(void *ctx, uint32_t from, uint32_t to, unsigned knowledge);
-    void (*got_head)(void *ctx, uint32_t node); /* its first honest one */
+    void (*got_head)(void *ctx, uint32_t node); /* called at the node's first honest head */
 };
-/* Call once, before any node starts. FC_E_NOMEM. */
+/* Call once, before any node starts. Copies `joining`. May fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_light_allow_joining(struct fc_light *light,
                                                const struct fc_light_joining *joining);
 

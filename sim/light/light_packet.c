@@ -1,8 +1,9 @@
 #include "sim/light/light_packet.h"
 
-static uint32_t link_to(const struct fc_light_node *node, uint32_t index)
+/* Returns the handle of the link in use, or 0 if there is none. */
+static uint32_t link_to(const struct fc_light_node *node, uint32_t peer_node)
 {
-    const struct fc_light_peer *peer = fc_light_peer_find(node, index);
+    const struct fc_light_peer *peer = fc_light_peer_find(node, peer_node);
     return peer ? peer->link[peer->current] : 0;
 }
 
@@ -12,14 +13,16 @@ bool fc_light_send_packet(struct fc_light_node *node, uint32_t peer,
     struct fc_light *light = node->light;
     enum fc_light_class class = fc_light_class_of((enum fc_light_kind)header->kind);
     uint32_t from = fc_light_index(node), link = link_to(node, peer);
+
     fc_buf_clear(&light->message);
     fc_buf_append(&light->message, header, sizeof *header);
     fc_buf_append(&light->message, data.data, data.len);
     if (link == 0 || light->message.failed)
         return false;
+
     uint32_t delta = class == FC_LIGHT_PAYLOAD ? header->message : FC_LIGHT_NONE;
     if (!fc_light_passes(node, peer, (struct fc_light_sending){.delta = delta}))
-        return true;
+        return true; /* a dishonest node dropped it, unknown to its module */
     enum fc_err err =
         fc_network_send_as(light->network, from, link, fc_buf_span(&light->message), header->size);
     return fc_light_count_sent(node, peer, class, header->size, err);
@@ -34,7 +37,7 @@ void fc_light_receive_packet(struct fc_light_node *node, const struct fc_network
         node->counts.received[FC_LIGHT_SPREAD]++;
         node->counts.received_bytes[FC_LIGHT_SPREAD] += news->size;
     }
-    if (news->mark && node->on_packet)
+    if (news->mark && node->on_packet) /* `mark` is set on active links */
         node->on_packet(fc_light_spread(node), news->peer, fc_buf_span(news->bytes));
 }
 

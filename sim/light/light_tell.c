@@ -10,23 +10,23 @@ void fc_light_tell(struct fc_light_node *node, uint32_t peer)
         return;
     unsigned revealed =
         join->config.reveals(join->config.ctx, index, peer, join->members[index].knowledge);
-    const uint8_t news = (uint8_t)(revealed & ~(unsigned)join->members[peer].knowledge);
-    if (news != 0)
-        fc_light_send_knowledge(node, peer, news);
+    const uint8_t new_knowledge = (uint8_t)(revealed & ~(unsigned)join->members[peer].knowledge);
+    if (new_knowledge != 0)
+        fc_light_send_knowledge(node, peer, new_knowledge);
 }
 
 void fc_light_learn(struct fc_light *light, uint32_t index, unsigned knowledge)
 {
     struct fc_light_node *node = &light->nodes[index];
     struct fc_light_join *join = light->join;
-    unsigned news = knowledge & ~(unsigned)join->members[index].knowledge;
-    if (news == 0)
+    unsigned new_knowledge = knowledge & ~(unsigned)join->members[index].knowledge;
+    if (new_knowledge == 0)
         return;
-    join->members[index].knowledge |= (uint8_t)news;
-    if (news & FC_KNOWS_HEAD)
+    join->members[index].knowledge |= (uint8_t)new_knowledge;
+    if (new_knowledge & FC_KNOWS_HEAD)
         join->config.got_head(join->config.ctx, index);
     for (uint32_t i = 0; i < node->peer_count; i++)
         fc_light_tell(node, node->peers[i].node);
-    if (news & (FC_KNOWS_COLLUDERS | FC_KNOWS_REGISTRY))
+    if (new_knowledge & (FC_KNOWS_COLLUDERS | FC_KNOWS_REGISTRY))
         fc_light_protocol(node)->view->on_membership(fc_light_view(node), fc_light_now_us(node));
 }

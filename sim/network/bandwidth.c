@@ -1,5 +1,6 @@
-/* The line model: the time a message spends on the sender's uplink, on the link and on the
- * receiver's downlink. network.h describes it. */
+/* The bandwidth model: the time a message spends on the sender's uplink, on the link and on the
+ * receiver's downlink. Each of these three "lines" transmits one message at a time, and a rate of 0
+ * means unlimited. network.h describes the model. */
 #include "sim/network/priv.h"
 
 #define NEVER_NS (UINT64_C(1) << 62) /* 146 years: a longer backlog must not wrap around */
@@ -8,12 +9,14 @@ static uint64_t transmission_ns(uint64_t bytes, uint64_t bps)
 {
     if (bps == 0)
         return 0;
+    /* Divides in two steps, so that the nanoseconds do not overflow. */
     uint64_t microbits = bytes * 8 * 1000000, us = microbits / bps;
     return us >= NEVER_NS / 1000 ? NEVER_NS : us * 1000 + microbits % bps * 1000 / bps;
 }
 
-/* Queues a message that is ready at `at_ns`; returns when its last bit has passed. */
-static uint64_t pass(uint64_t *free_ns, uint64_t at_ns, uint64_t bytes, uint64_t bps)
+/* Queues a message that is ready at `at_ns` on a line that is busy until `*free_ns`. Returns when
+ * its last bit has passed. */
+static uint64_t occupy_line(uint64_t *free_ns, uint64_t at_ns, uint64_t bytes, uint64_t bps)
 {
     if (bps == 0)
         return at_ns;
@@ -68,9 +71,10 @@ uint64_t fc_network_departure_us(struct fc_network *network, uint32_t index, int
     struct fc_network_node *from = &network->nodes[network->links[index].end[1 - end].node];
     if (from->up_bps == 0 && !network->wires)
         return network->now_us;
-    uint64_t at_ns = pass(&from->line_free_ns, network->now_us * 1000, bytes, from->up_bps);
+    uint64_t at_ns = occupy_line(&from->line_free_ns, network->now_us * 1000, bytes, from->up_bps);
     if (network->wires)
-        at_ns = pass(&network->wires[index].free_ns[end], at_ns, bytes, network->wires[index].bps);
+        at_ns = occupy_line(&network->wires[index].free_ns[end], at_ns, bytes,
+                            network->wires[index].bps);
     return ceil_us(at_ns);
 }
 
@@ -123,8 +127,8 @@ void fc_network_enter_downlink(struct fc_network *network, struct fc_network_rec
                                struct fc_happening *message)
 {
     uint64_t sent_us = network->now_us + duration_us(network, message);
-    uint64_t passed_us = ceil_us(
-        pass(&receiver->down_free_ns, network->now_us * 1000, message->size, receiver->down_bps));
+    uint64_t passed_us = ceil_us(occupy_line(&receiver->down_free_ns, network->now_us * 1000,
+                                             message->size, receiver->down_bps));
     message->flags &= (uint16_t)~FC_HAPPENS_FIRST_BIT;
     message->at_us = passed_us > sent_us ? passed_us : sent_us;
     fc_network_put(network, message);

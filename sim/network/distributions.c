@@ -11,7 +11,7 @@ double fc_sample_log(double x)
 {
     int exponent;
     double mantissa = frexp(x, &exponent), sum = 0;
-    if (mantissa < 0.7071) {
+    if (mantissa < 0.7071) { /* the square root of 1/2 */
         mantissa *= 2;
         exponent--;
     }
@@ -41,7 +41,7 @@ static double log_gamma(double x)
     return (x - 0.5) * fc_sample_log(x) - x + HALF_LN_2_PI + series - fc_sample_log(product);
 }
 
-/* Uniform over (0, 1]. */
+/* Uniform over (0, 1]: 53 random bits, plus 1, divided by 2^53. */
 static double sample_uniform(struct fc_rng *rng)
 {
     return (double)((fc_rng_next(rng) >> 11) + 1) / 9007199254740992.0;
@@ -94,7 +94,7 @@ uint64_t fc_sample_keyed(uint64_t seed, uint64_t key, uint64_t min, uint64_t max
         return min;
     uint64_t state = fc_splitmix_next(&seed) ^ key;
     uint64_t bits = fc_splitmix_next(&state), width = max - min + 1;
-    return width == 0 ? bits : min + bits % width;
+    return width == 0 ? bits : min + bits % width; /* the full range wraps to a width of 0 */
 }
 
 /* -- jitter ------------------------------------------------------------------------------------ */
@@ -102,9 +102,9 @@ uint64_t fc_sample_keyed(uint64_t seed, uint64_t key, uint64_t min, uint64_t max
 /* About 12 days. It only keeps sums of times from overflowing. */
 #define LONGEST_US (UINT64_C(1) << 40)
 
-static double shape(const struct fc_jitter *jitter, double otherwise)
+static double shape(const struct fc_jitter *jitter, double default_shape)
 {
-    return jitter->shape_milli ? jitter->shape_milli / 1000.0 : otherwise;
+    return jitter->shape_milli ? jitter->shape_milli / 1000.0 : default_shape;
 }
 
 uint64_t fc_jitter_add(const struct fc_jitter *jitter, struct fc_rng *rng, uint64_t latency_us)
@@ -116,6 +116,7 @@ uint64_t fc_jitter_add(const struct fc_jitter *jitter, struct fc_rng *rng, uint6
     case FC_JITTER_UNIFORM:
         if (jitter->us >= UINT32_MAX)
             return latency_us + fc_rng_below(rng, jitter->us + 1);
+        /* Scales 32 random bits to the range without a division. */
         return latency_us + ((fc_rng_next(rng) >> 32) * (jitter->us + 1) >> 32);
     case FC_JITTER_NORMAL:
         variate = sample_normal(rng);

@@ -27,7 +27,6 @@ uint64_t fc_sample_scale(double variate, uint64_t mean, uint64_t max);
 uint64_t fc_sample_keyed(uint64_t seed, uint64_t key, uint64_t min, uint64_t max);
 
 /* Distributions of jitter: the random part of a message's propagation delay. */
-
 enum fc_jitter_kind {
     FC_JITTER_UNIFORM,     /* from 0 to `us` */
     FC_JITTER_NORMAL,      /* mean 0, standard deviation `us` */
@@ -38,7 +37,8 @@ enum fc_jitter_kind {
 struct fc_jitter {
     uint64_t us; /* 0: no jitter */
     enum fc_jitter_kind kind;
-    /* In thousandths. Log-normal: sigma, 0 for 1. Pareto: the tail index, above 1; 0 for 2.5. */
+    /* The shape in thousandths: sigma for the log-normal distribution (default 1), or the tail
+     * index above 1 for Pareto (default 2.5). 0 selects the default. */
     uint32_t shape_milli;
 };
 

@@ -1,5 +1,9 @@
-/* Links that go silent: their ends no longer reach each other, or one of them is frozen. Nothing
- * tells the nodes. What is sent waits in the link's backlog until a retransmission gets through. */
+/* Links that go silent: their ends no longer reach each other, or one of them is frozen. As with
+ * TCP, nothing tells the nodes. What is sent waits in the link's backlog until a retransmission
+ * gets through, or the link times out.
+ *
+ * A struct fc_happening is an event in the network's queue. The flags `silent` and `cut` of a
+ * link's first end apply to the whole link. */
 #include "sim/network/priv.h"
 
 #include "store/util/list.h"
@@ -22,6 +26,7 @@ static void set_timer(struct fc_network *network, enum fc_network_kind kind, uin
                                                    .number = network->backlogs[index].serial});
 }
 
+/* Marks the link as silent, and starts a timeout at each end that is open. */
 static void begin_silence(struct fc_network *network, uint32_t index)
 {
     const struct fc_network_config *config = &network->config;
@@ -31,8 +36,10 @@ static void begin_silence(struct fc_network *network, uint32_t index)
             abort();
         network->backlogs[network->backlog_count++] = (struct fc_network_backlog){0};
     }
+
     ends[0].silent = true;
     network->backlogs[index].serial = ++network->silences;
+
     for (int end = 0; end < 2 && config->timeout_us; end++) {
         if (!ends[end].open)
             continue;
@@ -47,6 +54,7 @@ static void begin_silence(struct fc_network *network, uint32_t index)
     }
 }
 
+/* Returns the backlog, which the caller then owns. */
 static struct fc_network_backlog end_silence(struct fc_network *network, uint32_t index)
 {
     struct fc_network_backlog backlog = network->backlogs[index];
@@ -55,46 +63,49 @@ static struct fc_network_backlog end_silence(struct fc_network *network, uint32_
     return backlog;
 }
 
-static void resend_later(struct fc_network *network, uint32_t index)
+static void schedule_resend(struct fc_network *network, uint32_t index)
 {
     uint64_t wait_us = fc_network_resend_us(network, index, network->backlogs[index].resends++);
     set_timer(network, FC_HAPPENS_RESEND, index, 0, wait_us);
 }
 
-void fc_network_hold(struct fc_network *network, const struct fc_happening *at)
+void fc_network_hold(struct fc_network *network, const struct fc_happening *event)
 {
-    struct fc_network_backlog *backlog = &network->backlogs[at->link];
+    struct fc_network_backlog *backlog = &network->backlogs[event->link];
     if (!fc_list_room(backlog->held, backlog->count, backlog->cap))
         abort();
-    backlog->held[backlog->count++] = *at;
+    backlog->held[backlog->count++] = *event;
     if (backlog->count == 1)
-        resend_later(network, at->link);
+        schedule_resend(network, event->link);
 }
 
 struct fc_network_backlog fc_network_on_silence(struct fc_network *network,
-                                                const struct fc_happening *at)
+                                                const struct fc_happening *event)
 {
-    const struct fc_network_end *ends = network->links[at->link].end;
-    const struct fc_network_backlog *backlog = &network->backlogs[at->link], none = {0};
-    if (!ends[0].silent || backlog->serial != at->number)
-        return none;
-    if (at->kind == FC_HAPPENS_TIMEOUT) {
-        if (!network->nodes[at->node].frozen)
-            fc_network_time_out(network, at->link, at->flags & FC_HAPPENS_AT_END);
+    const struct fc_network_end *ends = network->links[event->link].end;
+    const struct fc_network_backlog *backlog = &network->backlogs[event->link], none = {0};
+    if (!ends[0].silent || backlog->serial != event->number)
+        return none; /* a timer of an earlier silence */
+    if (event->kind == FC_HAPPENS_TIMEOUT) {
+        if (!network->nodes[event->node].frozen)
+            fc_network_time_out(network, event->link, event->flags & FC_HAPPENS_AT_END);
         return none;
     }
-    if (!is_passable(network, at->link) && (ends[0].listed || ends[1].listed)) {
+
+    /* A retransmission is due. It is retried while either node still uses the link. */
+    if (!is_passable(network, event->link) && (ends[0].listed || ends[1].listed)) {
         if (backlog->resends <= FC_NETWORK_RESENDS_MAX) {
-            resend_later(network, at->link);
+            schedule_resend(network, event->link);
             return none;
         }
-        fc_network_lose_link(network, at->link, 0);
+        fc_network_lose_link(network, event->link, 0);
     }
-    return end_silence(network, at->link);
+    return end_silence(network, event->link);
 }
 
-/* `at_once`: the backlog has reached the machine, and only had to be read. */
-static void review_link(struct fc_network *network, uint32_t index, bool at_once)
+/* Begins or ends the link's silence if its reachability has changed. With `at_once`, the backlog is
+ * delivered immediately: it had reached a frozen machine, and only has to be read. */
+static void update_link_state(struct fc_network *network, uint32_t index, bool at_once)
 {
     const struct fc_network_end *ends = network->links[index].end;
     bool passable = is_passable(network, index), dialling = ends[0].listed && !ends[0].open;
@@ -104,6 +115,8 @@ static void review_link(struct fc_network *network, uint32_t index, bool at_once
         else if (at_once)
             set_timer(network, FC_HAPPENS_RESEND, index, 0, 0);
     } else if (!passable && !ends[0].silent && !ends[0].cut) {
+        /* A fixed detection time, or an unfinished dial, loses the link without any
+         * retransmission. */
         if (network->config.silence_us != 0 || dialling)
             fc_network_lose_link(network, index, fc_network_dial_us(network));
         else
@@ -113,9 +126,10 @@ static void review_link(struct fc_network *network, uint32_t index, bool at_once
 
 void fc_network_review(struct fc_network *network, uint32_t node, bool at_once)
 {
-    for (uint32_t at = network->nodes[node].first, next; at != FC_NONE; at = next) {
-        next = network->links[at / 2].end[at % 2].next;
-        review_link(network, at / 2, at_once);
+    /* An end's id is twice its link's index, plus 0 or 1. */
+    for (uint32_t end_id = network->nodes[node].first, next; end_id != FC_NONE; end_id = next) {
+        next = network->links[end_id / 2].end[end_id % 2].next;
+        update_link_state(network, end_id / 2, at_once);
     }
 }
 
@@ -164,6 +178,6 @@ void fc_network_reroute(struct fc_network *network)
             end[0].latency_us = (uint32_t)config->latency_us(config->ctx, end[1].node, end[0].node);
             end[1].latency_us = (uint32_t)config->latency_us(config->ctx, end[0].node, end[1].node);
         }
-        review_link(network, i, false);
+        update_link_state(network, i, false);
     }
 }

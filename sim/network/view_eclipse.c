@@ -9,13 +9,13 @@
 enum {
     POLL_US = 1000000,      /* between searches for new targets */
     ASK_AGAIN_US = 5000000, /* after a victim refused or evicted this node */
-    RECOMMENDED = 8,
+    RECOMMENDED_MAX = 8,    /* accomplices in one reply */
 };
 
 struct victim {
     struct fc_key key;
     bool open, neighbour;
-    uint64_t ask_at_us, until_us; /* until_us is 0 if the victim came by itself */
+    uint64_t ask_at_us, until_us; /* until_us ends the attack; it is 0 if the victim dialled us */
 };
 struct fc_view {
     struct fc_view_eclipse_config config;
@@ -23,7 +23,7 @@ struct fc_view {
     struct fc_view *honest;
     struct victim *victims;
     uint32_t count, cap;
-    uint64_t turn, poll_at_us;
+    uint64_t turn, poll_at_us; /* the number of the next target, and when to look for it */
 };
 
 static _Thread_local struct fc_view_eclipse_config next_config;
@@ -160,7 +160,7 @@ static void destroy(struct fc_view *view)
 /* -- victims ---------------------------------------------------------------------------------- */
 
 /* Adds the victim if it is new. Like the rest of the simulator, aborts when out of memory. */
-static struct victim *victim_of(struct fc_view *view, const struct fc_key *key)
+static struct victim *find_or_add_victim(struct fc_view *view, const struct fc_key *key)
 {
     for (uint32_t i = 0; i < view->count; i++)
         if (fc_key_eq(&view->victims[i].key, key))
@@ -183,37 +183,43 @@ static void ask_if_due(struct fc_view *view, struct victim *victim, uint64_t now
     fc_view_send(&view->host, &key, ask);
 }
 
-static void answer(struct fc_view *view, const struct fc_key *key, struct fc_span bytes)
+/* Accepts every request to become neighbours, and recommends only accomplices. */
+static void answer_victim(struct fc_view *view, const struct fc_key *key, struct fc_span bytes)
 {
     const struct fc_view_message yes = {.kind = FC_VIEW_REPLY, .accepted = true};
     struct fc_view_message message;
     if (fc_view_decode(bytes, &message) != FC_OK)
         return;
     if (message.kind == FC_VIEW_REPLY || message.kind == FC_VIEW_DISCONNECT)
-        victim_of(view, key)->neighbour = message.kind == FC_VIEW_REPLY && message.accepted;
+        find_or_add_victim(view, key)->neighbour =
+            message.kind == FC_VIEW_REPLY && message.accepted;
     if (message.kind == FC_VIEW_NEIGHBOR || message.kind == FC_VIEW_JOIN) {
-        victim_of(view, key)->neighbour = true;
+        find_or_add_victim(view, key)->neighbour = true;
         fc_view_send(&view->host, key, yes);
     }
     if (message.kind == FC_VIEW_JOIN || message.kind == FC_VIEW_SHUFFLE) {
         struct fc_view_message reply = {.kind = FC_VIEW_SHUFFLE_REPLY};
-        reply.count = view->config.accomplices(view->config.ctx, reply.keys, RECOMMENDED);
+        reply.count = view->config.accomplices(view->config.ctx, reply.keys, RECOMMENDED_MAX);
         fc_view_send(&view->host, key, reply);
     }
 }
 
+/* Dials new targets, repeats requests that are due, and forgets unconnected victims whose time is
+ * over. */
 static void attack(struct fc_view *view, uint64_t now_us)
 {
     const struct fc_view_eclipse_config *config = &view->config;
     struct fc_key key;
     uint64_t until_us;
     view->poll_at_us = now_us + POLL_US;
+
     for (; config->target(config->ctx, config->node, view->turn, &key, &until_us); view->turn++) {
         if (until_us <= now_us || !is_victim(view, &key))
             continue;
-        victim_of(view, &key)->until_us = until_us;
+        find_or_add_victim(view, &key)->until_us = until_us;
         view->host.dial(view->host.ctx, &key);
     }
+
     for (uint32_t i = view->count; i-- > 0;) {
         struct victim *victim = &view->victims[i];
         ask_if_due(view, victim, now_us);
@@ -238,7 +244,7 @@ static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound
         view->config.honest->on_open(view->honest, key, inbound, now_us);
         return;
     }
-    struct victim *victim = victim_of(view, key);
+    struct victim *victim = find_or_add_victim(view, key);
     victim->open = true;
     if (!inbound)
         ask_if_due(view, victim, now_us);
@@ -250,7 +256,7 @@ static void on_closed(struct fc_view *view, const struct fc_key *key, uint64_t n
         view->config.honest->on_closed(view->honest, key, now_us);
         return;
     }
-    struct victim *victim = victim_of(view, key);
+    struct victim *victim = find_or_add_victim(view, key);
     victim->open = victim->neighbour = false;
 }
 
@@ -272,7 +278,7 @@ static void on_message(struct fc_view *view, const struct fc_key *key, struct fc
                        uint64_t now_us)
 {
     if (is_victim(view, key))
-        answer(view, key, bytes);
+        answer_victim(view, key, bytes);
     else
         view->config.honest->on_message(view->honest, key, bytes, now_us);
 }

@@ -13,8 +13,8 @@ struct fc_view_eclipse_config {
     uint32_t node; /* the attacker's number, passed to the callbacks */
     /* The answer for a peer must not change once it can be dialled. */
     bool (*is_victim)(void *ctx, uint32_t node, const struct fc_key *key);
-    /* The victim that the node is to dial at its turn, counted from 0, and until when to keep
-     * trying. False: it has not joined yet. */
+    /* Gets the node's victim number `turn`, counted from 0, and the time until which to keep
+     * dialling it. Returns false if that victim has not joined yet. */
     bool (*target)(void *ctx, uint32_t node, uint64_t turn, struct fc_key *key, uint64_t *until_us);
     /* Up to `max` colluders to recommend; returns how many. */
     uint32_t (*accomplices)(void *ctx, struct fc_key *out, uint32_t max);
