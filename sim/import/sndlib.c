@@ -32,6 +32,15 @@ static void note_unused(struct fc_builder *builder)
 
 enum section { OUTSIDE, META, NODES, LINKS, OTHER };
 
+static enum section section_named(struct fc_span name)
+{
+    if (fc_ascii_eq(name, "META"))
+        return META;
+    if (fc_ascii_eq(name, "NODES"))
+        return NODES;
+    return fc_ascii_eq(name, "LINKS") ? LINKS : OTHER;
+}
+
 /* The first words of a line, without its parentheses. */
 static size_t split_words(struct fc_span line, struct fc_span words[4])
 {
@@ -54,9 +63,10 @@ static void read_entry(struct fc_builder *builder, enum section section,
         builder->file_unit[FC_ROLE_BANDWIDTH] = 1e6;
     } else if (section == NODES && (count == 1 || count == 3)) {
         uint32_t node = fc_builder_node(builder, words[0]);
-        for (size_t i = 1; i < count; i++)
-            set_attribute(builder, FC_GRAPH_NODES, i == 1 ? "longitude" : "latitude", node,
-                          words[i]);
+        if (count == 3) {
+            set_attribute(builder, FC_GRAPH_NODES, "longitude", node, words[1]);
+            set_attribute(builder, FC_GRAPH_NODES, "latitude", node, words[2]);
+        }
     } else if (section == LINKS && count >= 3) {
         uint32_t from = fc_builder_node(builder, words[1]);
         uint32_t edge = fc_builder_edge(builder, from, fc_builder_node(builder, words[2]));
@@ -86,10 +96,7 @@ void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
         else if (section != OUTSIDE)
             read_entry(builder, section, words, count);
         else if (!fc_span_contains(table.raw, ")"))
-            section = fc_ascii_eq(words[0], "META")    ? META
-                      : fc_ascii_eq(words[0], "NODES") ? NODES
-                      : fc_ascii_eq(words[0], "LINKS") ? LINKS
-                                                       : OTHER;
+            section = section_named(words[0]);
     }
 
     fc_builder_allocated(builder, !table.failed);
@@ -142,18 +149,28 @@ static void on_end_in_link(struct reader *reader, const char *name, struct fc_sp
 {
     struct fc_builder *builder = reader->builder;
     bool is_capacity = reader->in_installed && strcmp(name, "capacity") == 0;
-    if (strcmp(name, "source") == 0 || strcmp(name, "target") == 0)
-        reader->ends[name[0] == 't'] = fc_builder_node(builder, text);
+    if (strcmp(name, "source") == 0)
+        reader->ends[0] = fc_builder_node(builder, text);
+    else if (strcmp(name, "target") == 0)
+        reader->ends[1] = fc_builder_node(builder, text);
     if (reader->edge == FC_TOPOLOGY_NONE && reader->ends[0] != FC_TOPOLOGY_NONE &&
         reader->ends[1] != FC_TOPOLOGY_NONE)
         reader->edge = fc_builder_edge(builder, reader->ends[0], reader->ends[1]);
 
     reader->in_link = strcmp(name, "link") != 0;
-    reader->in_installed &= strcmp(name, "preInstalledModule") != 0;
+    if (strcmp(name, "preInstalledModule") == 0)
+        reader->in_installed = false;
     if ((is_capacity || !reader->in_link) && reader->edge == FC_TOPOLOGY_NONE)
         fc_builder_fail(builder, FC_E_FORMAT, "a link must start with its source and target");
     else if (is_capacity)
         set_capacity(builder, reader->edge, text);
+}
+
+static const char *coordinate_name(const struct reader *reader, const char *axis)
+{
+    if (reader->pixels)
+        return "pixel coordinates"; /* reported as an unused attribute */
+    return axis[0] == 'x' ? "longitude" : "latitude";
 }
 
 static void on_end(void *ctx, const char *name)
@@ -165,14 +182,11 @@ static void on_end(void *ctx, const char *name)
     if (reader->in_link)
         on_end_in_link(reader, name, text);
     else if (reader->in_node && (strcmp(name, "x") == 0 || strcmp(name, "y") == 0))
-        set_attribute(builder, FC_GRAPH_NODES,
-                      reader->pixels   ? "pixel coordinates"
-                      : name[0] == 'x' ? "longitude"
-                                       : "latitude",
-                      reader->node, text);
+        set_attribute(builder, FC_GRAPH_NODES, coordinate_name(reader, name), reader->node, text);
     else if (strcmp(name, "unit") == 0 && fc_ascii_eq(text, "MBITPERSEC"))
         builder->file_unit[FC_ROLE_BANDWIDTH] = 1e6;
-    reader->in_node &= strcmp(name, "node") != 0;
+    if (strcmp(name, "node") == 0)
+        reader->in_node = false;
     fc_buf_clear(&reader->text);
 }
 

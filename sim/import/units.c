@@ -73,20 +73,32 @@ static void choose_latency(struct fc_builder *builder)
             builder->attributes[i].role = FC_ROLE_UNUSED;
 }
 
+static bool is_converted(const struct fc_raw_edge *edge, enum fc_role role)
+{
+    return (edge->converted >> role) & 1;
+}
+
+/* Converts a link speed whose only unit is the prefix in a separate attribute. */
+static void apply_speed_prefix(const struct fc_builder *builder, struct fc_raw_edge *edge)
+{
+    if (edge->speed_prefix == 0 || isnan(edge->value[FC_ROLE_BANDWIDTH]))
+        return;
+    if (is_converted(edge, FC_ROLE_BANDWIDTH) ||
+        builder->attributes[edge->attribute[FC_ROLE_BANDWIDTH]].unit != 0)
+        return;
+    for (int power = 0; power < edge->speed_prefix; power++)
+        edge->value[FC_ROLE_BANDWIDTH] *= 1000;
+    edge->converted |= 1 << FC_ROLE_BANDWIDTH;
+}
+
 static void collect_unitless_stats(struct fc_builder *builder, struct unitless_stats *all_stats)
 {
     for (size_t i = 0; i < builder->edge_count; i++) {
         struct fc_raw_edge *edge = &builder->edges[i];
-        if (edge->speed_prefix > 0 && !isnan(edge->value[FC_ROLE_BANDWIDTH]) &&
-            !(edge->converted >> FC_ROLE_BANDWIDTH & 1) &&
-            builder->attributes[edge->attribute[FC_ROLE_BANDWIDTH]].unit == 0) {
-            for (int power = 0; power < edge->speed_prefix; power++)
-                edge->value[FC_ROLE_BANDWIDTH] *= 1000;
-            edge->converted |= 1 << FC_ROLE_BANDWIDTH;
-        }
-        for (int role = 0; role < FC_MEASURES; role++) {
+        apply_speed_prefix(builder, edge);
+        for (enum fc_role role = FC_ROLE_LATENCY; role <= FC_ROLE_LENGTH; role++) {
             double value = edge->value[role];
-            if (isnan(value) || edge->converted >> role & 1)
+            if (isnan(value) || is_converted(edge, role))
                 continue;
             struct unitless_stats *stats = &all_stats[edge->attribute[role]];
             stats->min = stats->count == 0 || value < stats->min ? value : stats->min;
@@ -154,7 +166,7 @@ static void convert(struct fc_builder *builder, struct fc_raw_edge *edge, enum f
     static const double max[] = {FC_TOPOLOGY_LATENCY_MAX_US, FC_FASTEST_BPS, 4e9}; /* by role */
     const struct fc_attribute *attribute = &builder->attributes[edge->attribute[role]];
     double given = edge->value[role];
-    double value = edge->converted >> role & 1 ? given : given * attribute->unit;
+    double value = is_converted(edge, role) ? given : given * attribute->unit;
     edge->value[role] = attribute->round_trip ? value / 2 : value;
     if (edge->value[role] >= 0 && edge->value[role] <= max[role])
         return;

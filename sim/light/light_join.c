@@ -30,7 +30,7 @@ void fc_light_bootstrap(struct fc_light *light, uint32_t node, const uint32_t *p
 uint32_t fc_light_contacts(const struct fc_light *light, uint32_t node, const uint32_t **peers)
 {
     if (!light->join || !light->join->members[node].peers)
-        return **peers != FC_LIGHT_NONE;
+        return **peers == FC_LIGHT_NONE ? 0 : 1;
     *peers = light->join->members[node].peers;
     return light->join->members[node].peer_count;
 }

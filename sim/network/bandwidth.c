@@ -84,7 +84,8 @@ uint64_t fc_network_ready_us(const struct fc_network *network, uint32_t from, ui
     const struct fc_network_node *node = &network->nodes[from];
     uint64_t ready_ns = node->line_free_ns;
     if (network->wires && link != 0) {
-        int end = network->links[link - 1].end[0].node == from;
+        /* `link` is a handle: the index plus 1. `end` is the receiver's. */
+        int end = network->links[link - 1].end[0].node == from ? 1 : 0;
         uint64_t free_ns = network->wires[link - 1].free_ns[end];
         uint64_t uplink_ns = transmission_ns(wire_bytes, node->up_bps);
         if (free_ns > ready_ns + uplink_ns)

@@ -24,7 +24,10 @@ double fc_sample_log(double x)
 /* With x = n ln 2 + r, e^x = 2^n e^r, and the Taylor series of e^r converges fast. */
 double fc_sample_exp(double x)
 {
-    x = x < -700 ? -700 : x > 700 ? 700 : x;
+    if (x < -700)
+        x = -700;
+    else if (x > 700)
+        x = 700;
     double n = floor(x / LN_2 + 0.5), rest = x - n * LN_2, sum = 1;
     for (int k = 14; k >= 1; k--)
         sum = 1 + sum * rest / k;
@@ -85,7 +88,9 @@ double fc_sample_weibull(struct fc_rng *rng, double shape)
 uint64_t fc_sample_scale(double variate, uint64_t mean, uint64_t max)
 {
     double value = variate * (double)mean + 0.5;
-    return value < 1 ? 0 : value >= (double)max ? max : (uint64_t)value;
+    if (value < 1)
+        return 0;
+    return value >= (double)max ? max : (uint64_t)value;
 }
 
 uint64_t fc_sample_keyed(uint64_t seed, uint64_t key, uint64_t min, uint64_t max)

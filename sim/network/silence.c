@@ -151,7 +151,10 @@ void fc_network_freeze(struct fc_network *network, uint32_t index, bool frozen)
     if (!node->up || node->frozen == frozen)
         return;
     node->frozen = frozen;
-    network->frozen_count += frozen ? 1 : UINT32_MAX;
+    if (frozen)
+        network->frozen_count++;
+    else
+        network->frozen_count--;
     fc_network_review(network, index, true);
     if (!frozen)
         fc_network_timer(network, index, network->now_us);
