@@ -10,7 +10,7 @@ static const struct {
 } problems[] = {FC_ATTESTATION_PROBLEM_TABLE(PROBLEM)};
 #undef PROBLEM
 
-enum { FIELDS = 14 };
+enum { PACKED_FIELDS = 14 };
 
 const char *fc_attestation_problem_name(enum fc_attestation_problem problem)
 {
@@ -23,13 +23,14 @@ const char *fc_attestation_kind_name(enum fc_attestation_kind kind)
     return names[kind];
 }
 
-enum fc_attestation_state fc_attestation_state(const struct fc_attestation *one, uint64_t now_ms)
+enum fc_attestation_state fc_attestation_state(const struct fc_attestation *attestation,
+                                               uint64_t now_ms)
 {
-    if (one->problem != FC_PROBLEM_NONE)
-        return problems[one->problem].ends ? FC_ATTESTATION_ENDED : FC_ATTESTATION_INVALID;
-    if (one->until_ms > 0 && now_ms >= one->until_ms)
+    if (attestation->problem != FC_PROBLEM_NONE)
+        return problems[attestation->problem].ends ? FC_ATTESTATION_ENDED : FC_ATTESTATION_INVALID;
+    if (attestation->until_ms > 0 && now_ms >= attestation->until_ms)
         return FC_ATTESTATION_EXPIRED;
-    return now_ms < one->from_ms ? FC_ATTESTATION_NOT_YET : FC_ATTESTATION_CURRENT;
+    return now_ms < attestation->from_ms ? FC_ATTESTATION_NOT_YET : FC_ATTESTATION_CURRENT;
 }
 
 const char *fc_attestation_state_name(enum fc_attestation_state state)
@@ -43,23 +44,23 @@ static void pack_text(struct fc_buf *out, const char *text)
     fc_pack_bin(out, fc_span_str(text ? text : ""));
 }
 
-void fc_attestation_pack(const struct fc_attestation *one, struct fc_buf *out)
+void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf *out)
 {
-    fc_pack_array(out, FIELDS);
-    fc_pack_uint(out, one->kind);
-    fc_pack_uint(out, one->problem);
-    pack_text(out, one->detail);
-    pack_text(out, one->scheme ? one->scheme->code : NULL);
-    pack_text(out, one->issuer);
-    pack_text(out, one->issuer_name);
-    fc_pack_uint(out, one->from_ms);
-    fc_pack_uint(out, one->until_ms);
-    fc_pack_uint(out, one->list_ms);
-    pack_text(out, one->service);
-    pack_text(out, one->scope);
-    fc_pack_uint(out, one->edited);
-    fc_pack_bin(out, fc_span(one->participant.b, sizeof one->participant.b));
-    pack_text(out, one->key);
+    fc_pack_array(out, PACKED_FIELDS);
+    fc_pack_uint(out, attestation->kind);
+    fc_pack_uint(out, attestation->problem);
+    pack_text(out, attestation->detail);
+    pack_text(out, attestation->scheme ? attestation->scheme->code : NULL);
+    pack_text(out, attestation->issuer);
+    pack_text(out, attestation->issuer_name);
+    fc_pack_uint(out, attestation->from_ms);
+    fc_pack_uint(out, attestation->until_ms);
+    fc_pack_uint(out, attestation->list_ms);
+    pack_text(out, attestation->service);
+    pack_text(out, attestation->scope);
+    fc_pack_uint(out, attestation->edited);
+    fc_pack_bin(out, fc_span(attestation->participant.b, sizeof attestation->participant.b));
+    pack_text(out, attestation->key);
 }
 
 static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
@@ -71,9 +72,10 @@ static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
     return copy;
 }
 
-static void unpack_one(struct fc_unpack *in, struct fc_arena *arena, struct fc_attestation *out)
+static void unpack_attestation(struct fc_unpack *in, struct fc_arena *arena,
+                               struct fc_attestation *out)
 {
-    fc_unpack_array(in, FIELDS, FIELDS);
+    fc_unpack_array(in, PACKED_FIELDS, PACKED_FIELDS);
     out->kind = (enum fc_attestation_kind)fc_unpack_uint(in, FC_ATTESTATION_PROVIDER);
     out->problem = (enum fc_attestation_problem)fc_unpack_uint(in, FC_ATTESTATION_PROBLEMS - 1);
     out->detail = unpack_text(in, arena);
@@ -107,7 +109,7 @@ enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
         return FC_E_NOMEM;
     fc_unpack_init(&in, bytes);
     for (uint32_t i = 0; i < count; i++)
-        unpack_one(&in, arena, &items[i]);
+        unpack_attestation(&in, arena, &items[i]);
     if (in.err != FC_OK)
         return in.err == FC_E_NOMEM ? FC_E_NOMEM : FC_E_FORMAT;
     *out = (struct fc_attestations){items, count};

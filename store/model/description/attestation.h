@@ -11,8 +11,9 @@
  * document, so no source can set this one. */
 #define FC_REGISTER_MEDIA_TYPE "application/vnd.fedcat.register+json"
 
-/* Why an attestation does not count at any time: X(id, name in the API, whether it once did). A
- * problem's position is stored, and sent over the control socket, so new ones go at the end. */
+/* The reasons why an attestation does not count, whatever its dates: X(id, name in the API, ends).
+ * `ends` is true if the problem ends an attestation that was once valid. A problem's position is
+ * stored, and sent over the control socket, so new ones go at the end. */
 #define FC_ATTESTATION_PROBLEM_TABLE(X)                                                            \
     X(NONE, NULL, false)                                                                           \
     X(REVOKED, "revoked", true)                                                                    \
@@ -36,27 +37,29 @@ enum fc_attestation_problem {
 #undef FC_PROBLEM_ID
 };
 enum { FC_ATTESTATION_PROBLEMS = FC_PROBLEM_ISSUER_UNKNOWN + 1 };
-const char *fc_attestation_problem_name(enum fc_attestation_problem problem); /* NULL for none */
+/* Returns NULL for FC_PROBLEM_NONE. */
+const char *fc_attestation_problem_name(enum fc_attestation_problem problem);
 
 enum fc_attestation_kind {
     FC_ATTESTATION_LABEL,    /* a signed credential, bound to the offer's text */
     FC_ATTESTATION_REGISTER, /* a row of a register that names the offer */
-    FC_ATTESTATION_PROVIDER, /* one that names only its provider */
+    FC_ATTESTATION_PROVIDER, /* a row that names only the offer's provider */
 };
 const char *fc_attestation_kind_name(enum fc_attestation_kind kind);
 
-struct fc_attestation { /* texts are NUL-terminated, and NULL if they are not stated */
+/* The texts are borrowed, NUL-terminated, and NULL if they are not stated. */
+struct fc_attestation {
     enum fc_attestation_kind kind;
     enum fc_attestation_problem problem;
-    const char *detail;           /* the unlisted entry, or the status list */
+    const char *detail; /* the unlisted entry or the status list that `problem` is about */
     const struct fc_code *scheme; /* NULL only with a problem */
     const char *issuer;           /* its DID or participant id */
     const char *issuer_name;      /* as the governors give it */
-    uint64_t from_ms, until_ms;   /* valid from, and before; 0: open */
+    uint64_t from_ms, until_ms;   /* validity, excluding `until_ms`; 0 means no bound */
     uint64_t list_ms;             /* the date of the status list that was consulted; or 0 */
     const char *service, *scope;  /* a register's own name for the service, and what it covers */
     bool edited;                  /* the offer has changed since a register listed it */
-    struct fc_hash participant;   /* whose entry has the label or the row */
+    struct fc_hash participant;   /* with `key`, identifies the entry that has the label or row */
     const char *key;
 };
 struct fc_attestations {
@@ -68,15 +71,17 @@ enum fc_attestation_state {
     FC_ATTESTATION_CURRENT,
     FC_ATTESTATION_NOT_YET,
     FC_ATTESTATION_EXPIRED,
-    FC_ATTESTATION_ENDED,   /* by one of the problems that end it */
-    FC_ATTESTATION_INVALID, /* by any other */
+    FC_ATTESTATION_ENDED,   /* it has a problem that `ends` it */
+    FC_ATTESTATION_INVALID, /* it has any other problem */
 };
-enum fc_attestation_state fc_attestation_state(const struct fc_attestation *one, uint64_t now_ms);
-const char *fc_attestation_state_name(enum fc_attestation_state state); /* in the API */
+enum fc_attestation_state fc_attestation_state(const struct fc_attestation *attestation,
+                                               uint64_t now_ms);
+/* Returns the name that the API uses. */
+const char *fc_attestation_state_name(enum fc_attestation_state state);
 
-/* Appends one. A list of them is stored as one after another. */
-void fc_attestation_pack(const struct fc_attestation *one, struct fc_buf *out);
-/* The result lives in the arena. FC_E_FORMAT, FC_E_NOMEM. */
+/* Appends the attestation as a MessagePack array. A list is stored as such arrays in a row. */
+void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf *out);
+/* Reads such a list into the arena. Fails with FC_E_FORMAT or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
                                                struct fc_attestations *out);
 

@@ -4,28 +4,31 @@
 
 #include "store/util/quick_hash.h"
 
-/* Each kind of name is followed by the same without an IRI, and CODE by the other code lists. */
+/* The kinds of slot. PROPERTY + 1 and CLASS + 1 are for names without an IRI. The kind for a code
+ * list is CODE + its enum fc_code_list. */
 enum { PROPERTY = 1, CLASS = 3, CODE = 5 };
 
-/* The slot for a text; NULL: it cannot be cached. Unless `*known`, the caller sets its result. */
+/* Returns the slot for a text, or NULL if it cannot be cached. On a miss, the caller must store the
+ * result in the slot. */
 static inline struct fc_desc_cache_slot *find_slot(struct fc_desc_cache *cache, unsigned kind,
-                                                   struct fc_span text, bool *known)
+                                                   struct fc_span text, bool *is_hit)
 {
-    *known = false;
+    *is_hit = false;
     if (!cache || text.len == 0 || text.len > FC_DESC_CACHE_TEXT_BYTES)
         return NULL;
-    /* IRIs differ most at their ends. Two texts with one hash share a pair of slots. */
+    /* IRIs differ most at their ends, so only the end is hashed. A hash selects a pair of slots. */
     const size_t tail = text.len < 16 ? text.len : 16;
     const uint64_t hash =
         fc_quick_hash(kind + (text.len << 8), fc_span(text.data + text.len - tail, tail));
     struct fc_desc_cache_slot *slot = &cache->slots[hash % (FC_DESC_CACHE_SLOTS / 2) * 2];
     for (size_t i = 0; i < 2; i++) {
         if (slot[i].kind == kind && fc_span_eq(fc_span(slot[i].text, slot[i].len), text)) {
-            *known = true;
+            *is_hit = true;
             return &slot[i];
         }
     }
-    slot[1] = slot[0];
+
+    slot[1] = slot[0]; /* evicts the older of the pair */
     slot->kind = (uint8_t)kind;
     slot->len = (uint8_t)text.len;
     memcpy(slot->text, text.data, text.len);
@@ -33,27 +36,27 @@ static inline struct fc_desc_cache_slot *find_slot(struct fc_desc_cache *cache, 
 }
 
 static struct fc_desc_cache_slot *find_name(struct fc_desc_cache *cache, unsigned kind,
-                                            const struct fc_stmt_name *name, bool *known)
+                                            const struct fc_stmt_name *name, bool *is_hit)
 {
     return find_slot(cache, name->iri ? kind : kind + 1,
-                     fc_span_str(name->iri ? name->iri : name->local), known);
+                     fc_span_str(name->iri ? name->iri : name->local), is_hit);
 }
 
 struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
                                                   const struct fc_stmt_name *name)
 {
-    bool known;
-    struct fc_desc_cache_slot *slot = find_name(cache, PROPERTY, name, &known);
-    if (slot && !known)
+    bool is_hit;
+    struct fc_desc_cache_slot *slot = find_name(cache, PROPERTY, name, &is_hit);
+    if (slot && !is_hit)
         slot->property = fc_vocabulary_property(name);
     return slot ? slot->property : fc_vocabulary_property(name);
 }
 
 enum fc_term_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
 {
-    bool known;
-    struct fc_desc_cache_slot *slot = find_name(cache, CLASS, name, &known);
-    if (slot && !known)
+    bool is_hit;
+    struct fc_desc_cache_slot *slot = find_name(cache, CLASS, name, &is_hit);
+    if (slot && !is_hit)
         slot->class = fc_vocabulary_class(name);
     return slot ? slot->class : fc_vocabulary_class(name);
 }
@@ -61,9 +64,9 @@ enum fc_term_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct
 const struct fc_code *fc_desc_cache_code(struct fc_desc_cache *cache, enum fc_code_list list,
                                          struct fc_span text)
 {
-    bool known;
-    struct fc_desc_cache_slot *slot = find_slot(cache, CODE + (unsigned)list, text, &known);
-    if (slot && !known)
+    bool is_hit;
+    struct fc_desc_cache_slot *slot = find_slot(cache, CODE + (unsigned)list, text, &is_hit);
+    if (slot && !is_hit)
         slot->code = fc_code_find(list, text);
     return slot ? slot->code : fc_code_find(list, text);
 }

@@ -9,19 +9,22 @@
 
 enum { FC_DESC_CACHE_SLOTS = 512, FC_DESC_CACHE_TEXT_BYTES = 118 };
 
-struct fc_desc_cache { /* all zero is empty */
+/* Initialise it with zeros. It needs no cleanup. */
+struct fc_desc_cache {
     struct fc_desc_cache_slot {
         union {
             struct fc_property_meaning property;
             enum fc_term_class class;
             const struct fc_code *code;
         };
-        uint8_t kind, len; /* kind 0: the slot is free */
+        /* `kind` says which lookup the slot answers, and is 0 if it is free. `len` is that of
+         * `text`. */
+        uint8_t kind, len;
         char text[FC_DESC_CACHE_TEXT_BYTES];
     } slots[FC_DESC_CACHE_SLOTS];
 };
 
-/* As fc_vocabulary_property, fc_vocabulary_class and fc_code_find. */
+/* Cached versions of fc_vocabulary_property, fc_vocabulary_class and fc_code_find. */
 struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
                                                   const struct fc_stmt_name *name);
 enum fc_term_class fc_desc_cache_class(struct fc_desc_cache *cache,

@@ -25,17 +25,20 @@ static void add_value(struct fc_describer *d, struct fc_desc_list *categories,
         add_category(d, categories, value->labels.items[i].text);
 }
 
-/* Its classes count, its stated categories, and those of its themes that are exactly a category. */
+/* Categories come from a service's classes, from the categories that it states, and from those of
+ * its themes that are exactly a category. */
 void fc_describe_categories(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
     struct fc_desc_list categories = {0};
     if (strcmp(about->kind, "service") != 0)
         return;
+
     for (uint32_t i = 0; i < d->main->source->type_count; i++)
         add_category(d, &categories, d->main->source->types[i].local);
     for (uint32_t i = 0; about->credential && i < about->credential->type_count; i++)
-        add_category(d, &categories, about->credential->types[i].local); /* as in Loire */
+        add_category(d, &categories, about->credential->types[i].local); /* as in Gaia-X Loire */
+
     struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_CATEGORY);
     for (uint32_t i = 0; i < stated.count; i++) {
         struct fc_desc_value value;
@@ -43,6 +46,7 @@ void fc_describe_categories(struct fc_describer *d)
             add_value(d, &categories, &value);
         stated.items[i].taken = false; /* its own words are searched too */
     }
+
     for (uint32_t i = 0; i < about->themes.count; i++)
         add_value(d, &categories, &about->themes.items[i]);
     about->categories = fc_desc_values_of(d, &categories);

@@ -6,9 +6,9 @@
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
-struct found {
+struct claims {
     struct fc_desc_list names;        /* struct fc_desc_value, as the document gives them */
-    struct fc_desc_list certificates; /* one name may list several */
+    struct fc_desc_list certificates; /* struct fc_desc_certificate; one name may list several */
 };
 
 static const struct fc_code *find_scheme(struct fc_describer *d, struct fc_span text)
@@ -37,60 +37,67 @@ static const struct fc_code *scheme_of(struct fc_describer *d, const struct fc_d
     return scheme ? scheme : find_scheme(d, fc_span_str(fc_iri_local(name->iri)));
 }
 
-static void append(struct fc_describer *d, struct found *found, struct fc_desc_certificate one)
+static void append_certificate(struct fc_describer *d, struct claims *claims,
+                               struct fc_desc_certificate certificate)
 {
-    if (!fc_desc_day(one.valid_from, false, &one.first_day))
-        one.first_day = INT32_MIN;
-    if (!fc_desc_day(one.valid_until, true, &one.last_day))
-        one.last_day = INT32_MAX;
-    fc_desc_append(d, &found->certificates, &one, sizeof one);
+    if (!fc_desc_day(certificate.valid_from, false, &certificate.first_day))
+        certificate.first_day = INT32_MIN;
+    if (!fc_desc_day(certificate.valid_until, true, &certificate.last_day))
+        certificate.last_day = INT32_MAX;
+    fc_desc_append(d, &claims->certificates, &certificate, sizeof certificate);
 }
 
-/* The length of the first item of "A, B and C", and of the separator after it. */
-static size_t item_length(const char *text, size_t *separator)
+/* Returns the length of the first item of "A, B and C". Sets `*separator_len` to the length of the
+ * separator after it. */
+static size_t item_length(const char *text, size_t *separator_len)
 {
     size_t len = 0;
     for (; text[len]; len++) {
         const bool slash = text[len] == '/' && strncmp(text + len, "/IEC", 4) != 0;
-        *separator = strncmp(text + len, " and ", 5) == 0 ? 5 : 1;
-        if (slash || *separator > 1 || strchr(",;&+", text[len]))
+        *separator_len = strncmp(text + len, " and ", 5) == 0 ? 5 : 1;
+        if (slash || *separator_len > 1 || strchr(",;&+", text[len]))
             return len;
     }
-    *separator = 0;
+    *separator_len = 0;
     return len;
 }
 
-/* Adds each scheme of "ISO 27001, 27017 and 27018". False, with nothing added, unless every item is
- * a scheme: another one could be "in progress". */
-static bool add_listed(struct fc_describer *d, struct found *found, struct fc_desc_certificate one)
+/* Adds each scheme of a name such as "ISO 27001, 27017 and 27018". Adds nothing and returns false
+ * unless every item is a scheme, because any other item could be "in progress". */
+static bool add_scheme_list(struct fc_describer *d, struct claims *claims,
+                            struct fc_desc_certificate certificate)
 {
-    const uint32_t before = found->certificates.count;
-    const char *text = one.name.labels.count > 0 ? one.name.labels.items[0].text : "";
-    for (size_t len, separator; *text; text += len + separator) {
-        len = item_length(text, &separator);
+    const uint32_t count_before = claims->certificates.count;
+    const char *text =
+        certificate.name.labels.count > 0 ? certificate.name.labels.items[0].text : "";
+    for (size_t len, separator_len; *text; text += len + separator_len) {
+        len = item_length(text, &separator_len);
         const struct fc_span item = fc_ascii_trim(fc_span(text, len));
         if (item.len == 0)
             continue;
-        one.scheme = find_scheme(d, item);
-        if (!one.scheme || d->budget-- <= 0) {
-            found->certificates.count = before;
+        certificate.scheme = find_scheme(d, item);
+        if (!certificate.scheme || d->budget-- <= 0) {
+            claims->certificates.count = count_before;
             return false;
         }
-        one.name = value_named(d, one.scheme->name);
-        append(d, found, one);
+        certificate.name = value_named(d, certificate.scheme->name);
+        append_certificate(d, claims, certificate);
     }
-    return found->certificates.count > before;
+    return claims->certificates.count > count_before;
 }
 
-static void add(struct fc_describer *d, struct found *found, struct fc_desc_certificate one)
+/* Adds the certificate, or one for each scheme if its name lists several. Skips it if it is
+ * unnamed. */
+static void add_claim(struct fc_describer *d, struct claims *claims,
+                      struct fc_desc_certificate certificate)
 {
-    if (!one.name.iri && one.name.labels.count == 0)
+    if (!certificate.name.iri && certificate.name.labels.count == 0)
         return;
-    fc_desc_append(d, &found->names, &one.name, sizeof one.name);
-    if (!one.scheme)
-        one.scheme = scheme_of(d, &one.name);
-    if (one.scheme || !add_listed(d, found, one))
-        append(d, found, one);
+    fc_desc_append(d, &claims->names, &certificate.name, sizeof certificate.name);
+    if (!certificate.scheme)
+        certificate.scheme = scheme_of(d, &certificate.name);
+    if (certificate.scheme || !add_scheme_list(d, claims, certificate))
+        append_certificate(d, claims, certificate);
 }
 
 static const char *auditor_of(struct fc_describer *d, const struct fc_desc_node *node)
@@ -134,38 +141,39 @@ static void read_dates(struct fc_describer *d, const struct fc_desc_node *node,
         out->valid_until = fc_desc_read_date(d, period, FC_PROP_END, true);
 }
 
-static void add_stated(struct fc_describer *d, struct found *found, struct fc_desc_object *object)
+static void add_stated(struct fc_describer *d, struct claims *claims, struct fc_desc_object *object)
 {
     const struct fc_desc_node *node = fc_desc_node_of(d, object);
-    struct fc_desc_certificate one = {0};
-    if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &one.name))
+    struct fc_desc_certificate certificate = {0};
+    if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &certificate.name))
         return;
     if (node && node != d->main) {
-        one.url = fc_desc_first(d, node, FC_PROP_URL);
-        one.auditor = auditor_of(d, node);
-        one.inactive = is_inactive(d, node);
-        read_dates(d, node, &one);
+        certificate.url = fc_desc_first(d, node, FC_PROP_URL);
+        certificate.auditor = auditor_of(d, node);
+        certificate.inactive = is_inactive(d, node);
+        read_dates(d, node, &certificate);
     }
-    if (!fc_desc_is_web(one.url))
-        one.url = fc_desc_is_web(one.name.iri) ? one.name.iri : NULL;
-    add(d, found, one);
+    if (!fc_desc_is_web(certificate.url))
+        certificate.url = fc_desc_is_web(certificate.name.iri) ? certificate.name.iri : NULL;
+    add_claim(d, claims, certificate);
 }
 
 /* Gaia-X writes a level as "L2". */
-static void add_level(struct fc_describer *d, struct found *found, struct fc_desc_object *object)
+static void add_label_level(struct fc_describer *d, struct claims *claims,
+                            struct fc_desc_object *object)
 {
-    struct fc_desc_certificate one = {0};
+    struct fc_desc_certificate certificate = {0};
     const char *level = fc_desc_scalar(d, object);
     const char *name = level ? fc_desc_printf(d, "Gaia-X Label Level %.40s", level) : NULL;
-    if (name && fc_desc_value(d, object, FC_DESC_NO_CODES, &one.name)) {
-        one.scheme = find_scheme(d, fc_span_str(name));
-        add(d, found, one);
+    if (name && fc_desc_value(d, object, FC_DESC_NO_CODES, &certificate.name)) {
+        certificate.scheme = find_scheme(d, fc_span_str(name));
+        add_claim(d, claims, certificate);
     }
 }
 
 /* DOME gives a certificate as a characteristic that is named after the scheme, with the address of
  * its PDF as the value. */
-static void add_characteristic(struct fc_describer *d, struct found *found,
+static void add_characteristic(struct fc_describer *d, struct claims *claims,
                                const struct fc_desc_node *node)
 {
     static const char prefix[] = "Compliance:";
@@ -176,17 +184,17 @@ static void add_characteristic(struct fc_describer *d, struct found *found,
         return;
     if (strncmp(name, prefix, strlen(prefix)) == 0)
         name += strlen(prefix);
-    struct fc_desc_certificate one = {.scheme = find_scheme(d, fc_span_str(name))};
-    const char *value = one.scheme ? fc_desc_scalar(d, values.items) : NULL;
+    struct fc_desc_certificate certificate = {.scheme = find_scheme(d, fc_span_str(name))};
+    const char *value = certificate.scheme ? fc_desc_scalar(d, values.items) : NULL;
     if (!fc_desc_is_web(value) && fc_desc_flag(value) != FC_DESC_YES)
         return;
-    one.name = value_named(d, name);
-    one.url = fc_desc_is_web(value) ? value : NULL;
-    read_dates(d, node, &one);
-    add(d, found, one);
+    certificate.name = value_named(d, name);
+    certificate.url = fc_desc_is_web(value) ? value : NULL;
+    read_dates(d, node, &certificate);
+    add_claim(d, claims, certificate);
 }
 
-static const char *answer_of(struct fc_describer *d, const char *question, const char *suffix)
+static const char *gcloud_answer(struct fc_describer *d, const char *question, const char *suffix)
 {
     char name[64];
     (void)snprintf(name, sizeof name, "%s%s", question, suffix);
@@ -195,7 +203,7 @@ static const char *answer_of(struct fc_describer *d, const char *question, const
 
 /* G-Cloud asks a yes-or-no question for each scheme, and then who issued the certificate and when.
  */
-static void add_answers(struct fc_describer *d, struct found *found)
+static void add_gcloud_answers(struct fc_describer *d, struct claims *claims)
 {
     static const char *const questions[][2] = {
         {"standardsISOIEC27001", "ISO/IEC 27001"},
@@ -206,13 +214,13 @@ static void add_answers(struct fc_describer *d, struct found *found)
         {"standardsCyberEssentialsPlus", "Cyber Essentials Plus"}};
     for (size_t i = 0; i < sizeof questions / sizeof questions[0]; i++) {
         const char *question = questions[i][0];
-        if (fc_desc_flag(answer_of(d, question, "")) != FC_DESC_YES)
+        if (fc_desc_flag(gcloud_answer(d, question, "")) != FC_DESC_YES)
             continue;
-        add(d, found,
-            (struct fc_desc_certificate){.name = value_named(d, questions[i][1]),
-                                         .auditor = answer_of(d, question, "Who"),
-                                         .valid_from =
-                                             fc_desc_iso_date(d, answer_of(d, question, "When"))});
+        add_claim(d, claims,
+                  (struct fc_desc_certificate){
+                      .name = value_named(d, questions[i][1]),
+                      .auditor = gcloud_answer(d, question, "Who"),
+                      .valid_from = fc_desc_iso_date(d, gcloud_answer(d, question, "When"))});
     }
 }
 
@@ -239,26 +247,28 @@ static int compare_certificates(const void *a, const void *b)
 
 void fc_describe_certificates(struct fc_describer *d)
 {
-    struct found found = {0};
+    struct claims claims = {0};
     struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_LABEL_LEVEL);
     for (uint32_t i = 0; i < objects.count; i++)
-        add_level(d, &found, &objects.items[i]);
+        add_label_level(d, &claims, &objects.items[i]);
     objects = fc_desc_all(d, d->main, FC_PROP_CERTIFICATION);
     for (uint32_t i = 0; i < objects.count; i++)
-        add_stated(d, &found, &objects.items[i]);
+        add_stated(d, &claims, &objects.items[i]);
     objects = fc_desc_all(d, d->main, FC_PROP_CHARACTERISTIC);
     for (uint32_t i = 0; i < objects.count; i++)
-        add_characteristic(d, &found, fc_desc_node_of(d, &objects.items[i]));
+        add_characteristic(d, &claims, fc_desc_node_of(d, &objects.items[i]));
     if (fc_desc_has(d->main, FC_PROP_CERTIFIED_FLAG))
-        add_answers(d, &found);
+        add_gcloud_answers(d, &claims);
+
     if (fc_stmt_has_type_named(d->main->source, "Certification") && is_inactive(d, d->main))
         d->about->lifecycle = fc_code_find(FC_CODES_LIFECYCLE, fc_span_str("withdrawn"));
     if (d->failed)
         return;
-    fc_desc_unique(d, &found.names, sizeof(struct fc_desc_value), compare_names);
-    fc_desc_unique(d, &found.certificates, sizeof(struct fc_desc_certificate),
+
+    fc_desc_unique(d, &claims.names, sizeof(struct fc_desc_value), compare_names);
+    fc_desc_unique(d, &claims.certificates, sizeof(struct fc_desc_certificate),
                    compare_certificates);
-    d->about->certifications = (struct fc_desc_values){found.names.items, found.names.count};
+    d->about->certifications = (struct fc_desc_values){claims.names.items, claims.names.count};
     d->about->certificates =
-        (struct fc_desc_certificates){found.certificates.items, found.certificates.count};
+        (struct fc_desc_certificates){claims.certificates.items, claims.certificates.count};
 }

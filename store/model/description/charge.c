@@ -9,18 +9,20 @@
 
 enum { AMOUNT_LEVELS = 2, UNIT_BYTES = 64, PERIODS_MAX = 9999 };
 
-static const struct fc_code *find_term(struct fc_span text)
+static const struct fc_code *find_price_term(struct fc_span text)
 {
     return fc_code_find(FC_CODES_PRICE_TERM, text);
 }
 
-static bool is_kind(const struct fc_code *term, const char *kind)
+/* The families in lists/price_terms.txt are "period", "measure", "item" and "type". `term` may be
+ * NULL. */
+static bool is_in_family(const struct fc_code *term, const char *family)
 {
-    return term && term->family && strcmp(term->family, kind) == 0;
+    return term && term->family && strcmp(term->family, family) == 0;
 }
 
-/* -- units ------------------------------------------------------------------------------------- */
-
+/* What a price is charged for. In "per user per 3 months", `counted` is "user", `period` is "month"
+ * and `periods` is 3. */
 struct unit {
     struct fc_span counted;     /* the text without its period */
     const struct fc_code *term; /* what `counted` is; may be NULL */
@@ -44,14 +46,15 @@ static struct fc_span take_last_word(struct fc_span *text)
     return end > 0 ? fc_span(text->data + text->len, end - text->len) : *text;
 }
 
-static uint32_t count_of(struct fc_span text)
+/* Returns 0 if the text is not a number from 1 to PERIODS_MAX. */
+static uint32_t parse_period_count(struct fc_span text)
 {
     double number;
     const bool valid = fc_decimal_read(text, &number) && number >= 1 && number <= PERIODS_MAX;
     return valid ? (uint32_t)number : 0;
 }
 
-/* An ISO 8601 duration of one part: "P3M", "PT1H". */
+/* Reads an ISO 8601 duration of one part, such as "P3M" or "PT1H", in either case. */
 static bool read_duration(struct fc_span text, struct unit *out)
 {
     static const char *const periods[] = {"year", "month", "week", "day", "hour"};
@@ -60,7 +63,8 @@ static bool read_duration(struct fc_span text, struct unit *out)
     const bool is_time = (text.data[1] | 0x20) == 't';
     const char *letters = "ymwdh";
     const char *letter = strchr(letters, text.data[text.len - 1] | 0x20);
-    const uint32_t count = count_of(fc_span(text.data + 1 + is_time, text.len - 2 - is_time));
+    const uint32_t count =
+        parse_period_count(fc_span(text.data + 1 + is_time, text.len - 2 - is_time));
     if (!letter || count == 0 || is_time != (*letter == 'h'))
         return false;
     *out = (struct unit){.period = periods[letter - letters], .periods = count};
@@ -77,6 +81,7 @@ static bool is_preposition(struct fc_span word)
     return false;
 }
 
+/* Trims separators and one preposition from each end: "per user per" becomes "user". */
 static struct fc_span without_prepositions(struct fc_span text)
 {
     struct fc_span rest = text;
@@ -90,37 +95,41 @@ static struct fc_span without_prepositions(struct fc_span text)
     return is_preposition(fc_span_take(&rest, ' ')) ? rest : text;
 }
 
-/* "month", "GB-month", "per user per 3 months", "1000 requests". A period comes last. */
+/* Parses a unit such as "month", "GB-month", "per user per 3 months" or "1000 requests". The
+ * period, if any, must come last. */
 static struct unit read_unit(struct fc_span text)
 {
     struct unit unit = {0};
-    const struct fc_code *whole = find_term(text);
+    const struct fc_code *whole_term = find_price_term(text);
     if (read_duration(text, &unit))
         return unit;
-    if (is_kind(whole, "period"))
-        return (struct unit){.period = whole->code, .periods = 1};
-    if (is_kind(whole, "type"))
-        return (struct unit){.counted = text, .term = whole};
+    if (is_in_family(whole_term, "period"))
+        return (struct unit){.period = whole_term->code, .periods = 1};
+    if (is_in_family(whole_term, "type"))
+        return (struct unit){.counted = text, .term = whole_term};
+
     struct fc_span rest = text;
-    const struct fc_code *last = find_term(take_last_word(&rest));
-    if (is_kind(last, "period")) {
+    const struct fc_code *last = find_price_term(take_last_word(&rest));
+    if (is_in_family(last, "period")) {
         text = rest;
-        unit = (struct unit){.period = last->code, .periods = count_of(take_last_word(&rest))};
+        unit = (struct unit){.period = last->code,
+                             .periods = parse_period_count(take_last_word(&rest))};
         if (unit.periods > 0)
             text = rest;
         else
             unit.periods = 1;
     }
     unit.counted = without_prepositions(text);
-    unit.term = find_term(unit.counted);
+    unit.term = find_price_term(unit.counted);
     return unit;
 }
 
+/* Maps a unit to one of the few in which prices are compared. */
 static enum fc_price_unit comparable_unit(const struct unit *unit)
 {
-    const bool is_plain = unit->counted.len == 0 || is_kind(unit->term, "item");
+    const bool is_plain = unit->counted.len == 0 || is_in_family(unit->term, "item");
     if (!unit->period)
-        return is_plain || is_kind(unit->term, "type") ? FC_PER_NOTHING : FC_PER_OTHER;
+        return is_plain || is_in_family(unit->term, "type") ? FC_PER_NOTHING : FC_PER_OTHER;
     if (unit->periods != 1)
         return FC_PER_OTHER;
     const bool is_monthly = strcmp(unit->period, "month") == 0;
@@ -141,9 +150,8 @@ enum fc_price_unit fc_price_unit_find(struct fc_span text)
     return comparable_unit(&unit);
 }
 
-/* -- reading ----------------------------------------------------------------------------------- */
-
-/* A text, or a quantity such as {"amount": 100, "units": "GB"}. */
+/* Returns the property's text. A quantity such as {"amount": 100, "units": "GB"} becomes "100
+ * GB". */
 static const char *quantity_of(struct fc_describer *d, const struct fc_desc_node *node,
                                enum fc_property property)
 {
@@ -168,10 +176,15 @@ static const char *written_unit_of(struct fc_describer *d, const struct fc_desc_
     const char *quantity = quantity_of(d, node, FC_PROP_PRICE_QUANTITY);
     const char *period = quantity_of(d, node, FC_PROP_PRICE_PERIOD);
     const char *periods = fc_desc_first(d, node, FC_PROP_PRICE_PERIODS);
-    if (period && count_of(fc_span_str(period)) > 0) /* the length of a contract, in `unit` */
+
+    if (period &&
+        parse_period_count(fc_span_str(period)) > 0) /* the length of a contract, in `unit` */
         period = NULL;
-    if (period && periods && count_of(fc_span_str(periods)) > 1)
+    if (period && periods && parse_period_count(fc_span_str(periods)) > 1)
         period = fc_desc_printf(d, "%s %.*s", periods, UNIT_BYTES, period);
+
+    /* The quantity supplies whichever of unit and period is missing. If `unit` is really a period
+     * and the quantity is not, the quantity is the unit. */
     if (unit && quantity && read_unit(fc_span_str(unit)).period &&
         !read_unit(fc_span_str(quantity)).period) {
         period = unit;
@@ -181,6 +194,7 @@ static const char *written_unit_of(struct fc_describer *d, const struct fc_desc_
     } else if (!period && quantity && read_unit(fc_span_str(quantity)).period) {
         period = quantity;
     }
+
     if (!unit || !period)
         return unit ? unit : period;
     if (read_unit(fc_span_str(unit)).period)
@@ -227,7 +241,7 @@ struct fc_desc_charge fc_desc_read_charge(struct fc_describer *d, const struct f
     struct fc_desc_charge charge = {0};
     read_amount(d, node, AMOUNT_LEVELS, &charge);
     const char *type = fc_desc_first(d, node, FC_PROP_PRICE_TYPE);
-    const struct fc_code *term = type ? find_term(fc_span_str(type)) : NULL;
+    const struct fc_code *term = type ? find_price_term(fc_span_str(type)) : NULL;
     const struct fc_desc_charge own = {.currency = fc_desc_first(d, node, FC_PROP_CURRENCY),
                                        .written_unit = written_unit_of(d, node),
                                        .type = type_of(term)};
@@ -249,9 +263,8 @@ void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_
         charge->type = from->type;
 }
 
-/* -- completing -------------------------------------------------------------------------------- */
-
-/* "2.40", or "2,40" unless its comma could separate thousands. */
+/* Reads a non-negative number such as "2.40", or "2,40" unless its comma could separate
+ * thousands. */
 static bool read_number(const char *text, double *value)
 {
     char copy[32];
@@ -276,9 +289,9 @@ static const char *currency_code(const char *text)
 
 static enum fc_charge_type implied_type(const struct unit *unit)
 {
-    if (is_kind(unit->term, "type"))
+    if (is_in_family(unit->term, "type"))
         return type_of(unit->term);
-    if (unit->counted.len > 0 && !is_kind(unit->term, "item"))
+    if (unit->counted.len > 0 && !is_in_family(unit->term, "item"))
         return FC_CHARGE_USAGE;
     return unit->period ? FC_CHARGE_RECURRING : FC_CHARGE_UNSTATED;
 }
@@ -292,15 +305,16 @@ void fc_desc_charge_complete(struct fc_describer *d, struct fc_desc_charge *char
     if (!charge->is_number) {
         charge->value = 0;
         charge->on_request =
-            charge->amount && is_on_request(find_term(fc_span_str(charge->amount)));
+            charge->amount && is_on_request(find_price_term(fc_span_str(charge->amount)));
     }
+
     if (charge->type == FC_CHARGE_UNSTATED)
         charge->type = implied_type(&unit);
     charge->period = unit.period;
     charge->periods = unit.periods;
     charge->per = comparable_unit(&unit);
-    if (is_kind(unit.term, "measure") || (unit.term && strcmp(unit.term->code, "user") == 0))
+    if (is_in_family(unit.term, "measure") || (unit.term && strcmp(unit.term->code, "user") == 0))
         charge->unit = unit.term->code;
-    else if (unit.counted.len > 0 && !is_kind(unit.term, "type"))
+    else if (unit.counted.len > 0 && !is_in_family(unit.term, "type"))
         charge->unit = fc_desc_copy(d, (const char *)unit.counted.data, unit.counted.len);
 }

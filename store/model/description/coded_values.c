@@ -19,15 +19,15 @@ static struct fc_desc_texts one_label(struct fc_describer *d, const char *text,
 }
 
 /* A node that describes a value may identify it by another IRI, a code or only a text. */
-static void read_inside(struct fc_describer *d, const struct fc_desc_node *node, int list,
-                        struct fc_desc_value *out)
+static void read_value_node(struct fc_describer *d, const struct fc_desc_node *node, int list,
+                            struct fc_desc_value *out)
 {
-    const enum fc_property *inside =
+    const enum fc_property *property =
         FC_PROPS(FC_PROP_URL, FC_PROP_IDENTIFIER, FC_PROP_VALUE, FC_PROP_ALTERNATIVE_TITLE,
                  FC_PROP_AUDIENCE, FC_PROP_CERTIFICATION, FC_PROP_COUNTRY, FC_PROP_LOCALITY);
     out->labels = fc_desc_names(d, node);
-    for (; *inside; inside++) {
-        struct fc_desc_objects objects = fc_desc_best(d, node, *inside);
+    for (; *property; property++) {
+        struct fc_desc_objects objects = fc_desc_best(d, node, *property);
         const char *text = objects.count > 0 ? fc_desc_scalar(d, objects.items) : NULL;
         out->code = out->code ? out->code : find_code(d, list, text);
         if (text && fc_iri_ok(text))
@@ -56,11 +56,13 @@ static const struct fc_code *duration_code(struct fc_describer *d, const struct 
     node = inner.count > 0 && inner.items[0].node ? inner.items[0].node : node;
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
         const char *count = fc_desc_first(d, node, units[i].property);
-        size_t whole = count ? strcspn(count, ".") : 0;
-        if (whole > 0 && count[0] != '0' && count[whole + strspn(count + whole, ".0")] == '\0') {
-            return find_code(
-                d, FC_CODES_FREQUENCY,
-                fc_desc_printf(d, "%s%.*s%s", units[i].before, (int)whole, count, units[i].after));
+        size_t integer_len = count ? strcspn(count, ".") : 0;
+        /* Only a positive whole number will do: "3" or "3.0". */
+        if (integer_len > 0 && count[0] != '0' &&
+            count[integer_len + strspn(count + integer_len, ".0")] == '\0') {
+            return find_code(d, FC_CODES_FREQUENCY,
+                             fc_desc_printf(d, "%s%.*s%s", units[i].before, (int)integer_len, count,
+                                            units[i].after));
         }
     }
     return NULL;
@@ -86,7 +88,7 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
     struct fc_desc_value value = {.iri = fc_desc_iri(d, object)};
     value.code = find_code(d, list, value.iri);
     if (node && node != d->main)
-        read_inside(d, node, list, &value);
+        read_value_node(d, node, list, &value);
     if (!value.code && list == FC_CODES_LICENSE)
         value.code = license_by_type(d, node);
     if (!value.code && list == FC_CODES_FREQUENCY)
@@ -95,6 +97,7 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
         const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
         value.labels = one_label(d, text, object->language);
     }
+
     /* If a licence's IRI and name disagree, it is not taken for open. */
     for (uint32_t i = 0; (!value.code || value.code->open) && i < value.labels.count; i++) {
         const struct fc_code *code = find_code(d, list, value.labels.items[i].text);
@@ -117,17 +120,18 @@ bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int li
                          : 0;
     } else {
         *out = read_value(d, object, node, list);
-        struct fc_desc_value *kept = node ? fc_desc_take(d, sizeof *kept) : NULL;
-        if (kept) {
-            *kept = *out;
-            node->value = kept;
+        struct fc_desc_value *cached = node ? fc_desc_take(d, sizeof *cached) : NULL;
+        if (cached) {
+            *cached = *out;
+            node->value = cached;
             node->value_list = list;
         }
     }
     return out->code || out->iri || out->labels.count > 0;
 }
 
-/* Adds the parts of "CSV, JSON" or "de;en". False, with nothing added, unless each has a code. */
+/* Adds the parts of "CSV, JSON" or "de;en". Adds nothing and returns false unless the text has a
+ * separator and each part has a code. */
 static bool add_parts(struct fc_describer *d, struct fc_desc_list *values, const char *text,
                       int list)
 {
@@ -151,13 +155,13 @@ static bool add_parts(struct fc_describer *d, struct fc_desc_list *values, const
 void fc_desc_add_values(struct fc_describer *d, struct fc_desc_list *values,
                         struct fc_desc_objects objects, int list)
 {
-    bool splits = list == FC_CODES_FORMAT || list == FC_CODES_LANGUAGE;
+    bool may_be_list = list == FC_CODES_FORMAT || list == FC_CODES_LANGUAGE;
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_value value;
-        const char *text = splits ? fc_desc_text(d, &objects.items[i]) : NULL;
+        const char *text = may_be_list ? fc_desc_text(d, &objects.items[i]) : NULL;
         if (!fc_desc_value(d, &objects.items[i], list, &value))
             continue;
-        if (splits && !value.code && value.labels.count > 0)
+        if (may_be_list && !value.code && value.labels.count > 0)
             text = value.labels.items[0].text;
         if (!(text && add_parts(d, values, text, list)))
             fc_desc_append(d, values, &value, sizeof value);
@@ -199,12 +203,13 @@ static void add_preferred(struct fc_describer *d, struct fc_desc_list *values,
                           struct fc_desc_objects objects, int list)
 {
     for (uint32_t i = 0, end = 0; i < objects.count && !has_code(values); i = end) {
-        struct fc_desc_list more = {0};
+        struct fc_desc_list candidates = {0};
         while (end < objects.count && objects.items[end].rank == objects.items[i].rank)
             end++;
-        fc_desc_add_values(d, &more, (struct fc_desc_objects){objects.items + i, end - i}, list);
-        if (values->count == 0 || has_code(&more))
-            *values = more;
+        fc_desc_add_values(d, &candidates, (struct fc_desc_objects){objects.items + i, end - i},
+                           list);
+        if (values->count == 0 || has_code(&candidates))
+            *values = candidates;
     }
 }
 
@@ -223,14 +228,15 @@ static void add_license(struct fc_describer *d, struct fc_desc_list *values,
     fc_desc_append(d, values, &value, sizeof value);
 }
 
-/* Adds the licence that a value is, else those that its texts name. False: there are none. */
-static bool add_named(struct fc_describer *d, struct fc_desc_list *values,
-                      struct fc_desc_value value)
+/* Adds the licence that a value is, and those that its labels mention. Returns false if there are
+ * none. */
+static bool add_named_licenses(struct fc_describer *d, struct fc_desc_list *values,
+                               struct fc_desc_value value)
 {
     struct fc_license_mentions found = {0};
     for (uint32_t i = 0; i < value.labels.count && d->budget > 0; i++) {
         const struct fc_span text = fc_span_str(value.labels.items[i].text);
-        d->budget -= (int64_t)text.len / 8;
+        d->budget -= (int64_t)text.len / 8; /* scanning a text costs more than reading it */
         if (!value.code || !find_code(d, FC_CODES_LICENSE, value.labels.items[i].text))
             fc_licenses_in(text, &found);
     }
@@ -238,7 +244,7 @@ static bool add_named(struct fc_describer *d, struct fc_desc_list *values,
     if (value.code)
         add_license(d, values, value);
     for (unsigned i = 0; i < found.count; i++) {
-        /* The first keeps the text, which is searched. */
+        /* Only the first licence keeps the value's labels, so that they are searched. */
         struct fc_desc_value named = value.code || i > 0 ? (struct fc_desc_value){0} : value;
         named.code = found.codes[i];
         named.iri = found.count == 1 ? named.iri : NULL;
@@ -258,17 +264,20 @@ struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_d
     add_preferred(d, &preferred, stated, FC_CODES_LICENSE);
     for (uint32_t i = 0; i < preferred.count; i++) {
         value = ((const struct fc_desc_value *)preferred.items)[i];
-        if (!add_named(d, &values, value))
+        if (!add_named_licenses(d, &values, value))
             fc_desc_append(d, &values, &value, sizeof value);
     }
+
+    /* The less preferred properties count only where they name a known licence. */
     for (uint32_t i = 0; stated.count > preferred.count && i < stated.count; i++)
         if (fc_desc_value(d, &stated.items[i], FC_CODES_LICENSE, &value))
-            add_named(d, &values, value);
+            add_named_licenses(d, &values, value);
+
     /* Dublin Core's elements have no licence property, and many portals follow them. */
     for (uint32_t i = 0; i < rights.count; i++) {
         if (fc_desc_value(d, &rights.items[i], FC_CODES_LICENSE, &value)) {
             value.iri = value.code ? value.iri : NULL;
-            add_named(d, &values, value);
+            add_named_licenses(d, &values, value);
         }
     }
     return fc_desc_values_of(d, &values);
@@ -283,8 +292,8 @@ struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_de
         struct fc_desc_list types = {0};
         add_preferred(d, &types, fc_desc_all(d, node, FC_PROP_MEDIA_TYPE), FC_CODES_FORMAT);
         const struct fc_desc_value *items = types.items;
-        for (uint32_t i = 0, named = values.count; i < types.count; i++)
-            if (named == 0 || items[i].code)
+        for (uint32_t i = 0, format_count = values.count; i < types.count; i++)
+            if (format_count == 0 || items[i].code)
                 fc_desc_append(d, &values, &items[i], sizeof *items);
     }
     return fc_desc_values_of(d, &values);

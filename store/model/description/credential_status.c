@@ -8,14 +8,16 @@
 /* Only one-bit statuses are supported. A wider one gets no index, so that it cannot be misread. */
 static const char *index_of(struct fc_describer *d, const struct fc_desc_node *entry)
 {
-    enum { DIGITS = 31 };
+    enum { INDEX_DIGITS = 31 };
     const char *index = fc_desc_first(d, entry, FC_PROP_STATUS_INDEX);
     const char *size = fc_desc_first(d, entry, FC_PROP_STATUS_SIZE);
-    bool known = index && index[strspn(index, "0123456789")] == '\0' && strlen(index) <= DIGITS;
-    return known && (!size || strcmp(size, "1") == 0) ? index : "-";
+    bool is_number =
+        index && index[strspn(index, "0123456789")] == '\0' && strlen(index) <= INDEX_DIGITS;
+    return is_number && (!size || strcmp(size, "1") == 0) ? index : "-";
 }
 
-/* False: the entry cannot be kept whole. */
+/* Adds the fact for a status entry, and skips unsupported kinds of entry. Returns false if a
+ * supported one is ambiguous or too long. */
 static bool add_entry(struct fc_describer *d, struct fc_desc_list *texts,
                       const struct fc_desc_node *entry, const char *issuer)
 {
@@ -23,19 +25,22 @@ static bool add_entry(struct fc_describer *d, struct fc_desc_list *texts,
                     fc_stmt_has_type_named(entry->source, "StatusList2021Entry"))) {
         return true;
     }
+
     /* Entries that share an id are one node, and their statements cannot be told apart. */
-    for (const enum fc_property *p = FC_PROPS(FC_PROP_STATUS_PURPOSE, FC_PROP_STATUS_LIST,
-                                              FC_PROP_STATUS_INDEX, FC_PROP_STATUS_SIZE);
-         *p; p++) {
-        if (fc_desc_all(d, entry, *p).count > 1)
+    for (const enum fc_property *property = FC_PROPS(FC_PROP_STATUS_PURPOSE, FC_PROP_STATUS_LIST,
+                                                     FC_PROP_STATUS_INDEX, FC_PROP_STATUS_SIZE);
+         *property; property++) {
+        if (fc_desc_all(d, entry, *property).count > 1)
             return false;
     }
+
     const char *purpose = fc_desc_first(d, entry, FC_PROP_STATUS_PURPOSE);
     const char *list = fc_desc_first(d, entry, FC_PROP_STATUS_LIST);
     if (!purpose || (strcmp(purpose, "revocation") != 0 && strcmp(purpose, "suspension") != 0) ||
         !list || !fc_iri_ok(list) || !issuer || !fc_iri_ok(issuer)) {
         return true;
     }
+
     const char *text = fc_desc_printf(d, "%s %s %s %s", purpose, index_of(d, entry), list, issuer);
     bool fits = text && strlen(text) < FC_SUMMARY_FIELD_BYTES_MAX;
     fc_desc_add_string(d, texts, fits ? text : NULL);

@@ -12,7 +12,8 @@ static size_t digits_at(const char *text)
     return strspn(text, "0123456789");
 }
 
-/* "31.03.2026", "31/03/2026" or "2026/3/31". The day comes before the month unless it cannot. */
+/* Converts "31.03.2026", "31/03/2026" or "2026/3/31"; returns NULL for other forms. If the year is
+ * last, the day is taken to come first, unless the middle number is too large for a month. */
 static const char *from_numbers(struct fc_describer *d, const char *text)
 {
     unsigned numbers[3];
@@ -38,7 +39,8 @@ static const char *from_numbers(struct fc_describer *d, const char *text)
                                            : NULL;
 }
 
-/* Unix time in seconds or milliseconds, as ArcGIS and Socrata write it. */
+/* Converts Unix time in seconds (10 digits) or milliseconds (13), as ArcGIS and Socrata write
+ * it. */
 static const char *from_unix_time(struct fc_describer *d, const char *text, size_t len)
 {
     char out[FC_DATE_TEXT_BYTES];
@@ -58,14 +60,14 @@ const char *fc_desc_iso_date(struct fc_describer *d, const char *text)
         const char *other = from_numbers(d, text);
         return other ? other : from_unix_time(d, text, len);
     }
-    if (len >= 8 && digits_at(text) >= 8)
+    if (len >= 8 && digits_at(text) >= 8) /* "20260331" */
         return fc_desc_printf(d, "%04u-%02u-%02u", date.year, date.month, date.day);
-    if (date.precision == FC_DATE_TIME && text[10] != 'T')
+    if (date.precision == FC_DATE_TIME && text[10] != 'T') /* "2026-03-31 10:00" */
         return fc_desc_printf(d, "%.10sT%s", text, text + 11);
     return text;
 }
 
-/* Of a literal or of an instant of OWL-Time. */
+/* Returns the text of a literal, or of an OWL-Time instant. */
 static const char *date_text(struct fc_describer *d, struct fc_desc_object *object)
 {
     const char *text = fc_desc_first(d, object->node, FC_PROP_INSTANT);
@@ -96,22 +98,23 @@ const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node 
     return best;
 }
 
-/* "2019/2021-06", "2019/..", "2019-2021", "2019 - 2021", or one date. */
+/* Parses "2019/2021-06", "2019/..", "2019-2021" or "2019 - 2021". A single date becomes both
+ * ends. */
 static struct fc_desc_period parse_period(struct fc_describer *d, const char *text)
 {
     const char *date = fc_desc_iso_date(d, text);
     if (!text || date)
         return (struct fc_desc_period){date, date};
-    const char *split = strstr(text, " - ");
-    size_t gap = split ? 3 : 1;
-    split = split ? split : strchr(text, '/');
-    if (!split && digits_at(text) == 4 && text[4] == '-')
-        split = text + 4;
-    if (!split || split - text >= DATE_BYTES)
+    const char *separator = strstr(text, " - ");
+    size_t separator_len = separator ? 3 : 1;
+    separator = separator ? separator : strchr(text, '/');
+    if (!separator && digits_at(text) == 4 && text[4] == '-')
+        separator = text + 4;
+    if (!separator || separator - text >= DATE_BYTES)
         return (struct fc_desc_period){0};
     return (struct fc_desc_period){
-        fc_desc_iso_date(d, fc_desc_copy(d, text, (size_t)(split - text))),
-        fc_desc_iso_date(d, split + gap)};
+        fc_desc_iso_date(d, fc_desc_copy(d, text, (size_t)(separator - text))),
+        fc_desc_iso_date(d, separator + separator_len)};
 }
 
 static struct fc_desc_period period_of_node(struct fc_describer *d, const struct fc_desc_node *node)
@@ -138,7 +141,8 @@ static int compare_periods(const void *a, const void *b)
     return order ? order : fc_desc_compare(left->end, right->end);
 }
 
-/* `own`: the start and end that a dataset states directly. */
+/* Collects the periods that the entry covers. `own` is the start and end that a dataset states
+ * directly. */
 static void describe_periods(struct fc_describer *d, struct fc_desc_period own)
 {
     struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PERIOD);
@@ -156,31 +160,35 @@ static void describe_periods(struct fc_describer *d, struct fc_desc_period own)
     d->about->period_count = periods.count;
 }
 
-static const char *validity(struct fc_describer *d, enum fc_property property,
-                            const char *otherwise)
+/* The credential's date is preferred to the subject's. */
+static const char *read_validity_date(struct fc_describer *d, enum fc_property property,
+                                      const char *fallback)
 {
     bool latest = property == FC_PROP_VALID_UNTIL;
     const char *date = fc_desc_read_date(d, d->credential, property, latest);
     date = date ? date : fc_desc_read_date(d, d->main, property, latest);
-    return date ? date : otherwise;
+    return date ? date : fallback;
 }
 
 void fc_describe_dates(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
-    bool dataset = d->class == FC_CLASS_DATASET;
+    bool is_dataset = d->class == FC_CLASS_DATASET;
+    /* A dataset's own start and end are the time that it covers; any other subject's are its
+     * validity. */
     struct fc_desc_period own = period_of_node(d, d->main);
-    struct fc_desc_period valid = dataset ? (struct fc_desc_period){0} : own;
+    struct fc_desc_period valid = is_dataset ? (struct fc_desc_period){0} : own;
     struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_VALIDITY);
     if (stated.count > 0) {
         valid = period_of(d, stated.items);
         valid.start = valid.start == valid.end ? NULL : valid.start; /* one date is the end */
     }
-    describe_periods(d, dataset ? own : (struct fc_desc_period){0});
+    describe_periods(d, is_dataset ? own : (struct fc_desc_period){0});
+
     about->issued = fc_desc_read_date(d, d->main, FC_PROP_ISSUED, false);
     about->issued =
         about->issued ? about->issued : fc_desc_read_date(d, d->main, FC_PROP_RELEASED, false);
     about->modified = fc_desc_read_date(d, d->main, FC_PROP_MODIFIED, true);
-    about->valid_from = validity(d, FC_PROP_VALID_FROM, valid.start);
-    about->valid_until = validity(d, FC_PROP_VALID_UNTIL, valid.end);
+    about->valid_from = read_validity_date(d, FC_PROP_VALID_FROM, valid.start);
+    about->valid_until = read_validity_date(d, FC_PROP_VALID_UNTIL, valid.end);
 }
