@@ -100,10 +100,16 @@ enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
     struct fc_unpack in;
     uint32_t count = 0;
     *out = (struct fc_attestations){0};
-    for (fc_unpack_init(&in, bytes); in.pos < in.len && in.err == FC_OK; count++)
+    fc_unpack_init(&in, bytes);
+    while (in.pos < in.len && in.err == FC_OK) {
         (void)fc_unpack_any(&in);
-    if (count == 0 || in.err != FC_OK)
-        return count == 0 ? FC_OK : FC_E_FORMAT;
+        count++;
+    }
+    if (count == 0)
+        return FC_OK;
+    if (in.err != FC_OK)
+        return FC_E_FORMAT;
+
     struct fc_attestation *items = fc_arena_take(arena, count * sizeof *items);
     if (!items)
         return FC_E_NOMEM;

@@ -7,7 +7,11 @@
 #include "store/util/ascii.h"
 #include "store/util/decimal.h"
 
-enum { AMOUNT_LEVELS = 2, UNIT_BYTES = 64, PERIODS_MAX = 9999 };
+enum {
+    AMOUNT_LEVELS = 2, /* how deeply an amount may be nested */
+    UNIT_BYTES = 64,   /* the parts of a composed unit are cut to this length */
+    PERIODS_MAX = 9999,
+};
 
 static const struct fc_code *find_price_term(struct fc_span text)
 {
@@ -58,13 +62,14 @@ static uint32_t parse_period_count(struct fc_span text)
 static bool read_duration(struct fc_span text, struct unit *out)
 {
     static const char *const periods[] = {"year", "month", "week", "day", "hour"};
-    if (text.len < 3 || (text.data[0] | 0x20) != 'p')
+    static const char letters[] = "ymwdh"; /* in the same order */
+    if (text.len < 3 || !fc_ascii_begins(text, "P"))
         return false;
-    const bool is_time = (text.data[1] | 0x20) == 't';
-    const char *letters = "ymwdh";
-    const char *letter = strchr(letters, text.data[text.len - 1] | 0x20);
+    const bool is_time = fc_ascii_begins(text, "PT");
+    const size_t prefix_len = is_time ? 2 : 1;
+    const char *letter = strchr(letters, text.data[text.len - 1] | 0x20); /* in lower case */
     const uint32_t count =
-        parse_period_count(fc_span(text.data + 1 + is_time, text.len - 2 - is_time));
+        parse_period_count(fc_span(text.data + prefix_len, text.len - prefix_len - 1));
     if (!letter || count == 0 || is_time != (*letter == 'h'))
         return false;
     *out = (struct unit){.period = periods[letter - letters], .periods = count};
@@ -246,7 +251,8 @@ struct fc_desc_charge fc_desc_read_charge(struct fc_describer *d, const struct f
                                        .written_unit = written_unit_of(d, node),
                                        .type = type_of(term)};
     fc_desc_charge_inherit(&charge, &own);
-    if (is_on_request(term) && !(charge.amount && strpbrk(charge.amount, "123456789")))
+    const bool has_nonzero_amount = charge.amount && strpbrk(charge.amount, "123456789");
+    if (is_on_request(term) && !has_nonzero_amount)
         charge.amount = "on request";
     if (node != d->main && charge.amount)
         charge.name = fc_desc_first(d, node, FC_PROP_TITLE);

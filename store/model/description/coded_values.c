@@ -4,18 +4,19 @@
 
 static const struct fc_code *find_code(struct fc_describer *d, int list, const char *text)
 {
-    return text && list != FC_DESC_NO_CODES
-               ? fc_desc_cache_code(d->cache, (enum fc_code_list)list, fc_span_str(text))
-               : NULL;
+    if (!text || list == FC_DESC_NO_CODES)
+        return NULL;
+    return fc_desc_cache_code(d->cache, (enum fc_code_list)list, fc_span_str(text));
 }
 
 static struct fc_desc_texts one_label(struct fc_describer *d, const char *text,
                                       const char *language)
 {
     struct fc_desc_text *label = text ? fc_desc_take(d, sizeof *label) : NULL;
-    if (label)
-        *label = (struct fc_desc_text){text, language};
-    return (struct fc_desc_texts){label, label != NULL};
+    if (!label)
+        return (struct fc_desc_texts){0};
+    *label = (struct fc_desc_text){text, language};
+    return (struct fc_desc_texts){label, 1};
 }
 
 /* A node that describes a value may identify it by another IRI, a code or only a text. */
@@ -82,6 +83,16 @@ static const struct fc_code *license_by_type(struct fc_describer *d,
     return found;
 }
 
+/* A format may also be named at the end of its label: "Carte au format PDF". */
+static const struct fc_code *code_of_label(struct fc_describer *d, int list, const char *label)
+{
+    const struct fc_code *code = find_code(d, list, label);
+    if (code || list != FC_CODES_FORMAT)
+        return code;
+    const char *word = strcasestr(label, " format");
+    return word ? find_code(d, list, strchr(word + 1, ' ')) : NULL;
+}
+
 static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_object *object,
                                        const struct fc_desc_node *node, int list)
 {
@@ -100,11 +111,9 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
 
     /* If a licence's IRI and name disagree, it is not taken for open. */
     for (uint32_t i = 0; (!value.code || value.code->open) && i < value.labels.count; i++) {
-        const struct fc_code *code = find_code(d, list, value.labels.items[i].text);
-        const char *word = /* "Carte au format PDF" */
-            list == FC_CODES_FORMAT ? strcasestr(value.labels.items[i].text, " format") : NULL;
-        code = code || !word ? code : find_code(d, list, strchr(word + 1, ' '));
-        value.code = code && (!value.code || !code->open) ? code : value.code;
+        const struct fc_code *code = code_of_label(d, list, value.labels.items[i].text);
+        if (code && (!value.code || !code->open))
+            value.code = code;
     }
     return value;
 }
@@ -115,9 +124,8 @@ bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int li
     struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(d, object);
     if (node && node->value && node->value_list == list) {
         *out = *node->value;
-        d->budget -= out->labels.count > 0 && !out->iri
-                         ? (int64_t)strlen(out->labels.items[0].text) / 32
-                         : 0;
+        if (out->labels.count > 0 && !out->iri)
+            d->budget -= (int64_t)strlen(out->labels.items[0].text) / 32;
     } else {
         *out = read_value(d, object, node, list);
         struct fc_desc_value *cached = node ? fc_desc_take(d, sizeof *cached) : NULL;
@@ -138,7 +146,7 @@ static bool add_parts(struct fc_describer *d, struct fc_desc_list *values, const
     uint32_t before = values->count;
     if (!strpbrk(text, ",;"))
         return false;
-    while (*(text += strspn(text, ",; "))) {
+    for (text += strspn(text, ",; "); *text; text += strspn(text, ",; ")) {
         size_t len = strcspn(text, ",;");
         struct fc_desc_value value = {
             .code = fc_desc_cache_code(d->cache, (enum fc_code_list)list, fc_span(text, len))};
@@ -191,10 +199,10 @@ void fc_desc_add_coded(struct fc_describer *d, struct fc_desc_list *values,
 static bool has_code(const struct fc_desc_list *values)
 {
     const struct fc_desc_value *items = values->items;
-    uint32_t from = 0;
-    while (from < values->count && !items[from].code)
-        from++;
-    return from < values->count;
+    for (uint32_t i = 0; i < values->count; i++)
+        if (items[i].code)
+            return true;
+    return false;
 }
 
 /* Several properties often state one fact, such as a format and a media type. Takes the values of

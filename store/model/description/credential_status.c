@@ -36,15 +36,16 @@ static bool add_entry(struct fc_describer *d, struct fc_desc_list *texts,
 
     const char *purpose = fc_desc_first(d, entry, FC_PROP_STATUS_PURPOSE);
     const char *list = fc_desc_first(d, entry, FC_PROP_STATUS_LIST);
-    if (!purpose || (strcmp(purpose, "revocation") != 0 && strcmp(purpose, "suspension") != 0) ||
-        !list || !fc_iri_ok(list) || !issuer || !fc_iri_ok(issuer)) {
+    if (!purpose || (strcmp(purpose, "revocation") != 0 && strcmp(purpose, "suspension") != 0))
         return true;
-    }
+    if (!list || !fc_iri_ok(list) || !issuer || !fc_iri_ok(issuer))
+        return true;
 
     const char *text = fc_desc_printf(d, "%s %s %s %s", purpose, index_of(d, entry), list, issuer);
-    bool fits = text && strlen(text) < FC_SUMMARY_FIELD_BYTES_MAX;
-    fc_desc_add_string(d, texts, fits ? text : NULL);
-    return fits;
+    if (!text || strlen(text) >= FC_SUMMARY_FIELD_BYTES_MAX)
+        return false;
+    fc_desc_add_string(d, texts, text);
+    return true;
 }
 
 struct fc_desc_strings fc_summary_statuses(struct fc_describer *d)
@@ -59,11 +60,15 @@ struct fc_desc_strings fc_summary_statuses(struct fc_describer *d)
         const char *issuer = fc_desc_first(d, credential, FC_PROP_ISSUER);
         for (uint32_t k = 0; k < entries.count; k++) {
             bool fits = i < FC_DOCUMENT_SUBJECTS_MAX && texts.count < FC_STATUS_ENTRIES_MAX;
-            complete = fits && add_entry(d, &texts, entries.items[k].node, issuer) && complete;
+            if (!fits || !add_entry(d, &texts, entries.items[k].node, issuer))
+                complete = false;
         }
-        complete =
-            complete && d->budget > 0 && fc_desc_all(d, credential, FC_PROP_ISSUER).count <= 1;
+        /* Without budget, entries may have been missed. With several issuers, they are ambiguous.
+         */
+        if (complete && (d->budget <= 0 || fc_desc_all(d, credential, FC_PROP_ISSUER).count > 1))
+            complete = false;
     }
-    fc_desc_add_string(d, &texts, complete ? NULL : FC_STATUS_INCOMPLETE);
+    if (!complete)
+        fc_desc_add_string(d, &texts, FC_STATUS_INCOMPLETE);
     return (struct fc_desc_strings){(const char *const *)texts.items, texts.count};
 }

@@ -17,26 +17,37 @@ static size_t digits_at(const char *text)
 static const char *from_numbers(struct fc_describer *d, const char *text)
 {
     unsigned numbers[3];
-    size_t first = digits_at(text);
+    const bool year_first = digits_at(text) == 4;
     size_t len = 0;
     for (size_t i = 0; i < 3; i++) {
+        if (i > 0) {
+            if (*text == '\0' || !strchr("./-", *text))
+                return NULL;
+            text++;
+        }
         len = digits_at(text);
-        if (len == 0 || len > 4 || (i < 2 && (text[len] == '\0' || !strchr("./-", text[len]))))
+        if (len == 0 || len > 4)
             return NULL;
         numbers[i] = (unsigned)strtoul(text, NULL, 10);
-        text += len + (i < 2);
+        text += len;
     }
-    if ((first != 4 && len != 4) || (*text != '\0' && *text != ' ' && *text != 'T') ||
-        strchr(text, '/') || strstr(text, " - ")) {
+
+    const bool has_year = year_first || len == 4;
+    const bool date_ends = *text == '\0' || *text == ' ' || *text == 'T'; /* a time may follow */
+    const bool is_range = strchr(text, '/') || strstr(text, " - ");
+    if (!has_year || !date_ends || is_range)
         return NULL;
+
+    const unsigned year = numbers[year_first ? 0 : 2];
+    unsigned month = numbers[1];
+    unsigned day = numbers[year_first ? 2 : 0];
+    if (!year_first && month > 12) {
+        month = numbers[0];
+        day = numbers[1];
     }
-    unsigned year = numbers[first == 4 ? 0 : 2];
-    unsigned day = numbers[first == 4 ? 2 : 0];
-    bool swapped = first != 4 && numbers[1] > 12;
-    unsigned month = swapped ? day : numbers[1];
-    day = swapped ? numbers[1] : day;
-    return fc_date_valid(year, month, day) ? fc_desc_printf(d, "%04u-%02u-%02u", year, month, day)
-                                           : NULL;
+    if (!fc_date_valid(year, month, day))
+        return NULL;
+    return fc_desc_printf(d, "%04u-%02u-%02u", year, month, day);
 }
 
 /* Converts Unix time in seconds (10 digits) or milliseconds (13), as ArcGIS and Socrata write
@@ -86,13 +97,16 @@ const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node 
 {
     struct fc_desc_objects objects = fc_desc_all(d, node, property);
     const char *best = NULL;
-    for (uint32_t i = 0;
-         i < objects.count && !(best && objects.items[i].rank != objects.items[i - 1].rank); i++) {
+    for (uint32_t i = 0; i < objects.count; i++) {
+        if (best && objects.items[i].rank != objects.items[i - 1].rank)
+            break; /* the remaining properties are less preferred */
         const char *text = date_text(d, &objects.items[i]);
         const char *date = fc_desc_iso_date(d, text);
         if (text && !date && !d->failed)
             warn_no_date(d, text);
-        if (date && (!best || (strcmp(date, best) > 0) == latest))
+        if (!date)
+            continue;
+        if (!best || (latest ? strcmp(date, best) > 0 : strcmp(date, best) <= 0))
             best = date;
     }
     return best;
@@ -147,11 +161,14 @@ static void describe_periods(struct fc_describer *d, struct fc_desc_period own)
 {
     struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PERIOD);
     struct fc_desc_list periods = {0};
-    for (uint32_t i = 0; i <= objects.count; i++) {
-        struct fc_desc_period period = i < objects.count ? period_of(d, &objects.items[i]) : own;
+    for (uint32_t i = 0; i < objects.count; i++) {
+        struct fc_desc_period period = period_of(d, &objects.items[i]);
         if (period.start || period.end)
             fc_desc_append(d, &periods, &period, sizeof period);
     }
+    if (own.start || own.end)
+        fc_desc_append(d, &periods, &own, sizeof own);
+
     if (periods.count > 1) {
         qsort(periods.items, periods.count, sizeof own, compare_periods);
         fc_desc_unique(d, &periods, sizeof own, compare_periods);
