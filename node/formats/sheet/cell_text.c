@@ -33,7 +33,7 @@ static const char *normalised(struct fc_sheet_model *model, struct fc_span text)
     return fc_sheet_keep(model, &normal);
 }
 
-/* The name that a code list has for an IRI or a text; NULL. */
+/* Returns the name that the field's code list has for an IRI or a text, or NULL. */
 static const char *listed_name(const struct fc_sheet_field *field, const char *text)
 {
     struct fc_span span = fc_span_str(text);
@@ -78,6 +78,8 @@ bool fc_sheet_in_language(enum fc_sheet_field_id field, const struct fc_sheet_st
            strcasecmp(value->language, language) == 0;
 }
 
+/* Whether items may have details in brackets, as plans, certificates, countries and companies
+ * do. */
 static bool has_compound_items(enum fc_sheet_value_type type)
 {
     return type >= FC_VALUE_PLAN && type <= FC_VALUE_COMPANY;
@@ -89,21 +91,24 @@ struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id id, const char *text
     struct fc_sheet_items items = {text, ";|\n",
                                    field->type == FC_VALUE_URL || field->type == FC_VALUE_LINK,
                                    field->type, text};
-    bool has_commas = field->type == FC_VALUE_AGENT || has_compound_items(field->type) ||
-                      listed_name(field, text) ||
-                      (field->type == FC_VALUE_THEME && fc_theme_find(fc_span_str(text))) ||
-                      (field->type == FC_VALUE_PLACE && fc_country_named(fc_span_str(text)));
+    /* Names may contain commas, so text that is or may be a single name is not split at them. */
+    bool commas_are_literal =
+        field->type == FC_VALUE_AGENT || has_compound_items(field->type) ||
+        listed_name(field, text) ||
+        (field->type == FC_VALUE_THEME && fc_theme_find(fc_span_str(text))) ||
+        (field->type == FC_VALUE_PLACE && fc_country_named(fc_span_str(text)));
     if (!field->list)
         items.separators = NULL;
     else if (items.urls)
         items.separators = ";|\n, ";
-    else if (!has_commas && !strpbrk(text, items.separators))
+    else if (!commas_are_literal && !strpbrk(text, items.separators))
         items.separators = ",";
     return items;
 }
 
-/* URLs may contain all separators, so there the next item must look like a URL. */
-static bool separates(const struct fc_sheet_items *items, const char *at)
+/* Whether the character at `at` ends an item. A URL may contain most separators, so in a list of
+ * URLs they only count if another URL follows. */
+static bool is_separator(const struct fc_sheet_items *items, const char *at)
 {
     if (!strchr(items->separators, *at))
         return false;
@@ -113,7 +118,8 @@ static bool separates(const struct fc_sheet_items *items, const char *at)
     return fc_url_is_web(fc_span_str(at)) || strncasecmp(at, "www.", 4) == 0;
 }
 
-/* NULL if the quotation does not span the whole item. */
+/* Reads a quoted item, in which "" stands for one quotation mark. Returns NULL, without advancing,
+ * if the quotation does not span the whole item. */
 static const char *next_quoted(struct fc_sheet_model *model, struct fc_sheet_items *items)
 {
     struct fc_buf text = {0};
@@ -126,7 +132,7 @@ static const char *next_quoted(struct fc_sheet_model *model, struct fc_sheet_ite
     }
     items->at = at + 1 + (at[1] != '\0');
     const char *item = normalised(model, fc_buf_span(&text));
-    (void)fc_sheet_keep(model, &text);
+    (void)fc_sheet_keep(model, &text); /* frees the buffer, and records a failed allocation */
     return item;
 }
 
@@ -147,7 +153,7 @@ const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_ite
         if (has_compound_items(items->type))
             items->at += fc_sheet_item_length(items, &separator);
         else
-            while (*items->at && !separates(items, items->at))
+            while (*items->at && !is_separator(items, items->at))
                 items->at++;
         item = normalised(model, fc_span(start, (size_t)(items->at - start)));
         items->at += *items->at ? separator : 0;
@@ -194,27 +200,27 @@ const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_n
     return fc_sheet_keep(model, &text);
 }
 
-struct showing {
+struct renderer {
     struct fc_sheet_model *model;
-    const struct fc_sheet_text **end;
-    size_t row, filled;
+    const struct fc_sheet_text **tail; /* where the next cell is linked */
+    size_t row, filled; /* the current row, and the number of non-empty cells so far */
 };
 
-static void show_text(struct showing *showing, enum fc_sheet_field_id field, const char *language,
-                      const char *text)
+static void add_cell(struct renderer *renderer, enum fc_sheet_field_id field, const char *language,
+                     const char *text)
 {
     struct fc_sheet_text *cell =
-        text[0] || language[0] ? fc_sheet_alloc(showing->model, sizeof *cell) : NULL;
+        text[0] || language[0] ? fc_sheet_alloc(renderer->model, sizeof *cell) : NULL;
     if (!cell)
         return;
-    *cell = (struct fc_sheet_text){NULL, field, language, text, showing->row};
-    *showing->end = cell;
-    showing->end = &cell->next;
-    showing->filled += text[0] != '\0';
+    *cell = (struct fc_sheet_text){NULL, field, language, text, renderer->row};
+    *renderer->tail = cell;
+    renderer->tail = &cell->next;
+    renderer->filled += text[0] != '\0';
 }
 
-static void show_field(struct showing *showing, const struct fc_sheet_node *node,
-                       enum fc_sheet_field_id id)
+static void render_field(struct renderer *renderer, const struct fc_sheet_node *node,
+                         enum fc_sheet_field_id id)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
     const struct fc_sheet_statement *link =
@@ -223,50 +229,56 @@ static void show_field(struct showing *showing, const struct fc_sheet_node *node
         return;
     if (field->via == fc_sheet_fields[FC_COL_PRICE].via)
         link = fc_sheet_main_plan(node);
-    show_text(showing, id, "", fc_sheet_shown(showing->model, link ? link->node : node, id, ""));
+    add_cell(renderer, id, "", fc_sheet_shown(renderer->model, link ? link->node : node, id, ""));
     if (field->type != FC_VALUE_TEXT)
         return;
+
+    /* Text also gets one cell for each language that it has. */
     const char *predicate = fc_sheet_predicate(node, &field->property);
-    struct fc_sheet_statement *all = fc_sheet_find(node->first, predicate);
-    for (struct fc_sheet_statement *each = all; each; each = fc_sheet_find(each->next, predicate)) {
-        struct fc_sheet_statement *first = all;
-        while (strcasecmp(first->language, each->language) != 0)
-            first = fc_sheet_find(first->next, predicate);
-        if (first == each && each->language[0])
-            show_text(showing, id, each->language,
-                      fc_sheet_shown(showing->model, node, id, each->language));
+    struct fc_sheet_statement *values = fc_sheet_find(node->first, predicate);
+    for (struct fc_sheet_statement *each = values; each;
+         each = fc_sheet_find(each->next, predicate)) {
+        struct fc_sheet_statement *first_in_language = values;
+        while (strcasecmp(first_in_language->language, each->language) != 0)
+            first_in_language = fc_sheet_find(first_in_language->next, predicate);
+        if (first_in_language == each && each->language[0])
+            add_cell(renderer, id, each->language,
+                     fc_sheet_shown(renderer->model, node, id, each->language));
     }
 }
 
 const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model)
 {
     static const char *const kinds[] = {"Dataset", "API", "Service"};
-    const struct fc_sheet_text *all = NULL;
-    struct showing showing = {model, &all, 0, 0};
+    const struct fc_sheet_text *cells = NULL;
+    struct renderer renderer = {model, &cells, 0, 0};
     const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
     struct fc_sheet_statement *file = fc_sheet_first_link(model->subject, &fc_sheet_distribution);
     const struct fc_sheet_statement *plan = fc_sheet_main_plan(model->subject);
     model->main_plan = plan ? plan->node : NULL;
-    show_text(&showing, FC_COL_TYPE, "", kinds[kind]);
+
+    add_cell(&renderer, FC_COL_TYPE, "", kinds[kind]);
     for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++)
         if (field != FC_COL_LICENCE && field != FC_COL_TOKEN && !fc_sheet_is_file_field(field) &&
             (kind == FC_SHEET_SERVICE || !fc_sheet_is_service_field(field)))
-            show_field(&showing, model->subject, field);
+            render_field(&renderer, model->subject, field);
     if (kind != FC_SHEET_DATASET && !file)
-        show_field(&showing, model->subject, FC_COL_FORMAT);
+        render_field(&renderer, model->subject, FC_COL_FORMAT);
+
+    /* Each file that shows anything gets a row, with its own licence or else the offer's. */
     const char *licence = fc_sheet_shown(model, model->subject, FC_COL_LICENCE, "");
     for (; file; file = fc_sheet_find_link(file->next, file->predicate)) {
-        const size_t before = showing.filled;
+        const size_t filled_before = renderer.filled;
         for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
             if (fc_sheet_is_file_field(field))
-                show_field(&showing, file->node, field);
-        if (showing.filled == before)
+                render_field(&renderer, file->node, field);
+        if (renderer.filled == filled_before)
             continue;
-        const char *own = fc_sheet_shown(model, file->node, FC_COL_LICENCE, "");
-        show_text(&showing, FC_COL_LICENCE, "", own[0] ? own : licence);
-        showing.row++;
+        const char *file_licence = fc_sheet_shown(model, file->node, FC_COL_LICENCE, "");
+        add_cell(&renderer, FC_COL_LICENCE, "", file_licence[0] ? file_licence : licence);
+        renderer.row++;
     }
-    if (showing.row == 0)
-        show_text(&showing, FC_COL_LICENCE, "", licence);
-    return all;
+    if (renderer.row == 0)
+        add_cell(&renderer, FC_COL_LICENCE, "", licence);
+    return cells;
 }

@@ -12,18 +12,19 @@ static bool is_zip(struct fc_span bytes)
     return fc_span_begins(bytes, fc_span_str("PK\x03\x04"));
 }
 
-/* The container of .xls files, and of encrypted .xlsx files. */
+/* Whether this is a Microsoft compound file, the container of .xls and of encrypted .xlsx files. */
 static bool is_compound(struct fc_span bytes)
 {
     return fc_span_begins(bytes, fc_span_str("\xd0\xcf\x11\xe0"));
 }
 
+/* Searches a compound file for a stream's name, which is stored in UTF-16LE. */
 static bool has_stream(struct fc_span bytes, const char *name)
 {
-    uint8_t wide[64] = {0};
+    uint8_t utf16[64] = {0};
     for (size_t i = 0; name[i]; i++)
-        wide[2 * i] = (uint8_t)name[i];
-    return memmem(bytes.data, bytes.len, wide, 2 * strlen(name)) != NULL;
+        utf16[2 * i] = (uint8_t)name[i];
+    return memmem(bytes.data, bytes.len, utf16, 2 * strlen(name)) != NULL;
 }
 
 bool fc_workbook_is(struct fc_span bytes)
@@ -35,11 +36,11 @@ bool fc_workbook_is(struct fc_span bytes)
 
 bool fc_workbook_is_named(const char *path)
 {
-    static const char *const endings[] = {".csv",  ".tsv", ".xlsx", ".xlsm",
-                                          ".xlsb", ".xls", ".ods"};
+    static const char *const extensions[] = {".csv",  ".tsv", ".xlsx", ".xlsm",
+                                             ".xlsb", ".xls", ".ods"};
     const char *dot = strrchr(path, '.');
-    for (size_t i = 0; dot && i < sizeof endings / sizeof endings[0]; i++)
-        if (strcasecmp(dot, endings[i]) == 0)
+    for (size_t i = 0; dot && i < sizeof extensions / sizeof extensions[0]; i++)
+        if (strcasecmp(dot, extensions[i]) == 0)
             return true;
     return false;
 }
@@ -95,8 +96,6 @@ enum fc_err fc_workbook_read(struct fc_span bytes, const struct fc_workbook_opti
     fc_table_builder_finish(&builder);
     return builder.err;
 }
-
-/* -- problem ----------------------------------------------------------------------------------- */
 
 void fc_sheet_problem_json(struct fc_json *json, const struct fc_sheet_problem *problem)
 {

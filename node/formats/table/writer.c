@@ -10,6 +10,7 @@
 #define RELATIONS XML "<Relationships xmlns=\"" SCHEMAS "package/2006/relationships\">"
 #define TYPE      "ContentType=\"application/vnd.openxmlformats-officedocument.spreadsheetml."
 
+/* The fixed parts of an XLSX package with one worksheet. */
 static const char content_types[] =
     XML "<Types xmlns=\"" SCHEMAS "package/2006/content-types\"><Default Extension=\"rels\" "
         "ContentType=\"application/vnd.openxmlformats-package.relationships+xml\"/>"
@@ -27,7 +28,6 @@ static const char workbook_relations[] = RELATIONS
     "<Relationship Id=\"rId1\" Type=\"" RELATION "/worksheet\" Target=\"worksheets/sheet1.xml\"/>"
     "<Relationship Id=\"rId2\" Type=\"" RELATION "/styles\" Target=\"styles.xml\"/>"
     "</Relationships>";
-/* Style 1 is text, and style 2 is bold text. */
 static const char styles[] =
     XML "<styleSheet " MAIN "><fonts count=\"2\"><font><sz val=\"11\"/><name val=\"Calibri\"/>"
         "</font><font><b/><sz val=\"11\"/><name val=\"Calibri\"/></font></fonts>"
@@ -44,9 +44,9 @@ static const char worksheet_start[] =
     XML "<worksheet " MAIN "><sheetViews><sheetView workbookViewId=\"0\"><pane ySplit=\"1\" "
         "topLeftCell=\"A2\" activePane=\"bottomLeft\" state=\"frozen\"/></sheetView></sheetViews>";
 
-void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool text)
+void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool is_text)
 {
-    const uint8_t column[2] = {(uint8_t)width, text};
+    const uint8_t column[2] = {(uint8_t)width, is_text};
     fc_buf_append(&writer->columns, column, sizeof column);
 }
 
@@ -64,12 +64,13 @@ static void put_csv_cell(struct fc_buf *out, const char *text)
     fc_buf_append(out, "\"", quoted);
 }
 
-/* XML has no control characters, U+FFFE or U+FFFF; a workbook writes them as _x0001_. */
+/* Appends escaped text. XML allows neither control characters nor U+FFFE and U+FFFF, so XLSX writes
+ * them in the form _x0001_. The underscore of a literal "_x" must then be escaped too. */
 static void put_xml_text(struct fc_buf *out, const char *text)
 {
     for (const uint8_t *at = (const uint8_t *)text; *at; at++) {
         char escape[16];
-        unsigned point = 0;
+        unsigned point = 0; /* the code point to escape, if any */
         if ((*at < ' ' && *at != '\n' && *at != '\t') || (at[0] == '_' && at[1] == 'x')) {
             point = *at;
         } else if (at[0] == 0xef && at[1] == 0xbf && at[2] >= 0xbe) {
@@ -129,8 +130,10 @@ void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cell
         put_xlsx_row(writer, cells, count);
         return;
     }
+
     if (writer->rows == 1)
-        fc_buf_text(&writer->body, "\xef\xbb\xbf"); /* Excel needs it to read UTF-8 */
+        /* Excel needs a byte order mark to read UTF-8 */
+        fc_buf_text(&writer->body, "\xef\xbb\xbf");
     for (size_t i = 0; i < count; i++) {
         fc_buf_append(&writer->body, &writer->separator, i > 0);
         put_csv_cell(&writer->body, cells[i] ? cells[i] : "");
@@ -150,6 +153,7 @@ enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns, 
         {"xl/styles.xml", fc_span_str(styles)},
         {"xl/worksheets/sheet1.xml", fc_buf_span(&writer->body)},
     };
+
     enum fc_err err = writer->body.failed || writer->columns.failed ? FC_E_NOMEM : FC_OK;
     if (writer->rows > FC_WORKSHEET_ROWS_MAX || columns > FC_WORKSHEET_COLUMNS_MAX)
         err = FC_E_BOUND;

@@ -5,17 +5,19 @@
 
 #include "store/util/bytes.h"
 
-struct fc_table_writer { /* set `separator` for CSV; the rest starts as zero */
-    char separator;      /* 0: XLSX */
+/* Start with a zeroed writer, and set `separator` for CSV. */
+struct fc_table_writer {
+    char separator; /* 0 for XLSX */
     struct fc_buf body, columns;
     size_t rows;
 };
-/* Describes the next column of a workbook. What is typed into a `text` column stays text. */
-void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool text);
-/* The first row has the headings. A cell is UTF-8, or NULL. */
+/* Describes the next XLSX column; call it before the first row. With `is_text`, whatever is typed
+ * into the column stays text. */
+void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool is_text);
+/* Appends a row. The first row holds the headings. Each cell is UTF-8, or NULL if it is empty. */
 void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cells, size_t count);
-/* Appends the file and frees the writer's memory. FC_E_BOUND: too many rows or columns; FC_E_NOMEM.
- */
+/* Appends the file to `out` and frees the writer's memory. Returns FC_E_BOUND if there are too many
+ * rows or columns, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns,
                                             struct fc_buf *out);
 

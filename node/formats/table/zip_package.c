@@ -1,5 +1,6 @@
-/* libarchive reads a zip file by its central directory but cannot seek to a member, so each part
- * opens it anew. expat buffers a whole tag and keeps all open elements, so both are limited. */
+/* libarchive reads a zip file by its central directory but cannot seek to a member, so the file is
+ * reopened for each part. expat buffers a whole tag and keeps all open elements, so the size of a
+ * tag and the nesting depth are limited. */
 #include "node/formats/table/zip_package.h"
 
 #include <archive.h>
@@ -20,7 +21,8 @@ static struct archive *open_zip(struct fc_span zip)
     return archive;
 }
 
-/* The path of the next member; NULL at the end. `*status` tells whether that is an error. */
+/* Returns the path of the next member, or NULL at the end or on error. `*status` is libarchive's
+ * result. */
 static const char *next_part(struct archive *archive, struct archive_entry **entry, int *status)
 {
     *status = archive ? archive_read_next_header(archive, entry) : ARCHIVE_FATAL;
@@ -32,11 +34,15 @@ static const char *next_part(struct archive *archive, struct archive_entry **ent
 
 enum fc_package_kind fc_package_kind(struct fc_span zip)
 {
-    enum { FIRST_NAME = 30 };
+    /* An ODS file normally starts with the uncompressed member "mimetype", whose content directly
+     * follows its name. */
+    enum { FIRST_NAME_OFFSET = 30 };
     static const char ods[] = "mimetypeapplication/vnd.oasis.opendocument.spreadsheet";
-    if (zip.len > FIRST_NAME &&
-        fc_span_begins(fc_span(zip.data + FIRST_NAME, zip.len - FIRST_NAME), fc_span_str(ods)))
+    if (zip.len > FIRST_NAME_OFFSET &&
+        fc_span_begins(fc_span(zip.data + FIRST_NAME_OFFSET, zip.len - FIRST_NAME_OFFSET),
+                       fc_span_str(ods)))
         return FC_PACKAGE_ODS;
+
     enum fc_package_kind kind = FC_PACKAGE_OTHER;
     struct archive *archive = open_zip(zip);
     struct archive_entry *entry;
@@ -55,7 +61,7 @@ enum fc_package_kind fc_package_kind(struct fc_span zip)
     return kind;
 }
 
-static void too_large(struct fc_workbook_builder *builder)
+static void fail_too_large(struct fc_workbook_builder *builder)
 {
     fc_table_builder_fail(
         builder, "too_large", 0,
@@ -73,7 +79,7 @@ void fc_package_check(struct fc_workbook_builder *builder, struct fc_span zip)
     while (builder->err == FC_OK && next_part(archive, &entry, &status)) {
         uint64_t size = (uint64_t)archive_entry_size(entry);
         if (size > FC_WORKBOOK_BYTES_MAX - bytes || ++parts > PARTS)
-            too_large(builder);
+            fail_too_large(builder);
         bytes += size;
     }
     if (status != ARCHIVE_EOF)
@@ -81,11 +87,11 @@ void fc_package_check(struct fc_workbook_builder *builder, struct fc_span zip)
     archive_read_free(archive);
 }
 
-struct parsing {
+struct part_parser {
     struct fc_workbook_builder *builder;
     const struct fc_part_events *events;
     unsigned depth;
-    size_t silent_bytes; /* since the last event */
+    size_t bytes_since_event;
 };
 
 static const char *local_name(const char *name)
@@ -104,49 +110,50 @@ const char *fc_part_attribute(const char **attributes, const char *name)
 
 static void on_start(void *ctx, const char *name, const char **attributes)
 {
-    struct parsing *parsing = ctx;
-    parsing->silent_bytes = 0;
-    if (++parsing->depth > DEPTH)
-        fc_table_builder_damaged(parsing->builder, "its XML is nested too deeply");
-    if (parsing->builder->err == FC_OK)
-        parsing->events->start(parsing->events->ctx, local_name(name), attributes);
+    struct part_parser *part_parser = ctx;
+    part_parser->bytes_since_event = 0;
+    if (++part_parser->depth > DEPTH)
+        fc_table_builder_damaged(part_parser->builder, "its XML is nested too deeply");
+    if (part_parser->builder->err == FC_OK)
+        part_parser->events->start(part_parser->events->ctx, local_name(name), attributes);
 }
 
 static void on_end(void *ctx, const char *name)
 {
-    struct parsing *parsing = ctx;
-    parsing->depth--;
-    if (parsing->builder->err == FC_OK && parsing->events->end)
-        parsing->events->end(parsing->events->ctx, local_name(name));
+    struct part_parser *part_parser = ctx;
+    part_parser->depth--;
+    if (part_parser->builder->err == FC_OK && part_parser->events->end)
+        part_parser->events->end(part_parser->events->ctx, local_name(name));
 }
 
 static void on_text(void *ctx, const char *text, int len)
 {
-    struct parsing *parsing = ctx;
-    parsing->silent_bytes = 0;
-    if (parsing->builder->err == FC_OK && parsing->events->text)
-        parsing->events->text(parsing->events->ctx, fc_span(text, (size_t)len));
+    struct part_parser *part_parser = ctx;
+    part_parser->bytes_since_event = 0;
+    if (part_parser->builder->err == FC_OK && part_parser->events->text)
+        part_parser->events->text(part_parser->events->ctx, fc_span(text, (size_t)len));
 }
 
 static void on_doctype(void *ctx, const char *name, const char *system, const char *public,
                        int has_subset)
 {
-    const struct parsing *parsing = ctx;
+    const struct part_parser *part_parser = ctx;
     (void)name;
     (void)system;
     (void)public;
     if (has_subset)
-        fc_table_builder_damaged(parsing->builder, "its XML declares entities");
+        fc_table_builder_damaged(part_parser->builder, "its XML declares entities");
 }
 
-static void parse(struct fc_package *package, struct archive *archive, XML_Parser parser,
-                  struct parsing *parsing)
+static void parse_part(struct fc_package *package, struct archive *archive, XML_Parser parser,
+                       struct part_parser *part_parser)
 {
     struct fc_workbook_builder *builder = package->builder;
-    XML_SetUserData(parser, parsing);
+    XML_SetUserData(parser, part_parser);
     XML_SetElementHandler(parser, on_start, on_end);
     XML_SetCharacterDataHandler(parser, on_text);
     XML_SetStartDoctypeDeclHandler(parser, on_doctype);
+
     for (la_ssize_t got = 1; got > 0 && builder->err == FC_OK;) {
         void *block = XML_GetBuffer(parser, BLOCK_BYTES);
         if (!block) {
@@ -159,10 +166,10 @@ static void parse(struct fc_package *package, struct archive *archive, XML_Parse
             return;
         }
         package->unpacked_bytes += (uint64_t)got;
-        parsing->silent_bytes += (size_t)got;
+        part_parser->bytes_since_event += (size_t)got;
         if (package->unpacked_bytes > FC_WORKBOOK_BYTES_MAX) /* the declared sizes were false */
-            too_large(builder);
-        else if (parsing->silent_bytes > TAG_BYTES)
+            fail_too_large(builder);
+        else if (part_parser->bytes_since_event > TAG_BYTES)
             fc_table_builder_damaged(builder, "its XML has an overlong tag");
         else if (XML_ParseBuffer(parser, (int)got, got == 0) != XML_STATUS_OK)
             fc_table_builder_damaged(builder, XML_ErrorString(XML_GetErrorCode(parser)));
@@ -182,10 +189,10 @@ bool fc_package_parse(struct fc_package *package, const char *path,
         name = next_part(archive, &entry, &status);
     while (name && strcasecmp(name, path) != 0);
     if (name) {
-        struct parsing parsing = {.builder = package->builder, .events = events};
+        struct part_parser part_parser = {.builder = package->builder, .events = events};
         XML_Parser parser = XML_ParserCreate(NULL);
         if (parser)
-            parse(package, archive, parser, &parsing);
+            parse_part(package, archive, parser, &part_parser);
         else
             package->builder->err = FC_E_NOMEM;
         XML_ParserFree(parser);
@@ -194,7 +201,7 @@ bool fc_package_parse(struct fc_package *package, const char *path,
     return name != NULL;
 }
 
-static la_ssize_t append(struct archive *archive, void *ctx, const void *bytes, size_t len)
+static la_ssize_t append_output(struct archive *archive, void *ctx, const void *bytes, size_t len)
 {
     struct fc_buf *out = ctx;
     (void)archive;
@@ -219,12 +226,12 @@ static bool write_part(struct archive *archive, const struct fc_package_part *pa
 enum fc_err fc_package_write(const struct fc_package_part *parts, size_t count, struct fc_buf *out)
 {
     struct archive *archive = archive_write_new();
-    bool fine = archive && archive_write_set_format_zip(archive) == ARCHIVE_OK &&
-                archive_write_set_bytes_per_block(archive, 0) == ARCHIVE_OK &&
-                archive_write_open(archive, out, NULL, append, NULL) == ARCHIVE_OK;
-    for (size_t i = 0; i < count && fine; i++)
-        fine = write_part(archive, &parts[i]);
-    fine = fine && archive_write_close(archive) == ARCHIVE_OK;
+    bool ok = archive && archive_write_set_format_zip(archive) == ARCHIVE_OK &&
+              archive_write_set_bytes_per_block(archive, 0) == ARCHIVE_OK &&
+              archive_write_open(archive, out, NULL, append_output, NULL) == ARCHIVE_OK;
+    for (size_t i = 0; i < count && ok; i++)
+        ok = write_part(archive, &parts[i]);
+    ok = ok && archive_write_close(archive) == ARCHIVE_OK;
     archive_write_free(archive);
-    return fine ? FC_OK : FC_E_NOMEM;
+    return ok ? FC_OK : FC_E_NOMEM;
 }
