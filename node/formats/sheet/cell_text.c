@@ -15,8 +15,8 @@
 enum fc_sheet_kind fc_sheet_kind_of(const struct fc_sheet_node *subject)
 {
     enum fc_sheet_kind kind = FC_SHEET_SERVICE;
-    for (struct fc_sheet_statement *each = subject->first;
-         (each = fc_sheet_find_link(each, FC_RDF_TYPE)); each = each->next) {
+    for (struct fc_sheet_statement *each = fc_sheet_find_link(subject->first, FC_RDF_TYPE); each;
+         each = fc_sheet_find_link(each->next, FC_RDF_TYPE)) {
         const char *name = each->node->iri ? fc_iri_local(each->node->iri) : "";
         if (strcmp(name, "Dataset") == 0 || strcmp(name, "DatasetSeries") == 0)
             return FC_SHEET_DATASET;
@@ -58,10 +58,14 @@ const char *fc_sheet_shown_value(struct fc_sheet_model *model, enum fc_sheet_fie
         const char *shown = fc_sheet_show_service_value(model, id, value);
         return normalised(model, fc_span_str(fc_sheet_plain_spaces(model, shown)));
     }
-    const char *text = !value->node ? value->text : value->node->iri ? value->node->iri : "";
+
+    const char *text = value->text;
+    if (value->node)
+        text = value->node->iri ? value->node->iri : "";
     const char *name = listed_name(field, text);
+    const bool is_named_node = value->node && field->type >= FC_VALUE_AGENT;
     const struct fc_sheet_statement *label =
-        !name && value->node && field->type >= FC_VALUE_AGENT ? fc_sheet_label(value->node) : NULL;
+        !name && is_named_node ? fc_sheet_label(value->node) : NULL;
     if (label && label->text[0]) {
         text = label->text;
         name = listed_name(field, text);
@@ -88,9 +92,12 @@ static bool has_compound_items(enum fc_sheet_value_type type)
 struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id id, const char *text)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
-    struct fc_sheet_items items = {text, ";|\n",
-                                   field->type == FC_VALUE_URL || field->type == FC_VALUE_LINK,
-                                   field->type, text};
+    struct fc_sheet_items items = {.at = text,
+                                   .separators = ";|\n",
+                                   .urls =
+                                       field->type == FC_VALUE_URL || field->type == FC_VALUE_LINK,
+                                   .type = field->type,
+                                   .known_end = text};
     /* Names may contain commas, so text that is or may be a single name is not split at them. */
     bool commas_are_literal =
         field->type == FC_VALUE_AGENT || has_compound_items(field->type) ||
@@ -114,7 +121,9 @@ static bool is_separator(const struct fc_sheet_items *items, const char *at)
         return false;
     if (!items->urls || *at == '\n' || (*at == ';' && (at[1] == ' ' || !at[1])))
         return true;
-    at += 1 + (at[1] == ' ');
+    at++;
+    if (*at == ' ')
+        at++;
     return fc_url_is_web(fc_span_str(at)) || strncasecmp(at, "www.", 4) == 0;
 }
 
@@ -124,41 +133,54 @@ static const char *next_quoted(struct fc_sheet_model *model, struct fc_sheet_ite
 {
     struct fc_buf text = {0};
     const char *at = items->at + 1;
-    for (; *at && (*at != '"' || at[1] == '"'); at += 1 + (*at == '"'))
+    while (*at && (*at != '"' || at[1] == '"')) {
         fc_buf_append(&text, at, 1);
+        at += *at == '"' ? 2 : 1;
+    }
     if (!*at || (at[1] && !strchr(items->separators, at[1]))) {
         fc_buf_finish(&text);
         return NULL;
     }
-    items->at = at + 1 + (at[1] != '\0');
+    at++; /* the closing quotation mark */
+    items->at = *at ? at + 1 : at;
     const char *item = normalised(model, fc_buf_span(&text));
     (void)fc_sheet_keep(model, &text); /* frees the buffer, and records a failed allocation */
     return item;
 }
 
+static const char *next_unquoted(struct fc_sheet_model *model, struct fc_sheet_items *items)
+{
+    const char *start = items->at;
+    size_t separator_len = 1;
+    if (has_compound_items(items->type))
+        items->at += fc_sheet_item_length(items, &separator_len);
+    else
+        while (*items->at && !is_separator(items, items->at))
+            items->at++;
+    const char *item = normalised(model, fc_span(start, (size_t)(items->at - start)));
+    if (*items->at)
+        items->at += separator_len;
+    return item;
+}
+
 const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_items *items)
 {
-    const char *item = NULL;
     if (!items->separators) {
-        item = items->at;
+        const char *item = items->at;
         items->at = "";
         return item[0] ? item : NULL;
     }
-    while (*items->at && !(item && item[0])) {
-        const char *start = items->at += strspn(items->at, " ");
-        item = *start == '"' ? next_quoted(model, items) : NULL;
-        if (item)
-            continue;
-        size_t separator = 1;
-        if (has_compound_items(items->type))
-            items->at += fc_sheet_item_length(items, &separator);
-        else
-            while (*items->at && !is_separator(items, items->at))
-                items->at++;
-        item = normalised(model, fc_span(start, (size_t)(items->at - start)));
-        items->at += *items->at ? separator : 0;
+    while (*items->at) {
+        const char *item = NULL;
+        items->at += strspn(items->at, " ");
+        if (*items->at == '"')
+            item = next_quoted(model, items);
+        if (!item)
+            item = next_unquoted(model, items);
+        if (item[0])
+            return item;
     }
-    return item && item[0] ? item : NULL;
+    return NULL;
 }
 
 void fc_sheet_append_item(struct fc_sheet_model *model, enum fc_sheet_field_id field,
@@ -167,14 +189,17 @@ void fc_sheet_append_item(struct fc_sheet_model *model, enum fc_sheet_field_id f
     struct fc_sheet_items alone = fc_sheet_items(field, item);
     const char *first = fc_sheet_next_item(model, &alone);
     bool quoted = !first || strcmp(first, item) != 0 || (alone.separators && item[0] == '"');
-    fc_buf_append(text, "; ", text->len > 0 ? 2 : 0);
-    fc_buf_append(text, "\"", quoted);
+    if (text->len > 0)
+        fc_buf_append(text, "; ", 2);
+    if (quoted)
+        fc_buf_append(text, "\"", 1);
     for (; *item; item++) {
         fc_buf_append(text, item, 1);
         if (quoted && *item == '"')
             fc_buf_append(text, item, 1);
     }
-    fc_buf_append(text, "\"", quoted);
+    if (quoted)
+        fc_buf_append(text, "\"", 1);
 }
 
 const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_node *node,
@@ -185,13 +210,15 @@ const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_n
     if (!node)
         return "";
     const char *predicate = fc_sheet_predicate(node, &field->property);
-    for (struct fc_sheet_statement *each = node->first;
-         (field->list || text.len == 0) && (each = fc_sheet_find(each, predicate));
-         each = each->next) {
-        const char *item =
-            fc_sheet_in_language(id, each, language) ? fc_sheet_shown_value(model, id, each) : "";
+    for (struct fc_sheet_statement *each = fc_sheet_find(node->first, predicate); each;
+         each = fc_sheet_find(each->next, predicate)) {
+        if (!fc_sheet_in_language(id, each, language))
+            continue;
+        const char *item = fc_sheet_shown_value(model, id, each);
         if (item[0])
             fc_sheet_append_item(model, id, item, &text);
+        if (!field->list && text.len > 0)
+            break;
     }
     if (text.len > FC_SHEET_SHOWN_BYTES) {
         text.len = fc_utf8_fit(fc_buf_span(&text), FC_SHEET_SHOWN_BYTES);
@@ -209,14 +236,16 @@ struct renderer {
 static void add_cell(struct renderer *renderer, enum fc_sheet_field_id field, const char *language,
                      const char *text)
 {
-    struct fc_sheet_text *cell =
-        text[0] || language[0] ? fc_sheet_alloc(renderer->model, sizeof *cell) : NULL;
+    if (!text[0] && !language[0])
+        return;
+    struct fc_sheet_text *cell = fc_sheet_alloc(renderer->model, sizeof *cell);
     if (!cell)
         return;
     *cell = (struct fc_sheet_text){NULL, field, language, text, renderer->row};
     *renderer->tail = cell;
     renderer->tail = &cell->next;
-    renderer->filled += text[0] != '\0';
+    if (text[0])
+        renderer->filled++;
 }
 
 static void render_field(struct renderer *renderer, const struct fc_sheet_node *node,
@@ -258,10 +287,12 @@ const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model)
     model->main_plan = plan ? plan->node : NULL;
 
     add_cell(&renderer, FC_COL_TYPE, "", kinds[kind]);
-    for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++)
-        if (field != FC_COL_LICENCE && field != FC_COL_TOKEN && !fc_sheet_is_file_field(field) &&
-            (kind == FC_SHEET_SERVICE || !fc_sheet_is_service_field(field)))
+    for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++) {
+        if (field == FC_COL_LICENCE || field == FC_COL_TOKEN || fc_sheet_is_file_field(field))
+            continue;
+        if (kind == FC_SHEET_SERVICE || !fc_sheet_is_service_field(field))
             render_field(&renderer, model->subject, field);
+    }
     if (kind != FC_SHEET_DATASET && !file)
         render_field(&renderer, model->subject, FC_COL_FORMAT);
 

@@ -41,8 +41,9 @@ const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model);
 /* Iterates over the items of a list in a cell. They are separated by semicolons, bars or line
  * breaks, or else by commas; an item in quotation marks may contain these. */
 struct fc_sheet_items {
-    const char *at, *separators;
-    bool urls; /* the items may be URLs */
+    const char *at;         /* the remaining text */
+    const char *separators; /* NULL if the field is not a list */
+    bool urls;              /* the items may be URLs */
     enum fc_sheet_value_type type;
     /* the items before this point have been recognised as values of `type` */
     const char *known_end;

@@ -11,7 +11,9 @@ struct ods_reader {
     /* names of the styles that hide a table, each padded to the size of `style` */
     struct fc_buf hidden_styles;
     uint32_t row, column, rows_repeated, columns_repeated;
-    unsigned paragraphs, paragraph_depth, skipped_depth;
+    unsigned paragraphs;      /* how many the current cell has had */
+    unsigned paragraph_depth; /* open elements within a paragraph, including itself */
+    unsigned skipped_depth;   /* the same within an element that is being skipped */
     bool in_cell;
     bool is_uncalculated; /* the cell has a formula, and no value in its attributes */
     bool is_percentage;
@@ -29,7 +31,9 @@ static bool equals(const char *a, const char *b)
 static uint32_t count_attribute(const char **attributes, const char *name)
 {
     unsigned long count = strtoul(fc_part_attribute(attributes, name), NULL, 10);
-    return count == 0 ? 1 : count > FC_WORKSHEET_ROWS_MAX ? FC_WORKSHEET_ROWS_MAX : (uint32_t)count;
+    if (count == 0)
+        return 1;
+    return count > FC_WORKSHEET_ROWS_MAX ? FC_WORKSHEET_ROWS_MAX : (uint32_t)count;
 }
 
 /* Advances a row or column number. It stops once it is beyond the limit, so that repeated empty
@@ -66,8 +70,10 @@ static double parse_duration(const char *duration)
             seconds += count * 24 * 60 * 60;
         else if (*unit == 'H')
             seconds += count * 60 * 60;
+        else if (*unit == 'M')
+            seconds += count * 60;
         else
-            seconds += *unit == 'M' ? count * 60 : count;
+            seconds += count;
         at = unit + strcspn(unit, "0123456789");
     }
     return seconds;
@@ -99,7 +105,8 @@ static void read_typed_value(struct ods_reader *reader, const char **attributes)
         (void)snprintf(reader->currency, sizeof reader->currency, "%s",
                        fc_part_attribute(attributes, "currency"));
     }
-    reader->is_uncalculated = reader->is_uncalculated && !type[0];
+    if (type[0])
+        reader->is_uncalculated = false;
 }
 
 static bool is_error(const char **attributes)
@@ -143,8 +150,12 @@ static void start_in_paragraph(struct ods_reader *reader, const char *name, cons
     else if (equals(name, "tab") || equals(name, "line-break"))
         fc_table_builder_append(reader->builder, &reader->text,
                                 fc_span_str(equals(name, "tab") ? "\t" : "\n"));
-    for (uint32_t i = equals(name, "s") ? count_attribute(attributes, "c") % 256 : 0; i > 0; i--)
-        fc_table_builder_append(reader->builder, &reader->text, fc_span_str(" "));
+
+    if (equals(name, "s")) { /* a run of `c` spaces */
+        const uint32_t spaces = count_attribute(attributes, "c") % 256;
+        for (uint32_t i = 0; i < spaces; i++)
+            fc_table_builder_append(reader->builder, &reader->text, fc_span_str(" "));
+    }
 }
 
 static bool is_paragraph(const char *name)
@@ -175,8 +186,9 @@ static void start_element(void *ctx, const char *name, const char **attributes)
         start_in_paragraph(reader, name, attributes);
     } else if (is_paragraph(name)) {
         reader->paragraph_depth = 1;
-        fc_table_builder_append(reader->builder, &reader->text,
-                                fc_span("\n", reader->paragraphs++ > 0));
+        if (reader->paragraphs > 0)
+            fc_table_builder_append(reader->builder, &reader->text, fc_span_str("\n"));
+        reader->paragraphs++;
     } else if (equals(name, "table-cell") || equals(name, "covered-table-cell")) {
         start_cell(reader, attributes);
     } else if (equals(name, "table-row")) {
@@ -231,10 +243,9 @@ static void end_cell(struct ods_reader *reader, bool covered)
     if (!reader->cell.text)
         reader->cell.text = fc_table_builder_text(reader->builder, fc_buf_span(&reader->text));
 
-    for (uint32_t i = 0; i < reader->columns_repeated && reader->cell.text && !covered &&
-                         reader->builder->err == FC_OK;
-         i++)
-        fc_table_builder_cell(reader->builder, reader->row, reader->column + i, reader->cell);
+    if (reader->cell.text && !covered)
+        for (uint32_t i = 0; i < reader->columns_repeated && reader->builder->err == FC_OK; i++)
+            fc_table_builder_cell(reader->builder, reader->row, reader->column + i, reader->cell);
     reader->column = advance(reader->column, reader->columns_repeated);
 }
 
@@ -260,8 +271,10 @@ static void end_element(void *ctx, const char *name)
         reader->skipped_depth--;
     else if (reader->paragraph_depth > 0)
         reader->paragraph_depth--;
-    else if (equals(name, "table-cell") || equals(name, "covered-table-cell"))
-        end_cell(reader, name[0] == 'c');
+    else if (equals(name, "table-cell"))
+        end_cell(reader, false);
+    else if (equals(name, "covered-table-cell"))
+        end_cell(reader, true);
     else if (equals(name, "table-row"))
         end_row(reader);
     else if (equals(name, "table"))

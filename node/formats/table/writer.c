@@ -28,6 +28,7 @@ static const char workbook_relations[] = RELATIONS
     "<Relationship Id=\"rId1\" Type=\"" RELATION "/worksheet\" Target=\"worksheets/sheet1.xml\"/>"
     "<Relationship Id=\"rId2\" Type=\"" RELATION "/styles\" Target=\"styles.xml\"/>"
     "</Relationships>";
+enum { STYLE_GENERAL, STYLE_TEXT, STYLE_BOLD_TEXT }; /* indexes into <cellXfs> below */
 static const char styles[] =
     XML "<styleSheet " MAIN "><fonts count=\"2\"><font><sz val=\"11\"/><name val=\"Calibri\"/>"
         "</font><font><b/><sz val=\"11\"/><name val=\"Calibri\"/></font></fonts>"
@@ -46,7 +47,7 @@ static const char worksheet_start[] =
 
 void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool is_text)
 {
-    const uint8_t column[2] = {(uint8_t)width, is_text};
+    const uint8_t column[2] = {(uint8_t)width, is_text ? STYLE_TEXT : STYLE_GENERAL};
     fc_buf_append(&writer->columns, column, sizeof column);
 }
 
@@ -54,14 +55,17 @@ void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool
 static void put_csv_cell(struct fc_buf *out, const char *text)
 {
     bool quoted = strpbrk(text, "\",;\t|\r\n") != NULL;
-    fc_buf_append(out, "\"", quoted);
-    fc_buf_append(out, "'", fc_cell_is_formula(text));
+    if (quoted)
+        fc_buf_text(out, "\"");
+    if (fc_cell_is_formula(text))
+        fc_buf_text(out, "'");
     for (; *text; text++) {
         fc_buf_append(out, text, 1);
         if (*text == '"')
             fc_buf_append(out, text, 1);
     }
-    fc_buf_append(out, "\"", quoted);
+    if (quoted)
+        fc_buf_text(out, "\"");
 }
 
 /* Appends escaped text. XML allows neither control characters nor U+FFFE and U+FFFF, so XLSX writes
@@ -74,14 +78,18 @@ static void put_xml_text(struct fc_buf *out, const char *text)
         if ((*at < ' ' && *at != '\n' && *at != '\t') || (at[0] == '_' && at[1] == 'x')) {
             point = *at;
         } else if (at[0] == 0xef && at[1] == 0xbf && at[2] >= 0xbe) {
-            point = 0xfffe | (at[2] & 1u);
+            point = at[2] & 1u ? 0xffff : 0xfffe;
             at += 2;
         }
         if (point) {
             (void)snprintf(escape, sizeof escape, "_x%04X_", point);
             fc_buf_text(out, escape);
-        } else if (*at == '<' || *at == '>' || *at == '&') {
-            fc_buf_text(out, *at == '<' ? "&lt;" : *at == '>' ? "&gt;" : "&amp;");
+        } else if (*at == '<') {
+            fc_buf_text(out, "&lt;");
+        } else if (*at == '>') {
+            fc_buf_text(out, "&gt;");
+        } else if (*at == '&') {
+            fc_buf_text(out, "&amp;");
         } else {
             fc_buf_append(out, at, 1);
         }
@@ -91,16 +99,18 @@ static void put_xml_text(struct fc_buf *out, const char *text)
 static void put_xlsx_row(struct fc_table_writer *writer, const char *const *cells, size_t count)
 {
     char tag[128], name[FC_COLUMN_NAME_BYTES];
+    const int style = writer->rows == 1 ? STYLE_BOLD_TEXT : STYLE_TEXT;
     (void)snprintf(tag, sizeof tag, "<row r=\"%zu\">", writer->rows);
     fc_buf_text(&writer->body, tag);
     for (size_t i = 0; i < count; i++) {
         if (!cells[i] || !cells[i][0])
             continue;
         (void)snprintf(tag, sizeof tag, "<c r=\"%s%zu\" s=\"%d\" t=\"inlineStr\"><is><t%s>",
-                       fc_column_name(i, name), writer->rows, writer->rows == 1 ? 2 : 1,
+                       fc_column_name(i, name), writer->rows, style,
                        strchr(cells[i], '\n') ? " xml:space=\"preserve\"" : "");
         fc_buf_text(&writer->body, tag);
-        fc_buf_append(&writer->body, "'", cells[i][0] == '\'' && fc_cell_is_formula(cells[i]));
+        if (cells[i][0] == '\'' && fc_cell_is_formula(cells[i]))
+            fc_buf_text(&writer->body, "'"); /* the reader removes one apostrophe */
         put_xml_text(&writer->body, cells[i]);
         fc_buf_text(&writer->body, "</t></is></c>");
     }
@@ -124,9 +134,10 @@ static void begin_worksheet(struct fc_table_writer *writer)
 
 void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cells, size_t count)
 {
-    if (writer->rows++ == 0 && !writer->separator)
-        begin_worksheet(writer);
+    writer->rows++;
     if (!writer->separator) {
+        if (writer->rows == 1)
+            begin_worksheet(writer);
         put_xlsx_row(writer, cells, count);
         return;
     }
@@ -135,7 +146,8 @@ void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cell
         /* Excel needs a byte order mark to read UTF-8 */
         fc_buf_text(&writer->body, "\xef\xbb\xbf");
     for (size_t i = 0; i < count; i++) {
-        fc_buf_append(&writer->body, &writer->separator, i > 0);
+        if (i > 0)
+            fc_buf_append(&writer->body, &writer->separator, 1);
         put_csv_cell(&writer->body, cells[i] ? cells[i] : "");
     }
     fc_buf_text(&writer->body, "\r\n");

@@ -7,8 +7,9 @@
 
 /* Start with a zeroed writer, and set `separator` for CSV. */
 struct fc_table_writer {
-    char separator; /* 0 for XLSX */
-    struct fc_buf body, columns;
+    char separator;        /* 0 for XLSX */
+    struct fc_buf body;    /* the CSV text, or the worksheet's XML */
+    struct fc_buf columns; /* two bytes for each: its width and its style */
     size_t rows;
 };
 /* Describes the next XLSX column; call it before the first row. With `is_text`, whatever is typed

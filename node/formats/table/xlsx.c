@@ -36,14 +36,16 @@ struct xlsx_reader {
     size_t sheet_count;
     uint32_t table_paths[TABLES_MAX]; /* of the current worksheet */
     size_t table_count;
-    bool uncalculated; /* the writer stored 0 for the results of formulas */
-    struct style formats[STYLES_MAX], styles[STYLES_MAX];
+    bool uncalculated;                /* the writer stored 0 for the results of formulas */
+    struct style formats[STYLES_MAX]; /* by number format id */
+    struct style styles[STYLES_MAX];  /* by a cell's `s` attribute */
     size_t style_count;
     bool in_cell_styles, in_phonetic; /* inside <cellXfs>; inside <rPh>, a pronunciation hint */
     uint32_t *strings;                /* the shared strings */
     size_t string_count, string_cap;
     /* The current cell or shared string. */
-    struct fc_buf value, formula, *collecting;
+    struct fc_buf value, formula;
+    struct fc_buf *collecting; /* which of the two receives character data, or NULL */
     uint32_t row, column, next_column;
     char type[12]; /* the `t` attribute */
     struct style style;
@@ -123,7 +125,9 @@ static const char *resolve_path(const struct xlsx_reader *reader, const char *fr
         const char *slash = memrchr(from, '/', (size_t)folder - 1);
         folder = slash ? (int)(slash - from) + 1 : 0;
     }
-    (void)snprintf(out, PATH_BYTES, "%.*s%s", folder, from, path + (path[0] == '/'));
+    if (path[0] == '/')
+        path++;
+    (void)snprintf(out, PATH_BYTES, "%.*s%s", folder, from, path);
     return out;
 }
 
@@ -167,22 +171,33 @@ static void start_style(void *ctx, const char *name, const char **attributes)
         reader->styles[reader->style_count++] = reader->formats[format];
 }
 
+enum { ESCAPE_BYTES = sizeof "_x000D_" - 1 };
+
+/* Returns the code point of the escape that `text` starts with, or 0 if there is no valid one. */
+static int parse_escape(const uint8_t *text, size_t len)
+{
+    char digits[5] = "";
+    uint8_t code[2];
+    if (text[0] != '_' || len < ESCAPE_BYTES || text[1] != 'x' || text[ESCAPE_BYTES - 1] != '_')
+        return 0;
+    for (size_t i = 0; i < 4; i++)
+        digits[i] = (char)(text[2 + i] | 0x20); /* to lower case */
+    if (fc_unhex(digits, code, 2) != FC_OK)
+        return 0;
+    const bool is_surrogate = (code[0] & 0xf8) == 0xd8;
+    return is_surrogate ? 0 : code[0] << 8 | code[1];
+}
+
 /* Decodes escapes such as _x000D_ in the current value, in place, and stores the result. */
 static uint32_t store_string(struct xlsx_reader *reader)
 {
-    enum { ESCAPE = 7 };
-    uint8_t *text = reader->value.data, code[2];
+    uint8_t *text = reader->value.data;
     size_t len = 0;
     for (size_t at = 0; at < reader->value.len;) {
-        char digits[5] = "";
-        if (text[at] == '_' && reader->value.len - at >= ESCAPE && text[at + 1] == 'x' &&
-            text[at + ESCAPE - 1] == '_')
-            for (size_t i = 0; i < 4; i++)
-                digits[i] = (char)(text[at + 2 + i] | 0x20);
-        if (digits[0] && fc_unhex(digits, code, 2) == FC_OK && (code[0] | code[1]) &&
-            (code[0] & 0xf8) != 0xd8) {
-            len += fc_character_write(code[0] << 8 | code[1], (char *)text + len);
-            at += ESCAPE;
+        const int point = parse_escape(text + at, reader->value.len - at);
+        if (point) {
+            len += fc_character_write(point, (char *)text + len);
+            at += ESCAPE_BYTES;
         } else {
             text[len++] = text[at++];
         }
@@ -227,8 +242,9 @@ static void start_table(void *ctx, const char *name, const char **attributes)
     struct xlsx_reader *reader = ctx;
     struct fc_cell_range range = {.kind = FC_RANGE_TOTALS};
     const unsigned long totals = strtoul(fc_part_attribute(attributes, "totalsRowCount"), NULL, 10);
-    if (equals(name, "table") && read_range(fc_part_attribute(attributes, "ref"), &range) &&
-        totals > 0 && totals < range.last_row && range.last_row - totals >= range.first_row) {
+    if (!equals(name, "table") || !read_range(fc_part_attribute(attributes, "ref"), &range))
+        return;
+    if (totals > 0 && totals < range.last_row && range.last_row - totals >= range.first_row) {
         range.first_row = range.last_row + 1 - (uint32_t)totals;
         fc_table_builder_range(reader->builder, range);
     }
@@ -311,9 +327,11 @@ static void end_cell(struct xlsx_reader *reader)
     bool placeholder =
         reader->uncalculated && fc_span_eq(fc_buf_span(&reader->value), fc_span_str("0"));
     bool no_result = reader->value.len == 0 && !(reader->has_value && equals(reader->type, "str"));
-    struct fc_cell cell = reader->has_formula && (placeholder || no_result)
-                              ? fc_table_builder_uncalculated(reader->builder, link)
-                              : value_of_cell(reader);
+    struct fc_cell cell;
+    if (reader->has_formula && (placeholder || no_result))
+        cell = fc_table_builder_uncalculated(reader->builder, link);
+    else
+        cell = value_of_cell(reader);
     cell.link = link;
     fc_table_builder_cell(reader->builder, reader->row, reader->column, cell);
 }
@@ -346,6 +364,14 @@ static void start_element(void *ctx, const char *name, const char **attributes)
     }
 }
 
+static void end_shared_string(struct xlsx_reader *reader)
+{
+    if (fc_spill_room(reader->strings, reader->string_count, reader->string_cap))
+        reader->strings[reader->string_count++] = store_string(reader);
+    else
+        reader->builder->err = FC_E_NOMEM;
+}
+
 static void end_element(void *ctx, const char *name)
 {
     struct xlsx_reader *reader = ctx;
@@ -354,11 +380,8 @@ static void end_element(void *ctx, const char *name)
         end_cell(reader);
     else if (equals(name, "rPh"))
         reader->in_phonetic = false;
-    else if (equals(name, "si") &&
-             fc_spill_room(reader->strings, reader->string_count, reader->string_cap))
-        reader->strings[reader->string_count++] = store_string(reader);
     else if (equals(name, "si"))
-        reader->builder->err = FC_E_NOMEM;
+        end_shared_string(reader);
 }
 
 static void add_text(void *ctx, struct fc_span text)

@@ -29,7 +29,9 @@ static const char *next_part(struct archive *archive, struct archive_entry **ent
     if (*status != ARCHIVE_OK && *status != ARCHIVE_WARN) /* a warning is about the name */
         return NULL;
     const char *path = archive_entry_pathname(*entry);
-    return path ? path + (path[0] == '/') : "";
+    if (!path)
+        return "";
+    return path[0] == '/' ? path + 1 : path;
 }
 
 enum fc_package_kind fc_package_kind(struct fc_span zip)
@@ -46,9 +48,11 @@ enum fc_package_kind fc_package_kind(struct fc_span zip)
     enum fc_package_kind kind = FC_PACKAGE_OTHER;
     struct archive *archive = open_zip(zip);
     struct archive_entry *entry;
-    const char *path;
     int status;
-    for (size_t i = 0; i < PARTS && !kind && (path = next_part(archive, &entry, &status)); i++) {
+    for (size_t i = 0; i < PARTS && kind == FC_PACKAGE_OTHER; i++) {
+        const char *path = next_part(archive, &entry, &status);
+        if (!path)
+            break;
         char type[sizeof ods] = "";
         if (strncasecmp(path, "xl/workbook", strlen("xl/workbook")) == 0)
             kind = strstr(path, ".bin") ? FC_PACKAGE_XLSB : FC_PACKAGE_XLSX;
@@ -78,7 +82,8 @@ void fc_package_check(struct fc_workbook_builder *builder, struct fc_span zip)
     int status = ARCHIVE_EOF;
     while (builder->err == FC_OK && next_part(archive, &entry, &status)) {
         uint64_t size = (uint64_t)archive_entry_size(entry);
-        if (size > FC_WORKBOOK_BYTES_MAX - bytes || ++parts > PARTS)
+        parts++;
+        if (size > FC_WORKBOOK_BYTES_MAX - bytes || parts > PARTS)
             fail_too_large(builder);
         bytes += size;
     }
