@@ -1,3 +1,5 @@
+/* The index is an append-only array of rows. The rows with one name form a linked list from newest
+ * to oldest, and a hash table finds the newest. */
 #include "node/http/interop/name_index.h"
 
 #include <pthread.h>
@@ -12,17 +14,17 @@
 #include "store/util/quick_hash.h"
 
 /* How far a feed has been indexed. */
-struct progress {
+struct feed_progress {
     struct fc_hash participant;
-    fc_version version; /* resume after this entry */
+    fc_version version; /* with `key_hash`: the last entry that was indexed */
     struct fc_hash key_hash;
-    fc_version through; /* complete up to this version of the feed */
-    uint64_t missing;   /* contents still missing at that time */
+    fc_version complete_version; /* complete up to this version of the feed */
+    uint64_t missing;            /* contents still missing at that time */
 };
 struct row {
     uint64_t name, key;
-    uint32_t feed;
-    uint32_t next; /* previous row with the same name, plus 1; 0: none */
+    uint32_t feed; /* index into `feeds` */
+    uint32_t next; /* 1 + the index of the next older row with this name, or 0 at the end */
 };
 enum { STALE_ROWS_ALLOWED = 1024, FEEDS_MAX = 1 << 20 };
 
@@ -31,8 +33,8 @@ struct fc_name_index {
     struct row *rows;
     struct fc_hash_table newest; /* the last row of each name */
     uint64_t hash_key[2];        /* secret, so that collisions cannot be crafted */
-    size_t count, cap;
-    struct progress *feeds;
+    size_t count, cap;           /* of `rows` */
+    struct feed_progress *feeds;
     size_t feed_count, feed_cap;
 
     /* Set during an update. */
@@ -41,7 +43,7 @@ struct fc_name_index {
     void *ctx;
     struct fc_buf content;
     uint64_t until_us, entries;
-    uint64_t read; /* entries indexed since the last reset, once per change */
+    uint64_t indexed_count; /* entries indexed since the last reset, once per change */
     size_t feed, next_feed;
 };
 
@@ -77,7 +79,7 @@ static uint32_t hash_of(const struct fc_name_index *index, uint64_t name)
     return (uint32_t)fc_quick_hash_keyed(index->hash_key, fc_span(&name, sizeof name), 0);
 }
 
-/* The last row with this name, plus 1; 0: none. */
+/* Returns 1 + the index of the newest row with this name, or 0 if there is none. */
 static uint32_t newest_row(const struct fc_name_index *index, uint64_t name)
 {
     struct fc_hash_probe probe = fc_hash_table_probe(&index->newest, hash_of(index, name));
@@ -96,6 +98,7 @@ enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
         fc_hash_table_reserve(&index->newest, 1) != FC_OK) {
         return FC_E_NOMEM;
     }
+
     uint32_t hash = hash_of(index, name), previous = newest_row(index, name);
     if (previous > 0)
         fc_hash_table_remove(&index->newest, hash, previous - 1);
@@ -114,12 +117,12 @@ static bool has_no_content(enum fc_err err)
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;
 }
 
-static enum fc_err read_entry(void *ctx, const struct fc_entry *entry)
+static enum fc_err index_entry(void *ctx, const struct fc_entry *entry)
 {
     struct fc_name_index *index = ctx;
-    struct progress *progress = &index->feeds[index->feed];
+    struct feed_progress *progress = &index->feeds[index->feed];
     enum fc_err err = FC_OK;
-    index->read++;
+    index->indexed_count++;
     if (entry->state == FC_CONTENT_PRESENT) {
         fc_buf_clear(&index->content);
         err = fc_replica_content(index->replica, &progress->participant, &entry->key_hash,
@@ -139,8 +142,9 @@ static enum fc_err read_entry(void *ctx, const struct fc_entry *entry)
     return err;
 }
 
-/* Finds a feed in the list. Feeds are visited in the same order each time, apart from new ones. */
-static enum fc_err find_feed(struct fc_name_index *index, const struct fc_hash *participant)
+/* Sets `index->feed` to the participant's feed, adding it if it is new. Feeds are visited in the
+ * same order each time, apart from new ones, so the search starts after the previous one. */
+static enum fc_err select_feed(struct fc_name_index *index, const struct fc_hash *participant)
 {
     for (size_t i = 0; i < index->feed_count; i++) {
         size_t at = (index->next_feed + i) % index->feed_count;
@@ -155,39 +159,41 @@ static enum fc_err find_feed(struct fc_name_index *index, const struct fc_hash *
     if (!fc_list_room(index->feeds, index->feed_count, index->feed_cap))
         return FC_E_NOMEM;
     index->feed = index->feed_count++;
-    index->feeds[index->feed] = (struct progress){.participant = *participant};
+    index->feeds[index->feed] = (struct feed_progress){.participant = *participant};
     return FC_OK;
 }
 
 static enum fc_err update_feed(void *ctx, const struct fc_feed *feed)
 {
     struct fc_name_index *index = ctx;
-    enum fc_err err = find_feed(index, &feed->participant);
+    enum fc_err err = select_feed(index, &feed->participant);
     if (err != FC_OK)
         return err == FC_E_BOUND ? FC_OK : err;
-    struct progress *progress = &index->feeds[index->feed];
+
+    struct feed_progress *progress = &index->feeds[index->feed];
     index->entries += feed->entries;
-    if (feed->version < progress->through || feed->missing < progress->missing) {
+    if (feed->version < progress->complete_version || feed->missing < progress->missing) {
         /* The feed went back, or skipped contents have arrived: index it again from the start. */
-        *progress = (struct progress){.participant = feed->participant};
+        *progress = (struct feed_progress){.participant = feed->participant};
     }
-    if (feed->version == progress->through && feed->missing == progress->missing)
+    if (feed->version == progress->complete_version && feed->missing == progress->missing)
         return FC_OK;
+
     err = fc_replica_since(index->replica, &feed->participant, progress->version,
-                           &progress->key_hash, read_entry, index);
+                           &progress->key_hash, index_entry, index);
     if (err == FC_OK) {
-        progress->through = feed->version;
+        progress->complete_version = feed->version;
         progress->missing = feed->missing;
     }
     return err;
 }
 
 /* Changes and deletions leave stale rows; when most rows are stale, the index is rebuilt. */
-static void forget_if_stale(struct fc_name_index *index)
+static void reset_if_stale(struct fc_name_index *index)
 {
-    if (index->read / 2 > index->entries + STALE_ROWS_ALLOWED) {
+    if (index->indexed_count / 2 > index->entries + STALE_ROWS_ALLOWED) {
         fc_hash_table_clear(&index->newest);
-        index->read = index->count = index->feed_count = 0;
+        index->indexed_count = index->count = index->feed_count = 0;
     }
 }
 
@@ -202,7 +208,7 @@ enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica 
     index->entries = index->next_feed = 0;
     enum fc_err err = fc_replica_feeds(replica, update_feed, index);
     if (err == FC_OK) {
-        forget_if_stale(index);
+        reset_if_stale(index);
         err = index->feed_count == 0 && index->entries > 0 ? FC_E_AGAIN : FC_OK;
     }
     index->replica = NULL;
@@ -212,48 +218,51 @@ enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica 
 
 /* -- look-up ----------------------------------------------------------------------------------- */
 
-/* Rows may move between calls. Some are then repeated or skipped, but the iteration still ends. */
-bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *at,
+/* `*cursor` is 1 + the index of the row returned last. The index may be rebuilt between calls. Some
+ * rows are then repeated or skipped, but the iteration still ends. */
+bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *cursor,
                         struct fc_named *out)
 {
     pthread_mutex_lock(&index->mutex);
     uint32_t next = 0;
-    if (*at == 0)
+    if (*cursor == 0)
         next = newest_row(index, name);
-    else if (*at <= index->count && index->rows[*at - 1].name == name)
-        next = index->rows[*at - 1].next;
+    else if (*cursor <= index->count && index->rows[*cursor - 1].name == name)
+        next = index->rows[*cursor - 1].next;
     if (next > 0) {
         const struct row *row = &index->rows[next - 1];
         *out = (struct fc_named){index->feeds[row->feed].participant, row->key};
-        *at = next;
+        *cursor = next;
     }
     pthread_mutex_unlock(&index->mutex);
     return next > 0;
 }
 
-struct reading {
-    const struct fc_named *named;
+struct prefix_scan {
+    const struct fc_named *candidate;
     fc_named_entry *each;
     void *ctx;
-    bool past; /* past the entries with this hash prefix */
+    bool finished; /* past the entries with this hash prefix */
 };
 
-static enum fc_err hand_on(void *ctx, const struct fc_entry *entry)
+static enum fc_err visit_while_prefix_matches(void *ctx, const struct fc_entry *entry)
 {
-    struct reading *reading = ctx;
-    reading->past = fc_get_be64(entry->key_hash.b) != reading->named->key;
-    return reading->past ? FC_E_CLOSED
-                         : reading->each(reading->ctx, &reading->named->participant, entry);
+    struct prefix_scan *prefix_scan = ctx;
+    prefix_scan->finished = fc_get_be64(entry->key_hash.b) != prefix_scan->candidate->key;
+    return prefix_scan->finished
+               ? FC_E_CLOSED
+               : prefix_scan->each(prefix_scan->ctx, &prefix_scan->candidate->participant, entry);
 }
 
-enum fc_err fc_named_read(struct fc_replica *replica, const struct fc_named *named,
+enum fc_err fc_named_read(struct fc_replica *replica, const struct fc_named *candidate,
                           fc_named_entry *each, void *ctx)
 {
-    struct reading reading = {.named = named, .each = each, .ctx = ctx};
+    struct prefix_scan prefix_scan = {.candidate = candidate, .each = each, .ctx = ctx};
     struct fc_hash after; /* the greatest hash below this prefix */
     memset(after.b, 0xff, sizeof after.b);
-    fc_put_be64(after.b, named->key - 1);
-    enum fc_err err = fc_replica_entries(replica, &named->participant,
-                                         named->key > 0 ? &after : NULL, hand_on, &reading);
-    return reading.past || err == FC_E_MISSING ? FC_OK : err;
+    fc_put_be64(after.b, candidate->key - 1);
+    enum fc_err err =
+        fc_replica_entries(replica, &candidate->participant, candidate->key > 0 ? &after : NULL,
+                           visit_while_prefix_matches, &prefix_scan);
+    return prefix_scan.finished || err == FC_E_MISSING ? FC_OK : err;
 }
