@@ -22,7 +22,8 @@ struct feed_progress {
     uint64_t missing;            /* contents still missing at that time */
 };
 struct row {
-    uint64_t name, key;
+    uint64_t name;
+    uint64_t key;  /* the first 8 bytes of H(key) */
     uint32_t feed; /* index into `feeds` */
     uint32_t next; /* 1 + the index of the next older row with this name, or 0 at the end */
 };
@@ -42,9 +43,11 @@ struct fc_name_index {
     fc_names_of *names;
     void *ctx;
     struct fc_buf content;
-    uint64_t until_us, entries;
+    uint64_t until_us;
+    uint64_t entries;       /* in the feeds that this update has visited */
     uint64_t indexed_count; /* entries indexed since the last reset, once per change */
-    size_t feed, next_feed;
+    size_t feed;            /* the one being indexed */
+    size_t next_feed;       /* where select_feed starts its search */
 };
 
 enum fc_err fc_name_index_create(struct fc_name_index **out)
@@ -209,7 +212,9 @@ enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica 
     enum fc_err err = fc_replica_feeds(replica, update_feed, index);
     if (err == FC_OK) {
         reset_if_stale(index);
-        err = index->feed_count == 0 && index->entries > 0 ? FC_E_AGAIN : FC_OK;
+        bool needs_rebuild = index->feed_count == 0 && index->entries > 0;
+        if (needs_rebuild)
+            err = FC_E_AGAIN;
     }
     index->replica = NULL;
     pthread_mutex_unlock(&index->mutex);
@@ -249,9 +254,9 @@ static enum fc_err visit_while_prefix_matches(void *ctx, const struct fc_entry *
 {
     struct prefix_scan *prefix_scan = ctx;
     prefix_scan->finished = fc_get_be64(entry->key_hash.b) != prefix_scan->candidate->key;
-    return prefix_scan->finished
-               ? FC_E_CLOSED
-               : prefix_scan->each(prefix_scan->ctx, &prefix_scan->candidate->participant, entry);
+    if (prefix_scan->finished)
+        return FC_E_CLOSED;
+    return prefix_scan->each(prefix_scan->ctx, &prefix_scan->candidate->participant, entry);
 }
 
 enum fc_err fc_named_read(struct fc_replica *replica, const struct fc_named *candidate,
