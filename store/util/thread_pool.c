@@ -9,84 +9,85 @@
 
 enum {
     THREADS_MAX = 32,
-    JOBS_ALONE = 64, /* jobs submitted before the first worker starts */
+    JOBS_BEFORE_WORKERS = 64, /* jobs submitted before the first worker starts */
 };
 
-struct place {
+struct slot {
     void *job;
     size_t bytes; /* of its result */
     bool done;
 };
 struct worker {
     struct fc_thread_pool *pool;
-    void *tools;
+    void *thread_state;
     struct fc_thread thread;
 };
-/* A ring of jobs: they are put at `putting`, started at `next` and taken at `taking`. The three
- * counters only grow. */
+/* Jobs are numbered in submission order and kept in a ring. The three counters only grow, and
+ * next_to_take <= next_to_run <= next_to_put. */
 struct fc_thread_pool {
     struct fc_thread_pool_plan plan;
-    void *tools; /* the caller's */
+    void *thread_state; /* the caller's */
     struct worker workers[THREADS_MAX];
     uint32_t worker_count, workers_max;
     pthread_mutex_t lock; /* guards what follows */
-    pthread_cond_t work, done;
-    struct place ring[FC_THREAD_POOL_JOBS];
-    uint64_t taking, next, putting;
-    size_t bytes;  /* that wait to be taken */
-    uint32_t idle; /* workers */
-    bool awaited;  /* the caller waits for the job that is taken next */
-    bool ending;
+    pthread_cond_t job_available, job_done;
+    struct slot ring[FC_THREAD_POOL_JOBS];
+    uint64_t next_to_take, next_to_run, next_to_put;
+    size_t bytes; /* of the results that wait to be taken */
+    uint32_t idle_workers;
+    bool caller_waiting; /* the caller waits for the job that is taken next */
+    bool stopping;
 };
 
-static struct place *place_of(struct fc_thread_pool *pool, uint64_t number)
+static struct slot *slot_of(struct fc_thread_pool *pool, uint64_t number)
 {
     return &pool->ring[number % FC_THREAD_POOL_JOBS];
 }
 
-/* Called, and returns, with the lock held. */
-static void do_next(struct fc_thread_pool *pool, void *tools)
+/* The caller holds the lock, which is released while the job runs. */
+static void run_next_job(struct fc_thread_pool *pool, void *thread_state)
 {
-    uint64_t number = pool->next++;
-    struct place *place = place_of(pool, number);
+    uint64_t number = pool->next_to_run++;
+    struct slot *slot = slot_of(pool, number);
     pthread_mutex_unlock(&pool->lock);
-    size_t bytes = pool->plan.work(pool->plan.ctx, tools, place->job);
+    size_t bytes = pool->plan.work(pool->plan.ctx, thread_state, slot->job);
     pthread_mutex_lock(&pool->lock);
-    place->bytes = bytes;
-    place->done = true;
+    slot->bytes = bytes;
+    slot->done = true;
     pool->bytes += bytes;
-    if (pool->awaited && number == pool->taking)
-        pthread_cond_signal(&pool->done);
+    if (pool->caller_waiting && number == pool->next_to_take)
+        pthread_cond_signal(&pool->job_done);
 }
 
-static void *work(void *arg)
+static void *worker_main(void *arg)
 {
     struct worker *worker = arg;
     struct fc_thread_pool *pool = worker->pool;
     pthread_mutex_lock(&pool->lock);
-    while (!pool->ending) {
-        if (pool->next < pool->putting && pool->bytes < pool->plan.bytes_max) {
-            do_next(pool, worker->tools);
+    while (!pool->stopping) {
+        if (pool->next_to_run < pool->next_to_put && pool->bytes < pool->plan.bytes_max) {
+            run_next_job(pool, worker->thread_state);
         } else {
-            pool->idle++;
-            pthread_cond_wait(&pool->work, &pool->lock);
-            pool->idle--;
+            pool->idle_workers++;
+            pthread_cond_wait(&pool->job_available, &pool->lock);
+            pool->idle_workers--;
         }
     }
     pthread_mutex_unlock(&pool->lock);
     return NULL;
 }
 
-static bool equip(struct fc_thread_pool *pool, void **tools)
+/* Returns false if memory runs out. */
+static bool create_thread_state(struct fc_thread_pool *pool, void **thread_state)
 {
-    *tools = pool->plan.equip ? pool->plan.equip(pool->plan.ctx) : NULL;
-    return *tools || !pool->plan.equip;
+    *thread_state = pool->plan.equip ? pool->plan.equip(pool->plan.ctx) : NULL;
+    return *thread_state || !pool->plan.equip;
 }
 
-static void put_away(struct fc_thread_pool *pool, void *tools)
+static void destroy_thread_state(struct fc_thread_pool *pool, void *thread_state)
 {
-    if (tools)
-        pool->plan.put_away(pool->plan.ctx, tools);
+    if (thread_state)
+        pool->plan.put_away(pool->plan.ctx, thread_state);
 }
 
 bool fc_thread_pool_add_thread(struct fc_thread_pool *pool)
@@ -95,12 +96,12 @@ bool fc_thread_pool_add_thread(struct fc_thread_pool *pool)
         return false;
     struct worker *worker = &pool->workers[pool->worker_count];
     worker->pool = pool;
-    if (equip(pool, &worker->tools) &&
-        fc_thread_start(&worker->thread, "compute", FC_THREAD_COMPUTE, work, worker)) {
+    if (create_thread_state(pool, &worker->thread_state) &&
+        fc_thread_start(&worker->thread, "compute", FC_THREAD_COMPUTE, worker_main, worker)) {
         pool->worker_count++;
         return true;
     }
-    put_away(pool, worker->tools);
+    destroy_thread_state(pool, worker->thread_state);
     pool->workers_max = pool->worker_count; /* do not try again */
     return false;
 }
@@ -108,19 +109,21 @@ bool fc_thread_pool_add_thread(struct fc_thread_pool *pool)
 enum fc_err fc_thread_pool_create(const struct fc_thread_pool_plan *plan,
                                   struct fc_thread_pool **out)
 {
-    long online = plan->threads ? (long)plan->threads : sysconf(_SC_NPROCESSORS_ONLN);
+    long threads = plan->threads ? (long)plan->threads : sysconf(_SC_NPROCESSORS_ONLN);
     struct fc_thread_pool *pool = calloc(1, sizeof *pool);
     *out = pool;
     if (!pool)
         return FC_E_NOMEM;
+
     pool->plan = *plan;
-    pool->workers_max = online > 1 ? (uint32_t)online - 1 : 0;
+    pool->workers_max = threads > 1 ? (uint32_t)threads - 1 : 0;
     if (pool->workers_max > THREADS_MAX)
         pool->workers_max = THREADS_MAX;
     pthread_mutex_init(&pool->lock, NULL);
-    pthread_cond_init(&pool->work, NULL);
-    pthread_cond_init(&pool->done, NULL);
-    if (equip(pool, &pool->tools))
+    pthread_cond_init(&pool->job_available, NULL);
+    pthread_cond_init(&pool->job_done, NULL);
+
+    if (create_thread_state(pool, &pool->thread_state))
         return FC_OK;
     fc_thread_pool_destroy(pool);
     *out = NULL;
@@ -132,65 +135,69 @@ void fc_thread_pool_destroy(struct fc_thread_pool *pool)
     if (!pool)
         return;
     pthread_mutex_lock(&pool->lock);
-    pool->ending = true;
-    pthread_cond_broadcast(&pool->work);
+    pool->stopping = true;
+    pthread_cond_broadcast(&pool->job_available);
     pthread_mutex_unlock(&pool->lock);
+
     for (uint32_t i = 0; i < pool->worker_count; i++) {
         fc_thread_join(&pool->workers[i].thread);
-        put_away(pool, pool->workers[i].tools);
+        destroy_thread_state(pool, pool->workers[i].thread_state);
     }
-    put_away(pool, pool->tools);
-    pthread_cond_destroy(&pool->work);
-    pthread_cond_destroy(&pool->done);
+    destroy_thread_state(pool, pool->thread_state);
+    pthread_cond_destroy(&pool->job_available);
+    pthread_cond_destroy(&pool->job_done);
     pthread_mutex_destroy(&pool->lock);
     free(pool);
 }
 
-/* Only the caller puts and takes. */
+/* Needs no lock, because only the calling thread changes these two counters. */
 bool fc_thread_pool_full(const struct fc_thread_pool *pool)
 {
-    return pool->putting - pool->taking == FC_THREAD_POOL_JOBS;
+    return pool->next_to_put - pool->next_to_take == FC_THREAD_POOL_JOBS;
 }
 
 void fc_thread_pool_put(struct fc_thread_pool *pool, void *job)
 {
     assert(!fc_thread_pool_full(pool));
     pthread_mutex_lock(&pool->lock);
-    *place_of(pool, pool->putting++) = (struct place){.job = job};
-    if (pool->idle > 0)
-        pthread_cond_signal(&pool->work);
+    *slot_of(pool, pool->next_to_put++) = (struct slot){.job = job};
+    if (pool->idle_workers > 0)
+        pthread_cond_signal(&pool->job_available);
     pthread_mutex_unlock(&pool->lock);
-    if (pool->putting > JOBS_ALONE)
+    if (pool->next_to_put > JOBS_BEFORE_WORKERS)
         fc_thread_pool_add_thread(pool);
 }
 
 /* The oldest job runs even above bytes_max: the caller runs it if no worker has started it. */
 void *fc_thread_pool_take(struct fc_thread_pool *pool)
 {
-    struct place *place = place_of(pool, pool->taking);
-    if (pool->taking == pool->putting)
+    struct slot *slot = slot_of(pool, pool->next_to_take);
+    if (pool->next_to_take == pool->next_to_put)
         return NULL;
+
     pthread_mutex_lock(&pool->lock);
-    while (!place->done) {
-        if (pool->next == pool->taking ||
-            (pool->next < pool->putting && pool->bytes < pool->plan.bytes_max)) {
-            do_next(pool, pool->tools);
+    while (!slot->done) {
+        if (pool->next_to_run == pool->next_to_take ||
+            (pool->next_to_run < pool->next_to_put && pool->bytes < pool->plan.bytes_max)) {
+            run_next_job(pool, pool->thread_state);
         } else {
-            pool->awaited = true;
-            pthread_cond_wait(&pool->done, &pool->lock);
-            pool->awaited = false;
+            pool->caller_waiting = true;
+            pthread_cond_wait(&pool->job_done, &pool->lock);
+            pool->caller_waiting = false;
         }
     }
-    bool room = pool->bytes >= pool->plan.bytes_max;
-    pool->bytes -= place->bytes;
-    pool->taking++;
-    if (room && pool->idle > 0 && pool->bytes < pool->plan.bytes_max)
-        pthread_cond_broadcast(&pool->work);
+
+    bool was_throttled = pool->bytes >= pool->plan.bytes_max;
+    pool->bytes -= slot->bytes;
+    pool->next_to_take++;
+    if (was_throttled && pool->idle_workers > 0 && pool->bytes < pool->plan.bytes_max)
+        pthread_cond_broadcast(&pool->job_available);
     pthread_mutex_unlock(&pool->lock);
-    return place->job;
+    return slot->job;
 }
 
-struct fc_thread_pool *fc_thread_pool_run_one(size_t (*run)(void *ctx, void *tools, void *job),
+struct fc_thread_pool *fc_thread_pool_run_one(size_t (*run)(void *ctx, void *thread_state,
+                                                            void *job),
                                               void *job)
 {
     const struct fc_thread_pool_plan plan = {.threads = 2, .bytes_max = SIZE_MAX, .work = run};

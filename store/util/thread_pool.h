@@ -5,36 +5,42 @@
 
 #include "store/util/bytes.h"
 
-enum { FC_THREAD_POOL_JOBS = 4096 }; /* put and not yet taken, at most */
+enum { FC_THREAD_POOL_JOBS = 4096 }; /* the most jobs that can be put and not yet taken */
 
 struct fc_thread_pool_plan {
     void *ctx;
-    uint32_t threads; /* at most, including the caller's; 0: one for each online core */
+    uint32_t threads; /* the most threads, including the caller's; 0 means one per online core */
     size_t bytes_max; /* workers pause while results of this size wait to be taken */
-    /* Optional: create and free the private state ("tools") of one thread. The first call of equip
-     * is for the caller's thread. It returns NULL when out of memory. */
+    /* Optional callbacks that create and free one thread's private state. The first state is
+     * created for the caller's thread. Creating it returns NULL when out of memory. */
     void *(*equip)(void *ctx);
-    void (*put_away)(void *ctx, void *tools);
+    void (*put_away)(void *ctx, void *thread_state);
     /* Runs a job and returns the size of its result in bytes. */
-    size_t (*work)(void *ctx, void *tools, void *job);
+    size_t (*work)(void *ctx, void *thread_state, void *job);
 };
 struct fc_thread_pool;
+/* Creates a pool with a copy of `plan`. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_thread_pool_create(const struct fc_thread_pool_plan *plan,
                                               struct fc_thread_pool **pool);
-/* Waits for running jobs. The caller frees the jobs that it did not take. NULL is fine. */
+/* Waits for running jobs and frees the pool. The caller frees the jobs that it did not take.
+ * Accepts NULL. */
 void fc_thread_pool_destroy(struct fc_thread_pool *pool);
-/* Starts one more worker now, for jobs so large that the pool would start it too late. False: all
- * are running or no more can be started, which only costs time. */
+/* Starts one more worker now, for jobs so large that the pool would start it too late. Returns
+ * false if all workers are running or no more can be started; the jobs then only take longer. */
 bool fc_thread_pool_add_thread(struct fc_thread_pool *pool);
 
-bool fc_thread_pool_full(const struct fc_thread_pool *pool); /* if so, take before the next put */
+/* Whether a job must be taken before the next one can be put. */
+bool fc_thread_pool_full(const struct fc_thread_pool *pool);
+/* Queues a job, which the pool borrows until it is taken. */
 void fc_thread_pool_put(struct fc_thread_pool *pool, void *job);
-/* Waits for the oldest job and returns it. NULL: the pool is empty. */
+/* Waits for the oldest job to finish and returns it. Returns NULL if the pool is empty. */
 void *fc_thread_pool_take(struct fc_thread_pool *pool);
 
-/* A new pool whose one worker runs this job beside the caller, who then takes it and destroys the
- * pool. NULL: the caller must run the job itself. */
-struct fc_thread_pool *fc_thread_pool_run_one(size_t (*run)(void *ctx, void *tools, void *job),
+/* Runs one job in the background, in a new pool with one worker. The caller later takes the job and
+ * destroys the pool. Returns NULL if the worker cannot be started; the caller must then run the job
+ * itself. */
+struct fc_thread_pool *fc_thread_pool_run_one(size_t (*run)(void *ctx, void *thread_state,
+                                                            void *job),
                                               void *job);
 
 #endif

@@ -6,19 +6,19 @@
 
 #include "store/util/ascii.h"
 
-static struct fc_span after(struct fc_span text, size_t len)
+static struct fc_span skip_bytes(struct fc_span text, size_t len)
 {
     return fc_span(text.data + len, text.len - len);
 }
 
-/* Consumes `rest` up to the first of the characters in `ends`. */
-static struct fc_span take_until(struct fc_span *rest, const char *ends)
+/* Consumes `rest` up to the first of the characters in `delimiters`. */
+static struct fc_span take_until(struct fc_span *rest, const char *delimiters)
 {
     size_t len = 0;
-    while (len < rest->len && !(rest->data[len] && strchr(ends, rest->data[len])))
+    while (len < rest->len && !(rest->data[len] && strchr(delimiters, rest->data[len])))
         len++;
     const struct fc_span taken = fc_span(rest->data, len);
-    *rest = after(*rest, len);
+    *rest = skip_bytes(*rest, len);
     return taken;
 }
 
@@ -34,40 +34,45 @@ size_t fc_url_scheme_len(struct fc_span text)
     return 0;
 }
 
-/* `rest` begins with the authority, of which `slashes` bytes are its delimiter. */
-static void split_from_authority(struct fc_span rest, size_t slashes, struct fc_url *url)
+/* Fills in the authority and its parts. `rest` begins with the authority, whose first `prefix_len`
+ * bytes are the "//", if any. */
+static void split_from_authority(struct fc_span rest, size_t prefix_len, struct fc_url *url)
 {
     const uint8_t *start = rest.data;
-    rest = after(rest, slashes);
+    rest = skip_bytes(rest, prefix_len);
     struct fc_span host = take_until(&rest, "/?#");
-    const uint8_t *at = memrchr(host.data, '@', host.len);
-    url->authority = fc_span(start, slashes + host.len);
-    if (at) {
-        url->user = fc_span(host.data, (size_t)(at - host.data));
-        host = after(host, url->user.len + 1);
+    const uint8_t *at_sign = memrchr(host.data, '@', host.len);
+    url->authority = fc_span(start, prefix_len + host.len);
+    if (at_sign) {
+        url->user = fc_span(host.data, (size_t)(at_sign - host.data));
+        host = skip_bytes(host, url->user.len + 1);
     }
+
     struct fc_span port = host;
+    /* The colons within an IPv6 address do not start the port. */
     if (host.len > 0 && host.data[0] == '[')
         (void)take_until(&port, "]");
     (void)take_until(&port, ":");
     url->host = fc_span(host.data, host.len - port.len);
-    url->port = after(port, port.len > 0);
+    url->port = skip_bytes(port, port.len > 0);
 }
 
-static struct fc_url split(struct fc_span text, bool typed)
+static struct fc_url split_url(struct fc_span text, bool typed)
 {
     text = text.len > 0 ? text : fc_span("", 0);
-    const struct fc_span none = fc_span(text.data, 0);
+    const struct fc_span empty = fc_span(text.data, 0);
     struct fc_url url = {
-        .scheme = fc_span(text.data, fc_url_scheme_len(text)), .host = none, .port = none};
-    const bool slashes = fc_span_begins(after(text, url.scheme.len), fc_span_str("//"));
-    if (typed && !slashes)
-        url.scheme = none;
-    text = after(text, url.scheme.len);
+        .scheme = fc_span(text.data, fc_url_scheme_len(text)), .host = empty, .port = empty};
+    const bool has_slashes = fc_span_begins(skip_bytes(text, url.scheme.len), fc_span_str("//"));
+    if (typed && !has_slashes)
+        url.scheme = empty;
+    text = skip_bytes(text, url.scheme.len);
+
     url.authority = fc_span(text.data, 0);
-    if (slashes || typed)
-        split_from_authority(text, slashes ? 2 : 0, &url);
-    text = after(text, url.authority.len);
+    if (has_slashes || typed)
+        split_from_authority(text, has_slashes ? 2 : 0, &url);
+    text = skip_bytes(text, url.authority.len);
+
     url.path = take_until(&text, "?#");
     url.query = take_until(&text, "#");
     url.fragment = text;
@@ -76,12 +81,12 @@ static struct fc_url split(struct fc_span text, bool typed)
 
 struct fc_url fc_url_split(struct fc_span text)
 {
-    return split(text, false);
+    return split_url(text, false);
 }
 
 struct fc_url fc_url_split_typed(const char *text)
 {
-    return split(fc_ascii_trim(fc_span_str(text)), true);
+    return split_url(fc_ascii_trim(fc_span_str(text)), true);
 }
 
 bool fc_url_is_web(struct fc_span text)
@@ -93,24 +98,22 @@ struct fc_span fc_url_host(struct fc_span iri)
 {
     static const char did[] = "did:web:";
     if (fc_ascii_begins(iri, did)) {
-        iri = after(iri, sizeof did - 1);
+        iri = skip_bytes(iri, sizeof did - 1);
         return take_until(&iri, ":%/?#");
     }
     const struct fc_url url = fc_url_split(fc_ascii_trim(iri));
     return fc_span(url.host.data, url.scheme.len > 0 ? url.host.len : 0);
 }
 
-bool fc_domain_has(struct fc_span home, struct fc_span iri)
+bool fc_domain_has(struct fc_span domain_iri, struct fc_span iri)
 {
-    struct fc_span domain = fc_url_host(home), host = fc_url_host(iri);
+    struct fc_span domain = fc_url_host(domain_iri), host = fc_url_host(iri);
     if (domain.len == 0 || host.len < domain.len)
         return false;
-    struct fc_span end = after(host, host.len - domain.len);
-    return strncasecmp((const char *)end.data, (const char *)domain.data, domain.len) == 0 &&
-           (host.len == domain.len || end.data[-1] == '.');
+    struct fc_span suffix = skip_bytes(host, host.len - domain.len);
+    return strncasecmp((const char *)suffix.data, (const char *)domain.data, domain.len) == 0 &&
+           (host.len == domain.len || suffix.data[-1] == '.');
 }
-
-/* -- queries ----------------------------------------------------------------------------------- */
 
 struct fc_span fc_url_query(const char *url)
 {
@@ -120,12 +123,12 @@ struct fc_span fc_url_query(const char *url)
 bool fc_url_next_parameter(struct fc_span *query, struct fc_url_parameter *parameter)
 {
     while (query->len > 0) {
-        *query = after(*query, 1);
+        *query = skip_bytes(*query, 1); /* the "?" or "&" */
         struct fc_span rest = take_until(query, "&");
         *parameter = (struct fc_url_parameter){.whole = rest};
         parameter->name = take_until(&rest, "=");
         if (rest.len > 0)
-            parameter->value = after(rest, 1);
+            parameter->value = skip_bytes(rest, 1);
         if (parameter->whole.len > 0)
             return true;
     }
@@ -134,17 +137,18 @@ bool fc_url_next_parameter(struct fc_span *query, struct fc_url_parameter *param
 
 bool fc_url_query_get(const char *url, const char *name, char out[FC_URL_BYTES])
 {
-    struct fc_url_parameter it;
+    struct fc_url_parameter parameter;
     out[0] = 0;
-    for (struct fc_span query = fc_url_query(url); fc_url_next_parameter(&query, &it);) {
-        if (!fc_span_eq(it.name, fc_span_str(name)))
+    for (struct fc_span query = fc_url_query(url); fc_url_next_parameter(&query, &parameter);) {
+        if (!fc_span_eq(parameter.name, fc_span_str(name)))
             continue;
         struct fc_buf decoded = {0};
-        if (fc_percent_decode(it.value, true, &decoded) == FC_OK && decoded.len > 0)
-            it.value = fc_buf_span(&decoded);
-        if (it.value.len > 0)
-            (void)snprintf(out, FC_URL_BYTES, "%.*s", (int)it.value.len,
-                           (const char *)it.value.data);
+        /* A value that cannot be decoded is returned as written. */
+        if (fc_percent_decode(parameter.value, true, &decoded) == FC_OK && decoded.len > 0)
+            parameter.value = fc_buf_span(&decoded);
+        if (parameter.value.len > 0)
+            (void)snprintf(out, FC_URL_BYTES, "%.*s", (int)parameter.value.len,
+                           (const char *)parameter.value.data);
         fc_buf_finish(&decoded);
         return true;
     }
@@ -154,18 +158,18 @@ bool fc_url_query_get(const char *url, const char *name, char out[FC_URL_BYTES])
 void fc_url_query_without(const char *url, const char *const *names, char out[FC_URL_BYTES])
 {
     struct fc_span query = fc_url_query(url);
-    struct fc_url_parameter it;
-    char mark = '?';
+    struct fc_url_parameter parameter;
+    char separator = '?';
     (void)snprintf(out, FC_URL_BYTES, "%.*s", (int)((const char *)query.data - url), url);
-    while (fc_url_next_parameter(&query, &it)) {
+    while (fc_url_next_parameter(&query, &parameter)) {
         const char *const *name = names;
         const size_t used = strlen(out);
-        while (*name && !fc_span_eq(it.name, fc_span_str(*name)))
+        while (*name && !fc_span_eq(parameter.name, fc_span_str(*name)))
             name++;
         if (!*name) {
-            (void)snprintf(out + used, FC_URL_BYTES - used, "%c%.*s", mark, (int)it.whole.len,
-                           (const char *)it.whole.data);
-            mark = '&';
+            (void)snprintf(out + used, FC_URL_BYTES - used, "%c%.*s", separator,
+                           (int)parameter.whole.len, (const char *)parameter.whole.data);
+            separator = '&';
         }
     }
 }
@@ -173,23 +177,21 @@ void fc_url_query_without(const char *url, const char *const *names, char out[FC
 bool fc_url_query_add(char url[FC_URL_BYTES], const char *name, const char *value)
 {
     struct fc_buf encoded = {0};
-    size_t used = strlen(url), room = FC_URL_BYTES - used;
-    char mark = strchr(url, '?') ? '&' : '?';
+    size_t used = strlen(url), space_left = FC_URL_BYTES - used;
+    char separator = strchr(url, '?') ? '&' : '?';
     fc_percent_encode(fc_span_str(value), &encoded);
     fc_buf_append(&encoded, "", 1);
-    bool fits = !encoded.failed && (size_t)snprintf(url + used, room, "%c%s=%s", mark, name,
-                                                    (const char *)encoded.data) < room;
+    bool fits = !encoded.failed && (size_t)snprintf(url + used, space_left, "%c%s=%s", separator,
+                                                    name, (const char *)encoded.data) < space_left;
     fc_buf_finish(&encoded);
     return fits;
 }
 
-/* -- percent-encoding -------------------------------------------------------------------------- */
-
-enum fc_err fc_percent_decode(struct fc_span text, bool plus, struct fc_buf *out)
+enum fc_err fc_percent_decode(struct fc_span text, bool plus_is_space, struct fc_buf *out)
 {
     size_t start = out->len, len = 0;
-    uint8_t *at = text.len ? fc_buf_extend(out, text.len) : NULL;
-    if (!at)
+    uint8_t *decoded = text.len ? fc_buf_extend(out, text.len) : NULL;
+    if (!decoded)
         return text.len ? FC_E_NOMEM : FC_OK;
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
@@ -198,14 +200,14 @@ enum fc_err fc_percent_decode(struct fc_span text, bool plus, struct fc_buf *out
             int low = high >= 0 ? fc_ascii_hex(text.data[i + 2]) : -1;
             c = low >= 0 ? (uint8_t)(high * 16 + low) : 0;
             i += 2;
-        } else if (c == '+' && plus) {
+        } else if (c == '+' && plus_is_space) {
             c = ' ';
         }
         if (c == 0) {
             out->len = start;
             return FC_E_FORMAT;
         }
-        at[len++] = c;
+        decoded[len++] = c;
     }
     out->len = start + len;
     return FC_OK;

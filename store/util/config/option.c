@@ -6,9 +6,10 @@
 
 #include "store/util/config/quantity.h"
 
-enum { OWN = 0x1000, COMMON = 0x2000 }; /* keys of options without a letter */
+/* An option without a letter has its table's base plus its row index as its argp key. */
+enum { OWN_KEY_BASE = 0x1000, COMMON_KEY_BASE = 0x2000 };
 
-static size_t count(const struct fc_option *options)
+static size_t count_rows(const struct fc_option *options)
 {
     size_t at = 0;
     while (options && options[at].kind != FC_OPTION_NONE)
@@ -16,19 +17,19 @@ static size_t count(const struct fc_option *options)
     return at;
 }
 
-static int key_of(const struct fc_option *options, size_t at, int first)
+static int key_of(const struct fc_option *options, size_t at, int key_base)
 {
-    return options[at].letter ? options[at].letter : first + (int)at;
+    return options[at].letter ? options[at].letter : key_base + (int)at;
 }
 
 /* Appends the options in argp's format; returns the next free entry. */
-static struct argp_option *convert(const struct fc_option *options, int first,
-                                   struct argp_option *out)
+static struct argp_option *append_argp_options(const struct fc_option *options, int key_base,
+                                               struct argp_option *out)
 {
     for (size_t i = 0; options && options[i].kind != FC_OPTION_NONE; i++) {
         const struct fc_option *from = &options[i];
         if (from->name) {
-            *out++ = (struct argp_option){from->name, key_of(options, i, first),
+            *out++ = (struct argp_option){from->name, key_of(options, i, key_base),
                                           from->arg,  from->flags,
                                           from->doc,  from->group};
         }
@@ -36,24 +37,25 @@ static struct argp_option *convert(const struct fc_option *options, int first,
     return out;
 }
 
-static const struct fc_option *find(const struct fc_option *options, int key, int first)
+static const struct fc_option *find_option(const struct fc_option *options, int key, int key_base)
 {
-    for (size_t i = 0; i < count(options); i++)
-        if (options[i].name && key_of(options, i, first) == key)
+    for (size_t i = 0; i < count_rows(options); i++)
+        if (options[i].name && key_of(options, i, key_base) == key)
             return &options[i];
     return NULL;
 }
 
-static const struct fc_option *argument(const struct fc_option *options, unsigned turn)
+/* Returns the row of the positional argument at `position` (from 0), or NULL. */
+static const struct fc_option *find_positional(const struct fc_option *options, unsigned position)
 {
-    for (size_t i = 0; i < count(options); i++)
-        if (!options[i].name && turn-- == 0)
+    for (size_t i = 0; i < count_rows(options); i++)
+        if (!options[i].name && position-- == 0)
             return &options[i];
     return NULL;
 }
 
-static void take_quantity(const struct fc_option *option, const char *arg, uint64_t *value,
-                          struct argp_state *state)
+static void store_quantity(const struct fc_option *option, const char *arg, uint64_t *value,
+                           struct argp_state *state)
 {
     enum fc_quantity_kind kind = option->kind == FC_OPTION_NUMBER ? FC_QUANTITY_COUNT
                                  : option->kind == FC_OPTION_SIZE ? FC_QUANTITY_SIZE
@@ -73,32 +75,32 @@ static void take_quantity(const struct fc_option *option, const char *arg, uint6
     }
 }
 
-static error_t take(const struct fc_option *option, char *arg, char *input,
-                    struct argp_state *state)
+static error_t store_value(const struct fc_option *option, char *arg, char *input,
+                           struct argp_state *state)
 {
-    void *place = input + option->place, *count_place = input + option->count_place;
+    void *member = input + option->place, *count_member = input + option->count_place;
     switch (option->kind) {
     case FC_OPTION_NONE:
     case FC_OPTION_REST:
         return ARGP_ERR_UNKNOWN; /* argp calls again with all remaining arguments */
     case FC_OPTION_FLAG:
-        *(bool *)place = true;
+        *(bool *)member = true;
         break;
     case FC_OPTION_TEXT:
-        *(const char **)place = arg ? arg : "";
+        *(const char **)member = arg ? arg : "";
         break;
     case FC_OPTION_TEXTS:
-        if (*(uint32_t *)count_place == option->max) {
+        if (*(uint32_t *)count_member == option->max) {
             argp_error(state, "--%s is given more than %" PRIu64 " times", option->name,
                        option->max);
             return EINVAL;
         }
-        ((const char **)place)[(*(uint32_t *)count_place)++] = arg;
+        ((const char **)member)[(*(uint32_t *)count_member)++] = arg;
         break;
     case FC_OPTION_NUMBER:
     case FC_OPTION_SIZE:
     case FC_OPTION_DURATION:
-        take_quantity(option, arg, place, state);
+        store_quantity(option, arg, member, state);
         break;
     case FC_OPTION_CALL:
         state->input = input;
@@ -108,9 +110,9 @@ static error_t take(const struct fc_option *option, char *arg, char *input,
     return 0;
 }
 
-static error_t take_rest(const struct fc_options *options, struct argp_state *state)
+static error_t store_remaining_arguments(const struct fc_options *options, struct argp_state *state)
 {
-    const struct fc_option *option = argument(options->own, state->arg_num);
+    const struct fc_option *option = find_positional(options->own, state->arg_num);
     if (!option || option->kind != FC_OPTION_REST)
         return ARGP_ERR_UNKNOWN;
     *(char ***)(void *)((char *)options->input + option->place) = state->argv + state->next;
@@ -118,10 +120,12 @@ static error_t take_rest(const struct fc_options *options, struct argp_state *st
     return 0;
 }
 
-static error_t end(const struct fc_options *options, struct argp_state *state)
+/* Reports missing positional arguments, then runs the command's own check. */
+static error_t finish_parsing(const struct fc_options *options, struct argp_state *state)
 {
     const struct fc_option *missing;
-    for (unsigned turn = state->arg_num; (missing = argument(options->own, turn)); turn++)
+    for (unsigned position = state->arg_num; (missing = find_positional(options->own, position));
+         position++)
         if (missing->doc)
             argp_error(state, "%s", missing->doc);
     if (options->check) {
@@ -131,43 +135,47 @@ static error_t end(const struct fc_options *options, struct argp_state *state)
     return 0;
 }
 
-static error_t parse(int key, char *arg, struct argp_state *state)
+/* The parser function that argp calls. */
+static error_t handle_key(int key, char *arg, struct argp_state *state)
 {
     struct fc_options *options = state->input;
     const struct fc_option *option = NULL;
     if (key == 'h') {
         argp_state_help(state, stdout, ARGP_HELP_STD_HELP);
     } else if (key == ARGP_KEY_ARGS) {
-        return take_rest(options, state);
+        return store_remaining_arguments(options, state);
     } else if (key == ARGP_KEY_END) {
-        return end(options, state);
+        return finish_parsing(options, state);
     } else if (key == ARGP_KEY_ARG) {
-        option = argument(options->own, state->arg_num);
+        option = find_positional(options->own, state->arg_num);
         if (!option)
             argp_error(state, "unexpected argument '%s'", arg);
-    } else if (!(option = find(options->own, key, OWN)) &&
-               (option = find(options->common, key, COMMON))) {
-        return take(option, arg, options->common_input, state);
+    } else if (!(option = find_option(options->own, key, OWN_KEY_BASE)) &&
+               (option = find_option(options->common, key, COMMON_KEY_BASE))) {
+        return store_value(option, arg, options->common_input, state);
     }
-    return option ? take(option, arg, options->input, state) : ARGP_ERR_UNKNOWN;
+    return option ? store_value(option, arg, options->input, state) : ARGP_ERR_UNKNOWN;
 }
 
 error_t fc_options_read(struct fc_options *options, int argc, char **argv)
 {
+    /* The three extra rows are the heading of the common options, -h and the terminator. */
     struct argp_option *list =
-        calloc(count(options->own) + count(options->common) + 3, sizeof *list);
+        calloc(count_rows(options->own) + count_rows(options->common) + 3, sizeof *list);
     if (!list)
         return ENOMEM;
-    struct argp_option *at = convert(options->own, OWN, list);
+
+    struct argp_option *at = append_argp_options(options->own, OWN_KEY_BASE, list);
     if (options->common) {
         *at++ = (struct argp_option){.doc = options->common_title ? options->common_title
                                                                   : "Common options:",
                                      .group = FC_OPTION_GROUP_COMMON};
     }
-    at = convert(options->common, COMMON, at);
+    at = append_argp_options(options->common, COMMON_KEY_BASE, at);
     *at = (struct argp_option){.key = 'h', .flags = OPTION_HIDDEN, .doc = "Same as --help"};
+
     const struct argp argp = {
-        .options = list, .parser = parse, .args_doc = options->args, .doc = options->doc};
+        .options = list, .parser = handle_key, .args_doc = options->args, .doc = options->doc};
     error_t error = argp_parse(&argp, argc, argv, 0, NULL, options);
     free(list);
     return error;

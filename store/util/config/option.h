@@ -15,7 +15,9 @@ struct fc_option {
     const char *name; /* "out" for --out; NULL for a positional argument */
     char letter;      /* 'o' for -o; or 0 */
     const char *arg;  /* the value's name in the help; NULL if there is no value */
-    const char *doc;  /* for an argument: the error if it is missing; NULL if it is optional */
+    /* An option's help text. For a positional argument, the error message if it is missing, or NULL
+     * if it is optional. */
+    const char *doc;
     enum fc_option_kind {
         FC_OPTION_NONE, /* ends a table */
         FC_OPTION_FLAG,
@@ -25,18 +27,21 @@ struct fc_option {
         FC_OPTION_NUMBER,
         FC_OPTION_SIZE,
         FC_OPTION_DURATION, /* in milliseconds */
-        FC_OPTION_CALL,
+        FC_OPTION_CALL,     /* passes the value to `call` */
     } kind;
-    size_t place, count_place;
-    uint64_t max, min; /* of the value; for FC_OPTION_TEXTS, `max` is the array's length */
-    int group, flags;  /* as in argp */
+    size_t place, count_place; /* where the value, and the count of a list, lie in the input */
+    uint64_t max, min;         /* of the value; for FC_OPTION_TEXTS, `max` is the array's length */
+    int group, flags;          /* as in argp */
     /* Handles the value: `state->input` is the command's input, and argp_error() rejects it. */
     void (*call)(const struct fc_option *option, const char *arg, struct argp_state *state);
 };
 
-/* The offset of a member, with a compile-time check of its type. */
+/* The offset of a member of `struct input`. The second term is 0: it only makes the compiler check
+ * that the member has this type. */
 #define FC_PLACE(type, member)                                                                     \
     (offsetof(struct input, member) + 0 * sizeof((type *){&((struct input *)0)->member}))
+/* These macros fill in a row from `kind` onwards, for example
+ * {"out", 'o', "FILE", "Write to FILE", FC_TEXT(out)}. */
 #define FC_FLAG(member)        FC_OPTION_FLAG, FC_PLACE(bool, member)
 #define FC_TEXT(member)        FC_OPTION_TEXT, FC_PLACE(const char *, member)
 #define FC_NUMBER(member, max) FC_OPTION_NUMBER, FC_PLACE(uint64_t, member), 0, max
@@ -50,21 +55,23 @@ void fc_option_once(const struct fc_option *option, const char *arg, struct argp
 #define FC_TEXTS(member, count)                                                                    \
     FC_OPTION_TEXTS, offsetof(struct input, member), FC_PLACE(uint32_t, count),                    \
         sizeof(((struct input *)0)->member) / sizeof(char *)
+/* A complete row for a positional argument. `missing` becomes its `doc`. */
 #define FC_ARGUMENT(member, missing) {NULL, 0, NULL, missing, FC_TEXT(member)}
-/* `member` points into argv. */
+/* A complete row for all remaining arguments. `member` points into argv. */
 #define FC_ARGUMENTS(member, count, missing)                                                       \
     {NULL, 0, NULL, missing, FC_OPTION_REST, FC_PLACE(char **, member), FC_PLACE(int, count)}
 
-enum { FC_OPTION_GROUP_COMMON = 90 };
+enum { FC_OPTION_GROUP_COMMON = 90 }; /* argp's help group for the common options */
 /* A command's syntax. Each table ends with {0}, or is NULL. */
 struct fc_options {
     const char *args, *doc;                  /* for --help, as in argp */
     const struct fc_option *own, *common;    /* `common` is shared with other commands */
-    const char *common_title;                /* NULL: "Common options:" */
+    const char *common_title;                /* their heading; NULL for "Common options:" */
     void *input, *common_input;              /* the structs that the two tables fill */
     void (*check)(struct argp_state *state); /* called last, with `input` as `state->input` */
 };
-/* Usage errors and --help exit the process, as in argp. */
+/* Parses the command line into the two inputs, whose strings point into `argv`. Usage errors and
+ * --help exit the process, as in argp. */
 error_t fc_options_read(struct fc_options *options, int argc, char **argv);
 
 #endif

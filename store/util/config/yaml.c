@@ -17,7 +17,7 @@ struct reader {
     yaml_parser_t parser;
     struct fc_span text;
     bool lenient;
-    uint32_t nodes, anchor_count;
+    uint32_t node_count, anchor_count;
     struct anchor *anchors;
     struct fc_yaml_fault *fault;
 };
@@ -37,7 +37,7 @@ __attribute__((format(printf, 4, 5))) static enum fc_err fail(struct reader *rea
 
 /* The position of byte `offset`, or the start of `line` (from 0) if that comes first. Lines end
  * with LF, CR or CRLF. */
-static yaml_mark_t seek(struct fc_span text, size_t offset, size_t line)
+static yaml_mark_t find_position(struct fc_span text, size_t offset, size_t line)
 {
     yaml_mark_t mark = {0};
     while (mark.index < offset && mark.index < text.len && mark.line < line) {
@@ -50,10 +50,11 @@ static yaml_mark_t seek(struct fc_span text, size_t offset, size_t line)
     return mark;
 }
 
-/* libyaml's messages and ours. With `earlier`, the mistake is where the construct began. */
+/* Our explanations for libyaml's messages. With `blame_start`, the mistake is where the construct
+ * began, not where the parser noticed it. */
 static const struct {
     const char *problem, *text;
-    bool earlier;
+    bool blame_start;
 } explanations[] = {
     {"mapping values are not allowed",
      "extra colon or too much indentation; quote values that contain a colon"},
@@ -66,19 +67,21 @@ static const struct {
     {"cannot start any token", "quote values that begin with a special character"},
 };
 
+/* Reports libyaml's syntax error, with an explanation and an excerpt of the line to correct. */
 static enum fc_err fail_syntax(struct reader *reader)
 {
     const yaml_parser_t *parser = &reader->parser;
-    const char *why = parser->problem ? parser->problem : "syntax error";
+    const char *explanation = parser->problem ? parser->problem : "syntax error";
     size_t line = parser->problem_mark.line;
     for (size_t i = 0; i < sizeof explanations / sizeof explanations[0]; i++)
         if (parser->problem && strstr(parser->problem, explanations[i].problem)) {
-            why = explanations[i].text;
-            line = explanations[i].earlier && parser->context ? parser->context_mark.line : line;
+            explanation = explanations[i].text;
+            line =
+                explanations[i].blame_start && parser->context ? parser->context_mark.line : line;
         }
     char source[80] = "", shown[64];
     for (line++; line > 0 && source[0] == 0;) { /* at the end of the file, the last text */
-        size_t at = seek(reader->text, SIZE_MAX, --line).index;
+        size_t at = find_position(reader->text, SIZE_MAX, --line).index;
         while (at < reader->text.len && reader->text.data[at] == ' ')
             at++;
         snprintf(source, sizeof source, "%.*s", (int)(reader->text.len - at),
@@ -92,12 +95,12 @@ static enum fc_err fail_syntax(struct reader *reader)
         memcpy(url, "://...", sizeof "://...");
     fc_yaml_show(source, shown, sizeof shown);
     enum fc_err err = fail(reader, FC_E_FORMAT, parser->problem_mark, "not YAML: %s, in \"%s\"",
-                           source[0] == '\t' ? "indent with spaces, not tabs" : why, shown);
+                           source[0] == '\t' ? "indent with spaces, not tabs" : explanation, shown);
     reader->fault->cause_line = (uint32_t)line + 1;
     return err;
 }
 
-static enum fc_err next(struct reader *reader, yaml_event_t *event)
+static enum fc_err next_event(struct reader *reader, yaml_event_t *event)
 {
     const yaml_parser_t *parser = &reader->parser;
     if (yaml_parser_parse(&reader->parser, event))
@@ -106,7 +109,7 @@ static enum fc_err next(struct reader *reader, yaml_event_t *event)
         return FC_E_NOMEM;
     if (parser->error != YAML_READER_ERROR)
         return fail_syntax(reader);
-    return fail(reader, FC_E_FORMAT, seek(reader->text, parser->problem_offset, SIZE_MAX),
+    return fail(reader, FC_E_FORMAT, find_position(reader->text, parser->problem_offset, SIZE_MAX),
                 parser->problem_value >= 0 && parser->problem_value < ' '
                     ? "control character (byte 0x%02x): remove it"
                     : "invalid UTF-8 (byte 0x%02x): save the file as UTF-8, not as Windows-1252 "
@@ -162,6 +165,8 @@ static enum fc_err read_key(struct reader *reader, const yaml_event_t *event, un
     return err;
 }
 
+/* Appends an item to a list, or a key and its value to a map. `event` is the child's first event,
+ * which the caller deletes. */
 static enum fc_err read_child(struct reader *reader, yaml_event_t *event, unsigned depth,
                               struct fc_yaml_node *node)
 {
@@ -176,7 +181,7 @@ static enum fc_err read_child(struct reader *reader, yaml_event_t *event, unsign
         err = read_key(reader, event, depth, node);
         yaml_event_delete(event);
         if (err == FC_OK)
-            err = next(reader, event);
+            err = next_event(reader, event);
     }
     return err == FC_OK ? read_node(reader, event, depth, &node->nodes[at]) : err;
 }
@@ -187,7 +192,7 @@ static enum fc_err read_children(struct reader *reader, unsigned depth, struct f
     enum fc_err err = FC_OK;
     yaml_event_t event;
     for (bool end = false; err == FC_OK && !end; yaml_event_delete(&event)) {
-        err = next(reader, &event);
+        err = next_event(reader, &event);
         end = event.type == YAML_SEQUENCE_END_EVENT || event.type == YAML_MAPPING_END_EVENT;
         if (err == FC_OK && !end)
             err = read_child(reader, &event, depth, node);
@@ -195,16 +200,18 @@ static enum fc_err read_children(struct reader *reader, unsigned depth, struct f
     return err;
 }
 
+/* Reads the node that begins with `event`, and records its anchor if it has one. */
 static enum fc_err read_node(struct reader *reader, const yaml_event_t *event, unsigned depth,
                              struct fc_yaml_node *node)
 {
     bool scalar = event->type == YAML_SCALAR_EVENT;
     node->line = (uint32_t)event->start_mark.line + 1;
     node->column = (uint32_t)event->start_mark.column + 1;
-    if (++reader->nodes > FC_YAML_NODES_MAX)
+    if (++reader->node_count > FC_YAML_NODES_MAX)
         return fail(reader, FC_E_BOUND, event->start_mark, "too many values");
     if (event->type == YAML_ALIAS_EVENT)
         return read_alias(reader, event, node);
+
     /* Scalars, lists and maps have these as the common initial members of the union. */
     const char *anchor = (const char *)event->data.scalar.anchor;
     if (!reader->lenient && (anchor || event->data.scalar.tag))
@@ -231,7 +238,7 @@ static bool is_null(const char *text)
 }
 
 /* Whether an event may follow the first document. */
-static bool may_follow(const struct reader *reader, const yaml_event_t *event)
+static bool may_follow_document(const struct reader *reader, const yaml_event_t *event)
 {
     if (event->type == YAML_SCALAR_EVENT)
         return event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE &&
@@ -240,34 +247,37 @@ static bool may_follow(const struct reader *reader, const yaml_event_t *event)
            (event->type == YAML_DOCUMENT_START_EVENT && reader->lenient);
 }
 
-static enum fc_err parse(struct reader reader, size_t bytes_max, struct fc_yaml_node *root)
+static enum fc_err parse_stream(struct reader reader, size_t bytes_max, struct fc_yaml_node *root)
 {
     struct fc_span text = reader.text;
     enum fc_err err = FC_OK;
     yaml_event_t event;
     *root = (struct fc_yaml_node){.kind = FC_YAML_MAP, .line = 1, .column = 1};
+    /* This message remains if a failure sets no other. */
     *reader.fault = (struct fc_yaml_fault){1, 1, 1, "out of memory"};
     if (text.len > bytes_max) {
         *reader.fault = (struct fc_yaml_fault){0};
         snprintf(reader.fault->text, sizeof reader.fault->text, "larger than %zu bytes", bytes_max);
         return FC_E_BOUND;
     }
+
     if (!yaml_parser_initialize(&reader.parser))
         return FC_E_NOMEM;
     yaml_parser_set_input_string(&reader.parser, text.len ? text.data : (const uint8_t *)"",
                                  text.len);
     for (bool end = false; err == FC_OK && !end; yaml_event_delete(&event)) {
-        err = next(&reader, &event);
+        err = next_event(&reader, &event);
         end = err != FC_OK || event.type == YAML_STREAM_END_EVENT;
-        if (!end && reader.nodes > 0 && !may_follow(&reader, &event)) {
+        if (!end && reader.node_count > 0 && !may_follow_document(&reader, &event)) {
             err = fail(&reader, FC_E_FORMAT, event.start_mark,
                        "only one YAML document is allowed; remove the '---' or '...' line");
-        } else if (!end && reader.nodes == 0 && event.type != YAML_STREAM_START_EVENT &&
+        } else if (!end && reader.node_count == 0 && event.type != YAML_STREAM_START_EVENT &&
                    event.type != YAML_DOCUMENT_START_EVENT) {
             *root = (struct fc_yaml_node){0};
             err = read_node(&reader, &event, 0, root);
         }
     }
+
     yaml_parser_delete(&reader.parser);
     for (uint32_t i = 0; i < reader.anchor_count; i++)
         free(reader.anchors[i].name);
@@ -280,13 +290,14 @@ static enum fc_err parse(struct reader reader, size_t bytes_max, struct fc_yaml_
 enum fc_err fc_yaml_parse(struct fc_span text, size_t bytes_max, struct fc_yaml_node *root,
                           struct fc_yaml_fault *fault)
 {
-    return parse((struct reader){.text = text, .fault = fault}, bytes_max, root);
+    return parse_stream((struct reader){.text = text, .fault = fault}, bytes_max, root);
 }
 
 enum fc_err fc_yaml_parse_lenient(struct fc_span text, struct fc_yaml_node *root,
                                   struct fc_yaml_fault *fault)
 {
-    return parse((struct reader){.text = text, .lenient = true, .fault = fault}, INT32_MAX, root);
+    return parse_stream((struct reader){.text = text, .lenient = true, .fault = fault}, INT32_MAX,
+                        root);
 }
 
 void fc_yaml_finish(struct fc_yaml_node *root)
@@ -320,20 +331,20 @@ bool fc_yaml_is_null(const struct fc_yaml_node *node)
 void fc_yaml_show(const char *text, char *out, size_t out_bytes)
 {
     size_t len = strlen(text), used = 0;
-    bool cut = len >= out_bytes, letters = fc_utf8_valid(fc_span(text, len));
-    size_t take = cut ? out_bytes - 4 : len;
-    while (letters && take > 0 && take < len && ((uint8_t)text[take] & 0xc0) == 0x80)
-        take--; /* do not split a character */
-    for (size_t i = 0; i < take; i++) {
+    bool truncated = len >= out_bytes, valid_utf8 = fc_utf8_valid(fc_span(text, len));
+    size_t copy_len = truncated ? out_bytes - 4 : len;
+    while (valid_utf8 && copy_len > 0 && copy_len < len && ((uint8_t)text[copy_len] & 0xc0) == 0x80)
+        copy_len--; /* do not split a character */
+    for (size_t i = 0; i < copy_len; i++) {
         uint8_t byte = (uint8_t)text[i];
         /* C2 80 to C2 9F are control characters too */
         bool control = byte == 0xc2 && (uint8_t)text[i + 1] < 0xa0;
         out[used++] =
-            (char)(byte > 0x1f && byte != 0x7f && (byte < 0x80 || letters) && !control ? byte
-                                                                                       : '?');
+            (char)(byte > 0x1f && byte != 0x7f && (byte < 0x80 || valid_utf8) && !control ? byte
+                                                                                          : '?');
         i += control;
     }
-    if (cut)
+    if (truncated)
         for (int i = 0; i < 3; i++)
             out[used++] = '.';
     out[used] = 0;

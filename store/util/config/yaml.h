@@ -29,8 +29,9 @@ struct fc_yaml_fault {
     char text[200];
 };
 
-/* Rejects anchors, aliases and tags. An empty document is an empty map. FC_E_FORMAT, FC_E_BOUND,
- * FC_E_NOMEM; `root` is then empty. */
+/* Parses `text` into a tree, which the caller frees with fc_yaml_finish. Rejects anchors, aliases
+ * and tags. An empty document is an empty map. Fails with FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM;
+ * `root` is then empty. */
 FC_MUST_USE enum fc_err fc_yaml_parse(struct fc_span text, size_t bytes_max,
                                       struct fc_yaml_node *root, struct fc_yaml_fault *fault);
 /* The same, but resolves aliases, and ignores tags and empty documents after the first. Aliases

@@ -18,7 +18,8 @@ static void new_line(int depth, struct fc_buf *out)
     }
 }
 
-/* JSON has one way to write an integer, except for zero. */
+/* Writes a number in its shortest form. An integer is copied, since JSON has only one way to write
+ * it; the exception is -0. */
 static void put_shortest(const struct fc_json_view *number, struct fc_buf *out)
 {
     char text[FC_JCS_NUMBER_BYTES];
@@ -28,12 +29,12 @@ static void put_shortest(const struct fc_json_view *number, struct fc_buf *out)
         fc_buf_append(out, number->text.data, number->text.len);
 }
 
-/* `depth` is the value's nesting level; FLAT: all on one line. Without `shortest`, numbers stay as
- * they are written. */
+/* `depth` is the value's nesting level, or FLAT to write it on one line. Without `shortest`,
+ * numbers stay as they are written. */
 static void dump(const struct fc_json_view *value, int depth, bool shortest, struct fc_buf *out)
 {
-    const bool object = value->kind == FC_JSON_OBJECT;
-    const int within = depth == FLAT ? FLAT : depth + 1;
+    const bool is_object = value->kind == FC_JSON_OBJECT;
+    const int inner_depth = depth == FLAT ? FLAT : depth + 1;
     if (value->kind == FC_JSON_TEXT) {
         fc_json_quote(value->text, out);
     } else if (value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL) {
@@ -43,21 +44,21 @@ static void dump(const struct fc_json_view *value, int depth, bool shortest, str
             fc_buf_append(out, value->text.data, value->text.len);
     } else if (value->kind == FC_JSON_BOOL) {
         fc_buf_text(out, value->truth ? "true" : "false");
-    } else if (value->kind != FC_JSON_ARRAY && !object) {
+    } else if (value->kind != FC_JSON_ARRAY && !is_object) {
         fc_buf_text(out, "null");
     } else {
-        fc_buf_text(out, object ? "{" : "[");
+        fc_buf_text(out, is_object ? "{" : "[");
         for (const struct fc_json_view *item = value->first; item; item = item->next) {
             fc_buf_text(out, item == value->first ? "" : ",");
-            new_line(within, out);
-            if (object) {
+            new_line(inner_depth, out);
+            if (is_object) {
                 fc_json_quote(item->name, out);
                 fc_buf_append(out, ": ", depth == FLAT ? 1 : 2);
             }
-            dump(item, within, shortest, out);
+            dump(item, inner_depth, shortest, out);
         }
         new_line(value->first ? depth : FLAT, out);
-        fc_buf_text(out, object ? "}" : "]");
+        fc_buf_text(out, is_object ? "}" : "]");
     }
 }
 
@@ -75,7 +76,7 @@ enum fc_err fc_json_dump(const struct fc_json_value *value, struct fc_buf *out)
     return fc_buf_check(out);
 }
 
-static enum fc_err rewrite(struct fc_span bytes, int depth, struct fc_buf *out)
+static enum fc_err reformat(struct fc_span bytes, int depth, struct fc_buf *out)
 {
     struct fc_json_value *value;
     enum fc_err err = fc_json_load(bytes, &value);
@@ -90,16 +91,16 @@ static enum fc_err rewrite(struct fc_span bytes, int depth, struct fc_buf *out)
 enum fc_err fc_json_compact(struct fc_span bytes, struct fc_buf *out)
 {
     /* Most stored documents are compact already, and can be copied. */
-    const unsigned rewritten = FC_JSON_SEEN_SPACE | FC_JSON_SEEN_NUMBER | FC_JSON_SEEN_ESCAPE;
+    const unsigned needs_rewrite = FC_JSON_SEEN_SPACE | FC_JSON_SEEN_NUMBER | FC_JSON_SEEN_ESCAPE;
     size_t len;
-    enum fc_err err = fc_json_regular_len(bytes, rewritten, &len);
+    enum fc_err err = fc_json_regular_len(bytes, needs_rewrite, &len);
     if (len == 0)
-        return err == FC_OK ? rewrite(bytes, FLAT, out) : err;
+        return err == FC_OK ? reformat(bytes, FLAT, out) : err;
     fc_buf_append(out, bytes.data, len);
     return fc_buf_check(out);
 }
 
 enum fc_err fc_json_indent(struct fc_span bytes, struct fc_buf *out)
 {
-    return rewrite(bytes, 0, out);
+    return reformat(bytes, 0, out);
 }

@@ -9,7 +9,7 @@
 
 #include "store/util/json/scan.h"
 
-static bool is_in_number(uint8_t c)
+static bool is_number_char(uint8_t c)
 {
     return (c >= '0' && c <= '9') || c == '-' || c == '+' || c == '.' || c == 'e' || c == 'E';
 }
@@ -35,14 +35,14 @@ bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number)
             i = (size_t)(fc_json_closing_quote(text.data + i, text.data + text.len) - text.data);
         } else if (c == '-' || (c >= '0' && c <= '9')) {
             size_t from = i;
-            while (i < text.len && is_in_number(text.data[i]))
+            while (i < text.len && is_number_char(text.data[i]))
                 i++;
             *number = fc_span(text.data + from, i - from);
             if (i < text.len && fc_numbers_is_beyond(*number)) {
                 *at = i;
                 return true;
             }
-            i--;
+            i--; /* the byte after the number is examined next */
         }
     }
     return false;

@@ -5,7 +5,7 @@
 #include "store/util/ascii.h"
 #include "store/util/text.h"
 
-static const uint32_t invalid = UINT32_MAX; /* in place of a code point */
+static const uint32_t invalid_code = UINT32_MAX; /* in place of a code point */
 
 uint8_t fc_json_parser_skip_space(struct fc_json_parser *parser)
 {
@@ -31,11 +31,11 @@ static uint32_t read_escape(const uint8_t **at, const uint8_t *end)
     uint32_t code = 0;
     *at += end - *at > 1 ? 2 : 1;
     if (letter != 'u')
-        return values[letter] ? values[letter] : invalid;
+        return values[letter] ? values[letter] : invalid_code;
     for (int i = 0; i < 4; i++, ++*at) {
         int digit = *at < end ? fc_ascii_hex(**at) : -1;
         if (digit < 0)
-            return invalid;
+            return invalid_code;
         code = code << 4 | (uint32_t)digit;
     }
     return code;
@@ -60,27 +60,31 @@ static uint32_t read_code_point(struct fc_json_parser *parser, const uint8_t **a
             code = '?';
         }
     }
+
     if (regular)
         return code;
     parser->seen |= FC_JSON_SEEN_IRREGULAR;
-    return parser->lenient || code == 0 ? code : invalid;
+    return parser->lenient || code == 0 ? code : invalid_code;
 }
 
-/* The first pass validates the string and finds its end; the second decodes it. After an error,
- * `at` is at the end of the input only if all that is wrong is the missing closing quote. */
+/* Reads a string that has escapes. The first pass validates it and finds its end; the second
+ * decodes it. After an error, `parser->at` is at the end of the input only if the sole problem is a
+ * missing closing quote. */
 bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text)
 {
     const uint8_t *at = parser->at + 1, *end = at;
     while ((parser->at = end = fc_json_mark(end, parser->end)) < parser->end && *end == '\\')
-        if (read_escape(&end, parser->end) == invalid)
+        if (read_escape(&end, parser->end) == invalid_code)
             return fc_json_parser_fail(parser);
     if (end == parser->end || *end != '"')
         return fc_json_parser_fail(parser);
+
     uint8_t *out = fc_arena_take(parser->arena, (size_t)(end - at)); /* escapes always shrink */
     if (!out) {
         parser->err = fc_arena_fault(parser->arena);
         return false;
     }
+
     text->data = out;
     while (at < end) {
         const uint8_t *escape = memchr(at, '\\', (size_t)(end - at));
@@ -89,7 +93,7 @@ bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text
             break;
         at = escape;
         uint32_t code = read_code_point(parser, &at, end);
-        if (code == invalid)
+        if (code == invalid_code)
             return fc_json_parser_fail(parser);
         out += fc_utf8_put(out, code);
     }
@@ -98,7 +102,8 @@ bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text
     return true;
 }
 
-static bool skip(struct fc_json_parser *parser, const char *word)
+/* Consumes `word` if the input continues with it, and returns whether it did. */
+static bool accept_text(struct fc_json_parser *parser, const char *word)
 {
     size_t len = strlen(word);
     bool found = (size_t)(parser->end - parser->at) >= len && memcmp(parser->at, word, len) == 0;
@@ -106,6 +111,7 @@ static bool skip(struct fc_json_parser *parser, const char *word)
     return found;
 }
 
+/* Returns false if there are no digits. */
 static bool skip_digits(struct fc_json_parser *parser)
 {
     const uint8_t *start = parser->at;
@@ -117,24 +123,25 @@ static bool skip_digits(struct fc_json_parser *parser)
 static enum fc_json_kind read_number(struct fc_json_parser *parser)
 {
     parser->seen |= FC_JSON_SEEN_NUMBER;
-    (void)skip(parser, "-");
-    if (!skip(parser, "0") && !skip_digits(parser))
+    (void)accept_text(parser, "-");
+    if (!accept_text(parser, "0") && !skip_digits(parser))
         return FC_JSON_NONE;
-    bool fraction = skip(parser, ".");
+    bool fraction = accept_text(parser, ".");
     if (fraction && !skip_digits(parser))
         return FC_JSON_NONE;
-    if (!skip(parser, "e") && !skip(parser, "E"))
+    if (!accept_text(parser, "e") && !accept_text(parser, "E"))
         return fraction ? FC_JSON_REAL : FC_JSON_INT;
-    (void)(skip(parser, "+") || skip(parser, "-"));
+    (void)(accept_text(parser, "+") || accept_text(parser, "-"));
     return skip_digits(parser) ? FC_JSON_REAL : FC_JSON_NONE;
 }
 
 enum fc_json_kind fc_json_parser_scalar(struct fc_json_parser *parser, struct fc_span *text)
 {
     const uint8_t *start = parser->at;
-    enum fc_json_kind kind = skip(parser, "true") || skip(parser, "false") ? FC_JSON_BOOL
-                             : skip(parser, "null")                        ? FC_JSON_NULL
-                                                                           : read_number(parser);
+    enum fc_json_kind kind = accept_text(parser, "true") || accept_text(parser, "false")
+                                 ? FC_JSON_BOOL
+                             : accept_text(parser, "null") ? FC_JSON_NULL
+                                                           : read_number(parser);
     *text = fc_span(start, (size_t)(parser->at - start));
     if (kind == FC_JSON_NONE)
         (void)fc_json_parser_fail(parser);

@@ -86,8 +86,8 @@ static inline enum fc_json_kind fc_json_parser_value(struct fc_json_parser *pars
     return first == '{' ? FC_JSON_OBJECT : FC_JSON_ARRAY;
 }
 
-/* Whether another element follows the `count` that were read of an array or object. Returns false
- * after consuming the closing bracket, and on error. */
+/* Whether an array or object has another element, given that `count` have been read. Consumes the
+ * comma. Returns false after consuming the closing bracket, and on error. */
 static inline bool fc_json_parser_more(struct fc_json_parser *parser, bool object, size_t count)
 {
     if (count > 0 && fc_json_parser_accept(parser, ','))
