@@ -44,6 +44,12 @@ static struct slot *slot_of(struct fc_thread_pool *pool, uint64_t number)
     return &pool->ring[number % FC_THREAD_POOL_JOBS];
 }
 
+/* Whether a job is queued, and the results that wait to be taken leave space for its result. */
+static bool may_start_job(const struct fc_thread_pool *pool)
+{
+    return pool->next_to_run < pool->next_to_put && pool->bytes < pool->plan.bytes_max;
+}
+
 /* The caller holds the lock, which is released while the job runs. */
 static void run_next_job(struct fc_thread_pool *pool, void *thread_state)
 {
@@ -65,7 +71,7 @@ static void *worker_main(void *arg)
     struct fc_thread_pool *pool = worker->pool;
     pthread_mutex_lock(&pool->lock);
     while (!pool->stopping) {
-        if (pool->next_to_run < pool->next_to_put && pool->bytes < pool->plan.bytes_max) {
+        if (may_start_job(pool)) {
             run_next_job(pool, worker->thread_state);
         } else {
             pool->idle_workers++;
@@ -80,8 +86,11 @@ static void *worker_main(void *arg)
 /* Returns false if memory runs out. */
 static bool create_thread_state(struct fc_thread_pool *pool, void **thread_state)
 {
-    *thread_state = pool->plan.equip ? pool->plan.equip(pool->plan.ctx) : NULL;
-    return *thread_state || !pool->plan.equip;
+    *thread_state = NULL;
+    if (!pool->plan.equip)
+        return true;
+    *thread_state = pool->plan.equip(pool->plan.ctx);
+    return *thread_state != NULL;
 }
 
 static void destroy_thread_state(struct fc_thread_pool *pool, void *thread_state)
@@ -177,8 +186,7 @@ void *fc_thread_pool_take(struct fc_thread_pool *pool)
 
     pthread_mutex_lock(&pool->lock);
     while (!slot->done) {
-        if (pool->next_to_run == pool->next_to_take ||
-            (pool->next_to_run < pool->next_to_put && pool->bytes < pool->plan.bytes_max)) {
+        if (pool->next_to_run == pool->next_to_take || may_start_job(pool)) {
             run_next_job(pool, pool->thread_state);
         } else {
             pool->caller_waiting = true;

@@ -28,7 +28,8 @@ size_t fc_url_scheme_len(struct fc_span text)
         const uint8_t c = text.data[i];
         if (i > 0 && c == ':')
             return i + 1;
-        if (!fc_ascii_letter(c) && (i == 0 || !(fc_ascii_digit(c) || (c && strchr("+-.", c)))))
+        const bool valid_after_first = fc_ascii_digit(c) || c == '+' || c == '-' || c == '.';
+        if (!fc_ascii_letter(c) && (i == 0 || !valid_after_first))
             break;
     }
     return 0;
@@ -54,12 +55,13 @@ static void split_from_authority(struct fc_span rest, size_t prefix_len, struct 
         (void)take_until(&port, "]");
     (void)take_until(&port, ":");
     url->host = fc_span(host.data, host.len - port.len);
-    url->port = skip_bytes(port, port.len > 0);
+    url->port = port.len > 0 ? skip_bytes(port, 1) : port;
 }
 
 static struct fc_url split_url(struct fc_span text, bool typed)
 {
-    text = text.len > 0 ? text : fc_span("", 0);
+    if (text.len == 0)
+        text = fc_span("", 0); /* its data may have been NULL */
     const struct fc_span empty = fc_span(text.data, 0);
     struct fc_url url = {
         .scheme = fc_span(text.data, fc_url_scheme_len(text)), .host = empty, .port = empty};
@@ -162,15 +164,12 @@ void fc_url_query_without(const char *url, const char *const *names, char out[FC
     char separator = '?';
     (void)snprintf(out, FC_URL_BYTES, "%.*s", (int)((const char *)query.data - url), url);
     while (fc_url_next_parameter(&query, &parameter)) {
-        const char *const *name = names;
+        if (fc_span_is_one_of(parameter.name, names))
+            continue;
         const size_t used = strlen(out);
-        while (*name && !fc_span_eq(parameter.name, fc_span_str(*name)))
-            name++;
-        if (!*name) {
-            (void)snprintf(out + used, FC_URL_BYTES - used, "%c%.*s", separator,
-                           (int)parameter.whole.len, (const char *)parameter.whole.data);
-            separator = '&';
-        }
+        (void)snprintf(out + used, FC_URL_BYTES - used, "%c%.*s", separator,
+                       (int)parameter.whole.len, (const char *)parameter.whole.data);
+        separator = '&';
     }
 }
 
@@ -181,24 +180,40 @@ bool fc_url_query_add(char url[FC_URL_BYTES], const char *name, const char *valu
     char separator = strchr(url, '?') ? '&' : '?';
     fc_percent_encode(fc_span_str(value), &encoded);
     fc_buf_append(&encoded, "", 1);
-    bool fits = !encoded.failed && (size_t)snprintf(url + used, space_left, "%c%s=%s", separator,
-                                                    name, (const char *)encoded.data) < space_left;
+    bool fits = false;
+    if (!encoded.failed) {
+        int len = snprintf(url + used, space_left, "%c%s=%s", separator, name,
+                           (const char *)encoded.data);
+        fits = (size_t)len < space_left;
+    }
     fc_buf_finish(&encoded);
     return fits;
+}
+
+/* Returns the byte that the %XX at position `at` stands for, or 0 if the escape is invalid. */
+static uint8_t decode_escape(struct fc_span text, size_t at)
+{
+    if (at + 2 >= text.len)
+        return 0;
+    int high = fc_ascii_hex(text.data[at + 1]), low = fc_ascii_hex(text.data[at + 2]);
+    if (high < 0 || low < 0)
+        return 0;
+    return (uint8_t)(high * 16 + low);
 }
 
 enum fc_err fc_percent_decode(struct fc_span text, bool plus_is_space, struct fc_buf *out)
 {
     size_t start = out->len, len = 0;
-    uint8_t *decoded = text.len ? fc_buf_extend(out, text.len) : NULL;
+    if (text.len == 0)
+        return FC_OK;
+    uint8_t *decoded = fc_buf_extend(out, text.len);
     if (!decoded)
-        return text.len ? FC_E_NOMEM : FC_OK;
+        return FC_E_NOMEM;
+
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
         if (c == '%') {
-            int high = i + 2 < text.len ? fc_ascii_hex(text.data[i + 1]) : -1;
-            int low = high >= 0 ? fc_ascii_hex(text.data[i + 2]) : -1;
-            c = low >= 0 ? (uint8_t)(high * 16 + low) : 0;
+            c = decode_escape(text, i);
             i += 2;
         } else if (c == '+' && plus_is_space) {
             c = ' ';

@@ -48,19 +48,27 @@ static const struct fc_option *find_option(const struct fc_option *options, int 
 /* Returns the row of the positional argument at `position` (from 0), or NULL. */
 static const struct fc_option *find_positional(const struct fc_option *options, unsigned position)
 {
-    for (size_t i = 0; i < count_rows(options); i++)
-        if (!options[i].name && position-- == 0)
+    for (size_t i = 0; i < count_rows(options); i++) {
+        if (options[i].name)
+            continue;
+        if (position == 0)
             return &options[i];
+        position--;
+    }
     return NULL;
 }
 
 static void store_quantity(const struct fc_option *option, const char *arg, uint64_t *value,
                            struct argp_state *state)
 {
-    enum fc_quantity_kind kind = option->kind == FC_OPTION_NUMBER ? FC_QUANTITY_COUNT
-                                 : option->kind == FC_OPTION_SIZE ? FC_QUANTITY_SIZE
-                                                                  : FC_QUANTITY_OFFSET;
-    const char *dashes = option->name ? "--" : "", *name = option->name ? option->name : "argument";
+    enum fc_quantity_kind kind = FC_QUANTITY_OFFSET; /* a duration in milliseconds */
+    if (option->kind == FC_OPTION_NUMBER)
+        kind = FC_QUANTITY_COUNT;
+    else if (option->kind == FC_OPTION_SIZE)
+        kind = FC_QUANTITY_SIZE;
+
+    const char *dashes = option->name ? "--" : "";
+    const char *name = option->name ? option->name : "argument";
     enum fc_err err = fc_quantity_read(kind, FC_QUANTITY_INTEGER, arg, option->max, value);
     if (err == FC_OK && *value >= option->min)
         return;
@@ -68,17 +76,20 @@ static void store_quantity(const struct fc_option *option, const char *arg, uint
         argp_error(state, "%s%s must be a number from %" PRIu64 " to %" PRIu64 ", not '%s'", dashes,
                    name, option->min, option->max, arg);
     } else {
-        argp_error(state, "%s%s: '%s' is %s", dashes, name, arg,
-                   err == FC_E_BOUND          ? "too large"
-                   : kind == FC_QUANTITY_SIZE ? "not a size such as 500MB, 4GiB or 1024 (bytes)"
-                                              : "not a duration such as 30min, 6h or 90d");
+        const char *problem = "not a duration such as 30min, 6h or 90d";
+        if (err == FC_E_BOUND)
+            problem = "too large";
+        else if (kind == FC_QUANTITY_SIZE)
+            problem = "not a size such as 500MB, 4GiB or 1024 (bytes)";
+        argp_error(state, "%s%s: '%s' is %s", dashes, name, arg, problem);
     }
 }
 
 static error_t store_value(const struct fc_option *option, char *arg, char *input,
                            struct argp_state *state)
 {
-    void *member = input + option->place, *count_member = input + option->count_place;
+    void *member = input + option->place;
+    uint32_t *count = (void *)(input + option->count_place);
     switch (option->kind) {
     case FC_OPTION_NONE:
     case FC_OPTION_REST:
@@ -90,12 +101,12 @@ static error_t store_value(const struct fc_option *option, char *arg, char *inpu
         *(const char **)member = arg ? arg : "";
         break;
     case FC_OPTION_TEXTS:
-        if (*(uint32_t *)count_member == option->max) {
+        if (*count == option->max) {
             argp_error(state, "--%s is given more than %" PRIu64 " times", option->name,
                        option->max);
             return EINVAL;
         }
-        ((const char **)member)[(*(uint32_t *)count_member)++] = arg;
+        ((const char **)member)[(*count)++] = arg;
         break;
     case FC_OPTION_NUMBER:
     case FC_OPTION_SIZE:
@@ -115,19 +126,24 @@ static error_t store_remaining_arguments(const struct fc_options *options, struc
     const struct fc_option *option = find_positional(options->own, state->arg_num);
     if (!option || option->kind != FC_OPTION_REST)
         return ARGP_ERR_UNKNOWN;
-    *(char ***)(void *)((char *)options->input + option->place) = state->argv + state->next;
-    *(int *)(void *)((char *)options->input + option->count_place) = state->argc - state->next;
+    char *input = options->input;
+    char ***arguments = (void *)(input + option->place);
+    int *count = (void *)(input + option->count_place);
+    *arguments = state->argv + state->next;
+    *count = state->argc - state->next;
     return 0;
 }
 
 /* Reports missing positional arguments, then runs the command's own check. */
 static error_t finish_parsing(const struct fc_options *options, struct argp_state *state)
 {
-    const struct fc_option *missing;
-    for (unsigned position = state->arg_num; (missing = find_positional(options->own, position));
-         position++)
+    for (unsigned position = state->arg_num;; position++) {
+        const struct fc_option *missing = find_positional(options->own, position);
+        if (!missing)
+            break;
         if (missing->doc)
             argp_error(state, "%s", missing->doc);
+    }
     if (options->check) {
         state->input = options->input;
         options->check(state);
@@ -139,22 +155,30 @@ static error_t finish_parsing(const struct fc_options *options, struct argp_stat
 static error_t handle_key(int key, char *arg, struct argp_state *state)
 {
     struct fc_options *options = state->input;
-    const struct fc_option *option = NULL;
-    if (key == 'h') {
+    const struct fc_option *option;
+    switch (key) {
+    case 'h':
         argp_state_help(state, stdout, ARGP_HELP_STD_HELP);
-    } else if (key == ARGP_KEY_ARGS) {
+        return ARGP_ERR_UNKNOWN;
+    case ARGP_KEY_ARGS:
         return store_remaining_arguments(options, state);
-    } else if (key == ARGP_KEY_END) {
+    case ARGP_KEY_END:
         return finish_parsing(options, state);
-    } else if (key == ARGP_KEY_ARG) {
+    case ARGP_KEY_ARG:
         option = find_positional(options->own, state->arg_num);
-        if (!option)
-            argp_error(state, "unexpected argument '%s'", arg);
-    } else if (!(option = find_option(options->own, key, OWN_KEY_BASE)) &&
-               (option = find_option(options->common, key, COMMON_KEY_BASE))) {
-        return store_value(option, arg, options->common_input, state);
+        if (option)
+            return store_value(option, arg, options->input, state);
+        argp_error(state, "unexpected argument '%s'", arg);
+        return ARGP_ERR_UNKNOWN;
+    default:
+        option = find_option(options->own, key, OWN_KEY_BASE);
+        if (option)
+            return store_value(option, arg, options->input, state);
+        option = find_option(options->common, key, COMMON_KEY_BASE);
+        if (option)
+            return store_value(option, arg, options->common_input, state);
+        return ARGP_ERR_UNKNOWN;
     }
-    return option ? store_value(option, arg, options->input, state) : ARGP_ERR_UNKNOWN;
 }
 
 error_t fc_options_read(struct fc_options *options, int argc, char **argv)

@@ -42,10 +42,13 @@ static yaml_mark_t find_position(struct fc_span text, size_t offset, size_t line
     yaml_mark_t mark = {0};
     while (mark.index < offset && mark.index < text.len && mark.line < line) {
         uint8_t byte = text.data[mark.index++];
-        bool crlf = mark.index < text.len && text.data[mark.index] == '\n';
-        bool ends = byte == '\n' || (byte == '\r' && !crlf);
-        mark.line += ends;
-        mark.column = ends ? 0 : mark.column + 1;
+        bool lf_follows = mark.index < text.len && text.data[mark.index] == '\n';
+        if (byte == '\n' || (byte == '\r' && !lf_follows)) {
+            mark.line++;
+            mark.column = 0;
+        } else {
+            mark.column++;
+        }
     }
     return mark;
 }
@@ -67,6 +70,30 @@ static const struct {
     {"cannot start any token", "quote values that begin with a special character"},
 };
 
+/* Copies `line` (from 0) without its indentation. If it is blank, as at the end of the file, copies
+ * the nearest line above that is not. Returns the number of the line that it copied. */
+static size_t copy_source_line(struct fc_span text, size_t line, char *out, size_t out_bytes)
+{
+    for (;; line--) {
+        size_t at = find_position(text, SIZE_MAX, line).index;
+        while (at < text.len && text.data[at] == ' ')
+            at++;
+        snprintf(out, out_bytes, "%.*s", (int)(text.len - at), (const char *)text.data + at);
+        out[strcspn(out, "\r\n")] = 0;
+        if (out[0] != 0 || line == 0)
+            return line;
+    }
+}
+
+/* Cuts off the line after a URL's scheme, because a webhook's or a proxy's URL is a secret. */
+static void redact_url(char *line)
+{
+    char *scheme = strstr(line, "http");
+    char *rest = scheme ? strstr(scheme, "://") : NULL;
+    if (rest && strlen(rest) >= strlen("://..."))
+        memcpy(rest, "://...", sizeof "://...");
+}
+
 /* Reports libyaml's syntax error, with an explanation and an excerpt of the line to correct. */
 static enum fc_err fail_syntax(struct reader *reader)
 {
@@ -76,24 +103,18 @@ static enum fc_err fail_syntax(struct reader *reader)
     for (size_t i = 0; i < sizeof explanations / sizeof explanations[0]; i++)
         if (parser->problem && strstr(parser->problem, explanations[i].problem)) {
             explanation = explanations[i].text;
-            line =
-                explanations[i].blame_start && parser->context ? parser->context_mark.line : line;
+            if (explanations[i].blame_start && parser->context)
+                line = parser->context_mark.line;
         }
+
     char source[80] = "", shown[64];
-    for (line++; line > 0 && source[0] == 0;) { /* at the end of the file, the last text */
-        size_t at = find_position(reader->text, SIZE_MAX, --line).index;
-        while (at < reader->text.len && reader->text.data[at] == ' ')
-            at++;
-        snprintf(source, sizeof source, "%.*s", (int)(reader->text.len - at),
-                 (const char *)reader->text.data + at);
-        source[strcspn(source, "\r\n")] = 0;
-    }
-    for (size_t len = strlen(source); len > sizeof shown && !fc_utf8_valid(fc_span(source, len));)
-        source[--len] = 0;              /* a character that was cut in two */
-    char *url = strstr(source, "http"); /* a webhook's or a proxy's URL is a secret */
-    if (url && (url = strstr(url, "://")) != NULL && strlen(url) >= strlen("://..."))
-        memcpy(url, "://...", sizeof "://...");
+    line = copy_source_line(reader->text, line, source, sizeof source);
+    size_t len = strlen(source);
+    while (len > sizeof shown && !fc_utf8_valid(fc_span(source, len)))
+        source[--len] = 0; /* drop a character that was cut in two */
+    redact_url(source);
     fc_yaml_show(source, shown, sizeof shown);
+
     enum fc_err err = fail(reader, FC_E_FORMAT, parser->problem_mark, "not YAML: %s, in \"%s\"",
                            source[0] == '\t' ? "indent with spaces, not tabs" : explanation, shown);
     reader->fault->cause_line = (uint32_t)line + 1;
@@ -109,12 +130,16 @@ static enum fc_err next_event(struct reader *reader, yaml_event_t *event)
         return FC_E_NOMEM;
     if (parser->error != YAML_READER_ERROR)
         return fail_syntax(reader);
-    return fail(reader, FC_E_FORMAT, find_position(reader->text, parser->problem_offset, SIZE_MAX),
-                parser->problem_value >= 0 && parser->problem_value < ' '
-                    ? "control character (byte 0x%02x): remove it"
-                    : "invalid UTF-8 (byte 0x%02x): save the file as UTF-8, not as Windows-1252 "
-                      "or Latin-1",
-                (unsigned)parser->problem_value & 0xff);
+
+    yaml_mark_t position = find_position(reader->text, parser->problem_offset, SIZE_MAX);
+    unsigned byte = (unsigned)parser->problem_value & 0xff;
+    if (parser->problem_value >= 0 && parser->problem_value < ' ')
+        return fail(reader, FC_E_FORMAT, position, "control character (byte 0x%02x): remove it",
+                    byte);
+    return fail(reader, FC_E_FORMAT, position,
+                "invalid UTF-8 (byte 0x%02x): save the file as UTF-8, not as Windows-1252 "
+                "or Latin-1",
+                byte);
 }
 
 static enum fc_err read_node(struct reader *reader, const yaml_event_t *event, unsigned depth,
@@ -190,12 +215,14 @@ static enum fc_err read_child(struct reader *reader, yaml_event_t *event, unsign
 static enum fc_err read_children(struct reader *reader, unsigned depth, struct fc_yaml_node *node)
 {
     enum fc_err err = FC_OK;
-    yaml_event_t event;
-    for (bool end = false; err == FC_OK && !end; yaml_event_delete(&event)) {
+    bool end = false;
+    while (err == FC_OK && !end) {
+        yaml_event_t event;
         err = next_event(reader, &event);
         end = event.type == YAML_SEQUENCE_END_EVENT || event.type == YAML_MAPPING_END_EVENT;
         if (err == FC_OK && !end)
             err = read_child(reader, &event, depth, node);
+        yaml_event_delete(&event);
     }
     return err;
 }
@@ -219,16 +246,24 @@ static enum fc_err read_node(struct reader *reader, const yaml_event_t *event, u
                     anchor ? "anchors" : "tags");
     if (!scalar && depth == FC_YAML_DEPTH_MAX)
         return fail(reader, FC_E_BOUND, event->start_mark, "lists and maps are nested too deeply");
-    if (!scalar)
+
+    enum fc_err err;
+    if (scalar) {
+        err = read_scalar(reader, event, node);
+    } else {
         node->kind = event->type == YAML_SEQUENCE_START_EVENT ? FC_YAML_LIST : FC_YAML_MAP;
-    enum fc_err err =
-        scalar ? read_scalar(reader, event, node) : read_children(reader, depth + 1, node);
+        err = read_children(reader, depth + 1, node);
+    }
     if (err != FC_OK || !anchor)
         return err;
-    char *name = fc_list_room_of(reader->anchors, reader->anchor_count) ? strdup(anchor) : NULL;
-    if (name)
-        reader->anchors[reader->anchor_count++] = (struct anchor){name, *node};
-    return name ? FC_OK : FC_E_NOMEM;
+
+    if (!fc_list_room_of(reader->anchors, reader->anchor_count))
+        return FC_E_NOMEM;
+    char *name = strdup(anchor);
+    if (!name)
+        return FC_E_NOMEM;
+    reader->anchors[reader->anchor_count++] = (struct anchor){name, *node};
+    return FC_OK;
 }
 
 static bool is_null(const char *text)
@@ -245,6 +280,22 @@ static bool may_follow_document(const struct reader *reader, const yaml_event_t 
                is_null((const char *)event->data.scalar.value);
     return event->type == YAML_DOCUMENT_END_EVENT || event->type == YAML_STREAM_END_EVENT ||
            (event->type == YAML_DOCUMENT_START_EVENT && reader->lenient);
+}
+
+/* Reads the root if `event` begins it, and rejects a second document. */
+static enum fc_err handle_top_level_event(struct reader *reader, const yaml_event_t *event,
+                                          struct fc_yaml_node *root)
+{
+    if (reader->node_count > 0) {
+        if (may_follow_document(reader, event))
+            return FC_OK;
+        return fail(reader, FC_E_FORMAT, event->start_mark,
+                    "only one YAML document is allowed; remove the '---' or '...' line");
+    }
+    if (event->type == YAML_STREAM_START_EVENT || event->type == YAML_DOCUMENT_START_EVENT)
+        return FC_OK;
+    *root = (struct fc_yaml_node){0};
+    return read_node(reader, event, 0, root);
 }
 
 static enum fc_err parse_stream(struct reader reader, size_t bytes_max, struct fc_yaml_node *root)
@@ -265,17 +316,13 @@ static enum fc_err parse_stream(struct reader reader, size_t bytes_max, struct f
         return FC_E_NOMEM;
     yaml_parser_set_input_string(&reader.parser, text.len ? text.data : (const uint8_t *)"",
                                  text.len);
-    for (bool end = false; err == FC_OK && !end; yaml_event_delete(&event)) {
+    bool end = false;
+    while (err == FC_OK && !end) {
         err = next_event(&reader, &event);
         end = err != FC_OK || event.type == YAML_STREAM_END_EVENT;
-        if (!end && reader.node_count > 0 && !may_follow_document(&reader, &event)) {
-            err = fail(&reader, FC_E_FORMAT, event.start_mark,
-                       "only one YAML document is allowed; remove the '---' or '...' line");
-        } else if (!end && reader.node_count == 0 && event.type != YAML_STREAM_START_EVENT &&
-                   event.type != YAML_DOCUMENT_START_EVENT) {
-            *root = (struct fc_yaml_node){0};
-            err = read_node(&reader, &event, 0, root);
-        }
+        if (!end)
+            err = handle_top_level_event(&reader, &event, root);
+        yaml_event_delete(&event);
     }
 
     yaml_parser_delete(&reader.parser);
@@ -332,17 +379,18 @@ void fc_yaml_show(const char *text, char *out, size_t out_bytes)
 {
     size_t len = strlen(text), used = 0;
     bool truncated = len >= out_bytes, valid_utf8 = fc_utf8_valid(fc_span(text, len));
-    size_t copy_len = truncated ? out_bytes - 4 : len;
+    size_t copy_len = truncated ? out_bytes - sizeof "..." : len;
     while (valid_utf8 && copy_len > 0 && copy_len < len && ((uint8_t)text[copy_len] & 0xc0) == 0x80)
         copy_len--; /* do not split a character */
     for (size_t i = 0; i < copy_len; i++) {
         uint8_t byte = (uint8_t)text[i];
         /* C2 80 to C2 9F are control characters too */
-        bool control = byte == 0xc2 && (uint8_t)text[i + 1] < 0xa0;
-        out[used++] =
-            (char)(byte > 0x1f && byte != 0x7f && (byte < 0x80 || valid_utf8) && !control ? byte
-                                                                                          : '?');
-        i += control;
+        bool c1_control = byte == 0xc2 && (uint8_t)text[i + 1] < 0xa0;
+        bool control = byte < ' ' || byte == 0x7f || c1_control;
+        bool printable = !control && (byte < 0x80 || valid_utf8);
+        out[used++] = (char)(printable ? byte : '?');
+        if (c1_control)
+            i++;
     }
     if (truncated)
         for (int i = 0; i < 3; i++)

@@ -49,15 +49,17 @@ static void dump(const struct fc_json_view *value, int depth, bool shortest, str
     } else {
         fc_buf_text(out, is_object ? "{" : "[");
         for (const struct fc_json_view *item = value->first; item; item = item->next) {
-            fc_buf_text(out, item == value->first ? "" : ",");
+            if (item != value->first)
+                fc_buf_text(out, ",");
             new_line(inner_depth, out);
             if (is_object) {
                 fc_json_quote(item->name, out);
-                fc_buf_append(out, ": ", depth == FLAT ? 1 : 2);
+                fc_buf_append(out, ": ", depth == FLAT ? 1 : 2); /* no space if flat */
             }
             dump(item, inner_depth, shortest, out);
         }
-        new_line(value->first ? depth : FLAT, out);
+        if (value->first)
+            new_line(depth, out);
         fc_buf_text(out, is_object ? "}" : "]");
     }
 }

@@ -5,6 +5,7 @@
 #include "store/util/ascii.h"
 #include "store/util/text.h"
 
+enum { HIGH_SURROGATES = 0xd800, LOW_SURROGATES = 0xdc00, SURROGATES_END = 0xe000 };
 static const uint32_t invalid_code = UINT32_MAX; /* in place of a code point */
 
 uint8_t fc_json_parser_skip_space(struct fc_json_parser *parser)
@@ -17,7 +18,8 @@ uint8_t fc_json_parser_skip_space(struct fc_json_parser *parser)
             break;
         parser->seen |= FC_JSON_SEEN_IRREGULAR;
     }
-    parser->seen |= at > parser->at ? FC_JSON_SEEN_SPACE : 0;
+    if (at > parser->at)
+        parser->seen |= FC_JSON_SEEN_SPACE;
     parser->at = at;
     return at < end ? *at : 0;
 }
@@ -27,11 +29,14 @@ static uint32_t read_escape(const uint8_t **at, const uint8_t *end)
 {
     static const uint8_t values[256] = {['"'] = '"',  ['\\'] = '\\', ['/'] = '/',  ['b'] = '\b',
                                         ['f'] = '\f', ['n'] = '\n',  ['r'] = '\r', ['t'] = '\t'};
-    uint8_t letter = end - *at > 1 ? (*at)[1] : 0;
-    uint32_t code = 0;
-    *at += end - *at > 1 ? 2 : 1;
+    (*at)++; /* the backslash */
+    if (*at >= end)
+        return invalid_code;
+    uint8_t letter = *(*at)++;
     if (letter != 'u')
         return values[letter] ? values[letter] : invalid_code;
+
+    uint32_t code = 0;
     for (int i = 0; i < 4; i++, ++*at) {
         int digit = *at < end ? fc_ascii_hex(**at) : -1;
         if (digit < 0)
@@ -49,12 +54,15 @@ static uint32_t read_code_point(struct fc_json_parser *parser, const uint8_t **a
 {
     const uint8_t *start = *at;
     uint32_t code = read_escape(at, end);
-    bool regular = code != 0 && (code < 0xd800 || code >= 0xe000);
-    parser->seen |= code == '/' || *at - start > 2 ? FC_JSON_SEEN_ESCAPE : 0;
-    if (code >= 0xd800 && code < 0xdc00) {
+    bool regular = code != 0 && (code < HIGH_SURROGATES || code >= SURROGATES_END);
+    bool is_unicode_escape = *at - start > 2;
+    if (code == '/' || is_unicode_escape)
+        parser->seen |= FC_JSON_SEEN_ESCAPE;
+
+    if (code >= HIGH_SURROGATES && code < LOW_SURROGATES) {
         if (end - *at >= 2 && memcmp(*at, "\\u", 2) == 0) {
             uint32_t low = read_escape(at, end);
-            regular = low >= 0xdc00 && low < 0xe000;
+            regular = low >= LOW_SURROGATES && low < SURROGATES_END;
             code = 0x10000 + ((code & 0x3ff) << 10 | (low & 0x3ff));
         } else {
             code = '?';
@@ -73,9 +81,14 @@ static uint32_t read_code_point(struct fc_json_parser *parser, const uint8_t **a
 bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text)
 {
     const uint8_t *at = parser->at + 1, *end = at;
-    while ((parser->at = end = fc_json_mark(end, parser->end)) < parser->end && *end == '\\')
+    for (;;) {
+        end = fc_json_mark(end, parser->end);
+        parser->at = end;
+        if (end >= parser->end || *end != '\\')
+            break;
         if (read_escape(&end, parser->end) == invalid_code)
             return fc_json_parser_fail(parser);
+    }
     if (end == parser->end || *end != '"')
         return fc_json_parser_fail(parser);
 
@@ -107,7 +120,8 @@ static bool accept_text(struct fc_json_parser *parser, const char *word)
 {
     size_t len = strlen(word);
     bool found = (size_t)(parser->end - parser->at) >= len && memcmp(parser->at, word, len) == 0;
-    parser->at += found ? len : 0;
+    if (found)
+        parser->at += len;
     return found;
 }
 
@@ -131,17 +145,21 @@ static enum fc_json_kind read_number(struct fc_json_parser *parser)
         return FC_JSON_NONE;
     if (!accept_text(parser, "e") && !accept_text(parser, "E"))
         return fraction ? FC_JSON_REAL : FC_JSON_INT;
-    (void)(accept_text(parser, "+") || accept_text(parser, "-"));
+    if (!accept_text(parser, "+"))
+        (void)accept_text(parser, "-");
     return skip_digits(parser) ? FC_JSON_REAL : FC_JSON_NONE;
 }
 
 enum fc_json_kind fc_json_parser_scalar(struct fc_json_parser *parser, struct fc_span *text)
 {
     const uint8_t *start = parser->at;
-    enum fc_json_kind kind = accept_text(parser, "true") || accept_text(parser, "false")
-                                 ? FC_JSON_BOOL
-                             : accept_text(parser, "null") ? FC_JSON_NULL
-                                                           : read_number(parser);
+    enum fc_json_kind kind;
+    if (accept_text(parser, "true") || accept_text(parser, "false"))
+        kind = FC_JSON_BOOL;
+    else if (accept_text(parser, "null"))
+        kind = FC_JSON_NULL;
+    else
+        kind = read_number(parser);
     *text = fc_span(start, (size_t)(parser->at - start));
     if (kind == FC_JSON_NONE)
         (void)fc_json_parser_fail(parser);

@@ -38,8 +38,9 @@ static inline bool fc_json_parser_fail(struct fc_json_parser *parser)
 /* Skips white space and returns the next byte without consuming it; 0 at the end. */
 static inline uint8_t fc_json_parser_peek(struct fc_json_parser *parser)
 {
-    return parser->at < parser->end && *parser->at > ' ' ? *parser->at
-                                                         : fc_json_parser_skip_space(parser);
+    if (parser->at < parser->end && *parser->at > ' ')
+        return *parser->at;
+    return fc_json_parser_skip_space(parser);
 }
 
 /* Consumes the next byte if it is this punctuation mark. */
@@ -68,8 +69,11 @@ static inline bool fc_json_parser_string(struct fc_json_parser *parser, struct f
 /* Reads a member's name and the colon after it. */
 static inline bool fc_json_parser_name(struct fc_json_parser *parser, struct fc_span *name)
 {
-    return fc_json_parser_string(parser, name) &&
-           (fc_json_parser_accept(parser, ':') || fc_json_parser_fail(parser));
+    if (!fc_json_parser_string(parser, name))
+        return false;
+    if (!fc_json_parser_accept(parser, ':'))
+        return fc_json_parser_fail(parser);
+    return true;
 }
 
 /* Reads a string, number or literal into `*text` (the latter two as written), or the opening
@@ -94,7 +98,9 @@ static inline bool fc_json_parser_more(struct fc_json_parser *parser, bool objec
         return true;
     if (fc_json_parser_accept(parser, object ? '}' : ']'))
         return false;
-    return count == 0 || fc_json_parser_fail(parser);
+    if (count > 0)
+        return fc_json_parser_fail(parser);
+    return true;
 }
 
 #endif
