@@ -4,20 +4,22 @@
 
 #include "store/index/analyser/filter_terms.h"
 
-static void add_class(struct fc_analyser *analyser, const char *name)
+static void add_price_class(struct fc_analyser *analyser, const char *name)
 {
     fc_terms_add_value(analyser, FC_FACET_PRICE, fc_span_str(name));
 }
 
+/* A charge of zero is in every currency. */
 static bool is_in_currency(const struct fc_desc_charge *charge, const char *currency)
 {
     return charge->value == 0 ||
            strcasecmp(charge->currency ? charge->currency : "", currency) == 0;
 }
 
-/* False: the plan has no charge in this unit, or cannot be compared. */
-static bool sum_of(const struct fc_desc_plan *plan, enum fc_price_unit unit, const char *currency,
-                   double *sum)
+/* Adds up a plan's charges in one unit. Returns false if it has none in that unit, or if any of its
+ * charges is not a number or is in another currency. */
+static bool sum_charges(const struct fc_desc_plan *plan, enum fc_price_unit unit,
+                        const char *currency, double *sum)
 {
     bool found = false;
     *sum = 0;
@@ -33,13 +35,13 @@ static bool sum_of(const struct fc_desc_plan *plan, enum fc_price_unit unit, con
     return found;
 }
 
-static bool cheapest_sum(struct fc_desc_plans plans, enum fc_price_unit unit, const char *currency,
-                         double *cheapest)
+static bool find_cheapest_sum(struct fc_desc_plans plans, enum fc_price_unit unit,
+                              const char *currency, double *cheapest)
 {
     bool found = false;
     for (uint32_t i = 0; i < plans.count; i++) {
         double sum;
-        if (sum_of(&plans.items[i], unit, currency, &sum) && (!found || sum < *cheapest)) {
+        if (sum_charges(&plans.items[i], unit, currency, &sum) && (!found || sum < *cheapest)) {
             *cheapest = sum;
             found = true;
         }
@@ -47,10 +49,11 @@ static bool cheapest_sum(struct fc_desc_plans plans, enum fc_price_unit unit, co
     return found;
 }
 
+/* Adds the main charge's currency and amount, and the price of the cheapest plan in each unit. */
 static void add_amounts(struct fc_analyser *analyser, const struct fc_description *about)
 {
-    const struct fc_desc_charge *main = about->main_charge;
-    const char *currency = main->currency ? main->currency : "";
+    const struct fc_desc_charge *main_charge = about->main_charge;
+    const char *currency = main_charge->currency ? main_charge->currency : "";
     struct fc_filter_item item =
         fc_filter_item(FC_FILTER_CURRENCY, fc_span(currency, strnlen(currency, 4)));
     char code[5] = "";
@@ -60,19 +63,21 @@ static void add_amounts(struct fc_analyser *analyser, const struct fc_descriptio
         code[i - 1] = (char)item.bytes[i];
     }
     fc_terms_add_item(&analyser->terms, FC_TAG_FILTER, item.bytes, item.len);
-    fc_terms_add_number(&analyser->terms, FC_COLUMN_PRICE, fc_column_of_price(main->value));
+
+    fc_terms_add_number(&analyser->terms, FC_COLUMN_PRICE, fc_column_of_price(main_charge->value));
     for (unsigned unit = 0; unit < FC_PRICE_UNITS; unit++) {
         double sum = 0;
-        if (cheapest_sum(about->plans, (enum fc_price_unit)unit, currency, &sum))
+        if (find_cheapest_sum(about->plans, (enum fc_price_unit)unit, currency, &sum))
             fc_terms_add_number(&analyser->terms, fc_column_of_unit((enum fc_price_unit)unit),
                                 fc_column_of_price(sum));
     }
-    const uint32_t order = fc_column_of_price_order(main->per, code, main->value);
+
+    const uint32_t order = fc_column_of_price_order(main_charge->per, code, main_charge->value);
     if (order != 0)
         fc_terms_add_number(&analyser->terms, FC_COLUMN_PRICE_ORDER, order);
 }
 
-/* What is free costs nothing in every currency and unit. */
+/* A free offer costs nothing in every currency and unit. */
 static void add_zero_amounts(struct fc_analyser *analyser)
 {
     const uint32_t zero = fc_column_of_price(0);
@@ -85,24 +90,26 @@ static void add_zero_amounts(struct fc_analyser *analyser)
 
 void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_description *about)
 {
-    const struct fc_desc_charge *main = about->main_charge;
-    const bool costs = main && main->value > 0;
-    bool is_free = about->free == FC_DESC_YES && !costs;
-    bool is_comparable = false; /* no charge of the main one's plan is unknown */
+    const struct fc_desc_charge *main_charge = about->main_charge;
+    const bool has_cost = main_charge && main_charge->value > 0;
+    bool is_free = about->free == FC_DESC_YES && !has_cost;
+    bool is_comparable = false; /* all charges in the main charge's plan are known */
     for (uint32_t i = 0; i < about->plans.count; i++) {
         const struct fc_desc_plan *plan = &about->plans.items[i];
         is_free |= fc_desc_plan_is_free(plan);
-        is_comparable |= costs && fc_desc_plan_is_known(plan) && fc_desc_plan_has(plan, main);
+        is_comparable |=
+            has_cost && fc_desc_plan_is_known(plan) && fc_desc_plan_has(plan, main_charge);
         for (uint32_t k = 0; k < plan->count; k++)
             if (plan->charges[k].on_request)
-                add_class(analyser, "on-request");
+                add_price_class(analyser, "on-request");
     }
+
     if (is_free || about->is_partly_free)
-        add_class(analyser, "free");
-    if (costs || about->is_partly_free || (about->free == FC_DESC_NO && !is_free))
-        add_class(analyser, "paid");
+        add_price_class(analyser, "free");
+    if (has_cost || about->is_partly_free || (about->free == FC_DESC_NO && !is_free))
+        add_price_class(analyser, "paid");
     if (is_comparable)
         add_amounts(analyser, about);
-    else if (is_free && !costs)
+    else if (is_free && !has_cost)
         add_zero_amounts(analyser);
 }

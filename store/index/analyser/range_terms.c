@@ -5,11 +5,13 @@
 #include "store/util/date.h"
 #include "store/util/pack.h"
 
-struct days { /* + FC_DAY_ZERO, both included */
+struct day_range { /* days since 1970 plus FC_DAY_ZERO, inclusive */
     uint32_t first, last;
 };
 
-static bool read_date(const char *text, struct fc_date *date, struct days *days)
+/* Parses a date, and finds the days that it covers: "2026-02" is all of February. Returns false if
+ * `text` is NULL or invalid. */
+static bool read_date(const char *text, struct fc_date *date, struct day_range *days)
 {
     if (!text || !fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, date))
         return false;
@@ -22,19 +24,20 @@ static bool read_date(const char *text, struct fc_date *date, struct days *days)
         const bool ends_year = date->precision == FC_DATE_YEAR || month == 12;
         next = ends_year ? fc_date_days(year + 1, 1, 1) : fc_date_days(year, month + 1, 1);
     }
-    *days = (struct days){(uint32_t)(first + FC_DAY_ZERO), (uint32_t)(next - 1 + FC_DAY_ZERO)};
+    *days = (struct day_range){(uint32_t)(first + FC_DAY_ZERO), (uint32_t)(next - 1 + FC_DAY_ZERO)};
     return true;
 }
 
-/* Filters take the day as the document writes it; the order is that of the instants. */
+/* Filters use the day as the document writes it, whereas sorting uses the time in UTC. */
 static void add_dates(struct fc_buf *terms, const struct fc_description *about)
 {
     struct fc_date date;
-    struct days days;
+    struct day_range days;
     if (read_date(about->issued, &date, &days))
         fc_terms_add_number(terms, FC_COLUMN_ISSUED, days.first);
     if (!read_date(about->modified, &date, &days))
         return;
+
     int64_t seconds = ((int64_t)days.first - FC_DAY_ZERO) * 86400;
     if (date.precision == FC_DATE_TIME) {
         int64_t zone = 3600 * (int64_t)date.zone_hours + 60 * (int64_t)date.zone_minutes;
@@ -52,65 +55,71 @@ static void add_dates(struct fc_buf *terms, const struct fc_description *about)
     fc_terms_add_number(terms, FC_COLUMN_MODIFIED_AT, (uint32_t)seconds);
 }
 
-static bool read_period(const struct fc_desc_period *period, struct days *out)
+/* A missing start or end is open, and reversed ends are swapped. Returns false if both are
+ * missing. */
+static bool read_period(const struct fc_desc_period *period, struct day_range *out)
 {
     struct fc_date date;
-    struct days start = {1, 1}, end = {UINT32_MAX - 1, UINT32_MAX - 1};
-    bool starts = read_date(period->start, &date, &start);
-    bool ends = read_date(period->end, &date, &end);
-    *out = start.first <= end.last ? (struct days){start.first, end.last}
-                                   : (struct days){end.first, start.last};
-    return starts || ends;
+    struct day_range start = {1, 1}, end = {UINT32_MAX - 1, UINT32_MAX - 1};
+    bool has_start = read_date(period->start, &date, &start);
+    bool has_end = read_date(period->end, &date, &end);
+    *out = start.first <= end.last ? (struct day_range){start.first, end.last}
+                                   : (struct day_range){end.first, start.last};
+    return has_start || has_end;
 }
 
-static int compare_days(const void *a, const void *b)
+static int compare_first_days(const void *a, const void *b)
 {
-    const struct days *left = a, *right = b;
+    const struct day_range *left = a, *right = b;
     return (left->first > right->first) - (left->first < right->first);
 }
 
 /* The columns hold the span of all periods. The few entries with gaps have a term for each. */
 static void add_periods(struct fc_buf *terms, const struct fc_description *about)
 {
-    struct days one;
-    struct days *list = about->period_count > 1 ? calloc(about->period_count, sizeof *list) : &one;
+    struct day_range single;
+    struct day_range *periods =
+        about->period_count > 1 ? calloc(about->period_count, sizeof *periods) : &single;
     size_t count = 0;
-    terms->failed |= !list;
-    for (uint32_t i = 0; list && i < about->period_count; i++)
-        count += read_period(&about->periods[i], &list[count]);
+    terms->failed |= !periods;
+    for (uint32_t i = 0; periods && i < about->period_count; i++)
+        count += read_period(&about->periods[i], &periods[count]);
     if (count > 1)
-        qsort(list, count, sizeof *list, compare_days);
+        qsort(periods, count, sizeof *periods, compare_first_days);
+
     uint32_t last = 0;
     for (size_t i = 0; i < count; i++) {
         uint8_t gap[9] = {FC_FILTER_GAP};
-        if (i > 0 && list[i].first > last + 1) {
+        if (i > 0 && periods[i].first > last + 1) {
             fc_put_be32(gap + 1, last + 1);
-            fc_put_be32(gap + 5, list[i].first - 1);
+            fc_put_be32(gap + 5, periods[i].first - 1);
             fc_terms_add_item(terms, FC_TAG_FILTER, gap, sizeof gap);
         }
-        last = list[i].last > last ? list[i].last : last;
+        last = periods[i].last > last ? periods[i].last : last;
     }
+
     if (count > 0) {
-        fc_terms_add_number(terms, FC_COLUMN_START, list[0].first);
+        fc_terms_add_number(terms, FC_COLUMN_START, periods[0].first);
         fc_terms_add_number(terms, FC_COLUMN_END, last);
     }
-    if (list != &one)
-        free(list);
+    if (periods != &single)
+        free(periods);
 }
 
 /* The columns hold the box around all areas. The few entries with several have a term for each. */
 static void add_areas(struct fc_analyser *analyser, const struct fc_description *about)
 {
-    static const uint8_t several = FC_FILTER_AREA;
+    static const uint8_t several_areas = FC_FILTER_AREA;
     struct fc_buf *terms = &analyser->terms;
     struct fc_column_box box = fc_column_of_box(about->bbox);
     fc_terms_add_number(terms, FC_COLUMN_WEST, box.west);
     fc_terms_add_number(terms, FC_COLUMN_SOUTH, box.south);
     fc_terms_add_number(terms, FC_COLUMN_EAST, box.east);
     fc_terms_add_number(terms, FC_COLUMN_NORTH, box.north);
+
     if (about->area_count == 1)
         return;
-    fc_terms_add_item(terms, FC_TAG_FILTER, &several, 1);
+    fc_terms_add_item(terms, FC_TAG_FILTER, &several_areas, 1);
     for (uint32_t i = 0; i < about->area_count; i++) {
         uint8_t sides[16];
         box = fc_column_of_box(&about->areas[i]);

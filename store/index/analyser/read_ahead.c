@@ -6,23 +6,23 @@
 #include "store/kv/core/scan.h"
 
 struct fc_read_ahead {
-    struct fc_team *team;
-    bool (*wanted)(struct fc_span key);
-    uint32_t generation; /* that is being read */
-    struct fc_hash last; /* its last entry read; zero: none */
+    struct fc_team *pool; /* the thread pool that analyses */
+    bool (*is_wanted)(struct fc_span key);
+    uint32_t generation; /* the one being read */
+    struct fc_hash last; /* the last key hash read in it, or zero */
     struct fc_team_terms front;
-    bool has_front; /* taken from the team, but not yet asked for */
+    bool has_front; /* `front` was taken from the pool, but not yet asked for */
 };
 
-struct fc_read_ahead *fc_read_ahead_create(struct fc_analyser *own,
-                                           bool (*wanted)(struct fc_span key))
+struct fc_read_ahead *fc_read_ahead_create(struct fc_analyser *analyser,
+                                           bool (*is_wanted)(struct fc_span key))
 {
     struct fc_read_ahead *ahead = calloc(1, sizeof *ahead);
     if (!ahead)
         return NULL;
-    ahead->wanted = wanted;
-    ahead->team = fc_team_create_deep(own);
-    if (ahead->team)
+    ahead->is_wanted = is_wanted;
+    ahead->pool = fc_team_create_deep(analyser);
+    if (ahead->pool)
         return ahead;
     free(ahead);
     return NULL;
@@ -32,7 +32,7 @@ void fc_read_ahead_destroy(struct fc_read_ahead *ahead)
 {
     if (!ahead)
         return;
-    fc_team_destroy(ahead->team);
+    fc_team_destroy(ahead->pool);
     free(ahead);
 }
 
@@ -43,19 +43,19 @@ uint32_t fc_read_ahead_generation(const struct fc_read_ahead *ahead)
 
 bool fc_read_ahead_full(const struct fc_read_ahead *ahead)
 {
-    return fc_team_full(ahead->team);
+    return fc_team_full(ahead->pool);
 }
 
-static enum fc_err submit(struct fc_read_ahead *ahead, struct fc_txn *txn, struct fc_span row)
+static enum fc_err submit_entry(struct fc_read_ahead *ahead, struct fc_txn *txn, struct fc_span row)
 {
-    struct fc_team_entry given = {
+    struct fc_team_entry job = {
         .generation = ahead->generation, .key_hash = ahead->last, .row = row};
     struct fc_entry entry;
-    if (fc_entry_parse(&ahead->last, row, &entry) != FC_OK || !ahead->wanted(entry.key))
+    if (fc_entry_parse(&ahead->last, row, &entry) != FC_OK || !ahead->is_wanted(entry.key))
         return FC_OK;
-    given.size = (size_t)entry.size;
-    enum fc_err err = fc_entry_frame(txn, ahead->generation, &entry, &given.frame);
-    return err == FC_OK ? fc_team_put(ahead->team, &given) : err;
+    job.size = (size_t)entry.size;
+    enum fc_err err = fc_entry_frame(txn, ahead->generation, &entry, &job.frame);
+    return err == FC_OK ? fc_team_put(ahead->pool, &job) : err;
 }
 
 enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, uint32_t generation,
@@ -64,14 +64,15 @@ enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, 
     if (generation > ahead->generation || fc_hash_cmp(after, &ahead->last) > 0)
         ahead->last = *after;
     ahead->generation = generation;
+
     struct fc_entry_key key = fc_entry_key(generation, &ahead->last);
     struct fc_span from = fc_span(key.b, sizeof key.b);
     struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_ENTRY, from, 4);
-    while (!fc_team_full(ahead->team) && fc_kv_scan_next(&scan)) {
+    while (!fc_team_full(ahead->pool) && fc_kv_scan_next(&scan)) {
         if (fc_span_eq(scan.key, from))
             continue;
         memcpy(ahead->last.b, scan.key.data + 4, sizeof ahead->last.b);
-        scan.err = submit(ahead, txn, scan.value);
+        scan.err = submit_entry(ahead, txn, scan.value);
     }
     if (scan.through) {
         ahead->generation++;
@@ -80,8 +81,8 @@ enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, 
     return fc_kv_scan_end(&scan);
 }
 
-static int compare(const struct fc_team_terms *front, uint32_t generation,
-                   const struct fc_hash *key_hash)
+static int compare_position(const struct fc_team_terms *front, uint32_t generation,
+                            const struct fc_hash *key_hash)
 {
     if (front->generation != generation)
         return front->generation < generation ? -1 : 1;
@@ -90,18 +91,18 @@ static int compare(const struct fc_team_terms *front, uint32_t generation,
 
 enum fc_err fc_read_ahead_take(struct fc_read_ahead *ahead, uint32_t generation,
                                const struct fc_hash *key_hash, struct fc_span row,
-                               struct fc_team_terms *terms, bool *known)
+                               struct fc_team_terms *terms, bool *found)
 {
     int order = -1;
-    *known = false;
+    *found = false;
     while (order < 0) {
-        enum fc_err err = ahead->has_front ? FC_OK : fc_team_take(ahead->team, &ahead->front);
+        enum fc_err err = ahead->has_front ? FC_OK : fc_team_take(ahead->pool, &ahead->front);
         if (err != FC_OK)
             return err == FC_E_MISSING ? FC_OK : err;
-        order = compare(&ahead->front, generation, key_hash);
+        order = compare_position(&ahead->front, generation, key_hash);
         ahead->has_front = order > 0;
     }
-    *known = order == 0 && fc_span_eq(row, ahead->front.row);
+    *found = order == 0 && fc_span_eq(row, ahead->front.row);
     *terms = ahead->front;
     return FC_OK;
 }

@@ -35,11 +35,12 @@ bool fc_analyser_add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_s
     uint32_t hash = (uint32_t)fc_quick_hash(tag, bytes), offset = (uint32_t)terms->len;
     struct fc_hash_probe probe = fc_hash_table_probe(&analyser->table, hash);
     while (fc_hash_probe_next(&probe)) {
-        const uint8_t *there = terms->data + probe.value;
-        if (there[0] == tag && there[1] == bytes.len &&
-            memcmp(there + 2, bytes.data, bytes.len) == 0)
+        const uint8_t *existing = terms->data + probe.value;
+        if (existing[0] == tag && existing[1] == bytes.len &&
+            memcmp(existing + 2, bytes.data, bytes.len) == 0)
             return false;
     }
+
     terms->failed |= fc_hash_table_reserve(&analyser->table, 1) != FC_OK;
     fc_terms_add_item(terms, tag, bytes.data, bytes.len);
     if (!terms->failed)

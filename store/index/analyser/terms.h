@@ -12,9 +12,11 @@ enum {
     FC_INDEX_NAME_BYTES = 32,     /* of a folded name, for lookup */
     FC_INDEX_WRITTEN_BYTES = 255, /* of a name as written, for sorting */
 };
+/* Added to days since 1970, so that earlier days are positive too. */
 #define FC_DAY_ZERO 0x40000000
 
-/* Columns: a number for each document, for ranges, sorting and look-up. 0: not specified. */
+/* A column holds one number for each document, for ranges, sorting and look-up. The number is 0 if
+ * the document does not specify it. */
 enum fc_column {
     FC_COLUMN_FROM, /* days + FC_DAY_ZERO, as are the next five */
     FC_COLUMN_UNTIL,
@@ -38,7 +40,9 @@ enum fc_column {
 };
 enum { FC_COLUMNS = FC_COLUMN_SUBJECT + 1 };
 
-/* Encoded terms: a header and items (tag, length, bytes); tags 0..FC_TIERS-1 are words. */
+/* Encoded terms are a header followed by items. The header is the generation (4 bytes), version
+ * (8), status (1), from (4) and until (4), all big-endian. An item is a tag byte, a length byte and
+ * that many bytes. The tags below FC_TIERS mark words of that tier. */
 enum {
     FC_TAG_FACET = 0x10,  /* + enum fc_facet */
     FC_TAG_FILTER = 0x2f, /* stored like a facet's value, but not counted (filter_values.h) */
@@ -46,20 +50,23 @@ enum {
     FC_TAG_NAME = 0x31,
     FC_TAG_WRITTEN_NAME = 0x32,
     FC_TAG_NUMBER = 0x33, /* a column and its value, 32 bits */
-    FC_TERMS_HEAD = 21,
+    FC_TERMS_HEAD = 21,   /* the size of the header */
 };
 _Static_assert(FC_TAG_FACET + FC_FACETS_INDEXED <= FC_TAG_FILTER, "every facet has a tag");
 struct fc_terms {
     uint32_t generation;
     fc_version version;
     enum fc_status status;
-    uint32_t from, until; /* days + FC_DAY_ZERO; 0: not specified */
+    uint32_t from, until; /* the validity, in days + FC_DAY_ZERO, or 0 if not specified */
     struct fc_span items;
 };
+/* Decodes the header; `out->items` points into `row`. Fails with FC_E_CORRUPT. */
 FC_MUST_USE enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out);
+/* Encodes the header. */
 void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms);
+/* Extracts the value of every column. */
 void fc_terms_columns(const struct fc_terms *terms, uint32_t values[FC_COLUMNS]);
-/* These append an item. */
+/* These two append an item. A failed allocation is recorded in the buffer. */
 static inline void fc_terms_add_item(struct fc_buf *terms, uint8_t tag, const void *bytes,
                                      size_t len)
 {
@@ -72,9 +79,9 @@ static inline void fc_terms_add_item(struct fc_buf *terms, uint8_t tag, const vo
         memcpy(to + 2, bytes, len);
 }
 void fc_terms_add_number(struct fc_buf *terms, enum fc_column column, uint32_t value);
-/* Sets the value that an FC_TAG_NUMBER item has. */
+/* Decodes an FC_TAG_NUMBER item into its column's element of `values`. */
 void fc_terms_number(struct fc_span bytes, uint32_t values[FC_COLUMNS]);
-/* False at the end. */
+/* Reads the next item and advances `items`, or returns false at the end. */
 bool fc_terms_next(struct fc_span *items, uint8_t *tag, struct fc_span *bytes);
 
 #endif

@@ -25,13 +25,13 @@ void fc_equal_terms_get(struct fc_equal_terms *terms, struct fc_span value,
         fc_index_equal_term(value, out);
         return;
     }
-    struct fc_equal_term *known = &terms->known[fc_quick_hash(0, value) % FC_EQUAL_TERMS];
-    if (!fc_span_eq(fc_span(known->said, known->said_len), value)) {
-        known->said_len = (uint8_t)value.len;
-        memcpy(known->said, value.data, value.len);
-        fc_index_equal_term(value, known->term);
+    struct fc_equal_term *slot = &terms->known[fc_quick_hash(0, value) % FC_EQUAL_TERMS];
+    if (!fc_span_eq(fc_span(slot->said, slot->said_len), value)) {
+        slot->said_len = (uint8_t)value.len;
+        memcpy(slot->said, value.data, value.len);
+        fc_index_equal_term(value, slot->term);
     }
-    memcpy(out, known->term, FC_INDEX_EQUAL_BYTES);
+    memcpy(out, slot->term, FC_INDEX_EQUAL_BYTES);
 }
 
 size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
@@ -45,6 +45,7 @@ size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
         memcpy(out, listed->code, len);
         return len;
     }
+
     if (fc_facets[facet].form != FC_FACET_AS_FOLDED)
         text = fc_facet_text(facet, text);
     else if (facet == FC_FACET_COUNTRY)
@@ -74,14 +75,14 @@ size_t fc_facet_values_get(struct fc_facet_values *values, enum fc_facet facet, 
 {
     if (text.len == 0 || text.len > FC_FACET_SAID_BYTES)
         return fc_index_facet_value(facet, text, out);
-    struct fc_facet_value *known = &values->known[fc_quick_hash(facet, text) % FC_FACET_VALUES];
-    if (known->facet != (uint8_t)facet || known->said_len != text.len ||
-        memcmp(known->said, text.data, text.len) != 0) {
-        known->facet = (uint8_t)facet;
-        known->said_len = (uint8_t)text.len;
-        memcpy(known->said, text.data, text.len);
-        known->len = (uint8_t)fc_index_facet_value(facet, text, known->value);
+    struct fc_facet_value *slot = &values->known[fc_quick_hash(facet, text) % FC_FACET_VALUES];
+    if (slot->facet != (uint8_t)facet || slot->said_len != text.len ||
+        memcmp(slot->said, text.data, text.len) != 0) {
+        slot->facet = (uint8_t)facet;
+        slot->said_len = (uint8_t)text.len;
+        memcpy(slot->said, text.data, text.len);
+        slot->len = (uint8_t)fc_index_facet_value(facet, text, slot->value);
     }
-    memcpy(out, known->value, FC_INDEX_VALUE_BYTES);
-    return known->len;
+    memcpy(out, slot->value, FC_INDEX_VALUE_BYTES);
+    return slot->len;
 }

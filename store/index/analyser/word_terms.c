@@ -5,7 +5,8 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/util/quick_hash.h"
 
-static size_t put(struct fc_word_terms *out, size_t count, struct fc_span stem, char marker)
+/* Appends a stem, followed by `marker` unless that is 0. Returns the new number of terms. */
+static size_t append_term(struct fc_word_terms *out, size_t count, struct fc_span stem, char marker)
 {
     bool part = marker != 0;
     if (stem.len == 0 || stem.len + part > sizeof out->text[0])
@@ -22,15 +23,15 @@ size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span wo
 {
     struct fc_span parts[FC_COMPOUND_PARTS_MAX];
     if (language >= 0 && fc_small_word(word) & 1u << language)
-        return 0; /* "para" has the same stem as "Paris" */
+        return 0; /* stop words get no stem: "para" would match "Paris" */
     struct fc_span stem = fc_stem(stemmer, language, word);
-    size_t count = fc_span_eq(stem, word) ? 0 : put(out, 0, stem, 0);
+    size_t count = fc_span_eq(stem, word) ? 0 : append_term(out, 0, stem, 0);
     size_t part_count = fc_compound_parts(stemmer, language, word, parts);
     char marker = part_count > 0 ? FC_TERM_PART : FC_TERM_END;
     if (part_count == 0)
         part_count = fc_compound_ends(stemmer, language, word, parts);
     for (size_t i = 0; i < part_count; i++)
-        count = put(out, count, fc_stem(stemmer, language, parts[i]), marker);
+        count = append_term(out, count, fc_stem(stemmer, language, parts[i]), marker);
     return count;
 }
 
@@ -39,13 +40,16 @@ uint32_t fc_word_terms_max(int language, size_t len)
     return len >= FC_COMPOUND_BYTES_MIN && fc_language_compounds(language) ? FC_WORD_TERMS_MAX : 1;
 }
 
-static bool keep(struct fc_word_known *slot, struct fc_span word, const struct fc_word_terms *terms)
+/* Returns false if the word and its terms do not fit. */
+static bool fill_slot(struct fc_word_known *slot, struct fc_span word,
+                      const struct fc_word_terms *terms)
 {
     size_t len = word.len;
     for (size_t i = 0; i < slot->count; i++)
         len += terms->len[i];
     if (len > sizeof slot->text)
         return false;
+
     memcpy(slot->text, word.data, word.len);
     slot->len[0] = (uint8_t)word.len;
     len = word.len;
@@ -57,18 +61,19 @@ static bool keep(struct fc_word_known *slot, struct fc_span word, const struct f
     return true;
 }
 
-struct fc_word_known *fc_word_know(struct fc_words_known *known, struct fc_stemmer *stemmer,
+struct fc_word_known *fc_word_know(struct fc_words_known *cache, struct fc_stemmer *stemmer,
                                    int language, struct fc_span word)
 {
     struct fc_word_terms terms = {0};
     uint32_t hash = (uint32_t)fc_quick_hash((uint8_t)language, word);
-    struct fc_word_known *slot = &known->words[hash % FC_WORDS_KNOWN];
+    struct fc_word_known *slot = &cache->words[hash % FC_WORDS_KNOWN];
     if (slot->hash == hash && slot->language == language && slot->len[0] == word.len &&
         memcmp(slot->text, word.data, word.len) == 0)
         return slot;
+
     *slot = (struct fc_word_known){.hash = hash, .language = (int8_t)language};
     slot->count = (uint8_t)fc_word_terms(stemmer, language, word, &terms);
-    if (keep(slot, word, &terms))
+    if (fill_slot(slot, word, &terms))
         return slot;
     *slot = (struct fc_word_known){0};
     return NULL;

@@ -19,7 +19,7 @@ struct fc_word_terms {
     uint8_t len[FC_WORD_TERMS_MAX];
     char text[FC_WORD_TERMS_MAX][FC_WORD_BYTES_MAX + 1];
 };
-/* For a folded word; returns the number of terms. */
+/* Derives the terms of a folded word, other than the word itself, and returns their number. */
 size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span word,
                      struct fc_word_terms *out);
 /* An upper limit on a word's terms, from its length. */
@@ -33,13 +33,14 @@ struct fc_word_known {
     uint8_t count, len[1 + FC_WORD_TERMS_MAX]; /* of the word, and of each of its terms */
     uint8_t tiers; /* a bit for each tier of document `stamp` that has it; managed by the caller */
     uint32_t stamp;
-    char text[FC_KNOWN_WORD_BYTES]; /* concatenated */
+    char text[FC_KNOWN_WORD_BYTES]; /* the word and its terms, concatenated */
 };
-struct fc_words_known { /* all zero: none */
+struct fc_words_known { /* a zeroed struct is an empty cache */
     struct fc_word_known words[FC_WORDS_KNOWN];
 };
-/* NULL: too long to cache. */
-struct fc_word_known *fc_word_know(struct fc_words_known *known, struct fc_stemmer *stemmer,
+/* Returns the word's cache slot, which is filled on a miss and valid until the next call. Returns
+ * NULL if the word and its terms are too long to cache. */
+struct fc_word_known *fc_word_know(struct fc_words_known *cache, struct fc_stemmer *stemmer,
                                    int language, struct fc_span word);
 
 #endif

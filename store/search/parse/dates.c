@@ -9,7 +9,8 @@ struct part {
     unsigned digits;
 };
 
-/* Splits "31.12.2026" into 31, 12 and 2026. 0: it contains something else. */
+/* Splits "31.12.2026" into 31, 12 and 2026, and returns the number of parts. Returns 0 unless the
+ * text consists of numbers with one kind of separator. */
 static unsigned read_parts(struct fc_span text, struct part parts[PARTS_MAX])
 {
     unsigned count = 0;
@@ -34,11 +35,11 @@ static unsigned read_parts(struct fc_span text, struct part parts[PARTS_MAX])
 }
 
 /* Like the index, this takes 29 February of a common year for 1 March. */
-static bool day_at(int32_t year, int32_t month, int32_t date, int32_t *day)
+static bool to_epoch_day(int32_t year, int32_t month, int32_t day_of_month, int32_t *day)
 {
-    if (year > 9999 || !fc_date_valid(FC_DATE_LEAP_YEAR, (unsigned)month, (unsigned)date))
+    if (year > 9999 || !fc_date_valid(FC_DATE_LEAP_YEAR, (unsigned)month, (unsigned)day_of_month))
         return false;
-    *day = fc_date_days(year, month, date);
+    *day = fc_date_days(year, month, day_of_month);
     return true;
 }
 
@@ -57,13 +58,13 @@ bool fc_days_read(struct fc_span text, int32_t *first, int32_t *last)
             return false;
     int32_t y = parts[year].value;
     if (count == PARTS_MAX) {
-        bool good = day_at(y, parts[1].value, parts[date].value, first);
+        bool good = to_epoch_day(y, parts[1].value, parts[date].value, first);
         *last = *first;
         return good;
     }
     int32_t from = count == 1 ? 1 : parts[1 - year].value, to = count == 1 ? 12 : from;
     int32_t next_year = to == 12 ? y + 1 : y, next_month = to == 12 ? 1 : to + 1;
-    if (!day_at(y, from, 1, first) || !day_at(next_year, next_month, 1, last))
+    if (!to_epoch_day(y, from, 1, first) || !to_epoch_day(next_year, next_month, 1, last))
         return false;
     --*last;
     return true;

@@ -5,8 +5,8 @@
 
 #include "store/util/bytes.h"
 
-/* The first and last day of the period, since 1970-01-01; a time after an ISO date is ignored.
- * False: not a date. */
+/* Finds the first and last day that the text covers, in days since 1970-01-01. A time after an ISO
+ * date is ignored. Returns false if it is not a date. */
 bool fc_days_read(struct fc_span text, int32_t *first, int32_t *last);
 
 #endif

@@ -1,3 +1,6 @@
+/* First the query's language is estimated, and its stop words are marked. Then it is cut from left
+ * to right into segments, each the longest phrase that the thesaurus has, or one word. Finally one
+ * of each segment's candidate concepts is chosen. Sets of languages are bit masks. */
 #include "store/search/parse/expansion.h"
 
 #include <string.h>
@@ -7,43 +10,48 @@
 
 enum { CANDIDATES_MAX = 8 };
 
+/* A concept that a word or phrase may mean. */
 struct candidate {
     uint16_t concept;
     /* Language sets: those that have the word; where it is ambiguous; those with the exact word,
      * not just its stem. */
-    uint32_t languages, loose, exact;
-    bool synonym; /* the word is not only related */
-    bool whole;   /* one of its words was typed with its accents, and at most an ending added */
+    uint32_t languages, ambiguous, exact;
+    bool is_synonym;    /* the word is more than merely related to the concept */
+    bool typed_in_full; /* one of its words was typed with its accents, and at most an ending added
+                         */
 };
-struct sense { /* candidate concepts starting at each word; longer matches are better */
+/* A word or phrase of the query. Arrays of segments are indexed by the position of their first
+ * word, so the elements for a phrase's other words are unused. */
+struct segment {
     struct candidate candidates[CANDIDATES_MAX];
-    size_t count, words;
+    size_t count, word_count;
 };
-struct reading {
+struct analysis {
     struct fc_stemmer *stemmer;
     struct fc_expansion_word *words;
     size_t count;
-    uint32_t scores[FC_STEM_LANGUAGES];     /* the evidence for each language */
-    uint32_t small[FC_EXPANSION_WORDS_MAX]; /* the languages in which a word is a stop word */
+    uint32_t scores[FC_STEM_LANGUAGES]; /* the evidence for each language */
+    uint32_t
+        stop_languages[FC_EXPANSION_WORDS_MAX]; /* the languages in which a word is a stop word */
     uint32_t known[FC_EXPANSION_WORDS_MAX]; /* the languages that have the word, according to the
                                                table */
 };
 
 /* -- languages --------------------------------------------------------------------------------- */
 
-static void weigh_languages(struct reading *reading, int reader)
+static void weigh_languages(struct analysis *analysis, int reader_language)
 {
-    enum { READERS = 6 };
+    enum { READER_BONUS = 6 };
     struct fc_language_guess guess = {0};
-    for (size_t i = 0; i < reading->count; i++)
+    for (size_t i = 0; i < analysis->count; i++)
         fc_language_guess_add(&guess,
-                              fc_span(reading->words[i].word.text, reading->words[i].word.len));
-    memcpy(reading->scores, guess.scores, sizeof guess.scores);
-    if (reader >= 0)
-        reading->scores[reader] += READERS;
+                              fc_span(analysis->words[i].word.text, analysis->words[i].word.len));
+    memcpy(analysis->scores, guess.scores, sizeof guess.scores);
+    if (reader_language >= 0)
+        analysis->scores[reader_language] += READER_BONUS;
 }
 
-static uint32_t best_of(const uint32_t *scores, uint32_t languages)
+static uint32_t max_score(const uint32_t *scores, uint32_t languages)
 {
     uint32_t best = 0;
     for (; languages; languages &= languages - 1)
@@ -52,43 +60,45 @@ static uint32_t best_of(const uint32_t *scores, uint32_t languages)
     return best;
 }
 
-static uint32_t best_score(const struct reading *reading, uint32_t languages)
+static uint32_t best_score(const struct analysis *analysis, uint32_t languages)
 {
-    return best_of(reading->scores, languages);
+    return max_score(analysis->scores, languages);
 }
 
 /* -- concepts ---------------------------------------------------------------------------------- */
 
-static void add_candidate(struct sense *sense, const struct fc_concept_word *found, bool exact,
-                          bool whole)
+static void add_candidate(struct segment *segment, const struct fc_concept_word *found, bool exact,
+                          bool typed_in_full)
 {
     size_t i = 0;
-    while (i < sense->count && sense->candidates[i].concept != found->concept)
+    while (i < segment->count && segment->candidates[i].concept != found->concept)
         i++;
     if (i == CANDIDATES_MAX)
         return;
-    if (i == sense->count)
-        sense->candidates[sense->count++] = (struct candidate){.concept = found->concept};
-    struct candidate *candidate = &sense->candidates[i];
+    if (i == segment->count)
+        segment->candidates[segment->count++] = (struct candidate){.concept = found->concept};
+
+    struct candidate *candidate = &segment->candidates[i];
     uint32_t language = 1u << found->language;
     candidate->languages |= language;
-    candidate->synonym = candidate->synonym || !found->related;
-    candidate->whole = candidate->whole || whole;
+    candidate->is_synonym = candidate->is_synonym || !found->related;
+    candidate->typed_in_full = candidate->typed_in_full || typed_in_full;
+    /* An exact match overrides what matches of the stem say about ambiguity. */
     if (exact)
-        candidate->loose &= ~language;
+        candidate->ambiguous &= ~language;
     if (found->loose && (exact || !(candidate->exact & language)))
-        candidate->loose |= language;
+        candidate->ambiguous |= language;
     if (exact)
         candidate->exact |= language;
 }
 
-/* Joins the words from `from` with spaces; 0: too long. */
-static size_t join(const struct reading *reading, size_t from, size_t count,
-                   char out[FC_PHRASE_BYTES_MAX])
+/* Joins `count` words with spaces. Returns the length, or 0 if they do not fit. */
+static size_t join_words(const struct analysis *analysis, size_t from, size_t count,
+                         char out[FC_PHRASE_BYTES_MAX])
 {
     size_t len = 0;
     for (size_t i = from; i < from + count; i++) {
-        const struct fc_word *word = &reading->words[i].word;
+        const struct fc_word *word = &analysis->words[i].word;
         if (len + word->len + 1 > FC_PHRASE_BYTES_MAX)
             return 0;
         if (i > from)
@@ -120,46 +130,49 @@ bool fc_is_inflected(int language, struct fc_span typed, struct fc_span word)
                (is_short ? (size_t)SHORT_MAX : (size_t)LONG_MAX);
 }
 
-static void look_up(const struct reading *reading, size_t from, size_t count, uint32_t languages,
-                    struct sense *sense)
+/* Looks `count` words up as one phrase, in each of the languages. */
+static void find_candidates(const struct analysis *analysis, size_t from, size_t count,
+                            uint32_t languages, struct segment *segment)
 {
     char text[FC_PHRASE_BYTES_MAX], folded[UINT8_MAX];
-    struct fc_span typed = fc_span(text, join(reading, from, count, text));
-    const struct fc_word *first = &reading->words[from].word;
-    bool plain = first->end - first->at == first->len; /* typed without accents */
-    *sense = (struct sense){.words = count};
+    struct fc_span typed = fc_span(text, join_words(analysis, from, count, text));
+    const struct fc_word *first = &analysis->words[from].word;
+    /* folding an accent would shorten it */
+    bool typed_unaccented = first->end - first->at == first->len;
+    *segment = (struct segment){.word_count = count};
     for (; languages; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
         struct fc_phrase_stems stems;
         struct fc_concept_word found;
         uint32_t at = 0;
-        fc_concept_stems(reading->stemmer, language, typed, &stems);
+        fc_concept_stems(analysis->stemmer, language, typed, &stems);
         if (stems.words == 0)
             continue;
         struct fc_span stem = fc_span(stems.text, stems.len);
-        while (fc_concept_find(reading->stemmer, language, stem, &at, &found)) {
-            struct fc_span said = fc_span(folded, fc_fold(found.text, folded, sizeof folded));
-            if (count > 1 || fc_is_inflected(language, typed, said))
-                add_candidate(sense, &found, count == 1 && fc_span_eq(typed, said),
-                              fc_span_begins(typed, said) && (found.text.len == said.len) == plain);
+        while (fc_concept_find(analysis->stemmer, language, stem, &at, &found)) {
+            struct fc_span listed = fc_span(folded, fc_fold(found.text, folded, sizeof folded));
+            if (count > 1 || fc_is_inflected(language, typed, listed))
+                add_candidate(segment, &found, count == 1 && fc_span_eq(typed, listed),
+                              fc_span_begins(typed, listed) &&
+                                  (found.text.len == listed.len) == typed_unaccented);
         }
     }
 }
 
-enum { SMALL_BETWEEN = 2, PHRASE_MAX = FC_CONCEPT_WORDS_MAX + SMALL_BETWEEN };
+enum { INNER_STOP_WORDS_MAX = 2, PHRASE_WORDS_MAX = FC_CONCEPT_WORDS_MAX + INNER_STOP_WORDS_MAX };
 
-/* For each phrase length, the languages in which the words may form a phrase. */
-static void find_languages(const struct reading *reading, size_t from, size_t most,
-                           uint32_t languages[PHRASE_MAX])
+/* Sets `languages[n - 1]` to those in which the n words at `from` may form a phrase. */
+static void find_phrase_languages(const struct analysis *analysis, size_t from, size_t words_max,
+                                  uint32_t languages[PHRASE_WORDS_MAX])
 {
-    memset(languages, 0, PHRASE_MAX * sizeof *languages);
+    memset(languages, 0, PHRASE_WORDS_MAX * sizeof *languages);
     for (int language = 0; language < FC_STEM_LANGUAGES; language++) {
         struct fc_concept_phrase phrase = {0};
-        for (size_t i = 0; i < most; i++) {
-            const struct fc_word *word = &reading->words[from + i].word;
+        for (size_t i = 0; i < words_max; i++) {
+            const struct fc_word *word = &analysis->words[from + i].word;
             fc_concept_phrase_add(
-                &phrase, fc_stem(reading->stemmer, language, fc_span(word->text, word->len)),
-                reading->small[from + i] & 1u << language);
+                &phrase, fc_stem(analysis->stemmer, language, fc_span(word->text, word->len)),
+                analysis->stop_languages[from + i] & 1u << language);
             if (fc_concept_phrase_may_be(&phrase, language))
                 languages[i] |= 1u << language;
         }
@@ -167,109 +180,119 @@ static void find_languages(const struct reading *reading, size_t from, size_t mo
 }
 
 /* Phrases take precedence over their words. */
-static void longest(const struct reading *reading, size_t from, struct sense *sense)
+static void find_longest_match(const struct analysis *analysis, size_t from,
+                               struct segment *segment)
 {
-    uint32_t languages[PHRASE_MAX];
-    size_t left = reading->count - from, most = left < PHRASE_MAX ? left : PHRASE_MAX;
-    find_languages(reading, from, most, languages);
-    for (size_t count = most; count > 0; count--) {
-        bool ends_small = count > 1 && reading->words[from + count - 1].small;
-        *sense = (struct sense){0};
-        if (!ends_small && languages[count - 1])
-            look_up(reading, from, count, languages[count - 1], sense);
-        if (!ends_small && sense->count > 0)
+    uint32_t languages[PHRASE_WORDS_MAX];
+    size_t left = analysis->count - from,
+           words_max = left < PHRASE_WORDS_MAX ? left : PHRASE_WORDS_MAX;
+    find_phrase_languages(analysis, from, words_max, languages);
+    for (size_t count = words_max; count > 0; count--) {
+        bool ends_in_stop_word = count > 1 && analysis->words[from + count - 1].small;
+        *segment = (struct segment){0};
+        if (!ends_in_stop_word && languages[count - 1])
+            find_candidates(analysis, from, count, languages[count - 1], segment);
+        if (!ends_in_stop_word && segment->count > 0)
             return;
     }
-    *sense = (struct sense){.words = 1};
+    *segment = (struct segment){.word_count = 1};
 }
 
 /* -- stop words -------------------------------------------------------------------------------- */
 
-/* A long stop word is none if it has a meaning in a language that the other words make more likely:
- * "Kitas in Berlin" has no Lithuanian "kitas". It is then no evidence for its language either. */
-static void drop_false_stop_word(struct reading *reading, size_t at)
+/* A long word is not treated as a stop word if it has a meaning in a language that the other words
+ * make more likely: "Kitas in Berlin" does not contain the Lithuanian "kitas". It then stops
+ * counting as evidence for that language too. */
+static void drop_false_stop_word(struct analysis *analysis, size_t at)
 {
-    enum { SHORT = 4 };
+    enum { SHORT_BYTES_MAX = 4 };
     struct fc_language_guess own = {0};
-    uint32_t others[FC_STEM_LANGUAGES], likelier = 0;
-    struct sense sense;
-    if (!reading->small[at] || reading->words[at].word.len <= SHORT)
+    uint32_t other_scores[FC_STEM_LANGUAGES], likelier = 0;
+    struct segment segment;
+    if (!analysis->stop_languages[at] || analysis->words[at].word.len <= SHORT_BYTES_MAX)
         return;
-    fc_language_guess_count(&own, reading->known[at]);
+
+    fc_language_guess_count(&own, analysis->known[at]);
     for (size_t i = 0; i < FC_STEM_LANGUAGES; i++)
-        others[i] = reading->scores[i] - own.scores[i];
-    uint32_t least = best_of(others, reading->small[at]);
+        other_scores[i] = analysis->scores[i] - own.scores[i];
+    uint32_t stop_score = max_score(other_scores, analysis->stop_languages[at]);
     for (int i = 0; i < FC_STEM_LANGUAGES; i++)
-        likelier |= (uint32_t)(others[i] > least) << i;
-    look_up(reading, at, 1, likelier, &sense);
-    if (sense.count == 0)
+        likelier |= (uint32_t)(other_scores[i] > stop_score) << i;
+    find_candidates(analysis, at, 1, likelier, &segment);
+    if (segment.count == 0)
         return;
-    memcpy(reading->scores, others, sizeof others);
-    reading->known[at] &= ~reading->small[at];
-    reading->small[at] = 0;
+
+    memcpy(analysis->scores, other_scores, sizeof other_scores);
+    analysis->known[at] &= ~analysis->stop_languages[at];
+    analysis->stop_languages[at] = 0;
 }
 
-/* Marks stop words in the most likely language; if the query has nothing else, none is marked. */
-static void find_small(struct reading *reading)
+/* Marks the stop words of the languages that score at least 3/4 of the best. If the query has no
+ * other words, none is marked. */
+static void mark_stop_words(struct analysis *analysis)
 {
-    size_t small = 0;
-    for (size_t i = 0; i < reading->count; i++) {
-        const struct fc_word *word = &reading->words[i].word;
+    size_t stop_count = 0;
+    for (size_t i = 0; i < analysis->count; i++) {
+        const struct fc_word *word = &analysis->words[i].word;
         struct fc_known_word known = fc_known_word(fc_span(word->text, word->len));
-        reading->small[i] = known.small;
-        reading->known[i] = known.small | known.languages;
-        drop_false_stop_word(reading, i);
+        analysis->stop_languages[i] = known.small;
+        analysis->known[i] = known.small | known.languages;
+        drop_false_stop_word(analysis, i);
     }
-    uint32_t best = best_score(reading, UINT32_MAX >> (32 - FC_STEM_LANGUAGES));
-    for (size_t i = 0; i < reading->count; i++) {
-        uint32_t score = best_score(reading, reading->small[i]);
-        reading->words[i].small = reading->small[i] && 4 * score >= 3 * best;
-        small += reading->words[i].small;
+
+    uint32_t best = best_score(analysis, UINT32_MAX >> (32 - FC_STEM_LANGUAGES));
+    for (size_t i = 0; i < analysis->count; i++) {
+        uint32_t score = best_score(analysis, analysis->stop_languages[i]);
+        analysis->words[i].small = analysis->stop_languages[i] && 4 * score >= 3 * best;
+        stop_count += analysis->words[i].small;
     }
-    for (size_t i = 0; small == reading->count && i < reading->count; i++)
-        reading->words[i].small = false;
+    for (size_t i = 0; stop_count == analysis->count && i < analysis->count; i++)
+        analysis->words[i].small = false;
 }
 
 /* -- choosing ---------------------------------------------------------------------------------- */
 
 static bool are_related(uint16_t a, uint16_t b)
 {
-    struct fc_concept one = fc_concept(a);
-    return (one.field == fc_concept(b).field && !one.specific) || fc_concepts_are_near(a, b);
+    struct fc_concept concept = fc_concept(a);
+    return (concept.field == fc_concept(b).field && !concept.specific) ||
+           fc_concepts_are_near(a, b);
 }
 
-static bool is_supported(const struct sense *senses, size_t count, size_t self, uint16_t concept)
+/* Whether a segment other than `self` may mean something related to the concept. */
+static bool has_related_word(const struct segment *segments, size_t count, size_t self,
+                             uint16_t concept)
 {
-    for (size_t i = 0; i < count; i += senses[i].words)
-        for (size_t k = 0; i != self && k < senses[i].count; k++)
-            if (are_related(concept, senses[i].candidates[k].concept))
+    for (size_t i = 0; i < count; i += segments[i].word_count)
+        for (size_t k = 0; i != self && k < segments[i].count; k++)
+            if (are_related(concept, segments[i].candidates[k].concept))
                 return true;
     return false;
 }
 
-/* In the most likely language among those that have it. */
-static bool is_loose(const struct reading *reading, const struct candidate *candidate)
+/* Whether the word is ambiguous in the most likely of the languages that have it. */
+static bool is_ambiguous(const struct analysis *analysis, const struct candidate *candidate)
 {
-    return candidate->loose &&
-           best_score(reading, candidate->loose) == best_score(reading, candidate->languages);
+    return candidate->ambiguous &&
+           best_score(analysis, candidate->ambiguous) == best_score(analysis, candidate->languages);
 }
 
 /* If the most likely language has the word, other languages are ignored: Spanish "datos" is not
  * Lithuanian for dates. */
-static bool is_foreign(const struct reading *reading, const struct sense *sense, size_t at,
+static bool is_foreign(const struct analysis *analysis, const struct segment *segment, size_t at,
                        const struct candidate *candidate)
 {
-    return sense->words == 1 &&
-           best_score(reading, candidate->languages) < best_score(reading, reading->known[at]);
+    return segment->word_count == 1 &&
+           best_score(analysis, candidate->languages) < best_score(analysis, analysis->known[at]);
 }
 
 /* Whether a related broader concept has the exact word. The specific concept then means the same
  * word in another form: it lists "matrimonio", and the broader one "matrimonios". */
-static bool narrows_exact(const struct sense *sense, const struct candidate *candidate)
+static bool narrows_exact(const struct segment *segment, const struct candidate *candidate)
 {
     struct fc_concept concept = fc_concept(candidate->concept);
-    for (size_t i = 0; concept.specific && i < sense->count; i++) {
-        const struct candidate *other = &sense->candidates[i];
+    for (size_t i = 0; concept.specific && i < segment->count; i++) {
+        const struct candidate *other = &segment->candidates[i];
         if (!(other->exact & candidate->languages) || fc_concept(other->concept).specific)
             continue;
         for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX; k++)
@@ -279,32 +302,34 @@ static bool narrows_exact(const struct sense *sense, const struct candidate *can
     return false;
 }
 
-/* Prefers an exact word to a stem, then the language of the other words, then a word typed in
- * full, then the meaning in most languages. On a tie, neither wins. */
-static uint16_t choose(const struct reading *reading, const struct sense *senses, size_t at,
-                       bool specific)
+/* Returns the segment's best concept, among either the specific ones or the others. Returns
+ * FC_CONCEPT_NONE if none qualifies, or on a tie. */
+static uint16_t choose_concept(const struct analysis *analysis, const struct segment *segments,
+                               size_t at, bool specific)
 {
-    const struct sense *sense = &senses[at];
+    const struct segment *segment = &segments[at];
     uint16_t chosen = FC_CONCEPT_NONE;
     uint32_t best = 0;
-    bool exact = false;
-    for (size_t i = 0; i < sense->count; i++)
-        exact = exact || (sense->candidates[i].exact &&
-                          (specific || !fc_concept(sense->candidates[i].concept).specific) &&
-                          !is_foreign(reading, sense, at, &sense->candidates[i]));
-    for (size_t i = 0; i < sense->count; i++) {
-        const struct candidate *candidate = &sense->candidates[i];
-        if ((exact && !candidate->exact && !narrows_exact(sense, candidate)) ||
-            is_foreign(reading, sense, at, candidate) ||
+    bool has_exact = false;
+    for (size_t i = 0; i < segment->count; i++)
+        has_exact =
+            has_exact || (segment->candidates[i].exact &&
+                          (specific || !fc_concept(segment->candidates[i].concept).specific) &&
+                          !is_foreign(analysis, segment, at, &segment->candidates[i]));
+    for (size_t i = 0; i < segment->count; i++) {
+        const struct candidate *candidate = &segment->candidates[i];
+        if ((has_exact && !candidate->exact && !narrows_exact(segment, candidate)) ||
+            is_foreign(analysis, segment, at, candidate) ||
             fc_concept(candidate->concept).specific != specific)
             continue;
-        bool supported = is_supported(senses, reading->count, at, candidate->concept);
-        if (!candidate->synonym || (!supported && is_loose(reading, candidate)))
+        bool supported = has_related_word(segments, analysis->count, at, candidate->concept);
+        if (!candidate->is_synonym || (!supported && is_ambiguous(analysis, candidate)))
             continue;
-        uint32_t weight =
-            1 + ((uint32_t)(candidate->exact != 0) << 14) + ((uint32_t)supported << 13) +
-            (best_score(reading, candidate->languages) << 6) + ((uint32_t)candidate->whole << 5) +
-            (uint32_t)__builtin_popcount(candidate->languages);
+        uint32_t weight = 1 + ((uint32_t)(candidate->exact != 0) << 14) +
+                          ((uint32_t)supported << 13) +
+                          (best_score(analysis, candidate->languages) << 6) +
+                          ((uint32_t)candidate->typed_in_full << 5) +
+                          (uint32_t)__builtin_popcount(candidate->languages);
         if (weight == best)
             chosen = FC_CONCEPT_NONE;
         if (weight > best) {
@@ -316,57 +341,60 @@ static uint16_t choose(const struct reading *reading, const struct sense *senses
 }
 
 /* The concept that a word of a phrase would have without its neighbours. */
-static uint16_t choose_alone(const struct reading *reading, size_t at)
+static uint16_t choose_own_concept(const struct analysis *analysis, size_t at)
 {
-    struct reading one = {.stemmer = reading->stemmer, .words = &reading->words[at], .count = 1};
-    struct sense sense;
-    if (reading->words[at].small)
+    struct analysis single = {
+        .stemmer = analysis->stemmer, .words = &analysis->words[at], .count = 1};
+    struct segment segment;
+    if (analysis->words[at].small)
         return FC_CONCEPT_NONE;
-    memcpy(one.scores, reading->scores, sizeof one.scores);
-    one.small[0] = reading->small[at];
-    one.known[0] = reading->known[at];
-    longest(&one, 0, &sense);
-    return choose(&one, &sense, 0, false);
+    memcpy(single.scores, analysis->scores, sizeof single.scores);
+    single.stop_languages[0] = analysis->stop_languages[at];
+    single.known[0] = analysis->known[at];
+    find_longest_match(&single, 0, &segment);
+    return choose_concept(&single, &segment, 0, false);
 }
 
-/* All the meanings of a word that has no certain one; otherwise only the broader one. */
-static void find_others(const struct reading *reading, const struct sense *sense, size_t at,
-                        struct fc_expansion_word *word)
+/* Lists all meanings of a word that has no certain one, and otherwise only its broader one. */
+static void find_other_concepts(const struct analysis *analysis, const struct segment *segment,
+                                size_t at, struct fc_expansion_word *word)
 {
     size_t count = 0;
-    for (size_t i = 0; i < sense->count && count < FC_EXPANSION_OTHERS; i++) {
-        const struct candidate *candidate = &sense->candidates[i];
+    for (size_t i = 0; i < segment->count && count < FC_EXPANSION_OTHERS; i++) {
+        const struct candidate *candidate = &segment->candidates[i];
         if ((word->concept == FC_CONCEPT_NONE || candidate->concept == word->broader) &&
-            !is_foreign(reading, sense, at, candidate))
+            !is_foreign(analysis, segment, at, candidate))
             word->others[count++] = candidate->concept;
     }
     while (count < FC_EXPANSION_OTHERS)
         word->others[count++] = FC_CONCEPT_NONE;
 }
 
-void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_word *words,
+void fc_expansion(struct fc_stemmer *stemmer, int reader_language, struct fc_expansion_word *words,
                   size_t count)
 {
-    struct reading reading = {.stemmer = stemmer, .words = words, .count = count};
-    struct sense senses[FC_EXPANSION_WORDS_MAX];
-    weigh_languages(&reading, reader);
-    find_small(&reading);
-    for (size_t i = 0; i < count; i += senses[i].words) {
-        senses[i] = (struct sense){.words = 1};
+    struct analysis analysis = {.stemmer = stemmer, .words = words, .count = count};
+    struct segment segments[FC_EXPANSION_WORDS_MAX];
+    weigh_languages(&analysis, reader_language);
+    mark_stop_words(&analysis);
+
+    for (size_t i = 0; i < count; i += segments[i].word_count) {
+        segments[i] = (struct segment){.word_count = 1};
         if (!words[i].small)
-            longest(&reading, i, &senses[i]);
+            find_longest_match(&analysis, i, &segments[i]);
     }
-    for (size_t i = 0; i < count; i += senses[i].words) {
-        uint16_t specific = choose(&reading, senses, i, true);
-        uint16_t general = choose(&reading, senses, i, false);
-        for (size_t k = 0; k < senses[i].words; k++) {
+
+    for (size_t i = 0; i < count; i += segments[i].word_count) {
+        uint16_t specific = choose_concept(&analysis, segments, i, true);
+        uint16_t general = choose_concept(&analysis, segments, i, false);
+        for (size_t k = 0; k < segments[i].word_count; k++) {
             words[i + k].concept = specific != FC_CONCEPT_NONE ? specific : general;
             words[i + k].broader =
                 specific != FC_CONCEPT_NONE ? general : (uint16_t)FC_CONCEPT_NONE;
             words[i + k].first = (uint8_t)k;
-            find_others(&reading, &senses[i], i, &words[i + k]);
-            words[i + k].alone =
-                senses[i].words > 1 ? choose_alone(&reading, i + k) : (uint16_t)FC_CONCEPT_NONE;
+            find_other_concepts(&analysis, &segments[i], i, &words[i + k]);
+            words[i + k].alone = segments[i].word_count > 1 ? choose_own_concept(&analysis, i + k)
+                                                            : (uint16_t)FC_CONCEPT_NONE;
         }
     }
 }

@@ -10,18 +10,19 @@
 
 enum { FC_EXPANSION_WORDS_MAX = 64, FC_EXPANSION_OTHERS = 3 };
 
+/* A query word and its meanings. Each of the concepts may be FC_CONCEPT_NONE. */
 struct fc_expansion_word {
     struct fc_word word;
-    bool small;       /* a stop word: it need not match */
-    uint16_t concept; /* FC_CONCEPT_NONE: no certain concept */
-    uint16_t broader; /* of a specific concept: what the word would mean without it, or NONE */
-    uint16_t alone;   /* of a word of a phrase: its own concept, or NONE */
-    uint16_t others[FC_EXPANSION_OTHERS]; /* its uncertain or broader meanings, or NONE */
-    uint8_t first;                        /* its offset in the phrase that forms the concept */
+    bool small;       /* it need not match */
+    uint16_t concept; /* its meaning, if that is certain */
+    uint16_t broader; /* if `concept` is a specific one: what the word means otherwise */
+    uint16_t alone;   /* if the word is part of a phrase: what it means by itself */
+    uint16_t others[FC_EXPANSION_OTHERS]; /* its uncertain or broader meanings */
+    uint8_t first;                        /* its position in the phrase that names the concept */
 };
-/* `reader`: the language (as in fc_stem_language) to prefer if the words are inconclusive; -1:
- * unknown. */
-void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_word *words,
+/* Fills in the other members of `words` from their `word`. `reader_language`, as in
+ * fc_stem_language, is preferred if the words are inconclusive; it is -1 if unknown. */
+void fc_expansion(struct fc_stemmer *stemmer, int reader_language, struct fc_expansion_word *words,
                   size_t count);
 /* Whether inflections in a language are at most three letters long. */
 bool fc_has_short_endings(int language);

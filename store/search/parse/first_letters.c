@@ -11,34 +11,34 @@ void fc_firsts_add(struct fc_firsts *firsts, uint8_t first)
         firsts->has[first - 'a' + 'A'] = true;
 }
 
-/* What words of ASCII are made of. */
-static bool is_plain(uint8_t c)
+static bool is_ascii_alnum(uint8_t c)
 {
-    static const bool plain[256] = {
+    static const bool table[256] = {
         ['0' ... '9'] = true, ['A' ... 'Z'] = true, ['a' ... 'z'] = true};
-    return plain[c];
+    return table[c];
 }
 
-/* Whether a letter from U+00C0 to U+00FF is at `pos`: all but the signs for times and division. */
+/* Whether the UTF-8 at `pos` is a letter from U+00C0 to U+00FF. That excludes the signs for
+ * multiplication (c3 97) and division (c3 b7). */
 static bool is_accented(const uint8_t *text, size_t pos, size_t len)
 {
     return pos + 1 < len && text[pos] == 0xc3 && (text[pos + 1] & 0xc0) == 0x80 &&
            (text[pos + 1] | 0x20) != 0xb7;
 }
 
-/* Skips ASCII sixteen bytes at a time, until a word may begin with one of the letters. `pos` is
- * above 0. */
+/* Skips sixteen bytes at a time, up to a non-ASCII byte or a word that begins with one of the
+ * letters. `pos` must be above 0. */
 static size_t skip_blocks(const struct fc_firsts *firsts, struct fc_span text, size_t pos)
 {
     for (; text.len - pos >= 16; pos += 16) {
         const fc_simd bytes = fc_simd_at(text.data + pos);
         const fc_simd before = fc_simd_at(text.data + pos - 1);
-        const fc_simd inside = (fc_simd)((before | 0x20) - 'a' < (fc_simd){0} + 26) |
-                               (fc_simd)(before - '0' < (fc_simd){0} + 10);
+        const fc_simd inside_word = (fc_simd)((before | 0x20) - 'a' < (fc_simd){0} + 26) |
+                                    (fc_simd)(before - '0' < (fc_simd){0} + 10);
         fc_simd wanted = {0};
         for (uint32_t i = 0; i < firsts->count; i++)
             wanted |= (fc_simd)((bytes | 0x20) == firsts->letters[i]);
-        unsigned first = fc_simd_first((wanted & ~inside) | (bytes & 0x80));
+        unsigned first = fc_simd_first((wanted & ~inside_word) | (bytes & 0x80));
         if (first < 16)
             return pos + first;
     }
@@ -50,20 +50,20 @@ void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_
     const uint8_t *text = reader->text.data;
     size_t pos = reader->pos;
     size_t len = reader->text.len;
-    bool between = true;
+    bool at_word_start = true;
     if (!fc_stem_keeps_first(language))
         return;
     for (;; pos += 2) {
-        while (pos < len && !((text[pos] >> 7) | (between & firsts->has[text[pos]]))) {
+        while (pos < len && !((text[pos] >> 7) | (at_word_start & firsts->has[text[pos]]))) {
             pos++;
             if (firsts->count <= FC_FIRSTS_VECTORS)
                 pos = skip_blocks(firsts, reader->text, pos);
-            between = !is_plain(text[pos - 1]);
+            at_word_start = !is_ascii_alnum(text[pos - 1]);
         }
-        if (between || !is_accented(text, pos, len))
+        if (at_word_start || !is_accented(text, pos, len))
             break;
     }
-    while (pos < len && pos > reader->pos && (is_plain(text[pos - 1]) || text[pos - 1] >> 7))
+    while (pos < len && pos > reader->pos && (is_ascii_alnum(text[pos - 1]) || text[pos - 1] >> 7))
         pos--; /* the word may go on */
     reader->pos = pos;
 }

@@ -7,12 +7,14 @@
 
 enum { FC_FIRSTS_VECTORS = 10 }; /* with more letters, texts are read byte by byte */
 
-struct fc_firsts { /* all zero: empty */
+/* The set of bytes that the query's words begin with. A zeroed struct is empty. */
+struct fc_firsts {
     bool has[256];
     uint32_t count;                     /* of ASCII characters, whatever their case */
     fc_simd letters[FC_FIRSTS_VECTORS]; /* each in all lanes, with the lower-case bit */
 };
-void fc_firsts_add(struct fc_firsts *firsts, uint8_t first); /* in both cases */
+/* Adds the first byte of a folded word, in both upper and lower case. */
+void fc_firsts_add(struct fc_firsts *firsts, uint8_t first);
 /* Skips the next words as long as their first letter rules out a match. */
 void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_reader *reader);
 

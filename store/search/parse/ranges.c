@@ -7,12 +7,12 @@
 #include "store/util/ascii.h"
 #include "store/util/decimal.h"
 
-struct ends { /* an empty one is open */
+struct ends { /* an empty end is open */
     struct fc_span low, high;
-    bool strict; /* the end itself is excluded */
+    bool exclusive; /* the operator is < or > */
 };
 
-static struct fc_span trimmed(struct fc_span text)
+static struct fc_span trim_spaces(struct fc_span text)
 {
     while (text.len > 0 && text.data[0] == ' ')
         text = fc_span(text.data + 1, text.len - 1);
@@ -21,22 +21,23 @@ static struct fc_span trimmed(struct fc_span text)
     return text;
 }
 
-static bool split(struct fc_span text, struct ends *out)
+static bool split_range(struct fc_span text, struct ends *out)
 {
-    size_t sign = 0;
+    size_t operator_len = 0;
     if (text.len == 0)
         return false;
     const uint8_t *dots = memmem(text.data, text.len, "..", 2);
-    while (sign < text.len && sign < 2 && memchr("<>=", text.data[sign], 3))
-        sign++;
-    struct fc_span value = trimmed(fc_span(text.data + sign, text.len - sign)), open = {0};
+    while (operator_len < text.len && operator_len < 2 && memchr("<>=", text.data[operator_len], 3))
+        operator_len++;
+    struct fc_span value = trim_spaces(fc_span(text.data + operator_len, text.len - operator_len)),
+                   open = {0};
     bool above = text.data[0] == '>', below = text.data[0] == '<';
     *out = (struct ends){below ? open : value, above ? open : value,
-                         (above || below) && !(sign == 2 && text.data[1] == '=')};
-    if (dots && sign == 0) {
+                         (above || below) && !(operator_len == 2 && text.data[1] == '=')};
+    if (dots && operator_len == 0) {
         size_t at = (size_t)(dots - text.data);
-        out->low = trimmed(fc_span(text.data, at));
-        out->high = trimmed(fc_span(dots + 2, text.len - at - 2));
+        out->low = trim_spaces(fc_span(text.data, at));
+        out->high = trim_spaces(fc_span(dots + 2, text.len - at - 2));
     }
     return out->low.len + out->high.len > 0;
 }
@@ -47,22 +48,23 @@ bool fc_range_days(struct fc_span text, int32_t *low, int32_t *high)
     int32_t first, last;
     *low = FC_DAYS_BEFORE_ALL;
     *high = FC_DAYS_AFTER_ALL;
-    if (!split(text, &ends))
+    if (!split_range(text, &ends))
         return false;
     if (ends.low.len > 0) {
         if (!fc_days_read(ends.low, &first, &last))
             return false;
-        *low = ends.strict ? last + 1 : first;
+        *low = ends.exclusive ? last + 1 : first;
     }
     if (ends.high.len > 0) {
         if (!fc_days_read(ends.high, &first, &last))
             return false;
-        *high = ends.strict ? first - 1 : last;
+        *high = ends.exclusive ? first - 1 : last;
     }
     return true;
 }
 
-/* Sets `currency` from a code or a sign; false: it is neither, or differs from an earlier one. */
+/* Sets `currency` from a code or a symbol, unless the text is empty. Returns false if it is
+ * neither, or differs from the currency that is already set. */
 static bool read_currency(struct fc_span text, char currency[4])
 {
     static const char *const signs[][2] = {{"€", "EUR"}, {"£", "GBP"}, {"$", "USD"}};
@@ -70,7 +72,7 @@ static bool read_currency(struct fc_span text, char currency[4])
     if (text.len == 0)
         return true;
     for (size_t i = 0; text.len == 3 && i < 3 && fc_ascii_letter((char)text.data[i]); i++)
-        code[i] = (char)(text.data[i] & ~0x20);
+        code[i] = (char)(text.data[i] & ~0x20); /* to upper case */
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
         if (fc_span_eq(text, fc_span_str(signs[i][0])))
             memcpy(code, signs[i][1], sizeof code);
@@ -80,6 +82,7 @@ static bool read_currency(struct fc_span text, char currency[4])
     return true;
 }
 
+/* Reads a number with an optional currency before or after it. */
 static bool read_amount(struct fc_span text, char currency[4], uint32_t *value)
 {
     size_t start = 0, end;
@@ -91,8 +94,8 @@ static bool read_amount(struct fc_span text, char currency[4], uint32_t *value)
     if (!fc_decimal_read(fc_span(text.data + start, end - start), &amount))
         return false;
     *value = fc_column_of_price(amount);
-    return read_currency(trimmed(fc_span(text.data, start)), currency) &&
-           read_currency(trimmed(fc_span(text.data + end, text.len - end)), currency);
+    return read_currency(trim_spaces(fc_span(text.data, start)), currency) &&
+           read_currency(trim_spaces(fc_span(text.data + end, text.len - end)), currency);
 }
 
 bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
@@ -108,12 +111,13 @@ bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
         if ((unsigned)out->unit >= FC_PRICE_UNITS)
             return false;
     }
-    if (!split(text, &ends) ||
+
+    if (!split_range(text, &ends) ||
         (ends.low.len > 0 && !read_amount(ends.low, out->currency, &out->low)) ||
         (ends.high.len > 0 && !read_amount(ends.high, out->currency, &out->high)))
         return false;
-    out->low += ends.strict && ends.low.len > 0;
-    out->high -= ends.strict && ends.high.len > 0;
+    out->low += ends.exclusive && ends.low.len > 0;
+    out->high -= ends.exclusive && ends.high.len > 0;
     return out->low <= out->high;
 }
 
@@ -124,7 +128,8 @@ bool fc_range_bbox(struct fc_span text, struct fc_bbox *out)
         const uint8_t *comma = i < 3 && text.len > 0 ? memchr(text.data, ',', text.len) : NULL;
         size_t len = comma ? (size_t)(comma - text.data) : text.len;
         double limit = i % 2 == 0 ? 180 : 90;
-        if ((i < 3 && !comma) || !fc_decimal_read(trimmed(fc_span(text.data, len)), &numbers[i]) ||
+        if ((i < 3 && !comma) ||
+            !fc_decimal_read(trim_spaces(fc_span(text.data, len)), &numbers[i]) ||
             numbers[i] < -limit || numbers[i] > limit)
             return false;
         if (comma)

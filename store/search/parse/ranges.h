@@ -1,24 +1,28 @@
-/* Parsers for the values of range filters: dates, prices and bounding boxes. A range is a value,
- * a value after <, <=, > or >=, or "a..b" with at least one of its ends. */
+/* Parsers for the values of range filters: dates, prices and bounding boxes. A range is a value, a
+ * value after <, <=, > or >=, or "a..b" with at least one of its ends. Each parser returns false if
+ * the text is invalid. */
 #ifndef FC_STORE_SEARCH_PARSE_RANGES_H
 #define FC_STORE_SEARCH_PARSE_RANGES_H
 
 #include "store/model/description/offer_terms.h"
 
+/* The open ends of a range of days. */
 enum { FC_DAYS_BEFORE_ALL = INT32_MIN / 2, FC_DAYS_AFTER_ALL = INT32_MAX / 2 };
 
-/* Days since 1970-01-01, both included; `low` is above `high` if the text has them so. */
+/* Gives days since 1970-01-01, inclusive. A reversed range is not an error: `low` is then above
+ * `high`. */
 bool fc_range_days(struct fc_span text, int32_t *low, int32_t *high);
 
 struct fc_price_range {
     uint32_t low, high;      /* as in fc_column_of_price, both included */
-    char currency[4];        /* ISO 4217; empty: none is given */
-    enum fc_price_unit unit; /* FC_PER_NOTHING: none is given */
+    char currency[4];        /* ISO 4217, or empty if none is given */
+    enum fc_price_unit unit; /* FC_PER_NOTHING if none is given */
 };
-/* "<100EUR", "10..50CHF", "€9.99". False also if it has two currencies, or is reversed. */
+/* Parses "<100EUR", "10..50CHF/month" or "€9.99". A range with two currencies is invalid, as is a
+ * reversed one. */
 bool fc_range_price_read(struct fc_span text, struct fc_price_range *out);
 
-/* "west,south,east,north" in degrees. */
+/* Parses "west,south,east,north" in degrees. */
 bool fc_range_bbox(struct fc_span text, struct fc_bbox *out);
 
 #endif
