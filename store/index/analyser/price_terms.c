@@ -54,14 +54,14 @@ static void add_amounts(struct fc_analyser *analyser, const struct fc_descriptio
 {
     const struct fc_desc_charge *main_charge = about->main_charge;
     const char *currency = main_charge->currency ? main_charge->currency : "";
-    struct fc_filter_item item =
-        fc_filter_item(FC_FILTER_CURRENCY, fc_span(currency, strnlen(currency, 4)));
-    char code[5] = "";
-    for (size_t i = 1; i < item.len; i++) {
-        if (item.bytes[i] >= 'a' && item.bytes[i] <= 'z')
-            item.bytes[i] &= (uint8_t)~0x20;
-        code[i - 1] = (char)item.bytes[i];
+    char code[5] = ""; /* has a fourth letter, so that a longer name is not taken for a code */
+    const size_t len = strnlen(currency, sizeof code - 1);
+    for (size_t i = 0; i < len; i++) {
+        code[i] = currency[i];
+        if (code[i] >= 'a' && code[i] <= 'z')
+            code[i] = (char)(code[i] - 'a' + 'A');
     }
+    const struct fc_filter_item item = fc_filter_item(FC_FILTER_CURRENCY, fc_span(code, len));
     fc_terms_add_item(&analyser->terms, FC_TAG_FILTER, item.bytes, item.len);
 
     fc_terms_add_number(&analyser->terms, FC_COLUMN_PRICE, fc_column_of_price(main_charge->value));

@@ -81,9 +81,13 @@ static void add_periods(struct fc_buf *terms, const struct fc_description *about
     struct day_range *periods =
         about->period_count > 1 ? calloc(about->period_count, sizeof *periods) : &single;
     size_t count = 0;
-    terms->failed |= !periods;
-    for (uint32_t i = 0; periods && i < about->period_count; i++)
-        count += read_period(&about->periods[i], &periods[count]);
+    if (!periods) {
+        terms->failed = true;
+        return;
+    }
+    for (uint32_t i = 0; i < about->period_count; i++)
+        if (read_period(&about->periods[i], &periods[count]))
+            count++;
     if (count > 1)
         qsort(periods, count, sizeof *periods, compare_first_days);
 

@@ -67,11 +67,11 @@ enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, 
 
     struct fc_entry_key key = fc_entry_key(generation, &ahead->last);
     struct fc_span from = fc_span(key.b, sizeof key.b);
-    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_ENTRY, from, 4);
+    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_ENTRY, from, sizeof generation);
     while (!fc_team_full(ahead->pool) && fc_kv_scan_next(&scan)) {
         if (fc_span_eq(scan.key, from))
             continue;
-        memcpy(ahead->last.b, scan.key.data + 4, sizeof ahead->last.b);
+        memcpy(ahead->last.b, scan.key.data + sizeof generation, sizeof ahead->last.b);
         scan.err = submit_entry(ahead, txn, scan.value);
     }
     if (scan.through) {
@@ -96,9 +96,11 @@ enum fc_err fc_read_ahead_take(struct fc_read_ahead *ahead, uint32_t generation,
     int order = -1;
     *found = false;
     while (order < 0) {
-        enum fc_err err = ahead->has_front ? FC_OK : fc_team_take(ahead->pool, &ahead->front);
-        if (err != FC_OK)
-            return err == FC_E_MISSING ? FC_OK : err;
+        if (!ahead->has_front) {
+            enum fc_err err = fc_team_take(ahead->pool, &ahead->front);
+            if (err != FC_OK)
+                return err == FC_E_MISSING ? FC_OK : err;
+        }
         order = compare_position(&ahead->front, generation, key_hash);
         ahead->has_front = order > 0;
     }

@@ -57,7 +57,7 @@ size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
     if (facet == FC_FACET_COUNTRY)
         for (size_t i = 0; i < len; i++)
             if (out[i] >= 'a' && out[i] <= 'z')
-                out[i] = (char)(out[i] & ~0x20);
+                out[i] = (char)(out[i] - 'a' + 'A');
     return len;
 }
 

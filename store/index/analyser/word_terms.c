@@ -8,13 +8,13 @@
 /* Appends a stem, followed by `marker` unless that is 0. Returns the new number of terms. */
 static size_t append_term(struct fc_word_terms *out, size_t count, struct fc_span stem, char marker)
 {
-    bool part = marker != 0;
-    if (stem.len == 0 || stem.len + part > sizeof out->text[0])
+    const size_t len = marker != 0 ? stem.len + 1 : stem.len;
+    if (stem.len == 0 || len > sizeof out->text[0])
         return count;
     memcpy(out->text[count], stem.data, stem.len);
-    if (part)
+    if (marker != 0)
         out->text[count][stem.len] = marker;
-    out->len[count] = (uint8_t)(stem.len + part);
+    out->len[count] = (uint8_t)len;
     return count + 1;
 }
 
@@ -25,7 +25,10 @@ size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span wo
     if (language >= 0 && fc_small_word(word) & 1u << language)
         return 0; /* stop words get no stem: "para" would match "Paris" */
     struct fc_span stem = fc_stem(stemmer, language, word);
-    size_t count = fc_span_eq(stem, word) ? 0 : append_term(out, 0, stem, 0);
+    size_t count = 0;
+    if (!fc_span_eq(stem, word))
+        count = append_term(out, count, stem, 0);
+
     size_t part_count = fc_compound_parts(stemmer, language, word, parts);
     char marker = part_count > 0 ? FC_TERM_PART : FC_TERM_END;
     if (part_count == 0)

@@ -30,7 +30,8 @@ enum { FC_WORDS_KNOWN = 8 * 1024, FC_KNOWN_WORD_BYTES = 48 };
 struct fc_word_known {
     uint32_t hash;
     int8_t language;
-    uint8_t count, len[1 + FC_WORD_TERMS_MAX]; /* of the word, and of each of its terms */
+    uint8_t count;                      /* of derived terms */
+    uint8_t len[1 + FC_WORD_TERMS_MAX]; /* of the word, then of each term */
     uint8_t tiers; /* a bit for each tier of document `stamp` that has it; managed by the caller */
     uint32_t stamp;
     char text[FC_KNOWN_WORD_BYTES]; /* the word and its terms, concatenated */

@@ -13,25 +13,26 @@ struct part {
  * text consists of numbers with one kind of separator. */
 static unsigned read_parts(struct fc_span text, struct part parts[PARTS_MAX])
 {
-    unsigned count = 0;
-    uint8_t sign = 0;
+    unsigned count = 1;
+    uint8_t separator = 0;
+    parts[0] = (struct part){0};
     for (size_t i = 0; i < text.len; i++) {
-        uint8_t c = text.data[i];
-        bool digit = c >= '0' && c <= '9';
-        if (digit && (i == 0 || parts[count - 1].digits < YEAR_DIGITS)) {
-            if (i == 0)
-                parts[count++] = (struct part){0};
-            parts[count - 1].value = 10 * parts[count - 1].value + (c - '0');
-            parts[count - 1].digits++;
-        } else if (!digit && i > 0 && parts[count - 1].digits > 0 && count < PARTS_MAX &&
-                   (sign ? c == sign : c == '-' || c == '.' || c == '/')) {
-            sign = c;
-            parts[count++] = (struct part){0};
-        } else {
-            return 0;
+        const uint8_t c = text.data[i];
+        struct part *part = &parts[count - 1];
+        if (c >= '0' && c <= '9') {
+            if (part->digits == YEAR_DIGITS)
+                return 0;
+            part->value = 10 * part->value + (c - '0');
+            part->digits++;
+            continue;
         }
+        const bool is_separator = separator ? c == separator : c == '-' || c == '.' || c == '/';
+        if (!is_separator || part->digits == 0 || count == PARTS_MAX)
+            return 0;
+        separator = c;
+        parts[count++] = (struct part){0};
     }
-    return count > 0 && parts[count - 1].digits > 0 ? count : 0;
+    return parts[count - 1].digits > 0 ? count : 0;
 }
 
 /* Like the index, this takes 29 February of a common year for 1 March. */
@@ -43,6 +44,18 @@ static bool to_epoch_day(int32_t year, int32_t month, int32_t day_of_month, int3
     return true;
 }
 
+/* Finds the first and last day of a range of months in one year. */
+static bool months_to_days(int32_t year, int32_t first_month, int32_t last_month, int32_t *first,
+                           int32_t *last)
+{
+    const int32_t next_year = last_month == 12 ? year + 1 : year;
+    const int32_t next_month = last_month == 12 ? 1 : last_month + 1;
+    if (!to_epoch_day(year, first_month, 1, first) || !to_epoch_day(next_year, next_month, 1, last))
+        return false;
+    --*last;
+    return true;
+}
+
 bool fc_days_read(struct fc_span text, int32_t *first, int32_t *last)
 {
     struct part parts[PARTS_MAX];
@@ -51,21 +64,24 @@ bool fc_days_read(struct fc_span text, int32_t *first, int32_t *last)
     unsigned count = read_parts(text, parts);
     if (count == 0)
         return false;
-    bool ahead = parts[0].digits == YEAR_DIGITS;
-    unsigned year = ahead ? 0 : count - 1, date = ahead ? count - 1 : 0;
-    for (unsigned i = 0; i < count; i++)
-        if (i == year ? parts[i].digits != YEAR_DIGITS : parts[i].digits > 2)
-            return false;
-    int32_t y = parts[year].value;
-    if (count == PARTS_MAX) {
-        bool good = to_epoch_day(y, parts[1].value, parts[date].value, first);
-        *last = *first;
-        return good;
-    }
-    int32_t from = count == 1 ? 1 : parts[1 - year].value, to = count == 1 ? 12 : from;
-    int32_t next_year = to == 12 ? y + 1 : y, next_month = to == 12 ? 1 : to + 1;
-    if (!to_epoch_day(y, from, 1, first) || !to_epoch_day(next_year, next_month, 1, last))
+
+    const bool year_is_first = parts[0].digits == YEAR_DIGITS;
+    const unsigned year_index = year_is_first ? 0 : count - 1;
+    if (parts[year_index].digits != YEAR_DIGITS)
         return false;
-    --*last;
-    return true;
+    for (unsigned i = 0; i < count; i++)
+        if (i != year_index && parts[i].digits > 2)
+            return false;
+
+    const int32_t year = parts[year_index].value;
+    if (count == 1)
+        return months_to_days(year, 1, 12, first, last);
+    if (count == 2) {
+        const int32_t month = parts[year_is_first ? 1 : 0].value;
+        return months_to_days(year, month, month, first, last);
+    }
+    const int32_t day_of_month = parts[year_is_first ? 2 : 0].value;
+    const bool is_valid = to_epoch_day(year, parts[1].value, day_of_month, first);
+    *last = *first;
+    return is_valid;
 }

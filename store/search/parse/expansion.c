@@ -13,9 +13,9 @@ enum { CANDIDATES_MAX = 8 };
 /* A concept that a word or phrase may mean. */
 struct candidate {
     uint16_t concept;
-    /* Language sets: those that have the word; where it is ambiguous; those with the exact word,
-     * not just its stem. */
-    uint32_t languages, ambiguous, exact;
+    uint32_t languages; /* those in which the word has this meaning */
+    uint32_t ambiguous; /* those in which the thesaurus marks it as ambiguous */
+    uint32_t exact;     /* those that have the exact word, not just its stem */
     bool is_synonym;    /* the word is more than merely related to the concept */
     bool typed_in_full; /* one of its words was typed with its accents, and at most an ending added
                          */
@@ -33,8 +33,7 @@ struct analysis {
     uint32_t scores[FC_STEM_LANGUAGES]; /* the evidence for each language */
     uint32_t
         stop_languages[FC_EXPANSION_WORDS_MAX]; /* the languages in which a word is a stop word */
-    uint32_t known[FC_EXPANSION_WORDS_MAX]; /* the languages that have the word, according to the
-                                               table */
+    uint32_t known[FC_EXPANSION_WORDS_MAX];     /* those in which the thesaurus has it */
 };
 
 /* -- languages --------------------------------------------------------------------------------- */
@@ -116,18 +115,30 @@ bool fc_has_short_endings(int language)
 
 bool fc_is_inflected(int language, struct fc_span typed, struct fc_span word)
 {
-    enum { LOST_MAX = 2, SAME_MIN = 4, TYPED_MIN = 3, SHORT_MAX = 3, LONG_MAX = 8 };
-    bool is_short = fc_has_short_endings(language);
-    size_t same = 0;
-    while (same < typed.len && same < word.len && typed.data[same] == word.data[same])
-        same++;
-    size_t lost = fc_utf8_length(fc_span(word.data + same, word.len - same));
-    if (lost > 0 && fc_utf8_length(typed) < TYPED_MIN)
+    /* All in characters. */
+    enum {
+        DROPPED_MAX = 2,
+        COMMON_MIN = 4,
+        TYPED_MIN = 3,
+        SHORT_ENDING_MAX = 3,
+        LONG_ENDING_MAX = 8
+    };
+    size_t common = 0;
+    while (common < typed.len && common < word.len && typed.data[common] == word.data[common])
+        common++;
+
+    /* The more of `word` is dropped, the more must remain. */
+    const size_t dropped = fc_utf8_length(fc_span(word.data + common, word.len - common));
+    if (dropped > DROPPED_MAX)
         return false;
-    return (lost <= 1 ||
-            (lost <= LOST_MAX && fc_utf8_length(fc_span(word.data, same)) >= SAME_MIN)) &&
-           fc_utf8_length(fc_span(typed.data + same, typed.len - same)) <=
-               (is_short ? (size_t)SHORT_MAX : (size_t)LONG_MAX);
+    if (dropped > 1 && fc_utf8_length(fc_span(word.data, common)) < COMMON_MIN)
+        return false;
+    if (dropped > 0 && fc_utf8_length(typed) < TYPED_MIN)
+        return false;
+
+    const size_t added = fc_utf8_length(fc_span(typed.data + common, typed.len - common));
+    const size_t added_max = fc_has_short_endings(language) ? SHORT_ENDING_MAX : LONG_ENDING_MAX;
+    return added <= added_max;
 }
 
 /* Looks `count` words up as one phrase, in each of the languages. */
@@ -151,10 +162,13 @@ static void find_candidates(const struct analysis *analysis, size_t from, size_t
         struct fc_span stem = fc_span(stems.text, stems.len);
         while (fc_concept_find(analysis->stemmer, language, stem, &at, &found)) {
             struct fc_span listed = fc_span(folded, fc_fold(found.text, folded, sizeof folded));
-            if (count > 1 || fc_is_inflected(language, typed, listed))
-                add_candidate(segment, &found, count == 1 && fc_span_eq(typed, listed),
-                              fc_span_begins(typed, listed) &&
-                                  (found.text.len == listed.len) == typed_unaccented);
+            if (count == 1 && !fc_is_inflected(language, typed, listed))
+                continue;
+            const bool exact = count == 1 && fc_span_eq(typed, listed);
+            const bool listed_unaccented = found.text.len == listed.len;
+            const bool typed_in_full =
+                fc_span_begins(typed, listed) && listed_unaccented == typed_unaccented;
+            add_candidate(segment, &found, exact, typed_in_full);
         }
     }
 }
@@ -217,7 +231,8 @@ static void drop_false_stop_word(struct analysis *analysis, size_t at)
         other_scores[i] = analysis->scores[i] - own.scores[i];
     uint32_t stop_score = max_score(other_scores, analysis->stop_languages[at]);
     for (int i = 0; i < FC_STEM_LANGUAGES; i++)
-        likelier |= (uint32_t)(other_scores[i] > stop_score) << i;
+        if (other_scores[i] > stop_score)
+            likelier |= 1u << i;
     find_candidates(analysis, at, 1, likelier, &segment);
     if (segment.count == 0)
         return;
@@ -240,14 +255,17 @@ static void mark_stop_words(struct analysis *analysis)
         drop_false_stop_word(analysis, i);
     }
 
-    uint32_t best = best_score(analysis, UINT32_MAX >> (32 - FC_STEM_LANGUAGES));
+    const uint32_t all_languages = UINT32_MAX >> (32 - FC_STEM_LANGUAGES);
+    uint32_t best = best_score(analysis, all_languages);
     for (size_t i = 0; i < analysis->count; i++) {
         uint32_t score = best_score(analysis, analysis->stop_languages[i]);
         analysis->words[i].small = analysis->stop_languages[i] && 4 * score >= 3 * best;
-        stop_count += analysis->words[i].small;
+        if (analysis->words[i].small)
+            stop_count++;
     }
-    for (size_t i = 0; stop_count == analysis->count && i < analysis->count; i++)
-        analysis->words[i].small = false;
+    if (stop_count == analysis->count)
+        for (size_t i = 0; i < analysis->count; i++)
+            analysis->words[i].small = false;
 }
 
 /* -- choosing ---------------------------------------------------------------------------------- */
@@ -302,6 +320,34 @@ static bool narrows_exact(const struct segment *segment, const struct candidate 
     return false;
 }
 
+static bool has_exact_candidate(const struct analysis *analysis, const struct segment *segment,
+                                size_t at, bool include_specific)
+{
+    for (size_t i = 0; i < segment->count; i++) {
+        const struct candidate *candidate = &segment->candidates[i];
+        if (candidate->exact && (include_specific || !fc_concept(candidate->concept).specific) &&
+            !is_foreign(analysis, segment, at, candidate))
+            return true;
+    }
+    return false;
+}
+
+/* Prefers an exact word to a stem, then a meaning supported by a related word, then the language
+ * of the other words, then a word typed in full, then the meaning in most languages. */
+static uint32_t weigh_candidate(const struct analysis *analysis, const struct candidate *candidate,
+                                bool supported)
+{
+    enum { EXACT = 1 << 14, SUPPORTED = 1 << 13, PER_SCORE_POINT = 1 << 6, TYPED_IN_FULL = 1 << 5 };
+    uint32_t weight = 1 + PER_SCORE_POINT * best_score(analysis, candidate->languages);
+    if (candidate->exact)
+        weight += EXACT;
+    if (supported)
+        weight += SUPPORTED;
+    if (candidate->typed_in_full)
+        weight += TYPED_IN_FULL;
+    return weight + (uint32_t)__builtin_popcount(candidate->languages);
+}
+
 /* Returns the segment's best concept, among either the specific ones or the others. Returns
  * FC_CONCEPT_NONE if none qualifies, or on a tie. */
 static uint16_t choose_concept(const struct analysis *analysis, const struct segment *segments,
@@ -310,26 +356,19 @@ static uint16_t choose_concept(const struct analysis *analysis, const struct seg
     const struct segment *segment = &segments[at];
     uint16_t chosen = FC_CONCEPT_NONE;
     uint32_t best = 0;
-    bool has_exact = false;
-    for (size_t i = 0; i < segment->count; i++)
-        has_exact =
-            has_exact || (segment->candidates[i].exact &&
-                          (specific || !fc_concept(segment->candidates[i].concept).specific) &&
-                          !is_foreign(analysis, segment, at, &segment->candidates[i]));
+    const bool has_exact = has_exact_candidate(analysis, segment, at, specific);
     for (size_t i = 0; i < segment->count; i++) {
         const struct candidate *candidate = &segment->candidates[i];
-        if ((has_exact && !candidate->exact && !narrows_exact(segment, candidate)) ||
-            is_foreign(analysis, segment, at, candidate) ||
+        if (has_exact && !candidate->exact && !narrows_exact(segment, candidate))
+            continue;
+        if (is_foreign(analysis, segment, at, candidate) ||
             fc_concept(candidate->concept).specific != specific)
             continue;
         bool supported = has_related_word(segments, analysis->count, at, candidate->concept);
         if (!candidate->is_synonym || (!supported && is_ambiguous(analysis, candidate)))
             continue;
-        uint32_t weight = 1 + ((uint32_t)(candidate->exact != 0) << 14) +
-                          ((uint32_t)supported << 13) +
-                          (best_score(analysis, candidate->languages) << 6) +
-                          ((uint32_t)candidate->typed_in_full << 5) +
-                          (uint32_t)__builtin_popcount(candidate->languages);
+
+        const uint32_t weight = weigh_candidate(analysis, candidate, supported);
         if (weight == best)
             chosen = FC_CONCEPT_NONE;
         if (weight > best) {

@@ -2,10 +2,14 @@
 
 #include "store/model/document/stem.h"
 
+enum { CASE_BIT = 0x20, NON_ASCII_BIT = 0x80 };
 void fc_firsts_add(struct fc_firsts *firsts, uint8_t first)
 {
-    if (!firsts->has[first] && first < 0x80 && firsts->count++ < FC_FIRSTS_VECTORS)
-        firsts->letters[firsts->count - 1] = (fc_simd){0} + (uint8_t)(first | 0x20);
+    if (!firsts->has[first] && first < NON_ASCII_BIT) {
+        if (firsts->count < FC_FIRSTS_VECTORS)
+            firsts->letters[firsts->count] = (fc_simd){0} + (uint8_t)(first | CASE_BIT);
+        firsts->count++;
+    }
     firsts->has[first] = true;
     if (first >= 'a' && first <= 'z')
         firsts->has[first - 'a' + 'A'] = true;
@@ -33,16 +37,23 @@ static size_t skip_blocks(const struct fc_firsts *firsts, struct fc_span text, s
     for (; text.len - pos >= 16; pos += 16) {
         const fc_simd bytes = fc_simd_at(text.data + pos);
         const fc_simd before = fc_simd_at(text.data + pos - 1);
-        const fc_simd inside_word = (fc_simd)((before | 0x20) - 'a' < (fc_simd){0} + 26) |
-                                    (fc_simd)(before - '0' < (fc_simd){0} + 10);
+        const fc_simd after_letter = (fc_simd)((before | CASE_BIT) - 'a' < (fc_simd){0} + 26);
+        const fc_simd after_digit = (fc_simd)(before - '0' < (fc_simd){0} + 10);
+        const fc_simd inside_word = after_letter | after_digit;
         fc_simd wanted = {0};
         for (uint32_t i = 0; i < firsts->count; i++)
-            wanted |= (fc_simd)((bytes | 0x20) == firsts->letters[i]);
-        unsigned first = fc_simd_first((wanted & ~inside_word) | (bytes & 0x80));
+            wanted |= (fc_simd)((bytes | CASE_BIT) == firsts->letters[i]);
+        unsigned first = fc_simd_first((wanted & ~inside_word) | (bytes & NON_ASCII_BIT));
         if (first < 16)
             return pos + first;
     }
     return pos;
+}
+
+/* Whether skipping must stop at this byte. The bitwise operators avoid branches. */
+static bool stops_skipping(const struct fc_firsts *firsts, uint8_t c, bool at_word_start)
+{
+    return (c >= NON_ASCII_BIT) | (at_word_start & firsts->has[c]);
 }
 
 void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_reader *reader)
@@ -53,8 +64,9 @@ void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_
     bool at_word_start = true;
     if (!fc_stem_keeps_first(language))
         return;
-    for (;; pos += 2) {
-        while (pos < len && !((text[pos] >> 7) | (at_word_start & firsts->has[text[pos]]))) {
+
+    for (;;) {
+        while (pos < len && !stops_skipping(firsts, text[pos], at_word_start)) {
             pos++;
             if (firsts->count <= FC_FIRSTS_VECTORS)
                 pos = skip_blocks(firsts, reader->text, pos);
@@ -62,8 +74,12 @@ void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_
         }
         if (at_word_start || !is_accented(text, pos, len))
             break;
+        pos += 2; /* an accented letter inside a word that is being skipped */
     }
-    while (pos < len && pos > reader->pos && (is_ascii_alnum(text[pos - 1]) || text[pos - 1] >> 7))
-        pos--; /* the word may go on */
+
+    /* Another non-ASCII character may be in the middle of a word, so go back to its start. */
+    while (pos < len && pos > reader->pos &&
+           (is_ascii_alnum(text[pos - 1]) || text[pos - 1] >= NON_ASCII_BIT))
+        pos--;
     reader->pos = pos;
 }

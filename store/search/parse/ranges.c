@@ -29,12 +29,16 @@ static bool split_range(struct fc_span text, struct ends *out)
     const uint8_t *dots = memmem(text.data, text.len, "..", 2);
     while (operator_len < text.len && operator_len < 2 && memchr("<>=", text.data[operator_len], 3))
         operator_len++;
-    struct fc_span value = trim_spaces(fc_span(text.data + operator_len, text.len - operator_len)),
-                   open = {0};
-    bool above = text.data[0] == '>', below = text.data[0] == '<';
-    *out = (struct ends){below ? open : value, above ? open : value,
-                         (above || below) && !(operator_len == 2 && text.data[1] == '=')};
-    if (dots && operator_len == 0) {
+    const struct fc_span value =
+        trim_spaces(fc_span(text.data + operator_len, text.len - operator_len));
+    const bool or_equal = operator_len == 2 && text.data[1] == '=';
+
+    *out = (struct ends){.low = value, .high = value};
+    if (text.data[0] == '>') {
+        *out = (struct ends){.low = value, .exclusive = !or_equal};
+    } else if (text.data[0] == '<') {
+        *out = (struct ends){.high = value, .exclusive = !or_equal};
+    } else if (dots && operator_len == 0) {
         size_t at = (size_t)(dots - text.data);
         out->low = trim_spaces(fc_span(text.data, at));
         out->high = trim_spaces(fc_span(dots + 2, text.len - at - 2));
@@ -82,14 +86,20 @@ static bool read_currency(struct fc_span text, char currency[4])
     return true;
 }
 
+static bool is_digit_or_point(uint8_t c)
+{
+    return (c >= '0' && c <= '9') || c == '.';
+}
+
 /* Reads a number with an optional currency before or after it. */
 static bool read_amount(struct fc_span text, char currency[4], uint32_t *value)
 {
-    size_t start = 0, end;
+    size_t start = 0;
     double amount;
-    while (start < text.len && !memchr("0123456789.", text.data[start], 11))
+    while (start < text.len && !is_digit_or_point(text.data[start]))
         start++;
-    for (end = start; end < text.len && memchr("0123456789.", text.data[end], 11);)
+    size_t end = start;
+    while (end < text.len && is_digit_or_point(text.data[end]))
         end++;
     if (!fc_decimal_read(fc_span(text.data + start, end - start), &amount))
         return false;
@@ -116,8 +126,10 @@ bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
         (ends.low.len > 0 && !read_amount(ends.low, out->currency, &out->low)) ||
         (ends.high.len > 0 && !read_amount(ends.high, out->currency, &out->high)))
         return false;
-    out->low += ends.exclusive && ends.low.len > 0;
-    out->high -= ends.exclusive && ends.high.len > 0;
+    if (ends.exclusive && ends.low.len > 0)
+        out->low++;
+    if (ends.exclusive && ends.high.len > 0)
+        out->high--;
     return out->low <= out->high;
 }
 
@@ -125,15 +137,18 @@ bool fc_range_bbox(struct fc_span text, struct fc_bbox *out)
 {
     double numbers[4];
     for (size_t i = 0; i < 4; i++) {
-        const uint8_t *comma = i < 3 && text.len > 0 ? memchr(text.data, ',', text.len) : NULL;
-        size_t len = comma ? (size_t)(comma - text.data) : text.len;
-        double limit = i % 2 == 0 ? 180 : 90;
-        if ((i < 3 && !comma) ||
-            !fc_decimal_read(trim_spaces(fc_span(text.data, len)), &numbers[i]) ||
-            numbers[i] < -limit || numbers[i] > limit)
+        struct fc_span number = text;
+        if (i < 3) {
+            const uint8_t *comma = text.len > 0 ? memchr(text.data, ',', text.len) : NULL;
+            if (!comma)
+                return false;
+            number.len = (size_t)(comma - text.data);
+            text = fc_span(comma + 1, text.len - number.len - 1);
+        }
+        const double limit = i % 2 == 0 ? 180 : 90; /* longitude or latitude */
+        if (!fc_decimal_read(trim_spaces(number), &numbers[i]) || numbers[i] < -limit ||
+            numbers[i] > limit)
             return false;
-        if (comma)
-            text = fc_span(comma + 1, text.len - len - 1);
     }
     *out = (struct fc_bbox){numbers[0], numbers[1], numbers[2], numbers[3]};
     return out->south <= out->north;
