@@ -1,4 +1,5 @@
-/* The actions of CKAN's read API. Each adds "result" to request->json; errors as in filter.h. */
+/* The actions of CKAN's read API. Each adds "result" to request->json. It returns FC_E_ARG after
+ * recording a refusal with fc_ckan_refuse, or the errors of a search. */
 #ifndef FC_NODE_HTTP_CKAN_ACTIONS_H
 #define FC_NODE_HTTP_CKAN_ACTIONS_H
 
@@ -19,10 +20,10 @@ enum fc_err fc_ckan_package_list(struct fc_ckan_request *request);
 void fc_ckan_long_list(void *kept);
 
 /* facets.c */
-enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request); /* organizations, groups or tags */
+enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request);
 enum fc_err fc_ckan_license_list(struct fc_ckan_request *request);
-/* Writes the organisation, group or tag that "id" names as members of an open object, and narrows
- * request->packages to its own. */
+/* Writes the organisation, group or tag that the parameter "id" names as members of an open object,
+ * and narrows request->packages to those that have it. */
 FC_MUST_USE enum fc_err fc_ckan_value_show(struct fc_ckan_request *request,
                                            enum fc_ckan_facet facet);
 /* Adds "facets" and "search_facets" for the packages that a search found. */

@@ -9,19 +9,21 @@
 #include "store/util/list.h"
 #include "store/util/text/words.h"
 
-struct fc_ckan_value {
+struct facet_value {
     enum fc_ckan_facet facet;
     const char *name, *title;
-    const char *key; /* as the index has it; a participant's id in hexadecimal */
-    uint64_t count;
-    const char *folded; /* the title; set only for a list that is filtered or sorted */
+    /* the search index's form; for an organisation, the participant's id in hexadecimal */
+    const char *key;
+    uint64_t count;     /* packages with this value */
+    const char *folded; /* the title without case and accents; set only to filter or sort a list */
 };
+/* The values of one or more facets, with their counts. */
 struct tally {
     const struct fc_ckan_request *request;
-    enum fc_ckan_facet facet; /* that is being counted */
-    struct fc_ckan_value *values;
+    enum fc_ckan_facet facet; /* the one being counted */
+    struct facet_value *values;
     size_t count, cap;
-    struct fc_arena names;
+    struct fc_arena names; /* owns the values' strings */
 };
 
 static void tally_finish(struct tally *tally)
@@ -39,8 +41,9 @@ static void organization_of(const struct fc_ckan_request *request, const char *p
     fc_ckan_organization(fc_replica_ledger(request->replica), &id, out);
 }
 
-static const unsigned indexed[FC_CKAN_FACETS] = {FC_FACET_PARTICIPANT, FC_SUBSET_KEYWORDS,
-                                                 FC_FACET_THEME, FC_FACET_FORMAT, FC_FACET_LICENSE};
+/* The search index's facet for each enum fc_ckan_facet. */
+static const unsigned index_facets[FC_CKAN_FACETS] = {
+    FC_FACET_PARTICIPANT, FC_SUBSET_KEYWORDS, FC_FACET_THEME, FC_FACET_FORMAT, FC_FACET_LICENSE};
 
 static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
 {
@@ -51,85 +54,92 @@ static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
         fc_hex(key.data, key.len, text);
         key = fc_span_str(text);
     }
-    const char *kept = fc_arena_copy(&tally->names, key);
-    struct fc_ckan_value value = {tally->facet, kept, kept, kept, count};
-    if (!kept || !fc_reserve(tally->values, tally->cap, tally->count + 1, 64))
+    const char *key_copy = fc_arena_copy(&tally->names, key);
+    struct facet_value value = {tally->facet, key_copy, key_copy, key_copy, count};
+    if (!key_copy || !fc_reserve(tally->values, tally->cap, tally->count + 1, 64))
         return FC_E_NOMEM;
+
     if (tally->facet == FC_CKAN_ORGANIZATION) {
-        organization_of(tally->request, kept, &owner);
+        organization_of(tally->request, key_copy, &owner);
         value.name = fc_arena_copy(&tally->names, fc_span_str(owner.name));
         value.title = fc_arena_copy(&tally->names, owner.title);
     } else if (tally->facet == FC_CKAN_GROUPS) {
-        value.title = fc_ckan_group_name(kept, text);
+        value.title = fc_ckan_group_name(key_copy, text);
         value.name = fc_arena_copy(&tally->names, fc_span_str(text));
     } else if (tally->facet == FC_CKAN_LICENSE) {
         const struct fc_code *code = fc_facet_code(FC_FACET_LICENSE, key);
-        value.title = code ? code->name : kept;
+        value.title = code ? code->name : key_copy;
     }
     tally->values[tally->count++] = value;
     return value.name && value.title ? FC_OK : FC_E_NOMEM;
 }
 
-/* Counts the values of some facets (a bit each) that occur among `docs`. */
-static enum fc_err tally_count(struct fc_ckan_request *request, const struct fc_docs *docs,
-                               unsigned facets, struct tally *tally)
+/* Counts the values that occur among `docs`. `facets` is a mask of 1 << enum fc_ckan_facet. Finish
+ * the tally even after an error. */
+static enum fc_err count_facet_values(struct fc_ckan_request *request, const struct fc_docs *docs,
+                                      unsigned facets, struct tally *tally)
 {
     enum fc_err err = FC_OK;
     for (*tally = (struct tally){.request = request}; err == FC_OK && tally->facet < FC_CKAN_FACETS;
          tally->facet++) {
         if (facets & 1u << tally->facet)
-            err = fc_subset_count(request->replica, indexed[tally->facet], docs, add_value, tally);
+            err = fc_subset_count(request->replica, index_facets[tally->facet], docs, add_value,
+                                  tally);
     }
     tally->count = err == FC_OK ? tally->count : 0;
     return err;
 }
 
-static int by_name(const void *a, const void *b)
+static int compare_names(const void *a, const void *b)
 {
-    return strcmp(((const struct fc_ckan_value *)a)->name, ((const struct fc_ckan_value *)b)->name);
+    return strcmp(((const struct facet_value *)a)->name, ((const struct facet_value *)b)->name);
 }
 
-static int by_title(const void *a, const void *b)
+static int compare_titles(const void *a, const void *b)
 {
-    const struct fc_ckan_value *left = a, *right = b;
+    const struct facet_value *left = a, *right = b;
     int order = strcmp(left->folded, right->folded);
-    return order ? order : by_name(a, b);
+    return order ? order : compare_names(a, b);
 }
 
-static int by_count(const void *a, const void *b) /* the most frequent first */
+static int compare_counts(const void *a, const void *b) /* the most frequent first */
 {
-    const struct fc_ckan_value *left = a, *right = b;
+    const struct facet_value *left = a, *right = b;
     int order = (left->count < right->count) - (left->count > right->count);
-    return order ? order : by_name(a, b);
+    return order ? order : compare_names(a, b);
 }
 
-/* Moves a facet's `limit` most frequent values to the front, in order; returns how many. Values
- * that are too rare to be among them are not sorted. */
-static size_t choose(struct tally *tally, enum fc_ckan_facet facet, uint64_t least, uint64_t limit)
+/* Moves a facet's `limit` most frequent values to the front, in order, and returns how many there
+ * are. */
+static size_t select_most_frequent(struct tally *tally, enum fc_ckan_facet facet,
+                                   uint64_t min_count, uint64_t limit)
 {
-    enum { COUNTS = 1024 };
-    size_t having[COUNTS] = {0}, chosen = 0;
+    enum { BUCKETS = 1024 };
+    size_t histogram[BUCKETS] = {0}, chosen = 0;
     for (size_t i = 0; i < tally->count; i++) {
         uint64_t count = tally->values[i].count;
-        having[count < COUNTS ? count : COUNTS - 1] += tally->values[i].facet == facet;
+        histogram[count < BUCKETS ? count : BUCKETS - 1] += tally->values[i].facet == facet;
     }
-    for (size_t count = COUNTS - 1, above = 0; count > least; count--) {
-        above += having[count];
-        least = above >= limit ? count : least;
+    for (size_t count = BUCKETS - 1, above = 0; count > min_count; count--) {
+        above += histogram[count];
+        min_count = above >= limit ? count : min_count;
     }
+
     for (size_t i = 0; i < tally->count; i++) {
-        const struct fc_ckan_value value = tally->values[i];
-        if (value.facet == facet && value.count >= least) {
+        const struct facet_value value = tally->values[i];
+        if (value.facet == facet && value.count >= min_count) {
             tally->values[i] = tally->values[chosen];
             tally->values[chosen++] = value;
         }
     }
     if (chosen > 0)
-        qsort(tally->values, chosen, sizeof *tally->values, by_count);
+        qsort(tally->values, chosen, sizeof *tally->values, compare_counts);
     return chosen < limit ? chosen : (size_t)limit;
 }
 
-static void write_facet(struct fc_json *json, const char *field, const struct fc_ckan_value *values,
+/* Writes a facet in the form of "search_facets" if `detailed`, and otherwise in that of
+ * "facets". */
+static void write_facet(struct fc_json *json, const char *field, const struct facet_value *values,
                         size_t count, bool detailed)
 {
     fc_json_object(json, field);
@@ -157,18 +167,19 @@ enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs
 {
     const char *fields[FC_CKAN_FACETS] = {0}, *field;
     const char *limit_text = fc_ckan_text(request, "facet.limit", 0);
-    uint64_t limit = limit_text && strcmp(limit_text, "-1") == 0 ? UINT64_MAX : 50, least = 1;
+    uint64_t limit = limit_text && strcmp(limit_text, "-1") == 0 ? UINT64_MAX : 50, min_count = 1;
     struct tally tally = {0};
     unsigned facets = 0;
-    bool on = true;
-    if (!fc_ckan_flag(request, "facet", &on) ||
-        !fc_ckan_number(request, "facet.mincount", UINT32_MAX, &least) ||
+    bool enabled = true;
+    if (!fc_ckan_flag(request, "facet", &enabled) ||
+        !fc_ckan_number(request, "facet.mincount", UINT32_MAX, &min_count) ||
         (limit != UINT64_MAX && !fc_ckan_number(request, "facet.limit", UINT32_MAX, &limit))) {
         return FC_E_ARG;
     }
-    for (size_t i = 0; on && (field = fc_ckan_text(request, "facet.field", i)); i++) {
+
+    for (size_t i = 0; enabled && (field = fc_ckan_text(request, "facet.field", i)); i++) {
         enum fc_ckan_facet facet = fc_ckan_facet_find(field);
-        if (facet == FC_CKAN_FACETS || least == 0) {
+        if (facet == FC_CKAN_FACETS || min_count == 0) {
             return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                                   "facet.field supports organization, tags, groups, res_format "
                                   "and license_id, with a facet.mincount of 1 or more.");
@@ -176,13 +187,14 @@ enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs
         fields[facet] = field;
         facets |= 1u << facet;
     }
-    enum fc_err err = facets ? tally_count(request, docs, facets, &tally) : FC_OK;
+
+    enum fc_err err = facets ? count_facet_values(request, docs, facets, &tally) : FC_OK;
     for (unsigned detailed = 0; detailed < 2 && err == FC_OK; detailed++) {
         fc_json_object(request->json, detailed ? "search_facets" : "facets");
         for (enum fc_ckan_facet facet = 0; facet < FC_CKAN_FACETS; facet++) {
             if (fields[facet]) {
                 write_facet(request->json, fields[facet], tally.values,
-                            choose(&tally, facet, least, limit), detailed);
+                            select_most_frequent(&tally, facet, min_count, limit), detailed);
             }
         }
         fc_json_end(request->json);
@@ -192,7 +204,7 @@ enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs
 }
 
 /* Writes the members of an open object. */
-static void write_value(struct fc_ckan_request *request, const struct fc_ckan_value *value)
+static void write_value(struct fc_ckan_request *request, const struct facet_value *value)
 {
     struct fc_ckan_organization owner;
     if (value->facet == FC_CKAN_TAGS) {
@@ -211,46 +223,47 @@ static void write_value(struct fc_ckan_request *request, const struct fc_ckan_va
     fc_json_uint(request->json, "package_count", value->count);
 }
 
+/* Sorts by the "sort" parameter. `*reversed` says whether the result must be read backwards. */
 static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *tally, bool *reversed)
 {
     const char *sort = fc_ckan_text(request, "sort", 0);
     sort = sort ? sort : "name";
     const struct fc_span field = fc_span(sort, strcspn(sort, " "));
     const struct fc_span direction = fc_ascii_trim(fc_span_str(sort + field.len));
-    bool counts = fc_ascii_eq(field, "package_count") || fc_ascii_eq(field, "packages");
-    *reversed = fc_ascii_eq(direction, counts ? "asc" : "desc");
-    if ((!counts && !fc_ascii_eq(field, "name") && !fc_ascii_eq(field, "title")) ||
+    bool sorts_by_count = fc_ascii_eq(field, "package_count") || fc_ascii_eq(field, "packages");
+    *reversed = fc_ascii_eq(direction, sorts_by_count ? "asc" : "desc");
+    if ((!sorts_by_count && !fc_ascii_eq(field, "name") && !fc_ascii_eq(field, "title")) ||
         (direction.len > 0 && !fc_ascii_eq(direction, "asc") && !fc_ascii_eq(direction, "desc"))) {
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "sort",
                               "Must be name, title or package_count, with asc or desc.");
     }
     if (tally->values) {
         qsort(tally->values, tally->count, sizeof *tally->values,
-              counts                       ? by_count
-              : fc_ascii_eq(field, "name") ? by_name
-                                           : by_title);
+              sorts_by_count               ? compare_counts
+              : fc_ascii_eq(field, "name") ? compare_names
+                                           : compare_titles);
     }
     return FC_OK;
 }
 
-static const char *keep_folded(struct tally *tally, const char *text)
+static const char *copy_folded(struct tally *tally, const char *text)
 {
     char folded[1024];
     return fc_arena_copy(&tally->names,
                          fc_span(folded, fc_fold(fc_span_str(text), folded, sizeof folded)));
 }
 
-/* Keeps the values whose name or title contains `part`, ignoring case and accents. */
-static enum fc_err keep_containing(struct tally *tally, const char *part)
+/* Keeps the values whose name or title contains `substring`, ignoring case and accents. */
+static enum fc_err keep_containing(struct tally *tally, const char *substring)
 {
     size_t kept = 0;
-    part = keep_folded(tally, part);
+    substring = copy_folded(tally, substring);
     for (size_t i = 0; i < tally->count; i++) {
-        struct fc_ckan_value value = tally->values[i];
-        value.folded = keep_folded(tally, value.title);
-        if (!part || !value.folded)
+        struct facet_value value = tally->values[i];
+        value.folded = copy_folded(tally, value.title);
+        if (!substring || !value.folded)
             return FC_E_NOMEM;
-        if (strstr(value.name, part) || strstr(value.folded, part))
+        if (strstr(value.name, substring) || strstr(value.folded, substring))
             tally->values[kept++] = value;
     }
     tally->count = kept;
@@ -260,25 +273,28 @@ static enum fc_err keep_containing(struct tally *tally, const char *part)
 enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request)
 {
     const enum fc_ckan_facet facet = request->action->facet;
-    const char *part = fc_ckan_text(request, "query", 0);
+    const char *substring = fc_ckan_text(request, "query", 0);
     uint64_t offset = 0, limit = 0;
-    bool whole = false, reversed = false;
+    bool all_fields = false, reversed = false;
     struct tally tally;
-    if (!fc_ckan_flag(request, "all_fields", &whole) ||
+    if (!fc_ckan_flag(request, "all_fields", &all_fields) ||
         !fc_ckan_number(request, "limit", INT64_MAX, &limit) ||
         !fc_ckan_number(request, "offset", UINT32_MAX, &offset)) {
         return FC_E_ARG;
     }
-    part = part ? part : fc_ckan_text(request, "q", 0);
-    enum fc_err err = tally_count(request, request->packages, 1u << facet, &tally);
-    if (err == FC_OK && (part || fc_ckan_text(request, "sort", 0)))
-        err = keep_containing(&tally, part ? part : "");
-    const size_t kept = tally.count;
+
+    substring = substring ? substring : fc_ckan_text(request, "q", 0);
+    enum fc_err err = count_facet_values(request, request->packages, 1u << facet, &tally);
+    /* This also sets the folded titles that sorting needs. */
+    if (err == FC_OK && (substring || fc_ckan_text(request, "sort", 0)))
+        err = keep_containing(&tally, substring ? substring : "");
+    const size_t total = tally.count;
     err = err == FC_OK ? sort_values(request, &tally, &reversed) : err;
+
     fc_json_array(request->json, "result");
-    for (size_t i = offset; err == FC_OK && i < kept && (limit == 0 || i - offset < limit); i++) {
-        const struct fc_ckan_value *value = &tally.values[reversed ? kept - 1 - i : i];
-        if (whole) {
+    for (size_t i = offset; err == FC_OK && i < total && (limit == 0 || i - offset < limit); i++) {
+        const struct facet_value *value = &tally.values[reversed ? total - 1 - i : i];
+        if (all_fields) {
             fc_json_object(request->json, NULL);
             write_value(request, value);
             fc_json_end(request->json);
@@ -299,30 +315,31 @@ static enum fc_err show_organization(struct fc_ckan_request *request, const char
     const char *id = fc_hex_of(&owner.participant);
     enum fc_err err = fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
                                           fc_span_str(id), request->packages);
-    write_value(request, &(struct fc_ckan_value){.facet = FC_CKAN_ORGANIZATION,
-                                                 .key = id,
-                                                 .count = fc_docs_count(request->packages)});
+    write_value(request, &(struct facet_value){.facet = FC_CKAN_ORGANIZATION,
+                                               .key = id,
+                                               .count = fc_docs_count(request->packages)});
     return err;
 }
 
 enum fc_err fc_ckan_value_show(struct fc_ckan_request *request, enum fc_ckan_facet facet)
 {
     const char *text = fc_ckan_text(request, "id", 0);
-    const struct fc_ckan_value *found = NULL;
+    const struct facet_value *found = NULL;
     char id[FC_CKAN_ID_BYTES];
     struct tally tally;
     if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
     if (facet == FC_CKAN_ORGANIZATION)
         return show_organization(request, text);
-    enum fc_err err = tally_count(request, request->packages, 1u << facet, &tally);
+
+    enum fc_err err = count_facet_values(request, request->packages, 1u << facet, &tally);
     for (size_t i = 0; i < tally.count && !found; i++) {
         const char *name = tally.values[i].name;
         if (strcmp(text, name) == 0 ||
             strcmp(text, fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id)) == 0) {
             found = &tally.values[i];
-            err = fc_subset_keep_value(request->replica, indexed[facet], fc_span_str(found->key),
-                                       false, request->packages);
+            err = fc_subset_keep_value(request->replica, index_facets[facet],
+                                       fc_span_str(found->key), false, request->packages);
             write_value(request, found);
         }
     }

@@ -1,3 +1,5 @@
+/* A Solr query is evaluated by narrowing a set: each keep_* function removes from `docs` the
+ * documents that do not match its node of the syntax tree. */
 #include "node/http/ckan/filter.h"
 
 #include <stdio.h>
@@ -5,8 +7,8 @@
 
 #include "node/http/ckan/solr.h"
 
-static enum fc_err add_choice(struct fc_query *query, enum fc_query_field field,
-                              const char *const values[])
+static enum fc_err add_any_of_clause(struct fc_query *query, enum fc_query_field field,
+                                     const char *const values[])
 {
     enum fc_err err = fc_query_clause(query, false);
     for (size_t i = 0; values[i] && err == FC_OK; i++)
@@ -22,8 +24,8 @@ enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs)
     struct fc_query_result *result = NULL;
     fc_query_init(&query);
     query.limit = 0;
-    enum fc_err err = add_choice(&query, FC_QUERY_KIND, kinds);
-    err = err == FC_OK ? add_choice(&query, FC_QUERY_STATE, states) : err;
+    enum fc_err err = add_any_of_clause(&query, FC_QUERY_KIND, kinds);
+    err = err == FC_OK ? add_any_of_clause(&query, FC_QUERY_STATE, states) : err;
     err = err == FC_OK ? fc_query_run_within(replica, &query, NULL, NULL, docs, &result) : err;
     fc_query_result_destroy(result);
     return err;
@@ -72,9 +74,9 @@ bool fc_ckan_organization_find(const struct fc_ledger *ledger, const char *text,
                                struct fc_ckan_organization *out)
 {
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant who;
-        fc_ledger_participant_at(ledger, i, &who);
-        fc_ckan_organization(ledger, &who.id, out);
+        struct fc_participant participant;
+        fc_ledger_participant_at(ledger, i, &participant);
+        fc_ckan_organization(ledger, &participant.id, out);
         if (strcmp(text, out->id) == 0 || strcmp(text, out->name) == 0)
             return true;
     }
@@ -88,7 +90,8 @@ static enum fc_err keep_all_if(bool condition, struct fc_docs *docs)
     return FC_OK;
 }
 
-static bool is_any(const struct fc_solr_node *node)
+/* Whether the term is * or [* TO *]. */
+static bool is_wildcard(const struct fc_solr_node *node)
 {
     return node->kind == FC_SOLR_RANGE ? !node->low.value && !node->high.value
                                        : node->kind == FC_SOLR_PREFIX && !node->value[0];
@@ -104,7 +107,7 @@ static bool text_matches(const struct fc_solr_node *node, const char *text)
            (!node->high.value || strcmp(node->high.value, text) >= !node->high.included);
 }
 
-static enum fc_err refuse_form(struct fc_ckan_request *request, const struct fc_solr_node *node,
+static enum fc_err refuse_term(struct fc_ckan_request *request, const struct fc_solr_node *node,
                                const char *expected)
 {
     return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "The field %.60s takes %s.", node->field,
@@ -114,10 +117,10 @@ static enum fc_err refuse_form(struct fc_ckan_request *request, const struct fc_
 static enum fc_err keep_words(struct fc_ckan_request *request, const struct fc_solr_node *node,
                               enum fc_query_field field, struct fc_docs *docs)
 {
-    if (is_any(node) && field == FC_QUERY_ANY)
+    if (is_wildcard(node) && field == FC_QUERY_ANY)
         return FC_OK;
     if (node->kind == FC_SOLR_RANGE || !fc_query_has_word(fc_span_str(node->value)))
-        return refuse_form(request, node, "a word, a phrase or a prefix");
+        return refuse_term(request, node, "a word, a phrase or a prefix");
     enum fc_query_match match = node->kind == FC_SOLR_PREFIX   ? FC_QUERY_PREFIX
                                 : node->kind == FC_SOLR_QUOTED ? FC_QUERY_PHRASE
                                                                : FC_QUERY_WORD;
@@ -128,24 +131,25 @@ static enum fc_err keep_organization(struct fc_ckan_request *request,
                                      const struct fc_solr_node *node, struct fc_docs *docs)
 {
     struct fc_ckan_organization owner;
-    if (is_any(node))
+    if (is_wildcard(node))
         return FC_OK;
     if (node->kind == FC_SOLR_RANGE || node->kind == FC_SOLR_PREFIX)
-        return refuse_form(request, node, "a whole name or id from organization_list");
+        return refuse_term(request, node, "a whole name or id from organization_list");
     if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), node->value, &owner))
         return keep_all_if(false, docs);
     return fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
                                fc_span_str(fc_hex_of(&owner.participant)), docs);
 }
 
-struct group {
+/* The search for the theme that a CKAN group's name stands for. */
+struct group_search {
     const char *name;
     char theme[FC_INDEX_VALUE_BYTES + 1]; /* empty until it is found */
 };
 
 static enum fc_err find_group(void *ctx, struct fc_span value, uint64_t count)
 {
-    struct group *group = ctx;
+    struct group_search *group = ctx;
     char theme[sizeof group->theme], name[FC_CKAN_NAME_BYTES];
     (void)count;
     (void)snprintf(theme, sizeof theme, "%.*s", (int)value.len, (const char *)value.data);
@@ -158,41 +162,42 @@ static enum fc_err find_group(void *ctx, struct fc_span value, uint64_t count)
 static enum fc_err keep_group(struct fc_ckan_request *request, const struct fc_solr_node *node,
                               struct fc_docs *docs)
 {
-    struct group group = {node->value, ""};
+    struct group_search group = {node->value, ""};
     if (node->kind == FC_SOLR_PREFIX)
-        return refuse_form(request, node, "a whole name from group_list");
+        return refuse_term(request, node, "a whole name from group_list");
     enum fc_err err = fc_subset_count(request->replica, FC_FACET_THEME, docs, find_group, &group);
     return err == FC_OK ? fc_subset_keep_value(request->replica, FC_FACET_THEME,
                                                fc_span_str(group.theme), false, docs)
                         : err;
 }
 
-static enum fc_err keep_value(struct fc_ckan_request *request, const struct fc_solr_node *node,
-                              struct fc_docs *docs)
+static enum fc_err keep_facet_value(struct fc_ckan_request *request,
+                                    const struct fc_solr_node *node, struct fc_docs *docs)
 {
-    bool any = is_any(node);
-    if (node->kind == FC_SOLR_RANGE && !any)
-        return refuse_form(request, node, "a value or a prefix, not a range");
+    bool wildcard = is_wildcard(node);
+    if (node->kind == FC_SOLR_RANGE && !wildcard)
+        return refuse_term(request, node, "a value or a prefix, not a range");
     enum fc_ckan_facet facet = fc_ckan_facet_find(node->field);
-    const char *value = any ? "" : node->value;
-    bool prefix = any || node->kind == FC_SOLR_PREFIX;
+    const char *value = wildcard ? "" : node->value;
+    bool prefix = wildcard || node->kind == FC_SOLR_PREFIX;
     if (facet == FC_CKAN_GROUPS) {
-        return any ? fc_subset_keep_value(request->replica, FC_FACET_THEME, fc_span_str(""), true,
-                                          docs)
-                   : keep_group(request, node, docs);
+        return wildcard ? fc_subset_keep_value(request->replica, FC_FACET_THEME, fc_span_str(""),
+                                               true, docs)
+                        : keep_group(request, node, docs);
     }
     if (facet == FC_CKAN_TAGS) {
         return fc_subset_keep_value(request->replica, FC_SUBSET_KEYWORDS, fc_span_str(value),
                                     prefix, docs);
     }
-    enum fc_facet indexed = facet == FC_CKAN_FORMAT ? FC_FACET_FORMAT : FC_FACET_LICENSE;
-    return prefix ? fc_subset_keep_value(request->replica, indexed, fc_span_str(value), true, docs)
-                  : fc_ckan_filter_term(request, fc_facet_field(indexed), FC_QUERY_EQUAL,
-                                        fc_span_str(value), docs);
+    enum fc_facet index_facet = facet == FC_CKAN_FORMAT ? FC_FACET_FORMAT : FC_FACET_LICENSE;
+    return prefix
+               ? fc_subset_keep_value(request->replica, index_facet, fc_span_str(value), true, docs)
+               : fc_ckan_filter_term(request, fc_facet_field(index_facet), FC_QUERY_EQUAL,
+                                     fc_span_str(value), docs);
 }
 
-static enum fc_err keep_keys(struct fc_ckan_request *request, struct fc_short_key low,
-                             struct fc_short_key high, struct fc_docs *docs)
+static enum fc_err keep_key_range(struct fc_ckan_request *request, struct fc_short_key low,
+                                  struct fc_short_key high, struct fc_docs *docs)
 {
     struct fc_ckan_index index;
     enum fc_err err = fc_ckan_index_open(request->replica, &index);
@@ -205,19 +210,19 @@ static enum fc_err keep_keys(struct fc_ckan_request *request, struct fc_short_ke
 enum fc_err fc_ckan_filter_id(struct fc_ckan_request *request, const char *id, struct fc_docs *docs)
 {
     struct fc_short_key key;
-    return fc_ckan_package_key(id, &key) ? keep_keys(request, key, key, docs)
+    return fc_ckan_package_key(id, &key) ? keep_key_range(request, key, key, docs)
                                          : keep_all_if(false, docs);
 }
 
-static enum fc_err drop_bound(struct fc_ckan_request *request, struct fc_solr_bound bound,
-                              struct fc_docs *docs)
+static enum fc_err drop_exclusive_bound(struct fc_ckan_request *request, struct fc_solr_bound bound,
+                                        struct fc_docs *docs)
 {
     if (!bound.value || bound.included)
         return FC_OK;
-    struct fc_docs *one = fc_docs_copy(docs);
-    enum fc_err err = one ? fc_ckan_filter_id(request, bound.value, one) : FC_E_NOMEM;
-    fc_docs_minus(docs, one);
-    fc_docs_destroy(one);
+    struct fc_docs *at_bound = fc_docs_copy(docs);
+    enum fc_err err = at_bound ? fc_ckan_filter_id(request, bound.value, at_bound) : FC_E_NOMEM;
+    fc_docs_minus(docs, at_bound);
+    fc_docs_destroy(at_bound);
     return err;
 }
 
@@ -226,18 +231,19 @@ static enum fc_err keep_ids(struct fc_ckan_request *request, const struct fc_sol
 {
     struct fc_short_key low = {0}, high;
     memset(&high, 0xff, sizeof high);
-    if (is_any(node))
+    if (is_wildcard(node))
         return FC_OK;
     if (node->kind != FC_SOLR_RANGE && node->kind != FC_SOLR_PREFIX)
         return fc_ckan_filter_id(request, node->value, docs);
     if (node->kind == FC_SOLR_PREFIX ||
         (node->low.value && !fc_ckan_package_key(node->low.value, &low)) ||
         (node->high.value && !fc_ckan_package_key(node->high.value, &high))) {
-        return refuse_form(request, node, "a package's whole id, or a range between such ids");
+        return refuse_term(request, node, "a package's whole id, or a range between such ids");
     }
-    enum fc_err err = keep_keys(request, low, high, docs);
-    err = err == FC_OK ? drop_bound(request, node->low, docs) : err;
-    return err == FC_OK ? drop_bound(request, node->high, docs) : err;
+
+    enum fc_err err = keep_key_range(request, low, high, docs);
+    err = err == FC_OK ? drop_exclusive_bound(request, node->low, docs) : err;
+    return err == FC_OK ? drop_exclusive_bound(request, node->high, docs) : err;
 }
 
 static enum fc_err keep_times(struct fc_ckan_request *request, const struct fc_solr_node *node,
@@ -249,12 +255,13 @@ static enum fc_err keep_times(struct fc_ckan_request *request, const struct fc_s
     int64_t now_ms = (int64_t)fc_http_now_ms(request->call);
     int64_t low_ms = -1, high_ms = INT64_MAX;
     struct fc_ckan_index index;
-    if (is_any(node))
+    if (is_wildcard(node))
         return FC_OK;
     if (node->kind == FC_SOLR_PREFIX || (low.value && !fc_solr_time(low.value, now_ms, &low_ms)) ||
         (high.value && !fc_solr_time(high.value, now_ms, &high_ms))) {
-        return refuse_form(request, node, "times such as 2026-03-31T10:00:00Z or NOW-7DAYS");
+        return refuse_term(request, node, "times such as 2026-03-31T10:00:00Z or NOW-7DAYS");
     }
+
     enum fc_err err = fc_ckan_index_open(request->replica, &index);
     if (err == FC_OK) {
         err = fc_key_order_keep_times(&index.matches, low_ms + !low.included,
@@ -272,12 +279,14 @@ static bool is_field(const struct fc_solr_node *node, const char *name)
 static enum fc_err keep_term(struct fc_ckan_request *request, const struct fc_solr_node *node,
                              struct fc_docs *docs)
 {
+    /* These fields have the same value in every package. */
     static const char *const constants[][2] = {{"dataset_type", "dataset"}, {"type", "dataset"},
                                                {"entity_type", "package"},  {"state", "active"},
                                                {"capacity", "public"},      {"private", "false"}};
     for (size_t i = 0; i < sizeof constants / sizeof constants[0]; i++)
         if (is_field(node, constants[i][0]))
             return keep_all_if(text_matches(node, constants[i][1]), docs);
+
     if (is_field(node, "text") || is_field(node, "*"))
         return keep_words(request, node, FC_QUERY_ANY, docs);
     if (is_field(node, "title") || is_field(node, "notes")) {
@@ -288,7 +297,7 @@ static enum fc_err keep_term(struct fc_ckan_request *request, const struct fc_so
         return keep_organization(request, node, docs);
     if (is_field(node, "publisher")) {
         return node->kind == FC_SOLR_RANGE || node->kind == FC_SOLR_PREFIX
-                   ? refuse_form(request, node, "a whole name or IRI")
+                   ? refuse_term(request, node, "a whole name or IRI")
                    : fc_ckan_filter_term(request, FC_QUERY_PROVIDER, FC_QUERY_EQUAL,
                                          fc_span_str(node->value), docs);
     }
@@ -297,7 +306,7 @@ static enum fc_err keep_term(struct fc_ckan_request *request, const struct fc_so
     if (is_field(node, "metadata_modified"))
         return keep_times(request, node, docs);
     if (fc_ckan_facet_find(node->field) < FC_CKAN_FACETS)
-        return keep_value(request, node, docs);
+        return keep_facet_value(request, node, docs);
     return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                           "The field \"%.60s\" is not supported. Use text, title, notes, "
                           "organization, owner_org, tags, groups, res_format, license_id, id, "
@@ -308,19 +317,20 @@ static enum fc_err keep_term(struct fc_ckan_request *request, const struct fc_so
 static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_solr_node *node,
                              struct fc_docs *docs);
 
-static enum fc_err keep_any(struct fc_ckan_request *request, const struct fc_solr_node *first,
-                            struct fc_docs *docs)
+/* Evaluates OR. Each alternative is tried only on the documents that no earlier one matched. */
+static enum fc_err keep_any_of(struct fc_ckan_request *request, const struct fc_solr_node *first,
+                               struct fc_docs *docs)
 {
-    struct fc_docs *left = fc_docs_copy(docs);
-    enum fc_err err = left ? FC_OK : FC_E_NOMEM;
+    struct fc_docs *unmatched = fc_docs_copy(docs);
+    enum fc_err err = unmatched ? FC_OK : FC_E_NOMEM;
     for (const struct fc_solr_node *node = first; node && err == FC_OK; node = node->next) {
-        struct fc_docs *some = fc_docs_copy(left);
-        err = some ? keep_node(request, node, some) : FC_E_NOMEM;
-        fc_docs_minus(left, some);
-        fc_docs_destroy(some);
+        struct fc_docs *matches = fc_docs_copy(unmatched);
+        err = matches ? keep_node(request, node, matches) : FC_E_NOMEM;
+        fc_docs_minus(unmatched, matches);
+        fc_docs_destroy(matches);
     }
-    fc_docs_minus(docs, left);
-    fc_docs_destroy(left);
+    fc_docs_minus(docs, unmatched);
+    fc_docs_destroy(unmatched);
     return err;
 }
 
@@ -330,10 +340,11 @@ static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_so
     struct fc_docs *matches = node->negated ? fc_docs_copy(docs) : docs;
     enum fc_err err = matches ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && node->kind == FC_SOLR_AND) {
-        for (const struct fc_solr_node *at = node->first; at && err == FC_OK; at = at->next)
-            err = keep_node(request, at, matches);
+        for (const struct fc_solr_node *child = node->first; child && err == FC_OK;
+             child = child->next)
+            err = keep_node(request, child, matches);
     } else if (err == FC_OK) {
-        err = node->kind == FC_SOLR_OR ? keep_any(request, node->first, matches)
+        err = node->kind == FC_SOLR_OR ? keep_any_of(request, node->first, matches)
                                        : keep_term(request, node, matches);
     }
     if (node->negated) {

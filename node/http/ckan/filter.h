@@ -1,19 +1,23 @@
-/* Evaluates CKAN's queries as sets of documents. All return FC_E_ARG after refusing the request,
- * and the errors of a search. */
+/* Evaluates CKAN's queries as sets of documents in the search index. Functions that take a request
+ * return FC_E_ARG after recording a refusal with fc_ckan_refuse, or the errors of a search. */
 #ifndef FC_NODE_HTTP_CKAN_FILTER_H
 #define FC_NODE_HTTP_CKAN_FILTER_H
 
 #include "node/http/ckan/request.h"
 
-/* The entries that are packages: public offers that are neither ended nor revoked. */
+/* Finds the entries that are packages: public offers that are neither ended nor revoked. The caller
+ * destroys `*docs`. */
 FC_MUST_USE enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs);
 
-/* These narrow `docs`: by a query in Solr's syntax, by one of ours, and by one of its terms.
- * FC_E_AGAIN: phrases have used up request->slice. */
+/* Narrows `docs` to the matches of `text`, a query in Solr's syntax. `parameter` names it in error
+ * messages. Like the next two, it returns FC_E_AGAIN if checking phrases has used up
+ * request->slice. */
 FC_MUST_USE enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *parameter,
                                        const char *text, struct fc_docs *docs);
+/* Narrows `docs` to the matches of a fedcat query. */
 FC_MUST_USE enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request,
                                              const struct fc_query *query, struct fc_docs *docs);
+/* Narrows `docs` to the matches of a single term. */
 FC_MUST_USE enum fc_err fc_ckan_filter_term(struct fc_ckan_request *request,
                                             enum fc_query_field field, enum fc_query_match match,
                                             struct fc_span value, struct fc_docs *docs);
@@ -21,14 +25,14 @@ FC_MUST_USE enum fc_err fc_ckan_filter_term(struct fc_ckan_request *request,
 FC_MUST_USE enum fc_err fc_ckan_filter_id(struct fc_ckan_request *request, const char *id,
                                           struct fc_docs *docs);
 
-/* Opens the index for store/search/read/key_order.h. */
+/* A handle on the whole search index, as store/search/read/key_order.h needs it. */
 struct fc_ckan_index {
     struct fc_query query;
-    struct fc_query_matches matches; /* to close */
+    struct fc_query_matches matches; /* the caller closes it with fc_query_matches_close */
 };
 FC_MUST_USE enum fc_err fc_ckan_index_open(struct fc_replica *replica, struct fc_ckan_index *index);
 
-/* Finds a participant by its id or name as an organisation. */
+/* Finds the organisation whose CKAN id or name is `text`. Returns false if there is none. */
 bool fc_ckan_organization_find(const struct fc_ledger *ledger, const char *text,
                                struct fc_ckan_organization *out);
 

@@ -9,7 +9,7 @@
 
 enum {
     SLICE_US = 25 * 1000,
-    REST_NS = 500 * 1000, /* between slices, so that others get the locks which a task takes */
+    PAUSE_NS = 500 * 1000, /* between slices, so that others get the locks which a task takes */
 };
 
 struct fc_scanner {
@@ -18,11 +18,12 @@ struct fc_scanner {
     pthread_cond_t added;
     struct fc_thread thread;
     bool stopping;
-    struct fc_scanner_task *tasks[FC_SCANNER_TASKS_MAX]; /* the unfinished ones; NULL: free */
+    /* the unfinished ones; a free slot is NULL */
+    struct fc_scanner_task *tasks[FC_SCANNER_TASKS_MAX];
     struct fc_scanner_task *running;
-    uint64_t turn;
+    uint64_t turn; /* time slices so far */
 
-    /* the thread's own */
+    /* Only the scanner's thread uses these. */
     struct fc_reader *reader;
     struct fc_scanner_cache cache;
 };
@@ -46,6 +47,7 @@ void fc_scanner_destroy(struct fc_scanner *scanner)
     pthread_cond_signal(&scanner->added);
     pthread_mutex_unlock(&scanner->mutex);
     fc_thread_join(&scanner->thread);
+
     for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++)
         if (scanner->tasks[i])
             scanner->tasks[i]->destroy(scanner->tasks[i]);
@@ -59,7 +61,7 @@ void fc_scanner_destroy(struct fc_scanner *scanner)
 
 /* -- the thread -------------------------------------------------------------------------------- */
 
-/* The task that has waited longest, preferring those with a request. NULL: there is none. */
+/* Returns the slot of the task to run next, or NULL if there is none. */
 static struct fc_scanner_task **next_task(struct fc_scanner *scanner)
 {
     struct fc_scanner_task **best = NULL;
@@ -83,11 +85,11 @@ static enum fc_err run_slice(struct fc_scanner *scanner, struct fc_scanner_task 
         fc_reader_end(scanner->reader);
     }
     if (err == FC_E_AGAIN)
-        nanosleep(&(struct timespec){.tv_nsec = REST_NS}, NULL);
+        nanosleep(&(struct timespec){.tv_nsec = PAUSE_NS}, NULL);
     return err;
 }
 
-static void *work(void *argument)
+static void *run_tasks(void *argument)
 {
     struct fc_scanner *scanner = argument;
     pthread_mutex_lock(&scanner->mutex);
@@ -100,7 +102,9 @@ static void *work(void *argument)
         struct fc_scanner_task *task = scanner->running = *slot;
         task->turn = ++scanner->turn;
         pthread_mutex_unlock(&scanner->mutex);
+
         enum fc_err err = run_slice(scanner, task);
+
         pthread_mutex_lock(&scanner->mutex);
         scanner->running = NULL;
         task->err = err;
@@ -114,16 +118,17 @@ static void *work(void *argument)
     return NULL;
 }
 
-static bool start(struct fc_scanner *scanner)
+static bool ensure_thread_started(struct fc_scanner *scanner)
 {
     return scanner->thread.started ||
-           fc_thread_start(&scanner->thread, "scanner", FC_THREAD_READER, work, scanner);
+           fc_thread_start(&scanner->thread, "scanner", FC_THREAD_READER, run_tasks, scanner);
 }
 
 /* -- tasks ------------------------------------------------------------------------------------- */
 
-/* A free slot, or else that of a released task, which is destroyed. NULL: there is neither. */
-static struct fc_scanner_task **make_room(struct fc_scanner *scanner)
+/* Returns a free slot, or else that of a released task, which is destroyed. Returns NULL if there
+ * is neither. */
+static struct fc_scanner_task **claim_slot(struct fc_scanner *scanner)
 {
     struct fc_scanner_task **released = NULL;
     for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
@@ -142,8 +147,8 @@ enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *t
     *task = (struct fc_scanner_task){
         .step = task->step, .destroy = task->destroy, .scanner = scanner, .err = FC_E_AGAIN};
     pthread_mutex_lock(&scanner->mutex);
-    bool started = start(scanner);
-    struct fc_scanner_task **slot = started ? make_room(scanner) : NULL;
+    bool started = ensure_thread_started(scanner);
+    struct fc_scanner_task **slot = started ? claim_slot(scanner) : NULL;
     if (slot) {
         *slot = task;
         pthread_cond_signal(&scanner->added);
@@ -154,21 +159,21 @@ enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *t
     return slot ? FC_OK : started ? FC_E_AGAIN : FC_E_NOMEM;
 }
 
-struct plain_task {
+struct callback_task {
     struct fc_scanner_task task;
     fc_scanner_step *step;
     void *ctx;
 };
 
-static enum fc_err step_plain(struct fc_scanner_task *task, struct fc_replica *replica,
-                              struct fc_scanner_cache *cache, uint64_t until_us)
+static enum fc_err step_callback_task(struct fc_scanner_task *task, struct fc_replica *replica,
+                                      struct fc_scanner_cache *cache, uint64_t until_us)
 {
-    const struct plain_task *plain = (struct plain_task *)task;
+    const struct callback_task *callback = (struct callback_task *)task;
     (void)cache;
-    return plain->step(plain->ctx, replica, until_us);
+    return callback->step(callback->ctx, replica, until_us);
 }
 
-static void destroy_plain(struct fc_scanner_task *task)
+static void destroy_callback_task(struct fc_scanner_task *task)
 {
     free(task);
 }
@@ -176,13 +181,14 @@ static void destroy_plain(struct fc_scanner_task *task)
 enum fc_err fc_scanner_start(struct fc_scanner *scanner, fc_scanner_step *step, void *ctx,
                              struct fc_scanner_task **task)
 {
-    struct plain_task *plain = malloc(sizeof *plain);
+    struct callback_task *callback = malloc(sizeof *callback);
     *task = NULL;
-    if (!plain)
+    if (!callback)
         return FC_E_NOMEM;
-    *plain = (struct plain_task){{.step = step_plain, .destroy = destroy_plain}, step, ctx};
-    enum fc_err err = fc_scanner_add(scanner, &plain->task);
-    *task = err == FC_OK ? &plain->task : NULL;
+    *callback = (struct callback_task){
+        {.step = step_callback_task, .destroy = destroy_callback_task}, step, ctx};
+    enum fc_err err = fc_scanner_add(scanner, &callback->task);
+    *task = err == FC_OK ? &callback->task : NULL;
     return err;
 }
 

@@ -8,37 +8,45 @@
 
 enum { FC_SCANNER_TASKS_MAX = 32 };
 
-struct fc_scanner_cache { /* belongs to the thread, and outlives its tasks */
+/* Data that tasks may share and that outlives them. Only the scanner's thread uses it, and it is
+ * destroyed with the scanner. */
+struct fc_scanner_cache {
     void *data;
     void (*destroy)(void *data);
 };
+/* Embed this in a struct with the task's own state, and set `step` and `destroy`. */
 struct fc_scanner_task {
-    /* Works until the monotonic time `until_us`, on the latest commit. FC_E_AGAIN: call again. */
+    /* Works on the latest commit until the monotonic time `until_us`. Returns FC_E_AGAIN to be
+     * called again, or else the task's result. */
     enum fc_err (*step)(struct fc_scanner_task *task, struct fc_replica *replica,
                         struct fc_scanner_cache *cache, uint64_t until_us);
     void (*destroy)(struct fc_scanner_task *task);
 
-    /* private */
+    /* The rest is private to the scanner. */
     struct fc_scanner *scanner;
-    enum fc_err err;
-    bool released;
-    uint64_t turn;
+    enum fc_err err; /* FC_E_AGAIN until the task has finished */
+    bool released;   /* no request waits for it any more */
+    uint64_t turn;   /* the number of its last time slice */
 };
 
 struct fc_scanner;
+/* `readers` must outlive the scanner. Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_scanner_create(struct fc_readers *readers, struct fc_scanner **scanner);
 void fc_scanner_destroy(struct fc_scanner *scanner); /* NULL is fine; release all tasks first */
 
-/* Tasks take turns. On an error the task is destroyed. FC_E_AGAIN: too many; FC_E_NOMEM. */
+/* Queues a task, which takes turns with the others. The caller must release it later. On an error
+ * the task is destroyed: FC_E_AGAIN if there are too many, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *task);
-/* The same for a task that needs no cache and owns nothing. `*task` is NULL on an error. */
 typedef enum fc_err fc_scanner_step(void *ctx, struct fc_replica *replica, uint64_t until_us);
+/* Creates and queues a task that needs no cache and owns nothing. `ctx` must stay valid even after
+ * the task is released. On an error of fc_scanner_add, `*task` is NULL. */
 FC_MUST_USE enum fc_err fc_scanner_start(struct fc_scanner *scanner, fc_scanner_step *step,
                                          void *ctx, struct fc_scanner_task **task);
-/* FC_E_AGAIN: not finished. Anything else is its result, and the caller may read the task. */
+/* Returns FC_E_AGAIN while the task is unfinished. Anything else is its result, and the caller may
+ * then read the task's state. */
 FC_MUST_USE enum fc_err fc_scanner_result(struct fc_scanner_task *task);
-/* Destroys a finished task. An unfinished one goes on filling the cache for a retry, while nobody
- * waits for another and its place is not needed. NULL is fine. */
+/* Gives up a task; accepts NULL. A finished task is destroyed. An unfinished one continues at low
+ * priority, to fill the cache for a retry, until it finishes or its slot is needed. */
 void fc_scanner_release(struct fc_scanner_task *task);
 
 #endif
