@@ -7,19 +7,20 @@
 
 enum { FC_CKAN_PAGE_BYTES_MAX = 64 * 1024 * 1024 }; /* of the documents of one page */
 
-/* search.c */
-/* FC_E_AGAIN: its phrases need another slice; call again. */
+/* Returns FC_E_AGAIN if checking phrases needs another time slice; call it again. */
 enum fc_err fc_ckan_package_search(struct fc_ckan_request *request);
 enum fc_err fc_ckan_package_show(struct fc_ckan_request *request);
 enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request);
-/* FC_E_AGAIN: resource ids are being indexed; call again in a moment. */
+/* Returns FC_E_AGAIN while resource ids are being indexed; call it again in a moment. */
 enum fc_err fc_ckan_resource_show(struct fc_ckan_request *request);
-enum fc_err fc_ckan_facet_show(struct fc_ckan_request *request); /* an organization, group or tag */
-/* A long list is left in request->ids; fc_ckan_long_list then writes it. */
+/* Shows one organisation, group or tag. */
+enum fc_err fc_ckan_facet_show(struct fc_ckan_request *request);
+/* Lists the ids of packages. A long list is not written, but left in request->ids. */
 enum fc_err fc_ckan_package_list(struct fc_ckan_request *request);
+/* Writes such a long list, on a job thread. `kept` is the request. */
 void fc_ckan_long_list(void *kept);
 
-/* facets.c */
+/* Lists the organisations, groups or tags. */
 enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request);
 enum fc_err fc_ckan_license_list(struct fc_ckan_request *request);
 /* Writes the organisation, group or tag that the parameter "id" names as members of an open object,

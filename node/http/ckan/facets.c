@@ -9,6 +9,8 @@
 #include "store/util/list.h"
 #include "store/util/text/words.h"
 
+enum { DEFAULT_FACET_LIMIT = 50 };
+
 struct facet_value {
     enum fc_ckan_facet facet;
     const char *name, *title;
@@ -80,12 +82,11 @@ static enum fc_err count_facet_values(struct fc_ckan_request *request, const str
                                       unsigned facets, struct tally *tally)
 {
     enum fc_err err = FC_OK;
-    for (*tally = (struct tally){.request = request}; err == FC_OK && tally->facet < FC_CKAN_FACETS;
-         tally->facet++) {
-        if (facets & 1u << tally->facet)
+    *tally = (struct tally){.request = request};
+    for (; err == FC_OK && tally->facet < FC_CKAN_FACETS; tally->facet++)
+        if (facets & (1u << tally->facet))
             err = fc_subset_count(request->replica, index_facets[tally->facet], docs, add_value,
                                   tally);
-    }
     tally->count = err == FC_OK ? tally->count : 0;
     return err;
 }
@@ -105,8 +106,9 @@ static int compare_titles(const void *a, const void *b)
 static int compare_counts(const void *a, const void *b) /* the most frequent first */
 {
     const struct facet_value *left = a, *right = b;
-    int order = (left->count < right->count) - (left->count > right->count);
-    return order ? order : compare_names(a, b);
+    if (left->count != right->count)
+        return left->count > right->count ? -1 : 1;
+    return compare_names(a, b);
 }
 
 /* Moves a facet's `limit` most frequent values to the front, in order, and returns how many there
@@ -116,13 +118,20 @@ static size_t select_most_frequent(struct tally *tally, enum fc_ckan_facet facet
 {
     enum { BUCKETS = 1024 };
     size_t histogram[BUCKETS] = {0}, chosen = 0;
+
+    /* Raise `min_count` as far as `limit` values still reach it, so that fewer need sorting. */
     for (size_t i = 0; i < tally->count; i++) {
         uint64_t count = tally->values[i].count;
-        histogram[count < BUCKETS ? count : BUCKETS - 1] += tally->values[i].facet == facet;
+        if (tally->values[i].facet == facet)
+            histogram[count < BUCKETS ? count : BUCKETS - 1]++;
     }
-    for (size_t count = BUCKETS - 1, above = 0; count > min_count; count--) {
-        above += histogram[count];
-        min_count = above >= limit ? count : min_count;
+    size_t reaching = 0;
+    for (size_t count = BUCKETS - 1; count > min_count; count--) {
+        reaching += histogram[count];
+        if (reaching >= limit) {
+            min_count = count;
+            break;
+        }
     }
 
     for (size_t i = 0; i < tally->count; i++) {
@@ -165,19 +174,24 @@ static void write_facet(struct fc_json *json, const char *field, const struct fa
 
 enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs *docs)
 {
-    const char *fields[FC_CKAN_FACETS] = {0}, *field;
+    const char *fields[FC_CKAN_FACETS] = {0}; /* the names of the requested facets */
     const char *limit_text = fc_ckan_text(request, "facet.limit", 0);
-    uint64_t limit = limit_text && strcmp(limit_text, "-1") == 0 ? UINT64_MAX : 50, min_count = 1;
+    bool unlimited = limit_text && strcmp(limit_text, "-1") == 0;
+    uint64_t limit = unlimited ? UINT64_MAX : DEFAULT_FACET_LIMIT;
+    uint64_t min_count = 1;
     struct tally tally = {0};
     unsigned facets = 0;
     bool enabled = true;
     if (!fc_ckan_flag(request, "facet", &enabled) ||
         !fc_ckan_number(request, "facet.mincount", UINT32_MAX, &min_count) ||
-        (limit != UINT64_MAX && !fc_ckan_number(request, "facet.limit", UINT32_MAX, &limit))) {
+        (!unlimited && !fc_ckan_number(request, "facet.limit", UINT32_MAX, &limit))) {
         return FC_E_ARG;
     }
 
-    for (size_t i = 0; enabled && (field = fc_ckan_text(request, "facet.field", i)); i++) {
+    for (size_t i = 0; enabled; i++) {
+        const char *field = fc_ckan_text(request, "facet.field", i);
+        if (!field)
+            break;
         enum fc_ckan_facet facet = fc_ckan_facet_find(field);
         if (facet == FC_CKAN_FACETS || min_count == 0) {
             return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
@@ -189,12 +203,13 @@ enum fc_err fc_ckan_facets(struct fc_ckan_request *request, const struct fc_docs
     }
 
     enum fc_err err = facets ? count_facet_values(request, docs, facets, &tally) : FC_OK;
-    for (unsigned detailed = 0; detailed < 2 && err == FC_OK; detailed++) {
+    for (unsigned pass = 0; pass < 2 && err == FC_OK; pass++) {
+        bool detailed = pass == 1; /* CKAN reports the same counts in two forms */
         fc_json_object(request->json, detailed ? "search_facets" : "facets");
         for (enum fc_ckan_facet facet = 0; facet < FC_CKAN_FACETS; facet++) {
             if (fields[facet]) {
-                write_facet(request->json, fields[facet], tally.values,
-                            select_most_frequent(&tally, facet, min_count, limit), detailed);
+                size_t count = select_most_frequent(&tally, facet, min_count, limit);
+                write_facet(request->json, fields[facet], tally.values, count, detailed);
             }
         }
         fc_json_end(request->json);
@@ -232,17 +247,23 @@ static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *ta
     const struct fc_span direction = fc_ascii_trim(fc_span_str(sort + field.len));
     bool sorts_by_count = fc_ascii_eq(field, "package_count") || fc_ascii_eq(field, "packages");
     *reversed = fc_ascii_eq(direction, sorts_by_count ? "asc" : "desc");
-    if ((!sorts_by_count && !fc_ascii_eq(field, "name") && !fc_ascii_eq(field, "title")) ||
-        (direction.len > 0 && !fc_ascii_eq(direction, "asc") && !fc_ascii_eq(direction, "desc"))) {
+
+    int (*compare)(const void *, const void *) = NULL;
+    if (sorts_by_count)
+        compare = compare_counts;
+    else if (fc_ascii_eq(field, "name"))
+        compare = compare_names;
+    else if (fc_ascii_eq(field, "title"))
+        compare = compare_titles;
+
+    bool valid_direction =
+        direction.len == 0 || fc_ascii_eq(direction, "asc") || fc_ascii_eq(direction, "desc");
+    if (!compare || !valid_direction) {
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "sort",
                               "Must be name, title or package_count, with asc or desc.");
     }
-    if (tally->values) {
-        qsort(tally->values, tally->count, sizeof *tally->values,
-              sorts_by_count               ? compare_counts
-              : fc_ascii_eq(field, "name") ? compare_names
-                                           : compare_titles);
-    }
+    if (tally->values)
+        qsort(tally->values, tally->count, sizeof *tally->values, compare);
     return FC_OK;
 }
 

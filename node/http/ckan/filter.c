@@ -93,18 +93,26 @@ static enum fc_err keep_all_if(bool condition, struct fc_docs *docs)
 /* Whether the term is * or [* TO *]. */
 static bool is_wildcard(const struct fc_solr_node *node)
 {
-    return node->kind == FC_SOLR_RANGE ? !node->low.value && !node->high.value
-                                       : node->kind == FC_SOLR_PREFIX && !node->value[0];
+    if (node->kind == FC_SOLR_RANGE)
+        return !node->low.value && !node->high.value;
+    return node->kind == FC_SOLR_PREFIX && !node->value[0];
+}
+
+static bool sorts_before(const char *a, const char *b, bool or_equal)
+{
+    int order = strcmp(a, b);
+    return or_equal ? order <= 0 : order < 0;
 }
 
 static bool text_matches(const struct fc_solr_node *node, const char *text)
 {
-    if (node->kind != FC_SOLR_RANGE) {
-        return strncmp(text, node->value, strlen(node->value) + (node->kind != FC_SOLR_PREFIX)) ==
-               0;
-    }
-    return (!node->low.value || strcmp(text, node->low.value) >= !node->low.included) &&
-           (!node->high.value || strcmp(node->high.value, text) >= !node->high.included);
+    if (node->kind == FC_SOLR_PREFIX)
+        return strncmp(text, node->value, strlen(node->value)) == 0;
+    if (node->kind != FC_SOLR_RANGE)
+        return strcmp(text, node->value) == 0;
+    if (node->low.value && !sorts_before(node->low.value, text, node->low.included))
+        return false;
+    return !node->high.value || sorts_before(text, node->high.value, node->high.included);
 }
 
 static enum fc_err refuse_term(struct fc_ckan_request *request, const struct fc_solr_node *node,
@@ -121,9 +129,11 @@ static enum fc_err keep_words(struct fc_ckan_request *request, const struct fc_s
         return FC_OK;
     if (node->kind == FC_SOLR_RANGE || !fc_query_has_word(fc_span_str(node->value)))
         return refuse_term(request, node, "a word, a phrase or a prefix");
-    enum fc_query_match match = node->kind == FC_SOLR_PREFIX   ? FC_QUERY_PREFIX
-                                : node->kind == FC_SOLR_QUOTED ? FC_QUERY_PHRASE
-                                                               : FC_QUERY_WORD;
+    enum fc_query_match match = FC_QUERY_WORD;
+    if (node->kind == FC_SOLR_PREFIX)
+        match = FC_QUERY_PREFIX;
+    else if (node->kind == FC_SOLR_QUOTED)
+        match = FC_QUERY_PHRASE;
     return fc_ckan_filter_term(request, field, match, fc_span_str(node->value), docs);
 }
 
@@ -181,19 +191,19 @@ static enum fc_err keep_facet_value(struct fc_ckan_request *request,
     const char *value = wildcard ? "" : node->value;
     bool prefix = wildcard || node->kind == FC_SOLR_PREFIX;
     if (facet == FC_CKAN_GROUPS) {
-        return wildcard ? fc_subset_keep_value(request->replica, FC_FACET_THEME, fc_span_str(""),
-                                               true, docs)
-                        : keep_group(request, node, docs);
+        if (!wildcard)
+            return keep_group(request, node, docs);
+        return fc_subset_keep_value(request->replica, FC_FACET_THEME, fc_span_str(""), true, docs);
     }
     if (facet == FC_CKAN_TAGS) {
         return fc_subset_keep_value(request->replica, FC_SUBSET_KEYWORDS, fc_span_str(value),
                                     prefix, docs);
     }
     enum fc_facet index_facet = facet == FC_CKAN_FORMAT ? FC_FACET_FORMAT : FC_FACET_LICENSE;
-    return prefix
-               ? fc_subset_keep_value(request->replica, index_facet, fc_span_str(value), true, docs)
-               : fc_ckan_filter_term(request, fc_facet_field(index_facet), FC_QUERY_EQUAL,
-                                     fc_span_str(value), docs);
+    if (prefix)
+        return fc_subset_keep_value(request->replica, index_facet, fc_span_str(value), true, docs);
+    return fc_ckan_filter_term(request, fc_facet_field(index_facet), FC_QUERY_EQUAL,
+                               fc_span_str(value), docs);
 }
 
 static enum fc_err keep_key_range(struct fc_ckan_request *request, struct fc_short_key low,
@@ -210,8 +220,9 @@ static enum fc_err keep_key_range(struct fc_ckan_request *request, struct fc_sho
 enum fc_err fc_ckan_filter_id(struct fc_ckan_request *request, const char *id, struct fc_docs *docs)
 {
     struct fc_short_key key;
-    return fc_ckan_package_key(id, &key) ? keep_key_range(request, key, key, docs)
-                                         : keep_all_if(false, docs);
+    if (!fc_ckan_package_key(id, &key))
+        return keep_all_if(false, docs);
+    return keep_key_range(request, key, key, docs);
 }
 
 static enum fc_err drop_exclusive_bound(struct fc_ckan_request *request, struct fc_solr_bound bound,
@@ -264,8 +275,9 @@ static enum fc_err keep_times(struct fc_ckan_request *request, const struct fc_s
 
     enum fc_err err = fc_ckan_index_open(request->replica, &index);
     if (err == FC_OK) {
-        err = fc_key_order_keep_times(&index.matches, low_ms + !low.included,
-                                      high_ms - !high.included, FC_KEY_ORDER_FEW, docs);
+        int64_t first_ms = low.included ? low_ms : low_ms + 1;
+        int64_t last_ms = high.included ? high_ms : high_ms - 1;
+        err = fc_key_order_keep_times(&index.matches, first_ms, last_ms, FC_KEY_ORDER_FEW, docs);
     }
     fc_query_matches_close(&index.matches);
     return err;
@@ -289,17 +301,17 @@ static enum fc_err keep_term(struct fc_ckan_request *request, const struct fc_so
 
     if (is_field(node, "text") || is_field(node, "*"))
         return keep_words(request, node, FC_QUERY_ANY, docs);
-    if (is_field(node, "title") || is_field(node, "notes")) {
-        return keep_words(request, node,
-                          is_field(node, "title") ? FC_QUERY_NAME : FC_QUERY_DESCRIPTION, docs);
-    }
+    if (is_field(node, "title"))
+        return keep_words(request, node, FC_QUERY_NAME, docs);
+    if (is_field(node, "notes"))
+        return keep_words(request, node, FC_QUERY_DESCRIPTION, docs);
     if (is_field(node, "organization") || is_field(node, "owner_org"))
         return keep_organization(request, node, docs);
     if (is_field(node, "publisher")) {
-        return node->kind == FC_SOLR_RANGE || node->kind == FC_SOLR_PREFIX
-                   ? refuse_term(request, node, "a whole name or IRI")
-                   : fc_ckan_filter_term(request, FC_QUERY_PROVIDER, FC_QUERY_EQUAL,
-                                         fc_span_str(node->value), docs);
+        if (node->kind == FC_SOLR_RANGE || node->kind == FC_SOLR_PREFIX)
+            return refuse_term(request, node, "a whole name or IRI");
+        return fc_ckan_filter_term(request, FC_QUERY_PROVIDER, FC_QUERY_EQUAL,
+                                   fc_span_str(node->value), docs);
     }
     if (is_field(node, "id") || is_field(node, "name"))
         return keep_ids(request, node, docs);
@@ -338,15 +350,17 @@ static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_so
                              struct fc_docs *docs)
 {
     struct fc_docs *matches = node->negated ? fc_docs_copy(docs) : docs;
-    enum fc_err err = matches ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && node->kind == FC_SOLR_AND) {
+    enum fc_err err = FC_OK;
+    if (!matches)
+        err = FC_E_NOMEM;
+    else if (node->kind == FC_SOLR_AND)
         for (const struct fc_solr_node *child = node->first; child && err == FC_OK;
              child = child->next)
             err = keep_node(request, child, matches);
-    } else if (err == FC_OK) {
-        err = node->kind == FC_SOLR_OR ? keep_any_of(request, node->first, matches)
-                                       : keep_term(request, node, matches);
-    }
+    else if (node->kind == FC_SOLR_OR)
+        err = keep_any_of(request, node->first, matches);
+    else
+        err = keep_term(request, node, matches);
     if (node->negated) {
         fc_docs_minus(docs, matches);
         fc_docs_destroy(matches);
@@ -363,7 +377,9 @@ enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *paramete
         err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "%s cannot be read. %s", parameter,
                              solr->fault);
     }
-    if (err == FC_OK && (request->terms += solr->terms) > FC_SOLR_TERMS_MAX) {
+    if (err == FC_OK)
+        request->terms += solr->terms;
+    if (err == FC_OK && request->terms > FC_SOLR_TERMS_MAX) {
         err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                              "All filters together may have at most %d terms.", FC_SOLR_TERMS_MAX);
     }

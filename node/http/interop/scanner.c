@@ -30,7 +30,8 @@ struct fc_scanner {
 
 enum fc_err fc_scanner_create(struct fc_readers *readers, struct fc_scanner **out)
 {
-    struct fc_scanner *scanner = *out = malloc(sizeof *scanner);
+    struct fc_scanner *scanner = malloc(sizeof *scanner);
+    *out = scanner;
     if (!scanner)
         return FC_E_NOMEM;
     *scanner = (struct fc_scanner){
@@ -61,16 +62,22 @@ void fc_scanner_destroy(struct fc_scanner *scanner)
 
 /* -- the thread -------------------------------------------------------------------------------- */
 
+/* Tasks that a request waits for come first, and then those that have waited longest. */
+static bool runs_before(const struct fc_scanner_task *a, const struct fc_scanner_task *b)
+{
+    if (a->released != b->released)
+        return !a->released;
+    return a->turn < b->turn;
+}
+
 /* Returns the slot of the task to run next, or NULL if there is none. */
 static struct fc_scanner_task **next_task(struct fc_scanner *scanner)
 {
     struct fc_scanner_task **best = NULL;
     for (size_t i = 0; i < FC_SCANNER_TASKS_MAX; i++) {
         const struct fc_scanner_task *task = scanner->tasks[i];
-        if (task && (!best || (task->released == (*best)->released ? task->turn < (*best)->turn
-                                                                   : !task->released))) {
+        if (task && (!best || runs_before(task, *best)))
             best = &scanner->tasks[i];
-        }
     }
     return best;
 }
@@ -99,7 +106,8 @@ static void *run_tasks(void *argument)
             pthread_cond_wait(&scanner->added, &scanner->mutex);
             continue;
         }
-        struct fc_scanner_task *task = scanner->running = *slot;
+        struct fc_scanner_task *task = *slot;
+        scanner->running = task;
         task->turn = ++scanner->turn;
         pthread_mutex_unlock(&scanner->mutex);
 
@@ -154,9 +162,10 @@ enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *t
         pthread_cond_signal(&scanner->added);
     }
     pthread_mutex_unlock(&scanner->mutex);
-    if (!slot)
-        task->destroy(task);
-    return slot ? FC_OK : started ? FC_E_AGAIN : FC_E_NOMEM;
+    if (slot)
+        return FC_OK;
+    task->destroy(task);
+    return started ? FC_E_AGAIN : FC_E_NOMEM;
 }
 
 struct callback_task {
