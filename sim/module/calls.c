@@ -1,4 +1,5 @@
-/* The calls that a module can make, each with a check of its arguments. */
+/* The calls that a module can make. Each validates its arguments with the require_ functions, which
+ * end the run with an error and return false. */
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -25,14 +26,14 @@ static struct fc_module_node *node_of(struct fedcat_node *public)
     return (struct fc_module_node *)public;
 }
 
-static bool need_light(struct fc_module_node *node, const char *call)
+static bool require_light_node(struct fc_module_node *node, const char *call)
 {
     if (!node->light)
         fc_module_fail(node, "%s needs light nodes; set federation.kind: light", call);
     return node->light != NULL;
 }
 
-static bool need_peer(struct fc_module_node *node, const char *call, uint32_t peer)
+static bool require_valid_peer(struct fc_module_node *node, const char *call, uint32_t peer)
 {
     bool valid = node->light ? peer < node->light->light->config.nodes && peer != node->public.id
                              : peer < node->key_count;
@@ -44,9 +45,9 @@ static bool need_peer(struct fc_module_node *node, const char *call, uint32_t pe
     return valid;
 }
 
-static bool need_message(struct fc_module_node *node, const char *call, uint32_t message)
+static bool require_published(struct fc_module_node *node, const char *call, uint32_t message)
 {
-    if (!need_light(node, call))
+    if (!require_light_node(node, call))
         return false;
     if (message >= node->light->light->delta_count)
         fc_module_fail(node, "%s: message %u has not been published", call, message);
@@ -94,12 +95,13 @@ static void call_timer(struct fedcat_node *public, uint64_t delay_us, uint64_t t
         add_timer(node, (struct fc_module_timer){node->now_us + delay_us, tag, FEDCAT_NONE});
 }
 
-static uint32_t next_hop(const struct fc_module_node *node, uint32_t message)
+static uint32_t next_hop_count(const struct fc_module_node *node, uint32_t message)
 {
     uint32_t hops = node->hops[(uint8_t)message];
     return hops < FC_SPREAD_HOPS ? hops + 1 : hops;
 }
 
+/* A full node can only forward the message that is arriving. */
 static bool send_on_full_node(struct fc_module_node *node, uint32_t peer,
                               const struct fedcat_packet *packet)
 {
@@ -107,14 +109,14 @@ static bool send_on_full_node(struct fc_module_node *node, uint32_t peer,
     if (packet->kind == FEDCAT_WHOLE && packet->immediate && node->arrival &&
         packet->message == (uint32_t)node->arrival->index)
         return node->spread.push(node->spread.ctx, &key, node->arrival,
-                                 next_hop(node, packet->message));
-    return need_light(node, "sending other than by fedcat_forward within on_message");
+                                 next_hop_count(node, packet->message));
+    return require_light_node(node, "sending other than by fedcat_forward within on_message");
 }
 
-static bool need_packet(struct fc_module_node *node, const struct fedcat_packet *packet)
+static bool require_valid_packet(struct fc_module_node *node, const struct fedcat_packet *packet)
 {
     const char *problem = NULL;
-    if (packet->kind != FEDCAT_CONTROL && !need_message(node, "fedcat_send", packet->message))
+    if (packet->kind != FEDCAT_CONTROL && !require_published(node, "fedcat_send", packet->message))
         return false;
     if ((unsigned)packet->kind > FEDCAT_WHOLE)
         problem = "the kind must be FEDCAT_CONTROL, FEDCAT_PART or FEDCAT_WHOLE";
@@ -138,13 +140,14 @@ static bool call_send(struct fedcat_node *public, uint32_t peer, const struct fe
     struct fc_module_node *node = node_of(public);
     if (!packet)
         fc_module_fail(node, "fedcat_send: the packet is NULL");
-    if (!packet || node->stopping || !need_peer(node, "fedcat_send", peer))
+    if (!packet || node->stopping || !require_valid_peer(node, "fedcat_send", peer))
         return false;
     if (!node->light)
         return send_on_full_node(node, peer, packet);
     const struct fc_light_peer *link = fc_light_peer_find(node->light, peer);
-    if (!need_packet(node, packet) || !link || !link->active)
+    if (!require_valid_packet(node, packet) || !link || !link->active)
         return false;
+
     bool whole = packet->kind == FEDCAT_WHOLE;
     const struct fc_queued_packet queued = {
         .header = {.kind = packet->kind == FEDCAT_PART ? FC_LIGHT_SAYS_PART : FC_LIGHT_SAYS_CONTROL,
@@ -153,7 +156,7 @@ static bool call_send(struct fedcat_node *public, uint32_t peer, const struct fe
                    .message = packet->message,
                    .part = packet->part,
                    .size = whole ? node->light->light->deltas[packet->message].size : packet->size,
-                   .hops = next_hop(node, packet->message)},
+                   .hops = next_hop_count(node, packet->message)},
         .whole = whole,
         .peer = peer,
         .data = packet->data,
@@ -166,9 +169,9 @@ static uint32_t call_cancel(struct fedcat_node *public, uint32_t peer, uint32_t 
                             uint32_t part)
 {
     struct fc_module_node *node = node_of(public);
-    if (peer != FEDCAT_ANY && !need_peer(node, "fedcat_cancel", peer))
+    if (peer != FEDCAT_ANY && !require_valid_peer(node, "fedcat_cancel", peer))
         return 0;
-    if (message != FEDCAT_ANY && !need_message(node, "fedcat_cancel", message))
+    if (message != FEDCAT_ANY && !require_published(node, "fedcat_cancel", message))
         return 0;
     return fc_send_queue_cancel(&node->queue, peer, message, part, false);
 }
@@ -177,12 +180,13 @@ static uint32_t call_cancel(struct fedcat_node *public, uint32_t peer, uint32_t 
 static void call_deliver(struct fedcat_node *public, uint32_t message, uint32_t from)
 {
     struct fc_module_node *node = node_of(public);
-    if (!need_message(node, "fedcat_deliver", message) || fc_light_holds(node->light, message) ||
-        !need_peer(node, "fedcat_deliver", from))
+    if (!require_published(node, "fedcat_deliver", message) ||
+        fc_light_holds(node->light, message) || !require_valid_peer(node, "fedcat_deliver", from))
         return;
     for (uint32_t i = 0; i < node->timer_count; i++)
         if (node->timers[i].from != FEDCAT_NONE && node->timers[i].tag == message)
-            return;
+            return; /* its delivery is pending already */
+
     if (node->verified_us < node->now_us)
         node->verified_us = node->now_us;
     node->verified_us += fc_network_verify_us(node->light->light->network, public->id);
@@ -192,20 +196,21 @@ static void call_deliver(struct fedcat_node *public, uint32_t message, uint32_t 
 static bool call_has(struct fedcat_node *public, uint32_t message)
 {
     struct fc_module_node *node = node_of(public);
-    return need_light(node, "fedcat_has") && fc_light_holds(node->light, message);
+    return require_light_node(node, "fedcat_has") && fc_light_holds(node->light, message);
 }
 
 static uint32_t call_size(struct fedcat_node *public, uint32_t message)
 {
     struct fc_module_node *node = node_of(public);
-    return need_message(node, "fedcat_size", message) ? node->light->light->deltas[message].size
-                                                      : 0;
+    return require_published(node, "fedcat_size", message)
+               ? node->light->light->deltas[message].size
+               : 0;
 }
 
 static uint64_t call_round_trip_us(struct fedcat_node *public, uint32_t peer)
 {
     struct fc_module_node *node = node_of(public);
-    if (node->stopping || !need_peer(node, "fedcat_round_trip_us", peer))
+    if (node->stopping || !require_valid_peer(node, "fedcat_round_trip_us", peer))
         return 0;
     const struct fc_key key = key_of(node, peer);
     return node->spread.round_trip_us(node->spread.ctx, &key);

@@ -13,10 +13,10 @@ static const struct {
     {SIGTRAP, "SIGTRAP: trap instruction"},      {SIGABRT, "SIGABRT: aborted"}};
 enum { SIGNALS = sizeof signals / sizeof signals[0] };
 
-static struct sigaction previous[SIGNALS];
-static const struct fc_module_call *_Atomic current;
+static struct sigaction previous_actions[SIGNALS];
+static const struct fc_module_call *_Atomic current_call;
 
-/* stdio is not async-signal-safe. */
+/* The message is built by hand, because stdio is not async-signal-safe. */
 struct line {
     char text[400];
     size_t len;
@@ -38,7 +38,7 @@ static void add_number(struct line *line, uint32_t number)
     add_text(line, at);
 }
 
-static void report(const struct fc_module_call *call, size_t index)
+static void report_crash(const struct fc_module_call *call, size_t index)
 {
     struct line line = {.len = 0};
     add_text(&line, "fedcat-sim: module ");
@@ -62,20 +62,21 @@ static void report(const struct fc_module_call *call, size_t index)
 /* After the return, a faulting instruction runs again and reaches the previous handler. */
 static void on_signal(int number, siginfo_t *info, void *context)
 {
-    const struct fc_module_call *call = current;
+    const struct fc_module_call *call = current_call;
     size_t index = 0;
     (void)context;
     while (index + 1 < SIGNALS && signals[index].number != number)
         index++;
     if (call)
-        report(call, index);
-    sigaction(number, &previous[index], NULL);
+        report_crash(call, index);
+    sigaction(number, &previous_actions[index], NULL);
+    /* A signal from kill() or abort(), or a trap, would not recur by itself. */
     if (info->si_code <= 0 || number == SIGTRAP)
         (void)raise(number);
 }
 
 /* A separate stack lets the handler report a stack overflow. */
-static void install(void)
+static void install_handlers(void)
 {
     static char memory[1 << 16];
     stack_t stack;
@@ -84,21 +85,21 @@ static void install(void)
     struct sigaction action = {.sa_sigaction = on_signal, .sa_flags = SA_SIGINFO | SA_ONSTACK};
     sigemptyset(&action.sa_mask);
     for (size_t i = 0; i < SIGNALS; i++)
-        sigaction(signals[i].number, &action, &previous[i]);
+        sigaction(signals[i].number, &action, &previous_actions[i]);
 }
 
 const struct fc_module_call *fc_module_call_begin(const struct fc_module_call *call)
 {
     static bool installed;
-    const struct fc_module_call *outer = current;
+    const struct fc_module_call *outer = current_call;
     if (!installed)
-        install();
+        install_handlers();
     installed = true;
-    atomic_store_explicit(&current, call, memory_order_release);
+    atomic_store_explicit(&current_call, call, memory_order_release);
     return outer;
 }
 
 void fc_module_call_end(const struct fc_module_call *outer)
 {
-    atomic_store_explicit(&current, outer, memory_order_release);
+    atomic_store_explicit(&current_call, outer, memory_order_release);
 }

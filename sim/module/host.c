@@ -4,9 +4,9 @@
 #include "sim/module/internal.h"
 #include "store/util/list.h"
 
-enum { ENDLESS_TIMERS = 1000000 }; /* at one node and one moment */
+enum { TIMERS_PER_TICK_MAX = 1000000 }; /* more are taken for an endless loop */
 
-static const struct fedcat_protocol silent = {0};
+static const struct fedcat_protocol no_callbacks = {0};
 
 /* Calls a function of the node's module, so that a crash in it is reported. */
 #define CALL(node, callback, ...)                                                                  \
@@ -22,9 +22,9 @@ static struct fc_module_node *node_of(struct fc_spread *spread)
     return (struct fc_module_node *)spread;
 }
 
-/* Prepares for an event, and returns the functions to call: none after a failure. A module starts
- * with the first event, because creation has no time. */
-static const struct fedcat_protocol *enter(struct fc_module_node *node, uint64_t now_us)
+/* Prepares for an event, and returns the callbacks to use: none after a failure. A module is
+ * started at its first event, because `create` is not given the time. */
+static const struct fedcat_protocol *begin_event(struct fc_module_node *node, uint64_t now_us)
 {
     const struct fedcat_protocol *protocol = node->host->module.protocol;
     node->now_us = now_us;
@@ -33,10 +33,11 @@ static const struct fedcat_protocol *enter(struct fc_module_node *node, uint64_t
         if (protocol->on_start)
             CALL(node, on_start, &node->public);
     }
-    return node->host->failed ? &silent : protocol;
+    return node->host->failed ? &no_callbacks : protocol;
 }
 
-static uint32_t number_of(struct fc_module_node *node, const struct fc_key *key)
+/* The number by which the module knows a peer. A full node numbers its peers as they appear. */
+static uint32_t peer_number(struct fc_module_node *node, const struct fc_key *key)
 {
     if (!key)
         return FEDCAT_NONE;
@@ -54,11 +55,12 @@ static uint32_t number_of(struct fc_module_node *node, const struct fc_key *key)
 static void on_packet(struct fc_spread *spread, uint32_t from, struct fc_span bytes)
 {
     struct fc_module_node *node = node_of(spread);
-    const struct fedcat_protocol *protocol = enter(node, fc_light_now_us(node->light));
+    const struct fedcat_protocol *protocol = begin_event(node, fc_light_now_us(node->light));
     struct fc_light_packet header;
     memcpy(&header, bytes.data, sizeof header);
     if (!protocol->on_packet || header.protocol != node->host->protocol_hash)
         return;
+
     const struct fedcat_packet packet = {
         .kind = header.kind == FC_LIGHT_SAYS_PART ? FEDCAT_PART : FEDCAT_CONTROL,
         .type = header.type,
@@ -83,6 +85,7 @@ static enum fc_err create(const struct fc_spread_host *spread, struct fc_spread 
         free(state);
         return FC_E_NOMEM;
     }
+
     node->host = host;
     node->spread = *spread;
     node->light = node->queue.node = host->config.light ? spread->ctx : NULL;
@@ -117,22 +120,23 @@ static void destroy(struct fc_spread *spread)
 static void on_open(struct fc_spread *spread, const struct fc_key *key, uint64_t now_us)
 {
     struct fc_module_node *node = node_of(spread);
-    const struct fedcat_protocol *protocol = enter(node, now_us);
+    const struct fedcat_protocol *protocol = begin_event(node, now_us);
     if (protocol->on_connect)
-        CALL(node, on_connect, &node->public, number_of(node, key));
+        CALL(node, on_connect, &node->public, peer_number(node, key));
 }
 
 static void on_closed(struct fc_spread *spread, const struct fc_key *key, uint64_t now_us)
 {
     struct fc_module_node *node = node_of(spread);
-    const struct fedcat_protocol *protocol = enter(node, now_us);
-    uint32_t peer = number_of(node, key);
+    const struct fedcat_protocol *protocol = begin_event(node, now_us);
+    uint32_t peer = peer_number(node, key);
     fc_send_queue_cancel(&node->queue, peer, FEDCAT_ANY, FEDCAT_ANY, true);
     if (protocol->on_disconnect)
         CALL(node, on_disconnect, &node->public, peer);
 }
 
-static uint32_t message_of(const struct fc_module_node *node, const struct fc_arrival *arrival)
+/* On a light node, an arrival's index is the message's number plus 1. */
+static uint32_t message_number(const struct fc_module_node *node, const struct fc_arrival *arrival)
 {
     return (uint32_t)arrival->index - (node->light ? 1 : 0);
 }
@@ -142,13 +146,13 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
                         uint64_t now_us)
 {
     struct fc_module_node *node = node_of(spread);
-    const struct fedcat_protocol *protocol = enter(node, now_us);
-    uint32_t message = message_of(node, arrival);
+    const struct fedcat_protocol *protocol = begin_event(node, now_us);
+    uint32_t message = message_number(node, arrival);
     (void)way;
     node->hops[(uint8_t)message] = (uint8_t)fc_spread_hops(tag);
     node->arrival = arrival;
     if (protocol->on_message)
-        CALL(node, on_message, &node->public, message, number_of(node, from));
+        CALL(node, on_message, &node->public, message, peer_number(node, from));
     node->arrival = NULL;
 }
 
@@ -156,15 +160,16 @@ static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arri
                          const struct fc_key *from, uint32_t tag, uint64_t now_us)
 {
     struct fc_module_node *node = node_of(spread);
-    const struct fedcat_protocol *protocol = enter(node, now_us);
+    const struct fedcat_protocol *protocol = begin_event(node, now_us);
     (void)tag;
     if (protocol->on_duplicate && node->light)
-        CALL(node, on_duplicate, &node->public, message_of(node, arrival), number_of(node, from));
+        CALL(node, on_duplicate, &node->public, message_number(node, arrival),
+             peer_number(node, from));
 }
 
 /* A control message of a built-in protocol. */
-static void on_foreign(struct fc_spread *spread, const struct fc_key *key, struct fc_span bytes,
-                       uint64_t now_us)
+static void on_foreign_message(struct fc_spread *spread, const struct fc_key *key,
+                               struct fc_span bytes, uint64_t now_us)
 {
     const struct fc_module_node *node = node_of(spread);
     (void)bytes, (void)now_us;
@@ -175,14 +180,14 @@ static void on_foreign(struct fc_spread *spread, const struct fc_key *key, struc
 static void on_tick(struct fc_spread *spread, uint64_t now_us)
 {
     struct fc_module_node *node = node_of(spread);
-    enter(node, now_us);
+    begin_event(node, now_us);
     if (node->light)
         fc_send_queue_run(&node->queue);
     for (uint32_t fired = 0; !node->host->failed && node->timer_count > 0 &&
                              node->timers[node->timer_count - 1].at_us <= now_us;
          fired++) {
         const struct fc_module_timer timer = node->timers[--node->timer_count];
-        if (fired == ENDLESS_TIMERS)
+        if (fired == TIMERS_PER_TICK_MAX)
             fc_module_fail(node,
                            "its timers keep firing while no time passes; use a delay above 0");
         else if (timer.from == FEDCAT_NONE)
@@ -217,8 +222,8 @@ void fc_module_host_init(struct fc_module_host *host, const struct fc_module *mo
                                             .on_closed = on_closed,
                                             .on_accepted = on_accepted,
                                             .on_duplicate = on_duplicate,
-                                            .on_announce = on_foreign,
-                                            .on_message = on_foreign,
+                                            .on_announce = on_foreign_message,
+                                            .on_message = on_foreign_message,
                                             .on_tick = on_tick,
                                             .deadline_us = deadline_us},
                                     .module = *module,

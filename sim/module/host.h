@@ -10,8 +10,9 @@ struct fc_module_host_config {
     uint64_t measure_us; /* counters count from this time, on the network's clock */
     void *ctx;
     uint64_t (*now_us)(void *ctx); /* the network's clock */
-    /* The module reached a limit; and: it failed, after which it is called no more. */
+    /* Called when the module reports a limit. */
     void (*limit)(void *ctx, const char *module, const char *text);
+    /* Called when the module fails, after which it gets no more events. */
     void (*fail)(void *ctx, const char *module, const char *text);
 };
 struct fc_module_host { /* shared by the module's nodes; must not move while they exist */
@@ -19,10 +20,10 @@ struct fc_module_host { /* shared by the module's nodes; must not move while the
     struct fc_module module;
     struct fc_module_host_config config;
     uint64_t counters[FC_MODULE_COUNTERS_MAX];
-    uint32_t protocol_hash;
+    uint32_t protocol_hash; /* of its name; packets with another hash are ignored */
     bool failed;
 };
-/* Owns no memory. */
+/* Copies `module` and `config`. The host owns no memory, and needs no cleanup. */
 void fc_module_host_init(struct fc_module_host *host, const struct fc_module *module,
                          const struct fc_module_host_config *config);
 

@@ -5,22 +5,25 @@
 #include "sim/module/host.h"
 #include "sim/module/send_queue.h"
 
+/* Either a timer that the module set, or the pending delivery of a message assembled from parts. */
 struct fc_module_timer {
-    uint64_t at_us, tag; /* of a delivery, the tag is the message */
-    uint32_t from;       /* of a delivery from parts; FEDCAT_NONE: the module's own timer */
+    uint64_t at_us, tag; /* for a delivery, `tag` is the message */
+    uint32_t from;       /* who sent a delivery's last part; FEDCAT_NONE for the module's timers */
 };
 struct fc_module_node {
-    struct fedcat_node public; /* first, so that a call leads back here */
+    struct fedcat_node public; /* what the module sees; first, so that it can be cast back */
     struct fc_module_host *host;
     struct fc_spread_host spread;
     struct fc_light_node *light; /* NULL on a full node */
     struct fc_send_queue queue;
     bool started, stopping;
     uint64_t now_us;                /* on the node's own clock, at the current event */
-    struct fc_module_timer *timers; /* the next one last */
+    struct fc_module_timer *timers; /* sorted, with the earliest last */
     uint32_t timer_count, timer_cap;
     uint64_t verified_us; /* when the last delivery from parts will have been verified */
-    uint8_t hops[256];    /* to this node, of recent messages by their lowest byte; for traces */
+    /* For traces: how many hops recent messages took to this node, indexed by the low byte of their
+     * numbers. */
+    uint8_t hops[256];
 
     /* On a full node, peers are numbered as they appear, and only the current arrival is known. */
     struct fc_key *keys;

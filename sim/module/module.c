@@ -18,7 +18,7 @@ bool fc_module_name_is_valid(const char *name)
     return len > 0 && len < FC_MODULE_NAME_BYTES && name[len] == 0;
 }
 
-static bool has_suffix(const char *text)
+static bool has_so_suffix(const char *text)
 {
     size_t len = strlen(text);
     return len > 3 && strcmp(text + len - 3, ".so") == 0;
@@ -26,13 +26,13 @@ static bool has_suffix(const char *text)
 
 bool fc_module_is_path(const char *text)
 {
-    return strchr(text, '/') || has_suffix(text);
+    return strchr(text, '/') || has_so_suffix(text);
 }
 
 bool fc_module_name_of(const char *text, char name[FC_MODULE_NAME_BYTES])
 {
     const char *slash = strrchr(text, '/'), *base = slash ? slash + 1 : text;
-    size_t len = strlen(base) - (has_suffix(base) ? 3 : 0);
+    size_t len = strlen(base) - (has_so_suffix(base) ? 3 : 0);
     if (len >= FC_MODULE_NAME_BYTES)
         return false;
     memset(name, 0, FC_MODULE_NAME_BYTES);
@@ -71,17 +71,19 @@ const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *
                                     : "is native code, which needs --run-modules");
         return NULL;
     }
+
     /* dlopen searches the system's directories for a name without a slash. */
-    char explicit[PATH_MAX];
-    snprintf(explicit, sizeof explicit, "%s%s", strchr(path, '/') ? "" : "./", path);
-    void *handle = dlopen(explicit, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
+    char explicit_path[PATH_MAX];
+    snprintf(explicit_path, sizeof explicit_path, "%s%s", strchr(path, '/') ? "" : "./", path);
+    void *handle = dlopen(explicit_path, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
     if (!handle) {
         fc_error_set(error, FC_E_FORMAT,
                      "%.200s; build it with: cc -shared -fPIC -o NAME.so NAME.c", dlerror());
         return NULL;
     }
+
     const struct fedcat_protocol *protocol = dlsym(handle, "fedcat_module");
-    dlclose(handle);
+    dlclose(handle); /* RTLD_NODELETE keeps it loaded */
     if (!protocol)
         fc_error_set(error, FC_E_FORMAT,
                      "%.150s has no symbol fedcat_module; define 'const struct fedcat_protocol "
@@ -96,7 +98,7 @@ const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *
     return protocol && protocol->abi == FEDCAT_MODULE_ABI ? protocol : NULL;
 }
 
-/* Checks the last of `count` names. */
+/* Checks that the last of `count` names is valid, and differs from the others. */
 static enum fc_err check_name(const char *what, const char *const *names, uint32_t count,
                               struct fc_error *error)
 {

@@ -8,6 +8,8 @@
 
 #include "fedcat_module.h"
 
+/* Indices into `params` and `node->param`. D is the specification's name for the degree of the
+ * mesh. */
 enum {
     D,
     D_LO,
@@ -45,7 +47,8 @@ static const struct fedcat_param params[] = {
     {"topic_size", FEDCAT_SIZE, "16", "Size of the topic's name", 1, 1000},
     {0}};
 
-/* The packet types that are counted double as their counters. */
+/* Indices into `counters`. The first five are also packet types. SUBSCRIBE is a packet type without
+ * a counter. */
 enum { GRAFT, PRUNE, IHAVE, IWANT, IDONTWANT, SKIPPED, CANCELLED, SUBSCRIBE };
 static const char *const counters[] = {"graft",     "prune",   "ihave",     "iwant",
                                        "idontwant", "skipped", "cancelled", NULL};
@@ -57,7 +60,7 @@ struct peer {
 };
 struct entry {
     uint32_t message, peer;
-    uint64_t beat;
+    uint64_t beat; /* the heartbeat in which it was added */
 };
 struct entries { /* oldest first */
     struct entry *items;
@@ -68,9 +71,9 @@ struct router {
     uint32_t peer_count, peer_capacity, mesh_count;
     uint32_t *chosen; /* scratch: indices into `peers` */
     uint32_t chosen_capacity;
-    struct entries cache;
+    struct entries cache;    /* the message cache ("mcache"), for IHAVE and IWANT */
     struct entries unwanted; /* IDONTWANT for messages that have not arrived here yet */
-    uint64_t beat;
+    uint64_t beat;           /* the number of heartbeats so far */
 };
 
 /* Returns the array with space for one more item, or NULL after ending the run. */
@@ -128,7 +131,7 @@ static struct peer *find_peer(const struct router *router, uint32_t id)
 
 static void set_mesh(struct router *router, struct peer *peer, bool in_mesh)
 {
-    router->mesh_count += (uint32_t)(in_mesh - peer->in_mesh);
+    router->mesh_count += (uint32_t)(in_mesh - peer->in_mesh); /* changes by 1, 0 or -1 */
     peer->in_mesh = in_mesh;
 }
 
@@ -142,10 +145,12 @@ static uint32_t choose(struct fedcat_node *node, enum selection selection)
     uint32_t count = 0;
     for (uint32_t i = 0; i < router->peer_count; i++) {
         const struct peer *peer = &router->peers[i];
+        /* MESH selects the peers in the mesh. NOT_MESH selects the others, and GRAFTABLE those of
+         * them whose backoff is over. */
         if (!peer->connected || (selection != ALL && peer->in_mesh != (selection == MESH)) ||
             (selection == GRAFTABLE && peer->backoff_us > now_us))
             continue;
-        uint64_t at = fedcat_random(node, count + 1);
+        uint64_t at = fedcat_random(node, count + 1); /* an inside-out Fisher-Yates shuffle */
         router->chosen[count] = i;
         router->chosen[count++] = router->chosen[at];
         router->chosen[at] = i;
@@ -153,7 +158,7 @@ static uint32_t choose(struct fedcat_node *node, enum selection selection)
     return count;
 }
 
-/* A length prefix and the bytes it counts. */
+/* The encoded size of `size` bytes after a varint length prefix. */
 static uint64_t prefixed(uint64_t size)
 {
     uint64_t total = size + 1;
@@ -162,7 +167,7 @@ static uint64_t prefixed(uint64_t size)
     return total;
 }
 
-/* A length-delimited protobuf field. */
+/* The encoded size of a length-delimited protobuf field: a tag, the length and the bytes. */
 static uint64_t field(uint64_t size)
 {
     return 1 + prefixed(size);
@@ -229,6 +234,8 @@ static void maintain_mesh(struct fedcat_node *node)
     }
 }
 
+/* Sends IHAVE with the messages of the last mcache_gossip heartbeats to random peers outside the
+ * mesh. */
 static void emit_gossip(struct fedcat_node *node)
 {
     const struct router *router = node->state;
@@ -258,6 +265,7 @@ static void emit_gossip(struct fedcat_node *node)
     free(ids);
 }
 
+/* Removes the disconnected peers whose backoff is over. */
 static void forget_peers(struct router *router, uint64_t now_us)
 {
     uint32_t kept = 0;
@@ -291,6 +299,8 @@ static bool take_unwanted(struct entries *list, uint32_t message, uint32_t peer)
     return false;
 }
 
+/* Sends IDONTWANT for a large message, and then forwards the message to the peers that still want
+ * it. */
 static void on_message(struct fedcat_node *node, uint32_t message, uint32_t from)
 {
     struct router *router = node->state;
@@ -412,6 +422,7 @@ static void on_disconnect(struct fedcat_node *node, uint32_t id)
     peer->connected = false;
 }
 
+/* A random first delay keeps the nodes' heartbeats out of step. */
 static void on_start(struct fedcat_node *node)
 {
     fedcat_timer(node, fedcat_random(node, node->param[HEARTBEAT]), 0);
