@@ -14,7 +14,9 @@ void fc_module_fail(struct fc_module_node *node, const char *format, ...)
     if (host->failed)
         return;
     host->failed = true;
-    int used = node->light ? snprintf(text, sizeof text, "at node %u: ", node->public.id) : 0;
+    int used = 0;
+    if (node->light)
+        used = snprintf(text, sizeof text, "at node %u: ", node->public.id);
     va_start(args, format);
     vsnprintf(text + used, sizeof text - (size_t)used, format, args);
     va_end(args);
@@ -68,9 +70,11 @@ static uint64_t call_now_us(struct fedcat_node *public)
 static uint64_t call_random(struct fedcat_node *public, uint64_t below)
 {
     struct fc_module_node *node = node_of(public);
-    if (below == 0)
+    if (below == 0) {
         fc_module_fail(node, "fedcat_random: there is no number below 0");
-    return below ? node->spread.random(node->spread.ctx, below) : 0;
+        return 0;
+    }
+    return node->spread.random(node->spread.ctx, below);
 }
 
 /* Of timers that are due together, the one that was set first fires first. */
@@ -161,8 +165,9 @@ static bool call_send(struct fedcat_node *public, uint32_t peer, const struct fe
         .peer = peer,
         .data = packet->data,
         .data_size = whole ? 0 : packet->data_size};
-    return packet->immediate ? fc_send_queue_bypass(&node->queue, &queued)
-                             : fc_send_queue_add(&node->queue, &queued);
+    if (packet->immediate)
+        return fc_send_queue_bypass(&node->queue, &queued);
+    return fc_send_queue_add(&node->queue, &queued);
 }
 
 static uint32_t call_cancel(struct fedcat_node *public, uint32_t peer, uint32_t message,
@@ -202,9 +207,9 @@ static bool call_has(struct fedcat_node *public, uint32_t message)
 static uint32_t call_size(struct fedcat_node *public, uint32_t message)
 {
     struct fc_module_node *node = node_of(public);
-    return require_published(node, "fedcat_size", message)
-               ? node->light->light->deltas[message].size
-               : 0;
+    if (!require_published(node, "fedcat_size", message))
+        return 0;
+    return node->light->light->deltas[message].size;
 }
 
 static uint64_t call_round_trip_us(struct fedcat_node *public, uint32_t peer)

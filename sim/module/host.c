@@ -177,15 +177,18 @@ static void on_foreign_message(struct fc_spread *spread, const struct fc_key *ke
         node->spread.punish(node->spread.ctx, key, "not of this protocol");
 }
 
+static bool has_due_timer(const struct fc_module_node *node, uint64_t now_us)
+{
+    return node->timer_count > 0 && node->timers[node->timer_count - 1].at_us <= now_us;
+}
+
 static void on_tick(struct fc_spread *spread, uint64_t now_us)
 {
     struct fc_module_node *node = node_of(spread);
     begin_event(node, now_us);
     if (node->light)
         fc_send_queue_run(&node->queue);
-    for (uint32_t fired = 0; !node->host->failed && node->timer_count > 0 &&
-                             node->timers[node->timer_count - 1].at_us <= now_us;
-         fired++) {
+    for (uint32_t fired = 0; !node->host->failed && has_due_timer(node, now_us); fired++) {
         const struct fc_module_timer timer = node->timers[--node->timer_count];
         if (fired == TIMERS_PER_TICK_MAX)
             fc_module_fail(node,

@@ -58,9 +58,12 @@ void fc_module_confine(const char *folder)
 static bool is_allowed(const char *path)
 {
     char real[PATH_MAX];
-    size_t len = confined_to ? strlen(confined_to) : 0;
-    return !confined_to || (len > 0 && realpath(path, real) &&
-                            strncmp(real, confined_to, len) == 0 && real[len] == '/');
+    if (!confined_to)
+        return true;
+    size_t len = strlen(confined_to);
+    if (len == 0 || !realpath(path, real))
+        return false;
+    return strncmp(real, confined_to, len) == 0 && real[len] == '/';
 }
 
 const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *error)
