@@ -20,27 +20,27 @@
 #include "store/derived/offers/lookup.h"
 #include "store/search/run/query.h"
 
-struct shown {
+struct entry_page {
     struct fc_html_page page;
     struct fc_offer_extras extras;
     struct fc_readable readable;
-    struct fc_replica *from; /* one of `readable`, which has the entry */
+    struct fc_replica *entry_replica; /* the replica or view in `readable` that has the entry */
     struct fc_hash participant, key_hash;
-    struct fc_span member, country; /* from its certificate */
-    struct fc_buf hold;
+    struct fc_span member, country; /* the participant's name and country, from its certificate */
+    struct fc_buf entry_buf;        /* the memory that `entry` points into */
     struct fc_entry entry;
     struct fc_buf content;
-    struct fc_document document;    /* all zero: it is not here, or unreadable */
+    struct fc_document document;    /* zeroed if the content is missing or unreadable */
     struct fc_query_result *result; /* a single hit, for the provider's name */
 };
 
-static void finish(struct shown *shown)
+static void finish_entry_page(struct entry_page *view)
 {
-    fc_buf_finish(&shown->hold);
-    fc_buf_finish(&shown->content);
-    fc_offer_extras_finish(&shown->extras);
-    fc_document_finish(&shown->document);
-    fc_query_result_destroy(shown->result);
+    fc_buf_finish(&view->entry_buf);
+    fc_buf_finish(&view->content);
+    fc_offer_extras_finish(&view->extras);
+    fc_document_finish(&view->document);
+    fc_query_result_destroy(view->result);
 }
 
 /* -- loading ----------------------------------------------------------------------------------- */
@@ -50,63 +50,65 @@ static bool read_hash(struct fc_http_call *call, const char *name, struct fc_has
     return fc_span_unhex(fc_http_param(call, name), hash->b, 32);
 }
 
-/* False: there is no such entry. */
-static bool find(struct shown *shown)
+/* Looks up the participant and the entry. Returns false if either does not exist. */
+static bool find_entry(struct entry_page *view)
 {
     struct fc_participant participant;
-    if (fc_ledger_participant(fc_replica_ledger(shown->readable.replica), &shown->participant,
+    if (fc_ledger_participant(fc_replica_ledger(view->readable.replica), &view->participant,
                               &participant) != FC_OK) {
         return false;
     }
-    shown->member = participant.certificate->certificate.name;
-    shown->country = participant.certificate->certificate.country;
-    return fc_readable_entry(&shown->readable, &shown->participant, &shown->key_hash, &shown->hold,
-                             &shown->entry, &shown->from) == FC_OK;
+    view->member = participant.certificate->certificate.name;
+    view->country = participant.certificate->certificate.country;
+    return fc_readable_entry(&view->readable, &view->participant, &view->key_hash, &view->entry_buf,
+                             &view->entry, &view->entry_replica) == FC_OK;
 }
 
-/* Sends a reader from an encrypted entry to its offer. True: the call has been answered. */
-static bool redirect_to_offer(struct fc_http_call *call, struct shown *shown)
+/* Redirects from an encrypted entry to its offer, if the caller may read that. Returns true if the
+ * call has been answered. */
+static bool redirect_to_offer(struct fc_http_call *call, struct entry_page *view)
 {
     struct fc_hash key_hash;
     char path[FC_API_PAGE_PATH_BYTES];
-    if (fc_restricted_kind(shown->entry.key) != FC_RESTRICTED_OFFER)
+    if (fc_restricted_kind(view->entry.key) != FC_RESTRICTED_OFFER)
         return false;
-    if (!fc_http_readable(call, &shown->readable))
+    if (!fc_http_readable(call, &view->readable))
         return true;
-    if (!fc_readable_decrypted(&shown->readable, &shown->participant, &shown->key_hash, &key_hash))
+    if (!fc_readable_decrypted(&view->readable, &view->participant, &view->key_hash, &key_hash))
         return false;
-    fc_http_set(call, "Location", fc_api_page_path(&shown->participant, &key_hash, path));
+    fc_http_set(call, "Location", fc_api_page_path(&view->participant, &key_hash, path));
     fc_http_reply_empty(call, 303);
     return true;
 }
 
-static void read_about(struct shown *shown)
+static void load_document(struct entry_page *view)
 {
-    if (fc_replica_content(shown->from, &shown->participant, &shown->key_hash, &shown->content) !=
-            FC_OK ||
-        fc_offer_extras_get(shown->from, &shown->participant, &shown->key_hash, &shown->extras) !=
-            FC_OK)
+    if (fc_replica_content(view->entry_replica, &view->participant, &view->key_hash,
+                           &view->content) != FC_OK ||
+        fc_offer_extras_get(view->entry_replica, &view->participant, &view->key_hash,
+                            &view->extras) != FC_OK)
         return;
-    const struct fc_document_extras extras = fc_offer_extras_view(&shown->extras);
-    if (fc_document_describe_with(fc_buf_span(&shown->content), &extras, &shown->document) != FC_OK)
-        shown->document = (struct fc_document){0};
+    const struct fc_document_extras extras = fc_offer_extras_view(&view->extras);
+    if (fc_document_describe_with(fc_buf_span(&view->content), &extras, &view->document) != FC_OK)
+        view->document = (struct fc_document){0};
 }
 
-/* A provider's name may be in a separate entry, which the search resolves. Empty: none is named. */
-static struct fc_span provider_of(struct shown *shown)
+/* Returns the provider's name, or an empty span if the entry names none. The name may be in a
+ * separate entry, which the search index resolves. */
+static struct fc_span provider_of(struct entry_page *view)
 {
     struct fc_query query;
     fc_query_init(&query);
-    const char *digits = fc_hex_of(&shown->key_hash);
+    const char *key_hex = fc_hex_of(&view->key_hash);
     enum fc_err err = fc_query_clause(&query, false);
     if (err == FC_OK)
-        err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(digits));
+        err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(key_hex));
     if (err == FC_OK)
-        err = fc_readable_search(&shown->readable, &query, &shown->result);
-    for (uint32_t i = 0; err == FC_OK && i < shown->result->hit_count; i++) {
-        const struct fc_query_hit *hit = &shown->result->hits[i];
-        if (fc_hash_eq(&hit->participant, &shown->participant))
-            return hit->provider.len ? fc_title_provider(hit->provider, shown->member)
+        err = fc_readable_search(&view->readable, &query, &view->result);
+    for (uint32_t i = 0; err == FC_OK && i < view->result->hit_count; i++) {
+        const struct fc_query_hit *hit = &view->result->hits[i];
+        if (fc_hash_eq(&hit->participant, &view->participant))
+            return hit->provider.len ? fc_title_provider(hit->provider, view->member)
                                      : hit->provider;
     }
     return fc_span(NULL, 0);
@@ -130,11 +132,13 @@ static void put_paragraphs(struct fc_buf *out, const char *text, const char *lan
 
 /* The text in the reader's language, else in the document's own; its members are NULL if there is
  * none. */
-static struct fc_desc_text text_for(const struct shown *shown, struct fc_desc_texts texts)
+static struct fc_desc_text best_text(const struct entry_page *view, struct fc_desc_texts texts)
 {
-    const char *own = shown->document.about.language;
-    const struct fc_desc_text *text = fc_desc_text_for(texts, shown->page.languages, own);
-    return text ? (struct fc_desc_text){text->text, text->language ? text->language : own}
+    const char *document_language = view->document.about.language;
+    const struct fc_desc_text *text =
+        fc_desc_text_for(texts, view->page.languages, document_language);
+    return text ? (struct fc_desc_text){text->text,
+                                        text->language ? text->language : document_language}
                 : (struct fc_desc_text){0};
 }
 
@@ -143,25 +147,23 @@ static struct fc_row_reader reader_of(const struct fc_html_page *page)
     return (struct fc_row_reader){page->words, page->languages, fc_http_now_ms(page->call)};
 }
 
-static void put_warnings(struct shown *shown, bool hidden)
+static void put_warnings(struct entry_page *view, bool hidden)
 {
-    struct fc_replica *replica = shown->readable.replica;
-    const struct fc_signature_setup setup = {.now_ms = fc_http_now_ms(shown->page.call),
+    struct fc_replica *replica = view->readable.replica;
+    const struct fc_signature_setup setup = {.now_ms = fc_http_now_ms(view->page.call),
                                              .with_issuers = true};
-    const struct fc_entry *entry = &shown->entry;
+    const struct fc_entry *entry = &view->entry;
     struct fc_credential credential;
     uint32_t warnings =
-        fc_warnings_of_entry(replica, &shown->participant, entry->status, entry->state, hidden) |
-        fc_warnings_of_description(&shown->document.about, setup.now_ms);
-    if (shown->content.len > 0 && fc_signature_check_held(replica, fc_buf_span(&shown->content),
-                                                          &setup, &credential) == FC_OK)
+        fc_warnings_of_entry(replica, &view->participant, entry->status, entry->state, hidden) |
+        fc_warnings_of_description(&view->document.about, setup.now_ms);
+    if (view->content.len > 0 &&
+        fc_signature_check_held(replica, fc_buf_span(&view->content), &setup, &credential) == FC_OK)
         warnings |= fc_warnings_of_credential(&credential);
-    fc_page_warnings(&shown->page, warnings, &shown->member);
-    shown->page.unlisted |=
+    fc_page_warnings(&view->page, warnings, &view->member);
+    view->page.unlisted |=
         hidden || entry->state != FC_CONTENT_PRESENT || entry->status != FC_STATUS_ACTIVE;
 }
-
-/* The list of files on an entry's page. */
 
 enum { FILES_PER_PAGE = 100, ABSTRACT_BYTES = 300 };
 
@@ -179,58 +181,62 @@ static struct fc_span file_name(const char *url)
 
 struct file_list {
     const struct fc_html_page *page;
-    struct fc_value_writer to;
+    struct fc_value_writer writer;
 };
 
-static void put_details(const struct file_list *list, const struct fc_desc_distribution *file)
+static void put_file_details(const struct file_list *list, const struct fc_desc_distribution *file)
 {
-    const struct fc_value_writer *to = &list->to;
+    const struct fc_value_writer *writer = &list->writer;
     const struct fc_row_reader reader = reader_of(list->page);
     struct fc_fact_rows rows;
-    to->out->failed |= fc_fact_rows_of_file(file, to->language, &reader, &rows) != FC_OK;
-    fc_markup(to->out, to->words, "<p class=\"file-facts\">");
-    fc_page_file_rows(list->page, &rows, to->out);
+    writer->out->failed |= fc_fact_rows_of_file(file, writer->language, &reader, &rows) != FC_OK;
+    fc_markup(writer->out, writer->words, "<p class=\"file-facts\">");
+    fc_page_file_rows(list->page, &rows, writer->out);
     fc_fact_rows_finish(&rows);
     if (file->service)
-        fc_markup(to->out, to->words, "<span>{kind.data_service}</span> ");
+        fc_markup(writer->out, writer->words, "<span>{kind.data_service}</span> ");
     if (file->bytes > 0) {
-        fc_markup(to->out, NULL, "<span>");
-        fc_html_size(to, file->bytes);
-        fc_markup(to->out, NULL, "</span> ");
+        fc_markup(writer->out, NULL, "<span>");
+        fc_html_size(writer, file->bytes);
+        fc_markup(writer->out, NULL, "</span> ");
     }
-    fc_markup(to->out, NULL, "</p>");
+    fc_markup(writer->out, NULL, "</p>");
 }
 
 static void put_file(void *ctx, const struct fc_desc_distribution *file)
 {
     const struct file_list *list = ctx;
-    const struct fc_value_writer *to = &list->to;
-    const struct fc_desc_text *title = fc_desc_text_for(file->titles, to->reader, to->language);
-    const struct fc_desc_text *text =
-        fc_desc_text_for(file->descriptions, to->reader, to->language);
-    bool download, cut;
-    const char *url = fc_files_url(file, &download);
+    const struct fc_value_writer *writer = &list->writer;
+    const struct fc_desc_text *title =
+        fc_desc_text_for(file->titles, writer->reader, writer->language);
+    const struct fc_desc_text *description =
+        fc_desc_text_for(file->descriptions, writer->reader, writer->language);
+    bool is_download, truncated;
+    const char *url = fc_files_url(file, &is_download);
     struct fc_span name = title ? fc_span_str(title->text)
                           : url ? file_name(url)
-                                : fc_span_str(fc_word(to->words, "files.file"));
-    fc_markup(to->out, NULL, "<li><div><h3");
-    fc_markup_language(to->out, title ? title->language : NULL);
-    fc_markup(to->out, NULL, "><bdi>%.*s</bdi></h3>", TEXT(name));
-    if (text && !fc_span_eq(name, fc_span_str(text->text))) {
-        struct fc_span begin = fc_text_begin(fc_span_str(text->text), ABSTRACT_BYTES, &cut);
-        fc_markup(to->out, NULL, "<p class=\"small muted\"");
-        fc_markup_language(to->out, text->language);
-        fc_markup(to->out, NULL, ">%.*s%s</p>", TEXT(begin), cut ? "…" : "");
+                                : fc_span_str(fc_word(writer->words, "files.file"));
+    fc_markup(writer->out, NULL, "<li><div><h3");
+    fc_markup_language(writer->out, title ? title->language : NULL);
+    fc_markup(writer->out, NULL, "><bdi>%.*s</bdi></h3>", TEXT(name));
+    if (description && !fc_span_eq(name, fc_span_str(description->text))) {
+        struct fc_span excerpt =
+            fc_text_begin(fc_span_str(description->text), ABSTRACT_BYTES, &truncated);
+        fc_markup(writer->out, NULL, "<p class=\"small muted\"");
+        fc_markup_language(writer->out, description->language);
+        fc_markup(writer->out, NULL, ">%.*s%s</p>", TEXT(excerpt), truncated ? "…" : "");
     }
-    put_details(list, file);
-    fc_markup(to->out, NULL, "</div>");
+    put_file_details(list, file);
+    fc_markup(writer->out, NULL, "</div>");
+
     if (url)
-        fc_markup(to->out, NULL,
+        fc_markup(writer->out, NULL,
                   "<a class=\"button%s\" rel=\"nofollow ugc noreferrer noopener\" href=\"%s\">%s"
                   "<span class=\"unseen\">: %.*s</span></a>",
-                  download ? " main" : "", url,
-                  fc_word(to->words, download ? "document.download" : "files.open"), TEXT(name));
-    fc_markup(to->out, NULL, "</li>\n");
+                  is_download ? " main" : "", url,
+                  fc_word(writer->words, is_download ? "document.download" : "files.open"),
+                  TEXT(name));
+    fc_markup(writer->out, NULL, "</li>\n");
 }
 
 /* Appends one page of files to the page's main part, with a link to the next; nothing if there are
@@ -245,6 +251,7 @@ static void page_file_list(struct fc_html_page *page, struct fc_files files)
         files.at = (struct fc_files_position){0};
     files.limit = FILES_PER_PAGE;
     bool incomplete = fc_files_list(&files, put_file, &list) != FC_OK || files.missing > 0;
+
     if (items.len > 0 || files.more || incomplete) {
         fc_markup(out, page->words,
                   "<section class=\"card stack\" aria-labelledby=\"files\"><h2 "
@@ -264,42 +271,42 @@ static void page_file_list(struct fc_html_page *page, struct fc_files files)
     fc_buf_finish(&items);
 }
 
-static void put_restricted(struct shown *shown)
+static void put_restricted(struct entry_page *view)
 {
-    struct fc_html_page *page = &shown->page;
+    struct fc_html_page *page = &view->page;
     const char *text = fc_word(page->words, "restricted.notice");
-    const char *gap = text ? strstr(text, "{name}") : NULL;
+    const char *placeholder = text ? strstr(text, "{name}") : NULL;
     page->restricted = true;
     fc_markup(&page->main, page->words,
               "<p><span class=\"badge restricted\">{state.restricted}</span>");
-    if (gap) {
-        fc_markup(&page->main, NULL, " %.*s<bdi>%.*s</bdi>%s", (int)(gap - text), text,
-                  TEXT(shown->member), gap + strlen("{name}"));
+    if (placeholder) {
+        fc_markup(&page->main, NULL, " %.*s<bdi>%.*s</bdi>%s", (int)(placeholder - text), text,
+                  TEXT(view->member), placeholder + strlen("{name}"));
     }
     fc_markup(&page->main, NULL, "</p>\n");
 }
 
-static void put_negotiation(struct shown *shown)
+static void put_negotiation(struct entry_page *view)
 {
     struct fc_buf text = {0};
     struct fc_json_value *negotiation = NULL;
-    struct fc_interop *interop = fc_http_interop(shown->page.call);
-    if (fc_dsp_negotiation(interop, &shown->readable, shown->from, &shown->participant,
-                           &shown->entry, &text) == FC_OK &&
+    struct fc_interop *interop = fc_http_interop(view->page.call);
+    if (fc_dsp_negotiation(interop, &view->readable, view->entry_replica, &view->participant,
+                           &view->entry, &text) == FC_OK &&
         text.len > 0 && fc_json_parse(fc_buf_span(&text), &negotiation, NULL) != FC_OK) {
         negotiation = NULL;
     }
-    fc_page_negotiation(&shown->page, &shown->document.about, negotiation);
+    fc_page_negotiation(&view->page, &view->document.about, negotiation);
     fc_json_free(negotiation);
     fc_buf_finish(&text);
 }
 
-static void put_citation(struct shown *shown)
+static void put_citation(struct entry_page *view)
 {
     struct fc_buf text = {0};
-    fc_citation_write(&shown->document.about, shown->page.languages, shown->entry.key, &text);
+    fc_citation_write(&view->document.about, view->page.languages, view->entry.key, &text);
     if (text.len > 0) {
-        fc_markup(&shown->page.main, shown->page.words,
+        fc_markup(&view->page.main, view->page.words,
                   "<section class=\"card stack\" aria-labelledby=\"cite\"><h2 "
                   "id=\"cite\">{cite.title}</h2><p class=\"citation\">%.*s</p></section>\n",
                   TEXT(text));
@@ -308,114 +315,123 @@ static void put_citation(struct shown *shown)
 }
 
 /* A dataset's key facts stand beside its description and files, or on a phone between them. */
-static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_span provider)
+static void put_body(struct entry_page *view, struct fc_desc_text abstract, struct fc_span provider)
 {
-    struct fc_html_page *page = &shown->page;
-    const struct fc_description *about = &shown->document.about;
-    struct fc_files_feed feed = {shown->from, &shown->participant};
-    bool dataset = about->kind && strcmp(about->kind, "dataset") == 0;
+    struct fc_html_page *page = &view->page;
+    const struct fc_description *description = &view->document.about;
+    struct fc_files_feed feed = {view->entry_replica, &view->participant};
+    bool is_dataset = description->kind && strcmp(description->kind, "dataset") == 0;
     const struct fc_row_reader reader = reader_of(page);
     struct fc_fact_rows rows;
-    page->main.failed |= fc_fact_rows_in_feed(about, &shown->participant, &reader, &rows) != FC_OK;
+    page->main.failed |=
+        fc_fact_rows_in_feed(description, &view->participant, &reader, &rows) != FC_OK;
     fc_markup(&page->main, NULL, "<div class=\"split\"><div class=\"stack loose\">\n");
-    if (text.text)
-        put_paragraphs(&page->main, text.text, text.language);
-    if (!dataset)
+    if (abstract.text)
+        put_paragraphs(&page->main, abstract.text, abstract.language);
+    if (!is_dataset)
         fc_page_key_facts(page, &rows);
+
     fc_markup(&page->main, NULL, "</div><div class=\"beside stack loose\">\n");
-    if (dataset)
+    if (is_dataset)
         fc_page_key_facts(page, &rows);
-    put_negotiation(shown);
+    put_negotiation(view);
+
     fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
-    page_file_list(page, (struct fc_files){.key = shown->entry.key,
-                                           .content = fc_buf_span(&shown->content),
-                                           .extras = fc_offer_extras_view(&shown->extras),
-                                           .about = about,
+    page_file_list(page, (struct fc_files){.key = view->entry.key,
+                                           .content = fc_buf_span(&view->content),
+                                           .extras = fc_offer_extras_view(&view->extras),
+                                           .about = description,
                                            .read = fc_files_read_stored,
                                            .ctx = &feed});
-    fc_page_facts(page, about, &rows, provider, shown->member);
+    fc_page_facts(page, description, &rows, provider, view->member);
     fc_fact_rows_finish(&rows);
-    put_citation(shown);
+    put_citation(view);
     fc_markup(&page->main, NULL, "</div></div>\n");
 }
 
-static void put_entry(struct shown *shown, bool hidden)
+static void put_entry(struct entry_page *view, bool hidden)
 {
-    struct fc_html_page *page = &shown->page;
-    char path[FC_API_PAGE_PATH_BYTES], key[FC_KEY_BYTES_MAX + 1], id[65], address[512];
+    struct fc_html_page *page = &view->page;
+    char path[FC_API_PAGE_PATH_BYTES], key[FC_KEY_BYTES_MAX + 1], participant_hex[65], address[512];
     struct fc_entry_times times = {.known = false};
-    snprintf(key, sizeof key, "%.*s", TEXT(shown->entry.key));
-    fc_api_page_path(&shown->participant, &shown->key_hash, path);
-    fc_hex(shown->participant.b, 32, id);
-    const struct fc_description *about = &shown->document.about;
-    struct fc_desc_text name = text_for(shown, about->titles),
-                        text = text_for(shown, about->descriptions);
-    struct fc_span provider = about->kind ? provider_of(shown) : fc_span(NULL, 0);
+    snprintf(key, sizeof key, "%.*s", TEXT(view->entry.key));
+    fc_api_page_path(&view->participant, &view->key_hash, path);
+    fc_hex(view->participant.b, 32, participant_hex);
+
+    const struct fc_description *description = &view->document.about;
+    struct fc_desc_text name = best_text(view, description->titles),
+                        abstract = best_text(view, description->descriptions);
+    struct fc_span provider = description->kind ? provider_of(view) : fc_span(NULL, 0);
     const struct fc_title title = {.name = fc_span_str(name.text ? name.text : ""),
-                                   .kind = fc_span_str(about->kind ? about->kind : ""),
+                                   .kind = fc_span_str(description->kind ? description->kind : ""),
                                    .provider = provider,
                                    .key = fc_span_str(key)};
     fc_title_put(&page->title, page->words, &title);
+
     fc_markup(&page->main, NULL, "<article class=\"entry stack\">\n<h1");
     fc_markup_language(&page->main, name.language);
     fc_markup(&page->main, page->words,
               "><bdi>%.*s</bdi></h1>\n<p class=\"lead\">{plain.by} "
               "<a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</p>\n",
-              TEXT(page->title), page->root, id, TEXT(shown->member),
-              TEXT(fc_name_of_country(page->words, shown->country)));
-    put_warnings(shown, hidden);
-    if (shown->from == shown->readable.replica)
-        fc_page_entry_verdict(page, shown->from, &shown->participant, &shown->key_hash);
+              TEXT(page->title), page->root, participant_hex, TEXT(view->member),
+              TEXT(fc_name_of_country(page->words, view->country)));
+    put_warnings(view, hidden);
+    if (view->entry_replica == view->readable.replica)
+        fc_page_entry_verdict(page, view->entry_replica, &view->participant, &view->key_hash);
     else
-        put_restricted(shown);
+        put_restricted(view);
+
     fc_buf_append(&page->path, path, strlen(path));
-    if (text.text)
-        fc_buf_append(&page->about, text.text, strlen(text.text));
-    if (about->kind) {
+    if (abstract.text)
+        fc_buf_append(&page->about, abstract.text, strlen(abstract.text));
+
+    if (description->kind) {
         snprintf(address, sizeof address, "%s%s", page->catalogue, path);
-        const struct fc_schema_org linked = {
-            .about = &shown->document.about,
-            .provider = provider.len ? provider : shown->member,
-            .by_member = about->provider.names.count == 0 && fc_span_eq(provider, shown->member),
+        const struct fc_schema_org schema = {
+            .about = &view->document.about,
+            .provider = provider.len ? provider : view->member,
+            .by_member =
+                description->provider.names.count == 0 && fc_span_eq(provider, view->member),
             .catalogue = page->catalogue,
             .address = address,
             .key = key,
-            .changed_ms = fc_entry_changed_ms(&times, shown->readable.replica, &shown->participant,
-                                              shown->entry.version),
+            .changed_ms = fc_entry_changed_ms(&times, view->readable.replica, &view->participant,
+                                              view->entry.version),
         };
-        put_body(shown, text, provider);
-        fc_schema_org_put(&linked, &page->head);
+        put_body(view, abstract, provider);
+        fc_schema_org_put(&schema, &page->head);
         fc_markup(&page->main, page->words,
                   "<p><a href=\"%s/v1/participants/%s/entries/%s\">{document.title}</a></p>\n",
-                  page->root, id, path + strlen(path) - 64);
+                  page->root, participant_hex, path + strlen(path) - 64);
     }
     fc_markup(&page->main, NULL, "</article>\n");
 }
 
 void fc_page_entry(struct fc_http_call *call)
 {
-    struct shown shown = {0};
-    bool named = read_hash(call, "participant", &shown.participant) &&
-                 read_hash(call, "key", &shown.key_hash);
-    if (named && !fc_http_readable_for(call, &shown.participant, &shown.key_hash, &shown.readable))
+    struct entry_page view = {0};
+    bool has_valid_path =
+        read_hash(call, "participant", &view.participant) && read_hash(call, "key", &view.key_hash);
+    if (has_valid_path &&
+        !fc_http_readable_for(call, &view.participant, &view.key_hash, &view.readable))
         return;
-    if (!named || !find(&shown)) {
-        finish(&shown);
+    if (!has_valid_path || !find_entry(&view)) {
+        finish_entry_page(&view);
         fc_page_nowhere(call);
         return;
     }
-    if (redirect_to_offer(call, &shown)) {
-        finish(&shown);
+    if (redirect_to_offer(call, &view)) {
+        finish_entry_page(&view);
         return;
     }
-    bool hidden =
-        fc_replica_hidden(shown.readable.replica, &shown.participant, shown.entry.version);
-    fc_page_begin(call, &shown.page);
-    if (fc_restricted_is(shown.entry.key))
-        shown.page.unlisted = true;
+
+    bool hidden = fc_replica_hidden(view.readable.replica, &view.participant, view.entry.version);
+    fc_page_begin(call, &view.page);
+    if (fc_restricted_is(view.entry.key))
+        view.page.unlisted = true;
     else if (!hidden)
-        read_about(&shown);
-    put_entry(&shown, hidden);
-    fc_page_reply(&shown.page, 200);
-    finish(&shown);
+        load_document(&view);
+    put_entry(&view, hidden);
+    fc_page_reply(&view.page, 200);
+    finish_entry_page(&view);
 }

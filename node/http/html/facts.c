@@ -132,12 +132,13 @@ void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_r
 
 /* -- lists ------------------------------------------------------------------------------------- */
 
-struct list {
+/* An HTML <dl> being built. */
+struct definition_list {
     struct fc_html_page *page;
-    struct fc_buf rows, value;
+    struct fc_buf rows, value; /* the markup of the finished rows, and of the current <dd> */
 };
 
-static void end_list(struct list *list)
+static void end_list(struct definition_list *list)
 {
     struct fc_buf *out = &list->page->main;
     if (list->rows.len > 0) {
@@ -151,7 +152,7 @@ static void end_list(struct list *list)
 }
 
 /* Makes a row of the value that was written, unless that is empty. */
-static void end_row(struct list *list, const char *label)
+static void end_row(struct definition_list *list, const char *label)
 {
     if (list->value.len > 0) {
         fc_markup(&list->rows, NULL, "<dt>%s</dt><dd>", label);
@@ -162,7 +163,7 @@ static void end_row(struct list *list, const char *label)
     fc_buf_clear(&list->value);
 }
 
-static void put_section(struct list *list, const struct fc_fact_rows *rows,
+static void put_section(struct definition_list *list, const struct fc_fact_rows *rows,
                         enum fc_row_section section)
 {
     for (uint32_t i = 0; i < rows->count; i++) {
@@ -178,24 +179,29 @@ static void put_section(struct list *list, const struct fc_fact_rows *rows,
     }
 }
 
-/* The provider, with a link to all its offers; many documents have only a name. */
-static void provider_rows(struct list *list, const struct fc_description *about,
-                          struct fc_span shown, struct fc_span member)
+/* Adds the provider, with a link to all its offers, and its country. Many documents give the
+ * provider no IRI; its name then identifies it. */
+static void put_provider_rows(struct definition_list *list,
+                              const struct fc_description *description, struct fc_span name,
+                              struct fc_span member)
 {
     const struct fc_html_page *page = list->page;
-    const struct fc_desc_agent *provider = &about->provider;
-    const struct fc_desc_text *own = fc_desc_text_for(provider->names, NULL, about->language);
-    const char *id = provider->iri || !own ? provider->iri : own->text;
-    const char *country = about->country ? about->country : provider->country;
-    if (own)
-        shown = fc_title_provider(
-            fc_span_str(fc_desc_text_for(provider->names, page->languages, about->language)->text),
+    const struct fc_desc_agent *provider = &description->provider;
+    const struct fc_desc_text *original_name =
+        fc_desc_text_for(provider->names, NULL, description->language);
+    const char *id = provider->iri || !original_name ? provider->iri : original_name->text;
+    const char *country = description->country ? description->country : provider->country;
+    if (original_name)
+        name = fc_title_provider(
+            fc_span_str(
+                fc_desc_text_for(provider->names, page->languages, description->language)->text),
             member);
-    if (id && shown.len > 0) {
+
+    if (id && name.len > 0) {
         struct fc_buf encoded = {0};
         fc_percent_encode(fc_span_str(id), &encoded);
         fc_markup(&list->value, NULL, "<a href=\"%s/provider?id=%.*s\">%.*s</a>", page->root,
-                  TEXT(encoded), TEXT(shown));
+                  TEXT(encoded), TEXT(name));
         fc_buf_finish(&encoded);
         end_row(list, fc_word(page->words, "field.provider"));
     }
@@ -207,51 +213,51 @@ static void provider_rows(struct list *list, const struct fc_description *about,
 
 void fc_page_key_facts(struct fc_html_page *page, const struct fc_fact_rows *rows)
 {
-    struct list list = {.page = page};
+    struct definition_list list = {.page = page};
     put_section(&list, rows, FC_ROW_KEY);
     end_list(&list);
 }
 
-void fc_page_facts(struct fc_html_page *page, const struct fc_description *about,
+void fc_page_facts(struct fc_html_page *page, const struct fc_description *description,
                    const struct fc_fact_rows *rows, struct fc_span provider, struct fc_span member)
 {
-    struct list list = {.page = page};
-    provider_rows(&list, about, provider, member);
+    struct definition_list list = {.page = page};
+    put_provider_rows(&list, description, provider, member);
     put_section(&list, rows, FC_ROW_PARTY);
     put_section(&list, rows, FC_ROW_ACCESS);
     put_section(&list, rows, FC_ROW_DETAILS);
     end_list(&list);
 }
 
-static void code_row(struct list *list, const char *label, const char *text)
+static void put_code_row(struct definition_list *list, const char *label_key, const char *text)
 {
     if (text)
         fc_markup(&list->value, NULL, "<code>%s</code>", text);
-    end_row(list, fc_word(list->page->words, label));
+    end_row(list, fc_word(list->page->words, label_key));
 }
 
-void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *about,
+void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *description,
                          const struct fc_json_value *negotiation)
 {
     const char *connector =
-        negotiation ? fc_json_get_text(negotiation, "connector") : about->connector;
+        negotiation ? fc_json_get_text(negotiation, "connector") : description->connector;
     const struct fc_json_value *offers = fc_json_get(negotiation, "offer_ids");
-    struct list list = {.page = page};
+    struct definition_list list = {.page = page};
     if (!connector)
         return;
     if (negotiation)
         fc_markup(&page->main, page->words, "<p>{offer.negotiate}</p>\n");
-    code_row(&list, "field.connector", connector);
-    code_row(&list, "field.participant_id", fc_json_get_text(negotiation, "participant_id"));
-    code_row(&list, "field.dataset_id", fc_json_get_text(negotiation, "asset_id"));
+    put_code_row(&list, "field.connector", connector);
+    put_code_row(&list, "field.participant_id", fc_json_get_text(negotiation, "participant_id"));
+    put_code_row(&list, "field.dataset_id", fc_json_get_text(negotiation, "asset_id"));
     for (size_t i = 0; i < fc_json_count(offers); i++)
-        code_row(&list, "field.offer_id", fc_json_as_text(fc_json_at(offers, i)));
+        put_code_row(&list, "field.offer_id", fc_json_as_text(fc_json_at(offers, i)));
     end_list(&list);
 }
 
 /* -- warnings ---------------------------------------------------------------------------------- */
 
-/* Its "{name}" is the participant's. */
+/* Appends `text`, with the participant's name in place of each "{name}". */
 static void put_explanation(struct fc_html_page *page, const char *text, struct fc_span member)
 {
     for (const char *gap; (gap = strstr(text, "{name}")); text = gap + strlen("{name}"))

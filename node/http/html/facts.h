@@ -1,27 +1,27 @@
-/* An entry's facts and warnings on the server-rendered pages. */
+/* Renders an entry's facts and warnings on the server-rendered pages. All functions but the last
+ * append to the page's `main`. */
 #ifndef FC_NODE_HTTP_HTML_FACTS_H
 #define FC_NODE_HTTP_HTML_FACTS_H
 
 #include "node/http/html/layout.h"
 #include "node/http/rows/rows.h"
 
-/* These append to the page's main part. */
-
-/* The facts that a reader decides by. */
+/* Appends the key facts: the rows of the section FC_ROW_KEY. */
 void fc_page_key_facts(struct fc_html_page *page, const struct fc_fact_rows *rows);
-/* All the others. `provider` is the name to show for a provider that the document does not name,
- * and `member` that of the participant. */
-void fc_page_facts(struct fc_html_page *page, const struct fc_description *about,
+/* Appends all other rows. `provider` is the name to show if the document does not name its
+ * provider, and `member` is the participant's name. */
+void fc_page_facts(struct fc_html_page *page, const struct fc_description *description,
                    const struct fc_fact_rows *rows, struct fc_span provider, struct fc_span member);
-/* What a connector needs to negotiate for it. `negotiation` may be NULL. */
-void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *about,
+/* Appends the identifiers that a connector needs to negotiate a contract for the offer.
+ * `negotiation` is the JSON from fc_dsp_negotiation, or NULL. */
+void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *description,
                          const struct fc_json_value *negotiation);
-/* The texts for a search result's card. */
+/* Appends the texts of a search result's card. */
 void fc_page_card_rows(struct fc_html_page *page, const struct fc_fact_rows *rows);
-/* The certificates on that card. One click on an attestation shows its source. */
+/* Appends the certificates of a search result's card. An attestation expands to show its source. */
 void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_rows *rows);
-/* A badge for each warning (node/control/rpc/entry_warnings.h) and, if the name of the entry's
- * participant is given, its explanation. */
+/* Appends a badge for each bit of `warnings` (node/control/rpc/entry_warnings.h). If `member`, the
+ * name of the entry's participant, is not NULL, an explanation follows each badge. */
 void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct fc_span *member);
 
 /* Appends the rows of a file to `out`, on one line. */

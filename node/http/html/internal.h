@@ -1,4 +1,4 @@
-/* What the files of node/http/html share with each other only. */
+/* Declarations private to node/http/html. The fc_page_ functions append to the page's `main`. */
 #ifndef FC_NODE_HTTP_HTML_INTERNAL_H
 #define FC_NODE_HTTP_HTML_INTERNAL_H
 
@@ -19,8 +19,8 @@ enum {
                      1 << FC_FACET_ATTESTED | 1 << FC_FACET_PROVIDER_ATTESTED,
 };
 
-/* Appends the fields, filled in from the request, whose other filters become hidden fields.
- * `result` has the counts; NULL: there are none. */
+/* Appends the filter fields, filled in from the request. Filters that have no field become hidden
+ * fields. `result` supplies the counts, and may be NULL. */
 void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result *result);
 
 /* -- search.c ---------------------------------------------------------------------------------- */
@@ -31,14 +31,15 @@ bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *que
 
 /* -- verdicts.c -------------------------------------------------------------------------------- */
 
-/* A badge, unless no rule applies. */
+/* Appends a badge for the verdict, unless no rule applies. */
 void fc_page_verdict_badge(struct fc_html_page *page, enum fc_verdict verdict);
-/* Says so if a search by verdict is incomplete, or has no rules to go by. */
+/* Appends a notice if a search by verdict is incomplete, or if there are no rules. */
 void fc_page_verdict_note(struct fc_html_page *page, const struct fc_query_result *result);
-/* A section with the entry's violations. */
+/* Appends a section with the entry's violations. */
 void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica,
                            const struct fc_hash *participant, const struct fc_hash *key_hash);
-/* A section with the report. */
+/* These append a section that summarises the violations of a participant's or a source's
+ * entries. */
 void fc_page_participant_violations(struct fc_html_page *page, struct fc_replica *replica,
                                     const struct fc_hash *participant);
 void fc_page_source_violations(struct fc_html_page *page, struct fc_replica *replica,

@@ -9,7 +9,7 @@
 #include "store/util/append.h"
 #include "store/util/crypto.h"
 
-enum { ABOUT_BYTES = 300 }; /* for the description; previews show less */
+enum { SUMMARY_BYTES = 300 }; /* for the description; previews show less */
 
 /* Content Security Policy: no external resources, only our scripts, no markup built from strings.
  */
@@ -26,11 +26,11 @@ const char *fc_page_catalogue(const struct fc_http_call *call, char base[FC_HTTP
 
 void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page)
 {
-    struct fc_span asked = fc_span(NULL, 0);
+    struct fc_span requested = fc_span(NULL, 0);
     *page = (struct fc_html_page){.call = call, .root = fc_http_root(call)};
     page->catalogue = fc_page_catalogue(call, page->base);
-    (void)fc_http_query(call, "lang", &asked);
-    fc_languages_read(asked, fc_http_header(call, "Accept-Language"), page->languages);
+    (void)fc_http_query(call, "lang", &requested);
+    fc_languages_read(requested, fc_http_header(call, "Accept-Language"), page->languages);
     page->words = fc_words_choose(page->languages);
 }
 
@@ -58,13 +58,13 @@ void fc_page_finish(struct fc_html_page *page)
 /* Links to the page in each language, which has its own URL. */
 static void put_languages(struct fc_buf *out, const struct fc_html_page *page)
 {
-    const char *mark = memchr(page->path.data, '?', page->path.len) ? "&" : "?";
+    const char *separator = memchr(page->path.data, '?', page->path.len) ? "&" : "?";
     const struct fc_words *words;
     for (size_t i = 0; (words = fc_words_at(i)); i++) {
         const char *language = fc_words_language(words);
         fc_markup(out, NULL,
                   "<link rel=\"alternate\" hreflang=\"%s\" href=\"%s%.*s%slang=%s\" data-here>\n",
-                  language, page->catalogue, TEXT(page->path), mark, language);
+                  language, page->catalogue, TEXT(page->path), separator, language);
     }
     fc_markup(out, NULL,
               "<link rel=\"alternate\" hreflang=\"x-default\" href=\"%s%.*s\" data-here>\n",
@@ -75,15 +75,15 @@ static void put_languages(struct fc_buf *out, const struct fc_html_page *page)
  */
 static void put_canonical(struct fc_buf *out, const struct fc_html_page *page)
 {
-    struct fc_span asked;
-    const char *mark = memchr(page->path.data, '?', page->path.len) ? "&lang=" : "?lang=";
-    bool own = page->own_words && fc_http_query(page->call, "lang", &asked) &&
-               fc_span_eq(asked, fc_span_str(fc_words_language(page->words)));
-    const char *language = own ? fc_words_language(page->words) : "";
+    struct fc_span requested;
+    const char *separator = memchr(page->path.data, '?', page->path.len) ? "&lang=" : "?lang=";
+    bool has_language = page->own_words && fc_http_query(page->call, "lang", &requested) &&
+                        fc_span_eq(requested, fc_span_str(fc_words_language(page->words)));
+    const char *language = has_language ? fc_words_language(page->words) : "";
     fc_markup(out, NULL, "<link rel=\"canonical\" href=\"%s%.*s%s%s\" data-here>\n",
-              page->catalogue, TEXT(page->path), own ? mark : "", language);
+              page->catalogue, TEXT(page->path), has_language ? separator : "", language);
     fc_markup(out, NULL, "<meta property=\"og:url\" content=\"%s%.*s%s%s\" data-here>\n",
-              page->catalogue, TEXT(page->path), own ? mark : "", language);
+              page->catalogue, TEXT(page->path), has_language ? separator : "", language);
 }
 
 static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
@@ -103,16 +103,17 @@ static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
 
 static void put_head(struct fc_buf *out, const struct fc_html_page *page)
 {
-    bool cut;
-    struct fc_span about = fc_text_begin(fc_buf_span(&page->about), ABOUT_BYTES, &cut);
+    bool truncated;
+    struct fc_span summary = fc_text_begin(fc_buf_span(&page->about), SUMMARY_BYTES, &truncated);
     struct fc_span site = fc_site_name(page->call);
-    const char *more = cut ? "…" : "";
+    const char *ellipsis = truncated ? "…" : "";
     if (page->restricted) {
         fc_markup(out, NULL,
                   "<title>%.*s</title>\n<meta name=\"robots\" content=\"noindex\" data-here>\n",
                   TEXT(site));
         return;
     }
+
     fc_markup(out, NULL,
               "<title>%.*s · %.*s</title>\n"
               "<meta property=\"og:title\" content=\"%.*s\" data-here>\n"
@@ -120,11 +121,11 @@ static void put_head(struct fc_buf *out, const struct fc_html_page *page)
               "<meta property=\"og:site_name\" content=\"%.*s\">\n"
               "<meta name=\"twitter:card\" content=\"summary_large_image\">\n",
               TEXT(page->title), TEXT(site), TEXT(page->title), TEXT(site));
-    if (about.len > 0) {
+    if (summary.len > 0) {
         fc_markup(out, NULL,
                   "<meta name=\"description\" content=\"%.*s%s\" data-here>\n"
                   "<meta property=\"og:description\" content=\"%.*s%s\" data-here>\n",
-                  TEXT(about), more, TEXT(about), more);
+                  TEXT(summary), ellipsis, TEXT(summary), ellipsis);
     }
     if (page->unlisted)
         fc_markup(out, NULL, "<meta name=\"robots\" content=\"noindex\" data-here>\n");
@@ -171,7 +172,8 @@ static void put_account_link(struct fc_buf *out, const struct fc_html_page *page
 }
 
 /* Expands a "{key}" placeholder of node/web/index.html: a part of the page, else a message. */
-static void put_part(struct fc_buf *out, const struct fc_html_page *page, struct fc_span key)
+static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *page,
+                               struct fc_span key)
 {
     char name[64], base[FC_HTTP_BASE_BYTES];
     snprintf(name, sizeof name, "%.*s", TEXT(key));
@@ -209,7 +211,7 @@ static void put_document(struct fc_buf *out, const struct fc_html_page *page)
     while ((at = memchr(rest.data, '{', rest.len)) &&
            (end = memchr(at, '}', rest.len - (size_t)(at - rest.data)))) {
         fc_buf_append(out, rest.data, (size_t)(at - rest.data));
-        put_part(out, page, fc_span(at + 1, (size_t)(end - at) - 1));
+        expand_placeholder(out, page, fc_span(at + 1, (size_t)(end - at) - 1));
         rest = fc_span(end + 1, rest.len - (size_t)(end + 1 - rest.data));
     }
     fc_buf_append(out, rest.data, rest.len);
@@ -219,20 +221,21 @@ void fc_page_reply(struct fc_html_page *page, unsigned status)
 {
     struct fc_http_call *call = page->call;
     struct fc_buf body = {0};
-    char tag[33];
+    char etag[33];
     put_document(&body, page);
     bool failed = page->title.failed || page->about.failed || page->path.failed ||
                   page->feed.failed || page->head.failed || page->main.failed;
     body.failed = body.failed || failed;
     fc_page_finish(page);
+
     fc_http_set(call, "Content-Security-Policy", policy);
     fc_http_set(call, "Referrer-Policy", "no-referrer");
     fc_http_set(call, "Cross-Origin-Opener-Policy", "same-origin");
     fc_http_set(call, "Cache-Control", "no-cache");
     fc_http_set(call, "Vary", "Accept-Language");
-    fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(&body)).b, 16, tag);
+    fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(&body)).b, 16, etag);
     if (status == 200)
-        fc_http_etag(call, tag);
+        fc_http_etag(call, etag);
     fc_http_reply(call, status, "text/html; charset=utf-8", &body);
 }
 
@@ -241,7 +244,7 @@ void fc_page_reply(struct fc_html_page *page, unsigned status)
 void fc_page_logo(struct fc_http_call *call)
 {
     const struct fc_logo *logo = fc_site_logo(call);
-    char tag[33];
+    char etag[33];
     if (!logo->media_type) {
         fc_http_fail(call, 404, "MISSING", "This node has no logo.");
         return;
@@ -250,7 +253,7 @@ void fc_page_logo(struct fc_http_call *call)
     fc_http_set(call, "Content-Security-Policy",
                 "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox");
     fc_http_set(call, "Cache-Control", "max-age=600");
-    fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(&logo->bytes)).b, 16, tag);
-    fc_http_etag(call, tag);
+    fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(&logo->bytes)).b, 16, etag);
+    fc_http_etag(call, etag);
     fc_http_reply_static(call, 200, logo->media_type, fc_buf_span(&logo->bytes));
 }

@@ -1,5 +1,6 @@
-/* Server-rendered page: text and links that work without JavaScript, and the metadata for search
- * engines and link previews. */
+/* The frame of a server-rendered page: text and links that work without JavaScript, and the
+ * metadata for search engines and link previews. A handler calls fc_page_begin, fills in the page's
+ * buffers, and ends with fc_page_reply. */
 #ifndef FC_NODE_HTTP_HTML_LAYOUT_H
 #define FC_NODE_HTTP_HTML_LAYOUT_H
 
@@ -8,19 +9,19 @@
 
 struct fc_html_page {
     struct fc_http_call *call;
-    char languages[FC_LANGUAGE_LIST_BYTES]; /* all of the reader's, for the texts of entries */
-    const struct fc_words *words;           /* the first of them that the page is translated into */
+    char languages[FC_LANGUAGE_LIST_BYTES]; /* the reader's; selects among an entry's texts */
+    const struct fc_words *words;           /* messages in the first supported one of those */
     const char *root;                       /* prefix of internal links (fc_http_root) */
     const char *catalogue;                  /* prefix of canonical links */
-    char base[FC_HTTP_BASE_BYTES];
-    struct fc_buf title, about; /* plain text; about: a sentence or two */
-    struct fc_buf path;         /* canonical, with the query: "/search?q=a" */
-    struct fc_buf feed;         /* the search query ("q=a"), if `has_feed` */
-    struct fc_buf head, main;   /* markup */
+    char base[FC_HTTP_BASE_BYTES];          /* storage for `catalogue` */
+    struct fc_buf title, about;             /* plain text; the second is a sentence or two */
+    struct fc_buf path;                     /* canonical, with the query: "/search?q=a" */
+    struct fc_buf feed;                     /* the search query ("q=a"), if `has_feed` */
+    struct fc_buf head, main;               /* markup */
     bool has_feed;
     bool has_results; /* an element with the id "results", for the skip link */
     bool unlisted;    /* search engines skip it but follow its links */
-    bool restricted;  /* shows a restricted offer: the head reveals nothing of the page */
+    bool restricted;  /* shows a restricted offer, so <head> must reveal nothing */
     bool own_words;   /* the text is our own and exists in all languages */
 };
 /* The canonical base URL of entries: http.catalogue_url, else this server's. Returns `base`, or a
@@ -29,7 +30,8 @@ const char *fc_page_catalogue(const struct fc_http_call *call, char base[FC_HTTP
 void fc_page_begin(struct fc_http_call *call, struct fc_html_page *page);
 /* Sends the response and frees the page. */
 void fc_page_reply(struct fc_html_page *page, unsigned status);
-/* Starts a view whose title and lead text are message keys. */
+/* Sets the path, heading and lead paragraph of a page whose text is our own. `title` and `lead` are
+ * message keys. */
 void fc_page_view(struct fc_html_page *page, const char *path, const char *title, const char *lead);
 void fc_page_finish(struct fc_html_page *page); /* frees without responding */
 

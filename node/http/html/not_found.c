@@ -3,7 +3,9 @@
 
 #include "node/http/html/pages.h"
 
-static void say(struct fc_http_call *call, unsigned status, const char *title, const char *text)
+/* `title` and `text` are message keys. */
+static void reply_error_page(struct fc_http_call *call, unsigned status, const char *title,
+                             const char *text)
 {
     struct fc_html_page page;
     fc_page_begin(call, &page);
@@ -18,11 +20,11 @@ static void say(struct fc_http_call *call, unsigned status, const char *title, c
 
 void fc_page_nowhere(struct fc_http_call *call)
 {
-    say(call, 404, "fault.404.title", "fault.404.text");
+    reply_error_page(call, 404, "fault.404.title", "fault.404.text");
 }
 
 void fc_page_later(struct fc_http_call *call)
 {
     fc_http_set(call, "Retry-After", "30");
-    say(call, 503, "fault.INDEX.title", "fault.INDEX.text");
+    reply_error_page(call, 503, "fault.INDEX.title", "fault.INDEX.text");
 }

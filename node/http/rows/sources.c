@@ -5,15 +5,16 @@
 const struct fc_row_reader *fc_request_reader(struct fc_http_call *call,
                                               struct fc_request_reader *out)
 {
-    struct fc_span asked = {0};
-    (void)fc_http_query(call, "lang", &asked);
-    fc_languages_read(asked, fc_http_header(call, "Accept-Language"), out->languages);
+    struct fc_span requested = {0};
+    (void)fc_http_query(call, "lang", &requested);
+    fc_languages_read(requested, fc_http_header(call, "Accept-Language"), out->languages);
     out->reader = (struct fc_row_reader){fc_words_choose(out->languages), out->languages,
                                          fc_http_now_ms(call)};
     return &out->reader;
 }
 
-/* Most datasets have none of these, and need not be read. */
+/* Whether the hit has any fact that a card shows. Most datasets have none, so their documents need
+ * not be read. */
 static bool has_card_rows(const struct fc_query_hit *hit)
 {
     if (fc_span_eq(hit->kind, fc_span_str("service")) || hit->attestations.len > 0)
@@ -30,13 +31,13 @@ static bool has_card_rows(const struct fc_query_hit *hit)
 enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc_query_hit *hit,
                              const struct fc_row_reader *reader, struct fc_hit_rows *out)
 {
-    struct fc_replica *from = hit->view > 0 ? readable->views[hit->view - 1] : readable->replica;
+    struct fc_replica *replica = hit->view > 0 ? readable->views[hit->view - 1] : readable->replica;
     *out = (struct fc_hit_rows){0};
     if (!has_card_rows(hit))
         return FC_OK;
-    enum fc_err err = fc_replica_content(from, &hit->participant, &hit->key_hash, &out->content);
+    enum fc_err err = fc_replica_content(replica, &hit->participant, &hit->key_hash, &out->content);
     if (err == FC_OK)
-        err = fc_offer_extras_get(from, &hit->participant, &hit->key_hash, &out->extras);
+        err = fc_offer_extras_get(replica, &hit->participant, &hit->key_hash, &out->extras);
     const struct fc_document_extras extras = fc_offer_extras_view(&out->extras);
     if (err == FC_OK)
         err = fc_document_index_cached(NULL, fc_buf_span(&out->content), &extras, &out->document,

@@ -1,4 +1,5 @@
-/* The rows of what a request is about: a search's hit, a participant, or an entry's files. */
+/* Loads the fact rows that an HTTP response needs: those of a search hit, a participant, or an
+ * entry and its files. */
 #ifndef FC_NODE_HTTP_ROWS_SOURCES_H
 #define FC_NODE_HTTP_ROWS_SOURCES_H
 
@@ -13,18 +14,20 @@ struct fc_request_reader {
     struct fc_row_reader reader; /* points into this struct */
     char languages[FC_LANGUAGE_LIST_BYTES];
 };
-/* The reader by the request's "lang" and Accept-Language. */
+/* Sets up a row reader in `out` from the request's "lang" parameter and Accept-Language, and
+ * returns it. */
 const struct fc_row_reader *fc_request_reader(struct fc_http_call *call,
                                               struct fc_request_reader *out);
 
+/* The rows of a search hit, and the data that they borrow from. */
 struct fc_hit_rows {
     struct fc_fact_rows rows;
     struct fc_document document;
     struct fc_buf content;
     struct fc_offer_extras extras;
 };
-/* The rows of a hit's card. There are none if it states none of their facts, or if its document is
- * gone. FC_E_NOMEM; finish them in any case. */
+/* Builds the rows for a hit's card. There are none if the entry states none of the card's facts, or
+ * if its document is gone. Fails only with FC_E_NOMEM; call fc_hit_rows_finish even then. */
 FC_MUST_USE enum fc_err fc_hit_rows_read(const struct fc_readable *readable,
                                          const struct fc_query_hit *hit,
                                          const struct fc_row_reader *reader,
@@ -36,15 +39,15 @@ struct fc_holder_rows {
     struct fc_attestations attestations;
     struct fc_arena arena;
 };
-/* What registers attest about a participant itself and, unless `reader` is NULL, its rows. Finish
- * them in any case. */
+/* Reads what registers attest about a participant itself and, unless `reader` is NULL, builds the
+ * rows for it. Call fc_holder_rows_finish even on failure. */
 FC_MUST_USE enum fc_err fc_holder_rows_read(struct fc_replica *replica,
                                             const struct fc_hash *participant,
                                             const struct fc_row_reader *reader,
                                             struct fc_holder_rows *out);
 void fc_holder_rows_finish(struct fc_holder_rows *rows);
 
-/* Makes the JSON of each of the files have its rows. `reader` is borrowed. */
+/* Sets up `files` so that each file's JSON includes its rows. `reader` is borrowed. */
 void fc_files_with_rows(struct fc_files *files, const struct fc_row_reader *reader);
 /* Writes "about" and "description" as fc_show_description_json does and, unless `reader` is NULL,
  * the entry's rows. `document` may be NULL, and so may the `participant` that has the entry. */

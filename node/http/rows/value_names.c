@@ -8,6 +8,7 @@
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
+/* Returns a URL's fragment or last path segment, and any other text unchanged. */
 static const char *last_segment(const char *text)
 {
     const char *last = fc_files_is_link(text) ? strrchr(text, '/') : NULL;
@@ -17,9 +18,9 @@ static const char *last_segment(const char *text)
     return last ? last + 1 : text;
 }
 
-/* The translation of a code, or of an IRI's last segment; NULL: there is none. */
-static const char *message_of(const struct fc_words *words, const char *prefix,
-                              const struct fc_desc_value *value, const char *name)
+/* Returns the translation of a code or of an IRI's last segment, or NULL if there is none. */
+static const char *translate_code(const struct fc_words *words, const char *prefix,
+                                  const struct fc_desc_value *value, const char *name)
 {
     char key[64];
     const char *code = value->iri ? value->iri : name;
@@ -29,7 +30,8 @@ static const char *message_of(const struct fc_words *words, const char *prefix,
     return fc_word(words, key);
 }
 
-static bool is_code(struct fc_span text)
+/* Whether the text is an identifier such as "DE212", "DEU" or "OP_DATPRO", and not a name. */
+static bool looks_like_code(struct fc_span text)
 {
     size_t capitals = 0, digits = 0, underscores = 0;
     for (size_t i = 0; i < text.len; i++) {
@@ -48,33 +50,38 @@ struct fc_span fc_place_name(const struct fc_words *words, struct fc_span place)
     snprintf(key, sizeof key, "place.%.*s", (int)place.len, (const char *)place.data);
     const char *continent = fc_word(words, key);
     struct fc_span name = continent ? fc_span_str(continent) : fc_name_of_country(words, place);
-    return is_code(name) ? fc_span_str("") : name;
+    return looks_like_code(name) ? fc_span_str("") : name;
 }
 
-/* Registers of places often end an IRI with the name: ".../Provincia/Alicante". */
-static struct fc_span place_of(const struct fc_words *words, const struct fc_desc_value *place,
-                               const char *name)
+/* Prefers a label that is a country code. Failing a label, registers of places often end an IRI
+ * with the name: ".../Provincia/Alicante". */
+static struct fc_span place_name(const struct fc_words *words, const struct fc_desc_value *place,
+                                 const char *name)
 {
-    const char *first = place->labels.count > 0 ? place->labels.items[0].text : NULL;
-    if (first && strlen(first) == 2 && fc_ascii_upper(first[0]) && fc_ascii_upper(first[1]))
-        name = first;
+    const char *first_label = place->labels.count > 0 ? place->labels.items[0].text : NULL;
+    if (first_label && strlen(first_label) == 2 && fc_ascii_upper(first_label[0]) &&
+        fc_ascii_upper(first_label[1]))
+        name = first_label;
     else if (fc_files_is_link(name))
         name = islower((unsigned char)*last_segment(name)) ? "" : last_segment(name);
     return fc_place_name(words, fc_span_str(name));
 }
 
-static const char *theme_of(const struct fc_words *words, const struct fc_desc_value *theme,
-                            const char *name)
+static const char *theme_name(const struct fc_words *words, const struct fc_desc_value *theme,
+                              const char *name)
 {
     char key[16];
-    const char *message = message_of(words, "theme", theme, name),
+    const char *message = translate_code(words, "theme", theme, name),
                *code = fc_desc_data_theme(theme);
-    bool foreign = theme->iri && strlen(last_segment(theme->iri)) == 2 &&
-                   !strstr(theme->iri, "inspire"); /* only INSPIRE's "ad" means addresses */
-    if (!code && message && !foreign)
+    /* Two-letter codes are translated as INSPIRE themes, but only there does "ad" mean
+     * addresses. */
+    bool is_other_vocabulary =
+        theme->iri && strlen(last_segment(theme->iri)) == 2 && !strstr(theme->iri, "inspire");
+    if (!code && message && !is_other_vocabulary)
         return message;
     if (!code)
         return fc_iri_ok(name) ? "" : name;
+    /* An EU data theme has a code of four letters. */
     snprintf(key, sizeof key, "theme.%c%c%c%c", toupper(code[0]), toupper(code[1]),
              toupper(code[2]), toupper(code[3]));
     return fc_word(words, key);
@@ -88,18 +95,19 @@ struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *lan
     const char *name = fc_desc_value_name(value, reader->languages, language);
     if (!name)
         return fc_span_str("");
-    const char *message = prefix ? message_of(words, prefix, value, name) : NULL;
+    const char *message = prefix ? translate_code(words, prefix, value, name) : NULL;
     if (form == FC_VALUE_PLACE)
-        return place_of(words, value, name);
+        return place_name(words, value, name);
     if (form == FC_VALUE_LINK)
         return fc_span_str(message && value->code ? message : name);
     if (form == FC_VALUE_LANGUAGE && value->code) {
-        const struct fc_span known = fc_name_of_language(words, fc_span_str(value->code->code));
-        if (known.len > 3) /* not just the code again */
-            return known;
+        const struct fc_span language_name =
+            fc_name_of_language(words, fc_span_str(value->code->code));
+        if (language_name.len > 3) /* not just the code again */
+            return language_name;
     }
     if (form == FC_VALUE_THEME)
-        message = theme_of(words, value, name);
+        message = theme_name(words, value, name);
     if (message)
         return fc_span_str(message);
     return fc_span_str(form == FC_VALUE_FORMAT || !fc_files_is_link(name) ? last_segment(name)

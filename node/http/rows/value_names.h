@@ -1,4 +1,4 @@
-/* What to call a description's coded values in the reader's language. */
+/* Display names for a description's coded values, in the reader's language. */
 #ifndef FC_NODE_HTTP_ROWS_VALUE_NAMES_H
 #define FC_NODE_HTTP_ROWS_VALUE_NAMES_H
 
@@ -12,13 +12,14 @@ enum fc_value_form {
     FC_VALUE_LANGUAGE, /* a language's name */
     FC_VALUE_THEME,    /* its translation, else its label */
 };
-/* Empty if it has no name that says anything. `prefix`, if not NULL, is that of the messages that
- * translate the codes: "frequency". `language` is the document's own. */
+/* Returns the value's display name, which is empty if there is no meaningful one. It is static or
+ * borrowed from `value`. If `prefix` is not NULL, the messages "<prefix>.<code>" translate the
+ * codes. `language` is the document's own. */
 struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *language,
                              const struct fc_desc_value *value, enum fc_value_form form,
                              const char *prefix);
-/* What to call a place, given its label or its value in the filter. Empty for a code that has no
- * name, such as "DE212" or "sws.geonames.org/2510769". */
+/* Returns the display name of a place, given its label or its value in the search filter. It is
+ * empty for a code that has no name, such as "DE212" or "sws.geonames.org/2510769". */
 struct fc_span fc_place_name(const struct fc_words *words, struct fc_span place);
 
 #endif
