@@ -137,9 +137,9 @@ static struct fc_desc_text best_text(const struct entry_page *view, struct fc_de
     const char *document_language = view->document.about.language;
     const struct fc_desc_text *text =
         fc_desc_text_for(texts, view->page.languages, document_language);
-    return text ? (struct fc_desc_text){text->text,
-                                        text->language ? text->language : document_language}
-                : (struct fc_desc_text){0};
+    if (!text)
+        return (struct fc_desc_text){0};
+    return (struct fc_desc_text){text->text, text->language ? text->language : document_language};
 }
 
 static struct fc_row_reader reader_of(const struct fc_html_page *page)
@@ -161,8 +161,8 @@ static void put_warnings(struct entry_page *view, bool hidden)
         fc_signature_check_held(replica, fc_buf_span(&view->content), &setup, &credential) == FC_OK)
         warnings |= fc_warnings_of_credential(&credential);
     fc_page_warnings(&view->page, warnings, &view->member);
-    view->page.unlisted |=
-        hidden || entry->state != FC_CONTENT_PRESENT || entry->status != FC_STATUS_ACTIVE;
+    if (hidden || entry->state != FC_CONTENT_PRESENT || entry->status != FC_STATUS_ACTIVE)
+        view->page.unlisted = true;
 }
 
 enum { FILES_PER_PAGE = 100, ABSTRACT_BYTES = 300 };
@@ -189,7 +189,8 @@ static void put_file_details(const struct file_list *list, const struct fc_desc_
     const struct fc_value_writer *writer = &list->writer;
     const struct fc_row_reader reader = reader_of(list->page);
     struct fc_fact_rows rows;
-    writer->out->failed |= fc_fact_rows_of_file(file, writer->language, &reader, &rows) != FC_OK;
+    if (fc_fact_rows_of_file(file, writer->language, &reader, &rows) != FC_OK)
+        writer->out->failed = true;
     fc_markup(writer->out, writer->words, "<p class=\"file-facts\">");
     fc_page_file_rows(list->page, &rows, writer->out);
     fc_fact_rows_finish(&rows);
@@ -213,9 +214,14 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
         fc_desc_text_for(file->descriptions, writer->reader, writer->language);
     bool is_download, truncated;
     const char *url = fc_files_url(file, &is_download);
-    struct fc_span name = title ? fc_span_str(title->text)
-                          : url ? file_name(url)
-                                : fc_span_str(fc_word(writer->words, "files.file"));
+    struct fc_span name;
+    if (title)
+        name = fc_span_str(title->text);
+    else if (url)
+        name = file_name(url);
+    else
+        name = fc_span_str(fc_word(writer->words, "files.file"));
+
     fc_markup(writer->out, NULL, "<li><div><h3");
     fc_markup_language(writer->out, title ? title->language : NULL);
     fc_markup(writer->out, NULL, "><bdi>%.*s</bdi></h3>", TEXT(name));
@@ -323,8 +329,9 @@ static void put_body(struct entry_page *view, struct fc_desc_text abstract, stru
     bool is_dataset = description->kind && strcmp(description->kind, "dataset") == 0;
     const struct fc_row_reader reader = reader_of(page);
     struct fc_fact_rows rows;
-    page->main.failed |=
-        fc_fact_rows_in_feed(description, &view->participant, &reader, &rows) != FC_OK;
+    if (fc_fact_rows_in_feed(description, &view->participant, &reader, &rows) != FC_OK)
+        page->main.failed = true;
+
     fc_markup(&page->main, NULL, "<div class=\"split\"><div class=\"stack loose\">\n");
     if (abstract.text)
         put_paragraphs(&page->main, abstract.text, abstract.language);
@@ -402,7 +409,7 @@ static void put_entry(struct entry_page *view, bool hidden)
         fc_schema_org_put(&schema, &page->head);
         fc_markup(&page->main, page->words,
                   "<p><a href=\"%s/v1/participants/%s/entries/%s\">{document.title}</a></p>\n",
-                  page->root, participant_hex, path + strlen(path) - 64);
+                  page->root, participant_hex, fc_hex_of(&view->key_hash));
     }
     fc_markup(&page->main, NULL, "</article>\n");
 }

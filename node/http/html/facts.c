@@ -189,7 +189,9 @@ static void put_provider_rows(struct definition_list *list,
     const struct fc_desc_agent *provider = &description->provider;
     const struct fc_desc_text *original_name =
         fc_desc_text_for(provider->names, NULL, description->language);
-    const char *id = provider->iri || !original_name ? provider->iri : original_name->text;
+    const char *id = provider->iri;
+    if (!id && original_name)
+        id = original_name->text;
     const char *country = description->country ? description->country : provider->country;
     if (original_name)
         name = fc_title_provider(
@@ -260,8 +262,13 @@ void fc_page_negotiation(struct fc_html_page *page, const struct fc_description 
 /* Appends `text`, with the participant's name in place of each "{name}". */
 static void put_explanation(struct fc_html_page *page, const char *text, struct fc_span member)
 {
-    for (const char *gap; (gap = strstr(text, "{name}")); text = gap + strlen("{name}"))
-        fc_markup(&page->main, NULL, "%.*s<bdi>%.*s</bdi>", (int)(gap - text), text, TEXT(member));
+    const char *placeholder = strstr(text, "{name}");
+    while (placeholder) {
+        fc_markup(&page->main, NULL, "%.*s<bdi>%.*s</bdi>", (int)(placeholder - text), text,
+                  TEXT(member));
+        text = placeholder + strlen("{name}");
+        placeholder = strstr(text, "{name}");
+    }
     fc_markup(&page->main, NULL, "%s", text);
 }
 
@@ -270,7 +277,7 @@ void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct
     for (unsigned i = 0; i < FC_WARNINGS; i++) {
         const struct fc_warning_definition *warning = &fc_warnings[i];
         char key[48];
-        if (!(warnings >> i & 1))
+        if (!(warnings & (1U << i)))
             continue;
         (void)snprintf(key, sizeof key, "state.%s", warning->name);
         fc_markup(&page->main, NULL, "<p><span class=\"badge %s\">%s</span>",

@@ -59,9 +59,8 @@ void fc_page_finish(struct fc_html_page *page)
 static void put_languages(struct fc_buf *out, const struct fc_html_page *page)
 {
     const char *separator = memchr(page->path.data, '?', page->path.len) ? "&" : "?";
-    const struct fc_words *words;
-    for (size_t i = 0; (words = fc_words_at(i)); i++) {
-        const char *language = fc_words_language(words);
+    for (size_t i = 0; fc_words_at(i); i++) {
+        const char *language = fc_words_language(fc_words_at(i));
         fc_markup(out, NULL,
                   "<link rel=\"alternate\" hreflang=\"%s\" href=\"%s%.*s%slang=%s\" data-here>\n",
                   language, page->catalogue, TEXT(page->path), separator, language);
@@ -92,7 +91,9 @@ static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
         const char *type, *path;
     } feeds[] = {{"application/atom+xml", "/v1/search.atom"},
                  {"application/feed+json", "/v1/search.json-feed"}};
-    for (size_t i = 0; page->has_feed && i < 2; i++) {
+    if (!page->has_feed)
+        return;
+    for (size_t i = 0; i < sizeof feeds / sizeof feeds[0]; i++) {
         fc_markup(out, NULL,
                   "<link rel=\"alternate\" type=\"%s\" title=\"%.*s\" href=\"%s%s%s%.*s\" "
                   "data-here>\n",
@@ -207,12 +208,17 @@ static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *pa
 static void put_document(struct fc_buf *out, const struct fc_html_page *page)
 {
     struct fc_span rest = fc_page_document();
-    const uint8_t *at, *end;
-    while ((at = memchr(rest.data, '{', rest.len)) &&
-           (end = memchr(at, '}', rest.len - (size_t)(at - rest.data)))) {
-        fc_buf_append(out, rest.data, (size_t)(at - rest.data));
-        expand_placeholder(out, page, fc_span(at + 1, (size_t)(end - at) - 1));
-        rest = fc_span(end + 1, rest.len - (size_t)(end + 1 - rest.data));
+    for (;;) {
+        const uint8_t *open = memchr(rest.data, '{', rest.len);
+        if (!open)
+            break;
+        const size_t literal_len = (size_t)(open - rest.data);
+        const uint8_t *close = memchr(open, '}', rest.len - literal_len);
+        if (!close)
+            break;
+        fc_buf_append(out, rest.data, literal_len);
+        expand_placeholder(out, page, fc_span(open + 1, (size_t)(close - open) - 1));
+        rest = fc_span(close + 1, rest.len - (size_t)(close + 1 - rest.data));
     }
     fc_buf_append(out, rest.data, rest.len);
 }

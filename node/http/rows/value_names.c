@@ -33,15 +33,22 @@ static const char *translate_code(const struct fc_words *words, const char *pref
 /* Whether the text is an identifier such as "DE212", "DEU" or "OP_DATPRO", and not a name. */
 static bool looks_like_code(struct fc_span text)
 {
-    size_t capitals = 0, digits = 0, underscores = 0;
+    size_t capitals = 0, underscores = 0;
+    bool has_digit_or_colon = false;
     for (size_t i = 0; i < text.len; i++) {
         if (text.data[i] == ' ')
             return false;
-        capitals += fc_ascii_upper(text.data[i]);
-        digits += fc_ascii_digit((char)text.data[i]) || text.data[i] == ':';
-        underscores += text.data[i] == '_';
+        if (fc_ascii_upper(text.data[i]))
+            capitals++;
+        else if (text.data[i] == '_')
+            underscores++;
+        else if (fc_ascii_digit((char)text.data[i]) || text.data[i] == ':')
+            has_digit_or_colon = true;
     }
-    return digits > 0 || (capitals + underscores == text.len && (text.len <= 3 || underscores > 0));
+    if (has_digit_or_colon)
+        return true;
+    const bool is_upper_case = capitals + underscores == text.len;
+    return is_upper_case && (text.len <= 3 || underscores > 0);
 }
 
 struct fc_span fc_place_name(const struct fc_words *words, struct fc_span place)
@@ -110,6 +117,7 @@ struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *lan
         message = theme_name(words, value, name);
     if (message)
         return fc_span_str(message);
-    return fc_span_str(form == FC_VALUE_FORMAT || !fc_files_is_link(name) ? last_segment(name)
-                                                                          : "");
+    if (form != FC_VALUE_FORMAT && fc_files_is_link(name))
+        return fc_span_str("");
+    return fc_span_str(last_segment(name));
 }
