@@ -6,12 +6,13 @@
 
 enum { KEYWORD_BYTES = 48 };
 enum detail { AUDITOR, FROM, UNTIL, LINK, DETAILS };
+/* The words that introduce each detail, as named in service_words.txt. A link has none. */
 static const char *const keywords[LINK] = {"auditor", "from", "until"};
 
 struct certificate {
-    const char *values[DETAILS]; /* NULL: not given */
-    const char *unclear;         /* the first part that is none of them, or repeats one */
-    bool has_date;               /* without a keyword */
+    const char *values[DETAILS]; /* NULL if not given */
+    const char *unclear; /* the first part that is unrecognised or repeats a detail, or NULL */
+    bool has_bare_date;  /* `unclear` is a date without a keyword */
 };
 
 static const struct fc_code *scheme_of(struct fc_span text)
@@ -19,7 +20,8 @@ static const struct fc_code *scheme_of(struct fc_span text)
     return fc_code_find(FC_CODES_SCHEME, text);
 }
 
-/* What follows the longest keyword that the text starts with; NULL. */
+/* Finds the longest keyword, in any language, that `text` starts with. Sets `*detail` and returns
+ * the value after it, or returns NULL if there is none. */
 static const char *after_keyword(const char *text, enum detail *detail)
 {
     const char *rest = NULL;
@@ -41,14 +43,15 @@ static bool is_date(const char *text)
     return fc_local_date(text, false, "", date) || fc_local_date(text, true, "", date);
 }
 
-static void set(struct certificate *certificate, enum detail detail, const char *value)
+static void set_detail(struct certificate *certificate, enum detail detail, const char *value)
 {
     if (certificate->values[detail] && !certificate->unclear)
         certificate->unclear = value;
     certificate->values[detail] = value;
 }
 
-/* "2026-01-31 – 2029-01-30" or "31.01.2026 bis 30.01.2029". */
+/* Reads a period such as "2026-01-31 – 2029-01-30" or "31.01.2026 bis 30.01.2029", by trying each
+ * position as the split. Returns whether the text is one. */
 static bool read_period(struct fc_sheet_model *model, const char *text,
                         struct certificate *certificate)
 {
@@ -65,8 +68,8 @@ static bool read_period(struct fc_sheet_model *model, const char *text,
             continue;
         const char *start = fc_sheet_copy(model, fc_ascii_trim(fc_span(text, len)));
         if (is_date(start)) {
-            set(certificate, FROM, start);
-            set(certificate, UNTIL, end);
+            set_detail(certificate, FROM, start);
+            set_detail(certificate, UNTIL, end);
             return true;
         }
     }
@@ -79,21 +82,22 @@ static void read_detail(struct fc_sheet_model *model, const char *text,
     enum detail detail = FROM;
     const char *value = after_keyword(text, &detail);
     if (detail != AUDITOR && value && !strpbrk(value, "0123456789"))
-        value = NULL; /* "to be confirmed" */
+        value = NULL; /* not a date, as in "to be confirmed" */
     const char *url = strchr(text, ' ') ? NULL : fc_sheet_url(model, text);
     if (detail == FROM && read_period(model, value ? value : text, certificate))
         return;
     if (value) {
-        set(certificate, detail, value);
+        set_detail(certificate, detail, value);
     } else if (url) {
-        set(certificate, LINK, url);
+        set_detail(certificate, LINK, url);
     } else if (!certificate->unclear) {
         certificate->unclear = text;
-        certificate->has_date = is_date(text);
+        certificate->has_bare_date = is_date(text);
     }
 }
 
-/* The comma of "Acme, Inc." and of "March 31, 2027" separates nothing, nor does one in a URL. */
+/* Returns the length of the first detail, which ends at a line break, a semicolon or a comma. The
+ * commas in "Acme, Inc.", in "March 31, 2027" and in URLs do not count. */
 static size_t detail_length(struct fc_span text)
 {
     for (size_t at = 0; at + 1 < text.len; at++) {
@@ -128,9 +132,11 @@ static bool has_details(const struct certificate *certificate)
     for (size_t i = 0; i < DETAILS; i++)
         if (certificate->values[i])
             return true;
-    return certificate->has_date;
+    return certificate->has_bare_date;
 }
 
+/* Adds the dates of validity. Returns false after reporting that they are invalid or out of
+ * order. */
 static bool add_dates(const struct fc_sheet_item *item, const struct certificate *certificate,
                       struct fc_sheet_node *node)
 {
@@ -147,6 +153,7 @@ static bool add_dates(const struct fc_sheet_item *item, const struct certificate
         fc_sheet_add(&item->reading->model, node, predicates[i],
                      fc_sheet_literal(dates[i], fc_local_date_type(dates[i]), ""));
     }
+
     if (!dates[FROM] || !dates[UNTIL] ||
         strncmp(dates[FROM], dates[UNTIL], strlen(dates[UNTIL])) <= 0)
         return true;
@@ -173,12 +180,12 @@ static void add_auditor_and_link(struct fc_sheet_model *model,
 bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
     struct fc_sheet_model *model = &item->reading->model;
-    struct fc_span whole = fc_span_str(item->text), name = whole, inside;
+    struct fc_span text = fc_span_str(item->text), name = text, inside;
     struct certificate certificate = {0};
-    if (!scheme_of(whole) && fc_sheet_split_brackets(whole, &name, &inside))
+    if (!scheme_of(text) && fc_sheet_split_brackets(text, &name, &inside))
         certificate = read_details(model, inside);
     if (!has_details(&certificate) || name.len == 0) {
-        name = whole;
+        name = text;
         certificate = (struct certificate){0};
     } else if (certificate.unclear) {
         fc_sheet_report(item->reading, item->cell, "unclear_value", false,
@@ -186,6 +193,7 @@ bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_shee
                         certificate.unclear, EXAMPLE);
         return false;
     }
+
     const struct fc_code *scheme = scheme_of(name);
     struct fc_sheet_item named = *item;
     named.text = fc_sheet_copy(model, name);
@@ -195,9 +203,11 @@ bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_shee
                                 "each like " EXAMPLE);
     if (scheme && fc_span_is_made_of(name, "0123456789:-")) /* as in "ISO 27001, 27017" */
         named.text = scheme->name;
+    /* The cell's hyperlink belongs to the certificate if the cell lists no other. */
     if (!certificate.values[LINK] && item->cell->link[0] &&
         strcmp(item->text, item->cell->text) == 0)
         certificate.values[LINK] = fc_sheet_url(model, item->cell->link);
+
     struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Certification");
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", named.text);
     add_auditor_and_link(model, &certificate, node);

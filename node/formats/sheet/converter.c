@@ -3,51 +3,55 @@
 #include "node/formats/sheet/sheet.h"
 #include "store/rdf/parse/source_locations.h"
 
-struct converting {
+struct conversion {
     struct fc_catalogue *catalogue;
     struct fc_error *fault;
+    /* the latest problem, which becomes the error if the file is refused */
     struct fc_error last_error;
 };
 
 static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
-    struct converting *converting = ctx;
-    struct fc_catalogue *catalogue = converting->catalogue;
+    struct conversion *conversion = ctx;
+    struct fc_catalogue *catalogue = conversion->catalogue;
     if (offer->change == FC_SHEET_FAILED) {
         catalogue->unread_files++; /* so that its entry is not deleted */
         return FC_OK;
     }
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, offer->row);
     return fc_rdf_read(catalogue->rdf, FC_RDF_JSON_LD, offer->document, NULL, NULL,
-                       converting->fault);
+                       conversion->fault);
 }
 
 static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
-    struct converting *converting = ctx;
+    struct conversion *conversion = ctx;
     char place[FC_SHEET_PLACE_BYTES];
-    fc_error_clear(&converting->last_error);
-    fc_rdf_say(&converting->last_error, problem->row, 0, "%s", problem->message);
+    fc_error_clear(&conversion->last_error);
+    fc_rdf_say(&conversion->last_error, problem->row, 0, "%s", problem->message);
     if (fc_sheet_place(problem, place)[0] && !problem->note)
-        (void)fc_rdf_diagnostics_add(&converting->catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
+        (void)fc_rdf_diagnostics_add(&conversion->catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str(place), fc_span_str(problem->message));
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                            struct fc_error *fault)
 {
-    struct converting converting = {.catalogue = catalogue, .fault = fault};
+    struct conversion conversion = {.catalogue = catalogue, .fault = fault};
     const struct fc_sheet_sink sink = {
-        .ctx = &converting, .offer = add_offer, .problem = add_problem};
+        .ctx = &conversion, .offer = add_offer, .problem = add_problem};
+
+    /* Keys are derived from the file's URL, without its query and fragment. */
     const char *url = file->base ? file->base : "";
     const struct fc_hash origin = fc_hash("fedcat.sheet", fc_span(url, strcspn(url, "?#")));
     char base[FC_SHEET_BASE_BYTES];
     const struct fc_sheet_options options = {.base = fc_sheet_base(&origin, base),
                                              .audience_stated = catalogue->audience_stated};
+
     enum fc_err err = fc_sheet_read(file->bytes, &options, &sink);
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, 0);
     if (err != FC_OK && err != FC_E_NOMEM && !fault->text[0])
-        *fault = converting.last_error;
+        *fault = conversion.last_error;
     return err;
 }
 

@@ -1,5 +1,5 @@
-/* Sheets as catalogues, for sources and validation. `fedcat import` does not use this, because it
- * applies rows to the entries that exist. */
+/* Converts a spreadsheet into a catalogue, for harvested sources and for validation. `fedcat
+ * import` does not use this, because it applies rows to the existing entries. */
 #ifndef FC_NODE_FORMATS_SHEET_CONVERTER_H
 #define FC_NODE_FORMATS_SHEET_CONVERTER_H
 

@@ -1,4 +1,5 @@
-/* Reads the countries in a service's cells, and companies with theirs: "Acme Inc. (US)". */
+/* Parses the countries in a service's cells, and companies with their countries, such as "Acme Inc.
+ * (US)". */
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
 
@@ -10,8 +11,10 @@ bool fc_sheet_parse_country(const struct fc_sheet_item *item, struct fc_sheet_st
     if (!code)
         fc_sheet_report_unclear(item, "is not a country",
                                 "write a country's name or two-letter code, EU or EEA");
-    /* As a country code, "Europe" would be read as the Union. A legal document that is only a text
-     * would be ignored, though, and its law must count as unknown. */
+
+    /* Unrecognised text stays a literal, because in a country property "Europe" would be read as
+     * the European Union. The governing law is an exception: a legal document that is only a
+     * literal would be ignored, but its law must count as unknown. */
     *value = fc_sheet_literal(item->text, "", "");
     if (!code && item->field != FC_COL_LAW)
         return true;
@@ -20,7 +23,7 @@ bool fc_sheet_parse_country(const struct fc_sheet_item *item, struct fc_sheet_st
     return true;
 }
 
-/* Whether a name has a comma that does not lead to a legal form, as in "Acme, Globex". */
+/* Whether a name has a comma that is not followed by a legal form, as in "Acme, Globex". */
 static bool may_be_several(struct fc_span name)
 {
     (void)fc_span_take(&name, ',');
@@ -54,10 +57,11 @@ bool fc_sheet_parse_company(const struct fc_sheet_item *item, struct fc_sheet_st
                         "\"%.80s\" is read as one company: if it is several, separate them with "
                         "semicolons and give each its country",
                         item->text);
+
     struct fc_sheet_node *node =
         fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range);
     fc_sheet_add_text(model, node, FC_SERVICE_GX "legalName", fc_sheet_copy(model, company.name));
-    if (fc_sheet_country(company.countries)) /* "Korea, Republic of" */
+    if (fc_sheet_country(company.countries)) /* one name with a comma: "Korea, Republic of" */
         add_country(item, node, fc_sheet_country(company.countries));
     else
         while (company.countries.len > 0)

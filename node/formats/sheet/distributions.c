@@ -3,13 +3,17 @@
 #include "node/formats/sheet/reading.h"
 #include "store/util/quick_hash.h"
 
-/* What identifies a file, from the surest on: all its cells, its download URL, its access URL. */
-enum { BY_ALL, BY_DOWNLOAD, BY_ACCESS, SIGNATURES };
+/* The fingerprints that identify a file, the most reliable first: a hash of all its cells, of its
+ * download URL, and of its access URL. */
+enum { BY_ALL, BY_DOWNLOAD, BY_ACCESS, FINGERPRINT_KINDS };
 
-struct file {                        /* an existing one, or a row that describes one */
-    uint64_t signatures[SIGNATURES]; /* 0: none */
+/* Either a distribution that the entry already has, or a row that describes one. */
+struct file {
+    uint64_t fingerprints[FINGERPRINT_KINDS]; /* 0 if absent */
+    /* for an existing file: the statement that links the offer to it */
     struct fc_sheet_statement *link;
-    const struct fc_sheet_row *row;
+    const struct fc_sheet_row *row; /* NULL for an existing file */
+    /* for a row: the distribution that it was matched to, or a new one */
     struct fc_sheet_node *node;
     bool matched, is_new;
 };
@@ -18,16 +22,18 @@ struct files {
     size_t old_count, row_count;
 };
 
-static void sign(struct file *file, const struct fc_sheet_slot *slot, size_t number,
-                 const char *text)
+/* Mixes a cell into the fingerprints, whose lowest bit is set so that they are never 0. A licence
+ * alone does not make a file. */
+static void add_to_fingerprints(struct file *file, const struct fc_sheet_slot *slot, size_t seed,
+                                const char *text)
 {
     bool is_licence = slot->field == FC_COL_LICENCE;
-    if (!text[0] || (is_licence && !file->signatures[BY_ALL]))
+    if (!text[0] || (is_licence && !file->fingerprints[BY_ALL]))
         return;
-    uint64_t hash = fc_quick_hash(number, fc_span_str(text)) | 1;
-    file->signatures[BY_ALL] = (file->signatures[BY_ALL] * 31 + hash) | 1;
+    uint64_t hash = fc_quick_hash(seed, fc_span_str(text)) | 1;
+    file->fingerprints[BY_ALL] = (file->fingerprints[BY_ALL] * 31 + hash) | 1;
     if (slot->field == FC_COL_DOWNLOAD_URL || slot->field == FC_COL_ACCESS_URL)
-        file->signatures[slot->field == FC_COL_ACCESS_URL ? BY_ACCESS : BY_DOWNLOAD] = hash;
+        file->fingerprints[slot->field == FC_COL_ACCESS_URL ? BY_ACCESS : BY_DOWNLOAD] = hash;
 }
 
 static const char *shown_licence(struct fc_sheet_model *model, const struct fc_sheet_node *node)
@@ -35,8 +41,8 @@ static const char *shown_licence(struct fc_sheet_model *model, const struct fc_s
     return fc_sheet_shown(model, node, FC_COL_LICENCE, "");
 }
 
-/* False if the columns show nothing of the file. */
-static bool sign_file(struct fc_sheet_reading *reading, struct file *file)
+/* Returns false if the sheet's columns show nothing of the file. */
+static bool compute_fingerprints(struct fc_sheet_reading *reading, struct file *file)
 {
     struct fc_sheet_model *model = &reading->model;
     int licence = fc_sheet_slot_of(reading, FC_COL_LICENCE);
@@ -45,22 +51,27 @@ static bool sign_file(struct fc_sheet_reading *reading, struct file *file)
         if (!fc_sheet_is_file_field(slot->field) || !reading->merged.present[i])
             continue;
         if (file->row)
-            sign(file, slot, i, file->row->cells[i] ? file->row->cells[i]->text : "");
+            add_to_fingerprints(file, slot, i,
+                                file->row->cells[i] ? file->row->cells[i]->text : "");
         else
-            sign(file, slot, i,
-                 fc_sheet_shown(model, file->node, slot->field,
-                                fc_sheet_slot_language(reading, file->node, slot, true)));
+            add_to_fingerprints(
+                file, slot, i,
+                fc_sheet_shown(model, file->node, slot->field,
+                               fc_sheet_slot_language(reading, file->node, slot, true)));
     }
+
     if (licence >= 0 && file->row && file->row->cells[licence]) {
-        sign(file, &reading->slots[licence], 0, file->row->cells[licence]->text);
+        add_to_fingerprints(file, &reading->slots[licence], 0, file->row->cells[licence]->text);
     } else if (licence >= 0 && !file->row) {
         const char *own = shown_licence(model, file->node);
-        sign(file, &reading->slots[licence], 0,
-             own[0] ? own : shown_licence(model, model->subject));
+        add_to_fingerprints(file, &reading->slots[licence], 0,
+                            own[0] ? own : shown_licence(model, model->subject));
     }
-    return file->signatures[BY_ALL] != 0;
+    return file->fingerprints[BY_ALL] != 0;
 }
 
+/* Lists the existing files and the rows, except those without a fingerprint. Returns false if
+ * memory ran out. */
 static bool list_files(struct fc_sheet_reading *reading, struct files *files)
 {
     struct fc_sheet_statement *first =
@@ -73,28 +84,29 @@ static bool list_files(struct fc_sheet_reading *reading, struct files *files)
     files->rows = fc_sheet_alloc(&reading->model, reading->row_count * sizeof *files->rows);
     if (!files->old || !files->rows)
         return false;
+
     for (struct fc_sheet_statement *each = first; each;
          each = fc_sheet_find_link(each->next, each->predicate)) {
         files->old[files->old_count] = (struct file){.link = each, .node = each->node};
-        files->old_count += sign_file(reading, &files->old[files->old_count]);
+        files->old_count += compute_fingerprints(reading, &files->old[files->old_count]);
     }
     for (size_t i = 0; i < reading->row_count; i++) {
         files->rows[files->row_count] = (struct file){.row = &reading->rows[i]};
-        files->row_count += sign_file(reading, &files->rows[files->row_count]);
+        files->row_count += compute_fingerprints(reading, &files->rows[files->row_count]);
     }
     return true;
 }
 
-/* With SIGNATURES, pairs the rest in order. Returns the number of pairs. */
-static size_t pair(const struct files *files, size_t signature)
+/* Pairs unmatched rows with unmatched existing files. Returns the number of new pairs. */
+static size_t match_files(const struct files *files, size_t kind)
 {
     size_t pairs = 0;
     for (struct file *row = files->rows; row < files->rows + files->row_count; row++) {
         for (size_t i = 0; i < files->old_count && !row->matched; i++) {
             struct file *old = &files->old[i];
-            if (old->matched || (signature < SIGNATURES &&
-                                 (!row->signatures[signature] ||
-                                  row->signatures[signature] != old->signatures[signature])))
+            if (old->matched ||
+                (kind < FINGERPRINT_KINDS &&
+                 (!row->fingerprints[kind] || row->fingerprints[kind] != old->fingerprints[kind])))
                 continue;
             row->node = old->node;
             row->matched = old->matched = true;
@@ -120,6 +132,7 @@ static void patch_file(struct fc_sheet_reading *reading, const struct file *file
 {
     struct fc_sheet_model *model = &reading->model;
     const char *access = fc_sheet_shown(model, file->node, FC_COL_ACCESS_URL, "");
+    /* An access URL that merely repeats the download URL follows changes to it. */
     bool mirrors = !fc_sheet_cells_of(reading, file->row, FC_COL_ACCESS_URL) &&
                    strcmp(access, fc_sheet_shown(model, file->node, FC_COL_DOWNLOAD_URL, "")) == 0;
     for (size_t i = 0; i < reading->slot_count; i++) {
@@ -131,6 +144,7 @@ static void patch_file(struct fc_sheet_reading *reading, const struct file *file
             slot->field == FC_COL_DOWNLOAD_URL)
             mirror_download_url(model, file->node);
     }
+
     if (!file->is_new || fc_sheet_cells_of(reading, file->row, FC_COL_ACCESS_URL) ||
         fc_sheet_cells_of(reading, file->row, FC_COL_DOWNLOAD_URL))
         return;
@@ -145,14 +159,14 @@ static bool has_licence(struct fc_sheet_model *model, const struct fc_sheet_node
     return shown_licence(model, node)[0] != '\0';
 }
 
-/* If the offer has a licence and all the rows that showed it still agree, they edit it there.
- * Returns whether they did. */
+/* Files without their own licence show the offer's. If all their rows still agree, this applies
+ * their value to the offer itself and returns true. */
 static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct files *files,
                                  int slot)
 {
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_cell *agreed = NULL;
-    bool any = false;
+    bool has_inheriting_row = false;
     if (!has_licence(model, model->subject))
         return false;
     for (const struct file *file = files->rows; file < files->rows + files->row_count; file++) {
@@ -162,34 +176,36 @@ static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct 
         if (agreed && cell && strcmp(agreed->text, cell->text) != 0)
             return false;
         agreed = agreed ? agreed : cell;
-        any = true;
+        has_inheriting_row = true;
     }
-    if (any)
+    if (has_inheriting_row)
         fc_sheet_patch(reading, model->subject, &reading->slots[slot], agreed);
-    return any;
+    return has_inheriting_row;
 }
 
-/* A licence belongs to a file, as DCAT-AP wants. In offers that a sheet created, a row without one
- * has that of the offer's first row that has one. */
+/* Applies the licence column. DCAT-AP puts the licence on each file. A row without one gets the
+ * first licence in the offer's rows, if its file is new or the offer was created by a sheet. */
 static void patch_licences(struct fc_sheet_reading *reading, const struct files *files, int slot)
 {
     struct fc_sheet_model *model = &reading->model;
-    struct fc_sheet_cell *all = reading->merged.cells[slot];
-    struct fc_sheet_cell first = all ? *all : (struct fc_sheet_cell){0};
+    struct fc_sheet_cell *licence_cells = reading->merged.cells[slot];
+    struct fc_sheet_cell first = licence_cells ? *licence_cells : (struct fc_sheet_cell){0};
     first.next = NULL;
     if (files->row_count == 0) {
-        if (files->old_count == 0 || all)
-            fc_sheet_patch(reading, model->subject, &reading->slots[slot], all);
+        if (files->old_count == 0 || licence_cells)
+            fc_sheet_patch(reading, model->subject, &reading->slots[slot], licence_cells);
         return;
     }
+
     bool shared = patch_shared_licence(reading, files, slot);
     const char *inherited = shown_licence(model, model->subject);
     for (const struct file *file = files->rows; file < files->rows + files->row_count; file++) {
         const struct fc_sheet_cell *cell = file->row->cells[slot];
-        bool own = has_licence(model, file->node);
-        if (!cell && all && (file->is_new || (own && model->origin == FC_ORIGIN_SHEET)))
+        bool has_own = has_licence(model, file->node);
+        if (!cell && licence_cells &&
+            (file->is_new || (has_own && model->origin == FC_ORIGIN_SHEET)))
             cell = &first;
-        if (own || file->is_new || (!shared && cell && strcmp(cell->text, inherited) != 0))
+        if (has_own || file->is_new || (!shared && cell && strcmp(cell->text, inherited) != 0))
             fc_sheet_patch(reading, file->node, &reading->slots[slot], cell);
     }
 }
@@ -198,10 +214,11 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
 {
     struct fc_sheet_model *model = &reading->model;
     size_t pairs = 0;
-    for (size_t signature = 0; signature < SIGNATURES; signature++)
-        pairs += pair(&files, signature);
+    for (size_t kind = 0; kind < FINGERPRINT_KINDS; kind++)
+        pairs += match_files(&files, kind);
     if (files.old_count == files.row_count && pairs < files.row_count)
-        pair(&files, SIGNATURES); /* their URLs were edited */
+        match_files(&files, FINGERPRINT_KINDS); /* their URLs were edited */
+
     const char *predicate = fc_sheet_predicate(model->subject, &fc_sheet_distribution);
     for (size_t i = 0; i < files.old_count; i++) {
         if (!files.old[i].matched) {
@@ -209,6 +226,7 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
             fc_sheet_note_change(reading, "files");
         }
     }
+
     for (struct file *file = files.rows; file < files.rows + files.row_count; file++) {
         file->is_new = !file->matched;
         if (file->is_new) {
@@ -217,6 +235,7 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
         }
         patch_file(reading, file);
     }
+
     int licence = fc_sheet_slot_of(reading, FC_COL_LICENCE);
     if (licence >= 0 && reading->merged.present[licence])
         patch_licences(reading, &files, licence);

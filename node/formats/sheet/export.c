@@ -1,5 +1,6 @@
-/* Writes entries as rows: the first has the offer and its first file, and each further file has a
- * row with the same ID and token. The template is an export of nothing. */
+/* Exports entries as rows. An entry's first row has the offer and its first file, and each further
+ * file has a row with the same ID and token. Cells are buffered until the end, because the columns
+ * depend on all entries. The template is an empty export. */
 #include <stdlib.h>
 #include <strings.h>
 
@@ -10,6 +11,7 @@
 #include "store/util/json/json.h"
 #include "store/util/list.h"
 
+/* Markers in the cell buffer, in place of a slot number. */
 enum { END_OF_ROW = 0xffff, END_OF_ENTRY = 0xfffe };
 
 struct fc_sheet_export {
@@ -17,13 +19,15 @@ struct fc_sheet_export {
     struct fc_sheet_locale locale;
     /* The first FC_COLS slots are the fields without a language. */
     struct fc_sheet_slot slots[FC_SHEET_SLOTS_MAX];
-    bool filled[FC_SHEET_SLOTS_MAX];
+    bool filled[FC_SHEET_SLOTS_MAX]; /* whether any entry has text in the slot */
     size_t slot_count;
-    struct fc_buf cells; /* each a slot's number and a string; an entry starts with its key */
-    size_t *entries;     /* their offsets */
+    /* The buffered cells, each a uint16_t slot number and a NUL-terminated string. An entry's first
+     * cell is its key. */
+    struct fc_buf cells;
+    size_t *entries; /* the offset of each entry in `cells` */
     size_t entry_count, entry_cap;
     bool has_service;
-    uint64_t version; /* the highest of the entries */
+    uint64_t version; /* the highest version of any entry */
     struct fc_buf token;
 };
 
@@ -53,7 +57,7 @@ void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_
     export->locale = locale;
 }
 
-static void put(struct fc_sheet_export *export, size_t slot, const char *text)
+static void buffer_cell(struct fc_sheet_export *export, size_t slot, const char *text)
 {
     const uint16_t number = (uint16_t)slot;
     if (slot < FC_SHEET_SLOTS_MAX && !text[0])
@@ -64,8 +68,9 @@ static void put(struct fc_sheet_export *export, size_t slot, const char *text)
     fc_buf_append(&export->cells, text, strlen(text) + 1);
 }
 
-/* Text in a language for which there is no room gets no column, and an import leaves it alone. */
-static void put_text(struct fc_sheet_export *export, const struct fc_sheet_text *cell)
+/* Buffers a cell in the slot for its field and language, adding the slot if necessary. If the slots
+ * are used up, the text gets no column, and an import leaves it alone. */
+static void buffer_rendered_cell(struct fc_sheet_export *export, const struct fc_sheet_text *cell)
 {
     struct fc_sheet_slot *slots = export->slots;
     size_t i = cell->field;
@@ -78,7 +83,8 @@ static void put_text(struct fc_sheet_export *export, const struct fc_sheet_text 
         slots[export->slot_count++].field = cell->field;
         memcpy(slots[i].language, cell->language, strlen(cell->language) + 1);
     }
-    put(export, i, fc_sheet_to_local(&export->model, &export->locale, cell->field, cell->text));
+    buffer_cell(export, i,
+                fc_sheet_to_local(&export->model, &export->locale, cell->field, cell->text));
 }
 
 enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_hash *participant,
@@ -91,43 +97,47 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
     if (model->err != FC_OK ||
         !fc_list_room(export->entries, export->entry_count, export->entry_cap))
         return FC_E_NOMEM;
+
     export->entries[export->entry_count++] = export->cells.len;
     const struct fc_sheet_text *texts = fc_sheet_show_entry(model);
     size_t row = 0;
     export->has_service |= fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
     export->version = version > export->version ? version : export->version;
+
     fc_buf_clear(&export->token);
     fc_sheet_token_begin(model, texts, participant, &export->token);
     fc_buf_append(&export->token, "", 1);
-    put(export, FC_COL_ID, key);
-    put(export, FC_COL_TOKEN, export->token.failed ? "" : (const char *)export->token.data);
+    buffer_cell(export, FC_COL_ID, key);
+    buffer_cell(export, FC_COL_TOKEN, export->token.failed ? "" : (const char *)export->token.data);
+
+    /* A dataset that is split into parts is exported without its files. */
     for (const struct fc_sheet_text *cell = texts; cell; cell = cell->next) {
         const bool is_of_file =
             fc_sheet_is_file_field(cell->field) || cell->field == FC_COL_LICENCE;
         if (model->has_parts && is_of_file)
             continue;
         if (cell->row > row && cell->text[0]) {
-            put(export, END_OF_ROW, "");
+            buffer_cell(export, END_OF_ROW, "");
             row = cell->row;
         }
-        put_text(export, cell);
+        buffer_rendered_cell(export, cell);
     }
     if (model->has_parts) {
         const char *licence = fc_sheet_shown(model, model->subject, FC_COL_LICENCE, "");
-        put_text(export, &(struct fc_sheet_text){NULL, FC_COL_LICENCE, "", licence, 0});
+        buffer_rendered_cell(export, &(struct fc_sheet_text){NULL, FC_COL_LICENCE, "", licence, 0});
     }
-    put(export, END_OF_ROW, "");
-    put(export, END_OF_ENTRY, "");
+    buffer_cell(export, END_OF_ROW, "");
+    buffer_cell(export, END_OF_ENTRY, "");
     return export->token.failed || export->cells.failed ? FC_E_NOMEM : model->err;
 }
 
-static int by_key(const void *a, const void *b, void *cells)
+static int compare_keys(const void *a, const void *b, void *cells)
 {
     const char *keys = (const char *)cells + sizeof(uint16_t);
     return strcmp(keys + *(const size_t *)a, keys + *(const size_t *)b);
 }
 
-static int by_field(const void *a, const void *b, void *slots)
+static int compare_slots(const void *a, const void *b, void *slots)
 {
     const struct fc_sheet_slot *left = (struct fc_sheet_slot *)slots + *(const uint16_t *)a;
     const struct fc_sheet_slot *right = (struct fc_sheet_slot *)slots + *(const uint16_t *)b;
@@ -135,12 +145,14 @@ static int by_field(const void *a, const void *b, void *slots)
                                        : strcasecmp(left->language, right->language);
 }
 
-/* All fields get a column; one without a language is left out if all its text has one. The
- * template has no column for tokens, and an export without services no empty ones for them. */
+/* Writes the slots that become columns to `order`, and returns their number. A slot with text
+ * always does. An empty one does too, except for the token, a field whose text all has a language,
+ * and the buyers' fields in an export that has entries but no services. */
 static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_SHEET_SLOTS_MAX])
 {
     bool tagged[FC_COLS] = {0};
     size_t count = 0;
+    /* Go backwards, so that the slots with a language come first. */
     for (size_t i = export->slot_count; i-- > 0;) {
         if (i >= FC_COLS)
             tagged[export->slots[i].field] = true;
@@ -149,7 +161,7 @@ static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_S
         if (i >= FC_COLS || export->filled[i] || (applies && !tagged[i] && i != FC_COL_TOKEN))
             order[count++] = (uint16_t)i;
     }
-    qsort_r(order, count, sizeof *order, by_field, export->slots);
+    qsort_r(order, count, sizeof *order, compare_slots, export->slots);
     return count;
 }
 
@@ -172,6 +184,8 @@ static enum fc_err write_headings(const struct fc_sheet_export *export, const ui
     return FC_OK;
 }
 
+/* Writes the rows of the buffered entry that starts at `at`. The ID and the token are repeated in
+ * each. */
 static enum fc_err write_entry(struct fc_sheet_export *export, const uint8_t *at,
                                const uint16_t *order, size_t count, struct fc_table_writer *writer)
 {
@@ -179,6 +193,7 @@ static enum fc_err write_entry(struct fc_sheet_export *export, const uint8_t *at
     for (uint16_t slot; memcpy(&slot, at, sizeof slot), slot != END_OF_ENTRY;) {
         const char *text = (const char *)at + sizeof slot;
         at += sizeof slot + strlen(text) + 1;
+
         if (slot == FC_COL_TOKEN) {
             fc_buf_clear(&export->token);
             fc_buf_text(&export->token, text);
@@ -207,23 +222,26 @@ enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, enum fc_sheet_
 {
     struct fc_table_writer writer = {0};
     uint16_t order[FC_SHEET_SLOTS_MAX];
-    int number = fc_heading_language(language ? language : "en");
-    if (number < 0)
+    int language_index = fc_heading_language(language ? language : "en");
+    if (language_index < 0)
         return FC_E_ARG;
     /* Excel expects semicolons where numbers have a decimal comma. */
     if (format == FC_SHEET_CSV)
-        writer.separator = fc_local_has_decimal_comma(fc_heading_language_tag(number)) ? ';' : ',';
+        writer.separator =
+            fc_local_has_decimal_comma(fc_heading_language_tag(language_index)) ? ';' : ',';
+
     size_t count = choose_columns(export, order);
-    if (write_headings(export, order, count, number, &writer) != FC_OK)
+    if (write_headings(export, order, count, language_index, &writer) != FC_OK)
         return FC_E_NOMEM;
+
     if (export->entry_count > 1)
-        qsort_r(export->entries, export->entry_count, sizeof *export->entries, by_key,
+        qsort_r(export->entries, export->entry_count, sizeof *export->entries, compare_keys,
                 export->cells.data);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < export->entry_count && err == FC_OK; i++)
         err = write_entry(export, export->cells.data + export->entries[i], order, count, &writer);
-    const enum fc_err ended = fc_table_writer_end(&writer, count, out);
-    return err == FC_OK ? ended : err;
+    const enum fc_err end_err = fc_table_writer_end(&writer, count, out);
+    return err == FC_OK ? end_err : err;
 }
 
 enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language, struct fc_buf *out)

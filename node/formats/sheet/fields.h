@@ -4,8 +4,8 @@
 
 #include "store/model/codes/codes.h"
 
-/* In the order of the template's columns, and of the rows in headings.txt. Tokens
- * hold these numbers, so add new fields just before FC_COL_TOKEN. */
+/* The order is that of the template's columns and of the rows in headings.txt. Exported tokens
+ * contain these numbers, so add new fields just before FC_COL_TOKEN. */
 enum fc_sheet_field_id {
     FC_COL_ID,
     FC_COL_TYPE,
@@ -18,7 +18,7 @@ enum fc_sheet_field_id {
     FC_COL_CONTACT_EMAIL,
     FC_COL_WEB_PAGE,
     FC_COL_LICENCE,
-    FC_COL_DOWNLOAD_URL, /* from here to FC_COL_FILE_DESCRIPTION: of a file */
+    FC_COL_DOWNLOAD_URL, /* the fields from here to FC_COL_FILE_DESCRIPTION describe a file */
     FC_COL_ACCESS_URL,
     FC_COL_FORMAT,
     FC_COL_SIZE,
@@ -43,7 +43,7 @@ enum fc_sheet_field_id {
     FC_COL_PRICE_UNIT,
     FC_COL_SETUP_FEE,
     FC_COL_PLANS,
-    FC_COL_CATEGORY, /* from here to FC_COL_VALID_UNTIL: only of a service */
+    FC_COL_CATEGORY, /* only services have the fields from here to FC_COL_VALID_UNTIL */
     FC_COL_CERTIFICATIONS,
     FC_COL_HOSTING,
     FC_COL_SEAT,
@@ -69,6 +69,7 @@ enum fc_sheet_field_id {
     FC_COLS
 };
 
+/* How a field's text is parsed. The order matters, because the code tests for ranges of types. */
 enum fc_sheet_value_type {
     FC_VALUE_PLAIN,
     FC_VALUE_TEXT, /* may have a language */
@@ -95,16 +96,18 @@ enum fc_sheet_value_type {
 
 struct fc_sheet_property {
     const char *iri;
-    const char *aliases; /* local names in other vocabularies, each between spaces; or NULL */
+    const char *aliases; /* local names in other vocabularies, such as " title name ", or NULL */
     const char *range;   /* the class of new values, or NULL */
 };
 struct fc_sheet_field {
     struct fc_sheet_property property;
     enum fc_sheet_value_type type;
-    bool list;
-    enum fc_code_list codes;
-    const char *examples;                /* of a code list's values */
-    const struct fc_sheet_property *via; /* leads to the node that has the property; or NULL */
+    bool list;               /* a cell may hold several values */
+    enum fc_code_list codes; /* for FC_VALUE_CODE */
+    const char *examples;    /* valid values, for messages */
+    /* The property that leads from the offer to the node with this field, such as its contact
+     * point. NULL if there is no node in between. */
+    const struct fc_sheet_property *via;
     const char *country; /* the property with which a new value gives its country; or NULL */
 };
 extern const struct fc_sheet_field fc_sheet_fields[FC_COLS];
@@ -122,12 +125,13 @@ static inline bool fc_sheet_is_buyers_field(enum fc_sheet_field_id id)
     return id >= FC_COL_PRICE_UNIT && id <= FC_COL_VALID_UNTIL;
 }
 
-/* Those of them that datasets and APIs do not have. */
+/* The buyers' fields that datasets and APIs do not have. */
 static inline bool fc_sheet_is_service_field(enum fc_sheet_field_id id)
 {
     return id >= FC_COL_CATEGORY && id <= FC_COL_VALID_UNTIL;
 }
 
+/* Whether the field's values are parsed and rendered by the functions in service.h. */
 static inline bool fc_sheet_is_service_value(enum fc_sheet_field_id id)
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[id].type;

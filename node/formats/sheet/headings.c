@@ -11,7 +11,8 @@
 
 enum { SLOTS = 8192 };
 
-/* A row for each language and field. The names are between bars, and the template's is first. */
+/* One row for each language and field. The names have the form "|Title|Name|", and the first is the
+ * one that the template uses. */
 static const struct {
     const char *language, *field, *names;
 } headings[] = {
@@ -28,22 +29,23 @@ static const char *first_name(size_t language, size_t field)
 /* A hash table of all names, filled once. */
 static struct slot {
     struct fc_span name;
-    uint32_t languages;
+    uint32_t languages; /* 0 in a free slot */
     uint8_t field;
     bool synonym;
 } slots[SLOTS];
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 
 /* Folded words that only say "of the dataset". */
-static const char of_the_dataset[] =
+static const char filler_words[] =
     " of the dataset service offer des der zum datensatz datensatzes dienstes angebots in du de "
     "la jeu donnees offre del conjunto datos servicio do dados dei dati servizio van zbioru "
     "danych usługi uslugi aineiston tietoaineiston palvelun andmestiku datove sady skupa "
     "podataka nabora podatkov setului duomenu rinkinio datu kopas adatkeszlet συνολου δεδομενων "
     "του набора от данни на ";
 
-/* Joins the folded words; 0 if there are too many. */
-static size_t fold(struct fc_span text, char out[FC_HEADING_BYTES])
+/* Concatenates the text's words without case and accents. Returns the length, or 0 if they do not
+ * fit. */
+static size_t fold_name(struct fc_span text, char out[FC_HEADING_BYTES])
 {
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
@@ -57,17 +59,20 @@ static size_t fold(struct fc_span text, char out[FC_HEADING_BYTES])
     return len;
 }
 
-/* The slot that has the name, else the free one for it. */
+/* Returns the slot that holds the name, or else the free slot where it belongs. */
 static struct slot *slot_of(struct fc_span name)
 {
-    char wanted[FC_HEADING_BYTES], held[FC_HEADING_BYTES];
-    struct fc_span folded = fc_span(wanted, fold(name, wanted));
+    char wanted[FC_HEADING_BYTES], stored[FC_HEADING_BYTES];
+    struct fc_span folded = fc_span(wanted, fold_name(name, wanted));
     size_t at = fc_quick_hash(0, folded) % SLOTS;
-    while (slots[at].languages && !fc_span_eq(folded, fc_span(held, fold(slots[at].name, held))))
+    while (slots[at].languages &&
+           !fc_span_eq(folded, fc_span(stored, fold_name(slots[at].name, stored))))
         at = (at + 1) % SLOTS;
     return &slots[at];
 }
 
+/* Adds either a field's first name or its synonyms. A name that another field already has stays
+ * with that field. */
 static void add_names(size_t language, uint8_t field, bool synonyms)
 {
     const char *first = first_name(language, field);
@@ -102,7 +107,8 @@ static bool find_name(struct fc_span name, struct fc_heading *heading)
     return slot->languages != 0;
 }
 
-/* "Name of the dataset" is a synonym of whatever "Name" means. */
+/* Like find_name, but ignores filler words: "Name of the dataset" is a synonym of whatever "Name"
+ * means. */
 static bool find_wordy_name(struct fc_span name, struct fc_heading *heading)
 {
     char rest[FC_HEADING_BYTES], spaced[FC_WORD_BYTES_MAX + 3];
@@ -113,7 +119,7 @@ static bool find_wordy_name(struct fc_span name, struct fc_heading *heading)
         return true;
     while (fc_word_next(&reader, &word)) {
         (void)snprintf(spaced, sizeof spaced, " %.*s ", (int)word.len, word.text);
-        if (strstr(of_the_dataset, spaced))
+        if (strstr(filler_words, spaced))
             continue;
         if (len + word.len > sizeof rest)
             return false;
@@ -133,7 +139,8 @@ static bool is_plain_tag(const char *tag)
     return code && fc_rdf_language_ok(fc_span_str(tag));
 }
 
-/* Reads what follows a name: "(de)", "_de", "@de", "(German)", "(MB)" or the 2 of "Keyword 2". */
+/* Reads what follows a name: "(de)", "_de", "@de", "(German)", "(MB)" or the 2 of "Keyword 2".
+ * `mark` is the character before the suffix. Returns whether the suffix suits the field. */
 static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *heading)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[heading->field];
@@ -144,7 +151,7 @@ static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *hea
     if (field->type == FC_VALUE_TEXT &&
         (is_plain_tag(text) || (mark == '@' && fc_rdf_language_ok(suffix)))) {
         for (size_t i = 0; text[i] && text[i] != '-'; i++)
-            text[i] |= 0x20;
+            text[i] |= 0x20; /* to lower case */
         memcpy(heading->tag, text, strlen(text) + 1);
     } else if (field->type == FC_VALUE_TEXT && language) {
         (void)snprintf(heading->tag, sizeof heading->tag, "%s", language->code);
@@ -156,6 +163,7 @@ static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *hea
     return true;
 }
 
+/* Tries each way to split the text into a name and a suffix, the longest name first. */
 static bool find_with_suffix(const char *text, bool (*find)(struct fc_span, struct fc_heading *),
                              struct fc_heading *heading)
 {
@@ -174,9 +182,9 @@ static bool find_with_suffix(const char *text, bool (*find)(struct fc_span, stru
 /* "Price (unit)" is a price with a note, although it has the letters of "Price unit". */
 static bool find_with_note(const char *text, struct fc_heading *heading)
 {
-    struct fc_heading whole;
-    return strpbrk(text, "([") && find_name(fc_span_str(text), &whole) &&
-           fc_sheet_is_buyers_field(whole.field) && find_with_suffix(text, find_name, heading);
+    struct fc_heading full_match;
+    return strpbrk(text, "([") && find_name(fc_span_str(text), &full_match) &&
+           fc_sheet_is_buyers_field(full_match.field) && find_with_suffix(text, find_name, heading);
 }
 
 bool fc_heading_find(const char *text, struct fc_heading *heading)

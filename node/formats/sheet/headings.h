@@ -8,18 +8,20 @@ enum { FC_HEADING_BYTES = 160, FC_HEADING_NOTE_BYTES = 48, FC_HEADING_LANGUAGES 
 
 struct fc_heading {
     enum fc_sheet_field_id field;
-    bool synonym;                     /* not the name that a template has */
-    uint32_t languages;               /* in which it is a heading; a bit for each */
+    bool synonym;       /* it is not the name that the template uses */
+    uint32_t languages; /* a bit for the index of each language that has this heading */
     char tag[FC_HEADING_NOTE_BYTES];  /* the language of its text: "de" in "Title (de)"; or "" */
     char note[FC_HEADING_NOTE_BYTES]; /* anything else in brackets, such as a unit */
 };
+/* Parses a column heading. Returns false if it is not recognised. */
 bool fc_heading_find(const char *text, struct fc_heading *heading);
 bool fc_heading_is(const char *text);
 
-/* The number of a language such as "pl" or "pt-BR"; -1: there are no headings in it. */
+/* Returns the index of a language such as "pl" or "pt-BR", or -1 if there are no headings in it. */
 int fc_heading_language(const char *tag);
 const char *fc_heading_language_tag(size_t language);
-/* Writes the heading for a field, whose text is in the language `tag` unless that is "". */
+/* Writes a field's heading in the language with index `language`. Unless `tag` is "", it is
+ * appended as the language of the column's text. Returns `out`. */
 char *fc_heading_write(enum fc_sheet_field_id field, int language, const char *tag,
                        char out[FC_HEADING_BYTES]);
 
