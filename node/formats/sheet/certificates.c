@@ -27,7 +27,9 @@ static const char *after_keyword(const char *text, enum detail *detail)
     const char *rest = NULL;
     for (size_t len = 1; len < KEYWORD_BYTES && text[len - 1] && text[len]; len++) {
         const char *value = text + len + strspn(text + len, ": ");
-        for (enum detail each = AUDITOR; value > text + len && *value && each < LINK; each++) {
+        if (value == text + len || !*value)
+            continue; /* a separator and a value must follow the keyword */
+        for (enum detail each = AUDITOR; each < LINK; each++) {
             if (fc_service_word_is(fc_span(text, len), keywords[each])) {
                 *detail = each;
                 rest = value;
@@ -64,7 +66,10 @@ static bool read_period(struct fc_sheet_model *model, const char *text,
             end = at + 1;
         else if (*at == ' ')
             end = after_keyword(at + 1, &detail);
-        if (!end || detail != UNTIL || !is_date(end += strspn(end, " ")))
+        if (!end || detail != UNTIL)
+            continue;
+        end += strspn(end, " ");
+        if (!is_date(end))
             continue;
         const char *start = fc_sheet_copy(model, fc_ascii_trim(fc_span(text, len)));
         if (is_date(start)) {
@@ -122,7 +127,7 @@ static struct certificate read_details(struct fc_sheet_model *model, struct fc_s
         const size_t len = detail_length(text);
         read_detail(model, fc_sheet_copy(model, fc_ascii_strip(fc_span(text.data, len))),
                     &certificate);
-        text = fc_span_from(text, len + (len < text.len));
+        text = fc_span_from(text, len < text.len ? len + 1 : len);
     }
     return certificate;
 }

@@ -88,13 +88,24 @@ static bool list_files(struct fc_sheet_reading *reading, struct files *files)
     for (struct fc_sheet_statement *each = first; each;
          each = fc_sheet_find_link(each->next, each->predicate)) {
         files->old[files->old_count] = (struct file){.link = each, .node = each->node};
-        files->old_count += compute_fingerprints(reading, &files->old[files->old_count]);
+        if (compute_fingerprints(reading, &files->old[files->old_count]))
+            files->old_count++;
     }
     for (size_t i = 0; i < reading->row_count; i++) {
         files->rows[files->row_count] = (struct file){.row = &reading->rows[i]};
-        files->row_count += compute_fingerprints(reading, &files->rows[files->row_count]);
+        if (compute_fingerprints(reading, &files->rows[files->row_count]))
+            files->row_count++;
     }
     return true;
+}
+
+enum { BY_ORDER = FINGERPRINT_KINDS }; /* any two files match, so they are paired in order */
+
+static bool is_match(const struct file *row, const struct file *old, size_t kind)
+{
+    if (kind == BY_ORDER)
+        return true;
+    return row->fingerprints[kind] && row->fingerprints[kind] == old->fingerprints[kind];
 }
 
 /* Pairs unmatched rows with unmatched existing files. Returns the number of new pairs. */
@@ -104,9 +115,7 @@ static size_t match_files(const struct files *files, size_t kind)
     for (struct file *row = files->rows; row < files->rows + files->row_count; row++) {
         for (size_t i = 0; i < files->old_count && !row->matched; i++) {
             struct file *old = &files->old[i];
-            if (old->matched ||
-                (kind < FINGERPRINT_KINDS &&
-                 (!row->fingerprints[kind] || row->fingerprints[kind] != old->fingerprints[kind])))
+            if (old->matched || !is_match(row, old, kind))
                 continue;
             row->node = old->node;
             row->matched = old->matched = true;
@@ -122,9 +131,10 @@ static void mirror_download_url(struct fc_sheet_model *model, struct fc_sheet_no
     const char *access = fc_sheet_fields[FC_COL_ACCESS_URL].property.iri;
     const char *download = fc_sheet_fields[FC_COL_DOWNLOAD_URL].property.iri;
     struct fc_sheet_statement *each;
-    while ((each = fc_sheet_find(node->first, access)))
+    for (each = fc_sheet_find(node->first, access); each; each = fc_sheet_find(node->first, access))
         fc_sheet_remove(node, each);
-    for (each = node->first; (each = fc_sheet_find(each, download)); each = each->next)
+    for (each = fc_sheet_find(node->first, download); each;
+         each = fc_sheet_find(each->next, download))
         fc_sheet_add(model, node, access, *each);
 }
 
@@ -140,8 +150,8 @@ static void patch_file(struct fc_sheet_reading *reading, const struct file *file
         if (!fc_sheet_is_file_field(slot->field) || !file->row->present[i] ||
             (mirrors && slot->field == FC_COL_ACCESS_URL))
             continue;
-        if (fc_sheet_patch(reading, file->node, slot, file->row->cells[i]) && mirrors &&
-            slot->field == FC_COL_DOWNLOAD_URL)
+        const bool changed = fc_sheet_patch(reading, file->node, slot, file->row->cells[i]);
+        if (changed && mirrors && slot->field == FC_COL_DOWNLOAD_URL)
             mirror_download_url(model, file->node);
     }
 
@@ -202,10 +212,11 @@ static void patch_licences(struct fc_sheet_reading *reading, const struct files 
     for (const struct file *file = files->rows; file < files->rows + files->row_count; file++) {
         const struct fc_sheet_cell *cell = file->row->cells[slot];
         bool has_own = has_licence(model, file->node);
-        if (!cell && licence_cells &&
-            (file->is_new || (has_own && model->origin == FC_ORIGIN_SHEET)))
+        const bool takes_default = file->is_new || (has_own && model->origin == FC_ORIGIN_SHEET);
+        if (!cell && licence_cells && takes_default)
             cell = &first;
-        if (has_own || file->is_new || (!shared && cell && strcmp(cell->text, inherited) != 0))
+        const bool overrides_offer = !shared && cell && strcmp(cell->text, inherited) != 0;
+        if (has_own || file->is_new || overrides_offer)
             fc_sheet_patch(reading, file->node, &reading->slots[slot], cell);
     }
 }
@@ -217,7 +228,7 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
     for (size_t kind = 0; kind < FINGERPRINT_KINDS; kind++)
         pairs += match_files(&files, kind);
     if (files.old_count == files.row_count && pairs < files.row_count)
-        match_files(&files, FINGERPRINT_KINDS); /* their URLs were edited */
+        match_files(&files, BY_ORDER); /* their URLs were edited */
 
     const char *predicate = fc_sheet_predicate(model->subject, &fc_sheet_distribution);
     for (size_t i = 0; i < files.old_count; i++) {

@@ -33,7 +33,8 @@ struct fc_sheet_export {
 
 enum fc_err fc_sheet_export_create(struct fc_sheet_export **out)
 {
-    struct fc_sheet_export *export = *out = calloc(1, sizeof *export);
+    struct fc_sheet_export *export = calloc(1, sizeof *export);
+    *out = export;
     if (!export)
         return FC_E_NOMEM;
     for (; export->slot_count < FC_COLS; export->slot_count++)
@@ -60,10 +61,12 @@ void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_
 static void buffer_cell(struct fc_sheet_export *export, size_t slot, const char *text)
 {
     const uint16_t number = (uint16_t)slot;
-    if (slot < FC_SHEET_SLOTS_MAX && !text[0])
-        return;
-    if (slot < FC_SHEET_SLOTS_MAX)
+    const bool is_marker = slot >= FC_SHEET_SLOTS_MAX;
+    if (!is_marker) {
+        if (!text[0])
+            return;
         export->filled[slot] = true;
+    }
     fc_buf_append(&export->cells, &number, sizeof number);
     fc_buf_append(&export->cells, text, strlen(text) + 1);
 }
@@ -158,7 +161,8 @@ static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_S
             tagged[export->slots[i].field] = true;
         const bool applies = !fc_sheet_is_buyers_field(export->slots[i].field) ||
                              export->has_service || export->entry_count == 0;
-        if (i >= FC_COLS || export->filled[i] || (applies && !tagged[i] && i != FC_COL_TOKEN))
+        const bool is_shown_if_empty = i < FC_COLS && applies && !tagged[i] && i != FC_COL_TOKEN;
+        if (i >= FC_COLS || export->filled[i] || is_shown_if_empty)
             order[count++] = (uint16_t)i;
     }
     qsort_r(order, count, sizeof *order, compare_slots, export->slots);
@@ -176,8 +180,9 @@ static enum fc_err write_headings(const struct fc_sheet_export *export, const ui
         const struct fc_sheet_slot *slot = &export->slots[order[i]];
         enum fc_sheet_value_type type = fc_sheet_fields[slot->field].type;
         cells[i] = fc_heading_write(slot->field, language, slot->language, headings[i]);
-        fc_table_writer_column(writer, type == FC_VALUE_TEXT || type == FC_VALUE_URL ? 40 : 24,
-                               type < FC_VALUE_DATE || type > FC_VALUE_PRICE);
+        const unsigned width = type == FC_VALUE_TEXT || type == FC_VALUE_URL ? 40 : 24;
+        const bool is_date_or_number = type >= FC_VALUE_DATE && type <= FC_VALUE_PRICE;
+        fc_table_writer_column(writer, width, !is_date_or_number);
     }
     fc_table_writer_row(writer, cells, count);
     free(headings);
@@ -190,7 +195,11 @@ static enum fc_err write_entry(struct fc_sheet_export *export, const uint8_t *at
                                const uint16_t *order, size_t count, struct fc_table_writer *writer)
 {
     const char *by_slot[FC_SHEET_SLOTS_MAX] = {0}, *cells[FC_SHEET_SLOTS_MAX];
-    for (uint16_t slot; memcpy(&slot, at, sizeof slot), slot != END_OF_ENTRY;) {
+    for (;;) {
+        uint16_t slot;
+        memcpy(&slot, at, sizeof slot);
+        if (slot == END_OF_ENTRY)
+            break;
         const char *text = (const char *)at + sizeof slot;
         at += sizeof slot + strlen(text) + 1;
 

@@ -77,7 +77,8 @@ static void add_names(size_t language, uint8_t field, bool synonyms)
 {
     const char *first = first_name(language, field);
     for (const char *at = first; *at; at += strcspn(at, "|") + 1) {
-        if ((at != first) != synonyms)
+        const bool is_synonym = at != first;
+        if (is_synonym != synonyms)
             continue;
         struct fc_span name = fc_span(at, strcspn(at, "|"));
         struct slot *slot = slot_of(name);
@@ -88,12 +89,18 @@ static void add_names(size_t language, uint8_t field, bool synonyms)
     }
 }
 
+static void add_all_names(bool synonyms)
+{
+    for (size_t i = 0; i < FC_HEADING_LANGUAGES; i++)
+        for (uint8_t field = 0; field < FC_COLS; field++)
+            add_names(i, field, synonyms);
+}
+
+/* The templates' names are added first, so that they take precedence over synonyms. */
 static void fill_slots(void)
 {
-    for (int synonyms = 0; synonyms < 2; synonyms++)
-        for (size_t i = 0; i < FC_HEADING_LANGUAGES; i++)
-            for (uint8_t field = 0; field < FC_COLS; field++)
-                add_names(i, field, synonyms);
+    add_all_names(false);
+    add_all_names(true);
 }
 
 static bool find_name(struct fc_span name, struct fc_heading *heading)
@@ -222,11 +229,14 @@ char *fc_heading_write(enum fc_sheet_field_id field, int language, const char *t
                        char out[FC_HEADING_BYTES])
 {
     const char *name = first_name(language, field);
-    bool bracket = is_plain_tag(tag);
-    (void)snprintf(out, FC_HEADING_BYTES, "%.*s%s%s%s", (int)strcspn(name, "|"), name,
-                   bracket  ? " ("
-                   : tag[0] ? "@"
-                            : "",
-                   tag, bracket ? ")" : "");
+    const char *before_tag = "", *after_tag = "";
+    if (is_plain_tag(tag)) {
+        before_tag = " (";
+        after_tag = ")";
+    } else if (tag[0]) {
+        before_tag = "@";
+    }
+    (void)snprintf(out, FC_HEADING_BYTES, "%.*s%s%s%s", (int)strcspn(name, "|"), name, before_tag,
+                   tag, after_tag);
     return out;
 }
