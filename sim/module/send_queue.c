@@ -17,6 +17,7 @@ bool fc_send_queue_bypass(struct fc_send_queue *queue, const struct fc_queued_pa
         node, &key, &node->light->arrivals[packet->header.message], packet->header.hops);
 }
 
+/* Frees the queue's copy of the data. The memcpy removes the pointer's const. */
 static void free_data(const struct fc_queued_packet *packet)
 {
     void *data;
@@ -30,6 +31,7 @@ bool fc_send_queue_add(struct fc_send_queue *queue, const struct fc_queued_packe
     bool empty = queue->first == queue->count;
     if (empty && ready_us <= fc_light_now_us(queue->node))
         return fc_send_queue_bypass(queue, packet);
+
     if (!fc_list_room(queue->items, queue->count, queue->cap))
         abort();
     void *copy = NULL;
@@ -53,15 +55,17 @@ static bool is_first_for_its_peer(const struct fc_send_queue *queue, uint32_t at
     return true;
 }
 
-/* The first packet that can leave now; else `count`, with `due_us` set. A packet may overtake only
- * those that wait for another peer's link. */
+/* Returns the index of the first packet that can leave now. If there is none, sets `due_us` and
+ * returns `count`. A packet may overtake only those that wait for another peer's link. */
 static uint32_t find_ready(struct fc_send_queue *queue)
 {
     uint64_t now_us = fc_light_now_us(queue->node);
+    /* Nothing can leave while the uplink is busy. Link 0 asks about the uplink alone. */
     queue->due_us =
         fc_network_ready_us(queue->node->light->network, fc_light_index(queue->node), 0, 0);
     if (queue->due_us > now_us)
         return queue->count;
+
     queue->due_us = UINT64_MAX;
     for (uint32_t at = queue->first; at < queue->count; at++) {
         const struct fc_queued_packet *packet = &queue->items[at];
@@ -84,6 +88,8 @@ void fc_send_queue_run(struct fc_send_queue *queue)
         fc_send_queue_bypass(queue, &packet); /* the light node counts a refusal */
         free_data(&packet);
     }
+
+    /* Compact the array once at least half of it is unused. */
     if (queue->first > 0 && queue->first >= queue->count - queue->first) {
         queue->count -= queue->first;
         memmove(queue->items, queue->items + queue->first, queue->count * sizeof *queue->items);

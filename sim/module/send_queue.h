@@ -7,26 +7,28 @@
 
 struct fc_queued_packet {
     struct fc_light_packet header;
-    bool whole; /* the delta `header.message` itself */
+    bool whole; /* FEDCAT_WHOLE: send the delta `header.message` itself */
     uint32_t peer, data_size;
     const void *data;
 };
-struct fc_send_queue { /* zero-initialised, but for `node` */
+struct fc_send_queue { /* set `node`, and zero the rest */
     struct fc_light_node *node;
-    struct fc_queued_packet *items; /* `first` to `count`; their data is owned */
+    /* valid from `first` up to `count`; the queue owns their data */
+    struct fc_queued_packet *items;
     uint32_t first, count, cap;
-    uint64_t due_us; /* of the next fc_send_queue_run, if the queue is not empty */
+    uint64_t due_us; /* when to call fc_send_queue_run, if the queue is not empty */
 };
 
-/* Hands a packet to the network, ahead of the queue. False: the link refused it. */
+/* Hands a packet to the network, ahead of the queue. Returns false if the link refused it. */
 bool fc_send_queue_bypass(struct fc_send_queue *queue, const struct fc_queued_packet *packet);
-/* Sends the packet now if nothing is in its way, else queues a copy. False as above. */
+/* Sends the packet now if nothing is in its way, or else queues a copy. Returns false if the link
+ * refused it. */
 bool fc_send_queue_add(struct fc_send_queue *queue, const struct fc_queued_packet *packet);
 /* Sends what can leave now. */
 void fc_send_queue_run(struct fc_send_queue *queue);
 uint64_t fc_send_queue_deadline_us(const struct fc_send_queue *queue); /* UINT64_MAX: empty */
 /* Removes matching packets and returns how many; UINT32_MAX matches anything. Control packets are
- * removed only `with_control`, and whole deltas only if any part matches. */
+ * removed only if `with_control` is set, and whole deltas only if `part` is UINT32_MAX. */
 uint32_t fc_send_queue_cancel(struct fc_send_queue *queue, uint32_t peer, uint32_t message,
                               uint32_t part, bool with_control);
 void fc_send_queue_finish(struct fc_send_queue *queue);

@@ -1,3 +1,6 @@
+/* A struct fc_pick selects nodes: all, a share, a count or a list. The check_ functions return true
+ * if the item is valid. Otherwise they return fc_clash_in(), which records the error for one of the
+ * item's keys and is always false. */
 #include "sim/scenario/classes.h"
 
 #include <stdio.h>
@@ -7,17 +10,20 @@
 
 enum { PPM = 1000000 };
 
-static void inherit_bandwidth(uint64_t own[2], uint64_t min, uint64_t max)
+/* Resolves a class's range of bandwidths, in which FC_SCENARIO_ANY means unlimited and 0 means
+ * inherited. */
+static void inherit_bandwidth(uint64_t range[2], uint64_t min, uint64_t max)
 {
-    if (own[0] == FC_SCENARIO_ANY) {
-        own[0] = own[1] = 0;
-    } else if (own[0] == 0) {
-        own[0] = min;
-        own[1] = max;
+    if (range[0] == FC_SCENARIO_ANY) {
+        range[0] = range[1] = 0;
+    } else if (range[0] == 0) {
+        range[0] = min;
+        range[1] = max;
     }
 }
 
-/* `hubs: none` takes the setting back, unless a class has that name. */
+/* Returns the name of the class's hub class, or "". `hubs: none` clears the setting, unless a class
+ * has that name. */
 static const char *hubs_of(const struct fc_scenario *scenario, const struct fc_class_spec *class)
 {
     if (strcmp(class->hubs, "none") != 0)
@@ -39,6 +45,7 @@ struct fc_class_spec fc_scenario_class(const struct fc_scenario *scenario, uint3
         spec.hubs[0] = 0;
         spec.hubs_by = FC_HUBS_BY_CLASS;
     }
+
     inherit_bandwidth(spec.up_bps, links->access_bps, links->access_bps_max);
     inherit_bandwidth(spec.down_bps, links->downlink_bps, links->downlink_bps_max);
     if (spec.view[0] == 0)
@@ -56,26 +63,27 @@ struct fc_class_spec fc_scenario_class(const struct fc_scenario *scenario, uint3
  */
 bool fc_scenario_class_sizes(const struct fc_scenario *scenario, uint32_t *sizes)
 {
-    uint64_t nodes = scenario->federation.nodes, counted = 0, shared = 0, shares_ppm = 0;
-    uint32_t rest = scenario->class_count;
-    sizes[rest] = 0;
+    uint64_t nodes = scenario->federation.nodes, nodes_by_count = 0, nodes_by_share = 0,
+             shares_ppm = 0;
+    uint32_t rest_class = scenario->class_count;
+    sizes[rest_class] = 0;
     for (uint32_t i = 0; i < scenario->class_count; i++) {
         const struct fc_pick *pick = &scenario->classes[i].pick;
         sizes[i] = 0;
         if (pick->kind == FC_PICK_ALL) {
-            rest = i;
+            rest_class = i;
         } else if (pick->kind == FC_PICK_SHARE) {
             shares_ppm += pick->share_ppm;
-            sizes[i] = (uint32_t)((nodes * shares_ppm + PPM / 2) / PPM - shared);
-            shared += sizes[i];
+            sizes[i] = (uint32_t)((nodes * shares_ppm + PPM / 2) / PPM - nodes_by_share);
+            nodes_by_share += sizes[i];
         } else {
             sizes[i] = pick->count;
-            counted += pick->count;
+            nodes_by_count += pick->count;
         }
     }
-    if (shares_ppm > PPM || counted + shared > nodes)
+    if (shares_ppm > PPM || nodes_by_count + nodes_by_share > nodes)
         return false;
-    sizes[rest] = (uint32_t)(nodes - counted - shared);
+    sizes[rest_class] = (uint32_t)(nodes - nodes_by_count - nodes_by_share);
     return true;
 }
 
@@ -97,25 +105,27 @@ static uint32_t common_node(const struct fc_pick *a, const struct fc_pick *b)
     return UINT32_MAX;
 }
 
-static bool is_distinct(const struct fc_scenario_item *at)
+/* Checks that a class shares neither its name nor any node with an earlier one. */
+static bool check_distinct(const struct fc_scenario_item *item)
 {
-    const struct fc_class_spec *class = &at->scenario->classes[at->index];
+    const struct fc_class_spec *class = &item->scenario->classes[item->index];
     if (strcmp(class->name, FC_CLASS_OTHER) == 0 && class->pick.kind != FC_PICK_ALL)
-        return fc_clash_in(at, "name",
+        return fc_clash_in(item, "name",
                            "is '%s', which is reserved for the remaining nodes; rename it",
                            class->name);
-    for (uint32_t i = 0; i < at->index; i++) {
-        const struct fc_class_spec *earlier = &at->scenario->classes[i];
+    for (uint32_t i = 0; i < item->index; i++) {
+        const struct fc_class_spec *earlier = &item->scenario->classes[i];
         uint32_t node = common_node(&earlier->pick, &class->pick);
         if (strcmp(earlier->name, class->name) == 0)
-            return fc_clash_in(at, "name", "is '%s', as in classes.%u; rename one", class->name, i);
+            return fc_clash_in(item, "name", "is '%s', as in classes.%u; rename one", class->name,
+                               i);
         if (earlier->pick.kind == FC_PICK_ALL && class->pick.kind == FC_PICK_ALL &&
             earlier->place.each == 0 && class->place.each == 0)
-            return fc_clash_in(at, "",
+            return fc_clash_in(item, "",
                                "needs count, share or nodes: class %s already takes the rest",
                                earlier->name);
         if (node != UINT32_MAX)
-            return fc_clash_in(at, "nodes", "names node %u, which is already in class %s", node,
+            return fc_clash_in(item, "nodes", "names node %u, which is already in class %s", node,
                                earlier->name);
     }
     return true;
@@ -129,126 +139,135 @@ static bool is_shipped_view(const char *name)
 
 /* Each shipped view has a handshake of its own, but `static` accepts the links that `all` dials.
  * Other combinations get a warning when they run. */
-static bool protocol_fits(const struct fc_scenario_item *at)
+static bool check_view(const struct fc_scenario_item *item)
 {
-    const char *own = at->scenario->classes[at->index].view,
-               *common = at->scenario->federation.view;
+    const char *own = item->scenario->classes[item->index].view,
+               *common = item->scenario->federation.view;
     if (!is_shipped_view(own) || !is_shipped_view(common) || strcmp(own, common) == 0 ||
         (strcmp(own, "all") == 0 && strcmp(common, "static") == 0))
         return true;
     return fc_clash_in(
-        at, "view",
+        item, "view",
         "is %s, which cannot form links with federation.view %s; remove it or change "
         "federation.view (the only shipped mix is a class with 'all' in a 'static' federation)",
         own, common);
 }
 
-static bool class_fits(const struct fc_scenario_item *at)
+static bool check_class(const struct fc_scenario_item *item)
 {
-    const struct fc_class_spec *class = &at->scenario->classes[at->index];
+    const struct fc_class_spec *class = &item->scenario->classes[item->index];
     const struct fc_pick *pick = &class->pick;
-    uint32_t nodes = at->scenario->federation.nodes;
-    if (at->index == FC_SCENARIO_CLASSES_MAX)
-        return fc_clash_in(at, "", "exceeds the limit of %d classes", FC_SCENARIO_CLASSES_MAX);
-    if (!is_distinct(at))
+    uint32_t nodes = item->scenario->federation.nodes;
+    if (item->index == FC_SCENARIO_CLASSES_MAX)
+        return fc_clash_in(item, "", "exceeds the limit of %d classes", FC_SCENARIO_CLASSES_MAX);
+    if (!check_distinct(item))
         return false;
     if (nodes != 0 && pick->kind == FC_PICK_LIST && pick->list[pick->count - 1] >= nodes)
-        return fc_clash_in(at, "nodes", "names node %u, but the last node is %u",
+        return fc_clash_in(item, "nodes", "names node %u, but the last node is %u",
                            pick->list[pick->count - 1], nodes - 1);
     if (class->view[0] && !fc_module_view(class->view))
-        return fc_clash_in(at, "view",
+        return fc_clash_in(item, "view",
                            "is '%s', which is unknown; 'fedcat-sim list --keys' lists the views",
                            class->view);
     if (class->hubs_by == FC_HUBS_BY_COUNTRY && class->hubs[0] == 0)
-        return fc_clash_in(at, "hubs_by", "needs hubs, the class from which to take them");
+        return fc_clash_in(item, "hubs_by", "needs hubs, the class from which to take them");
     if (class->place.outside && class->place.where.kind == FC_PICK_ALL)
-        return fc_clash_in(at, "outside", "needs the countries or sites to stay out of");
-    return protocol_fits(at);
+        return fc_clash_in(item, "outside", "needs the countries or sites to stay out of");
+    return check_view(item);
 }
 
-static const char *class_at(const void *ctx, uint32_t index)
+static const char *class_name_at(const void *ctx, uint32_t index)
 {
     const struct fc_scenario *scenario = ctx;
     return index < scenario->class_count ? scenario->classes[index].name : NULL;
 }
 
-/* `sizes` is NULL while the number of nodes is unknown. `needed`: the nodes the class must have. */
-static bool reference_fits(const struct fc_scenario_item *at, const char *name,
-                           const uint32_t *sizes, uint32_t needed)
+/* Checks an item's reference to the class `name`, which must have at least `needed` nodes. `sizes`
+ * is NULL while the number of nodes is unknown. */
+static bool check_reference(const struct fc_scenario_item *item, const char *name,
+                            const uint32_t *sizes, uint32_t needed)
 {
-    const struct fc_scenario *scenario = at->scenario;
-    bool hubs = strcmp(at->list, "classes") == 0;
-    const char *key = hubs ? "hubs" : "class";
+    const struct fc_scenario *scenario = item->scenario;
+    bool is_hubs_key = strcmp(item->list, "classes") == 0;
+    const char *key = is_hubs_key ? "hubs" : "class";
     uint32_t index = 0;
     if (name[0] == 0)
         return true;
+
     while (index < scenario->class_count && strcmp(scenario->classes[index].name, name) != 0)
         index++;
     if (index == scenario->class_count && strcmp(name, FC_CLASS_OTHER) != 0) {
-        const char *near = fc_nearest(name, class_at, scenario);
-        return near ? fc_clash_in(at, key, "is '%s', which is not in classes; did you mean '%s'?",
-                                  name, near)
-                    : fc_clash_in(at, key, "is '%s', which is not in classes; add it there", name);
+        const char *suggestion = fc_nearest(name, class_name_at, scenario);
+        return suggestion
+                   ? fc_clash_in(item, key, "is '%s', which is not in classes; did you mean '%s'?",
+                                 name, suggestion)
+                   : fc_clash_in(item, key, "is '%s', which is not in classes; add it there", name);
     }
+
     if (index == scenario->class_count && needed == 0)
         needed = 1; /* FC_CLASS_OTHER exists only if it has nodes */
     if (sizes && sizes[index] < needed)
-        return fc_clash_in(at, key, "is '%s', which has %u nodes, but needs at least %u", name,
+        return fc_clash_in(item, key, "is '%s', which has %u nodes, but needs at least %u", name,
                            sizes[index], needed);
-    if (hubs && scenario->classes[at->index].hubs_by == FC_HUBS_BY_CLASS && sizes &&
+
+    if (is_hubs_key && scenario->classes[item->index].hubs_by == FC_HUBS_BY_CLASS && sizes &&
         sizes[index] > FC_VIEW_NAMED_MAX)
-        return fc_clash_in(at, key,
+        return fc_clash_in(item, key,
                            "is '%s', which has %u nodes; name a class of at most %d, or add "
                            "hubs_by: country",
                            name, sizes[index], FC_VIEW_NAMED_MAX);
-    if (hubs && fc_scenario_class(scenario, index).dials_only)
-        return fc_clash_in(at, key, "is '%s', which has dials_only: yes; name another", name);
-    if (hubs && strcmp(fc_scenario_class(scenario, at->index).view, "registry") != 0)
-        return fc_clash_in(at, key, "needs view: registry; the other views ignore named hubs");
-    if (strcmp(at->list, "workload") == 0 && !fc_scenario_class(scenario, index).publishes)
-        return fc_clash_in(at, key, "is '%s', which has publishes: no", name);
+    if (is_hubs_key && fc_scenario_class(scenario, index).dials_only)
+        return fc_clash_in(item, key, "is '%s', which has dials_only: yes; name another", name);
+    if (is_hubs_key && strcmp(fc_scenario_class(scenario, item->index).view, "registry") != 0)
+        return fc_clash_in(item, key, "needs view: registry; the other views ignore named hubs");
+    if (strcmp(item->list, "workload") == 0 && !fc_scenario_class(scenario, index).publishes)
+        return fc_clash_in(item, key, "is '%s', which has publishes: no", name);
     return true;
 }
 
-static bool pick_fits(const struct fc_scenario_item *at, const struct fc_pick *pick,
-                      const uint32_t *sizes)
+static bool check_selection(const struct fc_scenario_item *item, const struct fc_pick *pick,
+                            const uint32_t *sizes)
 {
     if (pick->class_name[0] && pick->kind == FC_PICK_LIST)
-        return fc_clash_in(at, "class", "cannot be combined with nodes; remove one of them");
-    return reference_fits(at, pick->class_name, sizes,
-                          pick->kind == FC_PICK_COUNT ? pick->count : 1);
+        return fc_clash_in(item, "class", "cannot be combined with nodes; remove one of them");
+    return check_reference(item, pick->class_name, sizes,
+                           pick->kind == FC_PICK_COUNT ? pick->count : 1);
 }
 
-static bool references_fit(struct fc_scenario_item at, const uint32_t *sizes)
+static bool check_references(struct fc_scenario_item item, const uint32_t *sizes)
 {
-    const struct fc_scenario *scenario = at.scenario;
+    const struct fc_scenario *scenario = item.scenario;
     bool fits = true;
-    for (at.index = 0; fits && at.index < scenario->class_count; at.index++)
-        fits = reference_fits(&at, hubs_of(scenario, &scenario->classes[at.index]), sizes, 1);
-    at.list = "workload";
-    for (at.index = 0; fits && at.index < scenario->workload_count; at.index++)
-        fits = reference_fits(&at, scenario->workload[at.index].class_name, sizes, 1);
-    at.list = "faults";
-    for (at.index = 0; fits && at.index < scenario->fault_count; at.index++) {
-        const struct fc_fault_spec *fault = &scenario->faults[at.index];
-        fits = fault->kind == FC_FAULT_JOIN ? reference_fits(&at, fault->pick.class_name, sizes, 0)
-                                            : pick_fits(&at, &fault->pick, sizes);
+    for (item.index = 0; fits && item.index < scenario->class_count; item.index++)
+        fits = check_reference(&item, hubs_of(scenario, &scenario->classes[item.index]), sizes, 1);
+
+    item.list = "workload";
+    for (item.index = 0; fits && item.index < scenario->workload_count; item.index++)
+        fits = check_reference(&item, scenario->workload[item.index].class_name, sizes, 1);
+
+    item.list = "faults";
+    for (item.index = 0; fits && item.index < scenario->fault_count; item.index++) {
+        const struct fc_fault_spec *fault = &scenario->faults[item.index];
+        fits = fault->kind == FC_FAULT_JOIN
+                   ? check_reference(&item, fault->pick.class_name, sizes, 0)
+                   : check_selection(&item, &fault->pick, sizes);
     }
-    at.list = "dishonest";
-    for (at.index = 0; fits && at.index < scenario->dishonest_count; at.index++)
-        fits = pick_fits(&at, &scenario->dishonest[at.index].pick, sizes);
+
+    item.list = "dishonest";
+    for (item.index = 0; fits && item.index < scenario->dishonest_count; item.index++)
+        fits = check_selection(&item, &scenario->dishonest[item.index].pick, sizes);
     return fits;
 }
 
 bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash)
 {
-    struct fc_scenario_item at = {scenario, clash, "classes", 0};
+    struct fc_scenario_item item = {scenario, clash, "classes", 0};
     uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1];
     uint32_t nodes = scenario->federation.nodes;
-    for (; at.index < scenario->class_count; at.index++) {
-        if (!class_fits(&at))
+    for (; item.index < scenario->class_count; item.index++) {
+        if (!check_class(&item))
             return false;
-        if (scenario->classes[at.index].place.each != 0)
+        if (scenario->classes[item.index].place.each != 0)
             nodes = 0; /* the sizes depend on the topology */
     }
     if (nodes != 0 && !fc_scenario_class_sizes(scenario, sizes))
@@ -257,5 +276,5 @@ bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scena
                         "federation.nodes, lower a count or share, or "
                         "omit it from one class, which then takes the remaining nodes",
                         nodes);
-    return references_fit(at, nodes != 0 ? sizes : NULL);
+    return check_references(item, nodes != 0 ? sizes : NULL);
 }

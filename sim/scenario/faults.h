@@ -7,15 +7,15 @@ enum fc_fault_trait {
     /* The keys that a fault accepts besides `at`. */
     FC_WITH_FOR = 1 << 0,      /* it has a duration; otherwise it is instantaneous */
     FC_WITH_PICK = 1 << 1,     /* share, count, nodes or countries: the affected nodes */
-    FC_WITH_COUNT = 1 << 2,    /* of joining nodes */
+    FC_WITH_COUNT = 1 << 2,    /* the number of nodes that join or leave */
     FC_WITH_PARTS = 1 << 3,    /* instead of a node selection */
-    FC_WITH_SKEW = 1 << 4,     /* of clocks */
-    FC_WITH_FACTOR = 1 << 5,   /* of latencies */
-    FC_WITH_LOSS = 1 << 6,     /* of messages */
-    FC_WITH_TURNOVER = 1 << 7, /* rate: of nodes */
-    FC_WITH_RATE = 1 << 8,     /* rate: of faults */
-    FC_WITH_DOWN = 1 << 9,
-    FC_WITH_PATH = 1 << 10,
+    FC_WITH_SKEW = 1 << 4,     /* the offset of the nodes' clocks */
+    FC_WITH_FACTOR = 1 << 5,   /* the factor on latencies */
+    FC_WITH_LOSS = 1 << 6,     /* the share of messages lost */
+    FC_WITH_TURNOVER = 1 << 7, /* `rate`, at which nodes crash */
+    FC_WITH_RATE = 1 << 8,     /* `rate`, at which faults occur */
+    FC_WITH_DOWN = 1 << 9,     /* how long a crashed node stays down */
+    FC_WITH_PATH = 1 << 10,    /* a file to read */
     /* Other traits. */
     FC_FAULT_OF_SOME = 1 << 11,     /* a node selection is required */
     FC_FAULT_OF_FULL = 1 << 12,     /* not supported by light nodes */

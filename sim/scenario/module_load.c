@@ -12,7 +12,8 @@
 #include "sim/scenario/module_read.h"
 #include "sim/scenario/modules.h"
 
-/* The protocol of the federation (0) or of a class (from 1); "" for a class without its own. */
+/* The broadcast protocol of the federation (index 0) or of a class (from 1). Returns "" for a class
+ * without its own, and NULL past the last class. */
 static const char *spread_at(const struct fc_scenario *scenario, uint32_t index)
 {
     if (index > scenario->class_count)
@@ -20,6 +21,7 @@ static const char *spread_at(const struct fc_scenario *scenario, uint32_t index)
     return index == 0 ? scenario->federation.spread : scenario->classes[index - 1].spread;
 }
 
+/* The first index at which spread_at gives this name, or `class_count` + 1 if it is unused. */
 static uint32_t first_use(const struct fc_scenario *scenario, const char *name)
 {
     uint32_t index = 0;
@@ -43,8 +45,9 @@ const char *fc_scenario_module_name(const struct fc_scenario *scenario, uint32_t
     return NULL;
 }
 
-static bool exists_in(const char *directory, size_t len, const char *name,
-                      char path[FC_MODULE_PATH_BYTES])
+/* Writes "directory/name.so" to `path`, and returns whether that file exists. */
+static bool find_in_directory(const char *directory, size_t len, const char *name,
+                              char path[FC_MODULE_PATH_BYTES])
 {
     if (len == 0)
         return false;
@@ -60,7 +63,7 @@ static const char *origin_of(const struct fc_scenario *scenario, const char *nam
     return spec && spec->file[0] ? spec->file : name;
 }
 
-/* False: the module has no file; it is shipped or unknown. */
+/* Finds the module's shared object. Returns false if it has none, being shipped or unknown. */
 static bool find_file(const struct fc_scenario *scenario, const char *name,
                       char path[FC_MODULE_PATH_BYTES])
 {
@@ -69,28 +72,29 @@ static bool find_file(const struct fc_scenario *scenario, const char *name,
         snprintf(path, FC_MODULE_PATH_BYTES, "%s", origin);
         return true;
     }
-    if (exists_in(directory, strlen(directory), origin, path))
+    if (find_in_directory(directory, strlen(directory), origin, path))
         return true;
     for (const char *list = getenv("FEDCAT_MODULE_PATH"); list && *list;) {
         size_t len = strcspn(list, ":");
-        if (exists_in(list, len, origin, path))
+        if (find_in_directory(list, len, origin, path))
             return true;
         list += len + (list[len] == ':');
     }
     return false;
 }
 
-/* Blames the key `param` of the module's entry, the entry, or the place that names the module. */
-static enum fc_err __attribute__((format(printf, 5, 6))) refuse(const struct fc_scenario *scenario,
-                                                                const char *name, const char *param,
-                                                                struct fc_scenario_clash *clash,
-                                                                const char *format, ...)
+/* Records an error and returns FC_E_FORMAT. The error points to the key `param` if that is given,
+ * or else to the module's first use, or else to its entry in `modules:`. */
+static enum fc_err __attribute__((format(printf, 5, 6))) module_error(
+    const struct fc_scenario *scenario, const char *name, const char *param,
+    struct fc_scenario_clash *clash, const char *format, ...)
 {
     uint32_t use = first_use(scenario, name);
     va_list args;
     va_start(args, format);
     vsnprintf(clash->text, sizeof clash->text, format, args);
     va_end(args);
+
     if (param)
         snprintf(clash->key, sizeof clash->key, "modules.%s.%s", name, param);
     else if (use > scenario->class_count)
@@ -102,25 +106,27 @@ static enum fc_err __attribute__((format(printf, 5, 6))) refuse(const struct fc_
     return FC_E_FORMAT;
 }
 
-static const char *known_at(const void *ctx, uint32_t index)
+static const char *builtin_name_at(const void *ctx, uint32_t index)
 {
     return ((const struct fc_field *)ctx)->words[index];
 }
 
-static enum fc_err refuse_unknown(const struct fc_scenario *scenario, const char *name,
-                                  struct fc_scenario_clash *clash)
+static enum fc_err unknown_module_error(const struct fc_scenario *scenario, const char *name,
+                                        struct fc_scenario_clash *clash)
 {
     const struct fc_field *spread =
         fc_section_field(&fc_sections[FC_SECTION_FEDERATION], "spread", 0);
-    const char *origin = origin_of(scenario, name), *near = fc_nearest(origin, known_at, spread);
-    if (near && strcmp(near, origin) != 0)
-        return refuse(scenario, name, NULL, clash,
-                      "names '%s', which is unknown; did you mean '%s'?", origin, near);
-    return refuse(scenario, name, NULL, clash,
-                  "names '%s', which is unknown: there is no %s.so beside the scenario or in "
-                  "FEDCAT_MODULE_PATH; write its path, such as ./%s.so, or see 'fedcat-sim list "
-                  "--keys' for the built-in protocols",
-                  origin, origin, origin);
+    const char *origin = origin_of(scenario, name),
+               *suggestion = fc_nearest(origin, builtin_name_at, spread);
+    if (suggestion && strcmp(suggestion, origin) != 0)
+        return module_error(scenario, name, NULL, clash,
+                            "names '%s', which is unknown; did you mean '%s'?", origin, suggestion);
+    return module_error(
+        scenario, name, NULL, clash,
+        "names '%s', which is unknown: there is no %s.so beside the scenario or in "
+        "FEDCAT_MODULE_PATH; write its path, such as ./%s.so, or see 'fedcat-sim list "
+        "--keys' for the built-in protocols",
+        origin, origin, origin);
 }
 
 /* A parameter as a scenario key whose value is a uint64_t, or a bool for a flag. */
@@ -165,15 +171,15 @@ void fc_module_write_param(const struct fc_module *module, uint32_t index, struc
                    out);
 }
 
-static const char *param_at(const void *ctx, uint32_t index)
+static const char *param_name_at(const void *ctx, uint32_t index)
 {
     const struct fc_module *module = ctx;
     return index < module->param_count ? module->protocol->params[index].name : NULL;
 }
 
-static enum fc_err apply(const struct fc_scenario *scenario,
-                         const struct fc_module_setting *setting, struct fc_module *module,
-                         struct fc_scenario_clash *clash)
+static enum fc_err apply_setting(const struct fc_scenario *scenario,
+                                 const struct fc_module_setting *setting, struct fc_module *module,
+                                 struct fc_scenario_clash *clash)
 {
     struct fc_field_fault fault;
     for (uint32_t i = 0; i < module->param_count; i++) {
@@ -182,17 +188,21 @@ static enum fc_err apply(const struct fc_scenario *scenario,
             continue;
         if (read_param(param, setting->value, &module->param[i], &fault) == FC_OK)
             return FC_OK;
-        return refuse(scenario, module->name, setting->key, clash, "is invalid: %s", fault.text);
+        return module_error(scenario, module->name, setting->key, clash, "is invalid: %s",
+                            fault.text);
     }
-    const char *near = fc_nearest(setting->key, param_at, module);
-    if (near)
-        return refuse(scenario, module->name, setting->key, clash,
-                      "is not a parameter of the module; did you mean '%s'?", near);
-    return refuse(scenario, module->name, setting->key, clash,
-                  "is not a parameter of the module; 'fedcat-sim list --module %s' lists them",
-                  origin_of(scenario, module->name));
+
+    const char *suggestion = fc_nearest(setting->key, param_name_at, module);
+    if (suggestion)
+        return module_error(scenario, module->name, setting->key, clash,
+                            "is not a parameter of the module; did you mean '%s'?", suggestion);
+    return module_error(
+        scenario, module->name, setting->key, clash,
+        "is not a parameter of the module; 'fedcat-sim list --module %s' lists them",
+        origin_of(scenario, module->name));
 }
 
+/* Reads the defaults, applies the scenario's settings, and lets the module check the result. */
 static enum fc_err read_params(const struct fc_scenario *scenario, struct fc_module *module,
                                struct fc_scenario_clash *clash)
 {
@@ -202,11 +212,12 @@ static enum fc_err read_params(const struct fc_scenario *scenario, struct fc_mod
     for (uint32_t i = 0; i < module->param_count; i++)
         if (read_param(&protocol->params[i], protocol->params[i].preset, &module->param[i],
                        &fault) != FC_OK)
-            return refuse(scenario, module->name, protocol->params[i].name, clash,
-                          "has an invalid default in the module's source: %s", fault.text);
+            return module_error(scenario, module->name, protocol->params[i].name, clash,
+                                "has an invalid default in the module's source: %s", fault.text);
     for (uint32_t i = 0; spec && i < spec->setting_count; i++)
-        if (apply(scenario, &spec->settings[i], module, clash) != FC_OK)
+        if (apply_setting(scenario, &spec->settings[i], module, clash) != FC_OK)
             return FC_E_FORMAT;
+
     const struct fc_module_call call = {module, "check", FEDCAT_NONE};
     const struct fc_module_call *outer = fc_module_call_begin(&call);
     const char *problem = protocol->check ? protocol->check(module->param) : NULL;
@@ -224,17 +235,18 @@ enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *n
     char path[FC_MODULE_PATH_BYTES];
     struct fc_error error;
     if (fc_module_spread(name))
-        return refuse(scenario, name, NULL, clash,
-                      "uses '%s' as a module's name, but that is a built-in protocol without "
-                      "parameters; rename the module",
-                      name);
+        return module_error(scenario, name, NULL, clash,
+                            "uses '%s' as a module's name, but that is a built-in protocol without "
+                            "parameters; rename the module",
+                            name);
+
     bool has_file = find_file(scenario, name, path);
     const struct fedcat_protocol *protocol =
         has_file ? fc_module_open(path, &error) : fc_module_shipped(origin_of(scenario, name));
     if (!protocol && !has_file)
-        return refuse_unknown(scenario, name, clash);
+        return unknown_module_error(scenario, name, clash);
     if (!protocol || fc_module_init(out, name, protocol, &error) != FC_OK)
-        return refuse(scenario, name, NULL, clash, "cannot be loaded: %s", error.text);
+        return module_error(scenario, name, NULL, clash, "cannot be loaded: %s", error.text);
     return read_params(scenario, out, clash);
 }
 
@@ -255,22 +267,23 @@ bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scena
             return false;
         assert(module.protocol);
         if (i == FC_SCENARIO_MODULES_MAX) {
-            refuse(scenario, name, NULL, clash, "exceeds the limit of %d modules in a scenario",
-                   FC_SCENARIO_MODULES_MAX);
+            module_error(scenario, name, NULL, clash,
+                         "exceeds the limit of %d modules in a scenario", FC_SCENARIO_MODULES_MAX);
             return false;
         }
         if (scenario->federation.kind == FC_NODE_LIGHT || !module.protocol->on_packet ||
             first_use(scenario, name) > scenario->class_count)
             continue;
-        refuse(scenario, name, NULL, clash,
-               "is %s, which sends packets of its own and so needs light nodes; set "
-               "federation.kind: light",
-               name);
+        module_error(scenario, name, NULL, clash,
+                     "is %s, which sends packets of its own and so needs light nodes; set "
+                     "federation.kind: light",
+                     name);
         return false;
     }
     return true;
 }
 
+/* Writes all parameters of a module, or only the scenario's settings if it cannot be loaded. */
 static void write_module(const struct fc_scenario *scenario, const char *name, struct fc_buf *out)
 {
     const struct fc_module_spec *spec = fc_module_spec_find(&scenario->modules, name);
@@ -300,7 +313,7 @@ void fc_scenario_write_modules(const struct fc_scenario *scenario, struct fc_buf
     }
 }
 
-static void describe(const struct fc_module *module, struct fc_buf *out)
+static void describe_module(const struct fc_module *module, struct fc_buf *out)
 {
     const struct fedcat_protocol *protocol = module->protocol;
     fc_buf_text(out, protocol->help ? protocol->help : protocol->name);
@@ -309,6 +322,7 @@ static void describe(const struct fc_module *module, struct fc_buf *out)
         size_t start = out->len;
         fc_buf_text(out, "  ");
         fc_module_write_param(module, i, out);
+        /* Pad to the column of the help text. */
         do
             fc_buf_text(out, " ");
         while (!out->failed && out->len - start < 30);
@@ -333,7 +347,7 @@ enum fc_err fc_module_describe(const char *origin, struct fc_buf *out, struct fc
     if (fc_scenario_module(&scenario, spec->name, &module, &clash) != FC_OK)
         return fc_scenario_fail(&source, FC_E_FORMAT, NULL, "%s %s", clash.key, clash.text);
     assert(module.protocol);
-    describe(&module, out);
+    describe_module(&module, out);
     return FC_OK;
 }
 
@@ -350,7 +364,8 @@ static void find_source(struct fc_module_files *files)
     files->source[0] = 0;
 }
 
-/* Files that were copied together differ by a moment, in either order. */
+/* Allows one second, because files that were copied together differ by a moment, in either
+ * order. */
 static bool is_stale(const struct fc_module_files *files)
 {
     struct stat object, source;

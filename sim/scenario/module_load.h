@@ -7,12 +7,14 @@
 
 #include "sim/scenario/fields.h"
 
-/* The name of the module at `index`, each once: the entries of `modules:`, then those that only
- * the federation or a class names. NULL past the last. Borrowed from the scenario. */
+/* Iterates over the modules' names without repeats: first the entries of `modules:`, then those
+ * that only the federation or a class names. Returns NULL past the last. The scenario owns the
+ * name. */
 const char *fc_scenario_module_name(const struct fc_scenario *scenario, uint32_t index);
 /* Whether the federation or a class runs the module. */
 bool fc_scenario_uses_module(const struct fc_scenario *scenario, const char *name);
-/* Loads a module and reads its parameters. FC_E_FORMAT, with the reason in `clash`. */
+/* Loads a module and reads its parameters. On failure, returns FC_E_FORMAT with the offending key
+ * and the reason in `clash`. */
 FC_MUST_USE enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *name,
                                            struct fc_module *out, struct fc_scenario_clash *clash);
 /* Whether every protocol that the scenario names exists, loads and can run on its nodes. */
@@ -23,7 +25,8 @@ void fc_module_write_param(const struct fc_module *module, uint32_t index, struc
  */
 void fc_scenario_write_modules(const struct fc_scenario *scenario, struct fc_buf *out);
 /* Appends the description, parameters and counters of the module with this name or path, for a
- * terminal. A name is searched as for a scenario in the current directory. FC_E_FORMAT. */
+ * terminal. A name is searched as for a scenario in the current directory. Returns FC_E_FORMAT if
+ * the module cannot be loaded. */
 FC_MUST_USE enum fc_err fc_module_describe(const char *origin, struct fc_buf *out,
                                            struct fc_error *error);
 
@@ -33,12 +36,13 @@ struct fc_module_files {
     char source[FC_MODULE_PATH_BYTES]; /* beside it, as .c, .cc or .cpp; "": not found */
     bool stale;                        /* the source was changed after the object was built */
 };
-/* The files of the module at `index`, among those that are not compiled into the program. False
- * past the last. */
+/* Gets the files of the module at `index`, among those that are not compiled into the program.
+ * Returns false past the last. */
 bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index,
                               struct fc_module_files *out);
-/* Points a module to a copy of its file. The copy need not be loadable from here: the defaults of
- * its parameters become explicit first. FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
+/* Points a module to a copy of its file. The copy need not be loadable from here, because the
+ * defaults of its parameters are made explicit first. May fail with FC_E_FORMAT, FC_E_BOUND or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *name,
                                                 const char *path);
 

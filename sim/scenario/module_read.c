@@ -25,10 +25,10 @@ static enum fc_err check_name(const struct fc_scenario_source *source,
         FC_MODULE_NAME_BYTES - 1, shown);
 }
 
-/* Finds or adds an entry. NULL: the section is full, and the error is set. */
-static struct fc_module_spec *entry_of(const struct fc_scenario_source *source,
-                                       const struct fc_yaml_node *at, const char *name,
-                                       struct fc_modules_spec *modules)
+/* Sets the error and returns NULL if the section is full. */
+static struct fc_module_spec *find_or_add_entry(const struct fc_scenario_source *source,
+                                                const struct fc_yaml_node *at, const char *name,
+                                                struct fc_modules_spec *modules)
 {
     const struct fc_module_spec *found = fc_module_spec_find(modules, name);
     if (found)
@@ -66,6 +66,7 @@ static enum fc_err read_setting(const struct fc_scenario_source *source,
         return read_text(source, "file", value, spec->file, sizeof spec->file);
     if (check_name(source, key, "parameter") != FC_OK)
         return FC_E_FORMAT;
+
     while (at < spec->setting_count && strcmp(spec->settings[at].key, key->text) != 0)
         at++;
     if (at == FC_MODULE_PARAMS_MAX)
@@ -90,7 +91,7 @@ enum fc_err fc_modules_read(const struct fc_scenario_source *source, const struc
                                     "modules.%s must be a map; parameters go below their module's "
                                     "name, as in modules: {gossipsub: {d: 8}}",
                                     key->text);
-        struct fc_module_spec *spec = entry_of(source, key, key->text, modules);
+        struct fc_module_spec *spec = find_or_add_entry(source, key, key->text, modules);
         if (!spec)
             return FC_E_BOUND;
         for (uint32_t j = 0; err == FC_OK && j < settings->count; j++)
@@ -106,7 +107,7 @@ enum fc_err fc_modules_read_spread(const struct fc_scenario_source *source,
     char name[FC_MODULE_NAME_BYTES];
     if (!spread || !fc_module_is_path(spread->text) || !fc_module_name_of(spread->text, name))
         return FC_OK;
-    struct fc_module_spec *spec = entry_of(source, spread, name, modules);
+    struct fc_module_spec *spec = find_or_add_entry(source, spread, name, modules);
     return spec ? read_text(source, "spread", spread, spec->file, sizeof spec->file) : FC_E_BOUND;
 }
 

@@ -4,11 +4,12 @@
 
 #include "sim/scenario/fields.h"
 
-/* NULL: the section has no entry of this name. */
+/* Returns the section's entry with this name, or NULL. */
 const struct fc_module_spec *fc_module_spec_find(const struct fc_modules_spec *modules,
                                                  const char *name);
 
-/* Merges {NAME: {KEY: VALUE, ...}, ...} into the section. FC_E_FORMAT, FC_E_BOUND. */
+/* Merges {NAME: {KEY: VALUE, ...}, ...} into the section. Returns FC_E_FORMAT for an invalid entry,
+ * and FC_E_BOUND for too many. */
 FC_MUST_USE enum fc_err fc_modules_read(const struct fc_scenario_source *source,
                                         const struct fc_yaml_node *map,
                                         struct fc_modules_spec *modules);
@@ -16,8 +17,8 @@ FC_MUST_USE enum fc_err fc_modules_read(const struct fc_scenario_source *source,
 FC_MUST_USE enum fc_err fc_modules_read_spread(const struct fc_scenario_source *source,
                                                const struct fc_yaml_node *spread,
                                                struct fc_modules_spec *modules);
-/* Makes paths relative to the scenario's directory, the first `len` bytes of the source's name.
- * FC_E_BOUND. */
+/* Resolves relative paths against the scenario's directory, which is the first `len` bytes of the
+ * source's name. Returns FC_E_BOUND if a path becomes too long. */
 FC_MUST_USE enum fc_err fc_modules_anchor(const struct fc_scenario_source *source, size_t len,
                                           struct fc_modules_spec *modules);
 

@@ -1,5 +1,5 @@
 /* The `modules:` section of a scenario, as it was written. Values stay text until the module is
- * loaded (sim/scenario/modules.h), because only the module knows their units. */
+ * loaded (sim/scenario/module_load.h), because only the module knows their units. */
 #ifndef FC_SIM_SCENARIO_MODULE_SPEC_H
 #define FC_SIM_SCENARIO_MODULE_SPEC_H
 
@@ -21,7 +21,8 @@ struct fc_module_spec {
 struct fc_modules_spec {
     struct fc_module_spec items[FC_SCENARIO_MODULES_MAX];
     uint32_t count;
-    char directory[FC_MODULE_PATH_BYTES]; /* of the scenario's file, with its '/'; "": no file */
+    /* The directory of the scenario's file, ending in '/'. Empty if there is no file. */
+    char directory[FC_MODULE_PATH_BYTES];
 };
 
 #endif

@@ -10,8 +10,8 @@ static uint32_t names_per_item(const struct fc_pick *pick)
     return pick->kind == FC_PICK_EDGES ? 2 : 1;
 }
 
-static enum fc_err refuse(const struct fc_field *field, const struct fc_yaml_node *at,
-                          struct fc_field_fault *fault)
+static enum fc_err invalid_list_error(const struct fc_field *field, const struct fc_yaml_node *at,
+                                      struct fc_field_fault *fault)
 {
     fault->at = at;
     snprintf(fault->text, sizeof fault->text, "%s must be a list of 1 to %d %s", field->name,
@@ -41,7 +41,7 @@ enum fc_err fc_pick_read_names(const struct fc_field *field, const struct fc_yam
     bool edges = field->kind == FC_FIELD_EDGES;
     enum fc_err err = FC_OK;
     if (node->kind != FC_YAML_LIST || node->count == 0 || node->count > FC_SCENARIO_PICK_MAX)
-        return refuse(field, node, fault);
+        return invalid_list_error(field, node, fault);
     *pick = (struct fc_pick){.kind = edges ? FC_PICK_EDGES : FC_PICK_SITES, .count = node->count};
     char **next = pick->names = calloc((size_t)node->count * names_per_item(pick), sizeof *next);
     if (!next)
@@ -49,7 +49,7 @@ enum fc_err fc_pick_read_names(const struct fc_field *field, const struct fc_yam
     for (uint32_t i = 0; err == FC_OK && i < node->count; i++) {
         const struct fc_yaml_node *item = &node->nodes[i];
         if (edges && (item->kind != FC_YAML_LIST || item->count != 2))
-            return refuse(field, item, fault);
+            return invalid_list_error(field, item, fault);
         for (uint32_t j = 0; err == FC_OK && j < names_per_item(pick); j++)
             err = read_name(edges ? &item->nodes[j] : item, next++, fault);
     }
