@@ -80,7 +80,10 @@ static uint32_t find_ready(struct fc_send_queue *queue)
 
 void fc_send_queue_run(struct fc_send_queue *queue)
 {
-    for (uint32_t at; queue->first < queue->count && (at = find_ready(queue)) < queue->count;) {
+    while (queue->first < queue->count) {
+        uint32_t at = find_ready(queue);
+        if (at == queue->count)
+            break;
         const struct fc_queued_packet packet = queue->items[at];
         memmove(queue->items + queue->first + 1, queue->items + queue->first,
                 (at - queue->first) * sizeof packet);
@@ -109,9 +112,10 @@ uint32_t fc_send_queue_cancel(struct fc_send_queue *queue, uint32_t peer, uint32
     for (uint32_t i = queue->first; i < queue->count; i++) {
         const struct fc_queued_packet *packet = &queue->items[i];
         bool control = !packet->whole && packet->header.kind == FC_LIGHT_SAYS_CONTROL;
-        if ((peer == ANY || packet->peer == peer) && (with_control || !control) &&
-            (message == ANY || packet->header.message == message) &&
-            (part == ANY || (!packet->whole && packet->header.part == part)))
+        bool peer_matches = peer == ANY || packet->peer == peer;
+        bool message_matches = message == ANY || packet->header.message == message;
+        bool part_matches = part == ANY || (!packet->whole && packet->header.part == part);
+        if (peer_matches && message_matches && part_matches && (with_control || !control))
             free_data(packet);
         else
             queue->items[kept++] = *packet;

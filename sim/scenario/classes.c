@@ -198,10 +198,10 @@ static bool check_reference(const struct fc_scenario_item *item, const char *nam
         index++;
     if (index == scenario->class_count && strcmp(name, FC_CLASS_OTHER) != 0) {
         const char *suggestion = fc_nearest(name, class_name_at, scenario);
-        return suggestion
-                   ? fc_clash_in(item, key, "is '%s', which is not in classes; did you mean '%s'?",
-                                 name, suggestion)
-                   : fc_clash_in(item, key, "is '%s', which is not in classes; add it there", name);
+        if (suggestion)
+            return fc_clash_in(item, key, "is '%s', which is not in classes; did you mean '%s'?",
+                               name, suggestion);
+        return fc_clash_in(item, key, "is '%s', which is not in classes; add it there", name);
     }
 
     if (index == scenario->class_count && needed == 0)
@@ -248,9 +248,10 @@ static bool check_references(struct fc_scenario_item item, const uint32_t *sizes
     item.list = "faults";
     for (item.index = 0; fits && item.index < scenario->fault_count; item.index++) {
         const struct fc_fault_spec *fault = &scenario->faults[item.index];
-        fits = fault->kind == FC_FAULT_JOIN
-                   ? check_reference(&item, fault->pick.class_name, sizes, 0)
-                   : check_selection(&item, &fault->pick, sizes);
+        if (fault->kind == FC_FAULT_JOIN)
+            fits = check_reference(&item, fault->pick.class_name, sizes, 0);
+        else
+            fits = check_selection(&item, &fault->pick, sizes);
     }
 
     item.list = "dishonest";

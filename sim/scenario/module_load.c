@@ -38,9 +38,13 @@ const char *fc_scenario_module_name(const struct fc_scenario *scenario, uint32_t
     index -= modules->count;
     for (uint32_t i = 0; spread_at(scenario, i); i++) {
         const char *name = spread_at(scenario, i);
-        if (name[0] && !fc_module_spread(name) && !fc_module_spec_find(modules, name) &&
-            first_use(scenario, name) == i && index-- == 0)
+        bool is_unlisted_module =
+            name[0] && !fc_module_spread(name) && !fc_module_spec_find(modules, name);
+        if (!is_unlisted_module || first_use(scenario, name) != i)
+            continue;
+        if (index == 0)
             return name;
+        index--;
     }
     return NULL;
 }
@@ -78,7 +82,9 @@ static bool find_file(const struct fc_scenario *scenario, const char *name,
         size_t len = strcspn(list, ":");
         if (find_in_directory(list, len, origin, path))
             return true;
-        list += len + (list[len] == ':');
+        list += len;
+        if (*list == ':')
+            list++;
     }
     return false;
 }
@@ -241,8 +247,11 @@ enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *n
                             name);
 
     bool has_file = find_file(scenario, name, path);
-    const struct fedcat_protocol *protocol =
-        has_file ? fc_module_open(path, &error) : fc_module_shipped(origin_of(scenario, name));
+    const struct fedcat_protocol *protocol;
+    if (has_file)
+        protocol = fc_module_open(path, &error);
+    else
+        protocol = fc_module_shipped(origin_of(scenario, name));
     if (!protocol && !has_file)
         return unknown_module_error(scenario, name, clash);
     if (!protocol || fc_module_init(out, name, protocol, &error) != FC_OK)
@@ -271,14 +280,15 @@ bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scena
                          "exceeds the limit of %d modules in a scenario", FC_SCENARIO_MODULES_MAX);
             return false;
         }
-        if (scenario->federation.kind == FC_NODE_LIGHT || !module.protocol->on_packet ||
-            first_use(scenario, name) > scenario->class_count)
-            continue;
-        module_error(scenario, name, NULL, clash,
-                     "is %s, which sends packets of its own and so needs light nodes; set "
-                     "federation.kind: light",
-                     name);
-        return false;
+        bool needs_light_nodes =
+            module.protocol->on_packet && fc_scenario_uses_module(scenario, name);
+        if (needs_light_nodes && scenario->federation.kind != FC_NODE_LIGHT) {
+            module_error(scenario, name, NULL, clash,
+                         "is %s, which sends packets of its own and so needs light nodes; set "
+                         "federation.kind: light",
+                         name);
+            return false;
+        }
     }
     return true;
 }
@@ -378,8 +388,12 @@ bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index
 {
     const char *name;
     for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
-        if (!find_file(scenario, name, out->object) || index-- > 0)
+        if (!find_file(scenario, name, out->object))
             continue;
+        if (index > 0) {
+            index--;
+            continue;
+        }
         snprintf(out->name, sizeof out->name, "%s", name);
         find_source(out);
         out->stale = is_stale(out);

@@ -73,7 +73,8 @@ static enum fc_err read_setting(const struct fc_scenario_source *source,
         return fc_scenario_fail(source, FC_E_BOUND, key, "modules.%s has more than %d parameters",
                                 spec->name, FC_MODULE_PARAMS_MAX);
     struct fc_module_setting *setting = &spec->settings[at];
-    spec->setting_count += at == spec->setting_count;
+    if (at == spec->setting_count)
+        spec->setting_count++;
     snprintf(setting->key, sizeof setting->key, "%s", key->text);
     return read_text(source, key->text, value, setting->value, sizeof setting->value);
 }
@@ -108,7 +109,9 @@ enum fc_err fc_modules_read_spread(const struct fc_scenario_source *source,
     if (!spread || !fc_module_is_path(spread->text) || !fc_module_name_of(spread->text, name))
         return FC_OK;
     struct fc_module_spec *spec = find_or_add_entry(source, spread, name, modules);
-    return spec ? read_text(source, "spread", spread, spec->file, sizeof spec->file) : FC_E_BOUND;
+    if (!spec)
+        return FC_E_BOUND;
+    return read_text(source, "spread", spread, spec->file, sizeof spec->file);
 }
 
 static bool prepend(const char *directory, size_t len, char path[FC_MODULE_PATH_BYTES])
@@ -125,7 +128,11 @@ enum fc_err fc_modules_anchor(const struct fc_scenario_source *source, size_t le
                               struct fc_modules_spec *modules)
 {
     /* A directory whose name is too long is not searched. */
-    (void)prepend(len ? source->name : "./", len ? len : 2, modules->directory);
+    if (len > 0)
+        (void)prepend(source->name, len, modules->directory);
+    else
+        (void)prepend("./", 2, modules->directory);
+
     for (uint32_t i = 0; i < modules->count; i++) {
         char *file = modules->items[i].file;
         if (fc_module_is_path(file) && file[0] != '/' && !prepend(source->name, len, file))

@@ -43,9 +43,11 @@ enum fc_err fc_pick_read_names(const struct fc_field *field, const struct fc_yam
     if (node->kind != FC_YAML_LIST || node->count == 0 || node->count > FC_SCENARIO_PICK_MAX)
         return invalid_list_error(field, node, fault);
     *pick = (struct fc_pick){.kind = edges ? FC_PICK_EDGES : FC_PICK_SITES, .count = node->count};
-    char **next = pick->names = calloc((size_t)node->count * names_per_item(pick), sizeof *next);
-    if (!next)
+    pick->names = calloc((size_t)node->count * names_per_item(pick), sizeof *pick->names);
+    if (!pick->names)
         return FC_E_NOMEM;
+
+    char **next = pick->names;
     for (uint32_t i = 0; err == FC_OK && i < node->count; i++) {
         const struct fc_yaml_node *item = &node->nodes[i];
         if (edges && (item->kind != FC_YAML_LIST || item->count != 2))
