@@ -7,7 +7,7 @@
 
 fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_participants,
     fc_page_participant, fc_page_sources, fc_page_source;
-/* Report that the page does not exist, or that it cannot be looked up at the moment. */
+/* Error pages: 404, and 503 while the search index is unavailable. */
 fc_http_handler fc_page_nowhere, fc_page_later;
 
 #endif

@@ -13,14 +13,15 @@
 #include "store/model/description/document.h"
 
 enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
-/* Reads the cursor "?after=<64 digits>". False: start from the beginning. */
-static bool read_after(const struct fc_http_call *call, struct fc_hash *after)
+
+/* Reads the cursor "?after=<64 hex digits>". Returns false if there is no valid one. */
+static bool read_cursor(const struct fc_http_call *call, struct fc_hash *after)
 {
     struct fc_span text;
     return fc_http_query(call, "after", &text) && fc_span_unhex(text, after->b, 32);
 }
 
-static void put_next(struct fc_html_page *page, const struct fc_hash *last)
+static void put_next_link(struct fc_html_page *page, const struct fc_hash *last)
 {
     fc_markup(&page->main, page->words,
               "<p><a class=\"button\" rel=\"next\" href=\"%s%.*s?after=%s\">{plain.next}</a></p>\n",
@@ -39,32 +40,34 @@ void fc_page_participants(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_html_page page;
     struct fc_hash after;
-    struct fc_participant it;
-    size_t left = PAGE_PARTICIPANTS;
+    struct fc_participant member;
+    size_t remaining = PAGE_PARTICIPANTS;
     if (!replica)
         return;
+
     fc_page_begin(call, &page);
-    bool resumed = read_after(call, &after);
+    bool has_cursor = read_cursor(call, &after);
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     fc_page_view(&page, "/participants", "participants.title", "participants.lead");
-    page.own_words = !resumed;
-    page.unlisted = resumed;
+    page.own_words = !has_cursor;
+    page.unlisted = has_cursor;
+
     fc_markup(&page.main, NULL, "<ul class=\"lines\">\n");
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        fc_ledger_participant_at(ledger, i, &it);
-        if (resumed && fc_hash_cmp(&it.id, &after) <= 0)
+        fc_ledger_participant_at(ledger, i, &member);
+        if (has_cursor && fc_hash_cmp(&member.id, &after) <= 0)
             continue;
-        if (left-- == 0) {
+        if (remaining-- == 0) {
             fc_markup(&page.main, NULL, "</ul>\n");
-            put_next(&page, &after);
+            put_next_link(&page, &after);
             fc_page_reply(&page, 200);
             return;
         }
-        after = it.id;
+        after = member.id;
         fc_markup(&page.main, NULL, "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s",
-                  page.root, fc_hex_of(&it.id), TEXT(it.certificate->certificate.name),
-                  TEXT(fc_name_of_country(page.words, it.certificate->certificate.country)));
-        put_key_warning(&page, replica, &it);
+                  page.root, fc_hex_of(&member.id), TEXT(member.certificate->certificate.name),
+                  TEXT(fc_name_of_country(page.words, member.certificate->certificate.country)));
+        put_key_warning(&page, replica, &member);
         fc_markup(&page.main, NULL, "</li>\n");
     }
     fc_markup(&page.main, NULL, "</ul>\n");
@@ -73,32 +76,33 @@ void fc_page_participants(struct fc_http_call *call)
 
 /* -- one participant --------------------------------------------------------------------------- */
 
-struct list {
+struct entry_list {
     struct fc_html_page *page;
     struct fc_replica *replica;
     const struct fc_hash *participant;
-    struct fc_hash last;
-    size_t left;
+    struct fc_hash last; /* the cursor for the next page */
+    size_t remaining;
 };
 
+/* Appends a link to one entry. Stops the listing with FC_E_AGAIN when the page is full. */
 static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
 {
-    struct list *list = ctx;
+    struct entry_list *list = ctx;
     struct fc_document document = {0};
     struct fc_buf content = {0};
     char path[FC_API_PAGE_PATH_BYTES];
     if (fc_replica_hidden(list->replica, list->participant, entry->version))
         return FC_OK;
-    if (list->left == 0)
+    if (list->remaining == 0)
         return FC_E_AGAIN;
-    list->left--;
+    list->remaining--;
     const char *label = fc_title_restricted(list->page->words, entry->key);
-    bool read =
+    bool has_document =
         !label &&
         fc_replica_content(list->replica, list->participant, &entry->key_hash, &content) == FC_OK &&
         fc_document_read(fc_buf_span(&content), &document, NULL) == FC_OK;
-    const char *called = read ? document.name : label;
-    struct fc_span name = called ? fc_span_str(called) : entry->key;
+    const char *title = has_document ? document.name : label;
+    struct fc_span name = title ? fc_span_str(title) : entry->key;
     fc_markup(&list->page->main, NULL, "<li><a href=\"%s%s\"><bdi>%.*s</bdi></a></li>\n",
               list->page->root, fc_api_page_path(list->participant, &entry->key_hash, path),
               TEXT(name));
@@ -117,8 +121,8 @@ static void put_attestations(struct fc_html_page *page, struct fc_replica *repli
     fc_holder_rows_finish(&holder);
 }
 
-static bool find(const struct fc_http_call *call, const struct fc_ledger *ledger,
-                 struct fc_participant *out)
+static bool find_participant(const struct fc_http_call *call, const struct fc_ledger *ledger,
+                             struct fc_participant *out)
 {
     struct fc_span id = fc_http_param(call, "participant");
     struct fc_hash hash;
@@ -128,42 +132,44 @@ static bool find(const struct fc_http_call *call, const struct fc_ledger *ledger
 void fc_page_participant(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct fc_participant it;
+    struct fc_participant member;
     struct fc_html_page page;
     struct fc_hash after;
     if (!replica)
         return;
-    if (!find(call, fc_replica_ledger(replica), &it)) {
+    if (!find_participant(call, fc_replica_ledger(replica), &member)) {
         fc_page_nowhere(call);
         return;
     }
-    const struct fc_certificate *certificate = &it.certificate->certificate;
-    struct list list = {&page, replica, &it.id, {{0}}, PAGE_ENTRIES};
+
+    const struct fc_certificate *certificate = &member.certificate->certificate;
+    struct entry_list list = {&page, replica, &member.id, {{0}}, PAGE_ENTRIES};
     fc_page_begin(call, &page);
-    bool resumed = read_after(call, &after);
-    const char *id = fc_hex_of(&it.id);
+    bool has_cursor = read_cursor(call, &after);
+    const char *id = fc_hex_of(&member.id);
     fc_markup(&page.path, NULL, "/participants/%s", id);
     fc_buf_append(&page.title, certificate->name.data, certificate->name.len);
     fc_markup(&page.main, page.words,
               "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n",
               TEXT(certificate->name), TEXT(fc_name_of_country(page.words, certificate->country)),
               TEXT(certificate->url));
-    put_key_warning(&page, replica, &it);
-    if (!resumed) {
-        put_attestations(&page, replica, &it.id);
-        fc_page_participant_violations(&page, replica, &it.id);
+    put_key_warning(&page, replica, &member);
+    if (!has_cursor) {
+        put_attestations(&page, replica, &member.id);
+        fc_page_participant_violations(&page, replica, &member.id);
     }
+
     fc_markup(&page.main, page.words, "<h2>{participant.entries}</h2>\n<ul class=\"lines\">\n");
     fc_markup(&page.feed, NULL, "participant=%s", id);
     page.has_feed = true;
-    page.unlisted = resumed;
-    size_t before = page.main.len;
-    enum fc_err err =
-        fc_listing_entries(replica, &it.id, resumed ? &after : NULL, &list.last, put_entry, &list);
-    if (page.main.len == before && err != FC_E_AGAIN)
+    page.unlisted = has_cursor;
+    size_t list_start = page.main.len;
+    enum fc_err err = fc_listing_entries(replica, &member.id, has_cursor ? &after : NULL,
+                                         &list.last, put_entry, &list);
+    if (page.main.len == list_start && err != FC_E_AGAIN)
         fc_markup(&page.main, page.words, "<li>{participant.no_entries}</li>\n");
     fc_markup(&page.main, NULL, "</ul>\n");
     if (err == FC_E_AGAIN)
-        put_next(&page, &list.last);
+        put_next_link(&page, &list.last);
     fc_page_reply(&page, 200);
 }

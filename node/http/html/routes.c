@@ -8,8 +8,8 @@
 #include "store/util/append.h"
 
 /* Sends a view that only describes itself and asks for JavaScript. */
-static void reply_view(struct fc_http_call *call, const char *path, const char *title,
-                       const char *lead)
+static void reply_script_only_page(struct fc_http_call *call, const char *path, const char *title,
+                                   const char *lead)
 {
     struct fc_html_page page;
     fc_page_begin(call, &page);
@@ -20,22 +20,22 @@ static void reply_view(struct fc_http_call *call, const char *path, const char *
 
 static void get_changes(struct fc_http_call *call)
 {
-    reply_view(call, "/changes", "changes.title", "changes.lead");
+    reply_script_only_page(call, "/changes", "changes.title", "changes.lead");
 }
 
 static void get_check(struct fc_http_call *call)
 {
-    reply_view(call, "/check", "check.title", "check.lead");
+    reply_script_only_page(call, "/check", "check.title", "check.lead");
 }
 
 static void get_help(struct fc_http_call *call)
 {
-    reply_view(call, "/help", "help.title", "help.lead");
+    reply_script_only_page(call, "/help", "help.title", "help.lead");
 }
 
 static void get_compare(struct fc_http_call *call)
 {
-    reply_view(call, "/compare", "compare.title", "compare.lead");
+    reply_script_only_page(call, "/compare", "compare.title", "compare.lead");
 }
 
 /* The same empty frame for everyone; what it shows comes from routes that need a sign-in. */
@@ -50,15 +50,13 @@ static void get_account(struct fc_http_call *call)
     fc_page_reply(&page, 200);
 }
 
-/* Federation page: its governors, id and participants. */
-
 static void put_governors(struct fc_html_page *page, const struct fc_charter *charter)
 {
     fc_markup(&page->main, page->words, "<dt>{charter.governors}</dt><dd>");
     for (uint32_t i = 0; i < charter->governor_count; i++) {
-        const struct fc_governor *it = &charter->governors[i];
-        fc_markup(&page->main, NULL, "%s%.*s, %.*s", i > 0 ? "; " : "", TEXT(it->name),
-                  TEXT(fc_name_of_country(page->words, it->country)));
+        const struct fc_governor *governor = &charter->governors[i];
+        fc_markup(&page->main, NULL, "%s%.*s, %.*s", i > 0 ? "; " : "", TEXT(governor->name),
+                  TEXT(fc_name_of_country(page->words, governor->country)));
     }
     fc_markup(&page->main, NULL, "</dd>\n");
 }
@@ -66,15 +64,15 @@ static void put_governors(struct fc_html_page *page, const struct fc_charter *ch
 static void put_facts(struct fc_html_page *page, struct fc_replica *replica)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *record = fc_ledger_charter(ledger, NULL);
     struct fc_hash federation = fc_replica_federation(replica);
     char count[24];
     snprintf(count, sizeof count, "%zu", fc_ledger_participant_count(ledger));
     fc_markup(&page->main, page->words, "<dl class=\"facts\">\n");
-    if (held) {
+    if (record) {
         fc_markup(&page->main, page->words, "<dt>{charter.name}</dt><dd>%.*s</dd>\n",
-                  TEXT(held->charter.name));
-        put_governors(page, &held->charter);
+                  TEXT(record->charter.name));
+        put_governors(page, &record->charter);
     }
     fc_markup(&page->main, page->words,
               "<dt>{nav.participants}</dt><dd><a href=\"%s/participants\">%s</a></dd>\n"
@@ -93,8 +91,6 @@ static void page_federation(struct fc_http_call *call)
     put_facts(&page, replica);
     fc_page_reply(&page, 200);
 }
-
-/* "Take part" page: the ways to join the federation and to publish in it. */
 
 static void put_hosted(struct fc_html_page *page, const struct fc_config_sign_in *config)
 {
@@ -167,6 +163,7 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/account", get_account, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
     {FC_HTTP_GET, "/account/{rest*}", get_account, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
 };
-static const struct fc_http_route nowhere = {FC_HTTP_GET, "/{rest*}", fc_page_nowhere, 0, 0};
+static const struct fc_http_route not_found_route = {FC_HTTP_GET, "/{rest*}", fc_page_nowhere, 0,
+                                                     0};
 const struct fc_http_group fc_page_routes = {"page", routes, sizeof routes / sizeof routes[0],
-                                             &nowhere};
+                                             &not_found_route};

@@ -33,7 +33,8 @@ static const char *first_link(struct fc_desc_strings texts)
     return NULL;
 }
 
-/* Several values of a property are an array; one stands alone. */
+/* Begins a property with `count` values, as an array if there are several. Returns the key with
+ * which to write each value: `name`, or NULL inside the array. */
 static const char *begin_values(struct fc_json *json, const char *name, size_t count)
 {
     if (count > 1)
@@ -47,20 +48,20 @@ static void end_values(struct fc_json *json, size_t count)
         fc_json_end(json);
 }
 
-static void begin_thing(struct fc_json *json, const char *as, const char *type)
+static void begin_thing(struct fc_json *json, const char *key, const char *type)
 {
-    fc_json_object(json, as);
+    fc_json_object(json, key);
     fc_json_text(json, "@type", type);
 }
 
 /* Translations carry their language; a single text does not need it. */
 static void put_texts(struct fc_json *json, const char *name, struct fc_desc_texts texts)
 {
-    const char *as = begin_values(json, name, texts.count);
+    const char *key = begin_values(json, name, texts.count);
     for (uint32_t i = 0; i < texts.count; i++) {
         const struct fc_desc_text *text = &texts.items[i];
-        if (as || !text->language) {
-            fc_json_text(json, as, text->text);
+        if (key || !text->language) {
+            fc_json_text(json, key, text->text);
             continue;
         }
         fc_json_object(json, NULL);
@@ -83,24 +84,24 @@ static void put_keywords(struct fc_json *json, const char *name, struct fc_desc_
 
 static void put_names(struct fc_json *json, const char *name, struct fc_desc_values values)
 {
-    const char *as = begin_values(json, name, values.count);
+    const char *key = begin_values(json, name, values.count);
     for (uint32_t i = 0; i < values.count; i++)
-        fc_json_text(json, as, fc_desc_value_name(&values.items[i], NULL, NULL));
+        fc_json_text(json, key, fc_desc_value_name(&values.items[i], NULL, NULL));
     end_values(json, values.count);
 }
 
 static void put_licenses(struct fc_json *json, struct fc_desc_values licenses)
 {
-    const char *as = begin_values(json, "license", licenses.count);
+    const char *key = begin_values(json, "license", licenses.count);
     for (uint32_t i = 0; i < licenses.count; i++) {
         const struct fc_desc_value *license = &licenses.items[i];
         const char *url =
             is_link(license->iri) || !license->code ? license->iri : license->code->iri;
         if (is_link(url)) {
-            put_link(json, as, url);
+            put_link(json, key, url);
             continue;
         }
-        begin_thing(json, as, "CreativeWork");
+        begin_thing(json, key, "CreativeWork");
         put_text(json, "name", fc_desc_value_name(license, NULL, NULL));
         fc_json_end(json);
     }
@@ -110,10 +111,10 @@ static void put_licenses(struct fc_json *json, struct fc_desc_values licenses)
 static void put_agents(struct fc_json *json, const char *name, const char *type,
                        struct fc_desc_agents agents)
 {
-    const char *as = begin_values(json, name, agents.count);
+    const char *key = begin_values(json, name, agents.count);
     for (uint32_t i = 0; i < agents.count; i++) {
         const struct fc_desc_agent *agent = &agents.items[i];
-        begin_thing(json, as, type);
+        begin_thing(json, key, type);
         put_texts(json, "name", agent->names);
         put_link(json, "url", agent->url ? agent->url : agent->iri);
         put_text(json, "email", agent->email);
@@ -123,33 +124,34 @@ static void put_agents(struct fc_json *json, const char *name, const char *type,
     end_values(json, agents.count);
 }
 
-static void put_provider(struct fc_json *json, const struct fc_schema_org *linked)
+static void put_provider(struct fc_json *json, const struct fc_schema_org *entry)
 {
-    if (linked->provider.len == 0)
+    if (entry->provider.len == 0)
         return;
     begin_thing(json, "provider", "Organization");
-    fc_json_span(json, "name", linked->provider);
-    put_link(json, "url", linked->by_member ? NULL : linked->about->provider.iri);
-    put_agents(json, "contactPoint", "ContactPoint", linked->about->contacts);
+    fc_json_span(json, "name", entry->provider);
+    put_link(json, "url", entry->by_member ? NULL : entry->about->provider.iri);
+    put_agents(json, "contactPoint", "ContactPoint", entry->about->contacts);
     fc_json_end(json);
 }
 
-static void put_places(struct fc_json *json, const char *name, const struct fc_description *about)
+static void put_places(struct fc_json *json, const char *name,
+                       const struct fc_description *description)
 {
-    const struct fc_bbox *bbox = about->bbox;
-    size_t count = about->places.count + (bbox ? 1 : 0);
-    const char *as = begin_values(json, name, count);
-    for (uint32_t i = 0; i < about->places.count; i++) {
-        begin_thing(json, as, "Place");
-        put_texts(json, "name", about->places.items[i].labels);
-        put_link(json, "sameAs", about->places.items[i].iri);
+    const struct fc_bbox *bbox = description->bbox;
+    size_t count = description->places.count + (bbox ? 1 : 0);
+    const char *key = begin_values(json, name, count);
+    for (uint32_t i = 0; i < description->places.count; i++) {
+        begin_thing(json, key, "Place");
+        put_texts(json, "name", description->places.items[i].labels);
+        put_link(json, "sameAs", description->places.items[i].iri);
         fc_json_end(json);
     }
     if (bbox) {
         char box[80];
         (void)snprintf(box, sizeof box, "%.10g %.10g %.10g %.10g", bbox->south, bbox->west,
                        bbox->north, bbox->east);
-        begin_thing(json, as, "Place");
+        begin_thing(json, key, "Place");
         begin_thing(json, "geo", "GeoShape");
         fc_json_text(json, "box", box);
         fc_json_end(json);
@@ -158,38 +160,38 @@ static void put_places(struct fc_json *json, const char *name, const struct fc_d
     end_values(json, count);
 }
 
-static void put_periods(struct fc_json *json, const struct fc_description *about)
+static void put_periods(struct fc_json *json, const struct fc_description *description)
 {
-    const char *as = begin_values(json, "temporalCoverage", about->period_count);
-    for (uint32_t i = 0; i < about->period_count; i++) {
-        const struct fc_desc_period *period = &about->periods[i];
+    const char *key = begin_values(json, "temporalCoverage", description->period_count);
+    for (uint32_t i = 0; i < description->period_count; i++) {
+        const struct fc_desc_period *period = &description->periods[i];
         char interval[128];
         (void)snprintf(interval, sizeof interval, "%s/%s", period->start ? period->start : "..",
                        period->end ? period->end : "..");
-        fc_json_text(json, as, interval);
+        fc_json_text(json, key, interval);
     }
-    end_values(json, about->period_count);
+    end_values(json, description->period_count);
 }
 
-static void put_languages(struct fc_json *json, const struct fc_description *about)
+static void put_languages(struct fc_json *json, const struct fc_description *description)
 {
-    const char *as = begin_values(json, "inLanguage", about->languages.count);
-    for (uint32_t i = 0; i < about->languages.count; i++) {
-        const struct fc_desc_value *language = &about->languages.items[i];
-        fc_json_text(json, as,
+    const char *key = begin_values(json, "inLanguage", description->languages.count);
+    for (uint32_t i = 0; i < description->languages.count; i++) {
+        const struct fc_desc_value *language = &description->languages.items[i];
+        fc_json_text(json, key,
                      language->code ? language->code->code
                                     : fc_desc_value_name(language, NULL, NULL));
     }
-    end_values(json, about->languages.count);
-    put_text(json, "inLanguage", about->languages.count == 0 ? about->language : NULL);
+    end_values(json, description->languages.count);
+    put_text(json, "inLanguage", description->languages.count == 0 ? description->language : NULL);
 }
 
-static void put_download(struct fc_json *json, const char *as,
+static void put_download(struct fc_json *json, const char *key,
                          const struct fc_desc_distribution *file)
 {
     char size[32];
     (void)snprintf(size, sizeof size, "%" PRIu64 " B", file->bytes);
-    begin_thing(json, as, "DataDownload");
+    begin_thing(json, key, "DataDownload");
     put_texts(json, "name", file->titles);
     put_link(json, "contentUrl", fc_desc_distribution_url(file));
     put_names(json, "encodingFormat", file->formats);
@@ -199,68 +201,71 @@ static void put_download(struct fc_json *json, const char *as,
     fc_json_end(json);
 }
 
-static void put_distributions(struct fc_json *json, const struct fc_description *about)
+static void put_distributions(struct fc_json *json, const struct fc_description *description)
 {
-    const char *as = begin_values(json, "distribution", about->distribution_count);
-    for (uint32_t i = 0; i < about->distribution_count; i++)
-        put_download(json, as, &about->distributions[i]);
-    end_values(json, about->distribution_count);
-    if (about->distribution_count == 0 && first_link(about->endpoints)) {
-        put_download(json, as,
-                     &(struct fc_desc_distribution){.access_urls = about->endpoints,
-                                                    .formats = about->formats});
+    const char *key = begin_values(json, "distribution", description->distribution_count);
+    for (uint32_t i = 0; i < description->distribution_count; i++)
+        put_download(json, key, &description->distributions[i]);
+    end_values(json, description->distribution_count);
+    if (description->distribution_count == 0 && first_link(description->endpoints)) {
+        put_download(json, key,
+                     &(struct fc_desc_distribution){.access_urls = description->endpoints,
+                                                    .formats = description->formats});
     }
 }
 
 /* A file's licence is the dataset's only if every file has it. */
-static struct fc_desc_values dataset_licenses(const struct fc_description *about)
+static struct fc_desc_values dataset_licenses(const struct fc_description *description)
 {
-    bool shared = about->licenses.count == 1;
-    for (uint32_t i = 0; shared && i < about->distribution_count; i++)
-        shared = about->distributions[i].licenses.count > 0;
-    return shared ? about->licenses : about->own_licenses;
+    bool shared = description->licenses.count == 1;
+    for (uint32_t i = 0; shared && i < description->distribution_count; i++)
+        shared = description->distributions[i].licenses.count > 0;
+    return shared ? description->licenses : description->own_licenses;
 }
 
-static void put_dataset(struct fc_json *json, const struct fc_schema_org *linked)
+static void put_dataset(struct fc_json *json, const struct fc_schema_org *entry)
 {
-    const struct fc_description *about = linked->about;
+    const struct fc_description *description = entry->about;
     char catalogue[512];
-    put_keywords(json, "keywords", about->keywords);
-    put_languages(json, about);
-    put_licenses(json, dataset_licenses(about));
-    if (about->publisher.names.count > 0 && !about->several_providers) {
+    put_keywords(json, "keywords", description->keywords);
+    put_languages(json, description);
+    put_licenses(json, dataset_licenses(description));
+    if (description->publisher.names.count > 0 && !description->several_providers) {
         put_agents(json, "publisher", "Organization",
-                   (struct fc_desc_agents){&about->publisher, 1});
-    } else if (linked->provider.len > 0) {
+                   (struct fc_desc_agents){&description->publisher, 1});
+    } else if (entry->provider.len > 0) {
         begin_thing(json, "publisher", "Organization");
-        fc_json_span(json, "name", linked->provider);
+        fc_json_span(json, "name", entry->provider);
         fc_json_end(json);
     }
-    put_agents(json, "creator", "Organization", about->creators);
-    put_text(json, "version", about->version);
-    put_text(json, "datePublished", about->issued);
-    put_text(json, "dateModified", about->modified);
-    if (!about->modified && linked->changed_ms > 0)
-        fc_json_time(json, "dateModified", linked->changed_ms);
-    if (about->free != FC_DESC_UNKNOWN)
-        fc_json_bool(json, "isAccessibleForFree", about->free == FC_DESC_YES);
-    put_places(json, "spatialCoverage", about);
-    put_periods(json, about);
-    put_distributions(json, about);
-    (void)snprintf(catalogue, sizeof catalogue, "%s/", linked->catalogue);
+    put_agents(json, "creator", "Organization", description->creators);
+
+    put_text(json, "version", description->version);
+    put_text(json, "datePublished", description->issued);
+    put_text(json, "dateModified", description->modified);
+    if (!description->modified && entry->changed_ms > 0)
+        fc_json_time(json, "dateModified", entry->changed_ms);
+    if (description->free != FC_DESC_UNKNOWN)
+        fc_json_bool(json, "isAccessibleForFree", description->free == FC_DESC_YES);
+    put_places(json, "spatialCoverage", description);
+    put_periods(json, description);
+    put_distributions(json, description);
+
+    (void)snprintf(catalogue, sizeof catalogue, "%s/", entry->catalogue);
     begin_thing(json, "includedInDataCatalog", "DataCatalog");
     fc_json_text(json, "name", "fedcat");
     put_link(json, "url", catalogue);
     fc_json_end(json);
 }
 
-static void put_service(struct fc_json *json, const struct fc_schema_org *linked)
+static void put_service(struct fc_json *json, const struct fc_schema_org *entry)
 {
-    const struct fc_description *about = linked->about;
-    const char *endpoint = first_link(about->endpoints);
-    put_keywords(json, "category", about->keywords);
-    put_text(json, "termsOfService", about->terms.count > 0 ? about->terms.items[0] : NULL);
-    put_places(json, "areaServed", about);
+    const struct fc_description *description = entry->about;
+    const char *endpoint = first_link(description->endpoints);
+    put_keywords(json, "category", description->keywords);
+    put_text(json, "termsOfService",
+             description->terms.count > 0 ? description->terms.items[0] : NULL);
+    put_places(json, "areaServed", description);
     if (endpoint) {
         begin_thing(json, "availableChannel", "ServiceChannel");
         put_link(json, "serviceUrl", endpoint);
@@ -270,7 +275,7 @@ static void put_service(struct fc_json *json, const struct fc_schema_org *linked
 
 static const struct {
     const char *kind, *type;
-    void (*put)(struct fc_json *json, const struct fc_schema_org *linked);
+    void (*put)(struct fc_json *json, const struct fc_schema_org *entry);
 } kinds[] = {
     {"dataset", "Dataset", put_dataset},
     {"service", "Service", put_service},
@@ -278,24 +283,24 @@ static const struct {
     {"participant", "Organization", NULL},
 };
 
-static void put_entry(struct fc_json *json, const struct fc_schema_org *linked, size_t kind)
+static void put_entry(struct fc_json *json, const struct fc_schema_org *entry, size_t kind)
 {
-    const struct fc_description *about = linked->about;
+    const struct fc_description *description = entry->about;
     fc_json_object(json, NULL);
     fc_json_text(json, "@context", "https://schema.org");
     fc_json_text(json, "@type", kinds[kind].type);
-    fc_rdf_json_iri(json, "@id", linked->address);
-    fc_rdf_json_iri(json, "url", linked->address);
-    fc_json_text(json, "identifier", linked->key);
-    put_texts(json, "name", about->titles);
-    put_texts(json, "alternateName", about->alternative_titles);
-    put_texts(json, "description", about->descriptions);
-    put_link(json, "sameAs", first_link(about->homepages));
+    fc_rdf_json_iri(json, "@id", entry->address);
+    fc_rdf_json_iri(json, "url", entry->address);
+    fc_json_text(json, "identifier", entry->key);
+    put_texts(json, "name", description->titles);
+    put_texts(json, "alternateName", description->alternative_titles);
+    put_texts(json, "description", description->descriptions);
+    put_link(json, "sameAs", first_link(description->homepages));
     if (kinds[kind].put) {
-        put_provider(json, linked);
-        kinds[kind].put(json, linked);
+        put_provider(json, entry);
+        kinds[kind].put(json, entry);
     } else {
-        put_agents(json, "contactPoint", "ContactPoint", about->contacts);
+        put_agents(json, "contactPoint", "ContactPoint", description->contacts);
     }
     fc_json_end(json);
 }
@@ -308,19 +313,20 @@ static const char *escape_markup(struct fc_span json, size_t *len)
     return c == '<' ? "\\u003c" : c == '>' ? "\\u003e" : c == '&' ? "\\u0026" : NULL;
 }
 
-void fc_schema_org_put(const struct fc_schema_org *linked, struct fc_buf *out)
+void fc_schema_org_put(const struct fc_schema_org *entry, struct fc_buf *out)
 {
     static const char begin[] = "<script type=\"application/ld+json\" data-here>",
                       end[] = "</script>\n";
-    const char *kind = linked->about->kind;
+    const char *kind = entry->about->kind;
     struct fc_buf text = {0};
     size_t i = 0;
     while (i < sizeof kinds / sizeof kinds[0] && (!kind || strcmp(kinds[i].kind, kind) != 0))
         i++;
-    if (i == sizeof kinds / sizeof kinds[0] || linked->about->titles.count == 0)
+    if (i == sizeof kinds / sizeof kinds[0] || entry->about->titles.count == 0)
         return;
+
     struct fc_json *json = fc_json_create();
-    put_entry(json, linked, i);
+    put_entry(json, entry, i);
     if (fc_json_write(json, &text) == FC_OK) {
         fc_buf_append(out, begin, sizeof begin - 1);
         fc_buf_escape(out, fc_buf_span(&text), escape_markup);

@@ -4,10 +4,11 @@
 
 #include "store/model/description/description.h"
 
+/* The entry to describe. All members are borrowed. */
 struct fc_schema_org {
     const struct fc_description *about;
     struct fc_span provider; /* the provider's name; empty: unknown */
-    bool by_member;          /* that is the participant's name, for lack of the provider's */
+    bool by_member;          /* `provider` is the participant's name, as the document names none */
     const char *catalogue;   /* the catalogue's base URL, without a trailing slash */
     const char *address;     /* this entry's URL */
     const char *key;
@@ -15,6 +16,6 @@ struct fc_schema_org {
 };
 /* Appends a script element with a schema.org Dataset, Service or Organization. Appends nothing for
  * other kinds of entries or those without a name. */
-void fc_schema_org_put(const struct fc_schema_org *linked, struct fc_buf *out);
+void fc_schema_org_put(const struct fc_schema_org *entry, struct fc_buf *out);
 
 #endif

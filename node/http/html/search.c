@@ -22,14 +22,12 @@
 #include "store/util/append.h"
 #include "store/util/url.h"
 
-/* Why a hit matched, on a card of the server-rendered search page. */
-
 static bool is_field(const struct fc_query_reason *reason, const char *field)
 {
     return fc_span_eq(reason->field, fc_span_str(field));
 }
 
-/* Falls back to the field's name in the API. */
+/* Returns the label of the field that matched, or else the field's name in the API. */
 static struct fc_span field_label(const struct fc_html_page *page,
                                   const struct fc_query_reason *reason)
 {
@@ -47,9 +45,9 @@ static struct fc_span field_label(const struct fc_html_page *page,
     return label ? fc_span_str(label) : reason->field;
 }
 
-/* The entry's word, or the name of a filter's value. */
-static struct fc_span found_word(const struct fc_html_page *page,
-                                 const struct fc_query_reason *reason)
+/* Returns the entry's word that matched, or the display name of a filter's value. */
+static struct fc_span matched_word(const struct fc_html_page *page,
+                                   const struct fc_query_reason *reason)
 {
     char key[64];
     if (reason->via != FC_VIA_PROPERTY || reason->word.len == 0)
@@ -63,11 +61,12 @@ static struct fc_span found_word(const struct fc_html_page *page,
     return name ? fc_span_str(name) : reason->word;
 }
 
-/* "Name: Feuerwehr → brandweer"; related words get "≈" instead of the arrow. */
+/* Appends one reason for a match, such as "Name: Feuerwehr → brandweer". Related words get "≈"
+ * instead of the arrow. */
 static void put_reason(struct fc_html_page *page, const struct fc_query_reason *reason)
 {
     struct fc_span label = field_label(page, reason);
-    struct fc_span found = found_word(page, reason);
+    struct fc_span found = matched_word(page, reason);
     fc_markup(&page->main, NULL, "%.*s: ", TEXT(label));
     if (reason->via != FC_VIA_WORD) {
         const char *arrow = reason->via == FC_VIA_RELATED ? " ≈ " : " → ";
@@ -78,8 +77,9 @@ static void put_reason(struct fc_html_page *page, const struct fc_query_reason *
         fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>", TEXT(found));
 }
 
-/* Appends the same line as node/web/js/search_reasons.js; nothing if the query has no words. */
-static void page_hit_reasons(struct fc_html_page *page, const struct fc_query_hit *hit)
+/* Appends the line that says why a hit matched, as node/web/js/search_reasons.js does. Appends
+ * nothing if the query has no words. */
+static void put_hit_reasons(struct fc_html_page *page, const struct fc_query_hit *hit)
 {
     if (hit->reason_count == 0)
         return;
@@ -92,7 +92,7 @@ static void page_hit_reasons(struct fc_html_page *page, const struct fc_query_hi
 }
 
 /* Lists the other publishers of the same offer, each with a link to its entry. */
-static void put_others(struct fc_html_page *page, const struct fc_query_hit *hit)
+static void put_other_publishers(struct fc_html_page *page, const struct fc_query_hit *hit)
 {
     if (hit->other_count == 0)
         return;
@@ -107,15 +107,16 @@ static void put_others(struct fc_html_page *page, const struct fc_query_hit *hit
     fc_markup(&page->main, NULL, "</p>");
 }
 
-/* Lists the first few names. A URL alone tells the reader nothing. */
+/* Lists up to `shown_max` values of a card's field, and "…" if there are more. Skips URLs, which
+ * tell the reader nothing. */
 static void put_names(struct fc_html_page *page, struct fc_span card, enum fc_card_field field,
-                      unsigned shown)
+                      unsigned shown_max)
 {
     unsigned count = 0;
-    for (const char *name; count <= shown && (name = fc_card_next(&card, field));) {
+    for (const char *name; count <= shown_max && (name = fc_card_next(&card, field));) {
         name = strcmp(name, "Public domain") ? name : fc_word(page->words, "license.public-domain");
         if (!fc_files_is_link(name))
-            fc_markup(&page->main, NULL, "<span>%s</span> ", count++ < shown ? name : "…");
+            fc_markup(&page->main, NULL, "<span>%s</span> ", count++ < shown_max ? name : "…");
     }
 }
 
@@ -154,6 +155,7 @@ static void put_hit(struct fc_html_page *page, const struct fc_readable *readabl
     fc_markup_language(&page->main, hit->name.language);
     fc_markup(&page->main, NULL, ">%.*s</bdi></a></h2>", TEXT(name));
     fc_buf_finish(&name);
+
     if (hit->snippet.text.len > 0) {
         fc_markup(&page->main, NULL, "<p class=\"snippet\"");
         fc_markup_language(&page->main, hit->snippet.language);
@@ -167,19 +169,21 @@ static void put_hit(struct fc_html_page *page, const struct fc_readable *readabl
         page->restricted = true;
     }
     fc_page_verdict_badge(page, hit->verdict);
+
     /* The publishing participant's country says nothing about another provider. */
-    bool foreign = hit->country_from == FC_SAID_MEMBER && !fc_span_eq(provider, hit->member);
-    struct fc_span country = foreign ? fc_span_str("") : hit->country;
+    bool is_members_country =
+        hit->country_from == FC_SAID_MEMBER && !fc_span_eq(provider, hit->member);
+    struct fc_span country = is_members_country ? fc_span_str("") : hit->country;
     fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", TEXT(provider),
               provider.len && country.len ? " · " : "",
               TEXT(fc_name_of_country(page->words, country)));
-    page_hit_reasons(page, hit);
-    put_others(page, hit);
+    put_hit_reasons(page, hit);
+    put_other_publishers(page, hit);
     fc_markup(&page->main, NULL, "</li>\n");
 }
 
 /* Leaves the form open for the filters, which need the result. */
-static void put_form(struct fc_html_page *page, struct fc_span text)
+static void begin_form(struct fc_html_page *page, struct fc_span text)
 {
     fc_markup(&page->main, page->words,
               "<h1>{search.title}</h1>\n<p class=\"lead\">{search.lead}</p>\n"
@@ -220,7 +224,7 @@ static void put_themes(struct fc_html_page *page, const struct fc_query_facet *t
 }
 
 /* Uses the names of the first hits as the page's description. */
-static void tell_names(struct fc_html_page *page, const struct fc_query_result *result)
+static void summarise_hits(struct fc_html_page *page, const struct fc_query_result *result)
 {
     for (uint32_t i = 0; i < result->hit_count && i < 5; i++) {
         struct fc_span name = result->hits[i].name.text;
@@ -238,6 +242,7 @@ static void put_result(struct fc_html_page *page, const struct fc_readable *read
         page->main.failed = true;
         return;
     }
+
     page->has_results = true;
     fc_markup(
         &page->main, page->words,
@@ -247,6 +252,7 @@ static void put_result(struct fc_html_page *page, const struct fc_readable *read
     fc_markup(&page->main, NULL, "</ol>\n");
     if (result->hit_count == 0)
         fc_markup(&page->main, page->words, "<p>{search.none}</p>\n");
+
     if (result->next.len > 0) {
         struct fc_buf cursor = {0};
         struct fc_span sort;
@@ -262,13 +268,11 @@ static void put_result(struct fc_html_page *page, const struct fc_readable *read
 }
 
 /* Requests names and descriptions in the reader's language, where available. */
-static void speak(struct fc_query *query, const struct fc_html_page *page)
+static void set_query_languages(struct fc_query *query, const struct fc_html_page *page)
 {
     snprintf(query->language, sizeof query->language, "%s", fc_words_language(page->words));
     memcpy(query->languages, page->languages, sizeof query->languages);
 }
-
-/* What the search page says about a result as a whole. */
 
 static bool has_hits_without(const struct fc_readable *readable, const struct fc_query *query,
                              uint16_t clause)
@@ -281,13 +285,14 @@ static bool has_hits_without(const struct fc_readable *readable, const struct fc
     wider.limit = 0;
     wider.facets = 0;
     wider.cursor = fc_span(NULL, 0);
-    bool has = fc_readable_search(readable, &wider, &result) == FC_OK && result->total > 0;
+    bool has_hits = fc_readable_search(readable, &wider, &result) == FC_OK && result->total > 0;
     fc_query_result_destroy(result);
-    return has;
+    return has_hits;
 }
 
-static void put_blocking(struct fc_html_page *page, const struct fc_readable *readable,
-                         const struct fc_query *query)
+/* Names each filter whose removal would give an empty search some hits. */
+static void put_blocking_filters(struct fc_html_page *page, const struct fc_readable *readable,
+                                 const struct fc_query *query)
 {
     enum { TRIED = 8 }; /* each costs a search */
     unsigned tried = 0, named = 0;
@@ -315,9 +320,9 @@ static void page_search_notes(struct fc_html_page *page, const struct fc_readabl
                               const struct fc_query *query, const struct fc_query_result *result)
 {
     const char *text = fc_word(page->words, "search.truncated");
-    const char *gap = text ? strstr(text, "{count}") : NULL;
+    const char *placeholder = text ? strstr(text, "{count}") : NULL;
     if (result->hit_count == 0)
-        put_blocking(page, readable, query);
+        put_blocking_filters(page, readable, query);
     if (result->loose > 0) {
         char count[24];
         (void)snprintf(count, sizeof count, "%" PRIu64, result->loose);
@@ -325,11 +330,11 @@ static void page_search_notes(struct fc_html_page *page, const struct fc_readabl
                   "<p class=\"small muted\">{search.loose} (%s): <code>match:all</code></p>\n",
                   count);
     }
-    if (result->truncated > 0 && gap) {
+    if (result->truncated > 0 && placeholder) {
         char count[24];
         (void)snprintf(count, sizeof count, "%" PRIu64, (uint64_t)result->truncated);
-        fc_markup(&page->main, NULL, "<p class=\"small muted\">%.*s%s%s</p>\n", (int)(gap - text),
-                  text, count, gap + strlen("{count}"));
+        fc_markup(&page->main, NULL, "<p class=\"small muted\">%.*s%s%s</p>\n",
+                  (int)(placeholder - text), text, count, placeholder + strlen("{count}"));
     }
 }
 
@@ -338,35 +343,38 @@ static void put_attestation_notes(struct fc_html_page *page, const struct fc_que
 {
     enum { PENDING_IGNORED = 5 }; /* a few offers are pending for a moment after any change */
     if (result->by_attestation && result->issuers != FC_ISSUERS_READY) {
-        const char *why =
+        const char *message_key =
             result->issuers == FC_ISSUERS_NONE ? "search.no_issuers" : "search.unreadable_issuers";
-        fc_markup(&page->main, NULL, "<p><strong>%s</strong></p>\n", fc_word(page->words, why));
+        fc_markup(&page->main, NULL, "<p><strong>%s</strong></p>\n",
+                  fc_word(page->words, message_key));
     }
     if (result->pending_offers > PENDING_IGNORED)
         fc_markup(&page->main, page->words, "<p class=\"small\">{search.pending_offers}</p>\n");
 }
 
-static void run(struct fc_html_page *page, const struct fc_readable *readable,
-                struct fc_query *query)
+static void search_and_render(struct fc_html_page *page, const struct fc_readable *readable,
+                              struct fc_query *query)
 {
     struct fc_query_result *result = NULL;
     struct fc_span sort;
-    bool first = !fc_http_query(page->call, "cursor", &query->cursor);
-    speak(query, page);
+    bool is_first_page = !fc_http_query(page->call, "cursor", &query->cursor);
+    set_query_languages(query, page);
     query->together = true;
     query->hide_supporting = true;
     query->facets = FC_FORM_FACETS;
-    if (page->feed.len == 0) {
+    if (page->feed.len == 0) { /* the front page: no text and no filters */
         query->sort = FC_QUERY_NEWEST;
         query->facets |= 1u << FC_FACET_THEME;
     }
     if (fc_http_query(page->call, "sort", &sort))
         (void)fc_query_sort_find(sort, &query->sort); /* the form sends none for the default */
+
     enum fc_err err = fc_readable_search(readable, query, &result);
-    if (err != FC_OK && !first) { /* the index was rebuilt: restart at the first page */
+    if (err != FC_OK && !is_first_page) { /* the index was rebuilt: restart at the first page */
         query->cursor = fc_span(NULL, 0);
         err = fc_readable_search(readable, query, &result);
     }
+
     end_form(page, result);
     if (err == FC_OK && page->feed.len == 0)
         put_themes(page, &result->facets[0]);
@@ -380,7 +388,7 @@ static void run(struct fc_html_page *page, const struct fc_readable *readable,
                   "<h2>{fault.INDEX.title}</h2>\n<p>{fault.INDEX.text}</p>\n");
     }
     if (err == FC_OK && page->feed.len > 0)
-        tell_names(page, result);
+        summarise_hits(page, result);
     fc_query_result_destroy(result);
 }
 
@@ -411,20 +419,22 @@ void fc_page_search(struct fc_http_call *call)
     fc_page_begin(call, &page);
     fc_query_init(&query);
     struct fc_search_filters filters = {.from_form = true, .address = &page.feed};
-    bool good = fc_search_params_read(call, &query, &filters), any = page.feed.len > 0;
+    bool is_valid = fc_search_params_read(call, &query, &filters), has_query = page.feed.len > 0;
     (void)fc_http_query(call, "q", &text);
-    fc_buf_text(&page.path, any ? "/search?" : "/");
+
+    fc_buf_text(&page.path, has_query ? "/search?" : "/");
     fc_buf_append(&page.path, page.feed.data, page.feed.len);
     if (text.len > 0)
         fc_buf_append(&page.title, text.data, text.len);
     else
         fc_buf_text(&page.title, fc_word(page.words, "search.title"));
-    page.has_feed = good;
-    page.unlisted = any || fc_http_query(call, "cursor", &cursor);
-    page.own_words = !any;
-    put_form(&page, text);
-    if (good) {
-        run(&page, &readable, &query);
+    page.has_feed = is_valid;
+    page.unlisted = has_query || fc_http_query(call, "cursor", &cursor);
+    page.own_words = !has_query;
+
+    begin_form(&page, text);
+    if (is_valid) {
+        search_and_render(&page, &readable, &query);
     } else {
         end_form(&page, NULL);
         fc_markup(&page.main, page.words, "<h2>{search.unclear}</h2>\n<p lang=\"en\">%s</p>\n",
@@ -447,10 +457,10 @@ void fc_page_provider(struct fc_http_call *call)
         return;
     fc_page_begin(call, &page);
     fc_query_init(&query);
-    speak(&query, &page);
-    bool asked = fc_http_query(call, "id", &id) && fc_query_choice(&query) == FC_OK &&
-                 fc_query_term(&query, FC_QUERY_PROVIDER, FC_QUERY_EQUAL, id) == FC_OK;
-    enum fc_err err = asked ? fc_readable_search(&readable, &query, &result) : FC_E_ARG;
+    set_query_languages(&query, &page);
+    bool is_valid = fc_http_query(call, "id", &id) && fc_query_choice(&query) == FC_OK &&
+                    fc_query_term(&query, FC_QUERY_PROVIDER, FC_QUERY_EQUAL, id) == FC_OK;
+    enum fc_err err = is_valid ? fc_readable_search(&readable, &query, &result) : FC_E_ARG;
     if (err == FC_E_MISSING) {
         fc_page_finish(&page);
         fc_page_later(call);
@@ -462,6 +472,7 @@ void fc_page_provider(struct fc_http_call *call)
         fc_page_nowhere(call);
         return;
     }
+
     struct fc_span name = fc_title_provider(result->hits[0].provider,
                                             fc_span_str(fc_word(page.words, "provider.title")));
     fc_buf_text(&page.path, "/provider?id=");
@@ -470,7 +481,7 @@ void fc_page_provider(struct fc_http_call *call)
     fc_percent_encode(id, &page.feed);
     fc_buf_append(&page.title, name.data, name.len);
     page.has_feed = true;
-    tell_names(&page, result);
+    summarise_hits(&page, result);
     fc_markup(&page.main, NULL, "<h1><bdi>%.*s</bdi></h1>\n<p class=\"hash muted\">%.*s</p>\n",
               TEXT(name), TEXT(id));
     put_result(&page, &readable, result);

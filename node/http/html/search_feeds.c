@@ -17,24 +17,27 @@
 
 enum {
     ITEMS_DEFAULT = 50,
-    SETTLED_MS = 2000, /* after this, nothing more arrives within a date's second */
+    /* An HTTP date has whole seconds, so Last-Modified is sent only when it is this old: nothing
+     * more can then arrive within the same second. */
+    SETTLED_MS = 2000,
     ADDRESS_BYTES = FC_HTTP_BASE_BYTES + 64,
 };
+
 struct feed {
     struct fc_http_call *call;
     struct fc_replica *replica;
     char base[FC_HTTP_BASE_BYTES], id[192];
-    const char *path;    /* of this format */
+    const char *path;    /* of the route, which depends on the format */
     struct fc_buf query; /* "q=storage&country=FR" */
     struct fc_buf title;
     struct fc_buf self, next; /* URLs; next is empty on the last page */
     uint64_t limit;
     struct fc_query_result *result;
-    uint32_t count;       /* the full matches, which come first */
+    uint32_t count;       /* the hits to list: the full matches, which come first */
     uint64_t *changed_ms; /* per hit */
 };
 
-static void finish(struct feed *feed)
+static void finish_feed(struct feed *feed)
 {
     struct fc_buf *texts[] = {&feed->query, &feed->title, &feed->self, &feed->next};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
@@ -45,8 +48,8 @@ static void finish(struct feed *feed)
 
 /* -- common to both formats -------------------------------------------------------------------- */
 
-/* Builds the title from the federation's name and the query. */
-static void name_feed(struct feed *feed)
+/* Builds the feed's title and id from the federation and the query. */
+static void set_title_and_id(struct feed *feed)
 {
     bool disputed;
     struct fc_span text;
@@ -64,20 +67,20 @@ static void name_feed(struct feed *feed)
     snprintf(feed->id, sizeof feed->id, "urn:fedcat:search:%s:%s", fc_hex_of(&federation), search);
 }
 
-static void put_address(struct feed *feed, struct fc_buf *out, struct fc_span cursor)
+static void put_feed_url(struct feed *feed, struct fc_buf *out, struct fc_span cursor)
 {
     fc_buf_format(out, "%s%s", feed->base, feed->path);
-    const char *mark = "?";
+    const char *separator = "?";
     if (feed->query.len > 0) {
         fc_buf_format(out, "?%.*s", TEXT(feed->query));
-        mark = "&";
+        separator = "&";
     }
     if (feed->limit != ITEMS_DEFAULT) {
-        fc_buf_format(out, "%slimit=%u", mark, (unsigned)feed->limit);
-        mark = "&";
+        fc_buf_format(out, "%slimit=%u", separator, (unsigned)feed->limit);
+        separator = "&";
     }
     if (cursor.len > 0) {
-        fc_buf_format(out, "%scursor=", mark);
+        fc_buf_format(out, "%scursor=", separator);
         fc_percent_encode(cursor, out);
     }
 }
@@ -88,12 +91,12 @@ static uint64_t changed_ms(struct feed *feed, struct fc_entry_times *times,
                            const struct fc_query_hit *hit)
 {
     struct fc_participant participant;
-    uint64_t known = fc_entry_changed_ms(times, feed->replica, &hit->participant, hit->version);
-    if (known == 0 && fc_ledger_participant(fc_replica_ledger(feed->replica), &hit->participant,
-                                            &participant) == FC_OK) {
-        known = participant.certificate->certificate.not_before_ms;
+    uint64_t time_ms = fc_entry_changed_ms(times, feed->replica, &hit->participant, hit->version);
+    if (time_ms == 0 && fc_ledger_participant(fc_replica_ledger(feed->replica), &hit->participant,
+                                              &participant) == FC_OK) {
+        time_ms = participant.certificate->certificate.not_before_ms;
     }
-    return known;
+    return time_ms;
 }
 
 static void entry_id(const struct fc_query_hit *hit, char out[192])
@@ -167,7 +170,7 @@ static void put_atom(const struct feed *feed, struct fc_buf *out)
 
 /* -- JSON Feed --------------------------------------------------------------------------------- */
 
-static void item_json(struct fc_json *json, const struct feed *feed, uint32_t i)
+static void put_json_item(struct fc_json *json, const struct feed *feed, uint32_t i)
 {
     const struct fc_query_hit *hit = &feed->result->hits[i];
     char id[192], url[FC_HTTP_BASE_BYTES + FC_API_PAGE_PATH_BYTES];
@@ -198,6 +201,7 @@ static void put_json(const struct feed *feed, struct fc_buf *out)
     fc_markup(&page, NULL, "%s/search", feed->base);
     fc_buf_append(&page, "?", feed->query.len > 0);
     fc_buf_append(&page, feed->query.data, feed->query.len);
+
     fc_json_object(json, NULL);
     fc_json_text(json, "version", "https://jsonfeed.org/version/1.1");
     fc_json_span(json, "title", fc_buf_span(&feed->title));
@@ -207,7 +211,7 @@ static void put_json(const struct feed *feed, struct fc_buf *out)
         fc_json_span(json, "next_url", fc_buf_span(&feed->next));
     fc_json_array(json, "items");
     for (uint32_t i = 0; i < feed->count; i++)
-        item_json(json, feed, i);
+        put_json_item(json, feed, i);
     fc_json_end(json);
     fc_json_end(json);
     if (fc_json_write(json, out) != FC_OK)
@@ -219,43 +223,44 @@ static void put_json(const struct feed *feed, struct fc_buf *out)
 /* -- responding -------------------------------------------------------------------------------- */
 
 /* When the page's newest entry arrived at this node. */
-static uint64_t arrived_ms(const struct feed *feed)
+static uint64_t last_arrival_ms(const struct feed *feed)
 {
     uint64_t last_ms = 0;
-    struct fc_news news;
+    struct fc_news arrival;
     for (uint32_t i = 0; i < feed->count; i++) {
         const struct fc_query_hit *hit = &feed->result->hits[i];
-        uint64_t at_ms =
-            fc_replica_news_arrival(feed->replica, &hit->participant, hit->version, &news) == FC_OK
-                ? news.accepted_ms
-                : hit->accepted_ms;
+        uint64_t at_ms = fc_replica_news_arrival(feed->replica, &hit->participant, hit->version,
+                                                 &arrival) == FC_OK
+                             ? arrival.accepted_ms
+                             : hit->accepted_ms;
         last_ms = at_ms > last_ms ? at_ms : last_ms;
     }
     return last_ms;
 }
 
-/* Sets the validators for conditional requests: the ETag, else the date. */
-static void note_state(const struct feed *feed, struct fc_span body)
+/* Sets ETag and Last-Modified, and evaluates If-Modified-Since unless the request has
+ * If-None-Match. */
+static void set_validators(const struct feed *feed, struct fc_span body)
 {
     struct fc_http_call *call = feed->call;
     /* Verdicts change without any arrival. */
-    uint64_t arrived = feed->result->by_verdict ? 0 : arrived_ms(feed), since_ms;
-    char tag[33], date[FC_DATE_TEXT_BYTES];
+    uint64_t modified_ms = feed->result->by_verdict ? 0 : last_arrival_ms(feed), since_ms;
+    char etag[33], date[FC_DATE_TEXT_BYTES];
     const char *since = fc_http_header(call, "If-Modified-Since");
-    fc_hex(fc_hash("fedcat.asset.1", body).b, 16, tag);
-    if (arrived > 0 && arrived + SETTLED_MS < fc_http_now_ms(call))
-        fc_http_set(call, "Last-Modified", fc_http_date(arrived, date));
+    fc_hex(fc_hash("fedcat.asset.1", body).b, 16, etag);
+    if (modified_ms > 0 && modified_ms + SETTLED_MS < fc_http_now_ms(call))
+        fc_http_set(call, "Last-Modified", fc_http_date(modified_ms, date));
     else
-        arrived = 0;
-    fc_http_etag(call, tag);
-    if (!fc_http_header(call, "If-None-Match") && since && arrived > 0 &&
-        fc_http_date_read(since, &since_ms) && arrived / 1000 <= since_ms / 1000) {
-        fc_http_held(call);
+        modified_ms = 0;
+    fc_http_etag(call, etag);
+    if (!fc_http_header(call, "If-None-Match") && since && modified_ms > 0 &&
+        fc_http_date_read(since, &since_ms) && modified_ms / 1000 <= since_ms / 1000) {
+        fc_http_held(call); /* the response becomes 304 Not Modified */
     }
 }
 
-/* Parses and runs the query. False: a response has already been sent. */
-static bool run(struct feed *feed)
+/* Parses and runs the query. Returns false if it has answered the call with an error. */
+static bool run_query(struct feed *feed)
 {
     static const char *const names[] = {FC_SEARCH_FILTER_NAMES "q", "limit", "cursor", "lang",
                                         NULL};
@@ -272,6 +277,7 @@ static bool run(struct feed *feed)
         fc_http_fail(call, 400, "QUERY", "%s", filters.fault);
         return false;
     }
+
     query.sort = FC_QUERY_NEWEST; /* overrides any sort in the query text */
     query.limit = (uint32_t)feed->limit;
     (void)fc_http_query(call, "cursor", &query.cursor);
@@ -284,17 +290,18 @@ static bool run(struct feed *feed)
     } else if (err != FC_OK) {
         fc_http_fail_err(call, err, "the search failed");
     }
+
     while (err == FC_OK && feed->count < feed->result->hit_count &&
            !feed->result->hits[feed->count].partial &&
            !fc_restricted_is(feed->result->hits[feed->count].key)) {
         feed->count++;
     }
-    put_address(feed, &feed->self, query.cursor);
+    put_feed_url(feed, &feed->self, query.cursor);
     return err == FC_OK;
 }
 
-static void answer(struct feed *feed, const char *media_type,
-                   void (*put)(const struct feed *feed, struct fc_buf *out))
+static void reply_with_feed(struct feed *feed, const char *media_type,
+                            void (*render)(const struct feed *feed, struct fc_buf *out))
 {
     struct fc_entry_times times = {.known = false};
     struct fc_buf body = {0};
@@ -305,34 +312,35 @@ static void answer(struct feed *feed, const char *media_type,
     }
     for (uint32_t i = 0; i < feed->count; i++)
         feed->changed_ms[i] = changed_ms(feed, &times, &feed->result->hits[i]);
+
     if (feed->result->next.len > 0)
-        put_address(feed, &feed->next, feed->result->next);
-    name_feed(feed);
-    put(feed, &body);
+        put_feed_url(feed, &feed->next, feed->result->next);
+    set_title_and_id(feed);
+    render(feed, &body);
     fc_http_set(feed->call, "Cache-Control", "no-cache");
-    note_state(feed, fc_buf_span(&body));
+    set_validators(feed, fc_buf_span(&body));
     fc_http_reply(feed->call, 200, media_type, &body);
 }
 
-static void give(struct fc_http_call *call, const char *path, const char *media_type,
-                 void (*put)(const struct feed *feed, struct fc_buf *out))
+static void serve_feed(struct fc_http_call *call, const char *path, const char *media_type,
+                       void (*render)(const struct feed *feed, struct fc_buf *out))
 {
     struct feed feed = {.call = call, .path = path, .limit = ITEMS_DEFAULT};
     feed.replica = fc_http_replica(call);
     fc_http_base(call, feed.base);
-    if (feed.replica && run(&feed))
-        answer(&feed, media_type, put);
-    finish(&feed);
+    if (feed.replica && run_query(&feed))
+        reply_with_feed(&feed, media_type, render);
+    finish_feed(&feed);
 }
 
 static void get_atom(struct fc_http_call *call)
 {
-    give(call, "/v1/search.atom", "application/atom+xml; charset=utf-8", put_atom);
+    serve_feed(call, "/v1/search.atom", "application/atom+xml; charset=utf-8", put_atom);
 }
 
 static void get_json(struct fc_http_call *call)
 {
-    give(call, "/v1/search.json-feed", "application/feed+json; charset=utf-8", put_json);
+    serve_feed(call, "/v1/search.json-feed", "application/feed+json; charset=utf-8", put_json);
 }
 
 static const struct fc_http_route routes[] = {
