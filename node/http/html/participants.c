@@ -57,12 +57,13 @@ void fc_page_participants(struct fc_http_call *call)
         fc_ledger_participant_at(ledger, i, &member);
         if (has_cursor && fc_hash_cmp(&member.id, &after) <= 0)
             continue;
-        if (remaining-- == 0) {
+        if (remaining == 0) {
             fc_markup(&page.main, NULL, "</ul>\n");
             put_next_link(&page, &after);
             fc_page_reply(&page, 200);
             return;
         }
+        remaining--;
         after = member.id;
         fc_markup(&page.main, NULL, "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s",
                   page.root, fc_hex_of(&member.id), TEXT(member.certificate->certificate.name),
@@ -116,7 +117,8 @@ static void put_attestations(struct fc_html_page *page, struct fc_replica *repli
 {
     const struct fc_row_reader reader = {page->words, page->languages, fc_http_now_ms(page->call)};
     struct fc_holder_rows holder;
-    page->main.failed |= fc_holder_rows_read(replica, participant, &reader, &holder) != FC_OK;
+    if (fc_holder_rows_read(replica, participant, &reader, &holder) != FC_OK)
+        page->main.failed = true;
     fc_page_key_facts(page, &holder.rows);
     fc_holder_rows_finish(&holder);
 }

@@ -37,9 +37,10 @@ static const char *first_link(struct fc_desc_strings texts)
  * which to write each value: `name`, or NULL inside the array. */
 static const char *begin_values(struct fc_json *json, const char *name, size_t count)
 {
-    if (count > 1)
-        fc_json_array(json, name);
-    return count > 1 ? NULL : name;
+    if (count <= 1)
+        return name;
+    fc_json_array(json, name);
+    return NULL;
 }
 
 static void end_values(struct fc_json *json, size_t count)
@@ -60,7 +61,7 @@ static void put_texts(struct fc_json *json, const char *name, struct fc_desc_tex
     const char *key = begin_values(json, name, texts.count);
     for (uint32_t i = 0; i < texts.count; i++) {
         const struct fc_desc_text *text = &texts.items[i];
-        if (key || !text->language) {
+        if (texts.count == 1 || !text->language) {
             fc_json_text(json, key, text->text);
             continue;
         }
@@ -95,8 +96,9 @@ static void put_licenses(struct fc_json *json, struct fc_desc_values licenses)
     const char *key = begin_values(json, "license", licenses.count);
     for (uint32_t i = 0; i < licenses.count; i++) {
         const struct fc_desc_value *license = &licenses.items[i];
-        const char *url =
-            is_link(license->iri) || !license->code ? license->iri : license->code->iri;
+        const char *url = license->iri;
+        if (!is_link(url) && license->code)
+            url = license->code->iri;
         if (is_link(url)) {
             put_link(json, key, url);
             continue;
@@ -183,7 +185,8 @@ static void put_languages(struct fc_json *json, const struct fc_description *des
                                     : fc_desc_value_name(language, NULL, NULL));
     }
     end_values(json, description->languages.count);
-    put_text(json, "inLanguage", description->languages.count == 0 ? description->language : NULL);
+    if (description->languages.count == 0)
+        put_text(json, "inLanguage", description->language);
 }
 
 static void put_download(struct fc_json *json, const char *key,
@@ -308,9 +311,17 @@ static void put_entry(struct fc_json *json, const struct fc_schema_org *entry, s
 /* Escapes the characters that are special in HTML; in JSON they can occur only inside strings. */
 static const char *escape_markup(struct fc_span json, size_t *len)
 {
-    const uint8_t c = json.data[0];
     *len = 1;
-    return c == '<' ? "\\u003c" : c == '>' ? "\\u003e" : c == '&' ? "\\u0026" : NULL;
+    switch (json.data[0]) {
+    case '<':
+        return "\\u003c";
+    case '>':
+        return "\\u003e";
+    case '&':
+        return "\\u0026";
+    default:
+        return NULL;
+    }
 }
 
 void fc_schema_org_put(const struct fc_schema_org *entry, struct fc_buf *out)

@@ -113,10 +113,16 @@ static void put_names(struct fc_html_page *page, struct fc_span card, enum fc_ca
                       unsigned shown_max)
 {
     unsigned count = 0;
-    for (const char *name; count <= shown_max && (name = fc_card_next(&card, field));) {
-        name = strcmp(name, "Public domain") ? name : fc_word(page->words, "license.public-domain");
-        if (!fc_files_is_link(name))
-            fc_markup(&page->main, NULL, "<span>%s</span> ", count++ < shown_max ? name : "…");
+    while (count <= shown_max) {
+        const char *name = fc_card_next(&card, field);
+        if (!name)
+            break;
+        if (strcmp(name, "Public domain") == 0)
+            name = fc_word(page->words, "license.public-domain");
+        if (fc_files_is_link(name))
+            continue;
+        fc_markup(&page->main, NULL, "<span>%s</span> ", count < shown_max ? name : "…");
+        count++;
     }
 }
 
@@ -126,7 +132,8 @@ static void put_card_facts(struct fc_html_page *page, const struct fc_readable *
     const struct fc_row_reader reader = {page->words, page->languages, fc_http_now_ms(page->call)};
     struct fc_span card = hit->card;
     struct fc_hit_rows rows;
-    page->main.failed |= fc_hit_rows_read(readable, hit, &reader, &rows) != FC_OK;
+    if (fc_hit_rows_read(readable, hit, &reader, &rows) != FC_OK)
+        page->main.failed = true;
     fc_page_card_certificates(page, &rows.rows);
     fc_markup(&page->main, NULL, "<p class=\"file-facts\">");
     fc_page_card_rows(page, &rows.rows);
@@ -228,7 +235,8 @@ static void summarise_hits(struct fc_html_page *page, const struct fc_query_resu
 {
     for (uint32_t i = 0; i < result->hit_count && i < 5; i++) {
         struct fc_span name = result->hits[i].name.text;
-        fc_buf_append(&page->about, " · ", i > 0 ? strlen(" · ") : 0);
+        if (i > 0)
+            fc_buf_text(&page->about, " · ");
         fc_buf_append(&page->about, name.data, name.len);
     }
 }
@@ -274,6 +282,7 @@ static void set_query_languages(struct fc_query *query, const struct fc_html_pag
     memcpy(query->languages, page->languages, sizeof query->languages);
 }
 
+/* Whether the query has hits once the clause at this index is removed. */
 static bool has_hits_without(const struct fc_readable *readable, const struct fc_query *query,
                              uint16_t clause)
 {
@@ -305,7 +314,8 @@ static void put_blocking_filters(struct fc_html_page *page, const struct fc_read
             continue;
         const struct fc_query_term *term = &query->terms[clause->first];
         const char *field = fc_query_field_name(term->field);
-        fc_markup(&page->main, page->words, named++ ? ", " : "<p>{search.blocking} ");
+        fc_markup(&page->main, page->words, named > 0 ? ", " : "<p>{search.blocking} ");
+        named++;
         fc_markup(&page->main, NULL, "<code>%s%s%s%.*s</code>", clause->negated ? "-" : "",
                   field ? field : "", field && term->len ? ":" : "", (int)term->len,
                   query->text + term->at);
@@ -419,7 +429,8 @@ void fc_page_search(struct fc_http_call *call)
     fc_page_begin(call, &page);
     fc_query_init(&query);
     struct fc_search_filters filters = {.from_form = true, .address = &page.feed};
-    bool is_valid = fc_search_params_read(call, &query, &filters), has_query = page.feed.len > 0;
+    bool is_valid = fc_search_params_read(call, &query, &filters);
+    bool has_query = page.feed.len > 0;
     (void)fc_http_query(call, "q", &text);
 
     fc_buf_text(&page.path, has_query ? "/search?" : "/");
@@ -460,7 +471,9 @@ void fc_page_provider(struct fc_http_call *call)
     set_query_languages(&query, &page);
     bool is_valid = fc_http_query(call, "id", &id) && fc_query_choice(&query) == FC_OK &&
                     fc_query_term(&query, FC_QUERY_PROVIDER, FC_QUERY_EQUAL, id) == FC_OK;
-    enum fc_err err = is_valid ? fc_readable_search(&readable, &query, &result) : FC_E_ARG;
+    enum fc_err err = FC_E_ARG;
+    if (is_valid)
+        err = fc_readable_search(&readable, &query, &result);
     if (err == FC_E_MISSING) {
         fc_page_finish(&page);
         fc_page_later(call);

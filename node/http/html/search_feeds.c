@@ -199,7 +199,8 @@ static void put_json(const struct feed *feed, struct fc_buf *out)
     struct fc_buf page = {0};
     struct fc_json *json = fc_json_create();
     fc_markup(&page, NULL, "%s/search", feed->base);
-    fc_buf_append(&page, "?", feed->query.len > 0);
+    if (feed->query.len > 0)
+        fc_buf_append(&page, "?", 1);
     fc_buf_append(&page, feed->query.data, feed->query.len);
 
     fc_json_object(json, NULL);
@@ -229,10 +230,10 @@ static uint64_t last_arrival_ms(const struct feed *feed)
     struct fc_news arrival;
     for (uint32_t i = 0; i < feed->count; i++) {
         const struct fc_query_hit *hit = &feed->result->hits[i];
-        uint64_t at_ms = fc_replica_news_arrival(feed->replica, &hit->participant, hit->version,
-                                                 &arrival) == FC_OK
-                             ? arrival.accepted_ms
-                             : hit->accepted_ms;
+        uint64_t at_ms = hit->accepted_ms;
+        if (fc_replica_news_arrival(feed->replica, &hit->participant, hit->version, &arrival) ==
+            FC_OK)
+            at_ms = arrival.accepted_ms;
         last_ms = at_ms > last_ms ? at_ms : last_ms;
     }
     return last_ms;
