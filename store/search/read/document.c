@@ -1,4 +1,5 @@
-/* Reading the documents of hits, through the hit cache. */
+/* Reads a search's documents from the store, or their display fields from the hit cache. The
+ * functions are declared in search_run.h. */
 #include <string.h>
 
 #include "store/search/read/joint_search.h"
@@ -7,61 +8,63 @@
 
 /* -- reading from the store -------------------------------------------------------------------- */
 
-struct wanted {
-    struct fc_search_run *run;
-    const uint32_t *docs; /* of the run that was asked; those of other parts are skipped */
-    const struct fc_search_run *asked;
+struct prefetch_request {
+    struct fc_search_run *part;
+    const uint32_t *docs; /* numbered as in `caller`; those of other parts are skipped */
+    const struct fc_search_run *caller;
 };
 
-static struct fc_span page_key(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
+/* This and entry_key are callbacks for fc_kv_prefetch. An empty key skips the document. */
+static struct fc_span page_key(const void *ctx, size_t index, uint8_t key_buf[FC_KV_KEY_BYTES_MAX])
 {
-    const struct wanted *wanted = ctx;
-    uint32_t doc = wanted->docs[index];
-    if (fc_run_locate(wanted->asked, &doc) != wanted->run)
+    const struct prefetch_request *request = ctx;
+    uint32_t doc = request->docs[index];
+    if (fc_run_locate(request->caller, &doc) != request->part)
         return (struct fc_span){0};
     struct fc_index_key key = fc_index_key_page(doc);
-    return fc_span(memcpy(room, key.b, key.len), key.len);
+    return fc_span(memcpy(key_buf, key.b, key.len), key.len);
 }
 
-static struct fc_span entry_key(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
+static struct fc_span entry_key(const void *ctx, size_t index, uint8_t key_buf[FC_KV_KEY_BYTES_MAX])
 {
-    const struct wanted *wanted = ctx;
-    struct fc_index_doc place;
-    uint32_t doc = wanted->docs[index];
-    if (fc_run_locate(wanted->asked, &doc) != wanted->run ||
-        fc_run_doc(wanted->run, doc, &place) != FC_OK)
+    const struct prefetch_request *request = ctx;
+    struct fc_index_doc location;
+    uint32_t doc = request->docs[index];
+    if (fc_run_locate(request->caller, &doc) != request->part ||
+        fc_run_doc(request->part, doc, &location) != FC_OK)
         return (struct fc_span){0}; /* the error is reported when it is read */
-    struct fc_entry_key key = fc_entry_key(place.generation, &place.key_hash);
-    return fc_span(memcpy(room, key.b, sizeof key.b), sizeof key.b);
+    struct fc_entry_key key = fc_entry_key(location.generation, &location.key_hash);
+    return fc_span(memcpy(key_buf, key.b, sizeof key.b), sizeof key.b);
 }
 
 void fc_run_prefetch_docs(struct fc_search_run *run, const uint32_t *docs, size_t count,
                           bool contents)
 {
     for (uint32_t i = 0; i < run->part_count; i++) {
-        const struct wanted wanted = {run->parts[i], docs, run};
-        const struct fc_kv_keys pages = {count, &wanted, page_key};
-        const struct fc_kv_keys entries = {count, &wanted, entry_key};
-        fc_kv_prefetch(wanted.run->txn, FC_TABLE_INDEX, &pages);
-        fc_kv_prefetch(wanted.run->txn, FC_TABLE_ENTRY, &entries);
+        const struct prefetch_request request = {run->parts[i], docs, run};
+        const struct fc_kv_keys pages = {count, &request, page_key};
+        const struct fc_kv_keys entries = {count, &request, entry_key};
+        fc_kv_prefetch(request.part->txn, FC_TABLE_INDEX, &pages);
+        fc_kv_prefetch(request.part->txn, FC_TABLE_ENTRY, &entries);
         if (contents)
-            fc_kv_prefetch(wanted.run->txn, FC_TABLE_CONTENT, &entries);
+            fc_kv_prefetch(request.part->txn, FC_TABLE_CONTENT, &entries);
     }
 }
 
-enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *place,
+enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *location,
                          struct fc_entry *entry)
 {
-    struct fc_entry_key key = fc_entry_key(place->generation, &place->key_hash);
+    struct fc_entry_key key = fc_entry_key(location->generation, &location->key_hash);
     struct fc_span row;
     enum fc_err err = fc_kv_get(run->txn, FC_TABLE_ENTRY, fc_span(key.b, sizeof key.b), &row);
-    return err == FC_OK ? fc_entry_parse(&place->key_hash, row, entry) : err;
+    return err == FC_OK ? fc_entry_parse(&location->key_hash, row, entry) : err;
 }
 
-static enum fc_err read_content(struct fc_search_run *run, const struct fc_index_doc *place,
+/* Decompresses the entry's content. `plain` stays empty if it is missing or damaged. */
+static enum fc_err read_content(struct fc_search_run *run, const struct fc_index_doc *location,
                                 const struct fc_entry *entry, struct fc_buf *plain)
 {
-    struct fc_entry_key key = fc_entry_key(place->generation, &place->key_hash);
+    struct fc_entry_key key = fc_entry_key(location->generation, &location->key_hash);
     struct fc_codec *codec;
     struct fc_span frame;
     fc_buf_clear(plain);
@@ -79,10 +82,10 @@ static enum fc_err read_content(struct fc_search_run *run, const struct fc_index
 }
 
 static enum fc_err read_extras(struct fc_search_run *run, uint32_t doc,
-                               const struct fc_index_doc *place, struct fc_run_text *text)
+                               const struct fc_index_doc *location, struct fc_run_text *text)
 {
-    return fc_offer_extras_of_doc(run->replica, run->txn, doc, place->generation, &place->key_hash,
-                                  &text->extras);
+    return fc_offer_extras_of_doc(run->replica, run->txn, doc, location->generation,
+                                  &location->key_hash, &text->extras);
 }
 
 void fc_run_text_finish(struct fc_run_text *text)
@@ -93,16 +96,16 @@ void fc_run_text_finish(struct fc_run_text *text)
 
 enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc, struct fc_run_text *text)
 {
-    struct fc_index_doc place;
+    struct fc_index_doc location;
     struct fc_entry entry;
     run = fc_run_locate(run, &doc);
-    enum fc_err err = fc_run_doc(run, doc, &place);
+    enum fc_err err = fc_run_doc(run, doc, &location);
     if (err == FC_OK)
-        err = fc_run_entry(run, &place, &entry);
+        err = fc_run_entry(run, &location, &entry);
     if (err == FC_OK)
-        err = read_content(run, &place, &entry, &text->plain);
+        err = read_content(run, &location, &entry, &text->plain);
     if (err == FC_OK)
-        err = read_extras(run, doc, &place, text);
+        err = read_extras(run, doc, &location, text);
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
@@ -116,7 +119,8 @@ enum fc_err fc_run_text_read(const struct fc_run_text *text, struct fc_document 
     return fc_document_index_cached(NULL, fc_buf_span(&text->plain), &extras, out, each, ctx);
 }
 
-/* The commitments of the linked entries stand for their statements. */
+/* The hit cache's key covers the linked entries too. Their commitments are hashed in place of their
+ * statements. */
 static struct fc_hash cache_key(const struct fc_entry *entry, struct fc_span supplement)
 {
     struct fc_linked_entry linked;
@@ -135,7 +139,7 @@ static struct fc_hash cache_key(const struct fc_entry *entry, struct fc_span sup
 }
 
 enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
-                              const struct fc_index_doc *place, const struct fc_entry *entry,
+                              const struct fc_index_doc *location, const struct fc_entry *entry,
                               struct fc_run_text *text, const struct fc_cached_hit **cached)
 {
     struct fc_query_memory *memory = run->memory;
@@ -144,7 +148,7 @@ enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
         return FC_OK;
     if (!memory->cache)
         memory->cache = fc_hit_cache_create(run->replica->budget);
-    enum fc_err err = memory->cache ? read_extras(run, doc, place, text) : FC_E_NOMEM;
+    enum fc_err err = memory->cache ? read_extras(run, doc, location, text) : FC_E_NOMEM;
     if (err != FC_OK)
         return err;
     const struct fc_span supplement = fc_buf_span(&text->extras.supplement);
@@ -152,34 +156,36 @@ enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
     *cached = fc_hit_cache_find(memory->cache, &key);
     if (*cached)
         return FC_OK;
-    err = read_content(run, place, entry, &text->plain);
+
+    err = read_content(run, location, entry, &text->plain);
     if (err == FC_OK && text->plain.len > 0)
         err = fc_hit_cache_read(memory->cache, &key, fc_buf_span(&text->plain), supplement, cached);
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-/* One document's display fields. */
-static enum fc_err hit_at(struct fc_search_run *run, uint32_t doc,
-                          const struct fc_cached_hit **cached)
+/* Like fc_run_cached_hit, given only the document's number. */
+static enum fc_err load_display_fields(struct fc_search_run *run, uint32_t doc,
+                                       const struct fc_cached_hit **cached)
 {
     struct fc_run_text text = {0};
-    struct fc_index_doc place;
+    struct fc_index_doc location;
     struct fc_entry entry;
     *cached = NULL;
     run = fc_run_locate(run, &doc);
-    enum fc_err err = fc_run_doc(run, doc, &place);
+    enum fc_err err = fc_run_doc(run, doc, &location);
     if (err == FC_OK)
-        err = fc_run_entry(run, &place, &entry);
+        err = fc_run_entry(run, &location, &entry);
     if (err == FC_OK)
-        err = fc_run_cached_hit(run, doc, &place, &entry, &text, cached);
+        err = fc_run_cached_hit(run, doc, &location, &entry, &text, cached);
     fc_run_text_finish(&text);
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
 /* -- its name ---------------------------------------------------------------------------------- */
 
-/* The length of the prefix that is already single-line ASCII, up to the end of a word. */
-static size_t plain_line(struct fc_span text, size_t max)
+/* The length of a prefix that can be copied unchanged: complete words of printable ASCII, with
+ * single spaces between them. */
+static size_t clean_prefix_length(struct fc_span text, size_t max)
 {
     size_t len = 0;
     max = text.len < max ? text.len : max;
@@ -198,11 +204,11 @@ static size_t plain_line(struct fc_span text, size_t max)
 
 /* Makes one line without control characters, of at most `max` bytes. It is cut between words, so
  * that copied text can be searched for, or else between characters. */
-static struct fc_span one_line(struct fc_search_run *run, struct fc_span text, size_t max)
+static struct fc_span make_one_line(struct fc_search_run *run, struct fc_span text, size_t max)
 {
     uint8_t *out = fc_run_take(run, (text.len < max ? text.len : max) + 1);
-    size_t len = plain_line(text, max), words = 0;
-    bool gap = false;
+    size_t len = clean_prefix_length(text, max), last_word_end = 0;
+    bool needs_space = false;
     if (out && len > 0)
         memcpy(out, text.data, len);
     for (size_t i = len; out && i < text.len;) {
@@ -213,17 +219,17 @@ static struct fc_span one_line(struct fc_search_run *run, struct fc_span text, s
         if (size > text.len - i)
             break;
         if (control) {
-            gap = len > 0;
+            needs_space = len > 0;
         } else if (!fc_utf8_begins_bidi_control(fc_span_from(text, i))) {
-            if (gap)
-                words = len;
-            if (len + gap + size > max)
-                return fc_span(out, words > 0 ? words : len);
-            if (gap)
+            if (needs_space)
+                last_word_end = len;
+            if (len + needs_space + size > max)
+                return fc_span(out, last_word_end > 0 ? last_word_end : len);
+            if (needs_space)
                 out[len++] = ' ';
             memcpy(out + len, text.data + i, size);
             len += size;
-            gap = false;
+            needs_space = false;
         }
         i += size;
     }
@@ -232,24 +238,24 @@ static struct fc_span one_line(struct fc_search_run *run, struct fc_span text, s
 
 struct fc_span fc_run_one_line(struct fc_search_run *run, struct fc_span text)
 {
-    return text.data ? one_line(run, text, FC_QUERY_SNIPPET_BYTES) : (struct fc_span){0};
+    return text.data ? make_one_line(run, text, FC_QUERY_SNIPPET_BYTES) : (struct fc_span){0};
 }
 
 enum fc_err fc_run_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name)
 {
     const struct fc_cached_hit *cached;
-    enum fc_err err = hit_at(run, doc, &cached);
+    enum fc_err err = load_display_fields(run, doc, &cached);
     *name = err == FC_OK && cached ? fc_run_one_line(run, cached->name) : (struct fc_span){0};
     return err;
 }
 
 enum fc_err fc_run_is_named(struct fc_search_run *run, uint32_t doc, struct fc_span folded,
-                            bool *is)
+                            bool *matches)
 {
     char name[FC_QUERY_TEXT_BYTES_MAX + 1];
     const struct fc_cached_hit *cached;
-    enum fc_err err = hit_at(run, doc, &cached);
-    *is = err == FC_OK && cached && cached->name.data &&
-          fc_span_eq(fc_span(name, fc_fold(cached->name, name, sizeof name)), folded);
+    enum fc_err err = load_display_fields(run, doc, &cached);
+    *matches = err == FC_OK && cached && cached->name.data &&
+               fc_span_eq(fc_span(name, fc_fold(cached->name, name, sizeof name)), folded);
     return err;
 }

@@ -8,111 +8,114 @@
 
 enum { SOURCES_MAX = 8 }; /* examined for each document */
 
-struct holding {
-    struct fc_duplicate twin;
-    struct fc_hash identity; /* hash of its identifier and publisher; zero: it lacks one of them */
+/* An entry that has the same name as the hit, and so may be a duplicate of it. */
+struct candidate {
+    struct fc_duplicate duplicate;
+    struct fc_hash identity; /* of its identifier and publisher; zero if it lacks either */
     struct fc_span publisher, publisher_name;
     struct fc_span sources[SOURCES_MAX];
     uint32_t source_count;
     struct fc_span name, url; /* of its participant, as governors signed them */
-    uint64_t since_ms;
+    uint64_t admitted_ms;
     uint32_t group; /* the lowest index in its group of duplicates */
-    bool named;     /* named by another participant's entry */
+    bool is_named;  /* another participant's entry names its participant */
 };
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-static void read_document(struct fc_search_run *run, struct holding *holding,
+static void read_document(struct fc_search_run *run, struct candidate *candidate,
                           const struct fc_cached_hit *cached)
 {
-    holding->publisher = fc_run_keep(run, cached->provider);
-    holding->publisher_name = fc_run_keep(run, cached->provider_name);
-    struct fc_span by = cached->provider.len > 0 ? cached->provider : cached->provider_name;
+    candidate->publisher = fc_run_keep(run, cached->provider);
+    candidate->publisher_name = fc_run_keep(run, cached->provider_name);
+    struct fc_span publisher = cached->provider.len > 0 ? cached->provider : cached->provider_name;
     for (uint32_t i = 0; i < cached->fact_count; i++) {
         struct fc_span text = fc_span_str(cached->facts[i].text);
-        if (cached->facts[i].field == FC_FIELD_IDENTIFIER && by.len > 0) {
-            struct fc_hash who = fc_hash("fedcat.by.1", by);
-            holding->identity = fc_hash2("fedcat.same.1", fc_span(who.b, sizeof who.b), text);
+        if (cached->facts[i].field == FC_FIELD_IDENTIFIER && publisher.len > 0) {
+            struct fc_hash publisher_hash = fc_hash("fedcat.by.1", publisher);
+            candidate->identity =
+                fc_hash2("fedcat.same.1", fc_span(publisher_hash.b, sizeof publisher_hash.b), text);
         }
-        if (cached->facts[i].field == FC_FIELD_SOURCE && holding->source_count < SOURCES_MAX)
-            holding->sources[holding->source_count++] = fc_run_keep(run, text);
+        if (cached->facts[i].field == FC_FIELD_SOURCE && candidate->source_count < SOURCES_MAX)
+            candidate->sources[candidate->source_count++] = fc_run_keep(run, text);
     }
 }
 
-static void read_participant(struct fc_search_run *run, struct holding *holding)
+static void read_participant(struct fc_search_run *run, struct candidate *candidate)
 {
-    struct fc_participant who;
-    if (fc_ledger_participant(run->replica->ledger, &holding->twin.origin.participant, &who) !=
-        FC_OK)
+    struct fc_participant participant;
+    if (fc_ledger_participant(run->replica->ledger, &candidate->duplicate.origin.participant,
+                              &participant) != FC_OK)
         return;
-    const struct fc_certificate *certificate = &who.certificate->certificate;
-    holding->since_ms = certificate->not_before_ms;
-    holding->url = certificate->url;
-    holding->name = fc_run_keep(run, certificate->name);
-    holding->twin.origin.member = holding->name;
+    const struct fc_certificate *certificate = &participant.certificate->certificate;
+    candidate->admitted_ms = certificate->not_before_ms;
+    candidate->url = certificate->url;
+    candidate->name = fc_run_keep(run, certificate->name);
+    candidate->duplicate.origin.member = candidate->name;
 }
 
-/* `*holds` is false if the content is missing. */
-static enum fc_err read_holding(struct fc_search_run *run, uint32_t doc, struct fc_run_text *text,
-                                struct holding *holding, bool *holds)
+static enum fc_err read_candidate(struct fc_search_run *run, uint32_t doc, struct fc_run_text *text,
+                                  struct candidate *candidate, bool *has_content)
 {
-    struct fc_index_doc place;
-    struct fc_index_generation of;
+    struct fc_index_doc location;
+    struct fc_index_generation generation;
     struct fc_entry entry;
     const struct fc_cached_hit *cached = NULL;
-    *holding = (struct holding){.twin.doc = doc};
+    *candidate = (struct candidate){.duplicate.doc = doc};
     run = fc_run_locate(run, &doc);
-    enum fc_err err = fc_run_doc(run, doc, &place);
+    enum fc_err err = fc_run_doc(run, doc, &location);
     if (err == FC_OK)
-        err = fc_index_generation_get(run->txn, place.generation, &of);
+        err = fc_index_generation_get(run->txn, location.generation, &generation);
     if (err == FC_OK)
-        err = fc_run_entry(run, &place, &entry);
+        err = fc_run_entry(run, &location, &entry);
     if (err == FC_OK) {
-        holding->twin.origin = (struct fc_query_origin){.participant = of.participant,
-                                                        .key_hash = place.key_hash,
-                                                        .key = fc_run_keep(run, entry.key),
-                                                        .view = run->view};
-        err = fc_run_cached_hit(run, doc, &place, &entry, text, &cached);
+        candidate->duplicate.origin =
+            (struct fc_query_origin){.participant = generation.participant,
+                                     .key_hash = location.key_hash,
+                                     .key = fc_run_keep(run, entry.key),
+                                     .view = run->view};
+        err = fc_run_cached_hit(run, doc, &location, &entry, text, &cached);
     }
-    *holds = err == FC_OK && cached;
-    if (*holds) {
-        read_document(run, holding, cached);
-        read_participant(run, holding);
+    *has_content = err == FC_OK && cached;
+    if (*has_content) {
+        read_document(run, candidate, cached);
+        read_participant(run, candidate);
     }
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
 /* -- what belongs together --------------------------------------------------------------------- */
 
-static bool has_source(const struct holding *a, const struct holding *b)
+/* Whether `a` gives the key of `b` as a source. */
+static bool has_source(const struct candidate *a, const struct candidate *b)
 {
     for (uint32_t i = 0; i < a->source_count; i++)
-        if (fc_span_eq(a->sources[i], b->twin.origin.key))
+        if (fc_span_eq(a->sources[i], b->duplicate.origin.key))
             return true;
     return false;
 }
 
-static bool is_same(const struct holding *a, const struct holding *b)
+static bool is_same_dataset(const struct candidate *a, const struct candidate *b)
 {
-    return fc_hash_eq(&a->twin.origin.key_hash, &b->twin.origin.key_hash) || has_source(a, b) ||
-           has_source(b, a) ||
+    return fc_hash_eq(&a->duplicate.origin.key_hash, &b->duplicate.origin.key_hash) ||
+           has_source(a, b) || has_source(b, a) ||
            (!fc_hash_is_zero(&a->identity) && fc_hash_eq(&a->identity, &b->identity));
 }
 
 /* Whether `a` refers to the participant of `b`, and that is a different one. */
-static bool names(const struct holding *a, const struct holding *b)
+static bool names_participant(const struct candidate *a, const struct candidate *b)
 {
-    if (fc_hash_eq(&a->twin.origin.participant, &b->twin.origin.participant))
+    if (fc_hash_eq(&a->duplicate.origin.participant, &b->duplicate.origin.participant))
         return false;
     for (uint32_t i = 0; i < a->source_count; i++)
         if (fc_domain_has(b->url, a->sources[i]))
             return true;
-    return has_source(a, b) || fc_domain_has(b->url, a->twin.origin.key) ||
+    return has_source(a, b) || fc_domain_has(b->url, a->duplicate.origin.key) ||
            fc_domain_has(b->url, a->publisher) ||
            (b->name.len > 0 && fc_span_eq(a->publisher_name, b->name));
 }
 
-static void join(struct holding *list, uint32_t count, uint32_t a, uint32_t b)
+static void merge_groups(struct candidate *list, uint32_t count, uint32_t a, uint32_t b)
 {
     uint32_t to = list[a].group < list[b].group ? list[a].group : list[b].group;
     uint32_t from = list[a].group + list[b].group - to;
@@ -121,64 +124,69 @@ static void join(struct holding *list, uint32_t count, uint32_t a, uint32_t b)
             list[i].group = to;
 }
 
-static void put_in_groups(struct holding *list, uint32_t count)
+/* Sets each candidate's `group` and `is_named`. */
+static void put_in_groups(struct candidate *list, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
         list[i].group = i;
     for (uint32_t i = 0; i < count; i++)
         for (uint32_t k = 0; k < i; k++)
-            if (is_same(&list[i], &list[k]))
-                join(list, count, i, k);
+            if (is_same_dataset(&list[i], &list[k]))
+                merge_groups(list, count, i, k);
     for (uint32_t i = 0; i < count; i++)
         for (uint32_t k = 0; k < count; k++)
-            if (list[i].group == list[k].group && names(&list[k], &list[i]))
-                list[i].named = true;
+            if (list[i].group == list[k].group && names_participant(&list[k], &list[i]))
+                list[i].is_named = true;
 }
 
-static int compare(const struct holding *a, const struct holding *b)
+static int compare_preference(const struct candidate *a, const struct candidate *b)
 {
-    if (a->named != b->named)
-        return a->named ? -1 : 1;
-    if (a->since_ms != b->since_ms)
-        return a->since_ms < b->since_ms ? -1 : 1;
-    int order = fc_hash_cmp(&a->twin.origin.participant, &b->twin.origin.participant);
-    return order ? order : fc_hash_cmp(&a->twin.origin.key_hash, &b->twin.origin.key_hash);
+    if (a->is_named != b->is_named)
+        return a->is_named ? -1 : 1;
+    if (a->admitted_ms != b->admitted_ms)
+        return a->admitted_ms < b->admitted_ms ? -1 : 1;
+    int order = fc_hash_cmp(&a->duplicate.origin.participant, &b->duplicate.origin.participant);
+    return order ? order
+                 : fc_hash_cmp(&a->duplicate.origin.key_hash, &b->duplicate.origin.key_hash);
 }
 
-static void give(const struct holding *list, uint32_t count, uint32_t number,
-                 struct fc_duplicate twins[FC_DUPLICATES_MAX], uint32_t *given)
+/* Copies the members of a group to `duplicates`, sorted by insertion in order of preference. */
+static void list_group(const struct candidate *list, uint32_t count, uint32_t group,
+                       struct fc_duplicate duplicates[FC_DUPLICATES_MAX], uint32_t *group_size)
 {
-    const struct holding *sorted[FC_DUPLICATES_MAX];
-    *given = 0;
+    const struct candidate *sorted[FC_DUPLICATES_MAX];
+    *group_size = 0;
     for (uint32_t i = 0; i < count; i++) {
-        if (list[i].group != number)
+        if (list[i].group != group)
             continue;
-        uint32_t at = (*given)++;
-        for (; at > 0 && compare(&list[i], sorted[at - 1]) < 0; at--)
+        uint32_t at = (*group_size)++;
+        for (; at > 0 && compare_preference(&list[i], sorted[at - 1]) < 0; at--)
             sorted[at] = sorted[at - 1];
         sorted[at] = &list[i];
     }
-    for (uint32_t i = 0; i < *given; i++)
-        twins[i] = sorted[i]->twin;
+    for (uint32_t i = 0; i < *group_size; i++)
+        duplicates[i] = sorted[i]->duplicate;
 }
 
-/* The searchable documents with the same name; above FC_DUPLICATES_MAX, detection gives up. */
+/* Lists the visible documents with the same indexed name as `doc`. If there are too many, `list` is
+ * not filled, and `*count` is 0 or above FC_DUPLICATES_MAX. */
 static enum fc_err list_namesakes(struct fc_search_run *run, uint32_t doc,
                                   uint32_t list[FC_DUPLICATES_MAX], size_t *count)
 {
-    enum { LOOKED_AT = 8 * FC_DUPLICATES_MAX }; /* including hidden ones */
-    struct fc_index_doc place;
+    enum { EXAMINED_MAX = 8 * FC_DUPLICATES_MAX }; /* including hidden ones */
+    struct fc_index_doc location;
     struct fc_docs *docs = fc_docs_create();
     char name[FC_INDEX_NAME_BYTES];
     struct fc_search_run *part = fc_run_locate(run, &doc);
-    enum fc_err err = docs ? fc_run_doc(part, doc, &place) : FC_E_NOMEM;
-    size_t len = err == FC_OK ? place.name.len : 0;
+    enum fc_err err = docs ? fc_run_doc(part, doc, &location) : FC_E_NOMEM;
+    size_t len = err == FC_OK ? location.name.len : 0;
     *count = 0;
     if (len > 0 && len <= sizeof name) {
-        memcpy(name, place.name.data, len);
-        err = fc_run_begin_so(run, fc_span(name, len), LOOKED_AT, docs);
+        memcpy(name, location.name.data, len);
+        err = fc_run_begin_so(run, fc_span(name, len), EXAMINED_MAX, docs);
     }
-    if (err == FC_OK && fc_docs_count(docs) < LOOKED_AT) {
+
+    if (err == FC_OK && fc_docs_count(docs) < EXAMINED_MAX) {
         fc_docs_and(docs, run->seen);
         *count = (size_t)fc_docs_count(docs);
     }
@@ -189,29 +197,31 @@ static enum fc_err list_namesakes(struct fc_search_run *run, uint32_t doc,
 }
 
 enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
-                              struct fc_duplicate twins[FC_DUPLICATES_MAX], uint32_t *count)
+                              struct fc_duplicate duplicates[FC_DUPLICATES_MAX], uint32_t *count)
 {
-    uint32_t docs[FC_DUPLICATES_MAX], held = 0, own = FC_DUPLICATES_MAX;
-    struct holding list[FC_DUPLICATES_MAX];
+    uint32_t docs[FC_DUPLICATES_MAX], candidate_count = 0, own_index = FC_DUPLICATES_MAX;
+    struct candidate list[FC_DUPLICATES_MAX];
     struct fc_run_text text = {0};
-    size_t named;
+    size_t namesake_count;
     *count = 0;
-    enum fc_err err = list_namesakes(run, doc, docs, &named);
-    if (err != FC_OK || named < 2 || named > FC_DUPLICATES_MAX)
+    enum fc_err err = list_namesakes(run, doc, docs, &namesake_count);
+    if (err != FC_OK || namesake_count < 2 || namesake_count > FC_DUPLICATES_MAX)
         return err;
-    for (size_t i = 0; i < named && err == FC_OK; i++) {
-        bool holds;
-        err = read_holding(run, docs[i], &text, &list[held], &holds);
-        if (holds && docs[i] == doc)
-            own = held;
-        held += holds;
+
+    for (size_t i = 0; i < namesake_count && err == FC_OK; i++) {
+        bool has_content;
+        err = read_candidate(run, docs[i], &text, &list[candidate_count], &has_content);
+        if (has_content && docs[i] == doc)
+            own_index = candidate_count;
+        candidate_count += has_content;
     }
     fc_run_text_finish(&text);
     if (err == FC_OK)
         err = run->err;
-    if (err != FC_OK || own == FC_DUPLICATES_MAX)
+    if (err != FC_OK || own_index == FC_DUPLICATES_MAX)
         return err;
-    put_in_groups(list, held);
-    give(list, held, list[own].group, twins, count);
+
+    put_in_groups(list, candidate_count);
+    list_group(list, candidate_count, list[own_index].group, duplicates, count);
     return FC_OK;
 }

@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 
-enum { SLOTS = 16 * 1024, KEY_BYTES = 125, LINE_BYTES = 64 };
+enum { SLOTS = 16 * 1024, KEY_BYTES = 125, CACHE_LINE_BYTES = 64 };
 
 struct slot {
-    uint64_t number; /* of the commit; 0: empty */
+    uint64_t commit; /* 0 if the slot is empty */
     uint32_t doc, generation;
     fc_version version;
     uint64_t size;
@@ -40,17 +40,17 @@ void fc_entry_cache_destroy(struct fc_entry_cache *cache)
 
 void fc_entry_cache_prefetch(const struct fc_entry_cache *cache, uint32_t doc)
 {
-    for (size_t at = 0; at < sizeof(struct slot); at += LINE_BYTES)
+    for (size_t at = 0; at < sizeof(struct slot); at += CACHE_LINE_BYTES)
         __builtin_prefetch((const uint8_t *)&cache->slots[doc % SLOTS] + at);
 }
 
-bool fc_entry_cache_find(const struct fc_entry_cache *cache, uint64_t number, uint32_t doc,
-                         struct fc_index_doc *place, struct fc_entry *entry)
+bool fc_entry_cache_find(const struct fc_entry_cache *cache, uint64_t commit, uint32_t doc,
+                         struct fc_index_doc *location, struct fc_entry *entry)
 {
     const struct slot *slot = &cache->slots[doc % SLOTS];
-    if (slot->number != number || slot->doc != doc)
+    if (slot->commit != commit || slot->doc != doc)
         return false;
-    *place = (struct fc_index_doc){.generation = slot->generation, .key_hash = slot->key_hash};
+    *location = (struct fc_index_doc){.generation = slot->generation, .key_hash = slot->key_hash};
     *entry = (struct fc_entry){.key_hash = slot->key_hash,
                                .version = slot->version,
                                .status = (enum fc_status)slot->status,
@@ -61,13 +61,13 @@ bool fc_entry_cache_find(const struct fc_entry_cache *cache, uint64_t number, ui
     return true;
 }
 
-void fc_entry_cache_keep(struct fc_entry_cache *cache, uint64_t number, uint32_t doc,
+void fc_entry_cache_keep(struct fc_entry_cache *cache, uint64_t commit, uint32_t doc,
                          uint32_t generation, const struct fc_entry *entry)
 {
     struct slot *slot = &cache->slots[doc % SLOTS];
     if (entry->key.len == 0 || entry->key.len > KEY_BYTES)
         return;
-    *slot = (struct slot){.number = number,
+    *slot = (struct slot){.commit = commit,
                           .doc = doc,
                           .generation = generation,
                           .version = entry->version,

@@ -9,13 +9,14 @@
 struct fc_search_counts {
     struct fc_replica *replica;
     struct fc_replica_read read;
-    struct fc_kv_prefix_view side;
-    struct fc_txn *txn;
+    struct fc_kv_prefix_view prefix_view;
+    struct fc_txn *txn;     /* `read`, as the index sees it */
     struct fc_docs *merged; /* the visible documents, except those that are not merged yet */
     uint32_t *unmerged;     /* the generation of each of those */
     size_t unmerged_count, unmerged_cap;
 };
 
+/* Records a pending row's generation, if its document is visible. */
 static enum fc_err add_unmerged(struct fc_search_counts *counts, struct fc_span row)
 {
     struct fc_index_generation generation;
@@ -40,6 +41,7 @@ static enum fc_err read_visible(struct fc_search_counts *counts)
     enum fc_err err = fc_index_docs_all(counts->txn, fc_span(seen, sizeof seen), counts->merged);
     if (err != FC_OK)
         return err;
+
     struct fc_kv_scan scan = fc_kv_scan(counts->txn, FC_TABLE_INDEX, fc_span(&pending, 1));
     while (fc_kv_scan_next(&scan) && scan.key.len == 5)
         scan.err = add_unmerged(counts, scan.value);
@@ -57,8 +59,9 @@ enum fc_err fc_search_counts_create(struct fc_replica *replica, struct fc_search
         free(counts);
         return err;
     }
+
     counts->replica = replica;
-    counts->txn = fc_index_view(replica->index, counts->read.txn, &counts->side);
+    counts->txn = fc_index_view(replica->index, counts->read.txn, &counts->prefix_view);
     err = read_visible(counts);
     if (err == FC_OK)
         *out = counts;
@@ -90,13 +93,15 @@ enum fc_err fc_search_counts_of(const struct fc_search_counts *counts,
     enum fc_err err = fc_replica_feed(counts->replica, participant, &feed);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
+
     struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, feed.generation);
-    struct fc_docs *own = fc_docs_create();
-    err = own ? fc_index_docs_all(counts->txn, fc_index_span(&prefix), own) : FC_E_NOMEM;
+    struct fc_docs *feed_docs = fc_docs_create();
+    err =
+        feed_docs ? fc_index_docs_all(counts->txn, fc_index_span(&prefix), feed_docs) : FC_E_NOMEM;
     if (err == FC_OK)
-        *out = fc_docs_count_and(own, counts->merged);
+        *out = fc_docs_count_and(feed_docs, counts->merged);
     for (size_t i = 0; i < counts->unmerged_count; i++)
         *out += counts->unmerged[i] == feed.generation;
-    fc_docs_destroy(own);
+    fc_docs_destroy(feed_docs);
     return err;
 }

@@ -11,19 +11,22 @@
 enum {
     FEW_HITS = 256,                /* in a chunk: up to here the stored columns are as fast */
     FULL_BYTES = 24 * 1024 * 1024, /* from here on, nothing more is loaded */
-    BATCH = 2048,
+    BATCH_DOCS = 2048,
 };
 
-struct entry {      /* a distinct list of values, which may be empty */
+/* A distinct list of values, which may be empty. Its index in the column's `entries` is its
+ * code. */
+struct value_list {
     size_t at, len; /* in the column's `lists` */
-    uint32_t total; /* of the loaded documents that have it */
+    uint32_t total; /* how many loaded documents have it */
 };
+/* One facet's values for the documents of one chunk. */
 struct column {
-    uint16_t *codes; /* each document's entry; NULL: there is only one */
-    struct entry *entries;
+    uint16_t *codes; /* for each document; NULL while all have code 0 */
+    struct value_list *entries;
     size_t count, cap;
-    struct fc_buf lists; /* four bytes per number, as stored */
-    struct fc_hash_table table;
+    struct fc_buf lists;        /* four bytes per number, as stored */
+    struct fc_hash_table table; /* maps the hash of a list to its code */
 };
 struct chunk {
     uint32_t number;
@@ -45,7 +48,8 @@ struct fc_facet_cache *fc_facet_cache_create(struct fc_cache_budget *budget)
     return cache;
 }
 
-static void drop(struct fc_facet_cache *cache, struct chunk *chunk)
+/* Frees a chunk, and moves the last one into its place. */
+static void drop_chunk(struct fc_facet_cache *cache, struct chunk *chunk)
 {
     for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
         struct column *column = &chunk->columns[facet];
@@ -58,17 +62,17 @@ static void drop(struct fc_facet_cache *cache, struct chunk *chunk)
     memmove(chunk, &cache->chunks[--cache->count], sizeof *chunk);
 }
 
-static void clear(struct fc_facet_cache *cache)
+static void drop_all_chunks(struct fc_facet_cache *cache)
 {
     while (cache->count > 0)
-        drop(cache, &cache->chunks[cache->count - 1]);
+        drop_chunk(cache, &cache->chunks[cache->count - 1]);
     fc_cache_claim_set(&cache->claim, 0);
 }
 
 void fc_facet_cache_destroy(struct fc_facet_cache *cache)
 {
     if (cache) {
-        clear(cache);
+        drop_all_chunks(cache);
         free(cache->chunks);
         free(cache);
     }
@@ -76,15 +80,16 @@ void fc_facet_cache_destroy(struct fc_facet_cache *cache)
 
 static struct fc_span list_of(const struct column *column, size_t code)
 {
-    const struct entry *entry = &column->entries[code];
+    const struct value_list *entry = &column->entries[code];
     return entry->len > 0 ? fc_span(column->lists.data + entry->at, entry->len)
                           : (struct fc_span){0};
 }
 
 /* -- loading ----------------------------------------------------------------------------------- */
 
-/* A chunk has no more documents than there are codes, and each is loaded once. */
-static enum fc_err intern(struct column *column, struct fc_span list, uint16_t *code)
+/* Finds the list's code, or assigns the next one. Codes cannot overflow: a chunk has no more
+ * documents than there are codes, and each is loaded once. */
+static enum fc_err intern_list(struct column *column, struct fc_span list, uint16_t *code)
 {
     uint32_t hash = (uint32_t)fc_quick_hash(0, list);
     struct fc_hash_probe probe = fc_hash_table_probe(&column->table, hash);
@@ -101,13 +106,13 @@ static enum fc_err intern(struct column *column, struct fc_span list, uint16_t *
         return FC_E_NOMEM;
     }
     *code = (uint16_t)column->count;
-    column->entries[column->count++] = (struct entry){column->lists.len, list.len, 0};
+    column->entries[column->count++] = (struct value_list){column->lists.len, list.len, 0};
     fc_hash_table_add(&column->table, hash, *code);
     fc_buf_append(&column->lists, list.data, list.len);
     return fc_buf_check(&column->lists);
 }
 
-/* The documents are all in the page `row`. */
+/* Loads one facet of `docs`, which are all in the page `row`. */
 static enum fc_err load_column(struct column *column, unsigned facet, struct fc_span row,
                                const uint32_t *docs, size_t count)
 {
@@ -116,11 +121,12 @@ static enum fc_err load_column(struct column *column, unsigned facet, struct fc_
     for (size_t i = 0; i < count; i++) {
         uint32_t stored = fc_facet_columns_code(fc_facet_columns_doc(row, docs[i]), facet);
         if (stored != previous) {
-            const uint8_t one[4] = {(uint8_t)stored, (uint8_t)(stored >> 8)};
-            struct fc_span list = fc_span(one, stored > 0 ? sizeof one : 0);
+            /* The page stores 0 for no value, a small value itself, or a reference to a list. */
+            const uint8_t single_value[4] = {(uint8_t)stored, (uint8_t)(stored >> 8)};
+            struct fc_span list = fc_span(single_value, stored > 0 ? sizeof single_value : 0);
             enum fc_err err =
                 stored < FC_FACET_COLUMNS_FAR ? FC_OK : fc_facet_columns_list(row, stored, &list);
-            err = err == FC_OK ? intern(column, list, &code) : err;
+            err = err == FC_OK ? intern_list(column, list, &code) : err;
             if (err != FC_OK)
                 return err;
             previous = stored;
@@ -149,18 +155,20 @@ static enum fc_err load_page(struct fc_search_run *run, struct chunk *chunk, con
 }
 
 /* Adds the chunk's visible, merged documents that are not loaded yet. */
-static enum fc_err load(struct fc_search_run *run, struct chunk *chunk)
+static enum fc_err load_chunk(struct fc_search_run *run, struct chunk *chunk)
 {
     uint32_t docs[FC_FACET_COLUMNS_DOCS], from = chunk->number << FC_DOCS_CHUNK_BITS;
-    struct fc_docs *fresh = fc_docs_copy(run->seen);
-    if (!fresh)
+    struct fc_docs *unloaded = fc_docs_copy(run->seen);
+    if (!unloaded)
         return FC_E_NOMEM;
-    fc_docs_minus(fresh, chunk->loaded);
+    fc_docs_minus(unloaded, chunk->loaded);
     for (uint32_t i = 0; i < run->pending_count; i++)
-        fc_docs_remove(fresh, run->pending[i].doc);
+        fc_docs_remove(unloaded, run->pending[i].doc);
+
     enum fc_err err = FC_OK;
     while (err == FC_OK) {
-        size_t count = fc_docs_up(fresh, from, docs, FC_FACET_COLUMNS_DOCS);
+        size_t count = fc_docs_up(unloaded, from, docs, FC_FACET_COLUMNS_DOCS);
+        /* Keep only those in this chunk, and in the same page as the first. */
         while (count > 0 &&
                (docs[count - 1] >> FC_DOCS_CHUNK_BITS != chunk->number ||
                 docs[count - 1] / FC_FACET_COLUMNS_DOCS != docs[0] / FC_FACET_COLUMNS_DOCS)) {
@@ -171,11 +179,11 @@ static enum fc_err load(struct fc_search_run *run, struct chunk *chunk)
         err = load_page(run, chunk, docs, count);
         from = docs[count - 1] + 1;
     }
-    fc_docs_destroy(fresh);
+    fc_docs_destroy(unloaded);
     return err;
 }
 
-static size_t bytes_of(const struct fc_facet_cache *cache)
+static size_t memory_used(const struct fc_facet_cache *cache)
 {
     size_t bytes = 0;
     for (size_t i = 0; i < cache->count; i++) {
@@ -196,11 +204,11 @@ static void drop_outdated(struct fc_facet_cache *cache, const struct fc_search_r
     for (size_t i = cache->count; i-- > 0;) {
         struct chunk *chunk = &cache->chunks[i];
         if (2 * fc_docs_count_chunk(run->seen, chunk->number) < fc_docs_count(chunk->loaded))
-            drop(cache, chunk);
+            drop_chunk(cache, chunk);
     }
 }
 
-static struct chunk *find(struct fc_facet_cache *cache, uint32_t number)
+static struct chunk *find_chunk(struct fc_facet_cache *cache, uint32_t number)
 {
     for (size_t i = 0; i < cache->count; i++)
         if (cache->chunks[i].number == number)
@@ -208,27 +216,29 @@ static struct chunk *find(struct fc_facet_cache *cache, uint32_t number)
     return NULL;
 }
 
-/* Brings a chunk up to date. FC_E_MISSING: the cache is full, or the search has loaded enough. */
-static enum fc_err update(struct fc_facet_cache *cache, struct fc_search_run *run, uint32_t number,
-                          struct chunk **out)
+/* Brings a chunk up to date. Returns FC_E_MISSING if the cache is full, or the search has loaded
+ * enough. */
+static enum fc_err update_chunk(struct fc_facet_cache *cache, struct fc_search_run *run,
+                                uint32_t number, struct chunk **out)
 {
     if (run->facet_docs_loaded >= FC_FACET_CACHE_STEP_DOCS)
         return FC_E_MISSING;
     drop_outdated(cache, run);
-    fc_cache_claim_set(&cache->claim, bytes_of(cache));
+    fc_cache_claim_set(&cache->claim, memory_used(cache));
     if (!fc_cache_claim_fits(&cache->claim, 0, FULL_BYTES))
         return FC_E_MISSING;
-    struct chunk *chunk = find(cache, number);
+
+    struct chunk *chunk = find_chunk(cache, number);
     if (!chunk) {
         if (!fc_list_room(cache->chunks, cache->count, cache->cap))
             return FC_E_NOMEM;
         chunk = &cache->chunks[cache->count++];
         *chunk = (struct chunk){.number = number, .loaded = fc_docs_create()};
     }
-    enum fc_err err = chunk->loaded ? load(run, chunk) : FC_E_NOMEM;
+    enum fc_err err = chunk->loaded ? load_chunk(run, chunk) : FC_E_NOMEM;
     if (err != FC_OK)
-        drop(cache, chunk);
-    fc_cache_claim_set(&cache->claim, bytes_of(cache));
+        drop_chunk(cache, chunk);
+    fc_cache_claim_set(&cache->claim, memory_used(cache));
     *out = chunk;
     return err;
 }
@@ -240,14 +250,14 @@ struct counting {
     const struct fc_facet_counter *counter;
     uint32_t hits;
     bool inverse;                        /* the documents that are not hits are counted */
-    uint32_t *counts[FC_FACETS_INDEXED]; /* by code; NULL: constant, or not wanted */
+    uint32_t *counts[FC_FACETS_INDEXED]; /* by code; NULL if constant or not wanted */
 };
 
 static void count_codes(struct counting *counting, const struct fc_docs *docs)
 {
-    uint32_t list[BATCH];
+    uint32_t list[BATCH_DOCS];
     for (uint32_t from = 0;;) {
-        size_t count = fc_docs_up(docs, from, list, BATCH);
+        size_t count = fc_docs_up(docs, from, list, BATCH_DOCS);
         if (count == 0)
             return;
         for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
@@ -260,7 +270,8 @@ static void count_codes(struct counting *counting, const struct fc_docs *docs)
     }
 }
 
-static enum fc_err report(const struct counting *counting, unsigned facet)
+/* Passes each code's count to the caller, for every value in its list. */
+static enum fc_err report_counts(const struct counting *counting, unsigned facet)
 {
     const struct column *column = &counting->chunk->columns[facet];
     const uint32_t *counts = counting->counts[facet];
@@ -282,9 +293,9 @@ static enum fc_err count_chunk(const struct chunk *chunk, const struct fc_docs *
                                const struct fc_facet_counter *counter)
 {
     struct counting counting = {chunk, counter, hits, hits > fc_docs_count(chunk->loaded) / 2, {0}};
-    struct fc_docs *read =
+    struct fc_docs *scanned =
         counting.inverse ? fc_docs_copy(chunk->loaded) : fc_docs_and_of(chunk->loaded, docs);
-    enum fc_err err = read ? FC_OK : FC_E_NOMEM;
+    enum fc_err err = scanned ? FC_OK : FC_E_NOMEM;
     for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++) {
         const struct column *column = &chunk->columns[facet];
         if (counter->facets & 1u << facet && column->codes) {
@@ -292,34 +303,37 @@ static enum fc_err count_chunk(const struct chunk *chunk, const struct fc_docs *
             err = counting.counts[facet] ? FC_OK : FC_E_NOMEM;
         }
     }
+
     if (err == FC_OK && counting.inverse)
-        fc_docs_minus(read, docs);
+        fc_docs_minus(scanned, docs);
     if (err == FC_OK)
-        count_codes(&counting, read);
+        count_codes(&counting, scanned);
     for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
         if (err == FC_OK && counter->facets & 1u << facet)
-            err = report(&counting, facet);
+            err = report_counts(&counting, facet);
         free(counting.counts[facet]);
     }
-    fc_docs_destroy(read);
+    fc_docs_destroy(scanned);
     return err;
 }
 
-/* Document numbers are reassigned with a new index and after an aborted transaction. */
 enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache, struct fc_search_run *run,
                                  const struct fc_docs *docs, uint32_t chunk,
                                  const struct fc_facet_counter *counter)
 {
     uint32_t hits = (uint32_t)fc_docs_count_chunk(docs, chunk);
+    /* Document numbers are reassigned after an aborted transaction, so only a numbered commit is
+     * cached. They are also reassigned by a new index, which has another epoch. */
     if (hits <= FEW_HITS || run->number == 0)
         return FC_E_MISSING;
     if (cache->epoch != run->index->epoch) {
-        clear(cache);
+        drop_all_chunks(cache);
         cache->epoch = run->index->epoch;
     }
-    struct chunk *cached = find(cache, chunk);
+
+    struct chunk *cached = find_chunk(cache, chunk);
     enum fc_err err = cached && fc_docs_count_and(cached->loaded, docs) == hits
                           ? FC_OK
-                          : update(cache, run, chunk, &cached);
+                          : update_chunk(cache, run, chunk, &cached);
     return err == FC_OK ? count_chunk(cached, docs, hits, counter) : err;
 }

@@ -6,13 +6,13 @@
 #include "store/model/document/text.h"
 
 enum {
-    DOCUMENTS = 8, /* sampled, newest first */
-    COMMITS = 1000,
+    SAMPLE_DOCS = 8,
+    CACHED_COMMITS = 1000,
     NAME_BYTES = 200, /* longer values are shown in folded form */
 };
 
 struct spelling {
-    uint64_t number; /* of the commit that was sampled */
+    uint64_t commit; /* the one that was sampled */
     size_t len;
     char name[];
 };
@@ -21,7 +21,7 @@ const struct fc_cache_kind fc_spelling_cache = {.bytes_max = (size_t)1024 * 1024
 /* -- what documents say ------------------------------------------------------------------------ */
 
 struct votes {
-    char names[DOCUMENTS][NAME_BYTES];
+    char names[SAMPLE_DOCS][NAME_BYTES];
     uint32_t count;
 };
 
@@ -29,12 +29,12 @@ struct votes {
 static void add_vote(enum fc_facet facet, struct fc_span value, char *const *texts, uint32_t count,
                      struct votes *votes)
 {
-    char counted[FC_INDEX_VALUE_BYTES];
+    char folded[FC_INDEX_VALUE_BYTES];
     for (uint32_t i = 0; i < count; i++) {
         const char *text = fc_iri_ok(texts[i]) ? fc_iri_local(texts[i]) : texts[i];
-        size_t len = fc_index_facet_value(facet, fc_span_str(text), counted);
+        size_t len = fc_index_facet_value(facet, fc_span_str(text), folded);
         size_t size = strlen(texts[i]) + 1;
-        if (size > NAME_BYTES || !fc_span_eq(fc_span(counted, len), value))
+        if (size > NAME_BYTES || !fc_span_eq(fc_span(folded, len), value))
             continue;
         memcpy(votes->names[votes->count++], texts[i], size);
         return;
@@ -50,16 +50,16 @@ static void add_provider_vote(struct fc_span value, const struct fc_document *do
         memcpy(votes->names[votes->count++], name, strlen(name) + 1);
 }
 
-static enum fc_err ask_document(struct fc_search_run *run, uint32_t doc, enum fc_facet facet,
-                                struct fc_span value, struct votes *votes)
+static enum fc_err sample_document(struct fc_search_run *run, uint32_t doc, enum fc_facet facet,
+                                   struct fc_span value, struct votes *votes)
 {
     struct fc_run_text text = {0};
     struct fc_document document = {0};
     enum fc_err err = fc_run_content(run, doc, &text);
-    bool read = err == FC_OK && fc_run_text_read(&text, &document, NULL, NULL) == FC_OK;
-    if (read && facet == FC_FACET_PROVIDER)
+    bool is_parsed = err == FC_OK && fc_run_text_read(&text, &document, NULL, NULL) == FC_OK;
+    if (is_parsed && facet == FC_FACET_PROVIDER)
         add_provider_vote(value, &document, votes);
-    else if (read)
+    else if (is_parsed)
         add_vote(facet, value, facet == FC_FACET_LABEL ? document.labels : document.themes,
                  facet == FC_FACET_LABEL ? document.label_count : document.theme_count, votes);
     fc_document_finish(&document);
@@ -67,8 +67,8 @@ static enum fc_err ask_document(struct fc_search_run *run, uint32_t doc, enum fc
     return err;
 }
 
-/* The most frequent spelling; on a tie, that of the newest document. NULL: there is none. */
-static const char *commonest(const struct votes *votes)
+/* On a tie, the newest document wins. Returns NULL if there are no votes. */
+static const char *most_common_spelling(const struct votes *votes)
 {
     uint32_t best = 0, most = 0;
     for (uint32_t i = 0; i < votes->count; i++) {
@@ -81,38 +81,39 @@ static const char *commonest(const struct votes *votes)
     return votes->count > 0 ? votes->names[best] : NULL;
 }
 
-static enum fc_err ask(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
-                       struct votes *votes)
+static enum fc_err sample_documents(struct fc_search_run *run, enum fc_facet facet,
+                                    struct fc_span value, struct votes *votes)
 {
-    uint32_t list[DOCUMENTS];
+    uint32_t list[SAMPLE_DOCS];
     struct fc_docs *docs = fc_docs_create();
     char shortened[FC_INDEX_VALUE_BYTES];
-    bool provider = facet == FC_FACET_PROVIDER;
+    bool is_provider = facet == FC_FACET_PROVIDER;
     if (!docs)
         return FC_E_NOMEM;
     struct fc_filter_item named =
         fc_filter_item(FC_FILTER_NAMED_PROVIDER, fc_facet_shorten(value, shortened));
-    enum fc_err err = provider
+    enum fc_err err = is_provider
                           ? fc_run_item(run, FC_TAG_FILTER, fc_span(named.bytes, named.len), docs)
                           : fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
     fc_docs_and(docs, run->seen);
     /* A provider is named by its oldest document, so that later ones cannot rename it. */
-    size_t count =
-        provider ? fc_docs_up(docs, 0, list, 1) : fc_docs_down(docs, UINT32_MAX, list, DOCUMENTS);
+    size_t count = is_provider ? fc_docs_up(docs, 0, list, 1)
+                               : fc_docs_down(docs, UINT32_MAX, list, SAMPLE_DOCS);
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        err = ask_document(run, list[i], facet, value, votes);
+        err = sample_document(run, list[i], facet, value, votes);
     fc_docs_destroy(docs);
     return err;
 }
 
 /* -- and is kept ------------------------------------------------------------------------------- */
 
-static void keep(struct fc_search_run *run, struct fc_span key, struct fc_span name)
+static void cache_spelling(struct fc_search_run *run, struct fc_span key, struct fc_span name)
 {
-    struct spelling *kept = fc_cache_add(&run->memory->spellings, key, sizeof *kept + name.len, 0);
-    if (kept) {
-        *kept = (struct spelling){run->number, name.len};
-        memcpy(kept->name, name.data, name.len);
+    struct spelling *cached =
+        fc_cache_add(&run->memory->spellings, key, sizeof *cached + name.len, 0);
+    if (cached) {
+        *cached = (struct spelling){run->number, name.len};
+        memcpy(cached->name, name.data, name.len);
     }
 }
 
@@ -123,20 +124,22 @@ enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet, struc
     *name = value;
     if (value.len == 0 || value.len > FC_INDEX_PROVIDER_BYTES)
         return FC_OK;
+
     bytes[0] = (uint8_t)facet;
     memcpy(bytes + 1, value.data, value.len);
     struct fc_span key = fc_span(bytes, 1 + value.len);
-    const struct spelling *kept = fc_cache_find(&run->memory->spellings, key);
-    if (kept && run->number - kept->number < COMMITS) {
-        *name = fc_run_keep(run, fc_span(kept->name, kept->len));
+    const struct spelling *cached = fc_cache_find(&run->memory->spellings, key);
+    if (cached && run->number - cached->commit < CACHED_COMMITS) {
+        *name = fc_run_keep(run, fc_span(cached->name, cached->len));
         return run->err;
     }
+
     struct votes votes = {.count = 0};
-    enum fc_err err = ask(run, facet, value, &votes);
-    const char *written = commonest(&votes);
+    enum fc_err err = sample_documents(run, facet, value, &votes);
+    const char *written = most_common_spelling(&votes);
     if (err == FC_OK && written)
         *name = fc_run_keep(run, fc_span_str(written));
     if (err == FC_OK && run->err == FC_OK && run->number > 0)
-        keep(run, key, *name);
+        cache_spelling(run, key, *name);
     return err == FC_OK ? run->err : err;
 }

@@ -5,11 +5,12 @@
 
 #include "store/search/read/search_run.h"
 
+/* The parameters of the cache `spellings` in struct fc_query_memory. */
 extern const struct fc_cache_kind fc_spelling_cache;
 
-/* The display form of a label, a theme or a provider's IRI, owned by the result. It is sampled
- * from a few documents and cached for the next thousand commits. It is an IRI if they give a label
- * or theme only as that. */
+/* Finds the display form of a label, a theme or a provider's IRI. `*name` is owned by the result,
+ * or is `value` itself. It is sampled from a few documents and cached for the next thousand
+ * commits. It is an IRI if those documents give the label or theme only as an IRI. */
 FC_MUST_USE enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet,
                                        struct fc_span value, struct fc_span *name);
 

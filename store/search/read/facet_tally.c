@@ -10,7 +10,7 @@ static uint32_t hash_of(const struct fc_counted *value)
     return (uint32_t)fc_quick_hash(value->number, value->text);
 }
 
-static bool equal(const struct fc_counted *a, const struct fc_counted *b)
+static bool is_same_value(const struct fc_counted *a, const struct fc_counted *b)
 {
     return a->number == b->number && fc_span_eq(a->text, b->text);
 }
@@ -25,22 +25,25 @@ enum fc_err fc_tally_append(struct fc_tally *tally, struct fc_counted value)
 
 enum fc_err fc_tally_add(struct fc_tally *tally, const struct fc_counted *value, uint64_t count)
 {
-    if (tally->count > 0 && equal(&tally->list[tally->last], value)) {
+    if (tally->count > 0 && is_same_value(&tally->list[tally->last], value)) {
         tally->list[tally->last].count += count;
         return FC_OK;
     }
+
     if (fc_hash_table_reserve(&tally->table, tally->count - tally->table.count) != FC_OK)
         return FC_E_NOMEM;
     for (uint32_t i = tally->table.count; i < tally->count; i++)
         fc_hash_table_add(&tally->table, hash_of(&tally->list[i]), i);
+
     struct fc_hash_probe probe = fc_hash_table_probe(&tally->table, hash_of(value));
     while (fc_hash_probe_next(&probe)) {
-        if (equal(&tally->list[probe.value], value)) {
+        if (is_same_value(&tally->list[probe.value], value)) {
             tally->last = probe.value;
             tally->list[tally->last].count += count;
             return FC_OK;
         }
     }
+
     struct fc_counted added = *value;
     added.count = count;
     enum fc_err err = fc_tally_append(tally, added);

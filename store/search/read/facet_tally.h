@@ -1,18 +1,21 @@
-/* Counts of one facet's values. Those that columns count come first, each once; a hash table, which
- * is filled on demand, finds the values that are added later. */
+/* Counts of one facet's values. Values from the facet columns are distinct, so they are simply
+ * appended first. A hash table, which is filled on demand, finds values when more are added
+ * later. */
 #ifndef FC_STORE_SEARCH_READ_FACET_TALLY_H
 #define FC_STORE_SEARCH_READ_FACET_TALLY_H
 
 #include "store/util/bytes.h"
 #include "store/util/hash_table.h"
 
+/* A value and its count. `number` and `text` together identify it. */
 struct fc_counted {
     uint64_t count;
     uint32_t number;    /* of a provider or a generation; else 0, once its text is known */
-    uint32_t rank : 28; /* orders equal counts where a text has replaced such a number */
+    uint32_t rank : 28; /* breaks ties once a text has replaced such a number */
     uint32_t part : 4;  /* the first part of the search that has the value */
     struct fc_span text;
 };
+/* A zeroed struct is empty. The values' texts are borrowed. */
 struct fc_tally {
     struct fc_counted *list;
     uint32_t count, last;
@@ -20,11 +23,12 @@ struct fc_tally {
     struct fc_hash_table table; /* indexes the first table.count values of the list */
 };
 
-/* These fail with FC_E_NOMEM. To be appended, a value must be new. */
+/* Appends a value that is not in the tally yet. This and the next two fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_tally_append(struct fc_tally *tally, struct fc_counted value);
+/* Adds `count` to a value, which is appended if it is new. */
 FC_MUST_USE enum fc_err fc_tally_add(struct fc_tally *tally, const struct fc_counted *value,
                                      uint64_t count);
-/* The text is borrowed. A count of 0 adds nothing. */
+/* Like fc_tally_add, for a value that has only a text. A count of 0 adds nothing. */
 FC_MUST_USE enum fc_err fc_tally_text(struct fc_tally *tally, struct fc_span text, uint64_t count);
 /* Moves the `max` most frequent values to the front, in order. Nothing can be added afterwards. */
 void fc_tally_select(struct fc_tally *tally, uint32_t max);

@@ -1,6 +1,6 @@
 /* Hit cache: the display fields of recently found documents. The same hits recur, and reading one
- * costs more than finding it. The key is the
- * content's commitment or, of an assembled entry, a hash that also covers the linked entries. */
+ * costs more than finding it. The key is the content's commitment or, for an assembled entry, a
+ * hash that also covers the linked entries. */
 #ifndef FC_STORE_SEARCH_READ_HIT_CACHE_H
 #define FC_STORE_SEARCH_READ_HIT_CACHE_H
 
@@ -15,32 +15,34 @@ enum {
 
 struct fc_cached_text {
     enum fc_document_tier tier;
-    int language;                         /* as of fc_stem */
-    char tag[FC_DOCUMENT_LANGUAGE_BYTES]; /* as written; may be empty */
+    int language;                         /* as in fc_stem */
+    char tag[FC_DOCUMENT_LANGUAGE_BYTES]; /* the language tag as written; may be empty */
     struct fc_span text;
 };
-struct fc_cached_hit { /* spans with NULL data: absent from the document */
-    struct fc_span name, kind, provider, provider_name, country; /* provider: its identifier */
+/* A span has NULL data if the document lacks that field. */
+struct fc_cached_hit {
+    struct fc_span name, kind, provider, provider_name, country; /* `provider` is an identifier */
     int language;                                                /* the document's */
     char tag[FC_DOCUMENT_LANGUAGE_BYTES]; /* of that language; may be empty */
-    uint64_t valid_until_ms;              /* 0: not specified */
+    uint64_t valid_until_ms;              /* 0 if not specified */
     const struct fc_cached_text *texts;
     uint32_t text_count;
     const struct fc_document_fact
         *facts; /* its names in all languages, and the facts shown in results */
     uint32_t fact_count;
     bool name_is_linked, country_is_linked; /* as in its description */
-    struct fc_span card;                    /* store/search/read/result.h */
+    struct fc_span card;                    /* see store/search/read/result.h */
 };
 
 struct fc_hit_cache;
-struct fc_hit_cache *fc_hit_cache_create(struct fc_cache_budget *budget); /* NULL without memory */
-void fc_hit_cache_destroy(struct fc_hit_cache *cache);                    /* NULL is fine */
-/* Borrowed until the next call; NULL: not cached. */
+/* Returns NULL if out of memory. */
+struct fc_hit_cache *fc_hit_cache_create(struct fc_cache_budget *budget);
+void fc_hit_cache_destroy(struct fc_hit_cache *cache); /* NULL is fine */
+/* Returns NULL on a miss. A hit is borrowed until the next call. */
 const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
                                               const struct fc_hash *key);
 void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *key);
-/* Parses and caches a document; an unreadable one gives empty fields. FC_E_NOMEM. */
+/* Parses and caches a document; an unreadable one gives empty fields. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *key,
                                           struct fc_span plain, struct fc_span supplement,
                                           const struct fc_cached_hit **cached);

@@ -1,8 +1,9 @@
 #include "store/search/read/joint_search.h"
 
-/* Adds the numbers of `docs` in the view's range at `from` to `out`, in the range at `to`. */
-static enum fc_err shift(const struct fc_docs *docs, uint32_t from, uint32_t to,
-                         struct fc_docs *out)
+/* Renumbers one view's documents: adds those of `docs` in the range that starts at `from` to `out`,
+ * in the range that starts at `to`. Dense chunks are copied as bitmaps, and others as lists. */
+static enum fc_err add_shifted(const struct fc_docs *docs, uint32_t from, uint32_t to,
+                               struct fc_docs *out)
 {
     enum { FEW = 512, CHUNKS = FC_PART_VIEW_DOCS >> FC_DOCS_CHUNK_BITS };
     const uint32_t first = from >> FC_DOCS_CHUNK_BITS;
@@ -25,40 +26,40 @@ static enum fc_err shift(const struct fc_docs *docs, uint32_t from, uint32_t to,
     return err;
 }
 
-enum fc_err fc_part_lift(const struct fc_search_run *part, const struct fc_docs *own,
+enum fc_err fc_part_lift(const struct fc_search_run *part, const struct fc_docs *part_docs,
                          struct fc_docs **joint)
 {
-    if (!own)
+    if (!part_docs)
         return FC_OK;
     if (!*joint && part->view == 0) {
-        *joint = fc_docs_copy(own);
+        *joint = fc_docs_copy(part_docs);
         return *joint ? FC_OK : FC_E_NOMEM;
     }
     if (!*joint && !(*joint = fc_docs_create()))
         return FC_E_NOMEM;
     if (part->copies) {
-        struct fc_docs *rest = fc_docs_copy(own);
+        struct fc_docs *rest = fc_docs_copy(part_docs);
         if (!rest)
             return FC_E_NOMEM;
         fc_docs_minus(rest, part->copies);
-        enum fc_err err = shift(rest, 0, fc_part_joint_doc(part, 0), *joint);
+        enum fc_err err = add_shifted(rest, 0, fc_part_joint_doc(part, 0), *joint);
         fc_docs_destroy(rest);
         return err;
     }
     if (part->view > 0)
-        return shift(own, 0, fc_part_joint_doc(part, 0), *joint);
-    fc_docs_or(*joint, own);
+        return add_shifted(part_docs, 0, fc_part_joint_doc(part, 0), *joint);
+    fc_docs_or(*joint, part_docs);
     return FC_OK;
 }
 
-enum fc_err fc_part_lift_all(const struct fc_search_run *part, struct fc_docs **own,
+enum fc_err fc_part_lift_all(const struct fc_search_run *part, struct fc_docs **part_docs,
                              struct fc_docs **joint, size_t count)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count; i++) {
-        err = err == FC_OK ? fc_part_lift(part, own[i], &joint[i]) : err;
-        fc_docs_destroy(own[i]);
-        own[i] = NULL;
+        err = err == FC_OK ? fc_part_lift(part, part_docs[i], &joint[i]) : err;
+        fc_docs_destroy(part_docs[i]);
+        part_docs[i] = NULL;
     }
     return err;
 }
@@ -72,7 +73,7 @@ enum fc_err fc_part_share_found(struct fc_search_run *part)
     part->found = part->view == 0 ? fc_docs_and_of(found, part->seen) : fc_docs_create();
     if (!part->found)
         return FC_E_NOMEM;
-    return part->view == 0 ? FC_OK : shift(found, fc_part_joint_doc(part, 0), 0, part->found);
+    return part->view == 0 ? FC_OK : add_shifted(found, fc_part_joint_doc(part, 0), 0, part->found);
 }
 
 enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find, const void *ctx,
@@ -80,11 +81,11 @@ enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find, const
 {
     enum fc_err err = find(run->parts[0], ctx, docs);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
-        struct fc_docs *own = fc_docs_create();
-        err = own ? find(run->parts[i], ctx, own) : FC_E_NOMEM;
+        struct fc_docs *part_docs = fc_docs_create();
+        err = part_docs ? find(run->parts[i], ctx, part_docs) : FC_E_NOMEM;
         if (err == FC_OK)
-            err = fc_part_lift(run->parts[i], own, &docs);
-        fc_docs_destroy(own);
+            err = fc_part_lift(run->parts[i], part_docs, &docs);
+        fc_docs_destroy(part_docs);
     }
     return err;
 }

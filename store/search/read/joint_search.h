@@ -33,27 +33,29 @@ static inline uint32_t fc_run_part_of(const struct fc_search_run *run, uint32_t 
     bool is_view = fc_run_is_joint(run) && doc >= FC_PART_PUBLIC_DOCS;
     return is_view ? 1 + (doc - FC_PART_PUBLIC_DOCS) / FC_PART_VIEW_DOCS : 0;
 }
-/* The part that holds a document, whose number becomes that part's own. */
+/* Returns the part that holds a document, and converts `*doc` to that part's own numbering. */
 static inline struct fc_search_run *fc_run_locate(const struct fc_search_run *run, uint32_t *doc)
 {
-    uint32_t place = fc_run_part_of(run, *doc);
-    *doc = place > 0 ? *doc % FC_PART_VIEW_DOCS : *doc;
-    return run->parts[place];
+    uint32_t part_index = fc_run_part_of(run, *doc);
+    *doc = part_index > 0 ? *doc % FC_PART_VIEW_DOCS : *doc;
+    return run->parts[part_index];
 }
 
-/* Adds a part's documents, except its `copies`, to a joint set, which is created if it is NULL and
- * `own` is not. */
-FC_MUST_USE enum fc_err fc_part_lift(const struct fc_search_run *part, const struct fc_docs *own,
-                                     struct fc_docs **joint);
-/* The same for `count` sets each; those of `own` are destroyed, also after an error. */
-FC_MUST_USE enum fc_err fc_part_lift_all(const struct fc_search_run *part, struct fc_docs **own,
-                                         struct fc_docs **joint, size_t count);
+/* Adds a part's documents to a joint set, in joint numbers, except those that an earlier view has
+ * too. `*joint` is created if it is NULL and `part_docs` is not. */
+FC_MUST_USE enum fc_err fc_part_lift(const struct fc_search_run *part,
+                                     const struct fc_docs *part_docs, struct fc_docs **joint);
+/* Calls fc_part_lift for `count` pairs of sets. It destroys those in `part_docs`, even on error. */
+FC_MUST_USE enum fc_err fc_part_lift_all(const struct fc_search_run *part,
+                                         struct fc_docs **part_docs, struct fc_docs **joint,
+                                         size_t count);
 /* Sets part->found to its share of the joint run's matches. */
 FC_MUST_USE enum fc_err fc_part_share_found(struct fc_search_run *part);
 
-/* Calls `find` for each part, and adds the documents that it adds. */
+/* Adds a part's matches to `docs`, in the part's own numbers. */
 typedef enum fc_err fc_part_finder(struct fc_search_run *part, const void *ctx,
                                    struct fc_docs *docs);
+/* Calls `find` for each part, and adds all matches to `docs`, in joint numbers. */
 FC_MUST_USE enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find,
                                       const void *ctx, struct fc_docs *docs);
 /* Whether any part has pending rows. */
