@@ -148,7 +148,10 @@ enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
         return FC_OK;
     if (!memory->cache)
         memory->cache = fc_hit_cache_create(run->replica->budget);
-    enum fc_err err = memory->cache ? read_extras(run, doc, location, text) : FC_E_NOMEM;
+    if (!memory->cache)
+        return FC_E_NOMEM;
+
+    enum fc_err err = read_extras(run, doc, location, text);
     if (err != FC_OK)
         return err;
     const struct fc_span supplement = fc_buf_span(&text->extras.supplement);
@@ -187,19 +190,47 @@ static enum fc_err load_display_fields(struct fc_search_run *run, uint32_t doc,
  * single spaces between them. */
 static size_t clean_prefix_length(struct fc_span text, size_t max)
 {
+    enum { PRINTABLE = 0x7f - ' ' }; /* the number of characters from ' ' to '~' */
     size_t len = 0;
-    max = text.len < max ? text.len : max;
+    if (max > text.len)
+        max = text.len;
     for (; len + 16 < max && text.data[0] != ' '; len += 16) {
         const fc_simd bytes = fc_simd_at(text.data + len), next = fc_simd_at(text.data + len + 1);
-        if (fc_simd_first((fc_simd)((bytes - ' ' >= 0x7f - ' ') | ((bytes | next) == ' '))) < 16)
+        const fc_simd unprintable = (fc_simd)(bytes - ' ' >= (uint8_t)PRINTABLE);
+        const fc_simd double_space = (fc_simd)((bytes | next) == ' ');
+        if (fc_simd_first(unprintable | double_space) < 16)
             break;
     }
-    for (uint8_t last = len > 0 ? text.data[len - 1] : ' '; len < max; last = text.data[len++])
-        if (((uint8_t)(text.data[len] - ' ') >= 0x7f - ' ') | ((text.data[len] | last) == ' '))
+
+    uint8_t previous = len > 0 ? text.data[len - 1] : ' ';
+    for (; len < max; len++) {
+        const bool unprintable = (uint8_t)(text.data[len] - ' ') >= PRINTABLE;
+        const bool double_space = (text.data[len] | previous) == ' ';
+        if (unprintable || double_space)
             break;
-    while (len > 0 && text.data[--len] != ' ') {
+        previous = text.data[len];
     }
-    return len;
+
+    /* Drop the last word, which may be incomplete, and the space before it. */
+    while (len > 0 && text.data[len - 1] != ' ')
+        len--;
+    return len > 0 ? len - 1 : 0;
+}
+
+static size_t utf8_sequence_length(uint8_t first_byte)
+{
+    if (first_byte < 0x80)
+        return 1;
+    if (first_byte < 0xe0)
+        return 2;
+    return first_byte < 0xf0 ? 3 : 4;
+}
+
+static bool is_space_or_control(struct fc_span text, size_t at)
+{
+    const uint8_t byte = text.data[at];
+    const bool is_c1_control = byte == 0xc2 && at + 1 < text.len && text.data[at + 1] < 0xa0;
+    return byte <= ' ' || byte == 0x7f || is_c1_control;
 }
 
 /* Makes one line without control characters, of at most `max` bytes. It is cut between words, so
@@ -207,23 +238,23 @@ static size_t clean_prefix_length(struct fc_span text, size_t max)
 static struct fc_span make_one_line(struct fc_search_run *run, struct fc_span text, size_t max)
 {
     uint8_t *out = fc_run_take(run, (text.len < max ? text.len : max) + 1);
+    if (!out)
+        return fc_span(NULL, 0);
     size_t len = clean_prefix_length(text, max), last_word_end = 0;
-    bool needs_space = false;
-    if (out && len > 0)
+    if (len > 0)
         memcpy(out, text.data, len);
-    for (size_t i = len; out && i < text.len;) {
-        uint8_t byte = text.data[i];
-        size_t size = byte < 0x80 ? 1 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4;
-        bool control = byte <= ' ' || byte == 0x7f ||
-                       (byte == 0xc2 && i + 1 < text.len && text.data[i + 1] < 0xa0);
+
+    bool needs_space = false;
+    for (size_t i = len; i < text.len;) {
+        const size_t size = utf8_sequence_length(text.data[i]);
         if (size > text.len - i)
             break;
-        if (control) {
+        if (is_space_or_control(text, i)) {
             needs_space = len > 0;
         } else if (!fc_utf8_begins_bidi_control(fc_span_from(text, i))) {
             if (needs_space)
                 last_word_end = len;
-            if (len + needs_space + size > max)
+            if (len + (needs_space ? 1 : 0) + size > max)
                 return fc_span(out, last_word_end > 0 ? last_word_end : len);
             if (needs_space)
                 out[len++] = ' ';
@@ -233,7 +264,7 @@ static struct fc_span make_one_line(struct fc_search_run *run, struct fc_span te
         }
         i += size;
     }
-    return fc_span(out, out ? len : 0);
+    return fc_span(out, len);
 }
 
 struct fc_span fc_run_one_line(struct fc_search_run *run, struct fc_span text)

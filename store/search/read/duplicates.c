@@ -118,7 +118,7 @@ static bool names_participant(const struct candidate *a, const struct candidate 
 static void merge_groups(struct candidate *list, uint32_t count, uint32_t a, uint32_t b)
 {
     uint32_t to = list[a].group < list[b].group ? list[a].group : list[b].group;
-    uint32_t from = list[a].group + list[b].group - to;
+    uint32_t from = list[a].group < list[b].group ? list[b].group : list[a].group;
     for (uint32_t i = 0; i < count; i++)
         if (list[i].group == from)
             list[i].group = to;
@@ -211,9 +211,11 @@ enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
     for (size_t i = 0; i < namesake_count && err == FC_OK; i++) {
         bool has_content;
         err = read_candidate(run, docs[i], &text, &list[candidate_count], &has_content);
-        if (has_content && docs[i] == doc)
+        if (!has_content)
+            continue;
+        if (docs[i] == doc)
             own_index = candidate_count;
-        candidate_count += has_content;
+        candidate_count++;
     }
     fc_run_text_finish(&text);
     if (err == FC_OK)

@@ -43,7 +43,7 @@ static enum fc_err read_visible(struct fc_search_counts *counts)
         return err;
 
     struct fc_kv_scan scan = fc_kv_scan(counts->txn, FC_TABLE_INDEX, fc_span(&pending, 1));
-    while (fc_kv_scan_next(&scan) && scan.key.len == 5)
+    while (fc_kv_scan_next(&scan) && scan.key.len == sizeof pending + sizeof(uint32_t))
         scan.err = add_unmerged(counts, scan.value);
     return fc_kv_scan_end(&scan);
 }
@@ -54,7 +54,9 @@ enum fc_err fc_search_counts_create(struct fc_replica *replica, struct fc_search
     if (fc_replica_index_state(replica) != FC_INDEX_READY)
         return FC_E_MISSING;
     struct fc_search_counts *counts = calloc(1, sizeof *counts);
-    enum fc_err err = counts ? fc_replica_read_begin(replica, &counts->read) : FC_E_NOMEM;
+    if (!counts)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_replica_read_begin(replica, &counts->read);
     if (err != FC_OK) {
         free(counts);
         return err;
@@ -101,7 +103,8 @@ enum fc_err fc_search_counts_of(const struct fc_search_counts *counts,
     if (err == FC_OK)
         *out = fc_docs_count_and(feed_docs, counts->merged);
     for (size_t i = 0; i < counts->unmerged_count; i++)
-        *out += counts->unmerged[i] == feed.generation;
+        if (counts->unmerged[i] == feed.generation)
+            (*out)++;
     fc_docs_destroy(feed_docs);
     return err;
 }

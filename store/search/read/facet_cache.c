@@ -99,8 +99,12 @@ static enum fc_err intern_list(struct column *column, struct fc_span list, uint1
             return FC_OK;
         }
     }
-    if (column->count == 1 && !(column->codes = calloc(FC_DOCS_CHUNK, sizeof *column->codes)))
-        return FC_E_NOMEM;
+
+    if (column->count == 1) {
+        column->codes = calloc(FC_DOCS_CHUNK, sizeof *column->codes);
+        if (!column->codes)
+            return FC_E_NOMEM;
+    }
     if (!fc_list_room(column->entries, column->count, column->cap) ||
         fc_hash_table_reserve(&column->table, 1) != FC_OK) {
         return FC_E_NOMEM;
@@ -124,8 +128,9 @@ static enum fc_err load_column(struct column *column, unsigned facet, struct fc_
             /* The page stores 0 for no value, a small value itself, or a reference to a list. */
             const uint8_t single_value[4] = {(uint8_t)stored, (uint8_t)(stored >> 8)};
             struct fc_span list = fc_span(single_value, stored > 0 ? sizeof single_value : 0);
-            enum fc_err err =
-                stored < FC_FACET_COLUMNS_FAR ? FC_OK : fc_facet_columns_list(row, stored, &list);
+            enum fc_err err = FC_OK;
+            if (stored >= FC_FACET_COLUMNS_FAR)
+                err = fc_facet_columns_list(row, stored, &list);
             err = err == FC_OK ? intern_list(column, list, &code) : err;
             if (err != FC_OK)
                 return err;
@@ -292,7 +297,10 @@ static enum fc_err report_counts(const struct counting *counting, unsigned facet
 static enum fc_err count_chunk(const struct chunk *chunk, const struct fc_docs *docs, uint32_t hits,
                                const struct fc_facet_counter *counter)
 {
-    struct counting counting = {chunk, counter, hits, hits > fc_docs_count(chunk->loaded) / 2, {0}};
+    struct counting counting = {.chunk = chunk,
+                                .counter = counter,
+                                .hits = hits,
+                                .inverse = hits > fc_docs_count(chunk->loaded) / 2};
     struct fc_docs *scanned =
         counting.inverse ? fc_docs_copy(chunk->loaded) : fc_docs_and_of(chunk->loaded, docs);
     enum fc_err err = scanned ? FC_OK : FC_E_NOMEM;
@@ -332,8 +340,11 @@ enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache, struct fc_search_
     }
 
     struct chunk *cached = find_chunk(cache, chunk);
-    enum fc_err err = cached && fc_docs_count_and(cached->loaded, docs) == hits
-                          ? FC_OK
-                          : update_chunk(cache, run, chunk, &cached);
-    return err == FC_OK ? count_chunk(cached, docs, hits, counter) : err;
+    const bool has_all_hits = cached && fc_docs_count_and(cached->loaded, docs) == hits;
+    if (!has_all_hits) {
+        enum fc_err err = update_chunk(cache, run, chunk, &cached);
+        if (err != FC_OK)
+            return err;
+    }
+    return count_chunk(cached, docs, hits, counter);
 }

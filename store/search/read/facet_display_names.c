@@ -18,7 +18,7 @@ struct spelling {
 };
 const struct fc_cache_kind fc_spelling_cache = {.bytes_max = (size_t)1024 * 1024, .sets = 2048};
 
-/* -- what documents say ------------------------------------------------------------------------ */
+/* -- sampling ---------------------------------------------------------------------------------- */
 
 struct votes {
     char names[SAMPLE_DOCS][NAME_BYTES];
@@ -59,9 +59,10 @@ static enum fc_err sample_document(struct fc_search_run *run, uint32_t doc, enum
     bool is_parsed = err == FC_OK && fc_run_text_read(&text, &document, NULL, NULL) == FC_OK;
     if (is_parsed && facet == FC_FACET_PROVIDER)
         add_provider_vote(value, &document, votes);
+    else if (is_parsed && facet == FC_FACET_LABEL)
+        add_vote(facet, value, document.labels, document.label_count, votes);
     else if (is_parsed)
-        add_vote(facet, value, facet == FC_FACET_LABEL ? document.labels : document.themes,
-                 facet == FC_FACET_LABEL ? document.label_count : document.theme_count, votes);
+        add_vote(facet, value, document.themes, document.theme_count, votes);
     fc_document_finish(&document);
     fc_run_text_finish(&text);
     return err;
@@ -74,9 +75,12 @@ static const char *most_common_spelling(const struct votes *votes)
     for (uint32_t i = 0; i < votes->count; i++) {
         uint32_t same = 0;
         for (uint32_t k = i; k < votes->count; k++)
-            same += strcmp(votes->names[i], votes->names[k]) == 0;
-        best = same > most ? i : best;
-        most = same > most ? same : most;
+            if (strcmp(votes->names[i], votes->names[k]) == 0)
+                same++;
+        if (same > most) {
+            best = i;
+            most = same;
+        }
     }
     return votes->count > 0 ? votes->names[best] : NULL;
 }
@@ -90,22 +94,31 @@ static enum fc_err sample_documents(struct fc_search_run *run, enum fc_facet fac
     bool is_provider = facet == FC_FACET_PROVIDER;
     if (!docs)
         return FC_E_NOMEM;
-    struct fc_filter_item named =
-        fc_filter_item(FC_FILTER_NAMED_PROVIDER, fc_facet_shorten(value, shortened));
-    enum fc_err err = is_provider
-                          ? fc_run_item(run, FC_TAG_FILTER, fc_span(named.bytes, named.len), docs)
-                          : fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
+
+    enum fc_err err;
+    if (is_provider) {
+        const struct fc_filter_item named =
+            fc_filter_item(FC_FILTER_NAMED_PROVIDER, fc_facet_shorten(value, shortened));
+        err = fc_run_item(run, FC_TAG_FILTER, fc_span(named.bytes, named.len), docs);
+    } else {
+        err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
+    }
     fc_docs_and(docs, run->seen);
-    /* A provider is named by its oldest document, so that later ones cannot rename it. */
-    size_t count = is_provider ? fc_docs_up(docs, 0, list, 1)
-                               : fc_docs_down(docs, UINT32_MAX, list, SAMPLE_DOCS);
+
+    /* A provider is named by its oldest document, so that later ones cannot rename it. Other values
+     * are sampled from the newest. */
+    size_t count;
+    if (is_provider)
+        count = fc_docs_up(docs, 0, list, 1);
+    else
+        count = fc_docs_down(docs, UINT32_MAX, list, SAMPLE_DOCS);
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = sample_document(run, list[i], facet, value, votes);
     fc_docs_destroy(docs);
     return err;
 }
 
-/* -- and is kept ------------------------------------------------------------------------------- */
+/* -- caching ----------------------------------------------------------------------------------- */
 
 static void cache_spelling(struct fc_search_run *run, struct fc_span key, struct fc_span name)
 {

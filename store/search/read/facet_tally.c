@@ -85,13 +85,18 @@ void fc_tally_select(struct fc_tally *tally, uint32_t max)
         qsort(list, count, sizeof *list, compare_counted);
         return;
     }
+
+    /* An insertion sort of the first `max`. A later value gets in by displacing the last of them.
+     */
     for (uint32_t i = 1; i < count; i++) {
-        uint32_t at = i < max ? i : max - 1;
-        struct fc_counted value = list[i];
-        if (i >= max && compare_counted(&list[at], &value) < 0)
-            continue;
-        if (i >= max)
+        const struct fc_counted value = list[i];
+        uint32_t at = i;
+        if (i >= max) {
+            at = max - 1;
+            if (compare_counted(&list[at], &value) < 0)
+                continue;
             list[i] = list[at];
+        }
         for (; at > 0 && compare_counted(&value, &list[at - 1]) < 0; at--)
             list[at] = list[at - 1];
         list[at] = value;

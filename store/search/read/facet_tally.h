@@ -18,7 +18,8 @@ struct fc_counted {
 /* A zeroed struct is empty. The values' texts are borrowed. */
 struct fc_tally {
     struct fc_counted *list;
-    uint32_t count, last;
+    uint32_t count;
+    uint32_t last; /* the index of the value added to most recently, which is tried first */
     size_t cap;
     struct fc_hash_table table; /* indexes the first table.count values of the list */
 };

@@ -27,8 +27,8 @@ struct fc_cached_hit {
     uint64_t valid_until_ms;              /* 0 if not specified */
     const struct fc_cached_text *texts;
     uint32_t text_count;
-    const struct fc_document_fact
-        *facts; /* its names in all languages, and the facts shown in results */
+    /* Its names in all languages, and the facts shown in results. */
+    const struct fc_document_fact *facts;
     uint32_t fact_count;
     bool name_is_linked, country_is_linked; /* as in its description */
     struct fc_span card;                    /* see store/search/read/result.h */

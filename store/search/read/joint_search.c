@@ -35,8 +35,11 @@ enum fc_err fc_part_lift(const struct fc_search_run *part, const struct fc_docs 
         *joint = fc_docs_copy(part_docs);
         return *joint ? FC_OK : FC_E_NOMEM;
     }
-    if (!*joint && !(*joint = fc_docs_create()))
+    if (!*joint)
+        *joint = fc_docs_create();
+    if (!*joint)
         return FC_E_NOMEM;
+
     if (part->copies) {
         struct fc_docs *rest = fc_docs_copy(part_docs);
         if (!rest)
@@ -70,10 +73,14 @@ enum fc_err fc_part_share_found(struct fc_search_run *part)
     if (part == part->joint)
         return FC_OK;
     fc_docs_destroy(part->found);
-    part->found = part->view == 0 ? fc_docs_and_of(found, part->seen) : fc_docs_create();
+    if (part->view == 0) {
+        part->found = fc_docs_and_of(found, part->seen);
+        return part->found ? FC_OK : FC_E_NOMEM;
+    }
+    part->found = fc_docs_create();
     if (!part->found)
         return FC_E_NOMEM;
-    return part->view == 0 ? FC_OK : add_shifted(found, fc_part_joint_doc(part, 0), 0, part->found);
+    return add_shifted(found, fc_part_joint_doc(part, 0), 0, part->found);
 }
 
 enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find, const void *ctx,
@@ -82,7 +89,9 @@ enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find, const
     enum fc_err err = find(run->parts[0], ctx, docs);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
         struct fc_docs *part_docs = fc_docs_create();
-        err = part_docs ? find(run->parts[i], ctx, part_docs) : FC_E_NOMEM;
+        if (!part_docs)
+            return FC_E_NOMEM;
+        err = find(run->parts[i], ctx, part_docs);
         if (err == FC_OK)
             err = fc_part_lift(run->parts[i], part_docs, &docs);
         fc_docs_destroy(part_docs);
