@@ -40,7 +40,7 @@ char *fc_ckan_id_text(struct fc_ckan_id id, char out[FC_CKAN_ID_BYTES])
 
 bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id)
 {
-    char again[FC_CKAN_ID_BYTES];
+    char canonical[FC_CKAN_ID_BYTES];
     *id = (struct fc_ckan_id){0, 0};
     for (const char *at = text; *at; at++) {
         int digit = fc_ascii_hex((uint8_t)*at);
@@ -49,9 +49,11 @@ bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id)
                 (struct fc_ckan_id){id->high << 4 | id->low >> 60, id->low << 4 | (unsigned)digit};
         }
     }
-    return strcmp(fc_ckan_id_text(*id, again), text) == 0;
+    return strcmp(fc_ckan_id_text(*id, canonical), text) == 0;
 }
 
+/* A package's id is pppppppp-pppp-40kk-80kk-kkkkkkkkkkkk: 6 bytes of the participant, and 8 of the
+ * key hash around the UUID's version and variant. */
 struct fc_ckan_id fc_ckan_package_id(const struct fc_query_document *package)
 {
     uint64_t key = fc_get_be64(package->key_hash.b);
@@ -64,24 +66,24 @@ bool fc_ckan_package_key(const char *text, struct fc_short_key *key)
 {
     struct fc_ckan_id id;
     uint8_t high[8];
-    bool good = fc_ckan_id_read(text, &id);
+    bool is_uuid = fc_ckan_id_read(text, &id);
     fc_put_be64(high, id.high);
     memcpy(key->participant, high, sizeof key->participant);
     fc_put_be64(key->key_hash, id.high << 56 | id.low << 8 >> 8);
-    return good && high[6] == 0x40 && id.low >> 56 == 0x80;
+    return is_uuid && high[6] == 0x40 && id.low >> 56 == 0x80;
 }
 
-/* Joins the folded ASCII words of a title with hyphens. Digits of `id` follow if `always`, or if
- * the words alone would lose part of the title. */
-static void make_name(struct fc_span title, struct fc_ckan_id id, bool always,
+/* Joins the folded ASCII words of a title with hyphens. Eight hexadecimal digits of `id` follow if
+ * `add_suffix` is set, or if the words are too short or lose part of the title. */
+static void make_slug(struct fc_span title, struct fc_ckan_id id, bool add_suffix,
                       char out[FC_CKAN_NAME_BYTES])
 {
-    enum { ROOM = FC_CKAN_NAME_BYTES - 11 };
+    enum { WORDS_BYTES = FC_CKAN_NAME_BYTES - 11 }; /* leaves space for the suffix */
     struct fc_word_reader reader = fc_word_reader(title);
     struct fc_word word;
     size_t len = 0;
     while (fc_word_next(&reader, &word)) {
-        bool fits = len + word.len < ROOM;
+        bool fits = len + word.len < WORDS_BYTES;
         for (size_t i = 0; fits && i < word.len; i++)
             fits = fc_ascii_letter((uint8_t)word.text[i]) || fc_ascii_digit((uint8_t)word.text[i]);
         if (fits) {
@@ -89,9 +91,9 @@ static void make_name(struct fc_span title, struct fc_ckan_id id, bool always,
             len += word.len;
             out[len++] = '-';
         }
-        always |= !fits;
+        add_suffix |= !fits;
     }
-    if (always || len < 3)
+    if (add_suffix || len < 3)
         (void)snprintf(out + len, FC_CKAN_NAME_BYTES - len, "%08" PRIx64, id.high >> 32);
     else
         out[len - 1] = '\0';
@@ -100,21 +102,22 @@ static void make_name(struct fc_span title, struct fc_ckan_id id, bool always,
 void fc_ckan_organization(const struct fc_ledger *ledger, const struct fc_hash *participant,
                           struct fc_ckan_organization *out)
 {
-    struct fc_participant who;
+    struct fc_participant member;
     const struct fc_span empty = fc_span_str("");
     const struct fc_ckan_id id = fc_ckan_id(participant, empty);
     *out = (struct fc_ckan_organization){*participant, "", "", empty, empty, empty};
-    if (fc_ledger_participant(ledger, participant, &who) == FC_OK) {
-        out->title = who.certificate->certificate.name;
-        out->country = who.certificate->certificate.country;
-        out->url = who.certificate->certificate.url;
+    if (fc_ledger_participant(ledger, participant, &member) == FC_OK) {
+        out->title = member.certificate->certificate.name;
+        out->country = member.certificate->certificate.country;
+        out->url = member.certificate->certificate.url;
     }
     fc_ckan_id_text(id, out->id);
-    make_name(out->title, id, true, out->name);
+    make_slug(out->title, id, true, out->name);
 }
 
-static void write_collection(struct fc_json *json, const char *id, const char *name,
-                             struct fc_span title, bool organization)
+/* In CKAN, an organisation is a kind of group. */
+static void write_group_members(struct fc_json *json, const char *id, const char *name,
+                                struct fc_span title, bool organization)
 {
     fc_json_text(json, "id", id);
     fc_json_text(json, "name", name);
@@ -129,16 +132,17 @@ static void write_collection(struct fc_json *json, const char *id, const char *n
     fc_json_text(json, "approval_status", "approved");
 }
 
-void fc_ckan_organization_write(struct fc_json *json, const struct fc_ckan_organization *of)
+void fc_ckan_organization_write(struct fc_json *json,
+                                const struct fc_ckan_organization *organization)
 {
-    write_collection(json, of->id, of->name, of->title, true);
+    write_group_members(json, organization->id, organization->name, organization->title, true);
 }
 
 void fc_ckan_group_write(struct fc_json *json, const char *name, const char *title)
 {
     char id[FC_CKAN_ID_BYTES];
-    write_collection(json, fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id), name,
-                     fc_span_str(title), false);
+    write_group_members(json, fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id), name,
+                        fc_span_str(title), false);
 }
 
 enum fc_ckan_facet fc_ckan_facet_find(const char *field)
@@ -166,11 +170,11 @@ const char *fc_ckan_group_name(const char *theme, char name[FC_CKAN_NAME_BYTES])
 {
     const char *english = fc_theme_english(fc_span_str(theme)), *title = english ? english : theme;
     bool plain = english || !theme[strspn(theme, "abcdefghijklmnopqrstuvwxyz0123456789 ")];
-    make_name(fc_span_str(title), fc_ckan_id(NULL, fc_span_str(title)), !plain, name);
+    make_slug(fc_span_str(title), fc_ckan_id(NULL, fc_span_str(title)), !plain, name);
     return title;
 }
 
-/* In Unix milliseconds; 0: there is no date of issue after 1970. */
+/* Returns the date of issue in Unix milliseconds, or 0 if there is none from 1970 on. */
 static uint64_t issued_time(const struct fc_description *about)
 {
     struct fc_date date;
@@ -198,18 +202,18 @@ struct writer {
     const struct fc_description *about;
     struct fc_entry entry;
     char id[FC_CKAN_ID_BYTES];
-    struct fc_buf text;
+    struct fc_buf text; /* scratch space */
     uint64_t modified_ms;
-    struct fc_hash_table listed;
-    struct fc_buf names; /* that `listed` points into */
+    struct fc_hash_table seen; /* the strings in the current list, as offsets into `names` */
+    struct fc_buf names;       /* NUL-terminated strings */
     enum fc_err err;
 };
 
 static const char *text_of(const struct writer *writer, struct fc_desc_texts texts,
-                           const char *otherwise)
+                           const char *fallback)
 {
     const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, writer->about->language);
-    return text ? text->text : otherwise;
+    return text ? text->text : fallback;
 }
 
 /* CKAN writes UTC with microseconds and without a zone. */
@@ -221,6 +225,7 @@ static void format_time(uint64_t time_ms, char out[2 * FC_DATE_TEXT_BYTES])
                    (unsigned)(time_ms % 1000));
 }
 
+/* The fields that `fl` can select. write_fields has their values in the same order. */
 static const char *const field_names[] = {
     "id",    "name", "title", "notes",   "metadata_created", "metadata_modified",
     "state", "type", "url",   "version", "license_id",       "owner_org"};
@@ -272,19 +277,21 @@ static void write_license(struct writer *writer, const struct fc_desc_value *lic
         fc_json_text(writer->json, "license_url", iri_of(license));
 }
 
-static bool is_new(struct writer *writer, const char *name)
+/* Adds a string to `writer->seen`. Returns false if it was already there, or memory ran out. */
+static bool add_if_unseen(struct writer *writer, const char *name)
 {
-    uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span_str(name)), at = (uint32_t)writer->names.len;
-    struct fc_hash_probe probe = fc_hash_table_probe(&writer->listed, hash);
+    uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span_str(name)),
+             offset = (uint32_t)writer->names.len;
+    struct fc_hash_probe probe = fc_hash_table_probe(&writer->seen, hash);
     while (fc_hash_probe_next(&probe))
         if (strcmp((const char *)writer->names.data + probe.value, name) == 0)
             return false;
     fc_buf_append(&writer->names, name, strlen(name) + 1);
-    if (writer->names.failed || fc_hash_table_reserve(&writer->listed, 1) != FC_OK) {
+    if (writer->names.failed || fc_hash_table_reserve(&writer->seen, 1) != FC_OK) {
         writer->err = FC_E_NOMEM;
         return false;
     }
-    fc_hash_table_add(&writer->listed, hash, at);
+    fc_hash_table_add(&writer->seen, hash, offset);
     return true;
 }
 
@@ -300,14 +307,14 @@ void fc_ckan_tag_write(struct fc_json *json, const char *name)
 
 static void write_groups(struct writer *writer)
 {
-    fc_hash_table_clear(&writer->listed);
+    fc_hash_table_clear(&writer->seen);
     fc_json_array(writer->json, "groups");
     for (uint32_t i = 0; i < writer->document->theme_count; i++) {
         char value[FC_INDEX_VALUE_BYTES + 1], name[FC_CKAN_NAME_BYTES];
         const char *text = writer->document->themes[i];
         text = fc_iri_ok(text) ? fc_iri_local(text) : text;
         value[fc_index_facet_value(FC_FACET_THEME, fc_span_str(text), value)] = '\0';
-        if (value[0] && is_new(writer, value)) {
+        if (value[0] && add_if_unseen(writer, value)) {
             const char *title = fc_ckan_group_name(value, name);
             fc_json_object(writer->json, NULL);
             fc_ckan_group_write(writer->json, name, title);
@@ -320,10 +327,10 @@ static void write_groups(struct writer *writer)
 static void write_tags(struct writer *writer)
 {
     const struct fc_desc_texts keywords = writer->about->keywords;
-    fc_hash_table_clear(&writer->listed);
+    fc_hash_table_clear(&writer->seen);
     fc_json_array(writer->json, "tags");
     for (uint32_t i = 0; i < keywords.count; i++) {
-        if (is_new(writer, keywords.items[i].text)) {
+        if (add_if_unseen(writer, keywords.items[i].text)) {
             fc_json_object(writer->json, NULL);
             fc_ckan_tag_write(writer->json, keywords.items[i].text);
             fc_json_end(writer->json);
@@ -341,35 +348,39 @@ static struct fc_ckan_id resource_id(const char *package_id, uint32_t number)
 
 static void write_resource(struct writer *writer, const char *key, uint32_t position)
 {
-    const struct fc_desc_distribution *file = &writer->about->distributions[position];
-    const char *url = fc_desc_distribution_url(file), *language = writer->about->language;
+    const struct fc_desc_distribution *distribution = &writer->about->distributions[position];
+    const char *url = fc_desc_distribution_url(distribution), *language = writer->about->language;
     struct fc_json *json = writer->json;
     char id[FC_CKAN_ID_BYTES];
     fc_json_object(json, key);
-    fc_json_text(json, "id", fc_ckan_id_text(resource_id(writer->id, file->number), id));
+    fc_json_text(json, "id", fc_ckan_id_text(resource_id(writer->id, distribution->number), id));
     fc_json_text(json, "package_id", writer->id);
     fc_json_uint(json, "position", position);
     fc_json_text(json, "state", "active");
-    fc_json_text(json, "name", text_of(writer, file->titles, NULL));
-    fc_json_text(json, "description", text_of(writer, file->descriptions, ""));
+    fc_json_text(json, "name", text_of(writer, distribution->titles, NULL));
+    fc_json_text(json, "description", text_of(writer, distribution->descriptions, ""));
     fc_json_text(json, "url", url ? url : "");
     fc_json_text(json, "format",
-                 file->formats.count ? code_or_name(file->formats.items, language) : "");
-    fc_json_text(json, "resource_type", file->service ? "api" : NULL);
+                 distribution->formats.count ? code_or_name(distribution->formats.items, language)
+                                             : "");
+    fc_json_text(json, "resource_type", distribution->service ? "api" : NULL);
     fc_json_null(json, "url_type");
-    if (file->bytes > 0)
-        fc_json_uint(json, "size", file->bytes);
+    if (distribution->bytes > 0)
+        fc_json_uint(json, "size", distribution->bytes);
     else
         fc_json_null(json, "size");
-    const char *license = file->licenses.count ? iri_of(file->licenses.items) : NULL;
-    if (!license && file->licenses.count)
-        license = code_or_name(file->licenses.items, language);
+
+    const char *license =
+        distribution->licenses.count ? iri_of(distribution->licenses.items) : NULL;
+    if (!license && distribution->licenses.count)
+        license = code_or_name(distribution->licenses.items, language);
     const char *const optional[][2] = {
-        {"access_url", file->access_urls.count ? file->access_urls.items[0] : NULL},
-        {"download_url", file->download_urls.count ? file->download_urls.items[0] : NULL},
+        {"access_url", distribution->access_urls.count ? distribution->access_urls.items[0] : NULL},
+        {"download_url",
+         distribution->download_urls.count ? distribution->download_urls.items[0] : NULL},
         {"license", license},
-        {"modified", file->modified},
-        {"uri", file->iri}};
+        {"modified", distribution->modified},
+        {"uri", distribution->iri}};
     for (size_t i = 0; i < sizeof optional / sizeof optional[0]; i++)
         if (optional[i][1])
             fc_json_text(json, optional[i][0], optional[i][1]);
@@ -405,6 +416,7 @@ static void write_list_extra(struct writer *writer, const char *key, struct fc_d
     fc_ckan_extra_write(writer->json, key, fc_buf_span(&writer->text));
 }
 
+/* Returns the first value's IRI, or else its code or name. Returns NULL for an empty list. */
 static const char *first_iri(struct fc_desc_values values)
 {
     const char *iri = values.count ? iri_of(values.items) : NULL;
@@ -433,6 +445,7 @@ static void write_extras(struct writer *writer, const char *base)
         {"temporal_end", about->period_count ? about->periods[0].end : NULL},
         {"fedcat_kind", about->kind},
         {"fedcat_status", fc_status_name(writer->entry.status)}};
+
     fc_json_array(writer->json, "extras");
     fc_ckan_extra_write(writer->json, "uri", writer->entry.key);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
@@ -441,6 +454,7 @@ static void write_extras(struct writer *writer, const char *base)
     write_list_extra(writer, "theme", about->themes);
     write_list_extra(writer, "applicable_legislation", about->legislation);
     write_list_extra(writer, "hvd_category", about->hvd_categories);
+
     fc_buf_clear(&writer->text);
     fc_buf_format(&writer->text, "%s/v1/participants/%s/entries/%s", base,
                   fc_hex_of(&writer->package->participant), fc_hex_of(&writer->package->key_hash));
@@ -449,7 +463,8 @@ static void write_extras(struct writer *writer, const char *base)
     fc_json_end(writer->json);
 }
 
-/* All languages of a text, as CKAN's fluent extension has them. */
+/* Writes a text in all its languages, as CKAN's fluent extension does. Writes nothing unless each
+ * has a language tag. */
 static void write_translations(struct writer *writer, const char *key, struct fc_desc_texts texts)
 {
     bool tagged = texts.count > 0;
@@ -457,16 +472,17 @@ static void write_translations(struct writer *writer, const char *key, struct fc
         tagged &= texts.items[i].language != NULL;
     if (!tagged)
         return;
-    fc_hash_table_clear(&writer->listed);
+    fc_hash_table_clear(&writer->seen);
     fc_json_object(writer->json, key);
     for (uint32_t i = 0; i < texts.count; i++)
-        if (is_new(writer, texts.items[i].language))
+        if (add_if_unseen(writer, texts.items[i].language))
             fc_json_text(writer->json, texts.items[i].language, texts.items[i].text);
     fc_json_end(writer->json);
 }
 
-static void write_rest(struct writer *writer, const struct fc_ckan_organization *owner,
-                       const char *base)
+/* Writes the fields that `fl` cannot select. */
+static void write_remaining_fields(struct writer *writer, const struct fc_ckan_organization *owner,
+                                   const char *base)
 {
     static const char *const unknown[] = {"author", "author_email", "maintainer",
                                           "maintainer_email"};
@@ -479,12 +495,14 @@ static void write_rest(struct writer *writer, const struct fc_ckan_organization 
     fc_json_bool(json, "private", false);
     fc_json_bool(json, "isopen", license && license->code && license->code->open);
     write_license(writer, license);
+
     fc_json_object(json, "organization");
     fc_ckan_organization_write(json, owner);
     fc_json_end(json);
     write_groups(writer);
     write_tags(writer);
-    fc_json_uint(json, "num_tags", writer->listed.count);
+    fc_json_uint(json, "num_tags", writer->seen.count);
+
     fc_json_uint(json, "num_resources", writer->about->distribution_count);
     fc_json_array(json, "resources");
     for (uint32_t i = 0; i < writer->about->distribution_count; i++)
@@ -494,14 +512,14 @@ static void write_rest(struct writer *writer, const struct fc_ckan_organization 
 }
 
 /* A package's description, with what it takes from linked entries. */
-struct described {
+struct loaded_package {
     struct fc_offer_extras extras;
     struct fc_document document;
 };
 
-/* On success, the caller ends `out` with described_finish; it borrows `content`. */
-static enum fc_err describe(struct fc_replica *replica, const struct fc_query_document *package,
-                            struct fc_buf *content, struct described *out)
+/* On success, the caller calls loaded_package_finish on `out`, which borrows `content`. */
+static enum fc_err load_package(struct fc_replica *replica, const struct fc_query_document *package,
+                                struct fc_buf *content, struct loaded_package *out)
 {
     out->extras = (struct fc_offer_extras){0};
     enum fc_err err =
@@ -518,42 +536,45 @@ static enum fc_err describe(struct fc_replica *replica, const struct fc_query_do
     return err;
 }
 
-static void described_finish(struct described *described)
+static void loaded_package_finish(struct loaded_package *loaded)
 {
-    fc_document_finish(&described->document);
-    fc_offer_extras_finish(&described->extras);
+    fc_document_finish(&loaded->document);
+    fc_offer_extras_finish(&loaded->extras);
 }
 
 enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct fc_replica *replica,
                                   const char *base, const struct fc_query_document *package,
                                   unsigned fields, struct fc_buf *content)
 {
-    struct described described;
+    struct loaded_package loaded;
     struct fc_ckan_organization owner;
-    struct fc_buf hold = {0};
-    struct writer writer = {json, package, &described.document, .about = &described.document.about};
+    struct fc_buf entry_buf = {0};
+    struct writer writer = {json, package, &loaded.document, .about = &loaded.document.about};
     fc_buf_clear(content);
-    const enum fc_err err = describe(replica, package, content, &described);
+    const enum fc_err err = load_package(replica, package, content, &loaded);
     if (err != FC_OK)
         return err;
-    writer.err =
-        fc_replica_entry(replica, &package->participant, &package->key_hash, &hold, &writer.entry);
+
+    writer.err = fc_replica_entry(replica, &package->participant, &package->key_hash, &entry_buf,
+                                  &writer.entry);
     if (writer.err == FC_OK) {
         writer.err = fc_key_order_time(replica, &package->participant, writer.entry.version,
                                        &writer.modified_ms);
     }
     fc_ckan_id_text(fc_ckan_package_id(package), writer.id);
     fc_ckan_organization(fc_replica_ledger(replica), &package->participant, &owner);
+
     fc_json_object(json, key);
     write_fields(&writer, owner.id, fields);
     if (writer.err == FC_OK && fields == FC_CKAN_WHOLE)
-        write_rest(&writer, &owner, base);
+        write_remaining_fields(&writer, &owner, base);
     fc_json_end(json);
-    fc_hash_table_finish(&writer.listed);
+
+    fc_hash_table_finish(&writer.seen);
     fc_buf_finish(&writer.names);
     fc_buf_finish(&writer.text);
-    fc_buf_finish(&hold);
-    described_finish(&described);
+    fc_buf_finish(&entry_buf);
+    loaded_package_finish(&loaded);
     return writer.err;
 }
 
@@ -561,22 +582,23 @@ enum fc_err fc_ckan_resource_write(struct fc_json *json, const char *key,
                                    struct fc_replica *replica,
                                    const struct fc_query_document *package, struct fc_ckan_id id)
 {
-    struct described described;
-    const struct fc_description *about = &described.document.about;
+    struct loaded_package loaded;
+    const struct fc_description *about = &loaded.document.about;
     struct fc_buf content = {0};
-    struct writer writer = {json, package, &described.document, .about = about};
+    struct writer writer = {json, package, &loaded.document, .about = about};
     fc_ckan_id_text(fc_ckan_package_id(package), writer.id);
-    enum fc_err err = describe(replica, package, &content, &described);
+    enum fc_err err = load_package(replica, package, &content, &loaded);
     if (err == FC_OK) {
         err = FC_E_MISSING;
         for (uint32_t i = 0; i < about->distribution_count && err != FC_OK; i++) {
-            const struct fc_ckan_id own = resource_id(writer.id, about->distributions[i].number);
-            if (own.high == id.high && own.low == id.low) {
+            const struct fc_ckan_id candidate =
+                resource_id(writer.id, about->distributions[i].number);
+            if (candidate.high == id.high && candidate.low == id.low) {
                 write_resource(&writer, key, i);
                 err = FC_OK;
             }
         }
-        described_finish(&described);
+        loaded_package_finish(&loaded);
     }
     fc_buf_finish(&content);
     return err;
