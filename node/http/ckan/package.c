@@ -13,6 +13,10 @@
 #include "store/util/text/theme.h"
 #include "store/util/text/words.h"
 
+/* The bits that mark a UUID as version 4, in bytes 6 and 8. CKAN accepts no other version. */
+enum { UUID_VERSION = 0x40, UUID_VARIANT = 0x80 };
+static const uint64_t low_56_bits = UINT64_MAX >> 8;
+
 struct fc_ckan_id fc_ckan_id(const struct fc_hash *scope, struct fc_span name)
 {
     struct fc_hasher hasher;
@@ -21,8 +25,8 @@ struct fc_ckan_id fc_ckan_id(const struct fc_hash *scope, struct fc_span name)
         fc_hasher_add(&hasher, fc_span(scope->b, sizeof scope->b));
     fc_hasher_add(&hasher, name);
     struct fc_hash hash = fc_hasher_end(&hasher);
-    hash.b[6] = (hash.b[6] & 0x0f) | 0x40; /* CKAN accepts only version 4 */
-    hash.b[8] = (hash.b[8] & 0x3f) | 0x80;
+    hash.b[6] = (hash.b[6] & 0x0f) | UUID_VERSION;
+    hash.b[8] = (hash.b[8] & 0x3f) | UUID_VARIANT;
     return (struct fc_ckan_id){fc_get_be64(hash.b), fc_get_be64(hash.b + 8)};
 }
 
@@ -32,7 +36,9 @@ char *fc_ckan_id_text(struct fc_ckan_id id, char out[FC_CKAN_ID_BYTES])
     for (unsigned i = 0; i < 32; i++) {
         if (i == 8 || i == 12 || i == 16 || i == 20)
             *at++ = '-';
-        *at++ = "0123456789abcdef"[(i < 16 ? id.high : id.low) >> (60 - 4 * (i % 16)) & 15];
+        uint64_t half = i < 16 ? id.high : id.low;
+        unsigned shift = 60 - 4 * (i % 16);
+        *at++ = "0123456789abcdef"[(half >> shift) & 0xf];
     }
     *at = '\0';
     return out;
@@ -45,8 +51,8 @@ bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id)
     for (const char *at = text; *at; at++) {
         int digit = fc_ascii_hex((uint8_t)*at);
         if (digit >= 0) {
-            *id =
-                (struct fc_ckan_id){id->high << 4 | id->low >> 60, id->low << 4 | (unsigned)digit};
+            id->high = (id->high << 4) | (id->low >> 60);
+            id->low = (id->low << 4) | (unsigned)digit;
         }
     }
     return strcmp(fc_ckan_id_text(*id, canonical), text) == 0;
@@ -57,9 +63,11 @@ bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id)
 struct fc_ckan_id fc_ckan_package_id(const struct fc_query_document *package)
 {
     uint64_t key = fc_get_be64(package->key_hash.b);
-    return (struct fc_ckan_id){(fc_get_be64(package->participant.b) >> 16 << 16) | 0x4000 |
-                                   key >> 56,
-                               UINT64_C(0x80) << 56 | key << 8 >> 8};
+    uint64_t participant = fc_get_be64(package->participant.b) & ~UINT64_C(0xffff);
+    return (struct fc_ckan_id){
+        .high = participant | ((uint64_t)UUID_VERSION << 8) | (key >> 56),
+        .low = ((uint64_t)UUID_VARIANT << 56) | (key & low_56_bits),
+    };
 }
 
 bool fc_ckan_package_key(const char *text, struct fc_short_key *key)
@@ -69,8 +77,8 @@ bool fc_ckan_package_key(const char *text, struct fc_short_key *key)
     bool is_uuid = fc_ckan_id_read(text, &id);
     fc_put_be64(high, id.high);
     memcpy(key->participant, high, sizeof key->participant);
-    fc_put_be64(key->key_hash, id.high << 56 | id.low << 8 >> 8);
-    return is_uuid && high[6] == 0x40 && id.low >> 56 == 0x80;
+    fc_put_be64(key->key_hash, (id.high << 56) | (id.low & low_56_bits));
+    return is_uuid && high[6] == UUID_VERSION && (id.low >> 56) == UUID_VARIANT;
 }
 
 /* Joins the folded ASCII words of a title with hyphens. Eight hexadecimal digits of `id` follow if
@@ -90,8 +98,9 @@ static void make_slug(struct fc_span title, struct fc_ckan_id id, bool add_suffi
             memcpy(out + len, word.text, word.len);
             len += word.len;
             out[len++] = '-';
+        } else {
+            add_suffix = true;
         }
-        add_suffix |= !fits;
     }
     if (add_suffix || len < 3)
         (void)snprintf(out + len, FC_CKAN_NAME_BYTES - len, "%08" PRIx64, id.high >> 32);
@@ -161,15 +170,17 @@ static const char *code_or_name(const struct fc_desc_value *value, const char *l
 /* CKAN has one licence per package: the entry's own, or the only one that its files name. */
 static const struct fc_desc_value *license_of(const struct fc_description *about)
 {
-    return about->own_licenses.count > 0 ? about->own_licenses.items
-           : about->licenses.count == 1  ? about->licenses.items
-                                         : NULL;
+    if (about->own_licenses.count > 0)
+        return about->own_licenses.items;
+    return about->licenses.count == 1 ? about->licenses.items : NULL;
 }
 
 const char *fc_ckan_group_name(const char *theme, char name[FC_CKAN_NAME_BYTES])
 {
-    const char *english = fc_theme_english(fc_span_str(theme)), *title = english ? english : theme;
-    bool plain = english || !theme[strspn(theme, "abcdefghijklmnopqrstuvwxyz0123456789 ")];
+    const char *english = fc_theme_english(fc_span_str(theme));
+    const char *title = english ? english : theme;
+    /* Any other character is lost in the name, which then needs a suffix to be unique. */
+    bool plain = english || theme[strspn(theme, "abcdefghijklmnopqrstuvwxyz0123456789 ")] == '\0';
     make_slug(fc_span_str(title), fc_ckan_id(NULL, fc_span_str(title)), !plain, name);
     return title;
 }
@@ -260,7 +271,7 @@ static void write_fields(struct writer *writer, const char *owner, unsigned fiel
                                         license ? code_or_name(license, about->language) : NULL,
                                         owner};
     for (unsigned i = 0; i < FIELDS; i++)
-        if (fields == FC_CKAN_WHOLE || fields & 1u << i)
+        if (fields == FC_CKAN_WHOLE || (fields & (1u << i)))
             fc_json_text(writer->json, field_names[i], values[i]);
 }
 
@@ -313,7 +324,8 @@ static void write_groups(struct writer *writer)
         char value[FC_INDEX_VALUE_BYTES + 1], name[FC_CKAN_NAME_BYTES];
         const char *text = writer->document->themes[i];
         text = fc_iri_ok(text) ? fc_iri_local(text) : text;
-        value[fc_index_facet_value(FC_FACET_THEME, fc_span_str(text), value)] = '\0';
+        size_t len = fc_index_facet_value(FC_FACET_THEME, fc_span_str(text), value);
+        value[len] = '\0';
         if (value[0] && add_if_unseen(writer, value)) {
             const char *title = fc_ckan_group_name(value, name);
             fc_json_object(writer->json, NULL);
@@ -419,8 +431,10 @@ static void write_list_extra(struct writer *writer, const char *key, struct fc_d
 /* Returns the first value's IRI, or else its code or name. Returns NULL for an empty list. */
 static const char *first_iri(struct fc_desc_values values)
 {
-    const char *iri = values.count ? iri_of(values.items) : NULL;
-    return iri || !values.count ? iri : code_or_name(values.items, NULL);
+    if (values.count == 0)
+        return NULL;
+    const char *iri = iri_of(values.items);
+    return iri ? iri : code_or_name(values.items, NULL);
 }
 
 /* The names are those of CKAN's DCAT extension. */
@@ -467,11 +481,12 @@ static void write_extras(struct writer *writer, const char *base)
  * has a language tag. */
 static void write_translations(struct writer *writer, const char *key, struct fc_desc_texts texts)
 {
-    bool tagged = texts.count > 0;
-    for (uint32_t i = 0; i < texts.count; i++)
-        tagged &= texts.items[i].language != NULL;
-    if (!tagged)
+    if (texts.count == 0)
         return;
+    for (uint32_t i = 0; i < texts.count; i++)
+        if (!texts.items[i].language)
+            return;
+
     fc_hash_table_clear(&writer->seen);
     fc_json_object(writer->json, key);
     for (uint32_t i = 0; i < texts.count; i++)
