@@ -11,7 +11,7 @@
 #include "store/util/url.h"
 
 enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error error,
-                           const char *culprit, const char *format, ...)
+                           const char *parameter, const char *format, ...)
 {
     va_list args;
     va_start(args, format);
@@ -21,12 +21,13 @@ enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error e
         request->message[--len] = '\0'; /* it was cut inside a character */
     request->refused = true;
     request->error = error;
-    request->culprit = culprit;
+    request->culprit = parameter;
     return FC_E_ARG;
 }
 
-/* The character after a name in the action's list; 0: the action has no such parameter. */
-static char mark_of(const struct fc_ckan_request *request, const char *name)
+/* Returns a parameter's suffix in the action's list (see struct fc_ckan_action), ' ' if it has
+ * none, or 0 if the action has no such parameter. */
+static char find_suffix(const struct fc_ckan_request *request, const char *name)
 {
     const char *at = request->action->parameters;
     for (at += strspn(at, " "); *at; at += strspn(at, " ?!*")) {
@@ -38,13 +39,15 @@ static char mark_of(const struct fc_ckan_request *request, const char *name)
     return 0;
 }
 
-static enum fc_err add(struct fc_ckan_request *request, const char *name, struct fc_span value)
+/* Validates and stores one value. `name` must live as long as the request. */
+static enum fc_err add_value(struct fc_ckan_request *request, const char *name,
+                             struct fc_span value)
 {
-    char mark = mark_of(request, name);
+    char suffix = find_suffix(request, name);
     bool flag = false;
     if (strcmp(name, "_") == 0)
         return FC_OK; /* jQuery's cache buster */
-    if (!mark) {
+    if (!suffix) {
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
                               "%s does not support the parameter \"%.100s\" on this node.",
                               request->action->name, name);
@@ -57,16 +60,18 @@ static enum fc_err add(struct fc_ckan_request *request, const char *name, struct
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
                               "A request may have at most %d values.", FC_CKAN_PARAMETERS_MAX);
     }
-    if (mark != '*' && fc_ckan_text(request, name, 0))
+    if (suffix != '*' && fc_ckan_text(request, name, 0))
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must have only one value.");
-    const char *kept = fc_arena_copy(&request->texts, value);
-    if (!kept)
+
+    const char *copy = fc_arena_copy(&request->texts, value);
+    if (!copy)
         return FC_E_NOMEM;
     request->parameters[request->parameter_count].name = name;
-    request->parameters[request->parameter_count++].value = kept;
-    if ((mark == '?' || mark == '!') && !fc_ckan_flag(request, name, &flag))
+    request->parameters[request->parameter_count++].value = copy;
+
+    if ((suffix == '?' || suffix == '!') && !fc_ckan_flag(request, name, &flag))
         return FC_E_ARG;
-    if (mark != '!' || !flag)
+    if (suffix != '!' || !flag)
         return FC_OK;
     return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
                           "This node supports only the value false.");
@@ -81,11 +86,11 @@ static enum fc_err add_json(struct fc_ckan_request *request, const char *name,
     case FC_JSON_NULL:
         return FC_OK;
     case FC_JSON_BOOL:
-        return add(request, name, fc_span_str(value->truth ? "true" : "false"));
+        return add_value(request, name, fc_span_str(value->truth ? "true" : "false"));
     case FC_JSON_INT:
     case FC_JSON_REAL:
     case FC_JSON_TEXT:
-        return add(request, name, value->text);
+        return add_value(request, name, value->text);
     case FC_JSON_ARRAY:
         for (const struct fc_json_view *item = value->first; item && err == FC_OK;
              item = item->next) {
@@ -110,22 +115,22 @@ static enum fc_err parse_json(struct fc_ckan_request *request, struct fc_span te
                                 fault.column, fault.text);
 }
 
-static enum fc_err add_named(struct fc_ckan_request *request, struct fc_span name,
-                             const struct fc_json_view *value)
+static enum fc_err add_parameter(struct fc_ckan_request *request, struct fc_span name,
+                                 const struct fc_json_view *value)
 {
-    const char *kept = fc_arena_copy(&request->texts, name);
-    if (!kept)
+    const char *copy = fc_arena_copy(&request->texts, name);
+    if (!copy)
         return FC_E_NOMEM;
-    if (strlen(kept) != name.len || !fc_utf8_valid(name)) {
+    if (strlen(copy) != name.len || !fc_utf8_valid(name)) {
         return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
                               "A parameter's name must be UTF-8 text.");
     }
-    if (value->kind != FC_JSON_TEXT || mark_of(request, kept) != '*' ||
+    if (value->kind != FC_JSON_TEXT || find_suffix(request, copy) != '*' ||
         !fc_ascii_begins(value->text, "[")) {
-        return add_json(request, kept, value);
+        return add_json(request, copy, value);
     }
     enum fc_err err = parse_json(request, value->text, &value); /* facet.field=["tags"] */
-    return err == FC_OK ? add_json(request, kept, value) : err;
+    return err == FC_OK ? add_json(request, copy, value) : err;
 }
 
 static enum fc_err read_form(struct fc_ckan_request *request, struct fc_span rest)
@@ -144,7 +149,7 @@ static enum fc_err read_form(struct fc_ckan_request *request, struct fc_span res
         }
         if (err == FC_OK && name.len > 0) {
             const struct fc_json_view text = {.kind = FC_JSON_TEXT, .text = fc_buf_span(&value)};
-            err = add_named(request, fc_buf_span(&name), &text);
+            err = add_parameter(request, fc_buf_span(&name), &text);
         }
     }
     fc_buf_finish(&name);
@@ -157,21 +162,24 @@ enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
     const struct fc_json_view *object = NULL;
     struct fc_span body = fc_http_body(request->call);
     enum fc_err err = read_form(request, fc_http_query_string(request->call));
-    if (fc_ascii_begins(body, "\xef\xbb\xbf"))
+    if (fc_ascii_begins(body, "\xef\xbb\xbf")) /* a byte order mark */
         body = fc_span(body.data + 3, body.len - 3);
     body = fc_ascii_strip(body);
     if (err != FC_OK || body.len == 0)
         return err;
+
     if (body.data[0] == '[' || fc_is_form(fc_http_header(request->call, "Content-Type"))) {
         return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
                               "The body must be a JSON object or a URL-encoded form.");
     }
-    if (body.data[0] != '{') /* not by Content-Type: curl -d sends JSON as a form */
+    /* The body decides, not the Content-Type, because curl -d labels JSON as a form. */
+    if (body.data[0] != '{')
         return read_form(request, body);
+
     err = parse_json(request, body, &object);
     for (const struct fc_json_view *member = err == FC_OK ? object->first : NULL;
          member && err == FC_OK; member = member->next) {
-        err = add_named(request, member->name, member);
+        err = add_parameter(request, member->name, member);
     }
     return err;
 }

@@ -10,32 +10,40 @@ enum { FC_CKAN_PARAMETERS_MAX = 128, FC_CKAN_ROWS_MAX = 1000 };
 
 enum fc_ckan_error { FC_CKAN_VALIDATION, FC_CKAN_SEARCH, FC_CKAN_NOT_FOUND, FC_CKAN_BAD_REQUEST };
 
+/* Lives as long as the HTTP call. It owns what it points to, except for the call, the action and
+ * the replica. */
 struct fc_ckan_request {
     struct fc_http_call *call;
     const struct fc_ckan_action *action;
     struct {
-        const char *name, *value; /* a list is one of these for each item */
+        const char *name, *value; /* a list has one such pair for each item */
     } parameters[FC_CKAN_PARAMETERS_MAX];
     size_t parameter_count;
-    struct fc_arena texts;
+    struct fc_arena texts; /* owns the parameters' strings */
 
-    struct fc_replica *replica;
-    struct fc_docs *packages;     /* all of them, if the action needs the index */
-    struct fc_json *json;         /* the open response; the action adds "result" */
-    unsigned terms;               /* in the filters so far */
-    struct fc_phrase_slice slice; /* set by package_search */
+    struct fc_replica *replica; /* valid for the current time slice */
+    /* if the action needs the index: starts as all packages, and the action narrows it */
+    struct fc_docs *packages;
+    struct fc_json *json; /* the open response; the action adds "result" */
+    unsigned terms;       /* Solr terms in the filters so far */
+    /* this time slice's budget for checking phrases; set by package_search */
+    struct fc_phrase_slice slice;
 
-    struct fc_ckan_id *ids; /* a long package_list, which is finished on a job thread */
+    /* For a long package_list: the ids are collected in time slices, and written on a job
+     * thread. */
+    struct fc_ckan_id *ids;
     size_t id_count, id_cap;
-    uint32_t next_doc; /* where collecting them continues, in the index of `epoch` */
-    uint64_t epoch;
+    uint32_t next_doc; /* the document number at which collecting continues */
+    uint64_t epoch;    /* of the search index that `next_doc` refers to */
     uint64_t offset, limit;
 
-    struct fc_scanner_task *indexing; /* of resource ids, for resource_show */
+    /* the task that indexes resource ids for resource_show, or NULL */
+    struct fc_scanner_task *indexing;
 
+    /* Set by fc_ckan_refuse. */
     bool refused;
     enum fc_ckan_error error;
-    const char *culprit; /* the parameter that is wrong */
+    const char *culprit; /* may be NULL */
     char message[512];
 };
 
@@ -43,21 +51,25 @@ struct fc_ckan_action {
     const char *name;
     enum fc_err (*run)(struct fc_ckan_request *request);
     bool needs_index;
-    /* Names between spaces. A flag is marked "?" if it has no effect, "!" if it must be false, and
-     * a parameter that may be a list is marked "*". */
+    /* The accepted parameters, separated by spaces, as in "q fq* include_drafts?". A name may have
+     * a suffix: "*" if it may be a list, "?" for a flag that has no effect, or "!" for a flag that
+     * must be false. */
     const char *parameters;
     enum fc_ckan_facet facet; /* whose values it lists or shows, if any */
 };
 
-/* Records the error to respond with, and returns FC_E_ARG. */
+/* Records the error to respond with, and returns FC_E_ARG. `parameter` names the parameter that is
+ * wrong, or is NULL; it is not copied. */
 enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error error,
-                           const char *culprit, const char *format, ...)
+                           const char *parameter, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* Reads the parameters and checks them against the action's. FC_E_ARG: refused; FC_E_NOMEM. */
+/* Reads the parameters and checks them against the action's. Returns FC_E_ARG if the request is
+ * refused, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ckan_request_read(struct fc_ckan_request *request);
-/* The value at `index`; NULL: there are no more. */
+/* Returns a parameter's value at `index`, or NULL if it has no more. */
 const char *fc_ckan_text(const struct fc_ckan_request *request, const char *name, size_t index);
-/* These leave `*out` as it is if the parameter is absent. False: refused. */
+/* These two leave `*out` unchanged if the parameter is absent. For an invalid value they record a
+ * refusal and return false. */
 bool fc_ckan_flag(struct fc_ckan_request *request, const char *name, bool *out);
 bool fc_ckan_number(struct fc_ckan_request *request, const char *name, uint64_t max, uint64_t *out);
 

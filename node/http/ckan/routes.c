@@ -36,7 +36,8 @@ static enum fc_err site_read(struct fc_ckan_request *request)
     return FC_OK;
 }
 
-/* A node has no users, drafts, or private or deleted packages to include. */
+/* Shared parameter lists, in the notation of struct fc_ckan_action. The HIDDEN flags have no
+ * effect: a node has no users, drafts, or private or deleted packages to include. */
 #define HIDDEN " include_private? include_drafts? include_deleted?"
 #define DETAILS                                                                                    \
     " include_dataset_count? include_extras? include_users? include_groups? include_tags? "        \
@@ -65,14 +66,15 @@ static const struct fc_ckan_action actions[] = {
     {"site_read", site_read, false, ""},
 };
 
-static void write_error(struct fc_json *json, const char *type, const char *culprit,
+/* The message goes under the name of the parameter that is wrong, if there is one. */
+static void write_error(struct fc_json *json, const char *type, const char *parameter,
                         const char *message)
 {
     fc_json_bool(json, "success", false);
     fc_json_object(json, "error");
     fc_json_text(json, "__type", type);
-    if (culprit && strcmp(culprit, "__type") != 0) {
-        fc_json_array(json, culprit);
+    if (parameter && strcmp(parameter, "__type") != 0) {
+        fc_json_array(json, parameter);
         fc_json_text(json, NULL, message);
         fc_json_end(json);
     } else {
@@ -92,15 +94,15 @@ static struct fc_json *open_response(struct fc_http_call *call)
 }
 
 static void reply_error(struct fc_http_call *call, unsigned status, const char *type,
-                        const char *culprit, const char *message)
+                        const char *parameter, const char *message)
 {
     struct fc_json *json = open_response(call);
-    write_error(json, type, culprit, message);
+    write_error(json, type, parameter, message);
     fc_json_end(json);
     fc_http_reply_json(call, status, json);
 }
 
-static void server_fault(struct fc_json *json, const char *detail)
+static void write_server_error(struct fc_json *json, const char *detail)
 {
     write_error(json, "Request Error", NULL, detail);
 }
@@ -110,10 +112,11 @@ static void refuse_access(struct fc_http_call *call, unsigned status, const char
     reply_error(call, status, "Authorization Error", NULL, detail);
 }
 
-/* CKAN's harvester ignores the status, and takes any JSON object without results for the last page.
- * Its own requests must also fail if its token is revoked or a page is too large. A 400 stays JSON:
- * it already fails the first harvest, which then finds no datasets. */
-static bool misreads(const struct fc_http_call *call, unsigned status)
+/* Whether an error must be sent as plain text. CKAN's harvester ignores the status, and takes any
+ * JSON object without results for the last page. Its requests must also fail if its token is
+ * revoked or a page is too large. A 400 stays JSON: it already fails the first harvest, which then
+ * finds no datasets. */
+static bool client_may_misread(const struct fc_http_call *call, unsigned status)
 {
     struct fc_span value;
     return status == 429 || status >= 500 ||
@@ -147,34 +150,36 @@ static void reply_result(struct fc_http_call *call)
     fc_http_reply_json(call, 200, json);
 }
 
-static void proceed(struct fc_http_call *call);
+static void run_action(struct fc_http_call *call);
 
-/* For an action that waits for the index of resources, or has more phrases to check. */
+/* Suspends an action that waits for the index of resources, or has more phrases to check. After
+ * SLOW_ACTION_MS it gives up with 503. */
 static void continue_later(struct fc_http_call *call)
 {
     const struct fc_ckan_request *request = fc_http_kept(call);
-    bool phrases = request->slice.checks != NULL;
+    bool checks_phrases = request->slice.checks != NULL;
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
     if (request->indexing && fc_scanner_result(request->indexing) != FC_E_AGAIN) {
-        proceed(call);
+        run_action(call);
     } else if (fc_clock_wall_ms() < fc_http_now_ms(call) + SLOW_ACTION_MS &&
                !fc_http_stopping(call)) {
-        fc_http_wait(call, fc_replica_arrival_mark(replica), phrases ? 1 : INDEXING_POLL_MS,
-                     request->indexing ? continue_later : proceed);
+        fc_http_wait(call, fc_replica_arrival_mark(replica), checks_phrases ? 1 : INDEXING_POLL_MS,
+                     request->indexing ? continue_later : run_action);
     } else {
         fc_http_set(call, "Retry-After", "10");
         fc_http_fail(
             call, 503, "AGAIN", "%s",
-            phrases
+            checks_phrases
                 ? "Too many packages have the words of the phrases to check them in time. Try "
                   "again, use fewer phrases, or put a filter before them in fq."
                 : "The ids of resources are still being indexed. Try again, or use package_show.");
     }
 }
 
-static void proceed(struct fc_http_call *call)
+/* Runs the action for one time slice. Each slice starts a new response. */
+static void run_action(struct fc_http_call *call)
 {
     struct fc_ckan_request *request = fc_http_kept(call);
     bool needs_index = request->action->needs_index;
@@ -185,15 +190,18 @@ static void proceed(struct fc_http_call *call)
         fc_http_fail_index(call, request->replica);
         return;
     }
-    fc_json_destroy(request->json); /* of the slice before */
+
+    fc_json_destroy(request->json);
     fc_docs_destroy(request->packages);
     request->packages = NULL;
     request->json = open_response(call);
     fc_json_bool(request->json, "success", true);
+
     enum fc_err err = needs_index ? fc_ckan_packages(request->replica, &request->packages) : FC_OK;
     err = err == FC_OK ? request->action->run(request) : err;
+
     if (err == FC_E_AGAIN && request->ids)
-        fc_http_pause(call, proceed);
+        fc_http_pause(call, run_action);
     else if (err == FC_E_AGAIN)
         continue_later(call);
     else if (err != FC_OK)
@@ -215,7 +223,7 @@ static void request_destroy(void *kept)
     free(request);
 }
 
-static void call_action(struct fc_http_call *call)
+static void handle_action(struct fc_http_call *call)
 {
     struct fc_ckan_request *request = fc_http_keep_new(call, sizeof *request, request_destroy);
     if (!request)
@@ -224,13 +232,14 @@ static void call_action(struct fc_http_call *call)
     for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++)
         if (fc_span_eq(fc_http_param(call, "action"), fc_span_str(actions[i].name)))
             request->action = &actions[i];
+
     enum fc_err err = request->action
                           ? fc_ckan_request_read(request)
                           : fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
                                            "Action name not known. This node has only the read "
                                            "actions that /api/3 lists.");
     if (err == FC_OK)
-        proceed(call);
+        run_action(call);
     else
         reply_failure(request, err);
 }
@@ -250,17 +259,17 @@ static void get_version(struct fc_http_call *call)
 
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/api/3", get_version, 0, FC_HTTP_READER},
-    {FC_HTTP_GET, "/api/3/action/{action}", call_action, 0, FC_HTTP_READER},
-    {FC_HTTP_POST, "/api/3/action/{action}", call_action, BODY_BYTES, FC_HTTP_READER},
-    {FC_HTTP_GET, "/api/action/{action}", call_action, 0, FC_HTTP_READER},
-    {FC_HTTP_POST, "/api/action/{action}", call_action, BODY_BYTES, FC_HTTP_READER},
+    {FC_HTTP_GET, "/api/3/action/{action}", handle_action, 0, FC_HTTP_READER},
+    {FC_HTTP_POST, "/api/3/action/{action}", handle_action, BODY_BYTES, FC_HTTP_READER},
+    {FC_HTTP_GET, "/api/action/{action}", handle_action, 0, FC_HTTP_READER},
+    {FC_HTTP_POST, "/api/action/{action}", handle_action, BODY_BYTES, FC_HTTP_READER},
 };
 const struct fc_http_group fc_ckan_group = {.name = "ckan",
                                             .routes = routes,
                                             .count = sizeof routes / sizeof routes[0],
                                             .below = "/api/",
-                                            .fault = server_fault,
+                                            .fault = write_server_error,
                                             .own_faults = true,
                                             .refuse = refuse_access,
                                             .harvested = true,
-                                            .misreads = misreads};
+                                            .misreads = client_may_misread};

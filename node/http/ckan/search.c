@@ -1,4 +1,5 @@
-/* The actions that return packages. */
+/* The CKAN actions that return packages. Each narrows request->packages, selects a page of them,
+ * and writes it. */
 #include <stdlib.h>
 
 #include "node/http/ckan/actions.h"
@@ -20,10 +21,10 @@ enum {
 
 struct page {
     uint64_t start, rows;
-    unsigned fields;
+    unsigned fields; /* from `fl`, for fc_ckan_package_write */
     struct fc_key_order order;
-    enum { BY_KEY, BY_SCORE, BY_TITLE } source;
-    struct fc_query words; /* q, unless it is in Solr's syntax */
+    enum { BY_KEY, BY_SCORE, BY_TITLE } sorting; /* BY_KEY uses `order`: by id or by time */
+    struct fc_query query;                       /* q, unless it is in Solr's syntax */
     size_t count;
     struct fc_query_document packages[FC_CKAN_ROWS_MAX];
 };
@@ -53,20 +54,21 @@ static enum fc_err read_fields(struct fc_ckan_request *request, struct page *pag
     return FC_OK;
 }
 
-/* Applies one sort key; false if it cannot follow the `position` keys before it. */
-static bool add_sort_key(struct page *page, unsigned position, struct fc_span field, bool down)
+/* Applies the sort key at `position` in the list. Returns false if it is not supported there. */
+static bool add_sort_key(struct page *page, unsigned position, struct fc_span field,
+                         bool descending)
 {
     bool modified = fc_ascii_eq(field, "metadata_modified");
     if (position > 0) /* equal scores are in order of arrival */
-        return page->source == BY_SCORE && modified && down;
-    page->order.descending = down;
+        return page->sorting == BY_SCORE && modified && descending;
+    page->order.descending = descending;
     if (modified || fc_ascii_eq(field, "id") || fc_ascii_eq(field, "name")) {
         page->order.by_time = modified;
         return true;
     }
-    page->source = fc_ascii_eq(field, "score") ? BY_SCORE : BY_TITLE;
-    return page->source == BY_SCORE
-               ? down
+    page->sorting = fc_ascii_eq(field, "score") ? BY_SCORE : BY_TITLE;
+    return page->sorting == BY_SCORE
+               ? descending
                : fc_ascii_eq(field, "title_string") || fc_ascii_eq(field, "title");
 }
 
@@ -77,10 +79,11 @@ static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
     at = at && strcmp(at, "rank") != 0 ? at : "score desc, metadata_modified desc";
     for (struct fc_span field = next_word(&at); field.len > 0; field = next_word(&at)) {
         const struct fc_span direction = next_word(&at);
-        bool down = fc_ascii_eq(direction, "desc"), good = down || fc_ascii_eq(direction, "asc");
-        if (good && fc_ascii_eq(field, "score") && page->words.clause_count == 0)
+        bool descending = fc_ascii_eq(direction, "desc"),
+             valid_direction = descending || fc_ascii_eq(direction, "asc");
+        if (valid_direction && fc_ascii_eq(field, "score") && page->query.clause_count == 0)
             continue; /* all scores are equal */
-        if (!good || !add_sort_key(page, position++, field, down)) {
+        if (!valid_direction || !add_sort_key(page, position++, field, descending)) {
             return fc_ckan_refuse(
                 request, FC_CKAN_SEARCH, NULL,
                 "sort must be \"score desc\", or metadata_modified, "
@@ -102,28 +105,29 @@ static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, s
         return FC_OK;
     if (strpbrk(text, ":()[]{}^~&|\\") || !fc_query_has_word(fc_span_str(text)))
         return fc_ckan_filter(request, "q", text, docs);
-    enum fc_err err = fc_query_parse(&page->words, fc_span_str(text), &fault);
+    enum fc_err err = fc_query_parse(&page->query, fc_span_str(text), &fault);
     if (fault.note == FC_QUERY_NOTE_APART) { /* our syntax has no phrases next to OR */
-        fc_query_init(&page->words);
+        fc_query_init(&page->query);
         return fc_ckan_filter(request, "q", text, docs);
     }
     if (err != FC_OK || fault.text[0])
         return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "q cannot be read. %s", fault.text);
-    return fc_ckan_filter_query(request, &page->words, docs);
+    return fc_ckan_filter_query(request, &page->query, docs);
 }
 
 static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs *docs)
 {
     static const char *const names[] = {"fq", "fq_list"};
     const char *text, *box = fc_ckan_text(request, "ext_bbox", 0);
-    struct fc_span known;
+    struct fc_span parsed_box;
     enum fc_err err = FC_OK;
-    if (box && !fc_query_value(FC_QUERY_BBOX, fc_span_str(box), &known)) {
+    if (box && !fc_query_value(FC_QUERY_BBOX, fc_span_str(box), &parsed_box)) {
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "ext_bbox",
                               "Must be west,south,east,north in degrees.");
     }
     if (box)
-        err = fc_ckan_filter_term(request, FC_QUERY_BBOX, FC_QUERY_EQUAL, known, docs);
+        err = fc_ckan_filter_term(request, FC_QUERY_BBOX, FC_QUERY_EQUAL, parsed_box, docs);
+
     for (size_t k = 0; k < sizeof names / sizeof names[0]; k++)
         for (size_t i = 0; err == FC_OK && (text = fc_ckan_text(request, names[k], i)); i++)
             err = fc_ckan_filter(request, names[k], text, docs);
@@ -131,20 +135,21 @@ static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs
 }
 
 /* A page in an order that only the search index knows. */
-static enum fc_err search_page(struct fc_ckan_request *request, const struct fc_docs *docs,
-                               struct page *page)
+static enum fc_err select_ranked_page(struct fc_ckan_request *request, const struct fc_docs *docs,
+                                      struct page *page)
 {
-    struct fc_query *query = &page->words;
+    struct fc_query *query = &page->query;
     if (page->start > RANKED_START_MAX) {
         return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                               "start may be at most %d when sorting by score or title. Use "
                               "sort=id asc or sort=metadata_modified desc.",
                               RANKED_START_MAX);
     }
-    if (page->source == BY_TITLE) {
+    if (page->sorting == BY_TITLE) {
         fc_query_init(query);
         query->sort = page->order.descending ? FC_QUERY_NAME_DOWN : FC_QUERY_NAME_UP;
     }
+
     /* The query only ranks `docs`, so it must not read their texts or remove any of them. */
     for (uint16_t i = 0; i < query->term_count; i++)
         if (query->terms[i].match == FC_QUERY_PHRASE)
@@ -156,16 +161,17 @@ static enum fc_err search_page(struct fc_ckan_request *request, const struct fc_
                                 page->packages, &page->count);
 }
 
+/* Fills in `page->packages` and `page->count`. */
 static enum fc_err select_page(struct fc_ckan_request *request, const struct fc_docs *docs,
                                struct page *page)
 {
-    uint64_t total = fc_docs_count(docs), left = total > page->start ? total - page->start : 0;
+    uint64_t total = fc_docs_count(docs), remaining = total > page->start ? total - page->start : 0;
     struct fc_ckan_index index;
-    page->count = (size_t)(left < page->rows ? left : page->rows);
+    page->count = (size_t)(remaining < page->rows ? remaining : page->rows);
     if (page->count == 0)
         return FC_OK;
-    if (page->source != BY_KEY)
-        return search_page(request, docs, page);
+    if (page->sorting != BY_KEY)
+        return select_ranked_page(request, docs, page);
     page->order.few = FC_KEY_ORDER_FEW;
     enum fc_err err = fc_ckan_index_open(request->replica, &index);
     if (err == FC_OK) {
@@ -176,7 +182,7 @@ static enum fc_err select_page(struct fc_ckan_request *request, const struct fc_
     return err;
 }
 
-/* Writes the page's packages under `key`: in an open array if it is NULL. */
+/* Writes the page's packages to an open array if `key` is NULL, or its only package under `key`. */
 static enum fc_err write_packages(struct fc_ckan_request *request, const char *key,
                                   struct page *page)
 {
@@ -199,22 +205,24 @@ static enum fc_err write_packages(struct fc_ckan_request *request, const char *k
     return err;
 }
 
-static enum fc_err search(struct fc_ckan_request *request, struct page *page)
+static enum fc_err search_packages(struct fc_ckan_request *request, struct page *page)
 {
     struct fc_docs *docs = request->packages;
     const char *sort = fc_ckan_text(request, "sort", 0);
     page->rows = 10;
-    fc_query_init(&page->words);
-    page->words.limit = 0;
-    page->words.loose = true; /* so that a filter never adds matches */
+    fc_query_init(&page->query);
+    page->query.limit = 0;
+    page->query.loose = true; /* so that a filter never adds matches */
     request->terms = 0;
     request->slice = (struct fc_phrase_slice){
         fc_interop_phrase_checks(fc_http_interop(request->call)), PHRASE_SLICE_BYTES};
+
     if (!fc_ckan_number(request, "rows", INT64_MAX, &page->rows) ||
         !fc_ckan_number(request, "start", UINT32_MAX, &page->start)) {
         return FC_E_ARG;
     }
     page->rows = page->rows < FC_CKAN_ROWS_MAX ? page->rows : FC_CKAN_ROWS_MAX; /* as in CKAN */
+
     fc_json_object(request->json, "result");
     enum fc_err err = read_fields(request, page);
     err = err == FC_OK ? apply_filters(request, docs) : err;
@@ -222,6 +230,7 @@ static enum fc_err search(struct fc_ckan_request *request, struct page *page)
     err = err == FC_OK ? read_sort(request, page) : err;
     err = err == FC_OK ? fc_ckan_facets(request, docs) : err;
     err = err == FC_OK ? select_page(request, docs, page) : err;
+
     fc_json_uint(request->json, "count", fc_docs_count(docs));
     fc_json_text(request->json, "sort", sort ? sort : "score desc, metadata_modified desc");
     fc_json_array(request->json, "results");
@@ -231,7 +240,7 @@ static enum fc_err search(struct fc_ckan_request *request, struct page *page)
     return err;
 }
 
-static enum fc_err show(struct fc_ckan_request *request, struct page *page)
+static enum fc_err show_package(struct fc_ckan_request *request, struct page *page)
 {
     const char *text = fc_ckan_text(request, "id", 0);
     text = text ? text : fc_ckan_text(request, "name_or_id", 0);
@@ -253,7 +262,8 @@ static enum fc_err index_resources(void *index, struct fc_replica *replica, uint
     return fc_name_index_update(index, replica, until_us, fc_ckan_resource_names, NULL);
 }
 
-/* FC_E_MISSING: no entry has had this resource; FC_E_AGAIN: that is not known yet. */
+/* Finds the entry of a resource. Returns FC_E_MISSING if no entry has had it, or FC_E_AGAIN while
+ * the scanner brings the index up to date. */
 static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ckan_id id,
                                    struct fc_named *entry)
 {
@@ -278,6 +288,7 @@ static enum fc_err show_resource(struct fc_ckan_request *request, struct page *p
     struct fc_named entry;
     if (!text)
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, "id", "Missing value");
+
     enum fc_err err =
         fc_ckan_id_read(text, &id) ? locate_resource(request, id, &entry) : FC_E_MISSING;
     if (err == FC_OK) {
@@ -286,6 +297,7 @@ static enum fc_err show_resource(struct fc_ckan_request *request, struct page *p
         fc_ckan_id_text(fc_ckan_package_id(package), package_id);
         err = fc_ckan_filter_id(request, package_id, request->packages);
     }
+
     page->rows = 1;
     err = err == FC_OK ? select_page(request, request->packages, page) : err;
     if (err == FC_OK && page->count > 0)
@@ -327,6 +339,7 @@ static enum fc_err list_names(struct fc_ckan_request *request, struct page *page
     return err;
 }
 
+/* Runs an action with a zeroed page, which is too large for the stack. */
 static enum fc_err with_page(struct fc_ckan_request *request,
                              enum fc_err (*run)(struct fc_ckan_request *request, struct page *page))
 {
@@ -338,12 +351,12 @@ static enum fc_err with_page(struct fc_ckan_request *request,
 
 enum fc_err fc_ckan_package_search(struct fc_ckan_request *request)
 {
-    return with_page(request, search);
+    return with_page(request, search_packages);
 }
 
 enum fc_err fc_ckan_package_show(struct fc_ckan_request *request)
 {
-    return with_page(request, show);
+    return with_page(request, show_package);
 }
 
 enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request)
@@ -375,8 +388,9 @@ enum fc_err fc_ckan_facet_show(struct fc_ckan_request *request)
     return err;
 }
 
-/* One slice of a long list. FC_E_AGAIN: there are more. An entry that changes between slices gets
- * a higher number, so it is never missed, but may be collected twice. */
+/* Collects the ids of a long list for one time slice. Returns FC_E_AGAIN if there are more. An
+ * entry that changes between slices gets a higher number, so it is never missed, but may be
+ * collected twice. */
 static enum fc_err collect_ids(struct fc_ckan_request *request)
 {
     struct fc_ckan_index index;
@@ -384,10 +398,12 @@ static enum fc_err collect_ids(struct fc_ckan_request *request)
     uint64_t until_us =
         fc_http_stopping(request->call) ? UINT64_MAX : fc_clock_mono_us() + FC_HTTP_SLICE_US;
     enum fc_err err = fc_ckan_index_open(request->replica, &index);
+    /* A rebuilt index numbers its documents differently, so start again. */
     if (err == FC_OK && request->epoch != index.matches.epoch) {
         request->epoch = index.matches.epoch;
         request->id_count = request->next_doc = 0;
     }
+
     uint32_t doc = 0;
     while (err == FC_OK && fc_docs_up(request->packages, request->next_doc, &doc, 1)) {
         err = fc_list_room(request->ids, request->id_count, request->id_cap)
@@ -413,9 +429,9 @@ enum fc_err fc_ckan_package_list(struct fc_ckan_request *request)
         !fc_ckan_number(request, "offset", UINT32_MAX, &request->offset)) {
         return FC_E_ARG;
     }
-    uint64_t left = total > request->offset ? total - request->offset : 0;
+    uint64_t remaining = total > request->offset ? total - request->offset : 0;
     request->limit = request->limit > 0 ? request->limit : UINT64_MAX;
-    return request->limit <= FC_CKAN_ROWS_MAX || left <= FC_CKAN_ROWS_MAX
+    return request->limit <= FC_CKAN_ROWS_MAX || remaining <= FC_CKAN_ROWS_MAX
                ? with_page(request, list_names)
                : collect_ids(request);
 }

@@ -1,3 +1,8 @@
+/* A recursive descent parser, with one read_* function for each rule. A list is a sequence of
+ * alternatives, which are clauses joined by OR. A clause has an optional sign and field name, and
+ * then a value or a list in parentheses. The functions return NULL after recording an error.
+ *
+ * Tests such as strchr(set, *parser->at) also match the end of the text, on purpose. */
 #include "node/http/ckan/solr.h"
 
 #include <stdio.h>
@@ -17,6 +22,7 @@ struct parser {
     unsigned nodes, depth;
 };
 
+/* Records the first error, and returns NULL. */
 static void *fail(struct parser *parser, const char *problem)
 {
     if (!parser->solr->fault[0]) {
@@ -37,8 +43,8 @@ static struct fc_solr_node *new_node(struct parser *parser, enum fc_solr_kind ki
     return node;
 }
 
-/* Consumes an operator, which must be a whole word if it has letters. */
-static bool take(struct parser *parser, const char *token)
+/* Skips blanks, and consumes `token` if it comes next. A token of letters must be a whole word. */
+static bool accept_token(struct parser *parser, const char *token)
 {
     size_t len = strlen(token);
     parser->at += strspn(parser->at, BLANKS);
@@ -65,14 +71,14 @@ static const char *copy_until(struct parser *parser, const char *ends)
 static const char *read_quoted(struct parser *parser)
 {
     const char *value = copy_until(parser, "\"");
-    return take(parser, "\"") ? value : fail(parser, "A closing quotation mark is missing");
+    return accept_token(parser, "\"") ? value : fail(parser, "A closing quotation mark is missing");
 }
 
 static bool read_bound(struct parser *parser, struct fc_solr_bound *bound)
 {
-    if (take(parser, "*"))
+    if (accept_token(parser, "*"))
         return true;
-    if (take(parser, "\""))
+    if (accept_token(parser, "\""))
         bound->value = read_quoted(parser);
     else if (!strchr("]}", *parser->at))
         bound->value = copy_until(parser, BLANKS "]}");
@@ -83,10 +89,10 @@ static struct fc_solr_node *read_range(struct parser *parser, struct fc_solr_nod
 {
     node->kind = FC_SOLR_RANGE;
     node->low.included = *parser->at++ == '[';
-    bool good =
-        read_bound(parser, &node->low) && take(parser, "TO") && read_bound(parser, &node->high);
-    node->high.included = good && take(parser, "]");
-    return node->high.included || (good && take(parser, "}"))
+    bool good = read_bound(parser, &node->low) && accept_token(parser, "TO") &&
+                read_bound(parser, &node->high);
+    node->high.included = good && accept_token(parser, "]");
+    return node->high.included || (good && accept_token(parser, "}"))
                ? node
                : fail(parser, "A range must have the form [A TO B] or {A TO B}");
 }
@@ -97,15 +103,16 @@ static struct fc_solr_node *read_value(struct parser *parser, const char *field)
     if (!node)
         return NULL;
     node->field = field;
-    if (take(parser, "{!"))
+    if (accept_token(parser, "{!"))
         return fail(parser, "Local parameters are not supported");
-    if (take(parser, "AND") || take(parser, "OR") || take(parser, "NOT") ||
+    if (accept_token(parser, "AND") || accept_token(parser, "OR") || accept_token(parser, "NOT") ||
         strchr(")+-!&|", *parser->at)) {
         return fail(parser, "A value is missing");
     }
+
     if (strchr("[{", *parser->at)) {
         node = read_range(parser, node);
-    } else if (take(parser, "\"")) {
+    } else if (accept_token(parser, "\"")) {
         node->kind = FC_SOLR_QUOTED;
         node->value = read_quoted(parser);
         node = node->value ? node : NULL;
@@ -114,6 +121,7 @@ static struct fc_solr_node *read_value(struct parser *parser, const char *field)
         node->kind = *parser->at == '*' ? FC_SOLR_PREFIX : FC_SOLR_WORD;
         parser->at += node->kind == FC_SOLR_PREFIX;
     }
+
     if (node && !strchr(BLANKS ")", *parser->at)) {
         return fail(parser, "Boosts, fuzzy matches, regular expressions and wildcards other than a "
                             "final * are not supported; quote a value with special characters");
@@ -123,26 +131,29 @@ static struct fc_solr_node *read_value(struct parser *parser, const char *field)
 
 static struct fc_solr_node *read_list(struct parser *parser, const char *field);
 
-/* `*marked` is set if the clause has a sign or NOT. */
-static struct fc_solr_node *read_clause(struct parser *parser, const char *field, bool *marked)
+/* Sets `*has_sign` if the clause has a sign or NOT, and otherwise leaves it unchanged. */
+static struct fc_solr_node *read_clause(struct parser *parser, const char *field, bool *has_sign)
 {
     struct fc_solr_node *node;
-    bool negated = take(parser, "-") || take(parser, "!") || take(parser, "NOT");
-    *marked |= negated || take(parser, "+");
+    bool negated =
+        accept_token(parser, "-") || accept_token(parser, "!") || accept_token(parser, "NOT");
+    *has_sign |= negated || accept_token(parser, "+");
+
     parser->at += strspn(parser->at, BLANKS);
-    size_t name = strcspn(parser->at, BLANKS "()[]{}\":\\");
-    if (name > 0 && parser->at[name] == ':') {
+    size_t name_len = strcspn(parser->at, BLANKS "()[]{}\":\\");
+    if (name_len > 0 && parser->at[name_len] == ':') {
         field = copy_until(parser, ":");
         parser->at++;
     }
-    if (!take(parser, "(")) {
+
+    if (!accept_token(parser, "(")) {
         node = read_value(parser, field);
     } else if (++parser->depth > FC_SOLR_DEPTH_MAX) {
         return fail(parser, "Parentheses are nested more than 16 deep");
     } else {
         node = read_list(parser, field);
         parser->depth--;
-        if (node && (!node->first || !take(parser, ")")))
+        if (node && (!node->first || !accept_token(parser, ")")))
             return fail(parser, "Parentheses must be closed and must not be empty");
     }
     if (node)
@@ -150,19 +161,20 @@ static struct fc_solr_node *read_clause(struct parser *parser, const char *field
     return node;
 }
 
-/* One clause, or several joined by OR. Solr does not read "a OR -b" as logic does. */
+/* Reads one clause, or several joined by OR. "a OR -b" is refused, because Solr does not give it
+ * its logical meaning. */
 static struct fc_solr_node *read_alternatives(struct parser *parser, const char *field)
 {
-    bool marked = false;
-    struct fc_solr_node *last = read_clause(parser, field, &marked), *first = last;
-    while (last && (take(parser, "OR") || take(parser, "||"))) {
-        struct fc_solr_node *next = read_clause(parser, field, &marked);
+    bool has_sign = false;
+    struct fc_solr_node *last = read_clause(parser, field, &has_sign), *first = last;
+    while (last && (accept_token(parser, "OR") || accept_token(parser, "||"))) {
+        struct fc_solr_node *next = read_clause(parser, field, &has_sign);
         last->next = next;
         last = next;
     }
     if (!last || last == first)
         return last;
-    if (marked)
+    if (has_sign)
         return fail(parser, "An operand of OR with +, - or NOT is ambiguous; write (*:* -x)");
     struct fc_solr_node *node = new_node(parser, FC_SOLR_OR);
     if (node)
@@ -175,7 +187,7 @@ static struct fc_solr_node *read_list(struct parser *parser, const char *field)
 {
     struct fc_solr_node *list = new_node(parser, FC_SOLR_AND), *last = NULL;
     while (list) {
-        bool joined = last && (take(parser, "AND") || take(parser, "&&"));
+        bool joined = last && (accept_token(parser, "AND") || accept_token(parser, "&&"));
         parser->at += strspn(parser->at, BLANKS);
         if (!joined && strchr(")", *parser->at))
             break;
@@ -206,8 +218,10 @@ bool fc_solr_parse(struct fc_solr *solr, const char *text)
 }
 
 enum unit { YEAR, MONTH, DAY, HOUR, MINUTE, SECOND, UNITS };
+/* Years and months have no fixed length. */
 static const int64_t unit_ms[UNITS] = {0, 0, 86400000, 3600000, 60000, 1000};
 
+/* Consumes a unit's name, singular or plural. Returns UNITS if there is none. */
 static enum unit read_unit(const char **at)
 {
     static const char *const names[UNITS] = {"YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND"};
@@ -238,6 +252,7 @@ static bool move_months(int64_t *time_ms, enum unit unit, int64_t count, bool ro
                      (rounds && unit == YEAR ? 0 : date.tm_mon) + count * (unit == YEAR ? 12 : 1);
     if (months < 12 || months / 12 > 9999)
         return false;
+
     int32_t year = (int32_t)(months / 12), month = (int32_t)(months % 12) + 1;
     int32_t day = rounds ? 1 : date.tm_mday;
     while (!fc_date_valid((unsigned)year, (unsigned)month, (unsigned)day))

@@ -22,7 +22,7 @@ enum fc_solr_kind {
     FC_SOLR_RANGE,
 };
 struct fc_solr_bound {
-    const char *value; /* NULL: open */
+    const char *value; /* NULL for an open end, written * */
     bool included;
 };
 struct fc_solr_node {
@@ -33,7 +33,9 @@ struct fc_solr_node {
     const char *value;                       /* without quotes and escapes */
     struct fc_solr_bound low, high;
 };
-struct fc_solr { /* caller-allocated; nothing to free */
+/* A parsed query. The caller allocates it; it holds all nodes and strings, so there is nothing to
+ * free. */
+struct fc_solr {
     const struct fc_solr_node *root;
     unsigned terms;
     char fault[FC_SOLR_FAULT_BYTES];
@@ -41,9 +43,12 @@ struct fc_solr { /* caller-allocated; nothing to free */
     char texts[2 * FC_SOLR_BYTES_MAX + 2];
 };
 
-/* Blank text is an AND without operands. False: `solr->fault` says what is wrong and where. */
+/* Parses a query; blank text becomes an AND without operands. On failure it returns false, and
+ * `solr->fault` says what is wrong and where. */
 bool fc_solr_parse(struct fc_solr *solr, const char *text);
-/* An ISO 8601 time or NOW, with date arithmetic ("NOW/DAY-7DAYS"), as Unix milliseconds. */
+/* Converts an ISO 8601 time or NOW, with optional date arithmetic, to Unix milliseconds. For
+ * example, "NOW/DAY-7DAYS" rounds down to midnight and subtracts a week. Returns false if the text
+ * is invalid. */
 bool fc_solr_time(const char *text, int64_t now_ms, int64_t *time_ms);
 
 #endif
