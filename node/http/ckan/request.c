@@ -17,8 +17,12 @@ enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error e
     va_start(args, format);
     (void)vsnprintf(request->message, sizeof request->message, format, args);
     va_end(args);
-    for (size_t len = strlen(request->message); !fc_utf8_valid(fc_span(request->message, len));)
-        request->message[--len] = '\0'; /* it was cut inside a character */
+
+    /* A long message may have been cut inside a character. */
+    size_t len = strlen(request->message);
+    while (!fc_utf8_valid(fc_span(request->message, len)))
+        request->message[--len] = '\0';
+
     request->refused = true;
     request->error = error;
     request->culprit = parameter;
@@ -32,8 +36,11 @@ static char find_suffix(const struct fc_ckan_request *request, const char *name)
     const char *at = request->action->parameters;
     for (at += strspn(at, " "); *at; at += strspn(at, " ?!*")) {
         size_t len = strcspn(at, " ?!*");
-        if (fc_span_eq(fc_span(at, len), fc_span_str(name)))
-            return *(at[len] ? at + len : " ");
+        if (fc_span_eq(fc_span(at, len), fc_span_str(name))) {
+            if (at[len] == '\0')
+                return ' ';
+            return at[len];
+        }
         at += len;
     }
     return 0;
@@ -71,10 +78,11 @@ static enum fc_err add_value(struct fc_ckan_request *request, const char *name,
 
     if ((suffix == '?' || suffix == '!') && !fc_ckan_flag(request, name, &flag))
         return FC_E_ARG;
-    if (suffix != '!' || !flag)
-        return FC_OK;
-    return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
-                          "This node supports only the value false.");
+    if (suffix == '!' && flag) {
+        return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
+                              "This node supports only the value false.");
+    }
+    return FC_OK;
 }
 
 static enum fc_err add_json(struct fc_ckan_request *request, const char *name,
@@ -108,11 +116,11 @@ static enum fc_err parse_json(struct fc_ckan_request *request, struct fc_span te
 {
     struct fc_error fault = {0};
     enum fc_err err = fc_json_view_read(&request->texts, text, NULL, value, &fault);
-    return err == FC_OK || err == FC_E_NOMEM
-               ? err
-               : fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
-                                "The JSON is not valid at line %u, column %u: %s.", fault.line,
-                                fault.column, fault.text);
+    if (err == FC_OK || err == FC_E_NOMEM)
+        return err;
+    return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+                          "The JSON is not valid at line %u, column %u: %s.", fault.line,
+                          fault.column, fault.text);
 }
 
 static enum fc_err add_parameter(struct fc_ckan_request *request, struct fc_span name,
@@ -125,11 +133,13 @@ static enum fc_err add_parameter(struct fc_ckan_request *request, struct fc_span
         return fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
                               "A parameter's name must be UTF-8 text.");
     }
-    if (value->kind != FC_JSON_TEXT || find_suffix(request, copy) != '*' ||
-        !fc_ascii_begins(value->text, "[")) {
+
+    /* A list may be a JSON array inside a string: facet.field=["tags"] */
+    bool is_encoded_list = value->kind == FC_JSON_TEXT && find_suffix(request, copy) == '*' &&
+                           fc_ascii_begins(value->text, "[");
+    if (!is_encoded_list)
         return add_json(request, copy, value);
-    }
-    enum fc_err err = parse_json(request, value->text, &value); /* facet.field=["tags"] */
+    enum fc_err err = parse_json(request, value->text, &value);
     return err == FC_OK ? add_json(request, copy, value) : err;
 }
 
@@ -177,8 +187,10 @@ enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
         return read_form(request, body);
 
     err = parse_json(request, body, &object);
-    for (const struct fc_json_view *member = err == FC_OK ? object->first : NULL;
-         member && err == FC_OK; member = member->next) {
+    if (err != FC_OK)
+        return err;
+    for (const struct fc_json_view *member = object->first; member && err == FC_OK;
+         member = member->next) {
         err = add_parameter(request, member->name, member);
     }
     return err;
@@ -186,9 +198,13 @@ enum fc_err fc_ckan_request_read(struct fc_ckan_request *request)
 
 const char *fc_ckan_text(const struct fc_ckan_request *request, const char *name, size_t index)
 {
-    for (size_t i = 0; i < request->parameter_count; i++)
-        if (strcmp(request->parameters[i].name, name) == 0 && index-- == 0)
+    for (size_t i = 0; i < request->parameter_count; i++) {
+        if (strcmp(request->parameters[i].name, name) != 0)
+            continue;
+        if (index == 0)
             return request->parameters[i].value;
+        index--;
+    }
     return NULL;
 }
 

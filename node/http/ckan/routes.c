@@ -119,9 +119,13 @@ static void refuse_access(struct fc_http_call *call, unsigned status, const char
 static bool client_may_misread(const struct fc_http_call *call, unsigned status)
 {
     struct fc_span value;
-    return status == 429 || status >= 500 ||
-           (status != 400 && fc_http_query(call, "start", &value) &&
-            fc_http_query(call, "sort", &value) && fc_span_eq(value, fc_span_str("id asc")));
+    if (status == 429 || status >= 500)
+        return true;
+    if (status == 400)
+        return false;
+    /* The harvester is recognised by the way it pages. */
+    return fc_http_query(call, "start", &value) && fc_http_query(call, "sort", &value) &&
+           fc_span_eq(value, fc_span_str("id asc"));
 }
 
 static void reply_failure(const struct fc_ckan_request *request, enum fc_err err)
@@ -233,11 +237,14 @@ static void handle_action(struct fc_http_call *call)
         if (fc_span_eq(fc_http_param(call, "action"), fc_span_str(actions[i].name)))
             request->action = &actions[i];
 
-    enum fc_err err = request->action
-                          ? fc_ckan_request_read(request)
-                          : fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
-                                           "Action name not known. This node has only the read "
-                                           "actions that /api/3 lists.");
+    enum fc_err err;
+    if (request->action) {
+        err = fc_ckan_request_read(request);
+    } else {
+        err = fc_ckan_refuse(request, FC_CKAN_BAD_REQUEST, NULL,
+                             "Action name not known. This node has only the read "
+                             "actions that /api/3 lists.");
+    }
     if (err == FC_OK)
         run_action(call);
     else

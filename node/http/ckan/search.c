@@ -14,6 +14,8 @@
 #define SEPARATORS ", \t"
 
 enum {
+    DEFAULT_ROWS = 10,
+    IDS_PER_CLOCK_CHECK = 256,
     PHRASE_SLICE_BYTES = 512 * 1024, /* well within FC_HTTP_SLICE_US */
     RANKED_START_MAX = 100000,
     GROUP_PACKAGES_MAX = 10, /* with include_datasets, as in CKAN */
@@ -39,8 +41,10 @@ static struct fc_span next_word(const char **at)
 
 static enum fc_err read_fields(struct fc_ckan_request *request, struct page *page)
 {
-    const char *at;
-    for (size_t i = 0; (at = fc_ckan_text(request, "fl", i)); i++) {
+    for (size_t i = 0;; i++) {
+        const char *at = fc_ckan_text(request, "fl", i);
+        if (!at)
+            break;
         for (struct fc_span name = next_word(&at); name.len > 0; name = next_word(&at)) {
             if (!fc_ckan_field_bit(name)) {
                 return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
@@ -66,21 +70,24 @@ static bool add_sort_key(struct page *page, unsigned position, struct fc_span fi
         page->order.by_time = modified;
         return true;
     }
-    page->sorting = fc_ascii_eq(field, "score") ? BY_SCORE : BY_TITLE;
-    return page->sorting == BY_SCORE
-               ? descending
-               : fc_ascii_eq(field, "title_string") || fc_ascii_eq(field, "title");
+    if (fc_ascii_eq(field, "score")) {
+        page->sorting = BY_SCORE;
+        return descending;
+    }
+    page->sorting = BY_TITLE;
+    return fc_ascii_eq(field, "title_string") || fc_ascii_eq(field, "title");
 }
 
 static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
 {
     const char *at = fc_ckan_text(request, "sort", 0);
     unsigned position = 0;
-    at = at && strcmp(at, "rank") != 0 ? at : "score desc, metadata_modified desc";
+    if (!at || strcmp(at, "rank") == 0)
+        at = "score desc, metadata_modified desc";
     for (struct fc_span field = next_word(&at); field.len > 0; field = next_word(&at)) {
         const struct fc_span direction = next_word(&at);
-        bool descending = fc_ascii_eq(direction, "desc"),
-             valid_direction = descending || fc_ascii_eq(direction, "asc");
+        bool descending = fc_ascii_eq(direction, "desc");
+        bool valid_direction = descending || fc_ascii_eq(direction, "asc");
         if (valid_direction && fc_ascii_eq(field, "score") && page->query.clause_count == 0)
             continue; /* all scores are equal */
         if (!valid_direction || !add_sort_key(page, position++, field, descending)) {
@@ -118,7 +125,7 @@ static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, s
 static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs *docs)
 {
     static const char *const names[] = {"fq", "fq_list"};
-    const char *text, *box = fc_ckan_text(request, "ext_bbox", 0);
+    const char *box = fc_ckan_text(request, "ext_bbox", 0);
     struct fc_span parsed_box;
     enum fc_err err = FC_OK;
     if (box && !fc_query_value(FC_QUERY_BBOX, fc_span_str(box), &parsed_box)) {
@@ -128,9 +135,14 @@ static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs
     if (box)
         err = fc_ckan_filter_term(request, FC_QUERY_BBOX, FC_QUERY_EQUAL, parsed_box, docs);
 
-    for (size_t k = 0; k < sizeof names / sizeof names[0]; k++)
-        for (size_t i = 0; err == FC_OK && (text = fc_ckan_text(request, names[k], i)); i++)
+    for (size_t k = 0; k < sizeof names / sizeof names[0]; k++) {
+        for (size_t i = 0; err == FC_OK; i++) {
+            const char *text = fc_ckan_text(request, names[k], i);
+            if (!text)
+                break;
             err = fc_ckan_filter(request, names[k], text, docs);
+        }
+    }
     return err;
 }
 
@@ -165,7 +177,8 @@ static enum fc_err select_ranked_page(struct fc_ckan_request *request, const str
 static enum fc_err select_page(struct fc_ckan_request *request, const struct fc_docs *docs,
                                struct page *page)
 {
-    uint64_t total = fc_docs_count(docs), remaining = total > page->start ? total - page->start : 0;
+    uint64_t total = fc_docs_count(docs);
+    uint64_t remaining = total > page->start ? total - page->start : 0;
     struct fc_ckan_index index;
     page->count = (size_t)(remaining < page->rows ? remaining : page->rows);
     if (page->count == 0)
@@ -209,7 +222,7 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
 {
     struct fc_docs *docs = request->packages;
     const char *sort = fc_ckan_text(request, "sort", 0);
-    page->rows = 10;
+    page->rows = DEFAULT_ROWS;
     fc_query_init(&page->query);
     page->query.limit = 0;
     page->query.loose = true; /* so that a filter never adds matches */
@@ -269,8 +282,11 @@ static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ck
 {
     struct fc_name_index *index = fc_interop_resource_index(fc_http_interop(request->call));
     enum fc_err err = request->indexing ? fc_scanner_result(request->indexing) : FC_OK;
-    if (err != FC_OK || fc_name_index_next(index, id.high, &(uint32_t){0}, entry))
+    if (err != FC_OK)
         return err;
+    uint32_t cursor = 0;
+    if (fc_name_index_next(index, id.high, &cursor, entry))
+        return FC_OK;
     if (request->indexing)
         return FC_E_MISSING;
     err = fc_scanner_start(fc_http_scanner(request->call), index_resources, index,
@@ -302,9 +318,9 @@ static enum fc_err show_resource(struct fc_ckan_request *request, struct page *p
     err = err == FC_OK ? select_page(request, request->packages, page) : err;
     if (err == FC_OK && page->count > 0)
         err = fc_ckan_resource_write(request->json, "result", request->replica, package, id);
-    return err == FC_E_MISSING || (err == FC_OK && page->count == 0)
-               ? fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found")
-               : err;
+    if (err == FC_E_MISSING || (err == FC_OK && page->count == 0))
+        return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
+    return err;
 }
 
 static enum fc_err write_recent(struct fc_ckan_request *request, const char *key, uint64_t start,
@@ -361,7 +377,7 @@ enum fc_err fc_ckan_package_show(struct fc_ckan_request *request)
 
 enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request)
 {
-    uint64_t start = 0, rows = 10;
+    uint64_t start = 0, rows = DEFAULT_ROWS;
     if (!fc_ckan_number(request, "limit", FC_CKAN_ROWS_MAX, &rows) ||
         !fc_ckan_number(request, "offset", UINT32_MAX, &start)) {
         return FC_E_ARG;
@@ -406,14 +422,15 @@ static enum fc_err collect_ids(struct fc_ckan_request *request)
 
     uint32_t doc = 0;
     while (err == FC_OK && fc_docs_up(request->packages, request->next_doc, &doc, 1)) {
-        err = fc_list_room(request->ids, request->id_count, request->id_cap)
-                  ? fc_query_matches_from(&index.matches, doc, &package)
-                  : FC_E_NOMEM;
+        if (fc_list_room(request->ids, request->id_count, request->id_cap))
+            err = fc_query_matches_from(&index.matches, doc, &package);
+        else
+            err = FC_E_NOMEM;
         if (err == FC_OK) {
             request->ids[request->id_count++] = fc_ckan_package_id(&package);
             request->next_doc = doc + 1;
-            err =
-                request->id_count % 256 == 0 && fc_clock_mono_us() >= until_us ? FC_E_AGAIN : FC_OK;
+            if (request->id_count % IDS_PER_CLOCK_CHECK == 0 && fc_clock_mono_us() >= until_us)
+                err = FC_E_AGAIN;
         }
     }
     fc_query_matches_close(&index.matches);
@@ -430,10 +447,11 @@ enum fc_err fc_ckan_package_list(struct fc_ckan_request *request)
         return FC_E_ARG;
     }
     uint64_t remaining = total > request->offset ? total - request->offset : 0;
-    request->limit = request->limit > 0 ? request->limit : UINT64_MAX;
-    return request->limit <= FC_CKAN_ROWS_MAX || remaining <= FC_CKAN_ROWS_MAX
-               ? with_page(request, list_names)
-               : collect_ids(request);
+    if (request->limit == 0)
+        request->limit = UINT64_MAX;
+    if (request->limit <= FC_CKAN_ROWS_MAX || remaining <= FC_CKAN_ROWS_MAX)
+        return with_page(request, list_names);
+    return collect_ids(request);
 }
 
 static int compare_ids(const void *a, const void *b)

@@ -34,10 +34,15 @@ static void *fail(struct parser *parser, const char *problem)
 
 static struct fc_solr_node *new_node(struct parser *parser, enum fc_solr_kind kind)
 {
-    if (parser->nodes == FC_SOLR_NODES ||
-        (kind > FC_SOLR_OR && ++parser->solr->terms > FC_SOLR_TERMS_MAX)) {
-        return fail(parser, "The query is too complex; use at most 64 terms");
+    bool is_term = kind != FC_SOLR_AND && kind != FC_SOLR_OR;
+    bool is_full = parser->nodes == FC_SOLR_NODES;
+    if (is_term && !is_full) {
+        parser->solr->terms++;
+        is_full = parser->solr->terms > FC_SOLR_TERMS_MAX;
     }
+    if (is_full)
+        return fail(parser, "The query is too complex; use at most 64 terms");
+
     struct fc_solr_node *node = &parser->solr->nodes[parser->nodes++];
     *node = (struct fc_solr_node){.kind = kind};
     return node;
@@ -61,7 +66,8 @@ static const char *copy_until(struct parser *parser, const char *ends)
 {
     const char *start = parser->out;
     while (!strchr(ends, *parser->at)) {
-        parser->at += *parser->at == '\\' && parser->at[1];
+        if (*parser->at == '\\' && parser->at[1])
+            parser->at++;
         *parser->out++ = *parser->at++;
     }
     *parser->out++ = '\0';
@@ -71,7 +77,9 @@ static const char *copy_until(struct parser *parser, const char *ends)
 static const char *read_quoted(struct parser *parser)
 {
     const char *value = copy_until(parser, "\"");
-    return accept_token(parser, "\"") ? value : fail(parser, "A closing quotation mark is missing");
+    if (!accept_token(parser, "\""))
+        return fail(parser, "A closing quotation mark is missing");
+    return value;
 }
 
 static bool read_bound(struct parser *parser, struct fc_solr_bound *bound)
@@ -88,13 +96,15 @@ static bool read_bound(struct parser *parser, struct fc_solr_bound *bound)
 static struct fc_solr_node *read_range(struct parser *parser, struct fc_solr_node *node)
 {
     node->kind = FC_SOLR_RANGE;
-    node->low.included = *parser->at++ == '[';
-    bool good = read_bound(parser, &node->low) && accept_token(parser, "TO") &&
-                read_bound(parser, &node->high);
-    node->high.included = good && accept_token(parser, "]");
-    return node->high.included || (good && accept_token(parser, "}"))
-               ? node
-               : fail(parser, "A range must have the form [A TO B] or {A TO B}");
+    node->low.included = *parser->at == '[';
+    parser->at++;
+    if (read_bound(parser, &node->low) && accept_token(parser, "TO") &&
+        read_bound(parser, &node->high)) {
+        node->high.included = accept_token(parser, "]");
+        if (node->high.included || accept_token(parser, "}"))
+            return node;
+    }
+    return fail(parser, "A range must have the form [A TO B] or {A TO B}");
 }
 
 static struct fc_solr_node *read_value(struct parser *parser, const char *field)
@@ -115,11 +125,14 @@ static struct fc_solr_node *read_value(struct parser *parser, const char *field)
     } else if (accept_token(parser, "\"")) {
         node->kind = FC_SOLR_QUOTED;
         node->value = read_quoted(parser);
-        node = node->value ? node : NULL;
+        if (!node->value)
+            return NULL;
     } else {
         node->value = copy_until(parser, BLANKS "()[]{}\":^~*?/");
-        node->kind = *parser->at == '*' ? FC_SOLR_PREFIX : FC_SOLR_WORD;
-        parser->at += node->kind == FC_SOLR_PREFIX;
+        if (*parser->at == '*') {
+            node->kind = FC_SOLR_PREFIX;
+            parser->at++;
+        }
     }
 
     if (node && !strchr(BLANKS ")", *parser->at)) {
@@ -137,7 +150,8 @@ static struct fc_solr_node *read_clause(struct parser *parser, const char *field
     struct fc_solr_node *node;
     bool negated =
         accept_token(parser, "-") || accept_token(parser, "!") || accept_token(parser, "NOT");
-    *has_sign |= negated || accept_token(parser, "+");
+    if (negated || accept_token(parser, "+"))
+        *has_sign = true;
 
     parser->at += strspn(parser->at, BLANKS);
     size_t name_len = strcspn(parser->at, BLANKS "()[]{}\":\\");
@@ -166,7 +180,8 @@ static struct fc_solr_node *read_clause(struct parser *parser, const char *field
 static struct fc_solr_node *read_alternatives(struct parser *parser, const char *field)
 {
     bool has_sign = false;
-    struct fc_solr_node *last = read_clause(parser, field, &has_sign), *first = last;
+    struct fc_solr_node *first = read_clause(parser, field, &has_sign);
+    struct fc_solr_node *last = first;
     while (last && (accept_token(parser, "OR") || accept_token(parser, "||"))) {
         struct fc_solr_node *next = read_clause(parser, field, &has_sign);
         last->next = next;
@@ -196,7 +211,10 @@ static struct fc_solr_node *read_list(struct parser *parser, const char *field)
             return NULL;
         if (joined && (last->kind == FC_SOLR_OR || next->kind == FC_SOLR_OR))
             return fail(parser, "AND next to OR is ambiguous; add parentheses");
-        *(last ? &last->next : &list->first) = next;
+        if (last)
+            last->next = next;
+        else
+            list->first = next;
         last = next;
     }
     return list;
@@ -228,7 +246,8 @@ static enum unit read_unit(const char **at)
     for (enum unit unit = YEAR; unit < UNITS; unit++) {
         if (strncmp(*at, names[unit], strlen(names[unit])) == 0) {
             *at += strlen(names[unit]);
-            *at += **at == 'S';
+            if (**at == 'S')
+                (*at)++;
             return unit;
         }
     }
@@ -248,8 +267,10 @@ static bool move_months(int64_t *time_ms, enum unit unit, int64_t count, bool ro
     const time_t seconds = (time_t)(midnight_ms / 1000);
     if (!gmtime_r(&seconds, &date))
         return false;
-    int64_t months = 12 * (date.tm_year + INT64_C(1900)) +
-                     (rounds && unit == YEAR ? 0 : date.tm_mon) + count * (unit == YEAR ? 12 : 1);
+    int64_t months = 12 * (date.tm_year + INT64_C(1900)) + date.tm_mon; /* since the year 0 */
+    if (rounds && unit == YEAR)
+        months -= date.tm_mon;
+    months += unit == YEAR ? 12 * count : count;
     if (months < 12 || months / 12 > 9999)
         return false;
 
@@ -271,28 +292,51 @@ static bool read_instant(struct fc_span text, int64_t *time_ms)
     return true;
 }
 
+/* Consumes and applies one operation, such as "/DAY", "+1MONTH" or "-7DAYS". */
+static bool apply_operation(const char **at, int64_t *time_ms)
+{
+    enum { COUNT_DIGITS = 6 };
+    char operation = *(*at)++;
+    bool rounds = operation == '/';
+    int64_t count = 0;
+    if (!rounds) {
+        size_t digits = strspn(*at, "0123456789");
+        if (!strchr("+-", operation) || digits == 0 || digits > COUNT_DIGITS)
+            return false;
+        count = strtol(*at, NULL, 10);
+        if (operation == '-')
+            count = -count;
+        *at += digits;
+    }
+
+    enum unit unit = read_unit(at);
+    if (unit == UNITS)
+        return false;
+    if (unit == YEAR || unit == MONTH)
+        return move_months(time_ms, unit, count, rounds);
+    if (rounds)
+        *time_ms = round_down(*time_ms, unit_ms[unit]);
+    else
+        *time_ms += count * unit_ms[unit];
+    return true;
+}
+
 bool fc_solr_time(const char *text, int64_t now_ms, int64_t *time_ms)
 {
-    bool now = strncmp(text, "NOW", 3) == 0;
-    const char *at = text + (now ? 3 : strcspn(text, "Z"));
-    at += !now && *at;
+    const char *at = text;
     *time_ms = now_ms;
-    if (!now && !read_instant(fc_span(text, (size_t)(at - text)), time_ms))
-        return false;
-    while (*at) {
-        char sign = *at++;
-        size_t digits = strspn(at, "0123456789");
-        if (sign == '/' ? digits > 0 : !strchr("+-", sign) || digits == 0 || digits > 6)
+    if (strncmp(text, "NOW", 3) == 0) {
+        at += 3;
+    } else {
+        at += strcspn(text, "Z");
+        if (*at == 'Z')
+            at++;
+        if (!read_instant(fc_span(text, (size_t)(at - text)), time_ms))
             return false;
-        int64_t count = sign == '/' ? 0 : strtol(at, NULL, 10) * (sign == '-' ? -1 : 1);
-        at += digits;
-        enum unit unit = read_unit(&at);
-        if (unit == UNITS || (unit < DAY && !move_months(time_ms, unit, count, sign == '/')))
-            return false;
-        if (unit >= DAY) {
-            *time_ms = sign == '/' ? round_down(*time_ms, unit_ms[unit])
-                                   : *time_ms + count * unit_ms[unit];
-        }
     }
+
+    while (*at)
+        if (!apply_operation(&at, time_ms))
+            return false;
     return true;
 }

@@ -28,9 +28,10 @@ struct fc_solr_bound {
 struct fc_solr_node {
     enum fc_solr_kind kind;
     bool negated;
-    const struct fc_solr_node *first, *next; /* the operands of AND and OR */
-    const char *field;                       /* "text" if none is given */
-    const char *value;                       /* without quotes and escapes */
+    const struct fc_solr_node *first; /* AND and OR: the first operand */
+    const struct fc_solr_node *next;  /* the parent's next operand */
+    const char *field;                /* "text" if none is given */
+    const char *value;                /* without quotes and escapes */
     struct fc_solr_bound low, high;
 };
 /* A parsed query. The caller allocates it; it holds all nodes and strings, so there is nothing to

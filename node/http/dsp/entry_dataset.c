@@ -29,15 +29,16 @@ static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *conten
 
     enum fc_err err =
         fc_readable_entry(readable, resolver->participant, &key_hash, &entry_buf, &entry, &replica);
-    if (err == FC_OK) {
-        err = fc_dcat_http_shows(replica, resolver->participant, &entry)
-                  ? fc_replica_content(replica, resolver->participant, &key_hash, content)
-                  : FC_E_MISSING;
-    }
+    if (err == FC_OK && !fc_dcat_http_shows(replica, resolver->participant, &entry))
+        err = FC_E_MISSING;
+    if (err == FC_OK)
+        err = fc_replica_content(replica, resolver->participant, &key_hash, content);
     if (resolver->options->parsed && err == FC_OK)
         *resolver->options->parsed += content->len;
     fc_buf_finish(&entry_buf);
-    return err == FC_OK || err == FC_E_NOMEM || err == FC_E_IO ? err : FC_E_MISSING;
+    if (err == FC_OK || err == FC_E_NOMEM || err == FC_E_IO)
+        return err;
+    return FC_E_MISSING;
 }
 
 static enum fc_err find_endpoint(void *ctx, const char *id, struct fc_buf *endpoint)
@@ -47,7 +48,8 @@ static enum fc_err find_endpoint(void *ctx, const char *id, struct fc_buf *endpo
     enum fc_err err = find_content(ctx, id, &content);
     if (err == FC_OK) {
         err = fc_document_read(fc_buf_span(&content), &document, NULL);
-        err = err == FC_E_NOMEM ? err : document.endpoint ? FC_OK : FC_E_MISSING;
+        if (err != FC_E_NOMEM)
+            err = document.endpoint ? FC_OK : FC_E_MISSING;
     }
     if (err == FC_OK)
         fc_buf_append(endpoint, document.endpoint, strlen(document.endpoint));
