@@ -12,12 +12,14 @@
 
 /* -- texts ------------------------------------------------------------------------------------- */
 
-/* The characters that a string must escape: RFC 8259, 7. */
+/* Writes the escape for a quote, a backslash or a control character (RFC 8259, section 7). */
 static void put_escaped(struct fc_buf *out, uint8_t c)
 {
     static const char digits[] = "0123456789abcdef";
     char text[6] = {'\\', 0};
-    const char *found = strchr("\"\"\\\\\bb\ff\nn\rr\tt", c); /* character, letter; a NUL ends it */
+    /* The string lists pairs: a character, and the letter of its short escape. strchr would also
+     * find the terminator, hence the test of `c`. */
+    const char *found = strchr("\"\"\\\\\bb\ff\nn\rr\tt", c);
     if (c && found) {
         text[1] = found[1];
         fc_buf_append(out, text, 2);
@@ -35,17 +37,18 @@ void fc_json_quote(struct fc_span text, struct fc_buf *out)
         fc_buf_append(out, "\"\"", 2);
         return;
     }
-    const uint8_t *at = text.data, *end = text.data + text.len, *mark = fc_json_mark(at, end);
-    uint8_t *room = mark == end ? fc_buf_extend(out, text.len + 2) : NULL;
-    if (room) { /* nearly always */
-        room[0] = room[text.len + 1] = '"';
-        memcpy(room + 1, at, text.len);
+    const uint8_t *at = text.data, *end = text.data + text.len, *special = fc_json_mark(at, end);
+    uint8_t *quoted = special == end ? fc_buf_extend(out, text.len + 2) : NULL;
+    if (quoted) { /* nearly always */
+        quoted[0] = quoted[text.len + 1] = '"';
+        memcpy(quoted + 1, at, text.len);
         return;
     }
+
     fc_buf_append(out, "\"", 1);
-    for (; mark < end; at = mark + 1, mark = fc_json_mark(at, end)) {
-        fc_buf_append(out, at, (size_t)(mark - at));
-        put_escaped(out, *mark);
+    for (; special < end; at = special + 1, special = fc_json_mark(at, end)) {
+        fc_buf_append(out, at, (size_t)(special - at));
+        put_escaped(out, *special);
     }
     if (end > at)
         fc_buf_append(out, at, (size_t)(end - at));
@@ -56,14 +59,15 @@ void fc_json_quote(struct fc_span text, struct fc_buf *out)
 
 enum { DIGITS_MAX = 17 }; /* enough to distinguish any two doubles */
 
-/* value = 0.d1d2d3... * 10^point */
+/* A positive decimal number, whose value is 0.<text> * 10^point. */
 struct digits {
     char text[DIGITS_MAX + 1]; /* without trailing zeros */
     int count, point;
 };
 
-/* Ignores the locale-dependent decimal point of printf and strtod. */
-static void round_to(double value, int count, struct digits *out)
+/* Rounds `value` to `count` significant digits. The result does not depend on the locale's decimal
+ * point. */
+static void round_to_digits(double value, int count, struct digits *out)
 {
     char text[64];
     out->count = 0;
@@ -75,7 +79,7 @@ static void round_to(double value, int count, struct digits *out)
     out->point = atoi(strchr(text, 'e') + 1) + 1;
 }
 
-static bool reads_as(const struct digits *digits, double value)
+static bool parses_to(const struct digits *digits, double value)
 {
     char text[64];
     snprintf(text, sizeof text, "%se%d", digits->text, digits->point - digits->count);
@@ -83,7 +87,7 @@ static bool reads_as(const struct digits *digits, double value)
 }
 
 /* The next larger number with the same number of digits. */
-static void step_up(struct digits *digits)
+static void increment_last_digit(struct digits *digits)
 {
     int i = digits->count - 1;
     while (i >= 0 && digits->text[i] == '9')
@@ -99,28 +103,30 @@ static void step_up(struct digits *digits)
 /* Whether a number with this many digits round-trips. If any does, the nearest does, except at a
  * power of two: doubles below it are twice as dense, so the nearest may fail where the next larger
  * succeeds. */
-static bool fits(double value, int count, struct digits *out)
+static bool round_trips(double value, int count, struct digits *out)
 {
-    round_to(value, count, out);
-    if (reads_as(out, value))
+    round_to_digits(value, count, out);
+    if (parses_to(out, value))
         return true;
-    step_up(out);
-    return reads_as(out, value);
+    increment_last_digit(out);
+    return parses_to(out, value);
 }
 
-/* A decimal number of up to 15 digits round-trips through a double (C11, 5.2.4.2.2: DBL_DIG), so a
- * shorter one printed with 15 digits has trailing zeros. That does not hold below DBL_MIN. */
-static void shortest(double value, struct digits *out)
+/* Finds the fewest digits that round-trip. A decimal number of up to 15 digits round-trips through
+ * a double (C11, 5.2.4.2.2: DBL_DIG), so a shorter one printed with 15 digits just has trailing
+ * zeros, and it is enough to try 15, 16 and 17 in turn. That does not hold below DBL_MIN, where a
+ * binary search is used. */
+static void find_shortest_digits(double value, struct digits *out)
 {
     int low = value < DBL_MIN ? 1 : DBL_DIG, high = DIGITS_MAX;
     while (low < high) {
         int middle = value < DBL_MIN ? (low + high) / 2 : low;
-        if (fits(value, middle, out))
+        if (round_trips(value, middle, out))
             high = middle;
         else
             low = middle + 1;
     }
-    bool found = fits(value, low, out);
+    bool found = round_trips(value, low, out);
     assert(found);
     while (out->count > 1 && out->text[out->count - 1] == '0')
         out->text[--out->count] = 0;
@@ -136,9 +142,11 @@ char *fc_jcs_number(double value, char out[FC_JCS_NUMBER_BYTES])
         memcpy(out, "0", 2); /* of either sign */
         return out;
     }
-    shortest(fabs(value), &digits);
+
+    find_shortest_digits(fabs(value), &digits);
     const char *text = digits.text;
     int count = digits.count, point = digits.point;
+    /* The notation and its thresholds are those of ECMAScript (RFC 8785, 3.2.2.3). */
     if (point > 21 || point <= -6) {
         snprintf(out, FC_JCS_NUMBER_BYTES, "%s%c%s%se%+d", sign, text[0], count > 1 ? "." : "",
                  text + 1, point - 1);

@@ -14,15 +14,15 @@ static inline const uint8_t *fc_json_mark(const uint8_t *at, const uint8_t *end)
 {
     for (; end - at >= 16; at += 16) {
         const fc_simd bytes = fc_simd_at(at);
-        const fc_simd marks = (fc_simd)((bytes == '"') | (bytes == '\\') | (bytes < ' '));
+        const fc_simd matches = (fc_simd)((bytes == '"') | (bytes == '\\') | (bytes < ' '));
 #ifdef __SSE2__
-        const unsigned bits = (unsigned)_mm_movemask_epi8((__m128i)marks);
+        const unsigned bits = (unsigned)_mm_movemask_epi8((__m128i)matches);
         if (bits)
             return at + (unsigned)__builtin_ctz(bits);
 #else
-        const unsigned mark = fc_simd_first(marks);
-        if (mark < 16)
-            return at + mark;
+        const unsigned first = fc_simd_first(matches);
+        if (first < 16)
+            return at + first;
 #endif
     }
     while (at < end && *at != '"' && *at != '\\' && *at >= ' ')

@@ -9,7 +9,7 @@
 
 void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, unsigned *column)
 {
-    const uint8_t *start = text.data;
+    const uint8_t *line_start = text.data;
     *line = *column = 0;
     if ((uintptr_t)at < (uintptr_t)text.data || (uintptr_t)at > (uintptr_t)text.data + text.len)
         return;
@@ -17,16 +17,16 @@ void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, 
     for (const uint8_t *c = text.data; c < at; c++)
         if (*c == '\n') {
             ++*line;
-            start = c + 1;
+            line_start = c + 1;
         }
     *column = 1;
-    for (const uint8_t *c = start; c < at; c++)
+    for (const uint8_t *c = line_start; c < at; c++)
         *column += (*c & 0xc0) != 0x80;
 }
 
 /* Syntax errors are described by fc_strict_check, so that all readers report them alike. */
-static void describe(const struct fc_json_parser *parser, struct fc_span text,
-                     struct fc_error *fault)
+static void describe_error(const struct fc_json_parser *parser, struct fc_span text,
+                           struct fc_error *fault)
 {
     if (!fault || (parser->err == FC_E_JSON && fc_strict_check(text, fault) == FC_E_JSON))
         return;
@@ -38,20 +38,22 @@ static void describe(const struct fc_json_parser *parser, struct fc_span text,
     }
 }
 
-/* `utf8`: the encoding was already checked. `whole`: nothing may follow the value. */
-static enum fc_err read_top(struct fc_arena *arena, struct fc_span text, bool utf8, bool whole,
-                            size_t *used, const struct fc_json_view **value, struct fc_error *fault)
+/* With `known_utf8`, the encoding is not checked again. With `must_end`, nothing may follow the
+ * value. */
+static enum fc_err read_root(struct fc_arena *arena, struct fc_span text, bool known_utf8,
+                             bool must_end, size_t *used, const struct fc_json_view **value,
+                             struct fc_error *fault)
 {
     if (text.len == 0)
         text = fc_span_str("");
     struct fc_json_parser parser = {.at = text.data, .end = text.data + text.len, .arena = arena};
     fc_error_clear(fault);
     *value = NULL;
-    if ((!utf8 && !fc_utf8_valid(text)) ||
-        ((*value = fc_json_view_build(&parser)) && fc_json_parser_peek(&parser) && whole))
+    if ((!known_utf8 && !fc_utf8_valid(text)) ||
+        ((*value = fc_json_view_build(&parser)) && fc_json_parser_peek(&parser) && must_end))
         parser.err = FC_E_JSON;
     *used = (size_t)(parser.at - text.data);
-    describe(&parser, text, fault);
+    describe_error(&parser, text, fault);
     return parser.err;
 }
 
@@ -59,13 +61,13 @@ enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_
                               const struct fc_json_view **value, struct fc_error *fault)
 {
     size_t end;
-    return read_top(arena, text, false, !used, used ? used : &end, value, fault);
+    return read_root(arena, text, false, !used, used ? used : &end, value, fault);
 }
 
 enum fc_err fc_json_view_next(struct fc_arena *arena, struct fc_span text, size_t *used,
                               const struct fc_json_view **value, struct fc_error *fault)
 {
-    return read_top(arena, text, true, false, used, value, fault);
+    return read_root(arena, text, true, false, used, value, fault);
 }
 
 const struct fc_json_view *fc_json_view_get(const struct fc_json_view *object, const char *name)
@@ -89,11 +91,9 @@ double fc_json_view_real(const struct fc_json_view *number)
     return strtod((const char *)number->text.data, NULL); /* a comma or bracket follows it */
 }
 
-/* -- documents (view_load.h) ------------------------------------------------------------------- */
-
 /* The length of the prefix in which every lead byte has its continuation bytes. Lenient reading
  * asks no more of UTF-8 than that. */
-static size_t utf8_shaped_len(struct fc_span text)
+static size_t lenient_utf8_len(struct fc_span text)
 {
     for (size_t at = 0, len; at < text.len; at += len) {
         uint8_t c = text.data[at];
@@ -118,16 +118,18 @@ static bool at_end(struct fc_json_parser parser)
     return parser.at == parser.end || (next == 0 && !(parser.seen & FC_JSON_SEEN_IRREGULAR));
 }
 
-/* Reads leniently. `*doubtful` is false only if the text certainly passes check_strictly. */
-static enum fc_err build(struct fc_arena *arena, struct fc_span text,
-                         const struct fc_json_view **value, bool *doubtful)
+/* Allocates the root with a copy of the text directly after it, and parses the copy.
+ * `*needs_strict_check` is false only if the text certainly passes check_strictly. */
+static enum fc_err load_leniently(struct fc_arena *arena, struct fc_span text,
+                                  const struct fc_json_view **value, bool *needs_strict_check)
 {
-    struct fc_json_view *top = fc_arena_take(arena, sizeof *top + text.len);
-    if (!top)
+    struct fc_json_view *root = fc_arena_take(arena, sizeof *root + text.len);
+    if (!root)
         return FC_E_NOMEM;
-    const uint8_t *copy = memcpy(top + 1, text.len ? text.data : (const uint8_t *)"", text.len);
-    const bool utf8 = fc_utf8_valid(text);
-    const size_t len = utf8 ? text.len : utf8_shaped_len(text);
+    const uint8_t *copy = memcpy(root + 1, text.len ? text.data : (const uint8_t *)"", text.len);
+
+    const bool valid_utf8 = fc_utf8_valid(text);
+    const size_t len = valid_utf8 ? text.len : lenient_utf8_len(text);
     struct fc_json_loader loader = {
         .parser = {.at = copy, .end = copy + len, .arena = arena, .lenient = true},
         .tree = FC_JSON_TREE_DOCUMENT,
@@ -136,22 +138,24 @@ static enum fc_err build(struct fc_arena *arena, struct fc_span text,
         .values_max = FC_JSON_LOAD_VALUES_MAX,
     };
     struct fc_json_parser *parser = &loader.parser;
-    parser->seen = utf8 ? 0 : FC_JSON_SEEN_IRREGULAR;
-    if (fc_json_loader_read(&loader, top) &&
-        ((top->kind != FC_JSON_ARRAY && top->kind != FC_JSON_OBJECT) || len < text.len ||
+    parser->seen = valid_utf8 ? 0 : FC_JSON_SEEN_IRREGULAR;
+    if (fc_json_loader_read(&loader, root) &&
+        ((root->kind != FC_JSON_ARRAY && root->kind != FC_JSON_OBJECT) || len < text.len ||
          !at_end(*parser))) {
         parser->err = FC_E_JSON;
     }
+
     (void)fc_json_parser_peek(parser);
-    *doubtful = parser->err != FC_OK || parser->at < parser->end || loader.has_duplicates ||
-                (parser->seen & FC_JSON_SEEN_IRREGULAR) ||
-                loader.values > FC_JSON_LOAD_VALUES_MAX / 2;
-    *value = top;
+    *needs_strict_check = parser->err != FC_OK || parser->at < parser->end ||
+                          loader.has_duplicates || (parser->seen & FC_JSON_SEEN_IRREGULAR) ||
+                          loader.values > FC_JSON_LOAD_VALUES_MAX / 2;
+    *value = root;
     return parser->err;
 }
 
-/* The size is estimated first, from brackets and commas alone, because describing a syntax error
- * takes some hundred bytes for each value. */
+/* Runs fc_strict_check, unless the text exceeds the limits. Its size is estimated first, from
+ * brackets and commas alone, because describing a syntax error takes a few hundred bytes for each
+ * value. */
 static enum fc_err check_strictly(struct fc_span text, struct fc_error *fault)
 {
     size_t values = 1;
@@ -166,6 +170,7 @@ static enum fc_err check_strictly(struct fc_span text, struct fc_error *fault)
         depth -= (c == '}' || c == ']') && depth > 0;
         deepest = depth > deepest ? depth : deepest;
     }
+
     if (deepest > FC_JSON_LOAD_DEPTH_MAX) {
         return fc_error_set(fault, FC_E_BOUND, "JSON nested %zu deep: the limit is %d levels",
                             deepest, FC_JSON_LOAD_DEPTH_MAX);
@@ -180,10 +185,10 @@ static enum fc_err check_strictly(struct fc_span text, struct fc_error *fault)
 enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
                               const struct fc_json_view **value, struct fc_error *fault)
 {
-    bool doubtful = false;
+    bool needs_strict_check = false;
     fc_error_clear(fault);
-    enum fc_err err = build(arena, text, value, &doubtful);
-    enum fc_err refused = strict && doubtful ? check_strictly(text, fault) : FC_OK;
+    enum fc_err err = load_leniently(arena, text, value, &needs_strict_check);
+    enum fc_err refused = strict && needs_strict_check ? check_strictly(text, fault) : FC_OK;
     if (refused != FC_OK)
         err = refused;
     else if (err == FC_E_JSON)
@@ -198,7 +203,8 @@ struct fc_span fc_json_view_source(const struct fc_json_view *root, struct fc_sp
 {
     if (!root || (!fc_json_view_is_object(value) && !fc_json_view_is_array(value)))
         return fc_span(NULL, 0);
-    const uintptr_t offset = (uintptr_t)value->at - (uintptr_t)(root + 1); /* see build */
+    /* The tree points into the copy of the text that follows the root: see load_leniently. */
+    const uintptr_t offset = (uintptr_t)value->at - (uintptr_t)(root + 1);
     if (offset >= text.len || value->source_len == 0 || value->source_len > text.len - offset)
         return fc_span(NULL, 0);
     return fc_span(text.data + offset, value->source_len);

@@ -18,38 +18,44 @@ struct fc_json_view {
     uint32_t hash;                   /* of the name, from fc_json_view_hash */
     enum fc_json_kind kind;
     union {
-        struct fc_span text; /* of a string; of a number, as written */
-        bool truth;
+        struct fc_span text; /* a string's decoded text, or a number as written */
+        bool truth;          /* a Boolean's value */
+        /* An array or object. */
         struct {
             const struct fc_json_view *first; /* item or member */
             uint32_t count;
             uint32_t source_len; /* its bytes from `at`; set only by store/util/json/view_load.h */
-            /* For store/util/json/json.h: the items, or many members in the order of hashes. */
+            /* For the lookups of store/util/json/json.h: an array's items by position, or a large
+             * object's members sorted by hash. */
             const struct fc_json_view **index;
         };
     };
 };
 
-/* Parses the object or array at the start of the text; the view lives as long as the text and the
- * arena. `*used`: where it ends, including trailing white space; NULL: nothing may follow it.
- * FC_E_JSON with the fault; FC_E_BOUND with the fault, or without one if the arena is full;
- * FC_E_NOMEM. `fault` may be NULL. */
+/* Parses the object or array at the start of the text. The view is valid as long as both the text
+ * and the arena are. Sets `*used` to where the value ends, including trailing white space; if
+ * `used` is NULL, nothing may follow the value.
+ *
+ * Fails with FC_E_JSON, FC_E_BOUND or FC_E_NOMEM. The first two are described in `fault`, which may
+ * be NULL, except when FC_E_BOUND means that the arena is full. */
 FC_MUST_USE enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_t *used,
                                           const struct fc_json_view **value,
                                           struct fc_error *fault);
-/* The same for a value in a text that was already validated as UTF-8. */
+/* As fc_json_view_read, for a text that was already validated as UTF-8. `used` must not be NULL. */
 FC_MUST_USE enum fc_err fc_json_view_next(struct fc_arena *arena, struct fc_span text, size_t *used,
                                           const struct fc_json_view **value,
                                           struct fc_error *fault);
 /* Appends the value on one line, numbers as they are written. */
 void fc_json_view_write(const struct fc_json_view *value, struct fc_buf *out);
-/* The 1-based line and column of a position in a text; 0: it is outside the text. */
+/* Computes the line and column (from 1, in characters) of `at`. Both are 0 if it is outside the
+ * text. */
 void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, unsigned *column);
 
-/* Finds a member by name; NULL: there is none, or the value is not an object. */
+/* Finds a member by name. Returns NULL if there is none, or if the value is not an object. */
 const struct fc_json_view *fc_json_view_get(const struct fc_json_view *object, const char *name);
-bool fc_json_view_is(const struct fc_json_view *value, const char *text); /* equals this string */
-double fc_json_view_real(const struct fc_json_view *number);              /* the nearest double */
+/* Whether `value` is a string that equals `text`. */
+bool fc_json_view_is(const struct fc_json_view *value, const char *text);
+double fc_json_view_real(const struct fc_json_view *number); /* the nearest double */
 uint32_t fc_json_view_hash(struct fc_span name);
 
 #endif

@@ -1,4 +1,6 @@
-/* The loader behind every JSON tree. */
+/* Builds a tree of struct fc_json_view by recursive descent. All three kinds of JSON tree are built
+ * here; inside.h describes them (enum fc_json_tree). Functions that return false have stored the
+ * error in the loader's parser. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,7 +9,7 @@
 #include "store/util/pack.h"
 #include "store/util/quick_hash.h"
 
-enum { FEW_MEMBERS = 64 }; /* larger objects are sorted to find duplicate names */
+enum { LINEAR_SEARCH_MEMBERS = 64 }; /* larger objects are sorted to find duplicate names */
 
 static bool fail(struct fc_json_loader *loader, enum fc_err err)
 {
@@ -15,6 +17,7 @@ static bool fail(struct fc_json_loader *loader, enum fc_err err)
     return false;
 }
 
+/* Casts away const: the tree's links are const for its readers, but this file owns the nodes. */
 static struct fc_json_view *writable(const struct fc_json_view *value)
 {
     return (struct fc_json_view *)(uintptr_t)value;
@@ -40,9 +43,10 @@ static int by_hash_name_position(const void *a, const void *b)
     return order != 0 ? order : (x->at > y->at) - (x->at < y->at);
 }
 
-/* Called for a member that is dropped because an earlier one has its name. */
-static void drop(struct fc_json_loader *loader, const struct fc_json_view *earlier,
-                 struct fc_json_view *later)
+/* Marks `later`, whose name `earlier` already has, as FC_JSON_NONE. If the last value is to be
+ * kept, it first replaces the earlier one. */
+static void drop_duplicate(struct fc_json_loader *loader, const struct fc_json_view *earlier,
+                           struct fc_json_view *later)
 {
     loader->has_duplicates = true;
     if (loader->duplicates == FC_JSON_KEEP_LAST) {
@@ -70,7 +74,8 @@ static bool index_items(struct fc_json_loader *loader, struct fc_json_view *arra
     return true;
 }
 
-/* Bucket sort: linear time, and no worse than qsort if the hashes were made to collide. */
+/* Fills the object's index with its members, sorted by hash. This is a bucket sort: it takes linear
+ * time, and is no worse than qsort if the hashes were made to collide. */
 static bool index_members(struct fc_json_loader *loader, struct fc_json_view *object)
 {
     const uint64_t count = object->count;
@@ -79,12 +84,15 @@ static bool index_members(struct fc_json_loader *loader, struct fc_json_view *ob
     uint32_t *ends = calloc(count + 1, sizeof *ends);
     if (!ends)
         return fail(loader, FC_E_NOMEM);
-    for (const struct fc_json_view *m = object->first; m; m = m->next)
-        ends[(m->hash * count >> 32) + 1]++;
+
+    /* ends[b] first becomes the start of bucket b, and advances to its end as it is filled. */
+    for (const struct fc_json_view *member = object->first; member; member = member->next)
+        ends[(member->hash * count >> 32) + 1]++;
     for (size_t bucket = 1; bucket < count; bucket++)
         ends[bucket] += ends[bucket - 1];
-    for (const struct fc_json_view *m = object->first; m; m = m->next)
-        object->index[ends[m->hash * count >> 32]++] = m;
+    for (const struct fc_json_view *member = object->first; member; member = member->next)
+        object->index[ends[member->hash * count >> 32]++] = member;
+
     for (size_t bucket = 0, start = 0; bucket < count; start = ends[bucket++])
         if (ends[bucket] - start > 1)
             qsort(object->index + start, ends[bucket] - start, sizeof(const struct fc_json_view *),
@@ -93,7 +101,7 @@ static bool index_members(struct fc_json_loader *loader, struct fc_json_view *ob
     return true;
 }
 
-static bool drop_among_many(struct fc_json_loader *loader, struct fc_json_view *object)
+static bool drop_duplicates_by_sorting(struct fc_json_loader *loader, struct fc_json_view *object)
 {
     if (!index_members(loader, object))
         return false;
@@ -101,24 +109,30 @@ static bool drop_among_many(struct fc_json_loader *loader, struct fc_json_view *
     uint32_t kept = 1;
     for (uint32_t i = 1; i < object->count; i++)
         if (same_name(members[kept - 1], members[i]))
-            drop(loader, members[kept - 1], writable(members[i]));
+            drop_duplicate(loader, members[kept - 1], writable(members[i]));
         else
             members[kept++] = members[i];
-    for (const struct fc_json_view *m = object->first; m && kept < object->count; m = m->next)
-        while (m->next && m->next->kind == FC_JSON_NONE)
-            writable(m)->next = m->next->next;
+
+    /* Unlink the members that were dropped. */
+    for (const struct fc_json_view *member = object->first; member && kept < object->count;
+         member = member->next)
+        while (member->next && member->next->kind == FC_JSON_NONE)
+            writable(member)->next = member->next->next;
     object->count = kept;
     return true;
 }
 
-/* `names` has a bit for each hash among the members so far, which saves most searches. */
+/* Returns an earlier member with the same name, or NULL. Large objects are left to
+ * drop_duplicates_by_sorting. `name_filter` is a 64-bit Bloom filter of the names so far, which
+ * saves most searches. */
 static const struct fc_json_view *find_earlier(const struct fc_json_view *object,
-                                               const struct fc_json_view *member, uint64_t *names)
+                                               const struct fc_json_view *member,
+                                               uint64_t *name_filter)
 {
     const uint64_t bit = (uint64_t)1 << member->hash % 64;
     const struct fc_json_view *other =
-        (*names & bit) && object->count < FEW_MEMBERS ? object->first : NULL;
-    *names |= bit;
+        (*name_filter & bit) && object->count < LINEAR_SEARCH_MEMBERS ? object->first : NULL;
+    *name_filter |= bit;
     while (other && !same_name(other, member))
         other = other->next;
     return other;
@@ -126,7 +140,8 @@ static const struct fc_json_view *find_earlier(const struct fc_json_view *object
 
 /* -- values ------------------------------------------------------------------------------------ */
 
-/* In a copy of the text, a NUL replaces the closing quote. */
+/* Terminates a string, unless the input is read in place: a NUL replaces the closing quote. In a
+ * document, the string ends at its first U+0000. */
 static inline bool finish_string(struct fc_json_loader *loader, struct fc_span *text)
 {
     char *string = (char *)(uintptr_t)text->data;
@@ -140,17 +155,18 @@ static inline bool finish_string(struct fc_json_loader *loader, struct fc_span *
     return true;
 }
 
-/* Finishes a number or literal. Like fc_strict_check, a value ignores one NUL after it. */
+/* Finishes a number or literal. For FC_JSON_TREE_VALUE, it rejects oversized numbers and, like
+ * fc_strict_check, ignores one NUL after the token. */
 static bool finish_scalar(struct fc_json_loader *loader, struct fc_json_view *value)
 {
     struct fc_json_parser *parser = &loader->parser;
-    const bool number = value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL;
-    if (!number)
+    const bool is_number = value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL;
+    if (!is_number)
         value->truth = *value->at == 't';
     if (loader->tree != FC_JSON_TREE_VALUE)
         return true;
     parser->at += parser->at < parser->end && *parser->at == '\0';
-    loader->has_oversized = number && fc_numbers_is_beyond(value->text);
+    loader->has_oversized = is_number && fc_numbers_is_beyond(value->text);
     return !loader->has_oversized || fail(loader, FC_E_JSON);
 }
 
@@ -162,44 +178,46 @@ static bool read_elements(struct fc_json_loader *loader, struct fc_json_view *pa
                           unsigned depth)
 {
     struct fc_json_parser *parser = &loader->parser;
-    const bool object = parent->kind == FC_JSON_OBJECT;
-    const struct fc_json_view **link = &parent->first;
-    uint64_t names = 0;
-    size_t written = 0;
-    for (; fc_json_parser_more(parser, object, written); written++) {
+    const bool is_object = parent->kind == FC_JSON_OBJECT;
+    const struct fc_json_view **tail = &parent->first;
+    uint64_t name_filter = 0;
+    size_t parsed = 0; /* including duplicates */
+    for (; fc_json_parser_more(parser, is_object, parsed); parsed++) {
         struct fc_json_view *value = fc_arena_take(parser->arena, sizeof *value);
         const struct fc_json_view *earlier = NULL;
         if (!value)
             return fail(loader, fc_arena_fault(parser->arena));
         *value = (struct fc_json_view){0};
-        if (object) {
+        if (is_object) {
             if (!fc_json_parser_name(parser, &value->name) || !finish_string(loader, &value->name))
                 return false;
             value->hash = fc_json_view_hash(value->name);
-            earlier = find_earlier(parent, value, &names);
+            earlier = find_earlier(parent, value, &name_filter);
         }
         if (!read_value(loader, value, depth))
             return false;
         if (earlier) {
-            drop(loader, earlier, value);
+            drop_duplicate(loader, earlier, value);
             continue;
         }
-        *link = value;
-        link = &value->next;
+        *tail = value;
+        tail = &value->next;
         parent->count++;
     }
-    if (parser->err != FC_OK ||
-        (object && parent->count > FEW_MEMBERS && !drop_among_many(loader, parent)))
+
+    if (parser->err != FC_OK || (is_object && parent->count > LINEAR_SEARCH_MEMBERS &&
+                                 !drop_duplicates_by_sorting(loader, parent)))
         return false;
-    if (parent->count < written && loader->duplicates == FC_JSON_REFUSE)
+    if (parent->count < parsed && loader->duplicates == FC_JSON_REFUSE)
         return fail(loader, FC_E_JSON);
+
     if (loader->tree == FC_JSON_TREE_DOCUMENT)
         parent->source_len = (uint32_t)(parser->at - parent->at);
-    if (loader->tree != FC_JSON_TREE_VALUE || written == 0)
+    if (loader->tree != FC_JSON_TREE_VALUE || parsed == 0)
         return true;
     if (depth == loader->depth_max) /* its scalars are one level too deep */
         return fail(loader, FC_E_BOUND);
-    return object || index_items(loader, parent);
+    return is_object || index_items(loader, parent);
 }
 
 __attribute__((always_inline)) static inline bool read_value(struct fc_json_loader *loader,

@@ -11,16 +11,16 @@ enum {
     FC_JSON_LOAD_VALUES_MAX = 1024 * 1024, /* one per byte of a document, so that any fits */
 };
 
-/* Without `strict`, the first of two members with one name is kept and a string ends at U+0000;
- * with it, both are errors. The result lives in the arena. FC_E_JSON or FC_E_BOUND, with the fault;
- * FC_E_NOMEM. `fault` may be NULL. */
+/* Parses an object or array into the arena. Without `strict`, the first of two members with the
+ * same name is kept, and a string ends at U+0000; with it, both are errors. Fails with FC_E_NOMEM,
+ * or with FC_E_JSON or FC_E_BOUND and a description in `fault`, which may be NULL. */
 FC_MUST_USE enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
                                           const struct fc_json_view **value,
                                           struct fc_error *fault);
 
 /* The functions below accept NULL. */
 
-/* The text of a string; else NULL. */
+/* Returns the text of a string, or NULL for any other value. */
 static inline const char *fc_json_view_text(const struct fc_json_view *value)
 {
     return value && value->kind == FC_JSON_TEXT ? (const char *)value->text.data : NULL;

@@ -17,7 +17,7 @@ static int by_name(const void *a, const void *b)
                   ((const struct fc_directory_entry *)b)->name);
 }
 
-static enum fc_err add(struct fc_directory *directory, const char *folder, const char *name)
+static enum fc_err add_entry(struct fc_directory *directory, const char *folder, const char *name)
 {
     const char *slash = fc_span_ends(fc_span_str(folder), "/") ? "" : "/";
     char *path = fc_list_room_of(directory->entries, directory->count)
@@ -25,9 +25,9 @@ static enum fc_err add(struct fc_directory *directory, const char *folder, const
                      : NULL;
     if (!path)
         return FC_E_NOMEM;
-    char *end = stpcpy(stpcpy(path, folder), slash);
-    memcpy(end, name, strlen(name) + 1);
-    directory->entries[directory->count++] = (struct fc_directory_entry){path, end};
+    char *name_in_path = stpcpy(stpcpy(path, folder), slash);
+    memcpy(name_in_path, name, strlen(name) + 1);
+    directory->entries[directory->count++] = (struct fc_directory_entry){path, name_in_path};
     return FC_OK;
 }
 
@@ -37,25 +37,27 @@ enum fc_err fc_directory_list(const char *path, const char *pattern, struct fc_d
     DIR *stream = opendir(path);
     if (!stream)
         return errno == ENOENT ? FC_E_MISSING : FC_E_IO;
+
     enum fc_err err = FC_OK;
     while (err == FC_OK) {
         errno = 0;
-        const struct dirent *at = readdir(stream);
-        if (!at) {
+        const struct dirent *entry = readdir(stream);
+        if (!entry) {
             err = errno == 0 ? FC_OK : FC_E_IO;
             break;
         }
-        if (strcmp(at->d_name, ".") != 0 && strcmp(at->d_name, "..") != 0 &&
-            fnmatch(pattern, at->d_name, 0) == 0)
-            err = add(out, path, at->d_name);
+        if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0 &&
+            fnmatch(pattern, entry->d_name, 0) == 0)
+            err = add_entry(out, path, entry->d_name);
     }
-    const int saved = errno;
+
+    const int saved_errno = errno;
     closedir(stream);
     if (err != FC_OK)
         fc_directory_finish(out);
     else if (out->count > 1)
         qsort(out->entries, out->count, sizeof *out->entries, by_name);
-    errno = saved;
+    errno = saved_errno;
     return err;
 }
 
@@ -86,14 +88,15 @@ static enum fc_err remove_tree(const char *path, dev_t device)
         errno = EBUSY;
         return FC_E_IO;
     }
-    struct fc_directory inside = {0};
+
+    struct fc_directory children = {0};
     enum fc_err err =
-        S_ISDIR(status.st_mode) ? fc_directory_list_if_any(path, "*", &inside) : FC_OK;
-    for (size_t i = 0; i < inside.count && err == FC_OK; i++)
-        err = remove_tree(inside.entries[i].path, device);
-    const int error = errno;
-    fc_directory_finish(&inside);
-    errno = error;
+        S_ISDIR(status.st_mode) ? fc_directory_list_if_any(path, "*", &children) : FC_OK;
+    for (size_t i = 0; i < children.count && err == FC_OK; i++)
+        err = remove_tree(children.entries[i].path, device);
+    const int saved_errno = errno;
+    fc_directory_finish(&children);
+    errno = saved_errno;
     if (err != FC_OK)
         return err;
     return remove(path) == 0 || errno == ENOENT ? FC_OK : FC_E_IO;

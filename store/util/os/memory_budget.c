@@ -18,7 +18,7 @@ enum {
      * Otherwise a job whose hash tables alone exceed the budget would take a page fault for each
      * lookup. */
     FLOOR_BYTES = 32 * 1024 * 1024,
-    FLOOR_ONE_IN = 32,
+    FLOOR_DIVISOR = 32,
 };
 
 struct mapping {
@@ -31,14 +31,14 @@ static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards the variable
 static pthread_cond_t changed = PTHREAD_COND_INITIALIZER;
 static struct mapping *mappings;
 static size_t count, cap, mapped_bytes;
-static atomic_size_t budget; /* 0: none */
-static int statm = -1;
+static atomic_size_t budget; /* in bytes; 0 if there is none */
+static int statm_fd = -1;
 static struct fc_thread watcher;
 
 void fc_resident_add(void *mapping, size_t bytes)
 {
     pthread_mutex_lock(&mutex);
-    if (fc_list_room(mappings, count, cap)) { /* else its pages just stay */
+    if (fc_list_room(mappings, count, cap)) { /* on failure, its pages are simply never released */
         mappings[count++] = (struct mapping){mapping, bytes};
         mapped_bytes += bytes;
         pthread_cond_signal(&changed);
@@ -60,33 +60,33 @@ void fc_resident_remove(const void *mapping)
 }
 
 /* The resident size, and the part of it that is backed by files, in bytes. */
-static bool measure(size_t *resident, size_t *shared)
+static bool read_memory_use(size_t *resident, size_t *file_backed)
 {
     char text[128], *at = text;
-    ssize_t len = pread(statm, text, sizeof text - 1, 0);
+    ssize_t len = pread(statm_fd, text, sizeof text - 1, 0);
     if (len <= 0)
         return false;
     text[len] = 0;
     const size_t page = (size_t)sysconf(_SC_PAGESIZE);
     (void)strtoul(at, &at, 10); /* the virtual size */
     *resident = strtoul(at, &at, 10) * page;
-    *shared = strtoul(at, &at, 10) * page;
+    *file_backed = strtoul(at, &at, 10) * page;
     return true;
 }
 
-/* The caller holds the mutex. */
-static void enforce(void)
+/* Releases the pages of all mappings if the budget is exceeded. The caller holds the mutex. */
+static void enforce_budget(void)
 {
-    size_t resident, shared;
-    if (budget == 0 || count == 0 || !measure(&resident, &shared))
+    size_t resident, file_backed;
+    if (budget == 0 || count == 0 || !read_memory_use(&resident, &file_backed))
         return;
-    if (resident <= budget || shared <= FLOOR_BYTES + mapped_bytes / FLOOR_ONE_IN)
+    if (resident <= budget || file_backed <= FLOOR_BYTES + mapped_bytes / FLOOR_DIVISOR)
         return;
     for (size_t i = 0; i < count; i++)
         (void)madvise(mappings[i].start, mappings[i].bytes, MADV_DONTNEED);
 }
 
-static void *watch(void *unused)
+static void *watcher_main(void *unused)
 {
     const struct timespec pause = {.tv_nsec = PAUSE_NS};
     pthread_mutex_lock(&mutex);
@@ -95,7 +95,7 @@ static void *watch(void *unused)
             pthread_cond_wait(&changed, &mutex);
             continue;
         }
-        enforce();
+        enforce_budget();
         pthread_mutex_unlock(&mutex);
         (void)nanosleep(&pause, NULL);
         pthread_mutex_lock(&mutex);
@@ -118,16 +118,16 @@ void fc_resident_step(void)
     if (budget == 0 || ++steps % STEPS_PER_CHECK != 0)
         return;
     pthread_mutex_lock(&mutex);
-    enforce();
+    enforce_budget();
     pthread_mutex_unlock(&mutex);
 }
 
 void fc_resident_budget_start(size_t bytes)
 {
     pthread_mutex_lock(&mutex);
-    statm = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
-    if (bytes > 0 && statm >= 0 &&
-        fc_thread_start(&watcher, "memory-budget", FC_THREAD_MONITOR, watch, NULL))
+    statm_fd = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
+    if (bytes > 0 && statm_fd >= 0 &&
+        fc_thread_start(&watcher, "memory-budget", FC_THREAD_MONITOR, watcher_main, NULL))
         budget = bytes;
     pthread_mutex_unlock(&mutex);
 }
@@ -140,9 +140,9 @@ void fc_resident_budget_stop(void)
     pthread_mutex_unlock(&mutex);
     if (running)
         fc_thread_join(&watcher);
-    if (statm >= 0)
-        close(statm);
-    statm = -1;
+    if (statm_fd >= 0)
+        close(statm_fd);
+    statm_fd = -1;
 }
 
 void fc_page_out(const uint8_t **from, const uint8_t *to)
@@ -150,6 +150,7 @@ void fc_page_out(const uint8_t **from, const uint8_t *to)
     enum { STEP_BYTES = 8 * 1024 * 1024 };
     if (to - *from < STEP_BYTES)
         return;
+    /* Shrink the range to whole pages. */
     const uintptr_t page = (uintptr_t)sysconf(_SC_PAGESIZE);
     const uintptr_t first = ((uintptr_t)*from + page - 1) / page * page;
     (void)madvise((void *)first, ((uintptr_t)to - first) / page * page, MADV_PAGEOUT);

@@ -8,23 +8,28 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Registers a MAP_SHARED mapping of a file; any other memory would lose its content. Any thread. */
+/* Registers a mapping. It must be a MAP_SHARED mapping of a file, because any other memory would
+ * lose its content. Thread-safe. */
 void fc_resident_add(void *mapping, size_t bytes);
-/* Must be called before the mapping is unmapped. Ignores unknown addresses. Any thread. */
+/* Unregisters a mapping, which must be done before it is unmapped. Ignores unknown addresses.
+ * Thread-safe. */
 void fc_resident_remove(const void *mapping);
 
 /* Starts a thread that enforces the budget, as far as the system allows. The budget is soft: the
- * mappings always get a share that grows with their size. One thread calls both, in pairs. */
+ * mappings always get a share that grows with their size. Each start must be paired with a stop on
+ * the same thread. */
 void fc_resident_budget_start(size_t bytes);
 void fc_resident_budget_stop(void);
-/* Whether there is a budget, and the job is large enough to have mappings. Any thread. */
+/* Whether there is a budget, and the job is large enough to have registered mappings.
+ * Thread-safe. */
 bool fc_resident_is_tight(void);
-/* Call for each item in loops that jump around in mappings: they can add pages faster than that
- * thread is scheduled. Cheap; does nothing without a budget. Any thread. */
+/* Enforces the budget now and then. Call it for each item in loops that access mappings at random,
+ * which can add pages faster than the budget's thread is scheduled. It is cheap and thread-safe,
+ * and does nothing without a budget. */
 void fc_resident_step(void);
 
-/* For large inputs that are read once, with or without a budget: lets the bytes from `*from` up to
- * `to` leave the resident set once they are several megabytes, and then moves `*from`. Their
+/* For large inputs that are read once, with or without a budget. When the range from `*from` to
+ * `to` has grown to several megabytes, lets it leave the resident set and advances `*from`. The
  * content stays readable. */
 void fc_page_out(const uint8_t **from, const uint8_t *to);
 

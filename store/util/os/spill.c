@@ -11,10 +11,10 @@
 #include "store/util/os/file.h"
 #include "store/util/os/memory_budget.h"
 
-/* Returns -1 on failure. */
-static int make_file(void)
+/* Returns the descriptor of a new file without a name, or -1. */
+static int open_temporary_file(void)
 {
-    const char *given = getenv("TMPDIR"), *folder = given && *given ? given : "/var/tmp";
+    const char *tmpdir = getenv("TMPDIR"), *folder = tmpdir && *tmpdir ? tmpdir : "/var/tmp";
     int fd = open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
     char *path = NULL;
     if (fd >= 0 || asprintf(&path, "%s/fedcat-XXXXXX", folder) < 0)
@@ -26,8 +26,9 @@ static int make_file(void)
     return fd;
 }
 
-/* With read-ahead, the kernel caches a file in units of up to 2 MiB and maps a whole unit on each
- * fault, so a few scattered reads would exceed the budget. */
+/* Registers a mapping, and turns off read-ahead if the budget is tight. With read-ahead, the kernel
+ * caches a file in units of up to 2 MiB and maps a whole unit on each fault, so a few scattered
+ * reads would exceed the budget. */
 static void add_to_budget(void *memory, size_t bytes)
 {
     fc_resident_add(memory, bytes);
@@ -35,11 +36,12 @@ static void add_to_budget(void *memory, size_t bytes)
         (void)madvise(memory, bytes, MADV_RANDOM);
 }
 
-/* Allocate the blocks now: a disk that fills up later would kill the process. */
-static void *map(size_t bytes)
+/* Falls back to anonymous memory. The file's disk blocks are allocated at once, because a disk that
+ * fills up later would kill the process. */
+static void *map_temporary_file(size_t bytes)
 {
     void *memory = MAP_FAILED;
-    int fd = make_file();
+    int fd = open_temporary_file();
     if (fd >= 0 && posix_fallocate(fd, 0, (off_t)bytes) == 0)
         memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
     if (fd >= 0)
@@ -51,48 +53,51 @@ static void *map(size_t bytes)
     return memory == MAP_FAILED ? NULL : memory;
 }
 
-enum { PAGE_BYTES = 2 * 1024 * 1024 };
+enum { HUGE_PAGE_BYTES = 2 * 1024 * 1024 };
 
 /* Anonymous memory in 2 MiB huge pages where available, and the remainder in small pages: with 4
  * KiB pages, page faults take a tenth of the time spent on a graph. */
-static void *take_pages(size_t bytes)
+static void *map_huge_pages(size_t bytes)
 {
-    const size_t small = 4096;
-    uint8_t *taken =
-        mmap(NULL, bytes + PAGE_BYTES, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    if (taken == MAP_FAILED)
+    const size_t small_page = 4096;
+    /* Map one huge page too much, then trim both ends so that the start is aligned. */
+    uint8_t *mapping = mmap(NULL, bytes + HUGE_PAGE_BYTES, PROT_READ | PROT_WRITE,
+                            MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    if (mapping == MAP_FAILED)
         return NULL;
-    size_t before = (PAGE_BYTES - (uintptr_t)taken % PAGE_BYTES) % PAGE_BYTES;
-    uint8_t *memory = taken + before, *end = memory + (bytes + small - 1) / small * small;
-    if (before > 0)
-        munmap(taken, before);
-    munmap(end, PAGE_BYTES - before);
-    (void)madvise(memory, bytes / PAGE_BYTES * PAGE_BYTES, MADV_HUGEPAGE);
+    size_t padding = (HUGE_PAGE_BYTES - (uintptr_t)mapping % HUGE_PAGE_BYTES) % HUGE_PAGE_BYTES;
+    uint8_t *memory = mapping + padding,
+            *end = memory + (bytes + small_page - 1) / small_page * small_page;
+    if (padding > 0)
+        munmap(mapping, padding);
+    munmap(end, HUGE_PAGE_BYTES - padding);
+    (void)madvise(memory, bytes / HUGE_PAGE_BYTES * HUGE_PAGE_BYTES, MADV_HUGEPAGE);
     return memory;
 }
 
 void *fc_spill_alloc(size_t bytes)
 {
-    if (bytes < PAGE_BYTES)
+    if (bytes < HUGE_PAGE_BYTES)
         return calloc(1, bytes);
-    return bytes > FC_SPILL_BYTES || fc_resident_is_tight() ? map(bytes) : take_pages(bytes);
+    return bytes > FC_SPILL_BYTES || fc_resident_is_tight() ? map_temporary_file(bytes)
+                                                            : map_huge_pages(bytes);
 }
 
-void *fc_spill_grow(void *memory, size_t before, size_t bytes)
+void *fc_spill_grow(void *memory, size_t old_bytes, size_t bytes)
 {
-    if (bytes < PAGE_BYTES)
+    if (bytes < HUGE_PAGE_BYTES)
         return realloc(memory, bytes);
     void *grown = fc_spill_alloc(bytes);
-    if (grown && before > 0)
-        memcpy(grown, memory, before);
+    if (grown && old_bytes > 0)
+        memcpy(grown, memory, old_bytes);
     if (grown)
-        fc_spill_free(memory, before);
+        fc_spill_free(memory, old_bytes);
     return grown;
 }
 
 void fc_spill_free(void *memory, size_t bytes)
 {
-    if (!memory || bytes < PAGE_BYTES) {
+    if (!memory || bytes < HUGE_PAGE_BYTES) {
         free(memory);
         return;
     }
@@ -106,22 +111,22 @@ void fc_spill_rest(void *memory, size_t bytes)
         (void)madvise(memory, bytes, MADV_DONTNEED);
 }
 
-static void *take_block(size_t bytes)
+static void *allocate_arena_block(size_t bytes)
 {
     return fc_spill_grow(NULL, 0, bytes); /* need not be cleared */
 }
 
-const struct fc_arena_source fc_spill_source = {take_block, fc_spill_free, fc_spill_rest};
+const struct fc_arena_source fc_spill_source = {allocate_arena_block, fc_spill_free, fc_spill_rest};
 
-static size_t grow_list(void *list, size_t item_bytes, size_t cap, size_t larger)
+static size_t grow_list(void *list, size_t item_bytes, size_t cap, size_t new_cap)
 {
     void *items;
     memcpy(&items, list, sizeof items);
-    items = fc_spill_grow(items, cap * item_bytes, larger * item_bytes);
+    items = fc_spill_grow(items, cap * item_bytes, new_cap * item_bytes);
     if (!items)
         return cap;
     memcpy(list, &items, sizeof items);
-    return larger;
+    return new_cap;
 }
 
 size_t fc_spill_double(void *list, size_t item_bytes, size_t cap)
@@ -134,9 +139,7 @@ size_t fc_spill_reserve(void *list, size_t item_bytes, size_t count, size_t cap)
     return count > cap ? grow_list(list, item_bytes, cap, count > 2 * cap ? count : 2 * cap) : cap;
 }
 
-/* -- texts ------------------------------------------------------------------------------------- */
-
-static enum fc_err make_room(struct fc_spill_text *text, size_t bytes)
+static enum fc_err reserve(struct fc_spill_text *text, size_t bytes)
 {
     if (text->cap - text->len >= bytes)
         return FC_OK;
@@ -151,29 +154,30 @@ static enum fc_err make_room(struct fc_spill_text *text, size_t bytes)
 
 enum fc_err fc_spill_text_add(struct fc_spill_text *text, struct fc_span bytes)
 {
-    enum fc_err err = make_room(text, bytes.len);
+    enum fc_err err = reserve(text, bytes.len);
     if (err == FC_OK && bytes.len > 0)
         memcpy(text->bytes + text->len, bytes.data, bytes.len);
     text->len += err == FC_OK ? bytes.len : 0;
     return err;
 }
 
-/* The bytes left in a stream if it is a file; else 0. */
-static size_t left_of(FILE *in)
+/* Returns the number of bytes left in a stream, or 0 if it is not a regular file. */
+static size_t remaining_bytes(FILE *in)
 {
-    struct stat about;
+    struct stat status;
     off_t at = ftello(in);
-    bool file = at >= 0 && fstat(fileno(in), &about) == 0 && S_ISREG(about.st_mode);
-    return file && about.st_size > at ? (size_t)(about.st_size - at) : 0;
+    bool is_file = at >= 0 && fstat(fileno(in), &status) == 0 && S_ISREG(status.st_mode);
+    return is_file && status.st_size > at ? (size_t)(status.st_size - at) : 0;
 }
 
 enum fc_err fc_spill_text_read(struct fc_spill_text *text, FILE *in)
 {
     enum { STEP_BYTES = 256 * 1024 };
-    enum fc_err err = make_room(text, left_of(in) + 1);
+    /* the extra byte lets the first read detect the end */
+    enum fc_err err = reserve(text, remaining_bytes(in) + 1);
     while (err == FC_OK && !feof(in)) {
         if (text->cap == text->len)
-            err = make_room(text, STEP_BYTES);
+            err = reserve(text, STEP_BYTES);
         if (err == FC_OK)
             text->len += fread(text->bytes + text->len, 1, text->cap - text->len, in);
         if (ferror(in))
@@ -184,24 +188,24 @@ enum fc_err fc_spill_text_read(struct fc_spill_text *text, FILE *in)
 
 enum fc_err fc_spill_text_load(struct fc_spill_text *text, const char *path)
 {
-    bool standard = strcmp(path, "-") == 0;
-    FILE *in = standard ? stdin : fopen(path, "re");
+    bool is_stdin = strcmp(path, "-") == 0;
+    FILE *in = is_stdin ? stdin : fopen(path, "re");
     enum fc_err err = in ? fc_spill_text_read(text, in) : fc_file_error(errno);
-    int saved = errno;
-    if (in && !standard)
+    int saved_errno = errno;
+    if (in && !is_stdin)
         (void)fclose(in);
-    errno = saved;
+    errno = saved_errno;
     return err;
 }
 
 enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path)
 {
-    struct stat about;
+    struct stat status;
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return fc_file_error(errno);
-    bool large = fstat(fd, &about) == 0 && about.st_size > FC_SPILL_BYTES;
-    size_t size = large ? (size_t)about.st_size : 0;
+    bool large = fstat(fd, &status) == 0 && status.st_size > FC_SPILL_BYTES;
+    size_t size = large ? (size_t)status.st_size : 0;
     void *bytes = large ? mmap(NULL, size, PROT_READ, MAP_SHARED, fd, 0) : MAP_FAILED;
     close(fd);
     if (bytes == MAP_FAILED)

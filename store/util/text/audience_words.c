@@ -5,7 +5,7 @@
 
 #include "store/util/text/name_list.h"
 
-/* The classes of audience_words.txt. */
+/* The classes of words, which audience_words.txt describes, in the order of class_names. */
 enum {
     AUDIENCE = 1 << 0,
     PUBLIC = 1 << 1,
@@ -26,7 +26,8 @@ static const struct {
 #include "audience_words.inc"
 };
 
-/* `name` is in list form. 0: it is not in the table. */
+/* Returns the class of a name in list form ("|partners only|", see name_list.h), or 0 if it is not
+ * in the table. */
 static unsigned class_of_name(const char *name)
 {
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -39,7 +40,8 @@ static unsigned class_of_name(const char *name)
     return 0;
 }
 
-/* Converts to list form, with "isPublic" as two words. False: it has no words, or is too long. */
+/* Converts text to list form, splitting camel case such as "isPublic" into words. Returns false if
+ * it has no words, or is too long. */
 static bool fold_text(struct fc_span text, char out[FC_LISTED_NAME_BYTES])
 {
     char spaced[FC_LISTED_NAME_BYTES];
@@ -75,13 +77,14 @@ static unsigned classes_of(struct fc_span text)
     return classes;
 }
 
-/* "Not public" is secret. "Not" never makes anything public, since "no, internal" is not. */
-static bool says_secret(unsigned classes)
+/* "Not public" means secret. A negation never makes anything public, because "no, internal" also
+ * means secret. */
+static bool means_secret(unsigned classes)
 {
     return (classes & SECRET) || ((classes & (YES | NO)) == NO && (classes & PUBLIC));
 }
 
-/* "Restricted (yes/no)" without its note. */
+/* Removes a note in brackets, as in "Restricted (yes/no)". */
 static struct fc_span without_note(struct fc_span name)
 {
     for (size_t i = 1; i < name.len; i++)
@@ -93,7 +96,7 @@ static struct fc_span without_note(struct fc_span name)
 enum fc_audience_label fc_audience_label_of(struct fc_span name)
 {
     const unsigned classes = classes_of(without_note(name));
-    if (says_secret(classes) || ((classes & FEW) && (classes & AUDIENCE)))
+    if (means_secret(classes) || ((classes & FEW) && (classes & AUDIENCE)))
         return FC_LABEL_IS_SECRET;
     if ((classes & PUBLIC) || ((classes & EVERYONE) && (classes & AUDIENCE)))
         return FC_LABEL_IS_PUBLIC;
@@ -108,7 +111,7 @@ bool fc_audience_asks_secrecy(enum fc_audience_label label, struct fc_span value
         return false;
     const unsigned classes = classes_of(value);
     if (label == FC_LABEL_VAGUE)
-        return says_secret(classes) || (classes & FEW);
+        return means_secret(classes) || (classes & FEW);
     const unsigned harmless = PUBLIC | EVERYONE | AUDIENCE | FILLER;
     if ((classes & (PUBLIC | EVERYONE)) && !(classes & ~harmless))
         return false;

@@ -6,7 +6,7 @@
 
 #include "store/util/bytes.h"
 
-/* What a column's heading or a parameter's name asks. */
+/* What a column's heading or a parameter's name says about the meaning of its values. */
 enum fc_audience_label {
     FC_LABEL_UNRELATED,
     FC_LABEL_VAGUE,     /* "Status": only a value such as "confidential" is about the audience */
@@ -16,8 +16,8 @@ enum fc_audience_label {
 };
 enum fc_audience_label fc_audience_label_of(struct fc_span name);
 
-/* Whether a value may ask for secrecy. Unless the label is vague or unrelated, every value does
- * that is not known to mean "public", even an empty one. */
+/* Whether a value may be asking for secrecy. Unless the label is vague or unrelated, this holds for
+ * every value, even an empty one, that is not known to mean "public". */
 bool fc_audience_asks_secrecy(enum fc_audience_label label, struct fc_span value);
 
 /* Whether a text on its own is about the audience: "for", "public", "partners only". */
