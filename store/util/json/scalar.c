@@ -37,18 +37,23 @@ void fc_json_quote(struct fc_span text, struct fc_buf *out)
         fc_buf_append(out, "\"\"", 2);
         return;
     }
-    const uint8_t *at = text.data, *end = text.data + text.len, *special = fc_json_mark(at, end);
-    uint8_t *quoted = special == end ? fc_buf_extend(out, text.len + 2) : NULL;
-    if (quoted) { /* nearly always */
-        quoted[0] = quoted[text.len + 1] = '"';
-        memcpy(quoted + 1, at, text.len);
+    const uint8_t *at = text.data, *end = text.data + text.len;
+    const uint8_t *special = fc_json_mark(at, end);
+    if (special == end) { /* nearly always, nothing needs escaping */
+        uint8_t *quoted = fc_buf_extend(out, text.len + 2);
+        if (quoted) {
+            quoted[0] = quoted[text.len + 1] = '"';
+            memcpy(quoted + 1, at, text.len);
+        }
         return;
     }
 
     fc_buf_append(out, "\"", 1);
-    for (; special < end; at = special + 1, special = fc_json_mark(at, end)) {
+    while (special < end) {
         fc_buf_append(out, at, (size_t)(special - at));
         put_escaped(out, *special);
+        at = special + 1;
+        special = fc_json_mark(at, end);
     }
     if (end > at)
         fc_buf_append(out, at, (size_t)(end - at));

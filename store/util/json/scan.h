@@ -34,8 +34,11 @@ static inline const uint8_t *fc_json_mark(const uint8_t *at, const uint8_t *end)
 static inline const uint8_t *fc_json_closing_quote(const uint8_t *at, const uint8_t *end)
 {
     at = fc_json_mark(at + 1, end);
-    while (at < end && *at != '"')
-        at = fc_json_mark(at + (*at == '\\' && end - at > 1 ? 2 : 1), end);
+    while (at < end && *at != '"') {
+        if (*at == '\\' && end - at > 1)
+            at++; /* the escaped character may be a quote */
+        at = fc_json_mark(at + 1, end);
+    }
     return at;
 }
 

@@ -21,16 +21,21 @@ void fc_json_view_place(struct fc_span text, const uint8_t *at, unsigned *line, 
         }
     *column = 1;
     for (const uint8_t *c = line_start; c < at; c++)
-        *column += (*c & 0xc0) != 0x80;
+        if ((*c & 0xc0) != 0x80) /* not a UTF-8 continuation byte */
+            ++*column;
 }
 
 /* Syntax errors are described by fc_strict_check, so that all readers report them alike. */
 static void describe_error(const struct fc_json_parser *parser, struct fc_span text,
                            struct fc_error *fault)
 {
-    if (!fault || (parser->err == FC_E_JSON && fc_strict_check(text, fault) == FC_E_JSON))
+    if (!fault)
         return;
-    if (parser->err == FC_E_JSON || (parser->err == FC_E_BOUND && !parser->arena->full)) {
+    if (parser->err == FC_E_JSON && fc_strict_check(text, fault) == FC_E_JSON)
+        return;
+
+    const bool too_deep = parser->err == FC_E_BOUND && !parser->arena->full;
+    if (parser->err == FC_E_JSON || too_deep) {
         fc_json_view_place(text, parser->at, &fault->line, &fault->column);
         fc_error_set(fault, parser->err, "%s",
                      parser->err == FC_E_JSON ? "the JSON syntax is not valid here"
@@ -49,9 +54,16 @@ static enum fc_err read_root(struct fc_arena *arena, struct fc_span text, bool k
     struct fc_json_parser parser = {.at = text.data, .end = text.data + text.len, .arena = arena};
     fc_error_clear(fault);
     *value = NULL;
-    if ((!known_utf8 && !fc_utf8_valid(text)) ||
-        ((*value = fc_json_view_build(&parser)) && fc_json_parser_peek(&parser) && must_end))
+    if (known_utf8 || fc_utf8_valid(text))
+        *value = fc_json_view_build(&parser);
+    else
         parser.err = FC_E_JSON;
+
+    if (*value) {
+        const uint8_t next = fc_json_parser_peek(&parser); /* skips trailing white space */
+        if (next != 0 && must_end)
+            parser.err = FC_E_JSON;
+    }
     *used = (size_t)(parser.at - text.data);
     describe_error(&parser, text, fault);
     return parser.err;
@@ -91,18 +103,31 @@ double fc_json_view_real(const struct fc_json_view *number)
     return strtod((const char *)number->text.data, NULL); /* a comma or bracket follows it */
 }
 
+/* The length of the UTF-8 sequence that `lead` begins, or 0 if it is not a lead byte. */
+static size_t sequence_len(uint8_t lead)
+{
+    if (lead < 0x80)
+        return 1;
+    if (lead < 0xc0 || lead >= 0xf8)
+        return 0;
+    if (lead < 0xe0)
+        return 2;
+    return lead < 0xf0 ? 3 : 4;
+}
+
 /* The length of the prefix in which every lead byte has its continuation bytes. Lenient reading
  * asks no more of UTF-8 than that. */
 static size_t lenient_utf8_len(struct fc_span text)
 {
-    for (size_t at = 0, len; at < text.len; at += len) {
-        uint8_t c = text.data[at];
-        len = c < 0x80 ? 1 : c < 0xc0 || c >= 0xf8 ? 0 : 2 + (c >= 0xe0) + (c >= 0xf0);
+    size_t at = 0;
+    while (at < text.len) {
+        const size_t len = sequence_len(text.data[at]);
+        if (len == 0)
+            return at;
         for (size_t i = 1; i < len; i++)
             if (at + i == text.len || (text.data[at + i] & 0xc0) != 0x80)
                 return at;
-        if (len == 0)
-            return at;
+        at += len;
     }
     return text.len;
 }
@@ -139,10 +164,10 @@ static enum fc_err load_leniently(struct fc_arena *arena, struct fc_span text,
     };
     struct fc_json_parser *parser = &loader.parser;
     parser->seen = valid_utf8 ? 0 : FC_JSON_SEEN_IRREGULAR;
-    if (fc_json_loader_read(&loader, root) &&
-        ((root->kind != FC_JSON_ARRAY && root->kind != FC_JSON_OBJECT) || len < text.len ||
-         !at_end(*parser))) {
-        parser->err = FC_E_JSON;
+    if (fc_json_loader_read(&loader, root)) {
+        const bool is_container = root->kind == FC_JSON_ARRAY || root->kind == FC_JSON_OBJECT;
+        if (!is_container || len < text.len || !at_end(*parser))
+            parser->err = FC_E_JSON;
     }
 
     (void)fc_json_parser_peek(parser);
@@ -163,12 +188,18 @@ static enum fc_err check_strictly(struct fc_span text, struct fc_error *fault)
     size_t deepest = 0;
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
-        if (c == '"')
+        if (c == '"') {
             i = (size_t)(fc_json_closing_quote(text.data + i, text.data + text.len) - text.data);
-        values += c == '{' || c == '[' || c == ',';
-        depth += c == '{' || c == '[';
-        depth -= (c == '}' || c == ']') && depth > 0;
-        deepest = depth > deepest ? depth : deepest;
+        } else if (c == ',') {
+            values++;
+        } else if (c == '{' || c == '[') {
+            values++;
+            depth++;
+            if (depth > deepest)
+                deepest = depth;
+        } else if ((c == '}' || c == ']') && depth > 0) {
+            depth--;
+        }
     }
 
     if (deepest > FC_JSON_LOAD_DEPTH_MAX) {
@@ -188,9 +219,11 @@ enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool 
     bool needs_strict_check = false;
     fc_error_clear(fault);
     enum fc_err err = load_leniently(arena, text, value, &needs_strict_check);
-    enum fc_err refused = strict && needs_strict_check ? check_strictly(text, fault) : FC_OK;
-    if (refused != FC_OK)
-        err = refused;
+    enum fc_err strict_err = FC_OK;
+    if (strict && needs_strict_check)
+        strict_err = check_strictly(text, fault);
+    if (strict_err != FC_OK)
+        err = strict_err;
     else if (err == FC_E_JSON)
         fc_error_set(fault, err, "not JSON, or neither an object nor an array");
     if (err != FC_OK)

@@ -39,7 +39,9 @@ static int by_hash_name_position(const void *a, const void *b)
 {
     const struct fc_json_view *x = *(const struct fc_json_view *const *)a;
     const struct fc_json_view *y = *(const struct fc_json_view *const *)b;
-    int order = x->hash < y->hash ? -1 : x->hash > y->hash ? 1 : fc_span_cmp(x->name, y->name);
+    if (x->hash != y->hash)
+        return x->hash < y->hash ? -1 : 1;
+    int order = fc_span_cmp(x->name, y->name);
     return order != 0 ? order : (x->at > y->at) - (x->at < y->at);
 }
 
@@ -61,7 +63,9 @@ static bool allocate_index(struct fc_json_loader *loader, struct fc_json_view *p
 {
     struct fc_arena *arena = loader->parser.arena;
     parent->index = fc_arena_take(arena, parent->count * sizeof(const struct fc_json_view *));
-    return parent->index || fail(loader, fc_arena_fault(arena));
+    if (!parent->index)
+        return fail(loader, fc_arena_fault(arena));
+    return true;
 }
 
 static bool index_items(struct fc_json_loader *loader, struct fc_json_view *array)
@@ -72,6 +76,12 @@ static bool index_items(struct fc_json_loader *loader, struct fc_json_view *arra
     for (const struct fc_json_view *item = array->first; item; item = item->next)
         array->index[count++] = item;
     return true;
+}
+
+/* Scales a hash to the range [0, buckets), preserving order. */
+static uint64_t bucket_of(uint32_t hash, uint64_t buckets)
+{
+    return (hash * buckets) >> 32;
 }
 
 /* Fills the object's index with its members, sorted by hash. This is a bucket sort: it takes linear
@@ -87,16 +97,19 @@ static bool index_members(struct fc_json_loader *loader, struct fc_json_view *ob
 
     /* ends[b] first becomes the start of bucket b, and advances to its end as it is filled. */
     for (const struct fc_json_view *member = object->first; member; member = member->next)
-        ends[(member->hash * count >> 32) + 1]++;
+        ends[bucket_of(member->hash, count) + 1]++;
     for (size_t bucket = 1; bucket < count; bucket++)
         ends[bucket] += ends[bucket - 1];
     for (const struct fc_json_view *member = object->first; member; member = member->next)
-        object->index[ends[member->hash * count >> 32]++] = member;
+        object->index[ends[bucket_of(member->hash, count)]++] = member;
 
-    for (size_t bucket = 0, start = 0; bucket < count; start = ends[bucket++])
+    size_t start = 0;
+    for (size_t bucket = 0; bucket < count; bucket++) {
         if (ends[bucket] - start > 1)
             qsort(object->index + start, ends[bucket] - start, sizeof(const struct fc_json_view *),
                   by_hash_name_position);
+        start = ends[bucket];
+    }
     free(ends);
     return true;
 }
@@ -129,10 +142,13 @@ static const struct fc_json_view *find_earlier(const struct fc_json_view *object
                                                const struct fc_json_view *member,
                                                uint64_t *name_filter)
 {
-    const uint64_t bit = (uint64_t)1 << member->hash % 64;
-    const struct fc_json_view *other =
-        (*name_filter & bit) && object->count < LINEAR_SEARCH_MEMBERS ? object->first : NULL;
+    const uint64_t bit = (uint64_t)1 << (member->hash % 64);
+    const bool maybe_seen = *name_filter & bit;
     *name_filter |= bit;
+    if (!maybe_seen || object->count >= LINEAR_SEARCH_MEMBERS)
+        return NULL;
+
+    const struct fc_json_view *other = object->first;
     while (other && !same_name(other, member))
         other = other->next;
     return other;
@@ -148,10 +164,12 @@ static inline bool finish_string(struct fc_json_loader *loader, struct fc_span *
     if (loader->tree == FC_JSON_TREE_IN_PLACE)
         return true;
     string[text->len] = '\0';
-    if (loader->tree == FC_JSON_TREE_VALUE)
-        return fc_utf8_valid(*text) || fail(loader, FC_E_JSON);
-    if (loader->parser.seen & FC_JSON_SEEN_IRREGULAR)
+    if (loader->tree == FC_JSON_TREE_VALUE) {
+        if (!fc_utf8_valid(*text))
+            return fail(loader, FC_E_JSON);
+    } else if (loader->parser.seen & FC_JSON_SEEN_IRREGULAR) {
         text->len = strlen(string);
+    }
     return true;
 }
 
@@ -165,9 +183,12 @@ static bool finish_scalar(struct fc_json_loader *loader, struct fc_json_view *va
         value->truth = *value->at == 't';
     if (loader->tree != FC_JSON_TREE_VALUE)
         return true;
-    parser->at += parser->at < parser->end && *parser->at == '\0';
+    if (parser->at < parser->end && *parser->at == '\0')
+        parser->at++;
     loader->has_oversized = is_number && fc_numbers_is_beyond(value->text);
-    return !loader->has_oversized || fail(loader, FC_E_JSON);
+    if (loader->has_oversized)
+        return fail(loader, FC_E_JSON);
+    return true;
 }
 
 static inline bool read_value(struct fc_json_loader *loader, struct fc_json_view *value,
@@ -205,8 +226,10 @@ static bool read_elements(struct fc_json_loader *loader, struct fc_json_view *pa
         parent->count++;
     }
 
-    if (parser->err != FC_OK || (is_object && parent->count > LINEAR_SEARCH_MEMBERS &&
-                                 !drop_duplicates_by_sorting(loader, parent)))
+    if (parser->err != FC_OK)
+        return false;
+    if (is_object && parent->count > LINEAR_SEARCH_MEMBERS &&
+        !drop_duplicates_by_sorting(loader, parent))
         return false;
     if (parent->count < parsed && loader->duplicates == FC_JSON_REFUSE)
         return fail(loader, FC_E_JSON);
@@ -257,8 +280,11 @@ const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser)
     struct fc_json_loader loader = {
         .parser = *parser, .depth_max = FC_JSON_VIEW_DEPTH_MAX, .values_max = SIZE_MAX};
     struct fc_json_view *top = fc_arena_take(parser->arena, sizeof *top);
-    bool ok =
-        top ? fc_json_loader_read(&loader, top) : fail(&loader, fc_arena_fault(parser->arena));
+    if (!top) {
+        parser->err = fc_arena_fault(parser->arena);
+        return NULL;
+    }
+    bool ok = fc_json_loader_read(&loader, top);
     *parser = loader.parser;
     return ok ? top : NULL;
 }

@@ -42,7 +42,9 @@ struct fc_span fc_json_view_source(const struct fc_json_view *root, struct fc_sp
 /* The number of items that the next two functions give. */
 static inline size_t fc_json_view_count(const struct fc_json_view *list)
 {
-    return fc_json_view_is_array(list) ? list->count : list != NULL;
+    if (!list)
+        return 0;
+    return fc_json_view_is_array(list) ? list->count : 1;
 }
 /* Iterates over the items of an array; any other value counts as one item. */
 static inline const struct fc_json_view *fc_json_view_first(const struct fc_json_view *list)

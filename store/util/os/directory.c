@@ -20,9 +20,9 @@ static int by_name(const void *a, const void *b)
 static enum fc_err add_entry(struct fc_directory *directory, const char *folder, const char *name)
 {
     const char *slash = fc_span_ends(fc_span_str(folder), "/") ? "" : "/";
-    char *path = fc_list_room_of(directory->entries, directory->count)
-                     ? malloc(strlen(folder) + strlen(slash) + strlen(name) + 1)
-                     : NULL;
+    if (!fc_list_room_of(directory->entries, directory->count))
+        return FC_E_NOMEM;
+    char *path = malloc(strlen(folder) + strlen(slash) + strlen(name) + 1);
     if (!path)
         return FC_E_NOMEM;
     char *name_in_path = stpcpy(stpcpy(path, folder), slash);
@@ -90,8 +90,9 @@ static enum fc_err remove_tree(const char *path, dev_t device)
     }
 
     struct fc_directory children = {0};
-    enum fc_err err =
-        S_ISDIR(status.st_mode) ? fc_directory_list_if_any(path, "*", &children) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (S_ISDIR(status.st_mode))
+        err = fc_directory_list_if_any(path, "*", &children);
     for (size_t i = 0; i < children.count && err == FC_OK; i++)
         err = remove_tree(children.entries[i].path, device);
     const int saved_errno = errno;

@@ -79,8 +79,9 @@ void *fc_spill_alloc(size_t bytes)
 {
     if (bytes < HUGE_PAGE_BYTES)
         return calloc(1, bytes);
-    return bytes > FC_SPILL_BYTES || fc_resident_is_tight() ? map_temporary_file(bytes)
-                                                            : map_huge_pages(bytes);
+    if (bytes > FC_SPILL_BYTES || fc_resident_is_tight())
+        return map_temporary_file(bytes);
+    return map_huge_pages(bytes);
 }
 
 void *fc_spill_grow(void *memory, size_t old_bytes, size_t bytes)
@@ -88,10 +89,11 @@ void *fc_spill_grow(void *memory, size_t old_bytes, size_t bytes)
     if (bytes < HUGE_PAGE_BYTES)
         return realloc(memory, bytes);
     void *grown = fc_spill_alloc(bytes);
-    if (grown && old_bytes > 0)
+    if (!grown)
+        return NULL;
+    if (old_bytes > 0)
         memcpy(grown, memory, old_bytes);
-    if (grown)
-        fc_spill_free(memory, old_bytes);
+    fc_spill_free(memory, old_bytes);
     return grown;
 }
 
@@ -136,7 +138,9 @@ size_t fc_spill_double(void *list, size_t item_bytes, size_t cap)
 
 size_t fc_spill_reserve(void *list, size_t item_bytes, size_t count, size_t cap)
 {
-    return count > cap ? grow_list(list, item_bytes, cap, count > 2 * cap ? count : 2 * cap) : cap;
+    if (count <= cap)
+        return cap;
+    return grow_list(list, item_bytes, cap, count > 2 * cap ? count : 2 * cap);
 }
 
 static enum fc_err reserve(struct fc_spill_text *text, size_t bytes)
@@ -155,9 +159,10 @@ static enum fc_err reserve(struct fc_spill_text *text, size_t bytes)
 enum fc_err fc_spill_text_add(struct fc_spill_text *text, struct fc_span bytes)
 {
     enum fc_err err = reserve(text, bytes.len);
-    if (err == FC_OK && bytes.len > 0)
+    if (err == FC_OK && bytes.len > 0) {
         memcpy(text->bytes + text->len, bytes.data, bytes.len);
-    text->len += err == FC_OK ? bytes.len : 0;
+        text->len += bytes.len;
+    }
     return err;
 }
 
@@ -190,9 +195,11 @@ enum fc_err fc_spill_text_load(struct fc_spill_text *text, const char *path)
 {
     bool is_stdin = strcmp(path, "-") == 0;
     FILE *in = is_stdin ? stdin : fopen(path, "re");
-    enum fc_err err = in ? fc_spill_text_read(text, in) : fc_file_error(errno);
+    if (!in)
+        return fc_file_error(errno);
+    enum fc_err err = fc_spill_text_read(text, in);
     int saved_errno = errno;
-    if (in && !is_stdin)
+    if (!is_stdin)
         (void)fclose(in);
     errno = saved_errno;
     return err;
@@ -204,9 +211,12 @@ enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path)
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return fc_file_error(errno);
-    bool large = fstat(fd, &status) == 0 && status.st_size > FC_SPILL_BYTES;
-    size_t size = large ? (size_t)status.st_size : 0;
-    void *bytes = large ? mmap(NULL, size, PROT_READ, MAP_SHARED, fd, 0) : MAP_FAILED;
+    size_t size = 0;
+    void *bytes = MAP_FAILED;
+    if (fstat(fd, &status) == 0 && status.st_size > FC_SPILL_BYTES) {
+        size = (size_t)status.st_size;
+        bytes = mmap(NULL, size, PROT_READ, MAP_SHARED, fd, 0);
+    }
     close(fd);
     if (bytes == MAP_FAILED)
         return fc_spill_text_load(text, path);

@@ -81,7 +81,8 @@ static unsigned classes_of(struct fc_span text)
  * means secret. */
 static bool means_secret(unsigned classes)
 {
-    return (classes & SECRET) || ((classes & (YES | NO)) == NO && (classes & PUBLIC));
+    const bool negated = (classes & NO) && !(classes & YES);
+    return (classes & SECRET) || (negated && (classes & PUBLIC));
 }
 
 /* Removes a note in brackets, as in "Restricted (yes/no)". */
@@ -115,7 +116,8 @@ bool fc_audience_asks_secrecy(enum fc_audience_label label, struct fc_span value
     const unsigned harmless = PUBLIC | EVERYONE | AUDIENCE | FILLER;
     if ((classes & (PUBLIC | EVERYONE)) && !(classes & ~harmless))
         return false;
-    return classes != (label == FC_LABEL_IS_PUBLIC ? YES : NO);
+    const unsigned public_answer = label == FC_LABEL_IS_PUBLIC ? YES : NO;
+    return classes != public_answer;
 }
 
 bool fc_audience_is_mentioned(struct fc_span text)
