@@ -1,4 +1,8 @@
-/* Catch-up of full nodes: what a node lacks when it starts, and how long it takes to fetch that. */
+/* Catch-up of full nodes: which deltas a node is missing when it starts, and how long it takes to
+ * fetch them.
+ *
+ * A delta is "open" while some node still waits for it. Its `flight` then has two bitmaps over the
+ * nodes: those that should get it (`wanted`) and those that `have` it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,6 +23,7 @@ static bool reopen(struct fc_results *results, uint32_t index)
         results->failed = true;
         return false;
     }
+
     delta->flight.wanted = wanted;
     delta->flight.have = memset(have, 0xff, bytes);
     delta->reopened = true;
@@ -27,8 +32,9 @@ static bool reopen(struct fc_results *results, uint32_t index)
     return true;
 }
 
-/* A newcomer wants all earlier deltas, except those of publishers that have left. */
-static void want_backlog(struct fc_results *results, uint32_t node)
+/* Makes a newcomer wait for all earlier deltas. Closed ones are reopened, unless the node was
+ * seeded with them, or their publisher has left or is dishonest. */
+static void add_backlog(struct fc_results *results, uint32_t node)
 {
     uint64_t mask = UINT64_C(1) << node % 64;
     for (uint32_t i = 0; i < results->delta_count; i++) {
@@ -46,6 +52,7 @@ static void want_backlog(struct fc_results *results, uint32_t node)
         if (*newest != FC_RESULTS_NONE)
             results->deltas[*newest].open_newer = i;
         *newest = i;
+
         if (delta->node == node || has_it)
             continue;
         delta->flight.wanted[node / 64] |= mask;
@@ -56,34 +63,36 @@ static void want_backlog(struct fc_results *results, uint32_t node)
 
 void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node, bool first)
 {
-    struct fc_result_node *it = &results->nodes[node];
+    struct fc_result_node *state = &results->nodes[node];
     struct fc_result_catch_up row = {.node = node,
                                      .first = first,
                                      .published = results->delta_count,
                                      .at_us = at_us,
                                      .done_us = UINT64_MAX};
-    if (results->config.no_catch_up || it->dishonest || it->left)
+    if (results->config.no_catch_up || state->dishonest || state->left)
         return;
     if (first) {
-        it->backlog = results->delta_count;
-        want_backlog(results, node);
+        state->backlog = results->delta_count;
+        add_backlog(results, node);
     }
     if (first && node < results->config.seeded)
         return;
+
     for (uint32_t i = 0; i < results->open_count; i++) {
         const struct fc_result_delta *delta = &results->deltas[results->open[i]];
-        uint64_t lacking = delta->flight.wanted[node / 64] & ~delta->flight.have[node / 64];
-        if (lacking >> node % 64 & 1) {
+        uint64_t missing_bits = delta->flight.wanted[node / 64] & ~delta->flight.have[node / 64];
+        if (missing_bits >> node % 64 & 1) {
             row.missing++;
             row.missing_bytes += delta->bytes;
         }
     }
+
     if (row.missing == 0 || !fc_results_room(results, &results->catch_ups, &results->catch_up_cap,
                                              results->catch_up_count, sizeof row))
         return;
     row.pending = row.missing;
     results->catch_ups[results->catch_up_count++] = row;
-    it->catch_up = results->catch_up_count;
+    state->catch_up = results->catch_up_count;
 }
 
 void fc_catch_up_advance(struct fc_results *results, uint64_t at_us, uint32_t node, uint32_t delta)

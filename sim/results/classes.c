@@ -37,11 +37,11 @@ void fc_results_add_class(struct fc_results *results, const char *name)
 void fc_results_member(struct fc_results *results, uint32_t node,
                        const struct fc_results_member *member)
 {
-    struct fc_result_node *it = &results->nodes[node];
-    it->class = member->class < results->class_count ? results->classes[member->class] : NULL;
-    it->up_bps = member->up_bps;
-    it->down_bps = member->down_bps;
-    it->verify_us = member->verify_us;
+    struct fc_result_node *state = &results->nodes[node];
+    state->class = member->class < results->class_count ? results->classes[member->class] : NULL;
+    state->up_bps = member->up_bps;
+    state->down_bps = member->down_bps;
+    state->verify_us = member->verify_us;
 }
 
 void fc_results_class_arrival(struct fc_results *results, uint32_t node, bool timed,
@@ -71,7 +71,7 @@ void fc_results_class_missing(struct fc_results *results, const struct fc_result
 
 /* -- summing up ------------------------------------------------------------------------------- */
 
-static void add_node(const struct fc_result_node *node)
+static void add_node_to_class(const struct fc_result_node *node)
 {
     double *value = node->class->summary.value;
     value[FC_CLASS_MEASURE_NODES]++;
@@ -94,7 +94,7 @@ static double ratio(double sum, double count)
 
 static void finish_class(struct fc_result_class *class)
 {
-    static const double shares[] = {0.5, 0.95, 0.99};
+    static const double quantiles[] = {0.5, 0.95, 0.99};
     const struct fc_histogram *latency = &class->latency;
     double *value = class->summary.value;
     value[FC_CLASS_MEASURE_DELIVERIES] = (double)class->reached;
@@ -103,8 +103,10 @@ static void finish_class(struct fc_result_class *class)
     value[FC_CLASS_MEASURE_LATENCY_MEAN_US] = ratio((double)latency->sum, (double)latency->count);
     for (int i = 0; i < 3; i++)
         value[FC_CLASS_MEASURE_LATENCY_P50_US + i] =
-            latency->count > 0 ? (double)fc_histogram_quantile(latency, shares[i]) : NAN;
+            latency->count > 0 ? (double)fc_histogram_quantile(latency, quantiles[i]) : NAN;
     value[FC_CLASS_MEASURE_LATENCY_MAX_US] = latency->count > 0 ? (double)latency->max : NAN;
+
+    /* These measures were sums, and become means per node. */
     for (int i = FC_CLASS_MEASURE_BYTES_UP; i <= FC_CLASS_MEASURE_DEGREE_MEAN; i++)
         value[i] = ratio(value[i], value[FC_CLASS_MEASURE_NODES]);
     value[FC_CLASS_MEASURE_STORE_BYTES] = ratio(value[FC_CLASS_MEASURE_STORE_BYTES], class->stores);
@@ -114,7 +116,7 @@ void fc_results_finish_classes(struct fc_results *results, struct fc_summary *su
 {
     for (uint32_t i = 0; i < results->config.nodes; i++)
         if (results->nodes[i].here && results->nodes[i].class)
-            add_node(&results->nodes[i]);
+            add_node_to_class(&results->nodes[i]);
     for (uint32_t i = 0; i < results->delta_count; i++) {
         struct fc_result_class *class = results->nodes[results->deltas[i].node].class;
         if (class && results->deltas[i].measured)
@@ -135,6 +137,7 @@ void fc_results_class_rows(const struct fc_results *results, uint32_t *next, str
         const struct fc_class_summary *class = &results->classes[*next]->summary;
         fc_csv_text(out, class->name);
         for (int i = 0; i < FC_CLASS_MEASURE_COUNT; i++)
+            /* Ratios, whose unit is "1", get six decimals. */
             fc_csv_real(out, class->value[i], strcmp(measures[i].unit, "1") == 0 ? 6 : 0);
         fc_csv_end(out);
     }

@@ -17,6 +17,7 @@ void fc_results_eclipse(struct fc_results *results, const struct fc_eclipse_row 
         if (row->verdict == FC_ECLIPSE_NO)
             wait_us += row->first_head_us - row->joined_us;
     }
+
     summary->value[FC_MEASURE_NEWCOMERS] = count;
     summary->value[FC_MEASURE_NEWCOMERS_JUDGED] = judged;
     if (judged == 0)

@@ -8,6 +8,8 @@
 #define FC_ECLIPSE_COLUMNS                                                                         \
     "node,joined_us,peers,peer_count,dishonest_peers,first_head_us,all_heads_us,eclipsed"
 
+/* Whether a newcomer was eclipsed. It is unknown if the newcomer was not observed for long
+ * enough. */
 enum fc_eclipse_verdict { FC_ECLIPSE_UNKNOWN, FC_ECLIPSE_NO, FC_ECLIPSE_YES };
 struct fc_eclipse_row {
     uint32_t node;
@@ -19,7 +21,8 @@ struct fc_eclipse_row {
     enum fc_eclipse_verdict verdict;
 };
 
-/* The rows of bootstrap.csv, borrowed until the results are written. Fills in their measures. */
+/* Records the rows of bootstrap.csv, which are borrowed until the results are written, and adds
+ * their measures to the summary. */
 void fc_results_eclipse(struct fc_results *results, const struct fc_eclipse_row *rows,
                         uint32_t count, struct fc_summary *summary);
 /* Appends the row at `*next`, if there is one, and advances. */

@@ -13,12 +13,12 @@ enum { FRESHNESS_ROWS_MAX = 1000000, LETTERS = 26, CHUNK_BYTES = 1 << 16 };
 /* The working memory of one sample. */
 struct census {
     uint32_t classes;
-    uint32_t countries;                         /* so far; 0 stands for no country */
+    uint32_t countries; /* how many have a number; number 0 stands for no country */
     uint16_t country_number[LETTERS * LETTERS]; /* by code; 0: not seen yet */
     uint16_t *country_of;                       /* by node */
     uint32_t *feeds, *receivers;                /* by class, then country */
-    uint64_t *seen;                             /* a bit for each node */
-    struct fc_freshness_row *cells;             /* by origin, then receiver */
+    uint64_t *seen; /* a bitmap of the nodes already counted as stale for one feed */
+    struct fc_freshness_row *cells; /* by origin, then receiver */
 };
 
 static uint32_t class_count(const struct fc_results *results)
@@ -39,6 +39,7 @@ static uint64_t intervals_per_sample(const struct fc_results *results)
     return 1 + (classes * classes * intervals / FRESHNESS_ROWS_MAX);
 }
 
+/* Numbers the countries from 1, in the order in which they appear. */
 static uint16_t number_country(struct census *census, const char *code)
 {
     const unsigned first = (unsigned)(code[0] - 'A'), second = (unsigned)(code[1] - 'A');
@@ -90,6 +91,7 @@ static bool is_origin(const struct fc_results *results, uint32_t host)
     return host != FC_RESULTS_NONE && !results->nodes[host].dishonest && !results->nodes[host].left;
 }
 
+/* Counts a copy for each pair of a feed in class `origin` and a node in class `receiver`. */
 static void count_pairs(const struct census *census, uint32_t origin, uint32_t receiver)
 {
     const uint32_t *feeds = &census->feeds[(size_t)origin * census->countries];
@@ -117,9 +119,12 @@ static void count_copies(const struct census *census, const struct fc_results *r
             census
                 ->feeds[(class_of(results, host) * census->countries) + census->country_of[host]]++;
     }
+
     for (uint32_t i = 0; i < census->classes * census->classes; i++)
         count_pairs(census, i / census->classes, i % census->classes);
-    for (uint32_t feed = 0; feed < results->config.feeds; feed++) { /* the host has the original */
+
+    /* A feed on its own host is the original, not a copy. */
+    for (uint32_t feed = 0; feed < results->config.feeds; feed++) {
         const uint32_t host = results->feed_host[feed];
         if (!is_origin(results, host) || !is_receiver(results, host))
             continue;
@@ -143,23 +148,25 @@ static void count_stale(const struct census *census, const struct fc_results *re
                         const struct fc_result_delta *delta, uint64_t at_us)
 {
     const uint64_t age_us = at_us - delta->at_us;
-    const struct fc_freshness_counts one = {.stale = 1, .age_sum_us = age_us, .age_max_us = age_us};
+    const struct fc_freshness_counts stale_copy = {
+        .stale = 1, .age_sum_us = age_us, .age_max_us = age_us};
     const uint32_t origin = class_of(results, delta->node);
     const uint16_t country = census->country_of[delta->node];
     for (uint32_t word = 0; word < results->words; word++) {
-        uint64_t lacking = delta->flight.wanted[word] & ~delta->flight.have[word] &
+        uint64_t missing = delta->flight.wanted[word] & ~delta->flight.have[word] &
                            results->up_honest[word] & ~census->seen[word];
-        census->seen[word] |= lacking;
-        for (; lacking != 0; lacking &= lacking - 1) {
-            const uint32_t node = (64 * word) + (uint32_t)__builtin_ctzll(lacking);
+        census->seen[word] |= missing;
+        for (; missing != 0; missing &= missing - 1) {
+            const uint32_t node = (64 * word) + (uint32_t)__builtin_ctzll(missing);
             struct fc_freshness_row *cell = cell_of(census, origin, class_of(results, node));
-            add_counts(&cell->all, &one);
+            add_counts(&cell->all, &stale_copy);
             if (country != 0 && census->country_of[node] == country)
-                add_counts(&cell->domestic, &one);
+                add_counts(&cell->domestic, &stale_copy);
         }
     }
 }
 
+/* Walks each feed's open deltas, which some node still waits for, from the oldest to the newest. */
 static void count_stale_feeds(const struct census *census, const struct fc_results *results,
                               uint64_t at_us)
 {
@@ -230,6 +237,7 @@ void fc_freshness_summarize(const struct fc_results *results, struct fc_summary 
         add_counts(&domestic, &row->domestic);
         add_counts(&by_class[row->receiver], &row->all);
     }
+
     summary->value[FC_MEASURE_FRESHNESS] = freshness_of(&all);
     summary->value[FC_MEASURE_AGE_MAX_US] = age_max_of(&all);
     summary->value[FC_MEASURE_FRESHNESS_DOMESTIC] = freshness_of(&domestic);
@@ -240,6 +248,7 @@ void fc_freshness_summarize(const struct fc_results *results, struct fc_summary 
         value[FC_CLASS_MEASURE_AGE_MAX_US] = age_max_of(&by_class[i]);
         summary->classes[i] = results->classes[i]->summary;
     }
+
     fc_warn(&summary->warnings, "freshness-row-limit", intervals_per_sample(results) > 1,
             "with %u classes, freshness is sampled only once in %u intervals, to keep "
             "freshness.csv near its limit of %d rows",

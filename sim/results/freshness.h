@@ -25,7 +25,8 @@ struct fc_freshness { /* all zero at first */
     uint32_t row_count, row_cap;
 };
 
-/* At the end of the current interval. With many classes, only every nth interval is sampled. */
+/* Counts the copies; call it at the end of each interval. With many classes, only every nth
+ * interval is sampled. */
 void fc_freshness_sample(struct fc_results *results, uint64_t at_us);
 /* Fills the run's measures and those of its classes, which must be in the summary already. */
 void fc_freshness_summarize(const struct fc_results *results, struct fc_summary *summary);

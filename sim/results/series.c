@@ -1,27 +1,28 @@
 /* Time series: which nodes are behind at the end of each interval, and which faults have fully
- * healed. */
+ * healed. A delta is "open" while a node in its bitmap `wanted` is not yet in its bitmap `have`. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/results/priv.h"
 
-/* `array` is the address of a pointer. */
+/* Makes space for one more zeroed element; `array` is the address of the array's pointer. When out
+ * of memory, marks the results as failed and returns false. */
 bool fc_results_room(struct fc_results *results, void *array, uint32_t *cap, uint32_t count,
                      size_t size)
 {
-    void *held;
+    void *items;
     if (count < *cap)
         return true;
-    uint32_t wider = *cap ? *cap * 2 : 64;
-    memcpy(&held, array, sizeof held);
-    void *grown = realloc(held, (size_t)wider * size);
+    uint32_t new_cap = *cap ? *cap * 2 : 64;
+    memcpy(&items, array, sizeof items);
+    void *grown = realloc(items, (size_t)new_cap * size);
     if (!grown) {
         results->failed = true;
         return false;
     }
-    memset((char *)grown + (size_t)*cap * size, 0, (size_t)(wider - *cap) * size);
+    memset((char *)grown + (size_t)*cap * size, 0, (size_t)(new_cap - *cap) * size);
     memcpy(array, &grown, sizeof grown);
-    *cap = wider;
+    *cap = new_cap;
     return true;
 }
 
@@ -34,12 +35,12 @@ uint32_t fc_results_missing(const struct fc_results *results, const struct fc_re
     return count;
 }
 
-static void note_state(struct fc_results *results, uint32_t node, uint8_t state)
+static void record_state(struct fc_results *results, uint32_t node, uint8_t state)
 {
-    struct fc_result_node *it = &results->nodes[node];
-    if (it->state == state)
+    struct fc_result_node *entry = &results->nodes[node];
+    if (entry->state == state)
         return;
-    it->state = state;
+    entry->state = state;
     results->overflows.changes += results->change_count >= FC_CHANGES_MAX;
     if (results->change_count >= FC_CHANGES_MAX ||
         !fc_results_room(results, &results->changes, &results->change_cap, results->change_count,
@@ -50,11 +51,12 @@ static void note_state(struct fc_results *results, uint32_t node, uint8_t state)
 }
 
 /* At the end of an interval: finds the nodes that have lacked a delta for unusually long. */
-static void sample(struct fc_results *results, uint64_t at_us)
+static void sample_interval(struct fc_results *results, uint64_t at_us)
 {
     uint64_t *behind = results->scratch;
     struct fc_result_interval *interval = &results->intervals[results->interval_now];
     fc_freshness_sample(results, at_us);
+
     memset(behind, 0, results->words * sizeof *behind);
     interval->missing_pairs = 0;
     for (uint32_t i = 0; i < results->open_count; i++) {
@@ -63,27 +65,29 @@ static void sample(struct fc_results *results, uint64_t at_us)
         if (delta->at_us + results->config.behind_us > at_us)
             continue;
         for (uint32_t w = 0; w < results->words; w++) {
-            uint64_t lacks =
+            uint64_t missing_bits =
                 delta->flight.wanted[w] & ~delta->flight.have[w] & results->up_honest[w];
-            behind[w] |= lacks;
-            missing += (uint32_t)__builtin_popcountll(lacks);
+            behind[w] |= missing_bits;
+            missing += (uint32_t)__builtin_popcountll(missing_bits);
         }
         interval->missing_pairs += missing;
     }
+
     interval->up = results->up_count;
     interval->behind = 0;
     for (uint32_t node = 0; node < results->config.nodes; node++) {
         bool is_behind = behind[node / 64] >> node % 64 & 1;
         interval->behind += is_behind;
-        note_state(results, node,
-                   is_behind                 ? FC_STATE_BEHIND
-                   : results->nodes[node].up ? FC_STATE_UP
-                                             : FC_STATE_DOWN);
+        record_state(results, node,
+                     is_behind                 ? FC_STATE_BEHIND
+                     : results->nodes[node].up ? FC_STATE_UP
+                                               : FC_STATE_DOWN);
     }
 }
 
-/* A fault needs no more tracking once its older deltas are on all running nodes. */
-static void settle_faults(struct fc_results *results)
+/* A fault is `active` from its end until all deltas published before then are on all running
+ * nodes. */
+static void mark_healed_faults(struct fc_results *results)
 {
     for (uint32_t f = 0; f < results->fault_count && results->fault_active > 0; f++) {
         struct fc_result_fault *fault = &results->faults[f];
@@ -111,8 +115,8 @@ void fc_results_clock(struct fc_results *results, uint64_t at_us)
         if (!fc_results_room(results, &results->intervals, &results->interval_cap,
                              results->interval_now, sizeof *results->intervals))
             return;
-        sample(results, (results->interval_now + 1) * results->config.interval_us);
-        settle_faults(results);
+        sample_interval(results, (results->interval_now + 1) * results->config.interval_us);
+        mark_healed_faults(results);
         results->interval_count = ++results->interval_now;
     }
 }
@@ -122,10 +126,10 @@ void fc_results_clock_end(struct fc_results *results, uint64_t at_us)
     fc_results_clock(results, at_us);
     if (fc_results_room(results, &results->intervals, &results->interval_cap, results->interval_now,
                         sizeof *results->intervals)) {
-        sample(results, at_us);
+        sample_interval(results, at_us);
         results->interval_count = results->interval_now + 1;
     }
-    settle_faults(results);
+    mark_healed_faults(results);
 }
 
 bool fc_results_is_converged(const struct fc_results *results)

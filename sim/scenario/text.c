@@ -23,8 +23,9 @@ void fc_buf_quantity(struct fc_buf *out, enum fc_quantity_kind kind, uint64_t va
     fc_buf_text(out, text);
 }
 
-/* Edit distance, up to `max`. */
-static unsigned distance(const char *a, const char *b, unsigned max)
+/* The Levenshtein distance, computed one row at a time. Returns `max` + 1 if a string is too
+ * long. */
+static unsigned edit_distance(const char *a, const char *b, unsigned max)
 {
     unsigned row[64];
     size_t len = strlen(b);
@@ -33,26 +34,26 @@ static unsigned distance(const char *a, const char *b, unsigned max)
     for (unsigned j = 0; j <= len; j++)
         row[j] = j;
     for (; *a; a++) {
-        unsigned corner = row[0]++;
+        unsigned diagonal = row[0]++;
         for (size_t j = 0; j < len; j++) {
-            unsigned best = corner + (*a != b[j]);
-            corner = row[j + 1];
+            unsigned best = diagonal + (*a != b[j]);
+            diagonal = row[j + 1];
             best = row[j] + 1 < best ? row[j] + 1 : best;
-            row[j + 1] = corner + 1 < best ? corner + 1 : best;
+            row[j + 1] = diagonal + 1 < best ? diagonal + 1 : best;
         }
     }
     return row[len];
 }
 
-const char *fc_nearest(const char *name, const char *(*known)(const void *ctx, uint32_t index),
+const char *fc_nearest(const char *name, const char *(*name_at)(const void *ctx, uint32_t index),
                        const void *ctx)
 {
     const char *best = NULL, *candidate;
-    unsigned least = (unsigned)strlen(name) / 3 + 2; /* anything farther is not a typo */
-    for (uint32_t i = 0; (candidate = known(ctx, i)); i++) {
-        unsigned far = distance(name, candidate, least);
-        if (far < least && far < strlen(candidate)) {
-            least = far;
+    unsigned fewest_edits = (unsigned)strlen(name) / 3 + 2; /* anything farther is not a typo */
+    for (uint32_t i = 0; (candidate = name_at(ctx, i)); i++) {
+        unsigned edits = edit_distance(name, candidate, fewest_edits);
+        if (edits < fewest_edits && edits < strlen(candidate)) {
+            fewest_edits = edits;
             best = candidate;
         }
     }
@@ -71,6 +72,7 @@ void fc_text_fit(const char *text, char *out, size_t out_bytes)
 
 bool fc_text_is_line(struct fc_span text, size_t len_min, size_t len_max)
 {
+    /* Line separators, the byte order mark and non-characters. Each has three bytes in UTF-8. */
     static const char *const breaks[] = {"\u2028", "\u2029", "\ufeff", "\ufffe", "\uffff"};
     if (!fc_text_valid(text, len_min, len_max))
         return false;

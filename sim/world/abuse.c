@@ -8,20 +8,21 @@
 
 enum { RIVAL_SUCCESSORS = 3 };
 
-/* The node may refuse the record; the run's invariants judge what follows. Frees `body`. */
-static void submit(struct fc_world *world, uint32_t at, enum fc_record_type type,
-                   struct fc_buf *body, const struct fc_sign_key *signers, uint32_t count)
+/* Signs and submits a record, and frees `body`. The node may refuse it; the run's invariants check
+ * the outcome. */
+static void submit_record(struct fc_world *world, uint32_t via, enum fc_record_type type,
+                          struct fc_buf *body, const struct fc_sign_key *signers, uint32_t count)
 {
     struct fc_buf record = {0};
     fc_world_sign(world, type, body, signers, count, &record);
-    const enum fc_err err = fc_world_hand_in(world, at, fc_buf_span(&record));
+    const enum fc_err err = fc_world_hand_in(world, via, fc_buf_span(&record));
     if (err != FC_OK)
-        fc_world_say(world, "%s refuses it: %s", world->nodes[at]->name, fc_err_text(err));
+        fc_world_say(world, "%s refuses it: %s", world->nodes[via]->name, fc_err_text(err));
     fc_buf_finish(&record);
     fc_buf_finish(body);
 }
 
-void fc_world_stray_list(struct fc_world *world, uint32_t at)
+void fc_world_stray_list(struct fc_world *world, uint32_t via)
 {
     static const char text[32] = "a stranger's text";
     const struct fc_carry carry = {.federation = world->federation,
@@ -31,8 +32,8 @@ void fc_world_stray_list(struct fc_world *world, uint32_t at)
     struct fc_buf body = {0};
     if (fc_carry_body(&carry, &body) != FC_OK)
         abort();
-    fc_world_say(world, "a stranger submits a carry list, at %s", world->nodes[at]->name);
-    submit(world, at, FC_RECORD_CARRY, &body, NULL, 0);
+    fc_world_say(world, "a stranger submits a carry list, at %s", world->nodes[via]->name);
+    submit_record(world, via, FC_RECORD_CARRY, &body, NULL, 0);
 }
 
 static struct fc_key imposed_key(const struct fc_world *world)
@@ -51,12 +52,13 @@ bool fc_world_is_imposed_key(const struct fc_world *world, const struct fc_key *
     return fc_key_eq(key, &imposed);
 }
 
-/* The owner's standing certificate at that node, with the governors' key. False: it has none. */
-static bool draft_certificate(const struct fc_world *world, uint32_t owner, uint32_t at,
+/* Copies the owner's current certificate at `via`, and puts in the governors' imposed key. Returns
+ * false if the owner has none there. */
+static bool draft_certificate(const struct fc_world *world, uint32_t owner, uint32_t via,
                               struct fc_certificate *out)
 {
     struct fc_participant known;
-    if (fc_ledger_participant(fc_replica_ledger(world->nodes[at]->replica),
+    if (fc_ledger_participant(fc_replica_ledger(world->nodes[via]->replica),
                               &world->nodes[owner]->participant, &known) != FC_OK)
         return false;
     *out = known.certificate->certificate;
@@ -65,70 +67,76 @@ static bool draft_certificate(const struct fc_world *world, uint32_t owner, uint
     return true;
 }
 
-static void submit_certificate(struct fc_world *world, uint32_t at,
+static void submit_certificate(struct fc_world *world, uint32_t via,
                                const struct fc_certificate *certificate,
                                const struct fc_sign_key *governors)
 {
     struct fc_buf body = {0};
     if (fc_certificate_body(certificate, &body) != FC_OK)
         abort();
-    submit(world, at, FC_RECORD_CERTIFICATE, &body, governors, world->charter.admit);
+    submit_record(world, via, FC_RECORD_CERTIFICATE, &body, governors, world->charter.admit);
 }
 
-void fc_world_exhaust_numbers(struct fc_world *world, uint32_t owner, uint32_t at)
+void fc_world_exhaust_numbers(struct fc_world *world, uint32_t owner, uint32_t via)
 {
     const struct fc_world_retired *retired = &world->retired;
     struct fc_certificate certificate;
-    if (retired->charter.version == 0 || !draft_certificate(world, owner, at, &certificate))
+    if (retired->charter.version == 0 || !draft_certificate(world, owner, via, &certificate))
         return;
     certificate.charter = retired->charter_hash;
     certificate.g = FC_NUMBER_MAX;
     certificate.incarnation = UINT16_MAX;
     fc_world_say(world, "retired governors certify %s with the highest numbers, at %s",
-                 world->nodes[owner]->name, world->nodes[at]->name);
-    submit_certificate(world, at, &certificate, retired->governors);
+                 world->nodes[owner]->name, world->nodes[via]->name);
+    submit_certificate(world, via, &certificate, retired->governors);
 }
 
-void fc_world_impose_key(struct fc_world *world, uint32_t owner, uint32_t at)
+void fc_world_impose_key(struct fc_world *world, uint32_t owner, uint32_t via)
 {
     struct fc_world_node *node = world->nodes[owner];
-    struct fc_replica *replica = world->nodes[at]->replica;
+    struct fc_replica *replica = world->nodes[via]->replica;
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     struct fc_certificate certificate;
     struct fc_feed feed;
-    if (!draft_certificate(world, owner, at, &certificate))
+    if (!draft_certificate(world, owner, via, &certificate))
         return;
+
     certificate.charter = world->charter_hash;
     certificate.g = node->g = fc_ledger_last_g(ledger, &node->participant) + 1;
     certificate.incarnation =
         fc_ledger_last_incarnation(ledger, &node->participant, FC_SKIPPED_INCARNATIONS_MAX) + 1;
     if (fc_replica_feed_kept(replica, &node->participant, &feed) == FC_OK)
         certificate.floor = fc_version_seq(feed.version);
+
     fc_world_say(world, "governors give %s a key of their own, at %s", node->name,
-                 world->nodes[at]->name);
-    submit_certificate(world, at, &certificate, world->governors);
+                 world->nodes[via]->name);
+    submit_certificate(world, via, &certificate, world->governors);
 }
 
-static enum fc_err pin(void *ctx, struct fc_replica *replica)
+static enum fc_err pin_charter(void *ctx, struct fc_replica *replica)
 {
     return fc_replica_pin(replica, ctx);
 }
 
-void fc_world_late_rival(struct fc_world *world, uint32_t at)
+void fc_world_late_rival(struct fc_world *world, uint32_t via)
 {
     struct fc_world_retired *retired = &world->retired;
     struct fc_charter rival = retired->charter;
     if (rival.version == 0)
         return;
+
     fc_world_say(world, "operators pin charter %llu; retired governors sign a rival, at %s",
-                 (unsigned long long)rival.version + 1, world->nodes[at]->name);
+                 (unsigned long long)rival.version + 1, world->nodes[via]->name);
     for (uint32_t i = 0; i < world->node_count; i++)
         if (fc_world_can_govern(world, i) &&
-            fc_world_local(world, i, pin, &retired->successor) != FC_OK)
+            fc_world_local(world, i, pin_charter, &retired->successor) != FC_OK)
             abort();
     if (!fc_list_room_of(world->chosen, world->chosen_count))
         abort();
     world->chosen[world->chosen_count++] = retired->successor;
+
+    /* The rival has the same predecessor as the pinned charter, and each successor follows the one
+     * before. */
     rival.federation = world->federation;
     rival.previous = retired->charter_hash;
     rival.carried_count = 0;
@@ -139,23 +147,24 @@ void fc_world_late_rival(struct fc_world *world, uint32_t at)
         if (fc_charter_body(&rival, &body) != FC_OK)
             abort();
         rival.previous = fc_record_hash(FC_RECORD_CHARTER, fc_buf_span(&body));
-        submit(world, at, FC_RECORD_CHARTER, &body, retired->governors, world->governor_count);
+        submit_record(world, via, FC_RECORD_CHARTER, &body, retired->governors,
+                      world->governor_count);
     }
 }
 
-void fc_world_claim_node(struct fc_world *world, uint32_t owner, uint32_t at)
+void fc_world_claim_node(struct fc_world *world, uint32_t owner, uint32_t via)
 {
-    const struct fc_world_node *claimant = world->nodes[at];
+    const struct fc_world_node *claimant = world->nodes[via];
     const struct fc_descriptor claim = {.federation = world->federation,
                                         .participant = claimant->participant,
                                         .node_key = world->nodes[owner]->node_key,
                                         .seq = 1,
                                         .time_ms = fc_world_wall_ms(world, claimant)};
     struct fc_buf body = {0};
-    if (owner == at)
+    if (owner == via)
         return;
     if (fc_descriptor_body(&claim, &body) != FC_OK)
         abort();
     fc_world_say(world, "%s claims the node of %s", claimant->name, world->nodes[owner]->name);
-    submit(world, at, FC_RECORD_DESCRIPTOR, &body, &claimant->feed_key, 1);
+    submit_record(world, via, FC_RECORD_DESCRIPTOR, &body, &claimant->feed_key, 1);
 }

@@ -21,6 +21,7 @@ enum fc_err fc_world_batch_step(const struct fc_world_batch *batch, struct fc_co
     struct fc_event event = {.now_us = last->now_us, .wall_ms = last->wall_ms};
     enum fc_err err = FC_OK;
     event.kind = FC_EVENT_MESSAGE;
+
     for (uint32_t i = 0; i < batch->count && err == FC_OK; i++) {
         event.link = batch->messages[i].link;
         event.bytes = fc_buf_span(&batch->messages[i].bytes);
@@ -28,6 +29,7 @@ enum fc_err fc_world_batch_step(const struct fc_world_batch *batch, struct fc_co
     }
     if (err == FC_OK && last->kind != FC_EVENT_TICK)
         err = fc_core_step(core, last, effects);
+
     event =
         (struct fc_event){.kind = FC_EVENT_TICK, .now_us = last->now_us, .wall_ms = last->wall_ms};
     return err == FC_OK ? fc_core_step(core, &event, effects) : err;

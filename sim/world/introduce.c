@@ -1,4 +1,4 @@
-/* A newcomer and the peers on its bootstrap list. */
+/* Introduces a newcomer to the peers on its bootstrap list, by giving them its certificate. */
 #include "sim/world/priv.h"
 
 bool fc_world_is_contact(const struct fc_world *world, uint32_t node, uint32_t peer)
@@ -13,12 +13,12 @@ void fc_world_introduce(struct fc_world *world, uint32_t index, uint32_t at)
 {
     const struct fc_world_node *node = world->nodes[index];
     const struct fc_ledger *ledger = fc_replica_ledger(world->nodes[at]->replica);
-    struct fc_participant party;
+    struct fc_participant participant;
     struct fc_buf record = {0};
-    if (fc_ledger_participant(ledger, &node->participant, &party) != FC_OK)
+    if (fc_ledger_participant(ledger, &node->participant, &participant) != FC_OK)
         return;
-    fc_buf_append(&record, party.certificate->record.bytes.data,
-                  party.certificate->record.bytes.len);
+    fc_buf_append(&record, participant.certificate->record.bytes.data,
+                  participant.certificate->record.bytes.len);
     for (uint32_t i = 0; i < node->contact_count && !record.failed; i++) {
         enum fc_err err = fc_world_hand_in(world, node->contacts[i], fc_buf_span(&record));
         if (err != FC_OK && err != FC_E_KNOWN) /* it will arrive by broadcast */

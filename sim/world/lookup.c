@@ -1,3 +1,4 @@
+/* Accessors for a world of full nodes: its nodes, its clocks and its derived seeds. */
 #include "sim/world/priv.h"
 
 #include <string.h>
@@ -77,6 +78,7 @@ uint64_t fc_world_now_us(const struct fc_world *world)
 
 uint64_t fc_world_wall_ms(const struct fc_world *world, const struct fc_world_node *node)
 {
+    /* how much faster wall clocks run */
     uint64_t pace = world->config.pace ? world->config.pace : 1;
     return (uint64_t)((int64_t)(FC_WORLD_EPOCH_MS + fc_world_now_us(world) / 1000 * pace) +
                       node->skew_ms);

@@ -19,32 +19,38 @@ static void schedule_tick(struct fc_world *world, struct fc_world_node *node)
     fc_network_timer(world->network, node->index, at_us);
 }
 
-static void carry_out(struct fc_world *world, struct fc_world_node *node,
-                      const struct fc_effects *effects);
+static void apply_effects(struct fc_world *world, struct fc_world_node *node,
+                          const struct fc_effects *effects);
 
-/* BLOCKED comes while effects are carried out, and the effects of a tick would overtake the rest.
- * RESET must not fail, which a tick can. */
+/* Whether the event makes the node process its queued messages, and then a tick. BLOCKED does not,
+ * because it occurs while effects are applied, and the tick's effects would overtake the remaining
+ * ones. Nor does RESET, because it must not fail, and a tick can. */
 static bool ends_batch(const struct fc_world_node *node, const struct fc_event *event)
 {
     return node->world->config.batch_us != 0 && event->kind != FC_EVENT_BLOCKED &&
            event->kind != FC_EVENT_RESET;
 }
 
+/* Steps the core in a transaction, and commits it unless the step fails or a fault is injected. */
 static enum fc_err try_step(struct fc_world_node *node, const struct fc_event *event,
                             struct fc_effects *effects)
 {
     enum fc_err err = fc_replica_begin(node->replica);
-    uint64_t before = fc_replica_arrival_mark(node->replica).index;
+    uint64_t arrivals_before = fc_replica_arrival_mark(node->replica).index;
     if (err == FC_OK && ends_batch(node, event))
         err = fc_world_batch_step(&node->batch, node->core, event, effects);
     else if (err == FC_OK)
         err = fc_core_step(node->core, event, effects);
     fc_world_batch_finish(&node->batch);
+
+    /* Injected faults. A full disk fails only the transactions that stored a record. */
     if (err == FC_OK && node->fail_commit != FC_OK)
         err = node->fail_commit;
     node->fail_commit = FC_OK;
-    if (err == FC_OK && node->disk_full && fc_replica_arrival_mark(node->replica).index != before)
+    if (err == FC_OK && node->disk_full &&
+        fc_replica_arrival_mark(node->replica).index != arrivals_before)
         err = FC_E_FULL;
+
     if (err == FC_OK)
         return fc_replica_commit(node->replica);
     fc_replica_abort(node->replica);
@@ -57,6 +63,7 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
     struct fc_effects effects = {0};
     if (!node->up)
         return;
+
     event.now_us = fc_world_now_us(world);
     event.wall_ms = fc_world_wall_ms(world, node);
     if (world->config.batch_us != 0 && event.kind == FC_EVENT_MESSAGE) {
@@ -66,6 +73,7 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
         schedule_tick(world, node);
         return;
     }
+
     enum fc_err err = try_step(node, &event, &effects);
     if (err != FC_OK) {
         fc_world_say(world, "%s: %s; starts afresh", node->name, fc_err_text(err));
@@ -75,7 +83,8 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
         err = try_step(node, &event, &effects);
         assert(err == FC_OK);
     }
-    carry_out(world, node, &effects);
+
+    apply_effects(world, node, &effects);
     fc_effects_finish(&effects);
     if (node->up)
         schedule_tick(world, node);
@@ -89,6 +98,7 @@ enum fc_err fc_world_local(struct fc_world *world, uint32_t at,
         return FC_E_CLOSED;
     if (node->disk_full)
         return FC_E_FULL;
+
     enum fc_err err = fc_replica_begin(node->replica);
     if (err == FC_OK)
         err = work(ctx, node->replica);
@@ -104,8 +114,8 @@ enum fc_err fc_world_local(struct fc_world *world, uint32_t at,
 /* -- effects ---------------------------------------------------------------------------------- */
 
 /* An unknown key or endpoint gets no response. */
-static void dial_nobody(struct fc_world *world, const struct fc_world_node *node,
-                        const struct fc_key *key)
+static void schedule_dial_timeout(struct fc_world *world, const struct fc_world_node *node,
+                                  const struct fc_key *key)
 {
     uint64_t silence_us = world->config.links.silence_us;
     uint64_t wait_us = silence_us ? silence_us : FC_NETWORK_DIAL_US;
@@ -122,36 +132,38 @@ static void dial(struct fc_world *world, const struct fc_world_node *node,
     uint32_t to = fc_numbers_get(&world->by_key, effect->key.b);
     if (to == FC_NUMBERS_NONE ||
         !fc_span_eq(fc_span_str(world->nodes[to]->endpoint), effect->bytes))
-        dial_nobody(world, node, &effect->key);
+        schedule_dial_timeout(world, node, &effect->key);
     else
         fc_network_dial(world->network, node->index, to);
 }
 
+/* A dishonest node may change or drop the message, through the `tamper` callback. */
 static void send(struct fc_world *world, const struct fc_world_node *node, fc_link link,
                  struct fc_span bytes)
 {
-    struct fc_buf changed = {0};
+    struct fc_buf tampered = {0};
     uint32_t to = fc_network_peer(world->network, node->index, link);
     struct fc_span sent = bytes;
     if (world->config.tamper && to != FC_WORLD_NONE) {
-        fc_buf_append(&changed, bytes.data, bytes.len);
-        if (!world->config.tamper(world->config.ctx, node->index, to, &changed)) {
-            fc_buf_finish(&changed);
+        fc_buf_append(&tampered, bytes.data, bytes.len);
+        if (!world->config.tamper(world->config.ctx, node->index, to, &tampered)) {
+            fc_buf_finish(&tampered);
             return;
         }
-        sent = fc_buf_span(&changed);
+        sent = fc_buf_span(&tampered);
     }
+
     enum fc_err err = fc_network_send(world->network, node->index, link, sent);
     if (err == FC_E_AGAIN)
         fc_world_step(world, node->index,
                       (struct fc_event){.kind = FC_EVENT_BLOCKED, .link = link, .bytes = bytes});
     else if (err == FC_OK && world->config.observer.sent)
         world->config.observer.sent(world->config.observer.ctx, node->index, to, sent);
-    fc_buf_finish(&changed);
+    fc_buf_finish(&tampered);
 }
 
-static void carry_out(struct fc_world *world, struct fc_world_node *node,
-                      const struct fc_effects *effects)
+static void apply_effects(struct fc_world *world, struct fc_world_node *node,
+                          const struct fc_effects *effects)
 {
     for (size_t i = 0; i < effects->count; i++) {
         const struct fc_effect *effect = &effects->list[i];
