@@ -45,8 +45,12 @@ static void add_backlog(struct fc_results *results, uint32_t node)
         const bool has_it = delta->preloaded && node < results->config.seeded;
         const bool is_waived =
             results->nodes[delta->node].left || results->nodes[delta->node].dishonest;
-        if (!delta->flight.have && (has_it || is_waived || !reopen(results, i)))
+        const bool is_closed = !delta->flight.have;
+        if (is_closed && (has_it || is_waived))
             continue;
+        if (is_closed && !reopen(results, i))
+            continue;
+
         delta->open_older = *newest;
         delta->open_newer = FC_RESULTS_NONE;
         if (*newest != FC_RESULTS_NONE)
@@ -81,7 +85,7 @@ void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node
     for (uint32_t i = 0; i < results->open_count; i++) {
         const struct fc_result_delta *delta = &results->deltas[results->open[i]];
         uint64_t missing_bits = delta->flight.wanted[node / 64] & ~delta->flight.have[node / 64];
-        if (missing_bits >> node % 64 & 1) {
+        if ((missing_bits >> (node % 64)) & 1) {
             row.missing++;
             row.missing_bytes += delta->bytes;
         }
@@ -98,7 +102,10 @@ void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node
 void fc_catch_up_advance(struct fc_results *results, uint64_t at_us, uint32_t node, uint32_t delta)
 {
     struct fc_result_catch_up *row = fc_catch_up_of(results, node);
-    if (!row || delta >= row->published || --row->pending > 0)
+    if (!row || delta >= row->published)
+        return;
+    row->pending--;
+    if (row->pending > 0)
         return;
     row->done_us = at_us;
     results->nodes[node].catch_up = 0;

@@ -76,7 +76,8 @@ static void add_node_to_class(const struct fc_result_node *node)
     double *value = node->class->summary.value;
     value[FC_CLASS_MEASURE_NODES]++;
     value[FC_CLASS_MEASURE_STORE_BYTES] += (double)node->store_bytes;
-    node->class->stores += node->store_bytes > 0;
+    if (node->store_bytes > 0)
+        node->class->stores++;
     value[FC_CLASS_MEASURE_DEGREE_MEAN] += node->degree;
     double sent = 0;
     for (int i = 0; i < FC_TRAFFIC_COUNT; i++) {
@@ -170,14 +171,22 @@ void fc_summary_print_classes(const struct fc_summary *summary, FILE *out)
     for (uint32_t i = 0; i < summary->class_count; i++)
         if ((int)strlen(summary->classes[i].name) > width)
             width = (int)strlen(summary->classes[i].name);
-    for (uint32_t row = 0; summary->class_count > 0 && row <= summary->class_count; row++) {
-        const struct fc_class_summary *class = row > 0 ? &summary->classes[row - 1] : NULL;
-        fprintf(out, "  %-*s", width, class ? class->name : "class");
-        for (size_t i = 0; i < sizeof columns / sizeof columns[0]; i++) {
+    if (summary->class_count == 0)
+        return;
+
+    const size_t column_count = sizeof columns / sizeof columns[0];
+    fprintf(out, "  %-*s", width, "class");
+    for (size_t i = 0; i < column_count; i++)
+        fprintf(out, " %11s", columns[i].title);
+    fprintf(out, "\n");
+
+    for (uint32_t row = 0; row < summary->class_count; row++) {
+        const struct fc_class_summary *class = &summary->classes[row];
+        fprintf(out, "  %-*s", width, class->name);
+        for (size_t i = 0; i < column_count; i++) {
             char text[FC_WORDING_MAX];
-            if (class)
-                fc_wording_value(columns[i].unit, class->value[columns[i].measure], text);
-            fprintf(out, " %11s", class ? text : columns[i].title);
+            fc_wording_value(columns[i].unit, class->value[columns[i].measure], text);
+            fprintf(out, " %11s", text);
         }
         fprintf(out, "\n");
     }

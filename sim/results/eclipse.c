@@ -10,12 +10,18 @@ void fc_results_eclipse(struct fc_results *results, const struct fc_eclipse_row 
     uint64_t wait_us = 0;
     results->eclipse_rows = rows;
     results->eclipse_count = count;
-    for (const struct fc_eclipse_row *row = rows; count != 0 && row < rows + count; row++) {
-        judged += row->verdict != FC_ECLIPSE_UNKNOWN;
-        eclipsed += row->verdict == FC_ECLIPSE_YES;
-        with_honest += row->verdict == FC_ECLIPSE_YES && row->dishonest_peers < row->peer_count;
-        if (row->verdict == FC_ECLIPSE_NO)
+    for (uint32_t i = 0; i < count; i++) {
+        const struct fc_eclipse_row *row = &rows[i];
+        if (row->verdict == FC_ECLIPSE_UNKNOWN)
+            continue;
+        judged++;
+        if (row->verdict == FC_ECLIPSE_NO) {
             wait_us += row->first_head_us - row->joined_us;
+        } else {
+            eclipsed++;
+            if (row->dishonest_peers < row->peer_count)
+                with_honest++;
+        }
     }
 
     summary->value[FC_MEASURE_NEWCOMERS] = count;

@@ -83,7 +83,7 @@ static struct fc_freshness_row *cell_of(const struct census *census, uint32_t or
 
 static bool is_receiver(const struct fc_results *results, uint32_t node)
 {
-    return results->up_honest[node / 64] >> node % 64 & 1;
+    return (results->up_honest[node / 64] >> (node % 64)) & 1;
 }
 
 static bool is_origin(const struct fc_results *results, uint32_t host)
@@ -107,17 +107,22 @@ static void count_pairs(const struct census *census, uint32_t origin, uint32_t r
     cell->all.copies = all_feeds * all_receivers;
 }
 
+/* The index of a node's class and country in `feeds` and `receivers`. */
+static uint32_t group_of(const struct census *census, const struct fc_results *results,
+                         uint32_t node)
+{
+    return (class_of(results, node) * census->countries) + census->country_of[node];
+}
+
 static void count_copies(const struct census *census, const struct fc_results *results)
 {
     for (uint32_t node = 0; node < results->config.nodes; node++)
-        census
-            ->receivers[(class_of(results, node) * census->countries) + census->country_of[node]] +=
-            is_receiver(results, node);
+        if (is_receiver(results, node))
+            census->receivers[group_of(census, results, node)]++;
     for (uint32_t feed = 0; feed < results->config.feeds; feed++) {
         const uint32_t host = results->feed_host[feed];
         if (is_origin(results, host))
-            census
-                ->feeds[(class_of(results, host) * census->countries) + census->country_of[host]]++;
+            census->feeds[group_of(census, results, host)]++;
     }
 
     for (uint32_t i = 0; i < census->classes * census->classes; i++)
@@ -130,7 +135,8 @@ static void count_copies(const struct census *census, const struct fc_results *r
             continue;
         const uint32_t class = class_of(results, host);
         cell_of(census, class, class)->all.copies--;
-        cell_of(census, class, class)->domestic.copies -= census->country_of[host] != 0;
+        if (census->country_of[host] != 0)
+            cell_of(census, class, class)->domestic.copies--;
     }
 }
 
@@ -203,8 +209,9 @@ void fc_freshness_sample(struct fc_results *results, uint64_t at_us)
 {
     const struct fc_freshness *table = &results->freshness;
     struct census census;
-    if ((results->interval_now + 1) % intervals_per_sample(results) != 0 ||
-        (table->row_count > 0 && table->rows[table->row_count - 1].at_us == at_us))
+    bool is_due = (results->interval_now + 1) % intervals_per_sample(results) == 0;
+    bool is_repeat = table->row_count > 0 && table->rows[table->row_count - 1].at_us == at_us;
+    if (!is_due || is_repeat)
         return;
     if (census_init(&census, results)) {
         count_copies(&census, results);

@@ -41,9 +41,11 @@ static void record_state(struct fc_results *results, uint32_t node, uint8_t stat
     if (entry->state == state)
         return;
     entry->state = state;
-    results->overflows.changes += results->change_count >= FC_CHANGES_MAX;
-    if (results->change_count >= FC_CHANGES_MAX ||
-        !fc_results_room(results, &results->changes, &results->change_cap, results->change_count,
+    if (results->change_count >= FC_CHANGES_MAX) {
+        results->overflows.changes++;
+        return;
+    }
+    if (!fc_results_room(results, &results->changes, &results->change_cap, results->change_count,
                          sizeof *results->changes))
         return;
     results->changes[results->change_count++] =
@@ -76,12 +78,12 @@ static void sample_interval(struct fc_results *results, uint64_t at_us)
     interval->up = results->up_count;
     interval->behind = 0;
     for (uint32_t node = 0; node < results->config.nodes; node++) {
-        bool is_behind = behind[node / 64] >> node % 64 & 1;
-        interval->behind += is_behind;
-        record_state(results, node,
-                     is_behind                 ? FC_STATE_BEHIND
-                     : results->nodes[node].up ? FC_STATE_UP
-                                               : FC_STATE_DOWN);
+        if ((behind[node / 64] >> (node % 64)) & 1) {
+            interval->behind++;
+            record_state(results, node, FC_STATE_BEHIND);
+        } else {
+            record_state(results, node, results->nodes[node].up ? FC_STATE_UP : FC_STATE_DOWN);
+        }
     }
 }
 
@@ -146,9 +148,11 @@ uint32_t fc_results_fault(struct fc_results *results, uint64_t at_us, const char
                           uint32_t nodes)
 {
     fc_results_clock(results, at_us);
-    results->overflows.faults += results->fault_count >= FC_RESULTS_FAULTS_MAX;
-    if (results->fault_count >= FC_RESULTS_FAULTS_MAX ||
-        !fc_results_room(results, &results->faults, &results->fault_cap, results->fault_count,
+    if (results->fault_count >= FC_RESULTS_FAULTS_MAX) {
+        results->overflows.faults++;
+        return FC_RESULTS_NONE;
+    }
+    if (!fc_results_room(results, &results->faults, &results->fault_cap, results->fault_count,
                          sizeof *results->faults))
         return FC_RESULTS_NONE;
     struct fc_result_fault *fault = &results->faults[results->fault_count];

@@ -36,10 +36,11 @@ static unsigned edit_distance(const char *a, const char *b, unsigned max)
     for (; *a; a++) {
         unsigned diagonal = row[0]++;
         for (size_t j = 0; j < len; j++) {
-            unsigned best = diagonal + (*a != b[j]);
+            unsigned substituted = *a == b[j] ? diagonal : diagonal + 1;
+            unsigned inserted = row[j] + 1, deleted = row[j + 1] + 1;
+            unsigned best = inserted < substituted ? inserted : substituted;
             diagonal = row[j + 1];
-            best = row[j] + 1 < best ? row[j] + 1 : best;
-            row[j + 1] = diagonal + 1 < best ? diagonal + 1 : best;
+            row[j + 1] = deleted < best ? deleted : best;
         }
     }
     return row[len];
