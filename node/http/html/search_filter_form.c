@@ -8,21 +8,22 @@
 #include "node/http/rows/value_names.h"
 #include "node/http/v1/search_filters.h"
 
-static struct fc_span given(const struct fc_html_page *page, const char *name)
+/* Returns a query parameter of the request, or an empty span if it is absent. */
+static struct fc_span query_value(const struct fc_html_page *page, const char *name)
 {
     struct fc_span value;
     return fc_http_query(page->call, name, &value) ? value : fc_span_str("");
 }
 
-/* The filter has URLs without their scheme: "example.org/terms". */
-static bool is_address(struct fc_span name)
+/* The index stores URLs without their scheme: "example.org/terms". */
+static bool looks_like_url(struct fc_span name)
 {
     const uint8_t *slash = memchr(name.data, '/', name.len);
     size_t len = slash ? (size_t)(slash - name.data) : 0;
     return memchr(name.data, '.', len) && !memchr(name.data, ' ', len);
 }
 
-/* Empty for a code or URL that has no name. */
+/* Returns the label of a facet's value. It is empty for a code or URL that has no name. */
 static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet facet,
                                const struct fc_query_value *value)
 {
@@ -33,24 +34,25 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
     }
     if (facet == FC_FACET_PLACE || fc_facets[facet].form == FC_FACET_AS_SET)
         return fc_place_name(page->words, value->name);
+
     const char *prefix = fc_facet_name(facet);
     if (facet == FC_FACET_CONFORMS)
         prefix = "verdict";
     else if (facet == FC_FACET_LIFECYCLE)
         prefix = "state";
     (void)snprintf(key, sizeof key, "%s.%.*s", prefix, TEXT(value->value));
-    const char *word = fc_facets[facet].values ? fc_word(page->words, key) : NULL;
+    const char *message = fc_facets[facet].values ? fc_word(page->words, key) : NULL;
     if (facet == FC_FACET_LICENSE && fc_span_eq(value->name, fc_span_str("Public domain")))
-        word = fc_word(page->words, "license.public-domain");
-    if (word)
-        return fc_span_str(word);
-    if (facet == FC_FACET_LICENSE && is_address(value->name))
+        message = fc_word(page->words, "license.public-domain");
+    if (message)
+        return fc_span_str(message);
+    if (facet == FC_FACET_LICENSE && looks_like_url(value->name))
         return fc_span_str("");
     return value->name;
 }
 
-static void put_box(struct fc_html_page *page, enum fc_facet facet,
-                    const struct fc_query_value *value, bool ticked)
+static void put_checkbox(struct fc_html_page *page, enum fc_facet facet,
+                         const struct fc_query_value *value, bool ticked)
 {
     char count[24] = "";
     struct fc_span label = label_of(page, facet, value);
@@ -81,19 +83,19 @@ static bool is_listed(const struct fc_query_facet *counts, struct fc_span value)
 }
 
 /* The selected values that are not among the counted ones come first. */
-static void put_boxes(struct fc_html_page *page, const struct fc_query_facet *counts)
+static void put_checkboxes(struct fc_html_page *page, const struct fc_query_facet *counts)
 {
     struct fc_span value;
     fc_markup(&page->main, NULL, "<ul>\n");
     for (size_t i = 0; fc_http_query_at(page->call, fc_facet_name(counts->facet), i, &value); i++)
         if (value.len > 0 && !is_listed(counts, value))
-            put_box(page, counts->facet, &(struct fc_query_value){.value = value, .name = value},
-                    true);
+            put_checkbox(page, counts->facet,
+                         &(struct fc_query_value){.value = value, .name = value}, true);
     for (uint32_t i = 0; i < counts->value_count; i++) {
         const struct fc_query_value *counted = &counts->values[i];
         bool ticked = is_ticked(page, counts->facet, counted->value);
         if (ticked || label_of(page, counts->facet, counted).len > 0)
-            put_box(page, counts->facet, counted, ticked);
+            put_checkbox(page, counts->facet, counted, ticked);
     }
     fc_markup(&page->main, NULL, "</ul>");
 }
@@ -105,54 +107,58 @@ static void put_facet(struct fc_html_page *page, const struct fc_query_result *r
     char key[48];
     for (uint32_t i = 0; result && i < result->facet_count; i++)
         counts = result->facets[i].facet == facet ? result->facets[i] : counts;
-    bool any = counts.value_count > 0 || given(page, fc_facet_name(facet)).len > 0;
-    if (!any && facet != FC_FACET_PLACE)
+    bool has_values = counts.value_count > 0 || query_value(page, fc_facet_name(facet)).len > 0;
+    if (!has_values && facet != FC_FACET_PLACE)
         return;
+
     snprintf(key, sizeof key, "facet.name.%s", fc_facet_name(facet));
     fc_markup(&page->main, NULL, "<fieldset><legend>%s</legend>", fc_word(page->words, key));
     (void)snprintf(key, sizeof key, "facet.note.%s", fc_facet_name(facet));
     if (fc_word(page->words, key))
         fc_markup(&page->main, NULL, "<p class=\"small muted\">%s</p>", fc_word(page->words, key));
-    if (any)
-        put_boxes(page, &counts);
+    if (has_values)
+        put_checkboxes(page, &counts);
+
     if (facet == FC_FACET_PRICE) {
         fc_markup(&page->main, page->words,
                   "<div class=\"typed\"><label>{filter.price_max} <input class=\"field\" "
                   "name=\"price_max\" value=\"%.*s\" "
                   "aria-describedby=\"price-note\"></label><p id=\"price-note\" class=\"small "
                   "muted\">{filter.price_hint} {filter.price_note}</p></div>",
-                  TEXT(given(page, "price_max")));
+                  TEXT(query_value(page, "price_max")));
     }
     if (facet == FC_FACET_PLACE) {
         fc_markup(&page->main, page->words,
                   "<div class=\"typed\"><input class=\"field\" name=\"place_name\" value=\"%.*s\" "
                   "aria-label=\"{filter.place}\" placeholder=\"{filter.place}\"></div>",
-                  TEXT(given(page, "place_name")));
+                  TEXT(query_value(page, "place_name")));
     }
     fc_markup(&page->main, NULL, "</fieldset>\n");
 }
 
-static void put_dates(struct fc_html_page *page, const char *title, const char *from,
-                      const char *to)
+static void put_date_range(struct fc_html_page *page, const char *title_key, const char *from_name,
+                           const char *to_name)
 {
     fc_markup(&page->main, page->words,
               "<fieldset><legend>%s</legend><div class=\"typed\">"
               "<label>{filter.from} <input class=\"field\" name=\"%s\" value=\"%.*s\"></label> "
               "<label>{filter.to} <input class=\"field\" name=\"%s\" value=\"%.*s\"></label>"
               "<p class=\"small muted\">{filter.date_hint}</p></div></fieldset>\n",
-              fc_word(page->words, title), from, TEXT(given(page, from)), to,
-              TEXT(given(page, to)));
+              fc_word(page->words, title_key), from_name, TEXT(query_value(page, from_name)),
+              to_name, TEXT(query_value(page, to_name)));
 }
 
-/* Whether the order is this one, by the parameter or else by "sort:" in the query. */
+/* Whether `name` is the selected sort order, by the "sort" parameter or else by "sort:" in the
+ * query text. The default order has the empty name. */
 static bool is_sorted_by(struct fc_html_page *page, const char *name)
 {
     struct fc_query query;
     enum fc_query_sort sort;
-    if (given(page, "sort").len > 0)
-        return fc_span_eq(given(page, "sort"), fc_span_str(name));
+    if (query_value(page, "sort").len > 0)
+        return fc_span_eq(query_value(page, "sort"), fc_span_str(name));
     fc_query_init(&query);
-    if (fc_query_parse(&query, given(page, "q"), NULL) != FC_OK || query.sort == FC_QUERY_BEST)
+    if (fc_query_parse(&query, query_value(page, "q"), NULL) != FC_OK ||
+        query.sort == FC_QUERY_BEST)
         return !name[0];
     sort = FC_QUERY_BEST;
     (void)fc_query_sort_find(fc_span_str(name), &sort);
@@ -175,37 +181,40 @@ static void put_sort(struct fc_html_page *page)
     fc_markup(&page->main, NULL, "</select></div></fieldset>\n");
 }
 
-/* Keeps the filters that have no field. Returns whether the request has any filter. */
-static bool put_hidden(struct fc_html_page *page)
+/* Carries over the filters that have no visible field. Returns whether the request has any
+ * filter. */
+static bool put_hidden_fields(struct fc_html_page *page)
 {
     static const char *const names[] = {FC_SEARCH_FILTER_NAMES};
-    static const char shown[] = " open license format place place_name modified_from modified_to "
-                                "time_from time_to conforms restricted category certified "
-                                "hosting-only jurisdiction-only exit lifecycle price price_max "
-                                "attested provider-attested ";
-    bool any = false;
+    static const char with_field[] =
+        " open license format place place_name modified_from modified_to "
+        "time_from time_to conforms restricted category certified "
+        "hosting-only jurisdiction-only exit lifecycle price price_max "
+        "attested provider-attested ";
+    bool has_filter = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        char word[32];
+        char padded_name[32];
         struct fc_span value;
         for (size_t k = 0; fc_http_query_at(page->call, names[i], k, &value); k++) {
-            snprintf(word, sizeof word, " %s ", names[i]);
-            any = any || value.len > 0;
-            if (value.len > 0 && !strstr(shown, word)) {
+            snprintf(padded_name, sizeof padded_name, " %s ", names[i]);
+            has_filter = has_filter || value.len > 0;
+            if (value.len > 0 && !strstr(with_field, padded_name)) {
                 fc_markup(&page->main, NULL, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
                           names[i], TEXT(value));
             }
         }
     }
-    return any;
+    return has_filter;
 }
 
 void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result *result)
 {
-    bool filtered = put_hidden(page);
+    bool filtered = put_hidden_fields(page);
     fc_markup(&page->main, page->words,
               "<details class=\"plain-filters\"%s><summary>{search.narrow}</summary>"
               "<div class=\"facets\">\n",
               filtered ? " open" : "");
+
     put_facet(page, result, FC_FACET_RESTRICTED);
     put_facet(page, result, FC_FACET_CATEGORY);
     put_facet(page, result, FC_FACET_ATTESTED);
@@ -221,15 +230,16 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
     put_facet(page, result, FC_FACET_LICENSE);
     put_facet(page, result, FC_FACET_PLACE);
     put_facet(page, result, FC_FACET_CONFORMS);
-    put_dates(page, "field.modified", "modified_from", "modified_to");
-    put_dates(page, "field.period", "time_from", "time_to");
+    put_date_range(page, "field.modified", "modified_from", "modified_to");
+    put_date_range(page, "field.period", "time_from", "time_to");
     put_sort(page);
+
     fc_markup(&page->main, page->words,
               "</div><p class=\"small muted\">{facet.note.country}</p>"
               "<p><button class=\"button\">{filter.apply}</button>");
     if (filtered) {
         struct fc_buf address = {0};
-        fc_search_address_add(&address, "q", given(page, "q"));
+        fc_search_address_add(&address, "q", query_value(page, "q"));
         fc_markup(&page->main, page->words, " <a href=\"%s/search?%.*s\">{search.clear}</a>",
                   page->root, TEXT(address));
         fc_buf_finish(&address);

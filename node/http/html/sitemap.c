@@ -8,7 +8,7 @@
 
 enum {
     ADDRESSES_MAX = 50000, /* URLs per list, and lists in the index */
-    PART_ENTRIES = 4096,   /* approximate; small enough to write in one go */
+    PART_ENTRIES = 4096,   /* the approximate size of a list: quick enough for one handler run */
     BITS_MAX = 24,
 };
 static const char xml[] = "application/xml; charset=utf-8";
@@ -16,12 +16,13 @@ static const char xml[] = "application/xml; charset=utf-8";
     "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<" element                                        \
     " xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n"
 
-struct list {
+/* A list or the index, while it is written. */
+struct sitemap {
     struct fc_http_call *call;
     const char *catalogue;
     struct fc_replica *replica;
     struct fc_buf body;
-    size_t count;
+    size_t count; /* URLs so far */
     struct fc_hash participant;
     struct fc_entry_times times;
     uint32_t part; /* the hash prefix, `bits` bits long */
@@ -36,7 +37,7 @@ static void put_time(struct fc_buf *out, uint64_t time_ms)
 }
 
 /* The length in bits of the hash prefix that partitions a feed into lists. */
-static unsigned bits_of(uint64_t entries)
+static unsigned prefix_bits(uint64_t entries)
 {
     unsigned bits = 0;
     while (bits < BITS_MAX && entries >> bits > PART_ENTRIES)
@@ -46,49 +47,49 @@ static unsigned bits_of(uint64_t entries)
 
 /* -- the index --------------------------------------------------------------------------------- */
 
-static enum fc_err put_feed(void *ctx, const struct fc_feed *feed)
+static enum fc_err put_feed_sitemaps(void *ctx, const struct fc_feed *feed)
 {
-    struct list *list = ctx;
-    unsigned bits = bits_of(feed->entries);
+    struct sitemap *sitemap = ctx;
+    unsigned bits = prefix_bits(feed->entries);
     const char *id = fc_hex_of(&feed->participant);
     for (uint32_t part = 0; feed->entries > 0 && part < 1u << bits; part++) {
         char name[96];
-        if (list->count++ == ADDRESSES_MAX)
+        if (sitemap->count++ == ADDRESSES_MAX)
             return FC_E_BOUND;
         snprintf(name, sizeof name, "%s-%u-%u", id, bits, (unsigned)part);
-        fc_markup(&list->body, NULL, "<sitemap><loc>%s/sitemaps/%s.xml</loc>", list->catalogue,
-                  name);
-        put_time(&list->body, feed->time_ms);
-        fc_markup(&list->body, NULL, "</sitemap>\n");
+        fc_markup(&sitemap->body, NULL, "<sitemap><loc>%s/sitemaps/%s.xml</loc>",
+                  sitemap->catalogue, name);
+        put_time(&sitemap->body, feed->time_ms);
+        fc_markup(&sitemap->body, NULL, "</sitemap>\n");
     }
     return FC_OK;
 }
 
 static void reply(struct fc_http_call *call, struct fc_buf *body)
 {
-    char tag[33];
-    fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(body)).b, 16, tag);
+    char etag[33];
+    fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(body)).b, 16, etag);
     fc_http_set(call, "Cache-Control", "public, max-age=600");
-    fc_http_etag(call, tag);
+    fc_http_etag(call, etag);
     fc_http_reply(call, 200, xml, body);
 }
 
 static void get_index(struct fc_http_call *call)
 {
     char base[FC_HTTP_BASE_BYTES];
-    struct list list = {.call = call, .catalogue = fc_page_catalogue(call, base), .count = 1};
+    struct sitemap sitemap = {.call = call, .catalogue = fc_page_catalogue(call, base), .count = 1};
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
-    fc_markup(&list.body, NULL,
+    fc_markup(&sitemap.body, NULL,
               BEGIN("sitemapindex") "<sitemap><loc>%s/sitemaps/pages.xml</loc></sitemap>\n",
-              list.catalogue);
-    enum fc_err err = fc_replica_feeds(replica, put_feed, &list);
-    fc_markup(&list.body, NULL, "</sitemapindex>\n");
+              sitemap.catalogue);
+    enum fc_err err = fc_replica_feeds(replica, put_feed_sitemaps, &sitemap);
+    fc_markup(&sitemap.body, NULL, "</sitemapindex>\n");
     if (err == FC_OK || err == FC_E_BOUND) {
-        reply(call, &list.body);
+        reply(call, &sitemap.body);
     } else {
-        fc_buf_finish(&list.body);
+        fc_buf_finish(&sitemap.body);
         fc_http_fail_err(call, err, "the feeds cannot be read");
     }
 }
@@ -97,40 +98,43 @@ static void get_index(struct fc_http_call *call)
 
 static void get_pages(struct fc_http_call *call)
 {
-    static const char *const own[] = {"/", "/participants", "/federation", "/help"};
+    static const char *const paths[] = {"/", "/participants", "/federation", "/help"};
     char base[FC_HTTP_BASE_BYTES];
     struct fc_buf body = {0};
     fc_markup(&body, NULL, BEGIN("urlset"));
-    for (size_t i = 0; i < sizeof own / sizeof own[0]; i++) {
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
         fc_markup(&body, NULL, "<url><loc>%s%s</loc></url>\n", fc_page_catalogue(call, base),
-                  own[i]);
+                  paths[i]);
     }
     fc_markup(&body, NULL, "</urlset>\n");
     reply(call, &body);
 }
 
+/* Appends an entry's URL. Stops the listing with FC_E_BOUND at the first entry with another hash
+ * prefix, or when the list is full. */
 static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
 {
-    struct list *list = ctx;
+    struct sitemap *sitemap = ctx;
     char path[FC_API_PAGE_PATH_BYTES];
-    if (list->bits > 0 && fc_get_be32(entry->key_hash.b) >> (32 - list->bits) != list->part)
+    if (sitemap->bits > 0 &&
+        fc_get_be32(entry->key_hash.b) >> (32 - sitemap->bits) != sitemap->part)
         return FC_E_BOUND;
     if (entry->status != FC_STATUS_ACTIVE || entry->state != FC_CONTENT_PRESENT ||
-        fc_replica_hidden(list->replica, &list->participant, entry->version)) {
+        fc_replica_hidden(sitemap->replica, &sitemap->participant, entry->version)) {
         return FC_OK;
     }
-    if (list->count++ == ADDRESSES_MAX)
+    if (sitemap->count++ == ADDRESSES_MAX)
         return FC_E_BOUND;
-    fc_markup(&list->body, NULL, "<url><loc>%s%s</loc>", list->catalogue,
-              fc_api_page_path(&list->participant, &entry->key_hash, path));
-    put_time(&list->body,
-             fc_entry_changed_ms(&list->times, list->replica, &list->participant, entry->version));
-    fc_markup(&list->body, NULL, "</url>\n");
+    fc_markup(&sitemap->body, NULL, "<url><loc>%s%s</loc>", sitemap->catalogue,
+              fc_api_page_path(&sitemap->participant, &entry->key_hash, path));
+    put_time(&sitemap->body, fc_entry_changed_ms(&sitemap->times, sitemap->replica,
+                                                 &sitemap->participant, entry->version));
+    fc_markup(&sitemap->body, NULL, "</url>\n");
     return FC_OK;
 }
 
-/* "<64 digits>-3-7.xml" */
-static bool read_name(struct fc_span name, struct list *list)
+/* Parses "<participant in hex>-<bits>-<part>.xml". Returns false if the name is invalid. */
+static bool parse_sitemap_name(struct fc_span name, struct sitemap *sitemap)
 {
     char text[96] = "", ending[5] = "";
     unsigned part;
@@ -138,40 +142,43 @@ static bool read_name(struct fc_span name, struct list *list)
     if (name.len < 72 || name.len >= sizeof text)
         return false;
     memcpy(text, name.data, name.len);
-    if (sscanf(text + 64, "-%2u-%8u%4s%n", &list->bits, &part, ending, &end) != 3 ||
-        text[64 + end] != 0 || strcmp(ending, ".xml") != 0 || list->bits > BITS_MAX ||
-        part >> list->bits != 0) {
+    if (sscanf(text + 64, "-%2u-%8u%4s%n", &sitemap->bits, &part, ending, &end) != 3 ||
+        text[64 + end] != 0 || strcmp(ending, ".xml") != 0 || sitemap->bits > BITS_MAX ||
+        part >> sitemap->bits != 0) {
         return false;
     }
-    list->part = part;
+    sitemap->part = part;
     text[64] = 0;
-    return fc_unhex(text, list->participant.b, 32) == FC_OK;
+    return fc_unhex(text, sitemap->participant.b, 32) == FC_OK;
 }
 
 static void get_entries(struct fc_http_call *call)
 {
     char base[FC_HTTP_BASE_BYTES];
-    struct list list = {.call = call, .catalogue = fc_page_catalogue(call, base), .count = 1};
+    struct sitemap sitemap = {.call = call, .catalogue = fc_page_catalogue(call, base), .count = 1};
     struct fc_hash after;
-    if (!read_name(fc_http_param(call, "name"), &list)) {
+    if (!parse_sitemap_name(fc_http_param(call, "name"), &sitemap)) {
         fc_http_fail(call, 404, "PATH", "No such sitemap; see /sitemap.xml for the list.");
         return;
     }
-    list.replica = fc_http_replica(call);
-    if (!list.replica)
+    sitemap.replica = fc_http_replica(call);
+    if (!sitemap.replica)
         return;
+
+    /* Start after the largest hash that has the previous prefix. */
     memset(after.b, 0xff, sizeof after.b);
-    if (list.part > 0)
-        fc_put_be32(after.b, (list.part << (32 - list.bits)) - 1);
-    fc_markup(&list.body, NULL, BEGIN("urlset") "<url><loc>%s/participants/%s</loc></url>\n",
-              list.catalogue, fc_hex_of(&list.participant));
-    enum fc_err err = fc_replica_entries(list.replica, &list.participant,
-                                         list.part > 0 ? &after : NULL, put_entry, &list);
-    fc_markup(&list.body, NULL, "</urlset>\n");
+    if (sitemap.part > 0)
+        fc_put_be32(after.b, (sitemap.part << (32 - sitemap.bits)) - 1);
+
+    fc_markup(&sitemap.body, NULL, BEGIN("urlset") "<url><loc>%s/participants/%s</loc></url>\n",
+              sitemap.catalogue, fc_hex_of(&sitemap.participant));
+    enum fc_err err = fc_replica_entries(sitemap.replica, &sitemap.participant,
+                                         sitemap.part > 0 ? &after : NULL, put_entry, &sitemap);
+    fc_markup(&sitemap.body, NULL, "</urlset>\n");
     if (err == FC_OK || err == FC_E_BOUND || err == FC_E_MISSING) {
-        reply(call, &list.body);
+        reply(call, &sitemap.body);
     } else {
-        fc_buf_finish(&list.body);
+        fc_buf_finish(&sitemap.body);
         fc_http_fail_err(call, err, "the entries cannot be read");
     }
 }

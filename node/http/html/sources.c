@@ -10,24 +10,24 @@
 #include "store/util/append.h"
 #include "store/util/date.h"
 
-static const char *const results[] = {
+static const char *const result_keys[] = {
 #define RESULT(id, name) "source." name,
     FC_SOURCE_END_TABLE(RESULT)
 #undef RESULT
 };
 
-static const char *state_of(const struct fc_source *source)
+static const char *state_message_key(const struct fc_source *source)
 {
-    return source->reading ? "source.reading" : results[source->end];
+    return source->reading ? "source.reading" : result_keys[source->end];
 }
 
-static void put_time(struct fc_html_page *page, const char *name, uint64_t time_ms)
+static void put_time(struct fc_html_page *page, const char *label_key, uint64_t time_ms)
 {
     char text[FC_DATE_TEXT_BYTES], *at = fc_date_text(time_ms, text);
     if (time_ms > 0)
         fc_markup(&page->main, page->words,
                   "<div><dt>%s</dt><dd><time datetime=\"%s\">%.*s %.*s UTC</time></dd></div>\n",
-                  fc_word(page->words, name), at, 10, at, 5, at + 11);
+                  fc_word(page->words, label_key), at, 10, at, 5, at + 11);
 }
 
 void fc_page_sources(struct fc_http_call *call)
@@ -40,6 +40,7 @@ void fc_page_sources(struct fc_http_call *call)
         fc_http_fail_err(call, err, "sources");
         return;
     }
+
     fc_page_begin(call, &page);
     fc_page_view(&page, "/sources", "sources.title", "sources.lead");
     page.unlisted = true;
@@ -47,7 +48,7 @@ void fc_page_sources(struct fc_http_call *call)
     for (size_t i = 0; i < count; i++)
         fc_markup(&page.main, page.words,
                   "<li><a href=\"%s/sources/%s\"><bdi>%s</bdi></a>, %s</li>\n", page.root,
-                  list[i].name, list[i].name, fc_word(page.words, state_of(&list[i])));
+                  list[i].name, list[i].name, fc_word(page.words, state_message_key(&list[i])));
     fc_markup(&page.main, NULL, count ? "</ul>\n" : "");
     free(list);
     fc_page_reply(&page, 200);
@@ -55,15 +56,16 @@ void fc_page_sources(struct fc_http_call *call)
 
 /* -- one source -------------------------------------------------------------------------------- */
 
-static void put_count(struct fc_html_page *page, const char *name, uint64_t count)
+static void put_count(struct fc_html_page *page, const char *label_key, uint64_t count)
 {
     char digits[24];
     snprintf(digits, sizeof digits, "%" PRIu64, count);
     if (count > 0)
         fc_markup(&page->main, page->words, "<div><dt>%s</dt><dd>%s</dd></div>\n",
-                  fc_word(page->words, name), digits);
+                  fc_word(page->words, label_key), digits);
 }
 
+/* Appends the source's times and counts, leaving out those that are 0. */
 static void put_facts(struct fc_html_page *page, const struct fc_source *source)
 {
     const struct fc_source_counts *counts = &source->counts;
@@ -79,23 +81,26 @@ static void put_facts(struct fc_html_page *page, const struct fc_source *source)
     fc_markup(&page->main, NULL, "</dl>\n");
 }
 
-static void put_list(struct fc_html_page *page, const char *title, const struct fc_json_value *list,
-                     const char *place)
+/* Lists problems from a harvest report. `location_member` names the JSON member that says where
+ * each one occurred. */
+static void put_problems(struct fc_html_page *page, const char *title,
+                         const struct fc_json_value *list, const char *location_member)
 {
     if (fc_json_count(list) == 0)
         return;
     fc_markup(&page->main, page->words, "<h2>%s</h2>\n<ul class=\"lines\">\n",
               fc_word(page->words, title));
     for (size_t i = 0; i < fc_json_count(list); i++) {
-        const struct fc_json_value *one = fc_json_at(list, i);
-        const char *where = fc_json_get_text(one, place), *error = fc_json_get_text(one, "error");
+        const struct fc_json_value *problem = fc_json_at(list, i);
+        const char *location = fc_json_get_text(problem, location_member),
+                   *error = fc_json_get_text(problem, "error");
         uint64_t line;
         char number[32] = "";
-        if (fc_json_get_uint(one, "line", &line) == FC_OK)
+        if (fc_json_get_uint(problem, "line", &line) == FC_OK)
             snprintf(number, sizeof number, ":%" PRIu64, line);
         fc_markup(&page->main, NULL,
                   "<li><bdi dir=\"ltr\">%s%s</bdi>%s <span lang=\"en\">%s</span></li>\n",
-                  where ? where : "", number, where ? ":" : "", error ? error : "");
+                  location ? location : "", number, location ? ":" : "", error ? error : "");
     }
     fc_markup(&page->main, NULL, "</ul>\n");
 }
@@ -122,8 +127,8 @@ static void put_report(struct fc_html_page *page, const struct fc_source *source
         const struct fc_json_value *last = fc_json_at(fc_json_get(report, "harvests"), 0);
         const struct fc_json_value *failed = fc_json_get(last, "failed");
         const struct fc_json_value *values = fc_json_get(last, "values");
-        put_list(page, "source.left_out", failed, "entry");
-        put_list(page, "source.values", values, "file");
+        put_problems(page, "source.left_out", failed, "entry");
+        put_problems(page, "source.values", values, "file");
         put_missing(page, last);
         if (fc_json_count(failed) + fc_json_count(values) == 0 && !source->text[0] &&
             !fc_json_get(last, "details_erased"))
@@ -143,16 +148,17 @@ void fc_page_source(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
+
     fc_page_begin(call, &page);
     fc_markup(&page.path, NULL, "/sources/%s", source.name);
     fc_buf_text(&page.title, source.name);
-    char shown[FC_SOURCE_URL_BYTES_MAX + 1];
-    const char *url = fc_source_url(source.catalogue, shown);
+    char url_buf[FC_SOURCE_URL_BYTES_MAX + 1];
+    const char *url = fc_source_url(source.catalogue, url_buf);
     page.unlisted = true;
     fc_markup(&page.main, page.words,
               "<p><a href=\"%s/sources\">{sources.title}</a></p>\n<h1><bdi>%s</bdi></h1>\n"
               "<p class=\"lead\">%s · <a href=\"%s\" rel=\"nofollow\"><bdi>%s</bdi></a></p>\n",
-              page.root, source.name, fc_word(page.words, state_of(&source)), url, url);
+              page.root, source.name, fc_word(page.words, state_message_key(&source)), url, url);
     if (source.text[0])
         fc_markup(&page.main, NULL, "<p lang=\"en\">%s</p>\n", source.text);
     put_facts(&page, &source);

@@ -11,10 +11,10 @@ struct fc_span fc_title_provider(struct fc_span provider, struct fc_span member)
     snprintf(text, sizeof text, "%.*s", (int)provider.len,
              provider.len ? (const char *)provider.data : "");
     const char *dot = strrchr(text, '.');
-    bool host =
+    bool is_host =
         dot && strlen(dot) > 2 && !text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789.-")];
-    bool iri = text[0] >= 'a' && text[0] <= 'z' && strchr(text, ':') && !strchr(text, ' ');
-    return provider.len == 0 || host || iri ? member : provider;
+    bool is_iri = text[0] >= 'a' && text[0] <= 'z' && strchr(text, ':') && !strchr(text, ' ');
+    return provider.len == 0 || is_host || is_iri ? member : provider;
 }
 
 const char *fc_title_restricted(const struct fc_words *words, struct fc_span key)
@@ -28,7 +28,7 @@ const char *fc_title_restricted(const struct fc_words *words, struct fc_span key
 
 void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct fc_title *title)
 {
-    static const char between[] = " · ";
+    static const char separator[] = " · ";
     char key[64];
     snprintf(key, sizeof key, "kind.%.*s", (int)title->kind.len,
              title->kind.len ? (const char *)title->kind.data : "");
@@ -42,7 +42,7 @@ void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct
         fc_buf_append(out, title->name.data, title->name.len);
     } else if (kind && title->provider.len > 0) {
         fc_buf_append(out, kind, strlen(kind));
-        fc_buf_append(out, between, sizeof between - 1);
+        fc_buf_append(out, separator, sizeof separator - 1);
         fc_buf_append(out, title->provider.data, title->provider.len);
     } else {
         fc_buf_append(out, title->key.data, title->key.len);

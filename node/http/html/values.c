@@ -5,22 +5,20 @@
 #include "node/http/html/layout.h"
 #include "node/http/i18n/locale.h"
 
-/* -- dates and sizes --------------------------------------------------------------------------- */
-
-void fc_html_updated(const struct fc_value_writer *to, const char *date)
+void fc_html_updated(const struct fc_value_writer *writer, const char *date)
 {
-    const char *form = fc_word(to->words, "card.modified");
-    const char *mark = form ? strstr(form, "{date}") : NULL;
+    const char *message = fc_word(writer->words, "card.modified");
+    const char *placeholder = message ? strstr(message, "{date}") : NULL;
     struct fc_buf day = {0};
-    if (!mark)
+    if (!placeholder)
         return;
-    fc_name_day(to->words, to->reader, fc_span_str(date), &day);
-    fc_markup(to->out, NULL, "%.*s%.*s%s", (int)(mark - form), form, TEXT(day),
-              mark + strlen("{date}"));
+    fc_name_day(writer->words, writer->reader, fc_span_str(date), &day);
+    fc_markup(writer->out, NULL, "%.*s%.*s%s", (int)(placeholder - message), message, TEXT(day),
+              placeholder + strlen("{date}"));
     fc_buf_finish(&day);
 }
 
-void fc_html_size(const struct fc_value_writer *to, uint64_t bytes)
+void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes)
 {
     static const char *const units[] = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
     struct fc_buf number = {0};
@@ -28,15 +26,15 @@ void fc_html_size(const struct fc_value_writer *to, uint64_t bytes)
     size_t unit = 0;
     for (; bytes / scale >= 1000; unit++)
         scale *= 1000;
+
+    /* Round to one decimal, or to a whole number from 10 upwards. */
     uint64_t tenths = unit == 0 ? bytes * 10 : (bytes / (scale / 100) + 5) / 10;
     if (tenths >= 100)
         tenths = (tenths + 5) / 10 * 10;
-    fc_name_number(to->words, (double)tenths / 10, &number);
-    fc_markup(to->out, NULL, "%.*s\u00a0%s", TEXT(number), units[unit]);
+    fc_name_number(writer->words, (double)tenths / 10, &number);
+    fc_markup(writer->out, NULL, "%.*s\u00a0%s", TEXT(number), units[unit]);
     fc_buf_finish(&number);
 }
-
-/* -- times ------------------------------------------------------------------------------------- */
 
 uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
                              const struct fc_hash *participant, fc_version version)
@@ -49,6 +47,7 @@ uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *re
     }
     /* An entry older than the oldest stored head would get that head's time, and would seem newer
      * each time a head is dropped. */
-    bool kept = times->known && heads->count > 0 && version >= heads->versions[heads->count - 1];
-    return kept ? fc_feed_times_of(heads, version) : 0;
+    bool is_covered =
+        times->known && heads->count > 0 && version >= heads->versions[heads->count - 1];
+    return is_covered ? fc_feed_times_of(heads, version) : 0;
 }

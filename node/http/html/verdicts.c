@@ -9,19 +9,19 @@
 #include "node/http/i18n/violation.h"
 #include "store/derived/rules/cache.h"
 
-#define FOLD "<details><summary>{verdict.advice}</summary>"
+#define ADVICE_START "<details><summary>{verdict.advice}</summary>"
 
-static const char section[] = "<section class=\"card stack\" aria-labelledby=\"verdict\"><h2 "
-                              "id=\"verdict\">{facet.name.conforms}</h2>\n";
+static const char section_start[] = "<section class=\"card stack\" aria-labelledby=\"verdict\"><h2 "
+                                    "id=\"verdict\">{facet.name.conforms}</h2>\n";
 
-static const char *verdict_word(const struct fc_html_page *page, enum fc_verdict verdict)
+static const char *verdict_label(const struct fc_html_page *page, enum fc_verdict verdict)
 {
     char key[32];
     snprintf(key, sizeof key, "verdict.%s", fc_verdict_name(verdict));
     return fc_word(page->words, key);
 }
 
-static const char *tone_of(enum fc_verdict verdict)
+static const char *badge_class(enum fc_verdict verdict)
 {
     if (verdict == FC_VERDICT_YES)
         return " good";
@@ -34,25 +34,27 @@ void fc_page_verdict_badge(struct fc_html_page *page, enum fc_verdict verdict)
 {
     if (verdict != FC_VERDICT_NONE && verdict != FC_VERDICT_NO_RULE)
         fc_markup(&page->main, NULL, "<p><span class=\"badge verdict%s\">%s</span></p>\n",
-                  tone_of(verdict), verdict_word(page, verdict));
+                  badge_class(verdict), verdict_label(page, verdict));
 }
 
-/* A paragraph with a message that has {count}; nothing for 0. */
-static void put_counted(struct fc_html_page *page, const char *key, int64_t count)
+/* Appends a paragraph with the message `key`, filling in its "{count}". Appends nothing unless the
+ * count is positive. */
+static void put_count_message(struct fc_html_page *page, const char *key, int64_t count)
 {
-    const char *text = fc_word(page->words, key), *gap = text ? strstr(text, "{count}") : NULL;
+    const char *text = fc_word(page->words, key),
+               *placeholder = text ? strstr(text, "{count}") : NULL;
     char digits[24];
     snprintf(digits, sizeof digits, "%" PRId64, count);
-    if (count > 0 && gap)
-        fc_markup(&page->main, NULL, "<p class=\"small\">%.*s%s%s</p>\n", (int)(gap - text), text,
-                  digits, gap + strlen("{count}"));
+    if (count > 0 && placeholder)
+        fc_markup(&page->main, NULL, "<p class=\"small\">%.*s%s%s</p>\n", (int)(placeholder - text),
+                  text, digits, placeholder + strlen("{count}"));
 }
 
 void fc_page_verdict_note(struct fc_html_page *page, const struct fc_query_result *result)
 {
     if (result->by_verdict && !result->has_rules)
         fc_markup(&page->main, page->words, "<p class=\"small\">{verdict.no_rules}</p>\n");
-    put_counted(page, "verdict.incomplete", (int64_t)result->pending_verdicts);
+    put_count_message(page, "verdict.incomplete", (int64_t)result->pending_verdicts);
 }
 
 static int64_t number_of(const struct fc_json_value *object, const char *member)
@@ -61,13 +63,13 @@ static int64_t number_of(const struct fc_json_value *object, const char *member)
 }
 
 static void put_violation(struct fc_html_page *page, const struct fc_json_value *violation,
-                          bool advice)
+                          bool is_advice)
 {
     const char *message = fc_json_get_text(violation, "message");
     struct fc_violation_words text;
     fc_violation_words(page->words, violation, &text);
     fc_markup(&page->main, NULL, "<li><p><strong><bdi>%.*s</bdi></strong></p>", TEXT(text.subject));
-    if (advice)
+    if (is_advice)
         fc_markup(&page->main, page->words, "<p>{verdict.warning}: %.*s", TEXT(text.fix));
     else
         fc_markup(&page->main, NULL, "<p>%.*s %.*s", TEXT(text.problem), TEXT(text.fix));
@@ -83,7 +85,7 @@ static void put_examples(struct fc_html_page *page, const char *participant,
                          const struct fc_json_value *row)
 {
     const struct fc_json_value *examples = fc_json_get(row, "examples");
-    put_counted(page, "verdict.affected", number_of(row, "count"));
+    put_count_message(page, "verdict.affected", number_of(row, "count"));
     fc_markup(&page->main, page->words, "<p class=\"small muted\">{verdict.examples}: ");
     for (size_t i = 0; i < fc_json_count(examples); i++) {
         const struct fc_json_value *example = fc_json_at(examples, i);
@@ -95,31 +97,34 @@ static void put_examples(struct fc_html_page *page, const char *participant,
     fc_markup(&page->main, NULL, "</p>");
 }
 
-/* An entry's violations or a participant's rows. Recommendations come last, and are folded away. */
-static void put_list(struct fc_html_page *page, const struct fc_json_value *rows,
-                     const char *participant)
+/* Lists an entry's violations or, if `participant` is not NULL, the rows of that participant's
+ * report. Recommendations come last, in a collapsed <details> element. */
+static void put_violations(struct fc_html_page *page, const struct fc_json_value *rows,
+                           const char *participant)
 {
-    bool folded = false;
+    bool in_advice = false;
     for (size_t i = 0; i < fc_json_count(rows); i++) {
         const struct fc_json_value *row = fc_json_at(rows, i);
         const struct fc_json_value *violation = participant ? fc_json_get(row, "violation") : row;
         const char *severity = fc_json_get_text(violation, "severity");
-        const bool folds = !folded && severity && strcmp(severity, "violation") != 0;
-        if (folds)
-            fc_markup(&page->main, page->words, i > 0 ? "</ul>" FOLD : FOLD);
-        folded = folded || folds;
-        fc_markup(&page->main, NULL, i == 0 || folds ? "<ul class=\"lines violations\">\n" : "\n");
-        put_violation(page, violation, folded);
+        const bool starts_advice = !in_advice && severity && strcmp(severity, "violation") != 0;
+        if (starts_advice)
+            fc_markup(&page->main, page->words, i > 0 ? "</ul>" ADVICE_START : ADVICE_START);
+        in_advice = in_advice || starts_advice;
+        fc_markup(&page->main, NULL,
+                  i == 0 || starts_advice ? "<ul class=\"lines violations\">\n" : "\n");
+        put_violation(page, violation, in_advice);
         if (participant)
             put_examples(page, participant, row);
         fc_markup(&page->main, NULL, i + 1 < fc_json_count(rows) ? "</li>" : "</li></ul>\n");
     }
-    if (folded)
+    if (in_advice)
         fc_markup(&page->main, NULL, "</details>\n");
 }
 
-/* Frees the text. NULL: it could not be made, or there are no rules. */
-static struct fc_json_value *parse(enum fc_err err, struct fc_buf *text)
+/* Parses and frees `text`, which a call with the result `err` has written. Returns NULL after an
+ * error, or if no rules are in force. The caller frees the result. */
+static struct fc_json_value *parse_report(enum fc_err err, struct fc_buf *text)
 {
     struct fc_json_value *value = NULL;
     if (err == FC_OK && fc_json_parse(fc_buf_span(text), &value, NULL) == FC_OK &&
@@ -135,33 +140,35 @@ void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica
                            const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
     struct fc_buf text = {0};
-    struct fc_json_value *answer =
-        parse(fc_verdict_explain(replica, participant, key_hash, true, &text), &text);
-    if (!answer)
+    struct fc_json_value *explanation =
+        parse_report(fc_verdict_explain(replica, participant, key_hash, true, &text), &text);
+    if (!explanation)
         return;
-    const struct fc_json_value *results = fc_json_get(answer, "results");
-    const char *detail = fc_json_get_text(answer, "detail");
-    bool listed = fc_json_count(results) > 0 || detail;
-    if (listed)
-        fc_markup(&page->main, page->words, section);
-    fc_page_verdict_badge(page, fc_verdict_find(fc_span_str(fc_json_get_text(answer, "conforms"))));
+    const struct fc_json_value *results = fc_json_get(explanation, "results");
+    const char *detail = fc_json_get_text(explanation, "detail");
+    bool has_section = fc_json_count(results) > 0 || detail;
+    if (has_section)
+        fc_markup(&page->main, page->words, section_start);
+    fc_page_verdict_badge(page,
+                          fc_verdict_find(fc_span_str(fc_json_get_text(explanation, "conforms"))));
     if (detail)
         fc_markup(&page->main, NULL, "<p lang=\"en\">%s</p>\n", detail);
-    put_list(page, results, NULL);
-    put_counted(page, "verdict.more",
-                number_of(answer, "violations") + number_of(answer, "warnings") -
-                    (int64_t)fc_json_count(results));
-    if (listed)
+    put_violations(page, results, NULL);
+    put_count_message(page, "verdict.more",
+                      number_of(explanation, "violations") + number_of(explanation, "warnings") -
+                          (int64_t)fc_json_count(results));
+    if (has_section)
         fc_markup(&page->main, NULL, "</section>\n");
-    fc_json_free(answer);
+    fc_json_free(explanation);
 }
 
+/* Appends a section for the report, and frees the report. Accepts NULL. */
 static void put_report(struct fc_html_page *page, struct fc_json_value *report)
 {
     if (!report)
         return;
     const struct fc_json_value *entries = fc_json_get(report, "entries");
-    fc_markup(&page->main, page->words, section);
+    fc_markup(&page->main, page->words, section_start);
     fc_markup(&page->main, NULL, "<p class=\"row\">");
     for (enum fc_verdict verdict = FC_VERDICT_YES; verdict < FC_VERDICT_PENDING; verdict++) {
         int64_t count = number_of(entries, fc_verdict_name(verdict));
@@ -169,12 +176,13 @@ static void put_report(struct fc_html_page *page, struct fc_json_value *report)
         snprintf(digits, sizeof digits, "%" PRId64, count);
         if (count > 0 || verdict == FC_VERDICT_YES)
             fc_markup(&page->main, NULL, "<span class=\"badge verdict%s\">%s: %s</span> ",
-                      tone_of(verdict), verdict_word(page, verdict), digits);
+                      badge_class(verdict), verdict_label(page, verdict), digits);
     }
     fc_markup(&page->main, NULL, "</p>\n");
-    put_counted(page, "verdict.incomplete", number_of(entries, "pending"));
-    put_list(page, fc_json_get(report, "violations"), fc_json_get_text(report, "participant"));
-    put_counted(page, "verdict.more", number_of(report, "others"));
+    put_count_message(page, "verdict.incomplete", number_of(entries, "pending"));
+    put_violations(page, fc_json_get(report, "violations"),
+                   fc_json_get_text(report, "participant"));
+    put_count_message(page, "verdict.more", number_of(report, "others"));
     fc_markup(&page->main, NULL, "</section>\n");
     fc_json_free(report);
 }
@@ -184,7 +192,7 @@ void fc_page_participant_violations(struct fc_html_page *page, struct fc_replica
 {
     const struct fc_verdict_scope scope = {*participant, NULL, FC_VERDICT_REPORT_ROWS};
     struct fc_buf text = {0};
-    put_report(page, parse(fc_verdict_report(replica, &scope, true, &text), &text));
+    put_report(page, parse_report(fc_verdict_report(replica, &scope, true, &text), &text));
 }
 
 void fc_page_source_violations(struct fc_html_page *page, struct fc_replica *replica,
@@ -193,7 +201,8 @@ void fc_page_source_violations(struct fc_html_page *page, struct fc_replica *rep
     struct fc_ruleset_ruling ruling;
     struct fc_buf text = {0};
     if (fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
-        put_report(page, parse(fc_source_violations(replica, fc_http_home(page->call), source,
-                                                    FC_VERDICT_REPORT_ROWS, true, &text),
-                               &text));
+        put_report(page,
+                   parse_report(fc_source_violations(replica, fc_http_home(page->call), source,
+                                                     FC_VERDICT_REPORT_ROWS, true, &text),
+                                &text));
 }

@@ -104,8 +104,9 @@ static const struct property {
     {"schema:Offer", "schema:priceCurrency", REQUIRED ONE CURRENCY},
 };
 
-/* A new service has the class and the terms that a sheet gives it, with "s:" as the sheet's
- * spelling of schema.org. A schema:Service keeps its own terms, and gets the same further facts. */
+/* The additional properties of services. A new service gets the same class and terms as one
+ * imported from a spreadsheet; "s:" is the schema.org namespace as that import spells it. An
+ * existing schema:Service keeps its own terms above, and gains the rows marked SERVICES. */
 #define OFFERING "gx:ServiceOffering"
 #define SERVICES OFFERING ", schema:Service"
 #define PLANS    "s:Offer, schema:Offer"
@@ -183,17 +184,17 @@ static void append_shape(struct fc_buf *turtle, const struct property *property,
 enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in, const char *kind)
 {
     enum {
-        GENERAL = sizeof properties / sizeof properties[0],
-        OF_SERVICES = sizeof service_properties / sizeof service_properties[0],
+        GENERAL_COUNT = sizeof properties / sizeof properties[0],
+        SERVICE_COUNT = sizeof service_properties / sizeof service_properties[0],
     };
     struct fc_buf turtle = {0};
     struct fc_error fault;
     *built_in = (struct fc_built_in_shapes){NULL, NULL};
     fc_buf_text(&turtle, prefixes);
-    for (size_t i = 0; i < GENERAL; i++)
+    for (size_t i = 0; i < GENERAL_COUNT; i++)
         append_shape(&turtle, &properties[i], i);
-    for (size_t i = 0; i < OF_SERVICES && strcmp(kind, "service") == 0; i++)
-        append_shape(&turtle, &service_properties[i], GENERAL + i);
+    for (size_t i = 0; i < SERVICE_COUNT && strcmp(kind, "service") == 0; i++)
+        append_shape(&turtle, &service_properties[i], GENERAL_COUNT + i);
     enum fc_err err = fc_buf_check(&turtle);
     if (err == FC_OK)
         err = fc_rdf_create(&built_in->graph);

@@ -1,4 +1,5 @@
-/* An entry as the editor needs it, and the preview of a document that is not published yet. */
+/* Returns an entry as the offer editor needs it: its text, its outline, and whether it may be
+ * edited. */
 #include <stdlib.h>
 
 #include "node/control/render/record_text.h"
@@ -23,33 +24,30 @@ struct job {
     const struct fc_home *home;
     struct fc_ruleset *rules;
     struct fc_key feed_key;
-    struct fc_buf hold, content;
-    struct fc_entry entry; /* backed by `hold` */
-    struct fc_span group;  /* likewise; empty: it is public */
+    struct fc_buf entry_buf, content;
+    struct fc_entry entry; /* points into `entry_buf` */
+    struct fc_span group;  /* also in `entry_buf`; empty for a public entry */
     struct fc_json *json;
     enum fc_err err;
 };
 
-static void destroy(void *kept)
+static void destroy_job(void *arg)
 {
-    struct job *job = kept;
+    struct job *job = arg;
     fc_ruleset_release(job->rules);
-    fc_buf_finish(&job->hold);
+    fc_buf_finish(&job->entry_buf);
     fc_buf_finish(&job->content);
     fc_json_destroy(job->json);
     free(job);
 }
 
+/* Resolves a JSON-LD context from the rule set in `ctx`, which may be NULL. */
 static enum fc_err context_of_rules(void *ctx, const struct fc_hash *publisher, struct fc_span url,
                                     struct fc_buf *content)
 {
     (void)publisher;
     return ctx ? fc_ruleset_context(ctx, url, content) : FC_E_MISSING;
 }
-
-/* The outline of a JSON-LD document: its nodes and values with their expanded names and their
- * positions in the text. An editor changes the text at those positions, and so keeps the context,
- * the spelling and everything that it does not understand. */
 
 struct outline {
     struct fc_json *json;
@@ -58,6 +56,7 @@ struct outline {
     uint32_t count; /* nodes written */
 };
 
+/* Writes the offset of `at` in the text, unless it points elsewhere. */
 static void position_json(const struct outline *outline, const char *key, const uint8_t *at)
 {
     if ((uintptr_t)at >= outline->start && (uintptr_t)at - outline->start < outline->bytes)
@@ -94,10 +93,11 @@ static void node_json(const struct outline *outline, const struct fc_ld_item *no
         fc_json_span(json, NULL, type->iri);
     fc_json_end(json);
     fc_json_array(json, "values");
-    for (const struct fc_ld_property *p = node->properties.first; p; p = p->next) {
-        for (const struct fc_ld_item *item = p->items.first; item; item = item->next) {
+    for (const struct fc_ld_property *property = node->properties.first; property;
+         property = property->next) {
+        for (const struct fc_ld_item *item = property->items.first; item; item = item->next) {
             fc_json_object(json, NULL);
-            fc_json_span(json, "property", p->iri);
+            fc_json_span(json, "property", property->iri);
             position_json(outline, "at", item->at);
             if (item->kind == FC_LD_NODE && children)
                 fc_json_uint(json, "node", *children++);
@@ -117,7 +117,8 @@ struct indexes {
 
 static enum fc_err write_node(struct outline *outline, const struct fc_ld_item *node);
 
-/* The recursion is as deep as the JSON, which FC_JSON_LOAD_DEPTH_MAX limits. */
+/* Writes the nodes among `items`, and appends their indexes to `written` unless that is NULL. The
+ * recursion is as deep as the JSON, which FC_JSON_LOAD_DEPTH_MAX limits. */
 static enum fc_err write_items(struct outline *outline, const struct fc_ld_items *items,
                                struct indexes *written)
 {
@@ -142,12 +143,13 @@ static enum fc_err write_node(struct outline *outline, const struct fc_ld_item *
     enum fc_err err = write_items(outline, &node->graph, NULL);
     if (err == FC_OK)
         err = write_items(outline, &node->included, NULL);
-    for (const struct fc_ld_property *p = node->reverse ? node->reverse->first : NULL;
-         p && err == FC_OK; p = p->next) {
-        err = write_items(outline, &p->items, NULL);
+    for (const struct fc_ld_property *property = node->reverse ? node->reverse->first : NULL;
+         property && err == FC_OK; property = property->next) {
+        err = write_items(outline, &property->items, NULL);
     }
-    for (const struct fc_ld_property *p = node->properties.first; p && err == FC_OK; p = p->next)
-        err = write_items(outline, &p->items, &children);
+    for (const struct fc_ld_property *property = node->properties.first; property && err == FC_OK;
+         property = property->next)
+        err = write_items(outline, &property->items, &children);
     if (err == FC_OK) {
         node_json(outline, node, children.list);
         outline->count++;
@@ -222,24 +224,27 @@ static const char *document_json(struct job *job)
     fc_document_finish(&document);
     if (is_signed)
         return "signed";
-    const bool outlined = outline_write(content, &contexts, &outline) == FC_OK;
-    if (outlined) {
+
+    const bool has_outline = outline_write(content, &contexts, &outline) == FC_OK;
+    if (has_outline) {
         fc_json_span(job->json, "text", content);
         fc_json_made(job->json, "outline", fc_buf_span(&outline));
         fc_json_bool(job->json, "has_parts", fc_part_has(job->entry.key, content));
     }
     fc_buf_finish(&outline);
-    return outlined ? NULL : "unreadable";
+    return has_outline ? NULL : "unreadable";
 }
 
-static void describe(void *kept)
+/* Runs on a job thread, and completes the response's JSON. */
+static void describe_entry(void *arg)
 {
-    struct job *job = kept;
+    struct job *job = arg;
     struct fc_feed_sources sources;
     char tag[FC_API_TAG_BYTES], version[FC_VERSION_TEXT_BYTES];
     job->err = fc_feed_sources_read(job->home, &job->feed_key, true, &sources);
     if (job->err != FC_OK)
         return;
+
     const struct fc_source *source = fc_feed_sources_owner(&sources, &job->entry.key_hash);
     fc_json_span(job->json, "key", job->entry.key);
     fc_json_span(job->json, "media_type", job->entry.media_type);
@@ -248,13 +253,13 @@ static void describe(void *kept)
     fc_json_text(job->json, "source", source ? source->name : NULL);
     if (job->group.len > 0)
         fc_json_span(job->json, "group", job->group);
-    const char *locked = document_json(job);
-    fc_json_text(job->json, "locked", !locked && source ? "source" : locked);
+    const char *lock_reason = document_json(job);
+    fc_json_text(job->json, "locked", !lock_reason && source ? "source" : lock_reason);
     fc_json_end(job->json);
     fc_feed_sources_finish(&sources);
 }
 
-static void reply(struct fc_http_call *call)
+static void reply_with_entry(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
     fc_api_reply_json(call, job->json, job->err, "the entry cannot be read");
@@ -265,7 +270,7 @@ static enum fc_err read_restricted(const struct fc_own_feed *feed, const struct 
                                    struct job *job)
 {
     struct fc_own_offer offer;
-    enum fc_err err = fc_own_feed_offer(feed, key_hash, &job->hold, &offer);
+    enum fc_err err = fc_own_feed_offer(feed, key_hash, &job->entry_buf, &offer);
     if (err != FC_OK)
         return err;
     job->entry = offer.entry.entry;
@@ -275,7 +280,8 @@ static enum fc_err read_restricted(const struct fc_own_feed *feed, const struct 
     return fc_buf_check(&job->content);
 }
 
-/* Content that is withheld, hidden or not here stays empty. False: answered. */
+/* Loads the entry into the job. Its content stays empty if it is withheld, hidden or missing.
+ * Returns false if it has answered the call with an error. */
 static bool read_entry(struct fc_http_call *call, const struct fc_hash *participant,
                        struct job *job)
 {
@@ -283,8 +289,10 @@ static bool read_entry(struct fc_http_call *call, const struct fc_hash *particip
     struct fc_own_feed feed;
     if (!fc_own_feed_open(call, participant, &feed) || !fc_http_param_hash(call, "key", &key_hash))
         return false;
+
     struct fc_replica *replica = feed.replica;
-    enum fc_err err = fc_replica_entry(replica, participant, &key_hash, &job->hold, &job->entry);
+    enum fc_err err =
+        fc_replica_entry(replica, participant, &key_hash, &job->entry_buf, &job->entry);
     if (err == FC_OK && job->entry.state == FC_CONTENT_PRESENT &&
         !fc_replica_hidden(replica, participant, job->entry.version)) {
         err = fc_replica_content(replica, participant, &key_hash, &job->content);
@@ -302,7 +310,7 @@ void fc_offers_get_entry(struct fc_http_call *call)
     const struct fc_certificate *certificate = fc_offers_certificate(call);
     if (!certificate)
         return;
-    struct job *job = fc_http_keep_new(call, sizeof *job, destroy);
+    struct job *job = fc_http_keep_new(call, sizeof *job, destroy_job);
     if (!job)
         return;
     job->home = fc_http_home(call);
@@ -310,11 +318,12 @@ void fc_offers_get_entry(struct fc_http_call *call)
     job->json = fc_json_create();
     if (!read_entry(call, &certificate->participant, job) || !fc_http_ruleset(call, &job->rules))
         return;
+
     const struct fc_planned_change change = {.kind = FC_OP_DELETE, .key_hash = job->entry.key_hash};
     fc_json_object(job->json, NULL);
     fc_api_label_losses_json(call, &certificate->participant, change, job->json,
                              "deleting_ends_labels");
-    fc_http_work(call, describe, reply);
+    fc_http_work(call, describe_entry, reply_with_entry);
 }
 
 static void add_group(void *json, struct fc_span name)
@@ -367,7 +376,8 @@ void fc_offers_get_groups(struct fc_http_call *call)
     fc_api_reply_json(call, json, err, "the groups cannot be read");
 }
 
-/* Describes the document again with the entries that its published version links. */
+/* Describes the document again, with the entries that its published version links to. Returns false
+ * if that fails, and `document` is then unusable. */
 static bool add_linked(struct fc_http_call *call, const struct fc_hash *participant,
                        struct fc_offer_extras *extras, struct fc_files *files,
                        struct fc_document *document)
@@ -399,6 +409,7 @@ void fc_offers_post_preview(struct fc_http_call *call)
         fc_documents_single(fc_http_body(call), &decoded, &files.content, &fault) == FC_OK &&
         fc_show_describe(&files, &document) &&
         add_linked(call, &participant, &extras, &files, &document);
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL, NULL, files,
@@ -409,6 +420,7 @@ void fc_offers_post_preview(struct fc_http_call *call)
                                                  .document = files.content};
         fc_api_label_losses_json(call, &participant, change, json, "ends_labels");
     }
+
     fc_document_finish(&document);
     fc_offer_extras_finish(&extras);
     fc_buf_finish(&decoded);

@@ -1,4 +1,5 @@
-/* What the files of node/http/offers share with each other only. */
+/* Private to node/http/offers: generates the offer editor's forms, as JSON, from SHACL shapes. The
+ * shapes are the built-in ones and those of the federation's rules. */
 #ifndef FC_NODE_HTTP_OFFERS_INTERNAL_H
 #define FC_NODE_HTTP_OFFERS_INTERNAL_H
 
@@ -12,13 +13,13 @@ struct fc_built_in_shapes {
     struct fc_rdf *graph;
     struct fc_shacl_shapes *shapes;
 };
-/* The shapes for entries of a kind. Call fc_built_in_shapes_finish even after an error. FC_E_NOMEM,
- * FC_E_IO. */
+/* Compiles the built-in shapes for entries of a kind. Returns FC_E_NOMEM or FC_E_IO on failure.
+ * Call fc_built_in_shapes_finish even after an error. */
 FC_MUST_USE enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in,
                                                 const char *kind);
 void fc_built_in_shapes_finish(struct fc_built_in_shapes *built_in);
 
-/* The class of the built-in form for a kind of entry; NULL: there is none. */
+/* Returns the class IRI of the built-in form for a kind of entry, or NULL if there is none. */
 const char *fc_built_in_class(const char *kind);
 /* Whether rules that describe the class replace its built-in form, and do not just complete it.
  * Gaia-X's shapes are closed, so an added field would break them. */
@@ -26,8 +27,9 @@ bool fc_built_in_yields(const char *class_iri);
 
 /* -- service_inputs.c -------------------------------------------------------------------------- */
 
-/* Writes "instead" into the open object of a built-in field. If it also writes "input" and what
- * belongs to that, it returns true. */
+/* Adds what is special about a built-in service field to its open JSON object. "instead" lists
+ * other properties that state the same fact. Returns true if it has also written "input", the kind
+ * of control, with its settings. */
 bool fc_service_input_json(struct fc_json *json, const char *class_iri, const char *predicate);
 
 /* -- form_choices.c ---------------------------------------------------------------------------- */
@@ -50,11 +52,12 @@ struct fc_form_source {
     const struct fc_shacl_shapes *built_in;
     struct fc_choice_source rules;
 };
-/* Appends to an open array the classes that a new offer of this kind can have. FC_E_NOMEM. */
+/* Appends to an open array the classes that a new offer of this kind can have. Fails only with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_form_classes_json(struct fc_json *json,
                                              const struct fc_form_source *source, const char *kind);
 /* Writes the object that describes the form for a class, for a node shape of the rules, or for
- * both; either may be NULL. Nested forms are named, not included. FC_E_NOMEM. */
+ * both; either may be NULL. Nested forms are named, not included. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *source,
                                      const char *class_iri, const struct fc_shacl_shape *shape);
 
