@@ -54,8 +54,9 @@ static enum fc_err put_feed_sitemaps(void *ctx, const struct fc_feed *feed)
     const char *id = fc_hex_of(&feed->participant);
     for (uint32_t part = 0; feed->entries > 0 && part < 1u << bits; part++) {
         char name[96];
-        if (sitemap->count++ == ADDRESSES_MAX)
+        if (sitemap->count == ADDRESSES_MAX)
             return FC_E_BOUND;
+        sitemap->count++;
         snprintf(name, sizeof name, "%s-%u-%u", id, bits, (unsigned)part);
         fc_markup(&sitemap->body, NULL, "<sitemap><loc>%s/sitemaps/%s.xml</loc>",
                   sitemap->catalogue, name);
@@ -123,8 +124,9 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
         fc_replica_hidden(sitemap->replica, &sitemap->participant, entry->version)) {
         return FC_OK;
     }
-    if (sitemap->count++ == ADDRESSES_MAX)
+    if (sitemap->count == ADDRESSES_MAX)
         return FC_E_BOUND;
+    sitemap->count++;
     fc_markup(&sitemap->body, NULL, "<url><loc>%s%s</loc>", sitemap->catalogue,
               fc_api_page_path(&sitemap->participant, &entry->key_hash, path));
     put_time(&sitemap->body, fc_entry_changed_ms(&sitemap->times, sitemap->replica,
@@ -136,19 +138,24 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
 /* Parses "<participant in hex>-<bits>-<part>.xml". Returns false if the name is invalid. */
 static bool parse_sitemap_name(struct fc_span name, struct sitemap *sitemap)
 {
+    enum { ID_DIGITS = 64, SHORTEST_NAME = ID_DIGITS + sizeof "-0-0.xml" - 1 };
     char text[96] = "", ending[5] = "";
     unsigned part;
     int end = 0;
-    if (name.len < 72 || name.len >= sizeof text)
+    if (name.len < SHORTEST_NAME || name.len >= sizeof text)
         return false;
     memcpy(text, name.data, name.len);
-    if (sscanf(text + 64, "-%2u-%8u%4s%n", &sitemap->bits, &part, ending, &end) != 3 ||
-        text[64 + end] != 0 || strcmp(ending, ".xml") != 0 || sitemap->bits > BITS_MAX ||
-        part >> sitemap->bits != 0) {
+
+    const char *suffix = text + ID_DIGITS;
+    if (sscanf(suffix, "-%2u-%8u%4s%n", &sitemap->bits, &part, ending, &end) != 3)
         return false;
-    }
+    if (suffix[end] != '\0' || strcmp(ending, ".xml") != 0)
+        return false;
+    if (sitemap->bits > BITS_MAX || part >> sitemap->bits != 0)
+        return false;
+
     sitemap->part = part;
-    text[64] = 0;
+    text[ID_DIGITS] = '\0';
     return fc_unhex(text, sitemap->participant.b, 32) == FC_OK;
 }
 

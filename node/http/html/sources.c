@@ -23,11 +23,14 @@ static const char *state_message_key(const struct fc_source *source)
 
 static void put_time(struct fc_html_page *page, const char *label_key, uint64_t time_ms)
 {
-    char text[FC_DATE_TEXT_BYTES], *at = fc_date_text(time_ms, text);
+    enum { DATE_LEN = 10, CLOCK_AT = 11, CLOCK_LEN = 5 }; /* in "2026-11-03T10:00:00Z" */
+    char buffer[FC_DATE_TEXT_BYTES];
+    const char *text = fc_date_text(time_ms, buffer);
     if (time_ms > 0)
         fc_markup(&page->main, page->words,
                   "<div><dt>%s</dt><dd><time datetime=\"%s\">%.*s %.*s UTC</time></dd></div>\n",
-                  fc_word(page->words, label_key), at, 10, at, 5, at + 11);
+                  fc_word(page->words, label_key), text, DATE_LEN, text, CLOCK_LEN,
+                  text + CLOCK_AT);
 }
 
 void fc_page_sources(struct fc_http_call *call)
@@ -49,7 +52,8 @@ void fc_page_sources(struct fc_http_call *call)
         fc_markup(&page.main, page.words,
                   "<li><a href=\"%s/sources/%s\"><bdi>%s</bdi></a>, %s</li>\n", page.root,
                   list[i].name, list[i].name, fc_word(page.words, state_message_key(&list[i])));
-    fc_markup(&page.main, NULL, count ? "</ul>\n" : "");
+    if (count > 0)
+        fc_markup(&page.main, NULL, "</ul>\n");
     free(list);
     fc_page_reply(&page, 200);
 }

@@ -11,8 +11,8 @@ struct fc_span fc_title_provider(struct fc_span provider, struct fc_span member)
     snprintf(text, sizeof text, "%.*s", (int)provider.len,
              provider.len ? (const char *)provider.data : "");
     const char *dot = strrchr(text, '.');
-    bool is_host =
-        dot && strlen(dot) > 2 && !text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789.-")];
+    bool has_only_host_chars = text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789.-")] == '\0';
+    bool is_host = dot && strlen(dot) > 2 && has_only_host_chars;
     bool is_iri = text[0] >= 'a' && text[0] <= 'z' && strchr(text, ':') && !strchr(text, ' ');
     return provider.len == 0 || is_host || is_iri ? member : provider;
 }
@@ -33,7 +33,9 @@ void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct
     snprintf(key, sizeof key, "kind.%.*s", (int)title->kind.len,
              title->kind.len ? (const char *)title->kind.data : "");
     for (char *at = key; *at; at++)
-        *at = (char)(*at == ' ' ? '_' : *at);
+        if (*at == ' ')
+            *at = '_';
+
     const char *kind = fc_word(words, key);
     const char *label = fc_title_restricted(words, title->key);
     if (label) {

@@ -108,11 +108,12 @@ static void put_violations(struct fc_html_page *page, const struct fc_json_value
         const struct fc_json_value *violation = participant ? fc_json_get(row, "violation") : row;
         const char *severity = fc_json_get_text(violation, "severity");
         const bool starts_advice = !in_advice && severity && strcmp(severity, "violation") != 0;
-        if (starts_advice)
+        if (starts_advice) {
             fc_markup(&page->main, page->words, i > 0 ? "</ul>" ADVICE_START : ADVICE_START);
-        in_advice = in_advice || starts_advice;
-        fc_markup(&page->main, NULL,
-                  i == 0 || starts_advice ? "<ul class=\"lines violations\">\n" : "\n");
+            in_advice = true;
+        }
+        const bool starts_list = i == 0 || starts_advice;
+        fc_markup(&page->main, NULL, starts_list ? "<ul class=\"lines violations\">\n" : "\n");
         put_violation(page, violation, in_advice);
         if (participant)
             put_examples(page, participant, row);
@@ -140,8 +141,8 @@ void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica
                            const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
     struct fc_buf text = {0};
-    struct fc_json_value *explanation =
-        parse_report(fc_verdict_explain(replica, participant, key_hash, true, &text), &text);
+    const enum fc_err err = fc_verdict_explain(replica, participant, key_hash, true, &text);
+    struct fc_json_value *explanation = parse_report(err, &text);
     if (!explanation)
         return;
     const struct fc_json_value *results = fc_json_get(explanation, "results");
@@ -192,7 +193,8 @@ void fc_page_participant_violations(struct fc_html_page *page, struct fc_replica
 {
     const struct fc_verdict_scope scope = {*participant, NULL, FC_VERDICT_REPORT_ROWS};
     struct fc_buf text = {0};
-    put_report(page, parse_report(fc_verdict_report(replica, &scope, true, &text), &text));
+    const enum fc_err err = fc_verdict_report(replica, &scope, true, &text);
+    put_report(page, parse_report(err, &text));
 }
 
 void fc_page_source_violations(struct fc_html_page *page, struct fc_replica *replica,
@@ -200,9 +202,9 @@ void fc_page_source_violations(struct fc_html_page *page, struct fc_replica *rep
 {
     struct fc_ruleset_ruling ruling;
     struct fc_buf text = {0};
-    if (fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
-        put_report(page,
-                   parse_report(fc_source_violations(replica, fc_http_home(page->call), source,
-                                                     FC_VERDICT_REPORT_ROWS, true, &text),
-                                &text));
+    if (!fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
+        return;
+    const enum fc_err err = fc_source_violations(replica, fc_http_home(page->call), source,
+                                                 FC_VERDICT_REPORT_ROWS, true, &text);
+    put_report(page, parse_report(err, &text));
 }

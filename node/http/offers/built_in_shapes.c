@@ -193,8 +193,10 @@ enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in, const c
     fc_buf_text(&turtle, prefixes);
     for (size_t i = 0; i < GENERAL_COUNT; i++)
         append_shape(&turtle, &properties[i], i);
-    for (size_t i = 0; i < SERVICE_COUNT && strcmp(kind, "service") == 0; i++)
-        append_shape(&turtle, &service_properties[i], GENERAL_COUNT + i);
+    if (strcmp(kind, "service") == 0)
+        for (size_t i = 0; i < SERVICE_COUNT; i++)
+            append_shape(&turtle, &service_properties[i], GENERAL_COUNT + i);
+
     enum fc_err err = fc_buf_check(&turtle);
     if (err == FC_OK)
         err = fc_rdf_create(&built_in->graph);

@@ -128,10 +128,11 @@ static enum fc_err write_items(struct outline *outline, const struct fc_ld_items
             err = write_items(outline, &item->list, NULL);
         } else if (item->kind == FC_LD_NODE) {
             err = write_node(outline, item);
-            if (written && !fc_list_room(written->list, written->count, written->cap))
+            if (!written)
+                continue;
+            if (!fc_list_room(written->list, written->count, written->cap))
                 return FC_E_NOMEM;
-            if (written)
-                written->list[written->count++] = outline->count - 1;
+            written->list[written->count++] = outline->count - 1;
         }
     }
     return err;
@@ -177,7 +178,7 @@ static enum fc_err ignore_unknown(void *ctx, struct fc_span url)
  * A VALUE is {"property", "at"} with "node" (an index in the array), or with "text", "text_at",
  * "language" and "datatype", or with neither (a list or a JSON literal). Positions count bytes from
  * the first bracket, and are absent for what the context generated.
- * FC_E_JSON, FC_E_BOUND, FC_E_NOMEM. */
+ * Returns FC_E_JSON, FC_E_BOUND or FC_E_NOMEM on failure. */
 static enum fc_err outline_write(struct fc_span document, const struct fc_contexts *contexts,
                                  struct fc_buf *out)
 {
@@ -254,7 +255,9 @@ static void describe_entry(void *arg)
     if (job->group.len > 0)
         fc_json_span(job->json, "group", job->group);
     const char *lock_reason = document_json(job);
-    fc_json_text(job->json, "locked", !lock_reason && source ? "source" : lock_reason);
+    if (!lock_reason && source)
+        lock_reason = "source";
+    fc_json_text(job->json, "locked", lock_reason);
     fc_json_end(job->json);
     fc_feed_sources_finish(&sources);
 }
