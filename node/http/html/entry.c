@@ -3,22 +3,21 @@
 
 #include "node/control/render/citation.h"
 #include "node/control/render/dataset_files.h"
-#include "node/control/render/show.h"
 #include "node/control/rpc/entry_warnings.h"
 #include "node/control/rpc/signature.h"
 #include "node/http/dsp/negotiation_details.h"
+#include "node/http/html/entry_times.h"
 #include "node/http/html/facts.h"
+#include "node/http/html/file_list.h"
 #include "node/http/html/internal.h"
 #include "node/http/html/layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/schema_org.h"
 #include "node/http/html/title.h"
-#include "node/http/html/values.h"
 #include "node/http/i18n/locale.h"
 #include "node/http/server/views.h"
 #include "store/core/record/restricted.h"
 #include "store/derived/offers/lookup.h"
-#include "store/search/run/query.h"
 
 struct entry_page {
     struct fc_html_page page;
@@ -142,11 +141,6 @@ static struct fc_desc_text best_text(const struct entry_page *view, struct fc_de
     return (struct fc_desc_text){text->text, text->language ? text->language : document_language};
 }
 
-static struct fc_row_reader reader_of(const struct fc_html_page *page)
-{
-    return (struct fc_row_reader){page->words, page->languages, fc_http_now_ms(page->call)};
-}
-
 static void put_warnings(struct entry_page *view, bool hidden)
 {
     struct fc_replica *replica = view->readable.replica;
@@ -165,118 +159,6 @@ static void put_warnings(struct entry_page *view, bool hidden)
         view->page.unlisted = true;
 }
 
-enum { FILES_PER_PAGE = 100, ABSTRACT_BYTES = 300 };
-
-/* The last segment of the URL's path, else its host. */
-static struct fc_span file_name(const char *url)
-{
-    const char *end = url + strcspn(url, "?#");
-    while (end[-1] == '/')
-        end--;
-    const char *start = end;
-    while (start > url && start[-1] != '/')
-        start--;
-    return fc_span(start, (size_t)(end - start));
-}
-
-struct file_list {
-    const struct fc_html_page *page;
-    struct fc_value_writer writer;
-};
-
-static void put_file_details(const struct file_list *list, const struct fc_desc_distribution *file)
-{
-    const struct fc_value_writer *writer = &list->writer;
-    const struct fc_row_reader reader = reader_of(list->page);
-    struct fc_fact_rows rows;
-    if (fc_fact_rows_of_file(file, writer->language, &reader, &rows) != FC_OK)
-        writer->out->failed = true;
-    fc_markup(writer->out, writer->words, "<p class=\"file-facts\">");
-    fc_page_file_rows(list->page, &rows, writer->out);
-    fc_fact_rows_finish(&rows);
-    if (file->service)
-        fc_markup(writer->out, writer->words, "<span>{kind.data_service}</span> ");
-    if (file->bytes > 0) {
-        fc_markup(writer->out, NULL, "<span>");
-        fc_html_size(writer, file->bytes);
-        fc_markup(writer->out, NULL, "</span> ");
-    }
-    fc_markup(writer->out, NULL, "</p>");
-}
-
-static void put_file(void *ctx, const struct fc_desc_distribution *file)
-{
-    const struct file_list *list = ctx;
-    const struct fc_value_writer *writer = &list->writer;
-    const struct fc_desc_text *title =
-        fc_desc_text_for(file->titles, writer->reader, writer->language);
-    const struct fc_desc_text *description =
-        fc_desc_text_for(file->descriptions, writer->reader, writer->language);
-    bool is_download, truncated;
-    const char *url = fc_files_url(file, &is_download);
-    struct fc_span name;
-    if (title)
-        name = fc_span_str(title->text);
-    else if (url)
-        name = file_name(url);
-    else
-        name = fc_span_str(fc_word(writer->words, "files.file"));
-
-    fc_markup(writer->out, NULL, "<li><div><h3");
-    fc_markup_language(writer->out, title ? title->language : NULL);
-    fc_markup(writer->out, NULL, "><bdi>%.*s</bdi></h3>", TEXT(name));
-    if (description && !fc_span_eq(name, fc_span_str(description->text))) {
-        struct fc_span excerpt =
-            fc_text_begin(fc_span_str(description->text), ABSTRACT_BYTES, &truncated);
-        fc_markup(writer->out, NULL, "<p class=\"small muted\"");
-        fc_markup_language(writer->out, description->language);
-        fc_markup(writer->out, NULL, ">%.*s%s</p>", TEXT(excerpt), truncated ? "…" : "");
-    }
-    put_file_details(list, file);
-    fc_markup(writer->out, NULL, "</div>");
-
-    if (url)
-        fc_markup(writer->out, NULL,
-                  "<a class=\"button%s\" rel=\"nofollow ugc noreferrer noopener\" href=\"%s\">%s"
-                  "<span class=\"unseen\">: %.*s</span></a>",
-                  is_download ? " main" : "", url,
-                  fc_word(writer->words, is_download ? "document.download" : "files.open"),
-                  TEXT(name));
-    fc_markup(writer->out, NULL, "</li>\n");
-}
-
-/* Appends one page of files to the page's main part, with a link to the next; nothing if there are
- * none. The query parameter "files" selects the page. */
-static void page_file_list(struct fc_html_page *page, struct fc_files files)
-{
-    char cursor[FC_FILES_CURSOR_BYTES];
-    struct fc_buf items = {0}, *out = &page->main;
-    struct file_list list = {page, {&items, page->words, page->languages, files.about->language}};
-    struct fc_span after;
-    if (fc_http_query(page->call, "files", &after) && !fc_files_cursor_parse(after, &files.at))
-        files.at = (struct fc_files_position){0};
-    files.limit = FILES_PER_PAGE;
-    bool incomplete = fc_files_list(&files, put_file, &list) != FC_OK || files.missing > 0;
-
-    if (items.len > 0 || files.more || incomplete) {
-        fc_markup(out, page->words,
-                  "<section class=\"card stack\" aria-labelledby=\"files\"><h2 "
-                  "id=\"files\">{files.title}</h2>\n<ul class=\"files\">\n");
-        fc_buf_append(out, items.data, items.len);
-        fc_markup(out, NULL, "</ul>\n");
-        if (incomplete)
-            fc_markup(out, page->words, "<p>{files.incomplete}</p>\n");
-        if (files.more)
-            fc_markup(out, page->words,
-                      "<p><a class=\"button\" rel=\"next\" "
-                      "href=\"?lang=%s&amp;files=%s#files\">{plain.next}</a></p>\n",
-                      fc_words_language(page->words), fc_files_cursor(files.at, cursor));
-        fc_markup(out, NULL, "</section>\n");
-    }
-    out->failed |= items.failed;
-    fc_buf_finish(&items);
-}
-
 static void put_restricted(struct entry_page *view)
 {
     struct fc_html_page *page = &view->page;
@@ -287,7 +169,7 @@ static void put_restricted(struct entry_page *view)
               "<p><span class=\"badge restricted\">{state.restricted}</span>");
     if (placeholder) {
         fc_markup(&page->main, NULL, " %.*s<bdi>%.*s</bdi>%s", (int)(placeholder - text), text,
-                  TEXT(view->member), placeholder + strlen("{name}"));
+                  FC_SPAN_ARGS(view->member), placeholder + strlen("{name}"));
     }
     fc_markup(&page->main, NULL, "</p>\n");
 }
@@ -315,7 +197,7 @@ static void put_citation(struct entry_page *view)
         fc_markup(&view->page.main, view->page.words,
                   "<section class=\"card stack\" aria-labelledby=\"cite\"><h2 "
                   "id=\"cite\">{cite.title}</h2><p class=\"citation\">%.*s</p></section>\n",
-                  TEXT(text));
+                  FC_SPAN_ARGS(text));
     }
     fc_buf_finish(&text);
 }
@@ -327,7 +209,7 @@ static void put_body(struct entry_page *view, struct fc_desc_text abstract, stru
     const struct fc_description *description = &view->document.about;
     struct fc_files_feed feed = {view->entry_replica, &view->participant};
     bool is_dataset = description->kind && strcmp(description->kind, "dataset") == 0;
-    const struct fc_row_reader reader = reader_of(page);
+    const struct fc_row_reader reader = fc_page_row_reader(page);
     struct fc_fact_rows rows;
     if (fc_fact_rows_in_feed(description, &view->participant, &reader, &rows) != FC_OK)
         page->main.failed = true;
@@ -344,12 +226,12 @@ static void put_body(struct entry_page *view, struct fc_desc_text abstract, stru
     put_negotiation(view);
 
     fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
-    page_file_list(page, (struct fc_files){.key = view->entry.key,
-                                           .content = fc_buf_span(&view->content),
-                                           .extras = fc_offer_extras_view(&view->extras),
-                                           .about = description,
-                                           .read = fc_files_read_stored,
-                                           .ctx = &feed});
+    fc_page_file_list(page, (struct fc_files){.key = view->entry.key,
+                                              .content = fc_buf_span(&view->content),
+                                              .extras = fc_offer_extras_view(&view->extras),
+                                              .about = description,
+                                              .read = fc_files_read_stored,
+                                              .ctx = &feed});
     fc_page_facts(page, description, &rows, provider, view->member);
     fc_fact_rows_finish(&rows);
     put_citation(view);
@@ -361,7 +243,7 @@ static void put_entry(struct entry_page *view, bool hidden)
     struct fc_html_page *page = &view->page;
     char path[FC_API_PAGE_PATH_BYTES], key[FC_KEY_BYTES_MAX + 1], participant_hex[65], address[512];
     struct fc_entry_times times = {.known = false};
-    snprintf(key, sizeof key, "%.*s", TEXT(view->entry.key));
+    snprintf(key, sizeof key, "%.*s", FC_SPAN_ARGS(view->entry.key));
     fc_api_page_path(&view->participant, &view->key_hash, path);
     fc_hex(view->participant.b, 32, participant_hex);
 
@@ -380,8 +262,8 @@ static void put_entry(struct entry_page *view, bool hidden)
     fc_markup(&page->main, page->words,
               "><bdi>%.*s</bdi></h1>\n<p class=\"lead\">{plain.by} "
               "<a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</p>\n",
-              TEXT(page->title), page->root, participant_hex, TEXT(view->member),
-              TEXT(fc_name_of_country(page->words, view->country)));
+              FC_SPAN_ARGS(page->title), page->root, participant_hex, FC_SPAN_ARGS(view->member),
+              FC_SPAN_ARGS(fc_name_of_country(page->words, view->country)));
     put_warnings(view, hidden);
     if (view->entry_replica == view->readable.replica)
         fc_page_entry_verdict(page, view->entry_replica, &view->participant, &view->key_hash);

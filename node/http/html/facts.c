@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/control/rpc/entry_warnings.h"
+#include "node/http/html/layout.h"
 #include "node/http/html/title.h"
 #include "node/http/i18n/locale.h"
 #include "store/util/append.h"
@@ -203,7 +204,7 @@ static void put_provider_rows(struct definition_list *list,
         struct fc_buf encoded = {0};
         fc_percent_encode(fc_span_str(id), &encoded);
         fc_markup(&list->value, NULL, "<a href=\"%s/provider?id=%.*s\">%.*s</a>", page->root,
-                  TEXT(encoded), TEXT(name));
+                  FC_SPAN_ARGS(encoded), FC_SPAN_ARGS(name));
         fc_buf_finish(&encoded);
         end_row(list, fc_word(page->words, "field.provider"));
     }
@@ -265,7 +266,7 @@ static void put_explanation(struct fc_html_page *page, const char *text, struct 
     const char *placeholder = strstr(text, "{name}");
     while (placeholder) {
         fc_markup(&page->main, NULL, "%.*s<bdi>%.*s</bdi>", (int)(placeholder - text), text,
-                  TEXT(member));
+                  FC_SPAN_ARGS(member));
         text = placeholder + strlen("{name}");
         placeholder = strstr(text, "{name}");
     }
@@ -288,4 +289,9 @@ void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct
         }
         fc_markup(&page->main, NULL, "</p>\n");
     }
+}
+
+struct fc_row_reader fc_page_row_reader(const struct fc_html_page *page)
+{
+    return (struct fc_row_reader){page->words, page->languages, fc_http_now_ms(page->call)};
 }

@@ -28,4 +28,6 @@ void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct
 void fc_page_file_rows(const struct fc_html_page *page, const struct fc_fact_rows *rows,
                        struct fc_buf *out);
 
+struct fc_row_reader fc_page_row_reader(const struct fc_html_page *page);
+
 #endif

@@ -63,11 +63,11 @@ static void put_languages(struct fc_buf *out, const struct fc_html_page *page)
         const char *language = fc_words_language(fc_words_at(i));
         fc_markup(out, NULL,
                   "<link rel=\"alternate\" hreflang=\"%s\" href=\"%s%.*s%slang=%s\" data-here>\n",
-                  language, page->catalogue, TEXT(page->path), separator, language);
+                  language, page->catalogue, FC_SPAN_ARGS(page->path), separator, language);
     }
     fc_markup(out, NULL,
               "<link rel=\"alternate\" hreflang=\"x-default\" href=\"%s%.*s\" data-here>\n",
-              page->catalogue, TEXT(page->path));
+              page->catalogue, FC_SPAN_ARGS(page->path));
 }
 
 /* Writes the canonical URL. A page requested in a specific language is its own canonical version.
@@ -80,9 +80,9 @@ static void put_canonical(struct fc_buf *out, const struct fc_html_page *page)
                         fc_span_eq(requested, fc_span_str(fc_words_language(page->words)));
     const char *language = has_language ? fc_words_language(page->words) : "";
     fc_markup(out, NULL, "<link rel=\"canonical\" href=\"%s%.*s%s%s\" data-here>\n",
-              page->catalogue, TEXT(page->path), has_language ? separator : "", language);
+              page->catalogue, FC_SPAN_ARGS(page->path), has_language ? separator : "", language);
     fc_markup(out, NULL, "<meta property=\"og:url\" content=\"%s%.*s%s%s\" data-here>\n",
-              page->catalogue, TEXT(page->path), has_language ? separator : "", language);
+              page->catalogue, FC_SPAN_ARGS(page->path), has_language ? separator : "", language);
 }
 
 static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
@@ -97,8 +97,8 @@ static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
         fc_markup(out, NULL,
                   "<link rel=\"alternate\" type=\"%s\" title=\"%.*s\" href=\"%s%s%s%.*s\" "
                   "data-here>\n",
-                  feeds[i].type, TEXT(page->title), page->root, feeds[i].path,
-                  page->feed.len ? "?" : "", TEXT(page->feed));
+                  feeds[i].type, FC_SPAN_ARGS(page->title), page->root, feeds[i].path,
+                  page->feed.len ? "?" : "", FC_SPAN_ARGS(page->feed));
     }
 }
 
@@ -111,7 +111,7 @@ static void put_head(struct fc_buf *out, const struct fc_html_page *page)
     if (page->restricted) {
         fc_markup(out, NULL,
                   "<title>%.*s</title>\n<meta name=\"robots\" content=\"noindex\" data-here>\n",
-                  TEXT(site));
+                  FC_SPAN_ARGS(site));
         return;
     }
 
@@ -121,12 +121,13 @@ static void put_head(struct fc_buf *out, const struct fc_html_page *page)
               "<meta property=\"og:type\" content=\"website\" data-here>\n"
               "<meta property=\"og:site_name\" content=\"%.*s\">\n"
               "<meta name=\"twitter:card\" content=\"summary_large_image\">\n",
-              TEXT(page->title), TEXT(site), TEXT(page->title), TEXT(site));
+              FC_SPAN_ARGS(page->title), FC_SPAN_ARGS(site), FC_SPAN_ARGS(page->title),
+              FC_SPAN_ARGS(site));
     if (summary.len > 0) {
         fc_markup(out, NULL,
                   "<meta name=\"description\" content=\"%.*s%s\" data-here>\n"
                   "<meta property=\"og:description\" content=\"%.*s%s\" data-here>\n",
-                  TEXT(summary), ellipsis, TEXT(summary), ellipsis);
+                  FC_SPAN_ARGS(summary), ellipsis, FC_SPAN_ARGS(summary), ellipsis);
     }
     if (page->unlisted)
         fc_markup(out, NULL, "<meta name=\"robots\" content=\"noindex\" data-here>\n");
@@ -177,7 +178,7 @@ static void expand_placeholder(struct fc_buf *out, const struct fc_html_page *pa
                                struct fc_span key)
 {
     char name[64], base[FC_HTTP_BASE_BYTES];
-    snprintf(name, sizeof name, "%.*s", TEXT(key));
+    snprintf(name, sizeof name, "%.*s", FC_SPAN_ARGS(key));
     if (strcmp(name, "root") == 0) {
         fc_markup(out, NULL, "%s", page->root);
     } else if (strcmp(name, "base") == 0) { /* previews need absolute URLs */

@@ -38,6 +38,6 @@ void fc_page_finish(struct fc_html_page *page); /* frees without responding */
 fc_http_handler fc_page_logo; /* GET /logo */
 
 /* The two arguments of "%.*s", for a span or a buffer. */
-#define TEXT(span) (int)(span).len, (const char *)(span).data
+#define FC_SPAN_ARGS(span) (int)(span).len, (const char *)(span).data
 
 #endif

@@ -10,4 +10,8 @@ fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_partici
 /* Error pages: 404, and 503 while the search index is unavailable. */
 fc_http_handler fc_page_nowhere, fc_page_later;
 
+void fc_page_federation(struct fc_http_call *call);
+
+void fc_page_take_part(struct fc_http_call *call);
+
 #endif

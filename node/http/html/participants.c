@@ -25,7 +25,7 @@ static void put_next_link(struct fc_html_page *page, const struct fc_hash *last)
 {
     fc_markup(&page->main, page->words,
               "<p><a class=\"button\" rel=\"next\" href=\"%s%.*s?after=%s\">{plain.next}</a></p>\n",
-              page->root, TEXT(page->path), fc_hex_of(last));
+              page->root, FC_SPAN_ARGS(page->path), fc_hex_of(last));
 }
 
 static void put_key_warning(struct fc_html_page *page, struct fc_replica *replica,
@@ -65,9 +65,10 @@ void fc_page_participants(struct fc_http_call *call)
         }
         remaining--;
         after = member.id;
-        fc_markup(&page.main, NULL, "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s",
-                  page.root, fc_hex_of(&member.id), TEXT(member.certificate->certificate.name),
-                  TEXT(fc_name_of_country(page.words, member.certificate->certificate.country)));
+        fc_markup(
+            &page.main, NULL, "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s",
+            page.root, fc_hex_of(&member.id), FC_SPAN_ARGS(member.certificate->certificate.name),
+            FC_SPAN_ARGS(fc_name_of_country(page.words, member.certificate->certificate.country)));
         put_key_warning(&page, replica, &member);
         fc_markup(&page.main, NULL, "</li>\n");
     }
@@ -106,7 +107,7 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     struct fc_span name = title ? fc_span_str(title) : entry->key;
     fc_markup(&list->page->main, NULL, "<li><a href=\"%s%s\"><bdi>%.*s</bdi></a></li>\n",
               list->page->root, fc_api_page_path(list->participant, &entry->key_hash, path),
-              TEXT(name));
+              FC_SPAN_ARGS(name));
     fc_document_finish(&document);
     fc_buf_finish(&content);
     return FC_OK;
@@ -115,7 +116,7 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
 static void put_attestations(struct fc_html_page *page, struct fc_replica *replica,
                              const struct fc_hash *participant)
 {
-    const struct fc_row_reader reader = {page->words, page->languages, fc_http_now_ms(page->call)};
+    const struct fc_row_reader reader = fc_page_row_reader(page);
     struct fc_holder_rows holder;
     if (fc_holder_rows_read(replica, participant, &reader, &holder) != FC_OK)
         page->main.failed = true;
@@ -153,8 +154,9 @@ void fc_page_participant(struct fc_http_call *call)
     fc_buf_append(&page.title, certificate->name.data, certificate->name.len);
     fc_markup(&page.main, page.words,
               "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n",
-              TEXT(certificate->name), TEXT(fc_name_of_country(page.words, certificate->country)),
-              TEXT(certificate->url));
+              FC_SPAN_ARGS(certificate->name),
+              FC_SPAN_ARGS(fc_name_of_country(page.words, certificate->country)),
+              FC_SPAN_ARGS(certificate->url));
     put_key_warning(&page, replica, &member);
     if (!has_cursor) {
         put_attestations(&page, replica, &member.id);

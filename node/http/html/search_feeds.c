@@ -72,7 +72,7 @@ static void put_feed_url(struct feed *feed, struct fc_buf *out, struct fc_span c
     fc_buf_format(out, "%s%s", feed->base, feed->path);
     const char *separator = "?";
     if (feed->query.len > 0) {
-        fc_buf_format(out, "?%.*s", TEXT(feed->query));
+        fc_buf_format(out, "?%.*s", FC_SPAN_ARGS(feed->query));
         separator = "&";
     }
     if (feed->limit != ITEMS_DEFAULT) {
@@ -135,12 +135,12 @@ static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *o
               "<entry>\n<id>%s</id>\n<title>%.*s</title>\n<updated>%s</updated>\n"
               "<link rel=\"alternate\" type=\"text/html\" href=\"%s\"/>\n"
               "<author><name>%.*s</name></author>\n",
-              id, TEXT(title_of(hit)), fc_date_text(feed->changed_ms[i], time),
-              entry_url(feed, hit, url), TEXT(author_of(hit)));
+              id, FC_SPAN_ARGS(title_of(hit)), fc_date_text(feed->changed_ms[i], time),
+              entry_url(feed, hit, url), FC_SPAN_ARGS(author_of(hit)));
     if (hit->kind.len > 0)
-        fc_markup(out, NULL, "<category term=\"%.*s\"/>\n", TEXT(hit->kind));
+        fc_markup(out, NULL, "<category term=\"%.*s\"/>\n", FC_SPAN_ARGS(hit->kind));
     if (hit->snippet.text.len > 0)
-        fc_markup(out, NULL, "<summary>%.*s</summary>\n", TEXT(hit->snippet.text));
+        fc_markup(out, NULL, "<summary>%.*s</summary>\n", FC_SPAN_ARGS(hit->snippet.text));
     fc_markup(out, NULL, "</entry>\n");
 }
 
@@ -157,11 +157,12 @@ static void put_atom(const struct feed *feed, struct fc_buf *out)
               "<generator version=\"" FEDCAT_VERSION "\">fedcat</generator>\n"
               "<link rel=\"self\" type=\"application/atom+xml\" href=\"%.*s\"/>\n"
               "<link rel=\"alternate\" type=\"text/html\" href=\"%s/search%s%.*s\"/>\n",
-              feed->id, TEXT(feed->title), fc_date_text(newest_ms, time), TEXT(feed->self),
-              feed->base, feed->query.len ? "?" : "", TEXT(feed->query));
+              feed->id, FC_SPAN_ARGS(feed->title), fc_date_text(newest_ms, time),
+              FC_SPAN_ARGS(feed->self), feed->base, feed->query.len ? "?" : "",
+              FC_SPAN_ARGS(feed->query));
     if (feed->next.len > 0) {
         fc_markup(out, NULL, "<link rel=\"next\" type=\"application/atom+xml\" href=\"%.*s\"/>\n",
-                  TEXT(feed->next));
+                  FC_SPAN_ARGS(feed->next));
     }
     for (uint32_t i = 0; i < feed->count; i++)
         put_atom_entry(feed, i, out);

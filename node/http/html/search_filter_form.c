@@ -40,7 +40,7 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
         prefix = "verdict";
     else if (facet == FC_FACET_LIFECYCLE)
         prefix = "state";
-    (void)snprintf(key, sizeof key, "%s.%.*s", prefix, TEXT(value->value));
+    (void)snprintf(key, sizeof key, "%s.%.*s", prefix, FC_SPAN_ARGS(value->value));
     const char *message = fc_facets[facet].values ? fc_word(page->words, key) : NULL;
     if (facet == FC_FACET_LICENSE && fc_span_eq(value->name, fc_span_str("Public domain")))
         message = fc_word(page->words, "license.public-domain");
@@ -61,8 +61,8 @@ static void put_checkbox(struct fc_html_page *page, enum fc_facet facet,
     fc_markup(&page->main, NULL,
               "<li><label><input type=\"checkbox\" name=\"%s\" value=\"%.*s\"%s> <bdi "
               "class=\"name\">%.*s</bdi> <span class=\"number muted\">%s</span></label></li>\n",
-              fc_facet_name(facet), TEXT(value->value), ticked ? " checked" : "",
-              TEXT(label.len ? label : value->name), count);
+              fc_facet_name(facet), FC_SPAN_ARGS(value->value), ticked ? " checked" : "",
+              FC_SPAN_ARGS(label.len ? label : value->name), count);
 }
 
 static bool is_ticked(const struct fc_html_page *page, enum fc_facet facet, struct fc_span value)
@@ -125,13 +125,13 @@ static void put_facet(struct fc_html_page *page, const struct fc_query_result *r
                   "name=\"price_max\" value=\"%.*s\" "
                   "aria-describedby=\"price-note\"></label><p id=\"price-note\" class=\"small "
                   "muted\">{filter.price_hint} {filter.price_note}</p></div>",
-                  TEXT(query_value(page, "price_max")));
+                  FC_SPAN_ARGS(query_value(page, "price_max")));
     }
     if (facet == FC_FACET_PLACE) {
         fc_markup(&page->main, page->words,
                   "<div class=\"typed\"><input class=\"field\" name=\"place_name\" value=\"%.*s\" "
                   "aria-label=\"{filter.place}\" placeholder=\"{filter.place}\"></div>",
-                  TEXT(query_value(page, "place_name")));
+                  FC_SPAN_ARGS(query_value(page, "place_name")));
     }
     fc_markup(&page->main, NULL, "</fieldset>\n");
 }
@@ -144,8 +144,9 @@ static void put_date_range(struct fc_html_page *page, const char *title_key, con
               "<label>{filter.from} <input class=\"field\" name=\"%s\" value=\"%.*s\"></label> "
               "<label>{filter.to} <input class=\"field\" name=\"%s\" value=\"%.*s\"></label>"
               "<p class=\"small muted\">{filter.date_hint}</p></div></fieldset>\n",
-              fc_word(page->words, title_key), from_name, TEXT(query_value(page, from_name)),
-              to_name, TEXT(query_value(page, to_name)));
+              fc_word(page->words, title_key), from_name,
+              FC_SPAN_ARGS(query_value(page, from_name)), to_name,
+              FC_SPAN_ARGS(query_value(page, to_name)));
 }
 
 /* Whether `name` is the selected sort order, by the "sort" parameter or else by "sort:" in the
@@ -200,7 +201,7 @@ static bool put_hidden_fields(struct fc_html_page *page)
             has_filter = has_filter || value.len > 0;
             if (value.len > 0 && !strstr(with_field, padded_name)) {
                 fc_markup(&page->main, NULL, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
-                          names[i], TEXT(value));
+                          names[i], FC_SPAN_ARGS(value));
             }
         }
     }
@@ -241,7 +242,7 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
         struct fc_buf address = {0};
         fc_search_address_add(&address, "q", query_value(page, "q"));
         fc_markup(&page->main, page->words, " <a href=\"%s/search?%.*s\">{search.clear}</a>",
-                  page->root, TEXT(address));
+                  page->root, FC_SPAN_ARGS(address));
         fc_buf_finish(&address);
     }
     fc_markup(&page->main, NULL, "</p></details>");

@@ -13,8 +13,8 @@ void fc_html_updated(const struct fc_value_writer *writer, const char *date)
     if (!placeholder)
         return;
     fc_name_day(writer->words, writer->reader, fc_span_str(date), &day);
-    fc_markup(writer->out, NULL, "%.*s%.*s%s", (int)(placeholder - message), message, TEXT(day),
-              placeholder + strlen("{date}"));
+    fc_markup(writer->out, NULL, "%.*s%.*s%s", (int)(placeholder - message), message,
+              FC_SPAN_ARGS(day), placeholder + strlen("{date}"));
     fc_buf_finish(&day);
 }
 
@@ -32,22 +32,6 @@ void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes)
     if (tenths >= 100)
         tenths = (tenths + 5) / 10 * 10;
     fc_name_number(writer->words, (double)tenths / 10, &number);
-    fc_markup(writer->out, NULL, "%.*s\u00a0%s", TEXT(number), units[unit]);
+    fc_markup(writer->out, NULL, "%.*s\u00a0%s", FC_SPAN_ARGS(number), units[unit]);
     fc_buf_finish(&number);
-}
-
-uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
-                             const struct fc_hash *participant, fc_version version)
-{
-    struct fc_feed_times *heads = &times->heads;
-    if (!times->known || !fc_hash_eq(participant, &times->participant)) {
-        heads->count = 0;
-        times->participant = *participant;
-        times->known = fc_feed_times_read(heads, replica, participant) == FC_OK;
-    }
-    /* An entry older than the oldest stored head would get that head's time, and would seem newer
-     * each time a head is dropped. */
-    bool is_covered =
-        times->known && heads->count > 0 && version >= heads->versions[heads->count - 1];
-    return is_covered ? fc_feed_times_of(heads, version) : 0;
 }

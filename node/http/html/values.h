@@ -19,15 +19,6 @@ void fc_html_updated(const struct fc_value_writer *writer, const char *date);
 /* Appends "1.2 MB". */
 void fc_html_size(const struct fc_value_writer *writer, uint64_t bytes);
 
-/* Caches the head times of the last feed used. Zero-initialise it. */
-struct fc_entry_times {
-    struct fc_hash participant;
-    struct fc_feed_times heads;
-    bool known; /* `heads` is valid */
-};
-/* Returns when the entry with this version was changed, in Unix milliseconds, or 0 if it is older
- * than the stored heads. */
-uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
-                             const struct fc_hash *participant, fc_version version);
+#include "node/http/html/entry_times.h" /* until its users include it */
 
 #endif

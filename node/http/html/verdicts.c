@@ -68,11 +68,13 @@ static void put_violation(struct fc_html_page *page, const struct fc_json_value 
     const char *message = fc_json_get_text(violation, "message");
     struct fc_violation_words text;
     fc_violation_words(page->words, violation, &text);
-    fc_markup(&page->main, NULL, "<li><p><strong><bdi>%.*s</bdi></strong></p>", TEXT(text.subject));
+    fc_markup(&page->main, NULL, "<li><p><strong><bdi>%.*s</bdi></strong></p>",
+              FC_SPAN_ARGS(text.subject));
     if (is_advice)
-        fc_markup(&page->main, page->words, "<p>{verdict.warning}: %.*s", TEXT(text.fix));
+        fc_markup(&page->main, page->words, "<p>{verdict.warning}: %.*s", FC_SPAN_ARGS(text.fix));
     else
-        fc_markup(&page->main, NULL, "<p>%.*s %.*s", TEXT(text.problem), TEXT(text.fix));
+        fc_markup(&page->main, NULL, "<p>%.*s %.*s", FC_SPAN_ARGS(text.problem),
+                  FC_SPAN_ARGS(text.fix));
     if (text.detail)
         fc_markup(&page->main, NULL, " <span lang=\"en\">%s</span>", text.detail);
     fc_markup(&page->main, NULL, "</p>");

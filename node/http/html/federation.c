@@ -1,0 +1,49 @@
+/* Federation page: its governors, id and number of participants. */
+#include <stdio.h>
+
+#include "node/http/html/layout.h"
+#include "node/http/html/pages.h"
+#include "node/http/i18n/locale.h"
+
+static void put_governors(struct fc_html_page *page, const struct fc_charter *charter)
+{
+    fc_markup(&page->main, page->words, "<dt>{charter.governors}</dt><dd>");
+    for (uint32_t i = 0; i < charter->governor_count; i++) {
+        const struct fc_governor *governor = &charter->governors[i];
+        fc_markup(&page->main, NULL, "%s%.*s, %.*s", i > 0 ? "; " : "",
+                  FC_SPAN_ARGS(governor->name),
+                  FC_SPAN_ARGS(fc_name_of_country(page->words, governor->country)));
+    }
+    fc_markup(&page->main, NULL, "</dd>\n");
+}
+
+static void put_facts(struct fc_html_page *page, struct fc_replica *replica)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(replica);
+    const struct fc_held *record = fc_ledger_charter(ledger, NULL);
+    struct fc_hash federation = fc_replica_federation(replica);
+    char count[24];
+    snprintf(count, sizeof count, "%zu", fc_ledger_participant_count(ledger));
+    fc_markup(&page->main, page->words, "<dl class=\"facts\">\n");
+    if (record) {
+        fc_markup(&page->main, page->words, "<dt>{charter.name}</dt><dd>%.*s</dd>\n",
+                  FC_SPAN_ARGS(record->charter.name));
+        put_governors(page, &record->charter);
+    }
+    fc_markup(&page->main, page->words,
+              "<dt>{nav.participants}</dt><dd><a href=\"%s/participants\">%s</a></dd>\n"
+              "<dt>{charter.id}</dt><dd class=\"hash\">%s</dd>\n</dl>\n",
+              page->root, count, fc_hex_of(&federation));
+}
+
+void fc_page_federation(struct fc_http_call *call)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct fc_html_page page;
+    if (!replica)
+        return;
+    fc_page_begin(call, &page);
+    fc_page_view(&page, "/federation", "federation.title", "federation.lead");
+    put_facts(&page, replica);
+    fc_page_reply(&page, 200);
+}

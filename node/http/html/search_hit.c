@@ -1,0 +1,183 @@
+#include "node/http/html/search_hit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "node/control/render/dataset_files.h"
+#include "node/http/html/facts.h"
+#include "node/http/html/internal.h"
+#include "node/http/html/layout.h"
+#include "node/http/html/title.h"
+#include "node/http/html/values.h"
+#include "node/http/i18n/locale.h"
+#include "node/http/rows/sources.h"
+#include "node/http/server/readable.h"
+#include "node/http/v1/v1.h"
+#include "store/search/read/result.h"
+
+static bool is_field(const struct fc_query_reason *reason, const char *field)
+{
+    return fc_span_eq(reason->field, fc_span_str(field));
+}
+
+/* Returns the label of the field that matched, or else the field's name in the API. */
+static struct fc_span field_label(const struct fc_html_page *page,
+                                  const struct fc_query_reason *reason)
+{
+    static const char *const keys[][2] = {
+        {"name", "field.name"},         {"keyword", "field.keywords"},
+        {"provider", "field.provider"}, {"description", "field.description"},
+        {"other", "provenance.more"},   {"key", "field.identifiers"}};
+    char facet[48];
+    const char *key = facet;
+    snprintf(facet, sizeof facet, "facet.name.%.*s", FC_SPAN_ARGS(reason->field));
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (is_field(reason, keys[i][0]))
+            key = keys[i][1];
+    const char *label = fc_word(page->words, key);
+    return label ? fc_span_str(label) : reason->field;
+}
+
+/* Returns the entry's word that matched, or the display name of a filter's value. */
+static struct fc_span matched_word(const struct fc_html_page *page,
+                                   const struct fc_query_reason *reason)
+{
+    char key[64];
+    if (reason->via != FC_VIA_PROPERTY || reason->word.len == 0)
+        return reason->word;
+    if (is_field(reason, "country") || is_field(reason, "place") || is_field(reason, "hosting"))
+        return fc_name_of_country(page->words, reason->word);
+    if (is_field(reason, "language"))
+        return fc_name_of_language(page->words, reason->word);
+    snprintf(key, sizeof key, "%.*s.%.*s", FC_SPAN_ARGS(reason->field), FC_SPAN_ARGS(reason->word));
+    const char *name = fc_word(page->words, key);
+    return name ? fc_span_str(name) : reason->word;
+}
+
+/* Appends one reason for a match, such as "Name: Feuerwehr → brandweer". Related words get "≈"
+ * instead of the arrow. */
+static void put_reason(struct fc_html_page *page, const struct fc_query_reason *reason)
+{
+    struct fc_span label = field_label(page, reason);
+    struct fc_span found = matched_word(page, reason);
+    fc_markup(&page->main, NULL, "%.*s: ", FC_SPAN_ARGS(label));
+    if (reason->via != FC_VIA_WORD) {
+        const char *arrow = reason->via == FC_VIA_RELATED ? " ≈ " : " → ";
+        fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>%s", FC_SPAN_ARGS(reason->typed),
+                  found.len > 0 ? arrow : "");
+    }
+    if (found.len > 0)
+        fc_markup(&page->main, NULL, "<bdi>%.*s</bdi>", FC_SPAN_ARGS(found));
+}
+
+/* Appends the line that says why a hit matched, as node/web/js/search_reasons.js does. Appends
+ * nothing if the query has no words. */
+static void put_hit_reasons(struct fc_html_page *page, const struct fc_query_hit *hit)
+{
+    if (hit->reason_count == 0)
+        return;
+    fc_markup(&page->main, page->words, "<p class=\"small muted matched\">{hit.matched}");
+    for (uint32_t i = 0; i < hit->reason_count; i++) {
+        fc_markup(&page->main, NULL, "%s", i > 0 ? " · " : " – ");
+        put_reason(page, &hit->reasons[i]);
+    }
+    fc_markup(&page->main, NULL, "</p>");
+}
+
+/* Lists the other publishers of the same offer, each with a link to its entry. */
+static void put_other_publishers(struct fc_html_page *page, const struct fc_query_hit *hit)
+{
+    if (hit->other_count == 0)
+        return;
+    fc_markup(&page->main, page->words, "<p class=\"small muted others\">{hit.others}: ");
+    for (uint32_t i = 0; i < hit->other_count; i++) {
+        const struct fc_query_origin *other = &hit->others[i];
+        char path[FC_API_PAGE_PATH_BYTES];
+        fc_markup(&page->main, NULL, "%s<a href=\"%s%s\"><bdi>%.*s</bdi></a>", i > 0 ? ", " : "",
+                  page->root, fc_api_page_path(&other->participant, &other->key_hash, path),
+                  FC_SPAN_ARGS(other->member.len > 0 ? other->member : other->key));
+    }
+    fc_markup(&page->main, NULL, "</p>");
+}
+
+/* Lists up to `shown_max` values of a card's field, and "…" if there are more. Skips URLs, which
+ * tell the reader nothing. */
+static void put_names(struct fc_html_page *page, struct fc_span card, enum fc_card_field field,
+                      unsigned shown_max)
+{
+    unsigned count = 0;
+    while (count <= shown_max) {
+        const char *name = fc_card_next(&card, field);
+        if (!name)
+            break;
+        if (strcmp(name, "Public domain") == 0)
+            name = fc_word(page->words, "license.public-domain");
+        if (fc_files_is_link(name))
+            continue;
+        fc_markup(&page->main, NULL, "<span>%s</span> ", count < shown_max ? name : "…");
+        count++;
+    }
+}
+
+static void put_card_facts(struct fc_html_page *page, const struct fc_readable *readable,
+                           const struct fc_query_hit *hit)
+{
+    const struct fc_row_reader reader = fc_page_row_reader(page);
+    struct fc_span card = hit->card;
+    struct fc_hit_rows rows;
+    if (fc_hit_rows_read(readable, hit, &reader, &rows) != FC_OK)
+        page->main.failed = true;
+    fc_page_card_certificates(page, &rows.rows);
+    fc_markup(&page->main, NULL, "<p class=\"file-facts\">");
+    fc_page_card_rows(page, &rows.rows);
+    fc_hit_rows_finish(&rows);
+    put_names(page, card, FC_CARD_FORMAT, 5);
+    put_names(page, card, FC_CARD_LICENSE, 2);
+    const char *modified = fc_card_next(&card, FC_CARD_MODIFIED);
+    if (modified)
+        fc_html_updated(&(struct fc_value_writer){&page->main, page->words, page->languages, NULL},
+                        modified);
+    fc_markup(&page->main, NULL, "</p>");
+}
+
+void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *readable,
+                        const struct fc_query_hit *hit, uint32_t warnings)
+{
+    struct fc_span provider = fc_title_provider(hit->provider, hit->member);
+    const struct fc_title title = {hit->name.text, hit->kind,
+                                   hit->provider.len ? provider : hit->provider, hit->key};
+    struct fc_buf name = {0};
+    fc_title_put(&name, page->words, &title);
+    char path[FC_API_PAGE_PATH_BYTES];
+    fc_api_page_path(&hit->participant, &hit->key_hash, path);
+    fc_markup(&page->main, NULL, "<li class=\"card hit\"><h2><a href=\"%s%s\"><bdi", page->root,
+              path);
+    fc_markup_language(&page->main, hit->name.language);
+    fc_markup(&page->main, NULL, ">%.*s</bdi></a></h2>", FC_SPAN_ARGS(name));
+    fc_buf_finish(&name);
+
+    if (hit->snippet.text.len > 0) {
+        fc_markup(&page->main, NULL, "<p class=\"snippet\"");
+        fc_markup_language(&page->main, hit->snippet.language);
+        fc_markup(&page->main, NULL, ">%.*s</p>", FC_SPAN_ARGS(hit->snippet.text));
+    }
+    put_card_facts(page, readable, hit);
+    fc_page_warnings(page, warnings, NULL);
+    if (hit->view != 0) {
+        fc_markup(&page->main, page->words,
+                  "<p><span class=\"badge restricted\">{state.restricted}</span></p>");
+        page->restricted = true;
+    }
+    fc_page_verdict_badge(page, hit->verdict);
+
+    /* The publishing participant's country says nothing about another provider. */
+    bool is_members_country =
+        hit->country_from == FC_SAID_MEMBER && !fc_span_eq(provider, hit->member);
+    struct fc_span country = is_members_country ? fc_span_str("") : hit->country;
+    fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", FC_SPAN_ARGS(provider),
+              provider.len && country.len ? " · " : "",
+              FC_SPAN_ARGS(fc_name_of_country(page->words, country)));
+    put_hit_reasons(page, hit);
+    put_other_publishers(page, hit);
+    fc_markup(&page->main, NULL, "</li>\n");
+}

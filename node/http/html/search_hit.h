@@ -1,0 +1,12 @@
+/* The card that shows one hit on the server-rendered search page. */
+#ifndef FC_NODE_HTTP_HTML_SEARCH_HIT_H
+#define FC_NODE_HTTP_HTML_SEARCH_HIT_H
+
+#include "node/http/html/layout.h"
+#include "node/http/server/readable.h"
+#include "store/search/read/result.h"
+
+void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *readable,
+                        const struct fc_query_hit *hit, uint32_t warnings);
+
+#endif

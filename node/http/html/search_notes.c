@@ -1,0 +1,86 @@
+#include "node/http/html/search_notes.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "node/http/html/layout.h"
+#include "node/http/server/readable.h"
+#include "store/search/read/result.h"
+
+/* Whether the query has hits once the clause at this index is removed. */
+static bool has_hits_without(const struct fc_readable *readable, const struct fc_query *query,
+                             uint16_t clause)
+{
+    struct fc_query wider = *query;
+    struct fc_query_result *result = NULL;
+    wider.clause_count--;
+    memmove(wider.clauses + clause, wider.clauses + clause + 1,
+            (size_t)(wider.clause_count - clause) * sizeof *wider.clauses);
+    wider.limit = 0;
+    wider.facets = 0;
+    wider.cursor = fc_span(NULL, 0);
+    bool has_hits = fc_readable_search(readable, &wider, &result) == FC_OK && result->total > 0;
+    fc_query_result_destroy(result);
+    return has_hits;
+}
+
+/* Names each filter whose removal would give an empty search some hits. */
+static void put_blocking_filters(struct fc_html_page *page, const struct fc_readable *readable,
+                                 const struct fc_query *query)
+{
+    enum { TRIED = 8 }; /* each costs a search */
+    unsigned tried = 0, named = 0;
+    for (uint16_t i = 0; i < query->clause_count && tried < TRIED; i++) {
+        const struct fc_query_clause *clause = &query->clauses[i];
+        if (clause->typed || clause->instead || clause->count == 0)
+            continue;
+        tried++;
+        if (!has_hits_without(readable, query, i))
+            continue;
+        const struct fc_query_term *term = &query->terms[clause->first];
+        const char *field = fc_query_field_name(term->field);
+        fc_markup(&page->main, page->words, named > 0 ? ", " : "<p>{search.blocking} ");
+        named++;
+        fc_markup(&page->main, NULL, "<code>%s%s%s%.*s</code>", clause->negated ? "-" : "",
+                  field ? field : "", field && term->len ? ":" : "", (int)term->len,
+                  query->text + term->at);
+    }
+    if (named > 0)
+        fc_markup(&page->main, NULL, "</p>\n");
+}
+
+void fc_page_search_notes(struct fc_html_page *page, const struct fc_readable *readable,
+                          const struct fc_query *query, const struct fc_query_result *result)
+{
+    const char *text = fc_word(page->words, "search.truncated");
+    const char *placeholder = text ? strstr(text, "{count}") : NULL;
+    if (result->hit_count == 0)
+        put_blocking_filters(page, readable, query);
+    if (result->loose > 0) {
+        char count[24];
+        (void)snprintf(count, sizeof count, "%" PRIu64, result->loose);
+        fc_markup(&page->main, page->words,
+                  "<p class=\"small muted\">{search.loose} (%s): <code>match:all</code></p>\n",
+                  count);
+    }
+    if (result->truncated > 0 && placeholder) {
+        char count[24];
+        (void)snprintf(count, sizeof count, "%" PRIu64, (uint64_t)result->truncated);
+        fc_markup(&page->main, NULL, "<p class=\"small muted\">%.*s%s%s</p>\n",
+                  (int)(placeholder - text), text, count, placeholder + strlen("{count}"));
+    }
+}
+
+void fc_page_attestation_notes(struct fc_html_page *page, const struct fc_query_result *result)
+{
+    enum { PENDING_IGNORED = 5 }; /* a few offers are pending for a moment after any change */
+    if (result->by_attestation && result->issuers != FC_ISSUERS_READY) {
+        const char *message_key =
+            result->issuers == FC_ISSUERS_NONE ? "search.no_issuers" : "search.unreadable_issuers";
+        fc_markup(&page->main, NULL, "<p><strong>%s</strong></p>\n",
+                  fc_word(page->words, message_key));
+    }
+    if (result->pending_offers > PENDING_IGNORED)
+        fc_markup(&page->main, page->words, "<p class=\"small\">{search.pending_offers}</p>\n");
+}
