@@ -5,11 +5,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-struct name {
+struct label_rule {
     const char *pattern, *text;
 };
 /* Measures whose description in the measure table does not suit an axis. */
-static const struct name measures[] = {
+static const struct label_rule measures[] = {
     {"nodes", "Nodes"},
     {"run_us", "Simulated time"},
     {"deliveries", "Deliveries"},
@@ -76,65 +76,67 @@ static const struct name measures[] = {
     {"rows_growth", "Growth factor of replicas"},
     {0}};
 /* Keys that do not read well by themselves. The first match counts. */
-static const struct name keys[] = {{"federation.nodes", "Number of nodes"},
-                                   {"federation.kind", "Kind of node"},
-                                   {"federation.join_over", "Joining period"},
-                                   {"federation.feeds", "Number of feeds"},
-                                   {"federation.entries", "Entries at the start"},
-                                   {"*.view", "Membership protocol"},
-                                   {"*.active", "Active view size"},
-                                   {"*.spread", "Broadcast protocol"},
-                                   {"*.dials_only", "Dial-only nodes"},
-                                   {"topology", "Topology"},
-                                   {"topology.kind", "Topology"},
-                                   {"topology.file", "Topology"},
-                                   {"topology.latency", "Link latency"},
-                                   {"topology.degree", "Node degree"},
-                                   {"topology.probability", "Edge probability"},
-                                   {"topology.hubs", "Hubs per country"},
-                                   {"links.bandwidth", "Link bandwidth"},
-                                   {"links.access", "Access bandwidth"},
-                                   {"links.loss", "Message loss"},
-                                   {"links.duplicate", "Duplicated messages"},
-                                   {"links.reorder", "Reordered messages"},
-                                   {"links.queue", "Queue length"},
-                                   {"links.silence", "Time to detect a silent link"},
-                                   {"workload.*.rate", "Publication rate"},
-                                   {"workload.*.content", "Message size"},
-                                   {"workload.*.count", "Number of deltas"},
-                                   {"workload.*.zipf", "Zipf exponent"},
-                                   {"workload.*.burst", "Burst size"},
-                                   {"workload.*.ops", "Operations per delta"},
-                                   {"faults.*.what", "Fault"},
-                                   {"faults.*.at", "Start of the fault"},
-                                   {"faults.*.for", "Duration of the fault"},
-                                   {"faults.*.every", "Interval between faults"},
-                                   {"faults.*.share", "Affected nodes"},
-                                   {"faults.*.count", "Affected nodes"},
-                                   {"faults.*.rate", "Fault rate"},
-                                   {"faults.*.down", "Downtime"},
-                                   {"faults.*.skew", "Clock skew"},
-                                   {"dishonest.*.what", "Dishonest behaviour"},
-                                   {"dishonest.*.share", "Dishonest nodes"},
-                                   {"dishonest.*.count", "Dishonest nodes"},
-                                   {"faults.*.session", "Session length, mean"},
-                                   {"bootstrap.peers", "Peers in the bootstrap list"},
-                                   {"bootstrap.honest", "Honest peers in the bootstrap list"},
-                                   {"bootstrap.dishonest", "Dishonest peers in the bootstrap list"},
-                                   {"links.downlink", "Downlink bandwidth"},
-                                   {"run.for", "Simulated time"},
-                                   {"measure.from", "Warm-up time"},
-                                   {"classes.*.up", "Uplink bandwidth"},
-                                   {"classes.*.down", "Downlink bandwidth"},
-                                   {"classes.*.verify", "Verification time"},
-                                   {"classes.*.count", "Nodes"},
-                                   {"classes.*.each", "Nodes per site or country"},
-                                   {"classes.*.dial_only_max", "Capacity for dial-only nodes"},
-                                   {"classes.*.place", "Placement"},
-                                   {"classes.*.publishes", "Publishing"},
-                                   {0}};
+static const struct label_rule keys[] = {
+    {"federation.nodes", "Number of nodes"},
+    {"federation.kind", "Kind of node"},
+    {"federation.join_over", "Joining period"},
+    {"federation.feeds", "Number of feeds"},
+    {"federation.entries", "Entries at the start"},
+    {"*.view", "Membership protocol"},
+    {"*.active", "Active view size"},
+    {"*.spread", "Broadcast protocol"},
+    {"*.dials_only", "Dial-only nodes"},
+    {"topology", "Topology"},
+    {"topology.kind", "Topology"},
+    {"topology.file", "Topology"},
+    {"topology.latency", "Link latency"},
+    {"topology.degree", "Node degree"},
+    {"topology.probability", "Edge probability"},
+    {"topology.hubs", "Hubs per country"},
+    {"links.bandwidth", "Link bandwidth"},
+    {"links.access", "Access bandwidth"},
+    {"links.loss", "Message loss"},
+    {"links.duplicate", "Duplicated messages"},
+    {"links.reorder", "Reordered messages"},
+    {"links.queue", "Queue length"},
+    {"links.silence", "Time to detect a silent link"},
+    {"workload.*.rate", "Publication rate"},
+    {"workload.*.content", "Message size"},
+    {"workload.*.count", "Number of deltas"},
+    {"workload.*.zipf", "Zipf exponent"},
+    {"workload.*.burst", "Burst size"},
+    {"workload.*.ops", "Operations per delta"},
+    {"faults.*.what", "Fault"},
+    {"faults.*.at", "Start of the fault"},
+    {"faults.*.for", "Duration of the fault"},
+    {"faults.*.every", "Interval between faults"},
+    {"faults.*.share", "Affected nodes"},
+    {"faults.*.count", "Affected nodes"},
+    {"faults.*.rate", "Fault rate"},
+    {"faults.*.down", "Downtime"},
+    {"faults.*.skew", "Clock skew"},
+    {"dishonest.*.what", "Dishonest behaviour"},
+    {"dishonest.*.share", "Dishonest nodes"},
+    {"dishonest.*.count", "Dishonest nodes"},
+    {"faults.*.session", "Session length, mean"},
+    {"bootstrap.peers", "Peers in the bootstrap list"},
+    {"bootstrap.honest", "Honest peers in the bootstrap list"},
+    {"bootstrap.dishonest", "Dishonest peers in the bootstrap list"},
+    {"links.downlink", "Downlink bandwidth"},
+    {"run.for", "Simulated time"},
+    {"measure.from", "Warm-up time"},
+    {"classes.*.up", "Uplink bandwidth"},
+    {"classes.*.down", "Downlink bandwidth"},
+    {"classes.*.verify", "Verification time"},
+    {"classes.*.count", "Nodes"},
+    {"classes.*.each", "Nodes per site or country"},
+    {"classes.*.dial_only_max", "Capacity for dial-only nodes"},
+    {"classes.*.place", "Placement"},
+    {"classes.*.publishes", "Publishing"},
+    {0}};
 
-static const char *look_up(const struct name *table, const char *name)
+/* Returns the text of the first matching pattern, or NULL. */
+static const char *look_up(const struct label_rule *table, const char *name)
 {
     while (table->pattern && fnmatch(table->pattern, name, 0) != 0)
         table++;
@@ -176,27 +178,30 @@ struct fc_measure_label fc_label_of_measure(const char *name)
 {
     struct fc_measure_label label = {0};
     bool of_class = fnmatch("classes.*.*", name, 0) == 0;
-    const char *own = of_class ? strrchr(name, '.') + 1 : name;
-    const struct fc_measure_info *info = find_info(own, of_class);
+    const char *base_name = of_class ? strrchr(name, '.') + 1 : name;
+    const struct fc_measure_info *info = find_info(base_name, of_class);
+
     if (info) {
-        const char *text = look_up(measures, own);
-        bool share = strncmp(info->text, "share of", 8) == 0 || fnmatch("delivery*", own, 0) == 0;
+        const char *text = look_up(measures, base_name);
+        bool is_share =
+            strncmp(info->text, "share of", 8) == 0 || fnmatch("delivery*", base_name, 0) == 0;
         snprintf(label.text, sizeof label.text, "%s", text ? text : info->text);
-        label.unit = share ? "share" : info->unit;
+        label.unit = is_share ? "share" : info->unit;
         label.traffic =
-            fnmatch("@(bytes*|catch_up_bytes|heal_*|cross_*|edge_*)", own, FNM_EXTMATCH) == 0;
+            fnmatch("@(bytes*|catch_up_bytes|heal_*|cross_*|edge_*)", base_name, FNM_EXTMATCH) == 0;
     } else { /* a module's counter */
-        bool time = fnmatch("*_us", own, 0) == 0;
-        const char *dot = strchr(own, '.'), *counter = dot ? dot + 1 : own;
+        bool is_time = fnmatch("*_us", base_name, 0) == 0;
+        const char *dot = strchr(base_name, '.'), *counter = dot ? dot + 1 : base_name;
         if (dot)
-            snprintf(label.text, sizeof label.text, "Counter of %.*s: ", (int)(dot - own), own);
-        append_words(&label, counter, strlen(counter) - (time ? 3 : 0));
-        label.unit = time ? "us" : strstr(own, "bytes") ? "B" : "1";
+            snprintf(label.text, sizeof label.text, "Counter of %.*s: ", (int)(dot - base_name),
+                     base_name);
+        append_words(&label, counter, strlen(counter) - (is_time ? 3 : 0));
+        label.unit = is_time ? "us" : strstr(base_name, "bytes") ? "B" : "1";
     }
     const char *class = name + (of_class ? strlen("classes.") : 0);
     size_t len = strlen(label.text);
     if (of_class)
-        snprintf(label.text + len, sizeof label.text - len, ": %.*s", (int)(own - 1 - class),
+        snprintf(label.text + len, sizeof label.text - len, ": %.*s", (int)(base_name - 1 - class),
                  class);
     capitalise(&label);
     return label;
@@ -233,6 +238,7 @@ struct fc_measure_label fc_label_of_key(const char *key, const struct fc_class_n
     const char *text = fnmatch("modules.*", key, 0) == 0 ? NULL : look_up(keys, key);
     if (fnmatch("@(federation|links|modules).*", key, FNM_EXTMATCH) == 0)
         key = strchr(key, '.') + 1;
+
     if (of_class)
         snprintf(label.text, sizeof label.text, "%s of class %s", text ? text : field, class);
     else if (text)

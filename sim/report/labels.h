@@ -10,14 +10,17 @@ struct fc_measure_label {
     const char *unit;         /* of a measure's values: "us", "B", "share", "1", or "" for counts */
     bool traffic;             /* the measure depends on the bytes that nodes send */
 };
-/* Also for names outside the measure table, such as "classes.hub.latency_p99_us". */
+/* Returns the label of a measure, even of one outside the measure table, such as
+ * "classes.hub.latency_p99_us". */
 struct fc_measure_label fc_label_of_measure(const char *name);
 
-/* Keys refer to a class by its index, so its name comes from the runs. Zero it first. */
+/* The names of classes by index, collected from runs, because keys refer to a class by its index.
+ * Zero-initialise it. */
 struct fc_class_names {
     char list[FC_SUMMARY_CLASSES_MAX][FC_SUMMARY_CLASS_NAME_SIZE];
 };
-/* A class that has different names in different runs keeps its index as its name. */
+/* Adds a run's class names. A class that has different names in different runs keeps its index as
+ * its name. */
 void fc_class_names_add(struct fc_class_names *names, const struct fc_summary *run);
 /* "classes.hub.count" for "classes.0.count"; other keys are copied. */
 void fc_label_name_class(const char *key, const struct fc_class_names *names,
@@ -25,7 +28,7 @@ void fc_label_name_class(const char *key, const struct fc_class_names *names,
 /* "Number of nodes" for "federation.nodes", "Nodes of class hub" for "classes.0.count". */
 struct fc_measure_label fc_label_of_key(const char *key, const struct fc_class_names *names);
 
-/* What must be said beside the traffic of this run: NULL unless its nodes are light. */
+/* Returns the caveat to show beside a run's traffic if its nodes are light, or else NULL. */
 const char *fc_label_traffic_note(const struct fc_summary *run);
 
 #endif

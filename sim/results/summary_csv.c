@@ -9,7 +9,8 @@
 /* Measures from this one on follow `warnings` and `more`, so that no older column moves. */
 enum { FIRST_NEWER_MEASURE = FC_MEASURE_STORE_BYTES };
 
-static const char *const leading[] = {"name", "seed", "set", "version", "trace", "failure", NULL};
+static const char *const leading_columns[] = {"name",  "seed",    "set", "version",
+                                              "trace", "failure", NULL};
 
 static void add_name(struct fc_summary_column_list *list, struct fc_span name)
 {
@@ -53,20 +54,20 @@ void fc_summary_columns_finish(struct fc_summary_columns *columns)
     *columns = (struct fc_summary_columns){0};
 }
 
-/* The key `faults`, for example, has the name of a measure. */
-static bool is_taken(const struct fc_summary_columns *columns, const char *key)
+/* Whether another column has the key's name. The key `faults`, for example, is also a measure. */
+static bool is_column_name(const struct fc_summary_columns *columns, const char *key)
 {
     for (int i = 0; i < FC_MEASURE_COUNT; i++)
         if (strcmp(fc_measure_info((enum fc_measure)i)->name, key) == 0)
             return true;
-    return fc_is_one_of(key, leading) ||
+    return fc_is_one_of(key, leading_columns) ||
            fc_hash_map_get(&columns->measures.numbers, fc_span_str(key));
 }
 
 void fc_summary_write_csv_header(const struct fc_summary_columns *columns, struct fc_buf *out)
 {
-    for (size_t i = 0; leading[i]; i++)
-        fc_csv_text(out, leading[i]);
+    for (size_t i = 0; leading_columns[i]; i++)
+        fc_csv_text(out, leading_columns[i]);
     for (int i = 0; i < FC_MEASURE_COUNT; i++) {
         if (i == FIRST_NEWER_MEASURE) {
             fc_csv_text(out, "warnings");
@@ -74,10 +75,11 @@ void fc_summary_write_csv_header(const struct fc_summary_columns *columns, struc
         }
         fc_csv_text(out, fc_measure_info((enum fc_measure)i)->name);
     }
+
     for (const char *key = NULL; (key = next_name(&columns->keys, key));) {
         char prefixed[sizeof "set." + FC_SUMMARY_NAME_MAX];
         snprintf(prefixed, sizeof prefixed, "set.%s", key);
-        fc_csv_text(out, is_taken(columns, key) ? prefixed : key);
+        fc_csv_text(out, is_column_name(columns, key) ? prefixed : key);
     }
     for (const char *name = NULL; (name = next_name(&columns->measures, name));)
         fc_csv_text(out, name);
@@ -85,7 +87,8 @@ void fc_summary_write_csv_header(const struct fc_summary_columns *columns, struc
     out->failed = out->failed || columns->keys.names.failed || columns->measures.names.failed;
 }
 
-static void put_sets(const struct fc_summary *summary, struct fc_buf *out)
+/* Writes the column `set`: the scenario keys that were overridden for this run. */
+static void put_overrides(const struct fc_summary *summary, struct fc_buf *out)
 {
     struct fc_buf text = {0};
     fc_summary_sets(summary->sets, summary->set_count, ";", &text);
@@ -99,8 +102,8 @@ static void add_pair(struct fc_buf *list, const char *name, double value)
     fc_buf_format(list, "%s%s=%.15g", list->len > 0 ? ";" : "", name, value);
 }
 
-/* The columns `warnings` and `more`. */
-static void put_lists(const struct fc_summary *summary, struct fc_buf *out)
+/* Writes the columns `warnings` and `more`, each as "name=value;name=value". */
+static void put_warnings_and_more(const struct fc_summary *summary, struct fc_buf *out)
 {
     struct fc_buf warnings = {0}, more = {0};
     char name[FC_SUMMARY_NAME_MAX];
@@ -118,7 +121,8 @@ static void put_lists(const struct fc_summary *summary, struct fc_buf *out)
     fc_buf_finish(&more);
 }
 
-static const char *value_of(const struct fc_summary *summary, const char *key)
+/* The last value that the key was set to, or "". */
+static const char *override_value(const struct fc_summary *summary, const char *key)
 {
     for (uint32_t i = summary->set_count; i-- > 0;)
         if (strcmp(summary->sets[i].key, key) == 0)
@@ -136,6 +140,7 @@ static void put_extra_measures(const struct fc_summary_column_list *list,
         out->failed = true;
         return;
     }
+
     for (uint32_t i = 0; i < list->count; i++)
         values[i] = NAN;
     for (uint32_t i = 0; fc_summary_extra(summary, i, name, &value); i++) {
@@ -143,6 +148,7 @@ static void put_extra_measures(const struct fc_summary_column_list *list,
         if (number)
             values[*number] = value;
     }
+
     for (uint32_t i = 0; i < list->count; i++)
         fc_csv_real(out, values[i], values[i] == floor(values[i]) ? 0 : 6);
     free(values);
@@ -153,17 +159,17 @@ void fc_summary_write_csv(const struct fc_summary_columns *columns,
 {
     fc_csv_text(out, summary->name);
     fc_csv_uint(out, summary->seed);
-    put_sets(summary, out);
+    put_overrides(summary, out);
     fc_csv_text(out, summary->version);
     fc_csv_text(out, summary->trace);
     fc_csv_text(out, summary->failure);
     for (int i = 0; i < FC_MEASURE_COUNT; i++) {
         if (i == FIRST_NEWER_MEASURE)
-            put_lists(summary, out);
+            put_warnings_and_more(summary, out);
         fc_csv_real(out, summary->value[i], fc_measure_is_integer((enum fc_measure)i) ? 0 : 6);
     }
     for (const char *key = NULL; (key = next_name(&columns->keys, key));)
-        fc_csv_text(out, value_of(summary, key));
+        fc_csv_text(out, override_value(summary, key));
     put_extra_measures(&columns->measures, summary, out);
     fc_csv_end(out);
 }

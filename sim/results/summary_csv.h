@@ -9,18 +9,20 @@
 /* The columns that depend on the runs, in the order in which they were added. All zero is empty. */
 struct fc_summary_columns {
     struct fc_summary_column_list {
-        struct fc_buf names;        /* each with its NUL */
-        struct fc_hash_map numbers; /* by name, from 0 */
+        struct fc_buf names;        /* concatenated, each with its NUL */
+        struct fc_hash_map numbers; /* maps a name to its position, from 0 */
         uint32_t count;
     } keys, measures;
 };
-/* These two ignore what is there already. Running out of memory fails the header. */
+/* These two skip names that have a column already. If they run out of memory,
+ * fc_summary_write_csv_header later marks its buffer as failed. */
 void fc_summary_columns_add_key(struct fc_summary_columns *columns, struct fc_span key);
 void fc_summary_columns_add_measures(struct fc_summary_columns *columns,
                                      const struct fc_summary *summary);
 void fc_summary_columns_finish(struct fc_summary_columns *columns);
 
 void fc_summary_write_csv_header(const struct fc_summary_columns *columns, struct fc_buf *out);
+/* Appends the row of one run. */
 void fc_summary_write_csv(const struct fc_summary_columns *columns,
                           const struct fc_summary *summary, struct fc_buf *out);
 

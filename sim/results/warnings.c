@@ -9,7 +9,7 @@
 
 static const char overflow_code[] = "more-warnings";
 
-/* The number of warnings if the code is new. */
+/* Returns the index of the code's entry, or `count` if it has none. */
 static uint32_t index_of(const struct fc_warnings *warnings, const char *code)
 {
     uint32_t at = 0;
@@ -24,6 +24,7 @@ void fc_warn(struct fc_warnings *warnings, const char *code, uint64_t count, con
 {
     if (!warnings || count == 0)
         return;
+
     uint32_t at = index_of(warnings, code);
     bool overflows = at == warnings->count && at >= FC_WARNINGS_MAX - 1;
     if (overflows)
@@ -33,6 +34,7 @@ void fc_warn(struct fc_warnings *warnings, const char *code, uint64_t count, con
         warning->count += count;
         return;
     }
+
     char text[2 * FC_WARNING_TEXT_SIZE];
     va_list args;
     va_start(args, format);

@@ -11,7 +11,7 @@
 #include <stdio.h>
 
 enum {
-    FC_WARNINGS_MAX = 40, /* the last place counts those that did not fit */
+    FC_WARNINGS_MAX = 40, /* the last entry counts those that did not fit */
     FC_WARNING_CODE_SIZE = 48,
     FC_WARNING_TEXT_SIZE = 448,
 };

@@ -1,4 +1,7 @@
-/* State of the underlay, shared by underlay.c, route_cache.c and traffic.c. */
+/* State of the underlay, shared by underlay.c, route_cache.c and traffic.c.
+ *
+ * A "region" is a country, by its index in the topology. An "arc" is an edge in one direction: its
+ * number is twice the edge's index, plus 1 if it leads from b to a. */
 #ifndef FC_SIM_UNDERLAY_INTERNAL_H
 #define FC_SIM_UNDERLAY_INTERNAL_H
 
@@ -27,27 +30,32 @@ struct fc_border {             /* from one country to another */
 struct fc_underlay {
     struct fc_underlay_config config;
     struct fc_routes *routes;
-    uint32_t outages;    /* in force */
+    uint32_t outages;    /* how many are in force */
     uint32_t *region_of; /* of each node */
     struct fc_site_pair *pairs;
     uint32_t pair_count, pair_cap;
     struct fc_buf paths;           /* edges of the short routes, as uint32_t */
     struct fc_hash_map pair_index; /* low and high -> index into pairs */
-    uint64_t *free_ns; /* of each edge and direction: when its queue is empty; NULL: no speeds */
+    /* By arc: when its queue will be empty. NULL if no edge has a speed. */
+    uint64_t *free_ns;
 
-    struct fc_volume *direct;  /* as `pending`, by slot of topology->neighbours; NULL: none yet */
-    struct fc_volume *edges;   /* of each edge: from a to b, from b to a */
-    struct fc_border *borders; /* region_count squared */
+    /* Pending traffic between adjacent sites, indexed like topology->neighbours. Allocated on first
+     * use. */
+    struct fc_volume *direct;
+    struct fc_volume *edges;   /* the flushed traffic, by arc */
+    struct fc_border *borders; /* a square matrix over regions; see fc_underlay_border */
     uint64_t bytes, cross_border_bytes;
     uint64_t unlocated_bytes; /* from or to a site without a country */
-    uint64_t period_us;
+    uint64_t period_us;       /* the time that the counts cover */
 };
 
-/* The pair of two different, connected sites of a graph; valid until the next call. */
+/* Finds or adds the cache entry of two different, connected sites of a graph. It is valid until the
+ * next call. */
 struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, uint32_t b);
-/* Where traffic from one site of a graph to another, connected one is counted until a flush. */
+/* Returns the counter that collects the traffic between two connected sites of a graph until the
+ * next flush. */
 struct fc_volume *fc_underlay_pending(struct fc_underlay *underlay, uint32_t from, uint32_t to);
-/* Valid until the next query. */
+/* Returns the pair's route, whose edges are valid until the next query. */
 struct fc_route fc_underlay_route(struct fc_underlay *underlay, const struct fc_site_pair *pair);
 /* Adds the pending traffic of all pairs to edges and borders. */
 void fc_underlay_flush(struct fc_underlay *underlay);

@@ -11,7 +11,8 @@ enum {
     SCANNED_DEGREE = 32,        /* up to here, scanning a site's neighbours beats the hash map */
 };
 
-/* A site without a country is skipped: the border is between the countries before and after it. */
+/* Adds the traffic of both directions to the edges and borders of a route that starts at `site`. A
+ * site without a country is skipped: the border is between the countries before and after it. */
 static void flush_route(struct fc_underlay *underlay, uint32_t site, struct fc_route route,
                         const struct fc_volume pending[2])
 {
@@ -42,6 +43,8 @@ static void flush_pair(struct fc_underlay *underlay, struct fc_site_pair *pair)
     pair->pending[0] = pair->pending[1] = (struct fc_volume){0};
 }
 
+/* Flushes the traffic from a site to its neighbours. The best route to one need not be their
+ * edge. */
 static void flush_direct(struct fc_underlay *underlay, uint32_t site)
 {
     const struct fc_topology *topology = underlay->config.topology;
@@ -100,11 +103,11 @@ static uint32_t bottleneck_of(const struct fc_topology *topology, const struct f
     uint64_t least_bps = UINT64_MAX;
     for (uint32_t i = 0; i < route->edge_count; i++) {
         const struct fc_edge *edge = &topology->edges[route->edges[i]];
-        uint32_t line = 2 * route->edges[i] + (edge->a != site);
+        uint32_t arc = 2 * route->edges[i] + (edge->a != site);
         uint64_t bps = edge->bandwidth_bps;
-        if (bps != 0 && (bps < least_bps || (bps == least_bps && line < bottleneck))) {
+        if (bps != 0 && (bps < least_bps || (bps == least_bps && arc < bottleneck))) {
             least_bps = bps;
-            bottleneck = line;
+            bottleneck = arc;
         }
         site = fc_edge_other_end(edge, site);
     }
@@ -118,6 +121,7 @@ struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, 
     struct fc_route route;
     if (known)
         return &underlay->pairs[*known];
+
     if (underlay->pair_count == CACHED_PAIRS_MAX)
         fc_underlay_clear_pairs(underlay);
     bool added = fc_routes_find(underlay->routes, ends[0], ends[1], &route) &&
@@ -125,6 +129,7 @@ struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, 
                  fc_hash_map_add(&underlay->pair_index, fc_span(ends, sizeof ends),
                                  &underlay->pair_count, sizeof underlay->pair_count) == FC_OK;
     assert(added);
+
     underlay->pairs[underlay->pair_count] = (struct fc_site_pair){
         .low = ends[0],
         .high = ends[1],

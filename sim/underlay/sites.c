@@ -43,6 +43,7 @@ void fc_sites_finish(struct fc_sites *sites)
 uint32_t fc_sites_lookup(struct fc_sites *sites, const char *name)
 {
     const struct fc_topology *topology = sites->topology;
+    /* The first call fills the index. */
     for (uint32_t i = (uint32_t)sites->by_name.table.count; i < topology->node_count; i++) {
         enum fc_err err =
             fc_hash_map_add(&sites->by_name, fc_span_str(topology->sites[i].name), &i, sizeof i);
@@ -64,10 +65,11 @@ enum fc_err fc_sites_find(struct fc_sites *sites, const char *name, uint32_t *si
     *site = fc_sites_lookup(sites, name);
     if (*site != FC_TOPOLOGY_NONE)
         return FC_OK;
-    const char *near = fc_nearest(name, name_at, sites->topology);
+    const char *suggestion = fc_nearest(name, name_at, sites->topology);
     return fc_underlay_refuse(fault, "names '%s', which is not a site of the topology; %s '%s'%s",
-                              name, near ? "did you mean" : "its sites have names such as",
-                              near ? near : name_at(sites->topology, 0), near ? "?" : "");
+                              name, suggestion ? "did you mean" : "its sites have names such as",
+                              suggestion ? suggestion : name_at(sites->topology, 0),
+                              suggestion ? "?" : "");
 }
 
 enum fc_err fc_underlay_refuse_country(const struct fc_topology *topology, const char *code,
@@ -78,6 +80,7 @@ enum fc_err fc_underlay_refuse_country(const struct fc_topology *topology, const
         "names %s, %s; %sto select sites by name, use sites: [...]; the topology's countries:%s",
         code, problem, strcmp(code, "UK") == 0 ? "the United Kingdom is GB; " : "",
         topology->region_count == 0 ? " none" : "");
+    /* Append as many countries as fit, and then "...". */
     size_t size = sizeof fault->text, used = strlen(fault->text);
     for (uint32_t i = 0; i < topology->region_count && used + sizeof " ..." <= size; i++) {
         bool fits = used + sizeof " XX ..." <= size;
@@ -95,7 +98,7 @@ static enum fc_err select_countries(const struct fc_topology *topology, const st
     uint32_t count = topology->region_count;
     if (count == 0)
         return fc_underlay_refuse(fault, "selects countries, but the topology has none");
-    if (pick->count == 0)
+    if (pick->count == 0) /* a share, not a list */
         fc_choose_at_random(rng, regions, count, fc_share_of(count, pick->share_ppm));
     for (uint32_t i = 0; i < pick->count; i++) {
         uint32_t region = 0;

@@ -12,9 +12,10 @@ struct fc_sites {
 };
 void fc_sites_finish(struct fc_sites *sites);
 
-/* FC_TOPOLOGY_NONE: no site has this name. Running out of memory ends the program. */
+/* Returns the site with this name, or FC_TOPOLOGY_NONE. Running out of memory ends the program. */
 uint32_t fc_sites_lookup(struct fc_sites *sites, const char *name);
-/* The same with a message. FC_E_ARG: "names 'Pari', which is not a site ...". */
+/* Like fc_sites_lookup, but fails with FC_E_ARG and a message: "names 'Pari', which is not a site
+ * ...". */
 FC_MUST_USE enum fc_err fc_sites_find(struct fc_sites *sites, const char *name, uint32_t *site,
                                       struct fc_topology_fault *fault);
 /* Sets `chosen[site]` for the sites of a selection by `sites` or `countries`, and for all sites if
@@ -24,7 +25,7 @@ FC_MUST_USE enum fc_err fc_sites_select(struct fc_sites *sites, const struct fc_
                                         struct fc_rng *rng, bool *chosen,
                                         struct fc_topology_fault *fault);
 
-/* Sets `count` of `total` flags, all of them clear before, at random. */
+/* Sets `count` random flags among `total`, which must all be clear. */
 void fc_choose_at_random(struct fc_rng *rng, bool *chosen, uint32_t total, uint32_t count);
 /* A share of a total, rounded to the nearest; at least 1 unless one of them is 0. */
 uint32_t fc_share_of(uint32_t total, uint32_t share_ppm);

@@ -22,15 +22,18 @@ void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to,
     bool abroad = fc_is_border(origin, destination);
     if (!fc_underlay_connected(underlay, from, to))
         return;
+
     underlay->bytes += bytes;
     if (origin == FC_TOPOLOGY_NONE || destination == FC_TOPOLOGY_NONE)
         underlay->unlocated_bytes += bytes;
     if (abroad)
         fc_underlay_border(underlay, origin, destination)->end_to_end_bytes += bytes;
+
+    /* A `whole` topology is a complete graph without listed edges, so messages go directly. */
     if (!underlay->config.topology->whole) {
-        uint32_t here = underlay->config.site_of[from], there = underlay->config.site_of[to];
-        if (here != there)
-            fc_volume_add(fc_underlay_pending(underlay, here, there), message);
+        uint32_t from_site = underlay->config.site_of[from], to_site = underlay->config.site_of[to];
+        if (from_site != to_site)
+            fc_volume_add(fc_underlay_pending(underlay, from_site, to_site), message);
     } else if (abroad) {
         fc_volume_add(&fc_underlay_border(underlay, origin, destination)->crossing, message);
         underlay->cross_border_bytes += bytes;
@@ -43,10 +46,12 @@ void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to,
 static double utilization_of(const struct fc_underlay *underlay, uint64_t edge)
 {
     uint64_t bps = underlay->config.topology->edges[edge].bandwidth_bps;
-    uint64_t there = underlay->edges[2 * edge].bytes, back = underlay->edges[2 * edge + 1].bytes;
+    uint64_t forward = underlay->edges[2 * edge].bytes,
+             backward = underlay->edges[2 * edge + 1].bytes;
     if (bps == 0 || underlay->period_us == 0)
         return NAN;
-    return (double)(there > back ? there : back) * 8e6 / (double)underlay->period_us / (double)bps;
+    return (double)(forward > backward ? forward : backward) * 8e6 / (double)underlay->period_us /
+           (double)bps;
 }
 
 static void summarize_edges(const struct fc_underlay *underlay, struct fc_summary *summary)
@@ -93,15 +98,15 @@ void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
 
 /* -- files ------------------------------------------------------------------------------------ */
 
-static void put_volumes(struct fc_buf *out, struct fc_volume there, struct fc_volume back)
+static void put_volumes(struct fc_buf *out, struct fc_volume forward, struct fc_volume backward)
 {
-    fc_csv_uint(out, there.bytes);
-    fc_csv_uint(out, back.bytes);
-    fc_csv_uint(out, there.messages);
-    fc_csv_uint(out, back.messages);
+    fc_csv_uint(out, forward.bytes);
+    fc_csv_uint(out, backward.bytes);
+    fc_csv_uint(out, forward.messages);
+    fc_csv_uint(out, backward.messages);
 }
 
-static void edge_row(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out)
+static void put_edge_row(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out)
 {
     const struct fc_topology *topology = underlay->config.topology;
     const struct fc_edge *edge = &topology->edges[index];
@@ -119,28 +124,30 @@ static void edge_row(const struct fc_underlay *underlay, uint64_t index, struct 
     fc_csv_end(out);
 }
 
-static void border_row(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out)
+/* `index` runs over all ordered pairs of countries. A pair gets one row, and only if it had
+ * traffic. */
+static void put_border_row(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out)
 {
     const struct fc_topology *topology = underlay->config.topology;
     uint32_t a = (uint32_t)(index / topology->region_count);
     uint32_t b = (uint32_t)(index % topology->region_count);
-    const struct fc_border *there = fc_underlay_border(underlay, a, b),
-                           *back = fc_underlay_border(underlay, b, a);
-    uint64_t any = there->crossing.messages | back->crossing.messages | there->end_to_end_bytes |
-                   back->end_to_end_bytes;
+    const struct fc_border *forward = fc_underlay_border(underlay, a, b),
+                           *backward = fc_underlay_border(underlay, b, a);
+    uint64_t any = forward->crossing.messages | backward->crossing.messages |
+                   forward->end_to_end_bytes | backward->end_to_end_bytes;
     if (a >= b || any == 0)
         return;
     fc_csv_text(out, topology->regions[a]);
     fc_csv_text(out, topology->regions[b]);
-    put_volumes(out, there->crossing, back->crossing);
-    fc_csv_uint(out, there->end_to_end_bytes);
-    fc_csv_uint(out, back->end_to_end_bytes);
+    put_volumes(out, forward->crossing, backward->crossing);
+    fc_csv_uint(out, forward->end_to_end_bytes);
+    fc_csv_uint(out, backward->end_to_end_bytes);
     fc_csv_end(out);
 }
 
 struct table {
     const char *name, *header;
-    uint64_t count; /* of calls to `row`; 0: there is no such file */
+    uint64_t count; /* how often to call `row`; with 0, no file is written */
     void (*row)(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out);
 };
 
@@ -191,11 +198,11 @@ enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *di
     const struct table edges = {"edges.csv",
                                 "a,b,country_a,country_b,latency_us,bandwidth_bps,bytes_ab,"
                                 "bytes_ba,messages_ab,messages_ba,utilization\n",
-                                topology->edge_count, edge_row};
+                                topology->edge_count, put_edge_row};
     const struct table borders = {"borders.csv",
                                   "a,b,bytes_ab,bytes_ba,messages_ab,messages_ba,"
                                   "end_to_end_bytes_ab,end_to_end_bytes_ba\n",
-                                  regions * regions, border_row};
+                                  regions * regions, put_border_row};
     enum fc_err err = write_table(underlay, &edges, dir);
     return err == FC_OK ? write_table(underlay, &borders, dir) : err;
 }

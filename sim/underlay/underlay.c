@@ -4,7 +4,7 @@
 
 enum {
     GRAPH_SITE_LATENCY_US = 250,
-    TREE_BYTES_MAX = 400000000,
+    TREE_BYTES_MAX = 400000000, /* memory for cached shortest-path trees */
 };
 
 /* -- lifecycle -------------------------------------------------------------------------------- */
@@ -99,23 +99,24 @@ bool fc_underlay_connected(const struct fc_underlay *underlay, uint32_t a, uint3
 {
     if (underlay->outages == 0 && underlay->config.topology->whole)
         return true;
-    uint32_t part = fc_routes_part(underlay->routes, underlay->config.site_of[a]);
-    return part != FC_TOPOLOGY_NONE &&
-           part == fc_routes_part(underlay->routes, underlay->config.site_of[b]);
+    uint32_t component = fc_routes_part(underlay->routes, underlay->config.site_of[a]);
+    return component != FC_TOPOLOGY_NONE &&
+           component == fc_routes_part(underlay->routes, underlay->config.site_of[b]);
 }
 
-static uint32_t latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to, bool scan)
+static uint32_t latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to,
+                           bool bypass_cache)
 {
     const struct fc_underlay_config *config = &underlay->config;
-    uint32_t here = config->site_of[from], there = config->site_of[to];
+    uint32_t from_site = config->site_of[from], to_site = config->site_of[to];
     if (!fc_underlay_connected(underlay, from, to))
         return FC_TOPOLOGY_NONE;
-    if (here == there)
+    if (from_site == to_site)
         return from == to ? 0 : config->site_latency_us;
     if (config->topology->whole)
-        return fc_topology_latency_us(config->topology, here, there);
-    return scan ? fc_routes_latency_us(underlay->routes, here, there)
-                : fc_underlay_pair(underlay, here, there)->latency_us;
+        return fc_topology_latency_us(config->topology, from_site, to_site);
+    return bypass_cache ? fc_routes_latency_us(underlay->routes, from_site, to_site)
+                        : fc_underlay_pair(underlay, from_site, to_site)->latency_us;
 }
 
 uint32_t fc_underlay_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to)
@@ -136,18 +137,18 @@ bool fc_underlay_has_speeds(const struct fc_underlay *underlay)
 uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint32_t to,
                               uint64_t bytes, uint64_t now_us)
 {
-    uint32_t here = underlay->config.site_of[from], there = underlay->config.site_of[to];
-    if (here == there || !fc_underlay_connected(underlay, from, to))
+    uint32_t from_site = underlay->config.site_of[from], to_site = underlay->config.site_of[to];
+    if (from_site == to_site || !fc_underlay_connected(underlay, from, to))
         return now_us;
-    uint32_t line = fc_underlay_pair(underlay, here, there)->bottleneck;
-    if (line == FC_TOPOLOGY_NONE)
+    uint32_t arc = fc_underlay_pair(underlay, from_site, to_site)->bottleneck;
+    if (arc == FC_TOPOLOGY_NONE)
         return now_us;
-    uint64_t bps = underlay->config.topology->edges[line / 2].bandwidth_bps;
-    uint64_t *free_ns = &underlay->free_ns[here < there ? line : line ^ 1];
-    uint64_t scaled = bytes * 8000000; /* in two steps, so that nanoseconds do not overflow */
+    uint64_t bps = underlay->config.topology->edges[arc / 2].bandwidth_bps;
+    uint64_t *free_ns = &underlay->free_ns[from_site < to_site ? arc : arc ^ 1];
+    uint64_t microbits = bytes * 8000000; /* in two steps, so that nanoseconds do not overflow */
     if (*free_ns < now_us * 1000)
         *free_ns = now_us * 1000;
-    *free_ns += scaled / bps * 1000 + scaled % bps * 1000 / bps;
+    *free_ns += microbits / bps * 1000 + microbits % bps * 1000 / bps;
     return (*free_ns + 999) / 1000;
 }
 

@@ -19,12 +19,13 @@ struct fc_underlay_config {
 };
 struct fc_underlay;
 
-/* FC_E_NOMEM. */
+/* Creates an underlay, which the caller destroys. May fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_underlay_create(const struct fc_underlay_config *config,
                                            struct fc_underlay **underlay);
 void fc_underlay_destroy(struct fc_underlay *underlay); /* NULL is fine */
 
-/* The default latency within a site: that of distance 0 on a whole topology, 250 us on a graph. */
+/* The default latency within a site: that of distance 0 where all sites reach each other directly
+ * (`whole`), and 250 us on a graph. */
 uint32_t fc_underlay_site_latency_us(const struct fc_topology *topology);
 const struct fc_routes *fc_underlay_routes(const struct fc_underlay *underlay);
 uint32_t fc_underlay_site(const struct fc_underlay *underlay, uint32_t node);
@@ -34,9 +35,9 @@ void fc_underlay_place(struct fc_underlay *underlay, uint32_t node, uint32_t sit
 /* -- routes between nodes --------------------------------------------------------------------- */
 
 bool fc_underlay_connected(const struct fc_underlay *underlay, uint32_t a, uint32_t b);
-/* One way. FC_TOPOLOGY_NONE: there is no route. */
+/* The one-way latency between two nodes, or FC_TOPOLOGY_NONE if there is no route. */
 uint32_t fc_underlay_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to);
-/* The same, for a caller that asks about all destinations of one node. */
+/* The same without filling the cache, for a caller that asks about all destinations of one node. */
 uint32_t fc_underlay_scan_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to);
 /* Whether any edge has a speed. */
 bool fc_underlay_has_speeds(const struct fc_underlay *underlay);
@@ -48,7 +49,8 @@ uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint3
 void fc_underlay_set_outage(struct fc_underlay *underlay, const struct fc_outage *outage,
                             bool down);
 
-struct fc_transit { /* sites */
+/* The sites at the ends of a route, and one in between. */
+struct fc_transit {
     uint32_t from, through, to;
 };
 /* Looks for a route in use that passes through a flagged site and joins two unflagged ones. */
@@ -62,8 +64,8 @@ void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to,
 /* Completes the counts, which cover `period_us`, and adds measures and warnings to a summary. */
 void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
                            struct fc_summary *summary);
-/* Writes edges.csv and borders.csv, if they have rows, after fc_underlay_summarize. FC_E_IO (see
- * errno), FC_E_FULL, FC_E_NOMEM. */
+/* Writes edges.csv and borders.csv, if they have rows. Call fc_underlay_summarize first. May fail
+ * with FC_E_IO (see errno), FC_E_FULL or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir);
 
 #endif
