@@ -149,7 +149,8 @@ static void append_words(struct fc_measure_label *label, const char *name, size_
     size_t end = strlen(label->text);
     for (size_t i = 0; i < len && end + 1 < sizeof label->text; i++) {
         size_t digits = name[i] == '.' ? strspn(name + i + 1, "0123456789") : 0;
-        if (digits > 0 && (i + 1 + digits == len || name[i + 1 + digits] == '.'))
+        bool at_index = digits > 0 && (i + 1 + digits == len || name[i + 1 + digits] == '.');
+        if (at_index)
             i += digits;
         else
             label->text[end++] = (char)(name[i] == '.' || name[i] == '_' ? ' ' : name[i]);
@@ -196,13 +197,18 @@ struct fc_measure_label fc_label_of_measure(const char *name)
             snprintf(label.text, sizeof label.text, "Counter of %.*s: ", (int)(dot - base_name),
                      base_name);
         append_words(&label, counter, strlen(counter) - (is_time ? 3 : 0));
-        label.unit = is_time ? "us" : strstr(base_name, "bytes") ? "B" : "1";
+        if (is_time)
+            label.unit = "us";
+        else
+            label.unit = strstr(base_name, "bytes") ? "B" : "1";
     }
-    const char *class = name + (of_class ? strlen("classes.") : 0);
-    size_t len = strlen(label.text);
-    if (of_class)
-        snprintf(label.text + len, sizeof label.text - len, ": %.*s", (int)(base_name - 1 - class),
+
+    if (of_class) {
+        const char *class = name + strlen("classes."), *class_end = base_name - 1;
+        size_t len = strlen(label.text);
+        snprintf(label.text + len, sizeof label.text - len, ": %.*s", (int)(class_end - class),
                  class);
+    }
     capitalise(&label);
     return label;
 }
@@ -220,9 +226,9 @@ void fc_label_name_class(const char *key, const struct fc_class_names *names,
                          char out[FC_LABEL_SIZE])
 {
     char *rest = NULL;
-    unsigned long index = fnmatch("classes.[0-9]*", key, 0) == 0
-                              ? strtoul(strchr(key, '.') + 1, &rest, 10)
-                              : FC_SUMMARY_CLASSES_MAX;
+    unsigned long index = FC_SUMMARY_CLASSES_MAX;
+    if (fnmatch("classes.[0-9]*", key, 0) == 0)
+        index = strtoul(strchr(key, '.') + 1, &rest, 10);
     if (index < FC_SUMMARY_CLASSES_MAX && names->list[index][0] != 0)
         snprintf(out, FC_LABEL_SIZE, "classes.%s%s", names->list[index], rest);
     else

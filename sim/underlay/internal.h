@@ -16,9 +16,9 @@ struct fc_volume {
 struct fc_site_pair {
     uint32_t low, high;
     uint32_t latency_us;
-    uint32_t hops,
-        path; /* its edges: how many, and where they begin in `paths` if they are there */
-    uint32_t bottleneck; /* in direction 0: 2 * edge, + 1 if from b to a; or FC_TOPOLOGY_NONE */
+    uint32_t hops;       /* the number of edges */
+    uint32_t path;       /* where they begin in `paths`, if the route is short enough to be there */
+    uint32_t bottleneck; /* the slowest arc in direction 0, or FC_TOPOLOGY_NONE */
     struct fc_volume pending[2]; /* not yet added to edges and borders */
 };
 

@@ -11,6 +11,12 @@ enum {
     SCANNED_DEGREE = 32,        /* up to here, scanning a site's neighbours beats the hash map */
 };
 
+/* 0 if leaving `site` follows the edge from a to b, and 1 if from b to a. */
+static uint32_t direction_from(const struct fc_edge *edge, uint32_t site)
+{
+    return edge->a == site ? 0 : 1;
+}
+
 /* Adds the traffic of both directions to the edges and borders of a route that starts at `site`. A
  * site without a country is skipped: the border is between the countries before and after it. */
 static void flush_route(struct fc_underlay *underlay, uint32_t site, struct fc_route route,
@@ -22,8 +28,10 @@ static void flush_route(struct fc_underlay *underlay, uint32_t site, struct fc_r
     for (uint32_t i = 0; i < route.edge_count; i++) {
         const struct fc_edge *edge = &topology->edges[route.edges[i]];
         struct fc_volume *directions = &underlay->edges[(size_t)2 * route.edges[i]];
-        fc_volume_add(&directions[edge->a != site], pending[0]);
-        fc_volume_add(&directions[edge->a == site], pending[1]);
+        uint32_t forward = direction_from(edge, site);
+        fc_volume_add(&directions[forward], pending[0]);
+        fc_volume_add(&directions[1 - forward], pending[1]);
+
         site = fc_edge_other_end(edge, site);
         uint32_t next = topology->sites[site].region;
         if (fc_is_border(region, next)) {
@@ -55,7 +63,7 @@ static void flush_direct(struct fc_underlay *underlay, uint32_t site)
         uint32_t low = site < other ? site : other, high = site < other ? other : site;
         struct fc_volume pending[2] = {{0}};
         struct fc_route route;
-        pending[site > other] = underlay->direct[slot];
+        pending[site > other ? 1 : 0] = underlay->direct[slot];
         bool found = fc_routes_find(underlay->routes, low, high, &route);
         assert(found);
         flush_route(underlay, low, route, pending);
@@ -74,7 +82,7 @@ struct fc_volume *fc_underlay_pending(struct fc_underlay *underlay, uint32_t fro
         for (uint64_t slot = first; slot < end; slot++)
             if (topology->neighbours[slot] == to)
                 return &underlay->direct[slot];
-    return &fc_underlay_pair(underlay, from, to)->pending[from > to];
+    return &fc_underlay_pair(underlay, from, to)->pending[from > to ? 1 : 0];
 }
 
 void fc_underlay_flush(struct fc_underlay *underlay)
@@ -103,7 +111,7 @@ static uint32_t bottleneck_of(const struct fc_topology *topology, const struct f
     uint64_t least_bps = UINT64_MAX;
     for (uint32_t i = 0; i < route->edge_count; i++) {
         const struct fc_edge *edge = &topology->edges[route->edges[i]];
-        uint32_t arc = 2 * route->edges[i] + (edge->a != site);
+        uint32_t arc = 2 * route->edges[i] + direction_from(edge, site);
         uint64_t bps = edge->bandwidth_bps;
         if (bps != 0 && (bps < least_bps || (bps == least_bps && arc < bottleneck))) {
             least_bps = bps;

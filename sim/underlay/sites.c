@@ -31,7 +31,9 @@ void fc_choose_at_random(struct fc_rng *rng, bool *chosen, uint32_t total, uint3
 {
     for (uint32_t last = total - count; last < total; last++) {
         uint64_t drawn = fc_rng_below(rng, (uint64_t)last + 1);
-        chosen[chosen[drawn] ? last : drawn] = true;
+        if (chosen[drawn])
+            drawn = last;
+        chosen[drawn] = true;
     }
 }
 

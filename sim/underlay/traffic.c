@@ -62,7 +62,8 @@ static void summarize_edges(const struct fc_underlay *underlay, struct fc_summar
     for (uint64_t i = 0; i < topology->edge_count; i++) {
         double utilization = utilization_of(underlay, i);
         bytes += underlay->edges[2 * i].bytes + underlay->edges[2 * i + 1].bytes;
-        overloaded += utilization > 1;
+        if (utilization > 1)
+            overloaded++;
         if (!isnan(utilization) && (isnan(*busiest) || utilization > *busiest)) {
             *busiest = utilization;
             worst = i;
@@ -133,9 +134,9 @@ static void put_border_row(const struct fc_underlay *underlay, uint64_t index, s
     uint32_t b = (uint32_t)(index % topology->region_count);
     const struct fc_border *forward = fc_underlay_border(underlay, a, b),
                            *backward = fc_underlay_border(underlay, b, a);
-    uint64_t any = forward->crossing.messages | backward->crossing.messages |
-                   forward->end_to_end_bytes | backward->end_to_end_bytes;
-    if (a >= b || any == 0)
+    bool has_traffic = forward->crossing.messages > 0 || backward->crossing.messages > 0 ||
+                       forward->end_to_end_bytes > 0 || backward->end_to_end_bytes > 0;
+    if (a >= b || !has_traffic)
         return;
     fc_csv_text(out, topology->regions[a]);
     fc_csv_text(out, topology->regions[b]);
@@ -176,8 +177,10 @@ static enum fc_err write_file(const struct fc_underlay *underlay, const struct t
     if (table->count == 0) /* an earlier run may have left one */
         return unlink(path) == 0 || errno == ENOENT ? FC_OK : fc_results_failure(errno);
     FILE *file = fopen(path, "we");
-    enum fc_err err = file ? write_rows(underlay, table, file) : fc_results_failure(errno);
-    if (file && fclose(file) != 0 && err == FC_OK)
+    if (!file)
+        return fc_results_failure(errno);
+    enum fc_err err = write_rows(underlay, table, file);
+    if (fclose(file) != 0 && err == FC_OK)
         err = fc_results_failure(errno);
     return err;
 }

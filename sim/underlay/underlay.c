@@ -90,7 +90,10 @@ void fc_underlay_set_outage(struct fc_underlay *underlay, const struct fc_outage
 {
     fc_underlay_clear_pairs(underlay);
     fc_routes_set_outage(underlay->routes, outage, down);
-    underlay->outages = down ? underlay->outages + 1 : underlay->outages - 1;
+    if (down)
+        underlay->outages++;
+    else
+        underlay->outages--;
 }
 
 /* -- queries ---------------------------------------------------------------------------------- */
@@ -115,8 +118,9 @@ static uint32_t latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t
         return from == to ? 0 : config->site_latency_us;
     if (config->topology->whole)
         return fc_topology_latency_us(config->topology, from_site, to_site);
-    return bypass_cache ? fc_routes_latency_us(underlay->routes, from_site, to_site)
-                        : fc_underlay_pair(underlay, from_site, to_site)->latency_us;
+    if (bypass_cache)
+        return fc_routes_latency_us(underlay->routes, from_site, to_site);
+    return fc_underlay_pair(underlay, from_site, to_site)->latency_us;
 }
 
 uint32_t fc_underlay_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to)
@@ -143,9 +147,12 @@ uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint3
     uint32_t arc = fc_underlay_pair(underlay, from_site, to_site)->bottleneck;
     if (arc == FC_TOPOLOGY_NONE)
         return now_us;
+
+    if (from_site > to_site)
+        arc ^= 1; /* the opposite direction of the same edge */
     uint64_t bps = underlay->config.topology->edges[arc / 2].bandwidth_bps;
-    uint64_t *free_ns = &underlay->free_ns[from_site < to_site ? arc : arc ^ 1];
-    uint64_t microbits = bytes * 8000000; /* in two steps, so that nanoseconds do not overflow */
+    uint64_t *free_ns = &underlay->free_ns[arc];
+    uint64_t microbits = bytes * 8000000; /* divided in two steps, so that nothing overflows */
     if (*free_ns < now_us * 1000)
         *free_ns = now_us * 1000;
     *free_ns += microbits / bps * 1000 + microbits % bps * 1000 / bps;
