@@ -54,7 +54,8 @@ static char *next_field(char **rest, char separator)
 {
     char *field = *rest + strspn(*rest, " "), *from = field, *to = field;
     while (*from && *from != separator) {
-        from += from[0] == '\\' && from[1] == separator;
+        if (from[0] == '\\' && from[1] == separator)
+            from++;
         *to++ = *from++;
     }
     *rest = *from ? from + 1 : NULL;
@@ -286,9 +287,11 @@ int main(int argc, char **argv)
         (void)fputs("usage: fc-table TABLE OUTPUT\n", stderr);
         return 2;
     }
-    FILE *in = fopen(argv[1], "r"), *out = in ? fopen(argv[2], "w") : NULL;
+    FILE *in = fopen(argv[1], "r"), *out = NULL;
+    if (in)
+        out = fopen(argv[2], "w");
     if (!out)
-        perror(argv[in ? 2 : 1]);
+        perror(in ? argv[2] : argv[1]);
     bool compiled = out && compile_table(argv[1], in, out, stderr);
     if (in)
         (void)fclose(in);
@@ -298,5 +301,5 @@ int main(int argc, char **argv)
     }
     if (!compiled)
         (void)remove(argv[2]);
-    return !compiled;
+    return compiled ? 0 : 1;
 }
