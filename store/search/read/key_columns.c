@@ -4,15 +4,16 @@
 
 #define AMBIGUOUS UINT64_MAX /* as a version: several rows have the document's short hash */
 enum {
-    PROBES = 8,
-    BATCH = 32,       /* cache misses that overlap */
-    PAGE_SLOTS = 512, /* in 4 KB */
+    PROBES_MAX = 8,
+    BATCH = 32,       /* rows prefetched together, so that their cache misses overlap */
+    PAGE_SLOTS = 512, /* hash table slots in a 4 KB page */
 };
 
 struct fc_key_feed {
-    uint64_t hashed, dated; /* the commits for which the hashes and the versions are complete */
-    fc_version head;        /* up to which changes of status have been noticed */
+    uint64_t hashes_commit, versions_commit; /* the commits for which each column is complete */
+    fc_version head; /* the cached versions reflect changes of status up to this one */
 };
+/* The feed that is being cached, and its visible documents in ascending order. */
 struct filling {
     struct fc_key_columns *columns;
     struct fc_search_run *run;
@@ -52,8 +53,9 @@ void fc_key_columns_trim(struct fc_key_columns *columns, const struct fc_docs *s
     }
 }
 
-/* Extends a list with zeros, to have at least `wanted` items. NULL: no memory; it is unchanged. */
-static void *extend(void *list, size_t *count, size_t wanted, size_t item_bytes)
+/* Extends a list with zeros, to at least `wanted` items. If out of memory, it returns NULL and
+ * leaves the list unchanged. */
+static void *grow_zeroed(void *list, size_t *count, size_t wanted, size_t item_bytes)
 {
     if (wanted <= *count)
         return list;
@@ -67,8 +69,8 @@ static void *extend(void *list, size_t *count, size_t wanted, size_t item_bytes)
 
 static enum fc_err add_chunk(struct fc_key_columns *columns, uint32_t chunk)
 {
-    void *chunks = extend((void *)columns->chunks, &columns->chunk_count, (size_t)chunk + 1,
-                          sizeof(struct fc_key_chunk *));
+    void *chunks = grow_zeroed((void *)columns->chunks, &columns->chunk_count, (size_t)chunk + 1,
+                               sizeof(struct fc_key_chunk *));
     if (!chunks)
         return FC_E_NOMEM;
     columns->chunks = (struct fc_key_chunk **)chunks;
@@ -81,43 +83,47 @@ static enum fc_err add_chunk(struct fc_key_columns *columns, uint32_t chunk)
     return FC_OK;
 }
 
+/* Fills in filling->docs, and allocates their chunks. */
 static enum fc_err list_docs(struct filling *filling)
 {
-    struct fc_docs *own = fc_docs_create();
-    enum fc_err err = own ? fc_run_generation(filling->run, filling->generation, own) : FC_E_NOMEM;
+    struct fc_docs *feed_docs = fc_docs_create();
+    enum fc_err err =
+        feed_docs ? fc_run_generation(filling->run, filling->generation, feed_docs) : FC_E_NOMEM;
     if (err == FC_OK) {
-        fc_docs_and(own, filling->run->seen);
-        filling->docs = calloc(fc_docs_count(own) + 1, sizeof *filling->docs);
+        fc_docs_and(feed_docs, filling->run->seen);
+        filling->docs = calloc(fc_docs_count(feed_docs) + 1, sizeof *filling->docs);
         err = filling->docs ? FC_OK : FC_E_NOMEM;
     }
     if (err == FC_OK)
-        filling->count = fc_docs_up(own, 0, filling->docs, fc_docs_count(own));
-    for (uint32_t chunk = 0; err == FC_OK && (chunk = fc_docs_chunk(own, chunk)) != UINT32_MAX;)
+        filling->count = fc_docs_up(feed_docs, 0, filling->docs, fc_docs_count(feed_docs));
+    for (uint32_t chunk = 0;
+         err == FC_OK && (chunk = fc_docs_chunk(feed_docs, chunk)) != UINT32_MAX;)
         err = add_chunk(filling->columns, chunk++);
-    fc_docs_destroy(own);
+    fc_docs_destroy(feed_docs);
     return err;
 }
 
 static enum fc_err read_hashes(const struct filling *filling)
 {
     struct fc_span row = {0};
-    struct fc_index_doc place;
+    struct fc_index_doc location;
     uint32_t page = UINT32_MAX;
     for (size_t i = 0; i < filling->count; i++) {
         uint32_t doc = filling->docs[i];
         if (*hash_of(filling, doc) != 0)
             continue;
         enum fc_err err = doc / FC_DOC_PAGE == page ? FC_OK : fc_run_row(filling->run, doc, &row);
-        err = err == FC_OK ? fc_index_doc_parse(row, doc, &place) : err;
+        err = err == FC_OK ? fc_index_doc_parse(row, doc, &location) : err;
         if (err != FC_OK)
             return err;
         page = doc / FC_DOC_PAGE;
-        *hash_of(filling, doc) = fc_get_be32(place.key_hash.b);
+        *hash_of(filling, doc) = fc_get_be32(location.key_hash.b);
         filling->columns->reads++;
     }
     return FC_OK;
 }
 
+/* Starts a scan of the feed's entries by version. `key` must outlive the scan. */
 static struct fc_kv_scan scan_versions(const struct filling *filling, fc_version from,
                                        struct fc_version_key *key)
 {
@@ -126,8 +132,10 @@ static struct fc_kv_scan scan_versions(const struct filling *filling, fc_version
                            4);
 }
 
-/* A change of status gives an entry a new version, but no new document. FC_E_BOUND: too many. */
-static enum fc_err note_changes(const struct filling *filling, fc_version after, uint32_t few)
+/* Updates the entries that changed after a version: a change of status gives an entry a new
+ * version, but no new document. Returns FC_E_BOUND if there are more than `lookups_max`. */
+static enum fc_err update_changed_versions(const struct filling *filling, fc_version after,
+                                           uint32_t lookups_max)
 {
     const struct fc_key_columns *columns = filling->columns;
     struct fc_version_key key;
@@ -137,7 +145,7 @@ static enum fc_err note_changes(const struct filling *filling, fc_version after,
     while (fc_kv_scan_next(&scan) && scan.key.len == sizeof key.b) {
         filling->columns->reads++;
         memcpy(key_hash.b, scan.key.data + 12, sizeof key_hash);
-        scan.err = few-- == 0
+        scan.err = lookups_max-- == 0
                        ? FC_E_BOUND
                        : fc_index_doc_find(filling->run->txn, filling->generation, &key_hash, &doc);
         if (scan.err == FC_OK && doc / FC_DOCS_CHUNK < columns->chunk_count &&
@@ -148,92 +156,98 @@ static enum fc_err note_changes(const struct filling *filling, fc_version after,
     return fc_kv_scan_end(&scan);
 }
 
+/* A slot of the table from short key hashes to documents, which uses linear probing. */
 struct slot {
-    uint32_t hash, doc; /* hash 0: free */
+    uint32_t hash, doc; /* the slot is free if `hash` is 0 */
 };
 
-static struct slot *first_slot(struct slot *slots, size_t count, uint32_t hash)
+static struct slot *first_slot(struct slot *slots, size_t slot_count, uint32_t hash)
 {
-    return &slots[(uint64_t)hash * count >> 32];
+    return &slots[(uint64_t)hash * slot_count >> 32];
 }
 
-/* The slot that has this hash, or a free one; NULL: neither is near. */
-static struct slot *find_slot(struct slot *slots, size_t count, uint32_t hash)
+/* Returns the slot that has this hash, or a free one, or NULL if PROBES_MAX find neither. */
+static struct slot *find_slot(struct slot *slots, size_t slot_count, uint32_t hash)
 {
-    struct slot *slot = first_slot(slots, count, hash);
-    for (unsigned i = 0; i < PROBES; i++, slot++)
+    struct slot *slot = first_slot(slots, slot_count, hash);
+    for (unsigned i = 0; i < PROBES_MAX; i++, slot++)
         if (slot->hash == hash || slot->hash == 0)
             return slot;
     return NULL;
 }
 
-/* Joins the scan's next rows, and prefetches what each stage needs. False: they were the last. */
-static bool join_batch(const struct filling *filling, struct slot *slots, size_t count,
+/* Stores the versions of the scan's next rows, in three loops that each prefetch for the next.
+ * Returns false at the end of the scan. */
+static bool join_batch(const struct filling *filling, struct slot *slots, size_t slot_count,
                        struct fc_kv_scan *scan)
 {
     struct {
         uint32_t hash;
         fc_version version, *cached;
     } rows[BATCH];
-    size_t got = 0;
-    for (; got < BATCH && fc_kv_scan_next(scan); got++) {
-        rows[got].version = fc_get_be64(scan->key.data + 4);
-        rows[got].hash = fc_get_be32(scan->key.data + 12);
-        __builtin_prefetch(first_slot(slots, count, rows[got].hash));
+    size_t row_count = 0;
+    for (; row_count < BATCH && fc_kv_scan_next(scan); row_count++) {
+        rows[row_count].version = fc_get_be64(scan->key.data + 4);
+        rows[row_count].hash = fc_get_be32(scan->key.data + 12);
+        __builtin_prefetch(first_slot(slots, slot_count, rows[row_count].hash));
     }
-    for (size_t i = 0; i < got; i++) {
-        const struct slot *slot = find_slot(slots, count, rows[i].hash);
+    for (size_t i = 0; i < row_count; i++) {
+        const struct slot *slot = find_slot(slots, slot_count, rows[i].hash);
         rows[i].cached = slot && slot->hash ? version_of(filling, slot->doc) : NULL;
         __builtin_prefetch(rows[i].cached);
     }
-    for (size_t i = 0; i < got; i++)
+    for (size_t i = 0; i < row_count; i++)
         if (rows[i].cached)
             *rows[i].cached = *rows[i].cached ? AMBIGUOUS : rows[i].version;
-    filling->columns->reads += got;
-    return got == BATCH;
+    filling->columns->reads += row_count;
+    return row_count == BATCH;
 }
 
-/* Joins the feed's rows by version with its documents, by their short hashes. Within a version the
- * rows are in order of hash, and so is the table. A document may be left without a version. */
+/* Reads all versions with a hash join of the feed's FC_TABLE_BYVER rows and its documents, on their
+ * short key hashes. Within a version the rows are in order of hash, and so is the table. A
+ * collision may leave a document without a version. */
 static enum fc_err join_versions(const struct filling *filling)
 {
-    size_t count = 2 * filling->count;
-    struct slot *slots = calloc(count + PROBES, sizeof *slots);
+    size_t slot_count = 2 * filling->count;
+    struct slot *slots = calloc(slot_count + PROBES_MAX, sizeof *slots);
     struct fc_version_key key;
     if (!slots)
         return FC_E_NOMEM;
     /* Reading a fresh page before writing it would fault twice. */
-    for (size_t i = 0; i < count; i += PAGE_SLOTS)
+    for (size_t i = 0; i < slot_count; i += PAGE_SLOTS)
         ((volatile struct slot *)slots)[i].hash = 0;
+
     for (size_t i = 0; i < filling->count; i++) {
-        const struct slot own = {*hash_of(filling, filling->docs[i]), filling->docs[i]};
+        const struct slot item = {*hash_of(filling, filling->docs[i]), filling->docs[i]};
         if (i + BATCH < filling->count)
             __builtin_prefetch(
-                first_slot(slots, count, *hash_of(filling, filling->docs[i + BATCH])));
-        struct slot *slot = find_slot(slots, count, own.hash);
+                first_slot(slots, slot_count, *hash_of(filling, filling->docs[i + BATCH])));
+        struct slot *slot = find_slot(slots, slot_count, item.hash);
         if (slot)
-            *slot = own;
-        *version_of(filling, own.doc) = 0;
+            *slot = item;
+        *version_of(filling, item.doc) = 0;
     }
+
     struct fc_kv_scan scan = scan_versions(filling, 0, &key);
     for (bool more = true; more;)
-        more = join_batch(filling, slots, count, &scan);
+        more = join_batch(filling, slots, slot_count, &scan);
     free(slots);
     return fc_kv_scan_end(&scan);
 }
 
-/* FC_E_BOUND: more than `few` versions are unknown. */
-static enum fc_err look_up_versions(const struct filling *filling, size_t few)
+/* Reads the entries whose versions are still unknown. Returns FC_E_BOUND if there are more than
+ * `lookups_max`. */
+static enum fc_err look_up_versions(const struct filling *filling, size_t lookups_max)
 {
-    struct fc_index_doc place;
+    struct fc_index_doc location;
     struct fc_entry entry;
     for (size_t i = 0; i < filling->count; i++) {
         fc_version *version = version_of(filling, filling->docs[i]);
         if (*version != 0 && *version != AMBIGUOUS)
             continue;
         enum fc_err err =
-            few-- == 0 ? FC_E_BOUND : fc_run_doc(filling->run, filling->docs[i], &place);
-        err = err == FC_OK ? fc_run_entry(filling->run, &place, &entry) : err;
+            lookups_max-- == 0 ? FC_E_BOUND : fc_run_doc(filling->run, filling->docs[i], &location);
+        err = err == FC_OK ? fc_run_entry(filling->run, &location, &entry) : err;
         if (err != FC_OK)
             return err;
         *version = entry.version;
@@ -242,11 +256,14 @@ static enum fc_err look_up_versions(const struct filling *filling, size_t few)
     return FC_OK;
 }
 
-static enum fc_err read_versions(const struct filling *filling, fc_version known, fc_version head,
-                                 uint32_t few)
+/* Updates the versions one by one if few have changed, and otherwise reads them all again. */
+static enum fc_err read_versions(const struct filling *filling, fc_version cached_head,
+                                 fc_version head, uint32_t lookups_max)
 {
-    enum fc_err err = known == 0 || known > head ? FC_E_BOUND : note_changes(filling, known, few);
-    err = err == FC_OK ? look_up_versions(filling, few) : err;
+    enum fc_err err = cached_head == 0 || cached_head > head
+                          ? FC_E_BOUND
+                          : update_changed_versions(filling, cached_head, lookups_max);
+    err = err == FC_OK ? look_up_versions(filling, lookups_max) : err;
     if (err != FC_E_BOUND)
         return err;
     err = join_versions(filling);
@@ -254,24 +271,27 @@ static enum fc_err read_versions(const struct filling *filling, fc_version known
 }
 
 enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_search_run *run,
-                                uint32_t generation, fc_version head, bool versions, uint32_t few)
+                                uint32_t generation, fc_version head, bool with_versions,
+                                uint32_t lookups_max)
 {
     struct filling filling = {.columns = columns, .run = run, .generation = generation};
     struct fc_key_feed *feeds =
-        extend(columns->feeds, &columns->feed_count, (size_t)generation + 1, sizeof *feeds);
+        grow_zeroed(columns->feeds, &columns->feed_count, (size_t)generation + 1, sizeof *feeds);
     if (!feeds)
         return FC_E_NOMEM;
     columns->feeds = feeds;
     struct fc_key_feed *feed = &feeds[generation];
-    if (run->number > 0 && run->number == (versions ? feed->dated : feed->hashed))
+    if (run->number > 0 &&
+        run->number == (with_versions ? feed->versions_commit : feed->hashes_commit))
         return FC_OK;
+
     enum fc_err err = list_docs(&filling);
     err = err == FC_OK ? read_hashes(&filling) : err;
-    feed->hashed = err == FC_OK ? run->number : 0;
-    if (err == FC_OK && versions) {
-        err = read_versions(&filling, feed->head, head, few);
+    feed->hashes_commit = err == FC_OK ? run->number : 0;
+    if (err == FC_OK && with_versions) {
+        err = read_versions(&filling, feed->head, head, lookups_max);
         feed->head = err == FC_OK ? head : 0;
-        feed->dated = err == FC_OK ? run->number : 0;
+        feed->versions_commit = err == FC_OK ? run->number : 0;
     }
     free(filling.docs);
     return err;

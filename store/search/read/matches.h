@@ -17,10 +17,11 @@ struct fc_query_document {
     struct fc_hash participant, key_hash;
 };
 
-/* The first match whose number is at least `from`. FC_E_MISSING: there is none; store errors. */
+/* Finds the first match whose number is at least `from`. Returns FC_E_MISSING if there is none, or
+ * the store's errors. */
 FC_MUST_USE enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32_t from,
                                               struct fc_query_document *document);
-/* Whether an entry matches. Store errors. */
+/* Tests whether an entry matches. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_query_matches_has(const struct fc_query_matches *matches,
                                              const struct fc_hash *participant,
                                              const struct fc_hash *key_hash, bool *has);

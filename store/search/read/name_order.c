@@ -4,24 +4,24 @@
 #include <string.h>
 
 struct order {
-    char name[FC_COLLATION_ORDER_BYTES]; /* from fc_collation_order; empty: a free slot */
-    uint32_t used;                       /* time of last use */
+    char name[FC_COLLATION_ORDER_BYTES]; /* from fc_collation_order; empty in a free slot */
+    uint32_t last_used;                  /* a value of `clock` */
     uint32_t *docs;
     size_t count;
-    struct fc_docs *having; /* the same as a set */
+    struct fc_docs *doc_set; /* the same as a set */
     struct fc_cache_claim claim;
 };
 struct fc_name_orders {
-    uint64_t epoch, number; /* of the index and of the last commit seen; 0: valid for one search */
+    uint64_t epoch, commit; /* of the index and of the last commit seen; 0: valid for one search */
     uint32_t clock;
     struct order list[FC_NAME_ORDERS_MAX];
     struct fc_key_columns keys;
 };
 
-static void drop(struct order *order)
+static void drop_order(struct order *order)
 {
     free(order->docs);
-    fc_docs_destroy(order->having);
+    fc_docs_destroy(order->doc_set);
     fc_cache_claim_set(&order->claim, 0);
     *order = (struct order){0};
 }
@@ -29,14 +29,15 @@ static void drop(struct order *order)
 void fc_name_orders_destroy(struct fc_name_orders *orders)
 {
     for (size_t i = 0; orders && i < FC_NAME_ORDERS_MAX; i++)
-        drop(&orders->list[i]);
+        drop_order(&orders->list[i]);
     if (orders)
         fc_key_columns_finish(&orders->keys);
     free(orders);
 }
 
-/* Document numbers are reassigned with a new index and after an aborted transaction. */
-static enum fc_err enter(struct fc_search_run *run, struct fc_name_orders **out)
+/* Gets the reader's cache. It is emptied if document numbers may have been reassigned, which
+ * happens with a new index and after an aborted transaction. */
+static enum fc_err open_orders(struct fc_search_run *run, struct fc_name_orders **out)
 {
     struct fc_query_memory *memory = run->memory;
     if (!memory->orders)
@@ -44,21 +45,22 @@ static enum fc_err enter(struct fc_search_run *run, struct fc_name_orders **out)
     struct fc_name_orders *orders = *out = memory->orders;
     if (!orders)
         return FC_E_NOMEM;
-    bool same = orders->epoch == run->index->epoch && orders->number > 0 && run->number > 0;
-    for (size_t i = 0; !same && i < FC_NAME_ORDERS_MAX; i++)
-        drop(&orders->list[i]);
-    if (!same)
+
+    bool still_valid = orders->epoch == run->index->epoch && orders->commit > 0 && run->number > 0;
+    for (size_t i = 0; !still_valid && i < FC_NAME_ORDERS_MAX; i++)
+        drop_order(&orders->list[i]);
+    if (!still_valid)
         fc_key_columns_finish(&orders->keys);
     orders->keys.claim.budget = run->replica->budget;
     orders->epoch = run->index->epoch;
-    orders->number = run->number;
+    orders->commit = run->number;
     return FC_OK;
 }
 
 enum fc_err fc_run_key_columns(struct fc_search_run *run, struct fc_key_columns **columns)
 {
     struct fc_name_orders *orders;
-    enum fc_err err = enter(run, &orders);
+    enum fc_err err = open_orders(run, &orders);
     if (err == FC_OK) {
         *columns = &orders->keys;
         fc_key_columns_trim(*columns, run->seen);
@@ -66,39 +68,40 @@ enum fc_err fc_run_key_columns(struct fc_search_run *run, struct fc_key_columns 
     return err;
 }
 
-static struct order *find(struct fc_name_orders *orders, const char *name)
+/* Returns the named order, or else empties the least recently used one for it. */
+static struct order *find_or_evict_order(struct fc_name_orders *orders, const char *name)
 {
     struct order *oldest = &orders->list[0], *found = NULL;
     for (size_t i = 0; i < FC_NAME_ORDERS_MAX && !found; i++) {
         struct order *order = &orders->list[i];
-        if (order->having && strcmp(order->name, name) == 0)
+        if (order->doc_set && strcmp(order->name, name) == 0)
             found = order;
-        if (orders->clock - order->used > orders->clock - oldest->used)
+        if (orders->clock - order->last_used > orders->clock - oldest->last_used)
             oldest = order;
     }
     if (!found) {
-        drop(oldest);
+        drop_order(oldest);
         memcpy(oldest->name, name, strlen(name) + 1);
         found = oldest;
     }
-    found->used = ++orders->clock;
+    found->last_used = ++orders->clock;
     return found;
 }
 
 /* -- keeping it up ----------------------------------------------------------------------------- */
 
-static void take_out(struct order *order, const struct fc_docs *gone)
+static void remove_docs(struct order *order, const struct fc_docs *removed)
 {
     size_t kept = 0;
     for (size_t i = 0; i < order->count; i++)
-        if (!fc_docs_has(gone, order->docs[i]))
+        if (!fc_docs_has(removed, order->docs[i]))
             order->docs[kept++] = order->docs[i];
     order->count = kept;
 }
 
-/* Inserts from last to first, so that each later element moves only once. */
-static enum fc_err put_in(struct fc_search_run *run, const struct fc_collation *collation,
-                          struct order *order, const uint32_t *fresh, size_t count)
+/* Merges the sorted `new_docs` in from last to first, so that each element moves only once. */
+static enum fc_err insert_docs(struct fc_search_run *run, const struct fc_collation *collation,
+                               struct order *order, const uint32_t *new_docs, size_t count)
 {
     size_t end = order->count;
     uint32_t *docs = realloc(order->docs, (order->count + count + 1) * sizeof *docs);
@@ -108,50 +111,52 @@ static enum fc_err put_in(struct fc_search_run *run, const struct fc_collation *
     for (size_t i = count; i-- > 0;) {
         struct fc_span name;
         size_t at;
-        enum fc_err err = fc_run_written_name(run, fresh[i], &name);
+        enum fc_err err = fc_run_written_name(run, new_docs[i], &name);
         if (err == FC_OK)
-            err = fc_run_place_by_name(run, collation, docs, end, name, fresh[i], &at);
+            err = fc_run_place_by_name(run, collation, docs, end, name, new_docs[i], &at);
         if (err != FC_OK)
             return err;
         memmove(docs + at + i + 1, docs + at, (end - at) * sizeof *docs);
-        docs[at + i] = fresh[i];
+        docs[at + i] = new_docs[i];
         end = at;
     }
     order->count += count;
     return FC_OK;
 }
 
-static enum fc_err make(struct fc_search_run *run, const struct fc_collation *collation,
-                        struct order *order)
+static enum fc_err rebuild_order(struct fc_search_run *run, const struct fc_collation *collation,
+                                 struct order *order)
 {
     free(order->docs);
     return fc_run_sort_names(run, collation, run->seen, &order->docs, &order->count);
 }
 
-static enum fc_err keep_up(struct fc_search_run *run, const struct fc_collation *collation,
-                           struct order *order)
+static enum fc_err update_order(struct fc_search_run *run, const struct fc_collation *collation,
+                                struct order *order)
 {
-    enum { FEW = 16 }; /* if over 1 in FEW documents is new, sorting all again is cheaper */
-    struct fc_docs *gone = fc_docs_copy(order->having), *came = fc_docs_copy(run->seen);
-    enum fc_err err = gone && came ? FC_OK : FC_E_NOMEM;
-    uint32_t *fresh = NULL;
+    /* If more than one document in this many is new, sorting all again is cheaper. */
+    enum { REBUILD_RATIO = 16 };
+    struct fc_docs *removed = fc_docs_copy(order->doc_set), *added = fc_docs_copy(run->seen);
+    enum fc_err err = removed && added ? FC_OK : FC_E_NOMEM;
+    uint32_t *new_docs = NULL;
     size_t count = 0;
     if (err == FC_OK) {
-        fc_docs_minus(gone, run->seen);
-        fc_docs_minus(came, order->having);
+        fc_docs_minus(removed, run->seen);
+        fc_docs_minus(added, order->doc_set);
     }
-    if (err == FC_OK && fc_docs_count(came) > order->count / FEW) {
-        err = make(run, collation, order);
+
+    if (err == FC_OK && fc_docs_count(added) > order->count / REBUILD_RATIO) {
+        err = rebuild_order(run, collation, order);
     } else if (err == FC_OK) {
-        if (fc_docs_count(gone) > 0)
-            take_out(order, gone);
-        err = fc_run_sort_names(run, collation, came, &fresh, &count);
+        if (fc_docs_count(removed) > 0)
+            remove_docs(order, removed);
+        err = fc_run_sort_names(run, collation, added, &new_docs, &count);
         if (err == FC_OK && count > 0)
-            err = put_in(run, collation, order, fresh, count);
+            err = insert_docs(run, collation, order, new_docs, count);
     }
-    free(fresh);
-    fc_docs_destroy(gone);
-    fc_docs_destroy(came);
+    free(new_docs);
+    fc_docs_destroy(removed);
+    fc_docs_destroy(added);
     return err;
 }
 
@@ -159,17 +164,19 @@ enum fc_err fc_run_name_order(struct fc_search_run *run, const struct fc_collati
                               const uint32_t **docs, size_t *count)
 {
     struct fc_name_orders *orders;
-    enum fc_err err = enter(run, &orders);
+    enum fc_err err = open_orders(run, &orders);
     if (err != FC_OK)
         return err;
-    struct order *order = find(orders, fc_collation_order(collation));
-    err = keep_up(run, collation, order);
-    fc_docs_destroy(order->having);
-    order->having = err == FC_OK ? fc_docs_copy(run->seen) : NULL;
-    if (err == FC_OK && !order->having)
+
+    struct order *order = find_or_evict_order(orders, fc_collation_order(collation));
+    err = update_order(run, collation, order);
+    fc_docs_destroy(order->doc_set);
+    order->doc_set = err == FC_OK ? fc_docs_copy(run->seen) : NULL;
+    if (err == FC_OK && !order->doc_set)
         err = FC_E_NOMEM;
     if (err != FC_OK)
-        drop(order);
+        drop_order(order);
+
     order->claim.budget = run->replica->budget;
     fc_cache_claim_set(&order->claim, order->count * sizeof *order->docs);
     *docs = order->docs;

@@ -19,28 +19,30 @@ enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc, struct 
 
 /* -- sorting ----------------------------------------------------------------------------------- */
 
-struct keyed {
-    uint64_t head; /* the key's first bytes, for fast comparison */
+/* A document and its collation key, which is `len` bytes at offset `at` of a shared buffer. */
+struct keyed_doc {
+    uint64_t prefix; /* the key's first bytes, for fast comparison */
     uint32_t doc, len;
     size_t at;
 };
 
-static int compare(const void *a, const void *b, void *keys)
+static int compare_keyed_docs(const void *a, const void *b, void *keys)
 {
-    const struct keyed *left = a, *right = b;
+    const struct keyed_doc *left = a, *right = b;
     const uint8_t *bytes = keys;
-    if (left->head != right->head)
-        return left->head < right->head ? -1 : 1;
+    if (left->prefix != right->prefix)
+        return left->prefix < right->prefix ? -1 : 1;
     int order =
         fc_span_cmp(fc_span(bytes + left->at, left->len), fc_span(bytes + right->at, right->len));
     return order ? order : (left->doc > right->doc) - (left->doc < right->doc);
 }
 
-static enum fc_err add_key(struct fc_search_run *run, const struct fc_collation *collation,
-                           uint32_t doc, struct fc_buf *keys, struct keyed *keyed)
+static enum fc_err append_collation_key(struct fc_search_run *run,
+                                        const struct fc_collation *collation, uint32_t doc,
+                                        struct fc_buf *keys, struct keyed_doc *keyed)
 {
     struct fc_span name;
-    *keyed = (struct keyed){.doc = doc, .at = keys->len};
+    *keyed = (struct keyed_doc){.doc = doc, .at = keys->len};
     enum fc_err err = fc_run_written_name(run, doc, &name);
     if (err == FC_OK)
         err = fc_collation_key(collation, name, keys);
@@ -48,7 +50,7 @@ static enum fc_err add_key(struct fc_search_run *run, const struct fc_collation 
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     keyed->len = (uint32_t)(keys->len - keyed->at);
     for (uint32_t i = 0; i < 8; i++)
-        keyed->head = keyed->head << 8 | (i < keyed->len ? keys->data[keyed->at + i] : 0);
+        keyed->prefix = keyed->prefix << 8 | (i < keyed->len ? keys->data[keyed->at + i] : 0);
     return FC_OK;
 }
 
@@ -57,17 +59,18 @@ enum fc_err fc_run_sort_names(struct fc_search_run *run, const struct fc_collati
 {
     size_t total = (size_t)fc_docs_count(set);
     uint32_t *list = malloc((total + 1) * sizeof *list);
-    struct keyed *keyed = malloc((total + 1) * sizeof *keyed);
+    struct keyed_doc *keyed = malloc((total + 1) * sizeof *keyed);
     struct fc_buf keys = {0};
     enum fc_err err = list && keyed ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK)
         total = fc_docs_up(set, 0, list, total);
     for (size_t i = 0; i < total && err == FC_OK; i++)
-        err = add_key(run, collation, list[i], &keys, &keyed[i]);
+        err = append_collation_key(run, collation, list[i], &keys, &keyed[i]);
     if (err == FC_OK && total > 0)
-        qsort_r(keyed, total, sizeof *keyed, compare, keys.data);
+        qsort_r(keyed, total, sizeof *keyed, compare_keyed_docs, keys.data);
     for (size_t i = 0; i < total && err == FC_OK; i++)
         list[i] = keyed[i].doc;
+
     fc_buf_finish(&keys);
     free(keyed);
     if (err != FC_OK)
@@ -87,9 +90,9 @@ enum fc_err fc_run_place_by_name(struct fc_search_run *run, const struct fc_coll
     size_t len = keys.len;
     while (low < high && err == FC_OK) {
         size_t middle = low + (high - low) / 2;
-        struct keyed other;
+        struct keyed_doc other;
         keys.len = len;
-        err = add_key(run, collation, docs[middle], &keys, &other);
+        err = append_collation_key(run, collation, docs[middle], &keys, &other);
         if (err != FC_OK)
             break;
         int order = fc_span_cmp(fc_span(keys.data + len, other.len), fc_span(keys.data, len));
@@ -103,16 +106,16 @@ enum fc_err fc_run_place_by_name(struct fc_search_run *run, const struct fc_coll
     return err;
 }
 
-struct beginning {
+struct name_lookup {
     struct fc_span name;
     uint32_t max;
 };
 
-/* The index has the first bytes of names, in order. */
-static enum fc_err begin_so(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
+/* The key of an FC_INDEX_NAME row ends in the document's number, which takes four bytes. */
+static enum fc_err find_by_name(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
-    struct fc_span name = ((const struct beginning *)ctx)->name;
-    uint32_t max = ((const struct beginning *)ctx)->max;
+    struct fc_span name = ((const struct name_lookup *)ctx)->name;
+    uint32_t max = ((const struct name_lookup *)ctx)->max;
     struct fc_index_key from = fc_index_key_name(name, 0);
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(from.b, from.len - 4));
     for (uint32_t i = 0; i < max && fc_kv_scan_next(&scan) && scan.key.len == from.len; i++)
@@ -124,5 +127,5 @@ static enum fc_err begin_so(struct fc_search_run *run, const void *ctx, struct f
 enum fc_err fc_run_begin_so(struct fc_search_run *run, struct fc_span name, uint32_t max,
                             struct fc_docs *docs)
 {
-    return fc_run_gather(run, begin_so, &(struct beginning){name, max}, docs);
+    return fc_run_gather(run, find_by_name, &(struct name_lookup){name, max}, docs);
 }

@@ -5,12 +5,13 @@
 #include "store/model/document/collation.h"
 #include "store/search/read/search_run.h"
 
-/* Borrowed from the store; empty if the document has no name. FC_E_MISSING: it was deleted. */
+/* Gets a document's name for sorting, borrowed from the store and empty if it has none. Returns
+ * FC_E_MISSING if the document was deleted. */
 FC_MUST_USE enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc,
                                             struct fc_span *name);
 
-/* Adds up to `max` documents whose indexed name prefix matches this folded name, plus those in
- * pending rows. */
+/* Adds the documents whose indexed name, which is the first FC_INDEX_NAME_BYTES of the folded name,
+ * equals `name`: up to `max` merged ones in each part, and all pending ones. */
 FC_MUST_USE enum fc_err fc_run_begin_so(struct fc_search_run *run, struct fc_span name,
                                         uint32_t max, struct fc_docs *docs);
 
@@ -19,7 +20,8 @@ FC_MUST_USE enum fc_err fc_run_sort_names(struct fc_search_run *run,
                                           const struct fc_collation *collation,
                                           const struct fc_docs *set, uint32_t **docs,
                                           size_t *count);
-/* The number of sorted documents before one with this name, which need not be among them. */
+/* Finds by binary search how many of the sorted `docs` come before the document `doc` with this
+ * name, which need not be among them. */
 FC_MUST_USE enum fc_err fc_run_place_by_name(struct fc_search_run *run,
                                              const struct fc_collation *collation,
                                              const uint32_t *docs, size_t count,
