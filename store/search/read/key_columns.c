@@ -9,6 +9,8 @@ enum {
     PAGE_SLOTS = 512, /* hash table slots in a 4 KB page */
 };
 
+/* Offsets in a key of FC_TABLE_BYVER, which consists of generation, version and key hash. */
+enum { VERSION_OFFSET = 4, KEY_HASH_OFFSET = 12 };
 struct fc_key_feed {
     uint64_t hashes_commit, versions_commit; /* the commits for which each column is complete */
     fc_version head; /* the cached versions reflect changes of status up to this one */
@@ -87,8 +89,9 @@ static enum fc_err add_chunk(struct fc_key_columns *columns, uint32_t chunk)
 static enum fc_err list_docs(struct filling *filling)
 {
     struct fc_docs *feed_docs = fc_docs_create();
-    enum fc_err err =
-        feed_docs ? fc_run_generation(filling->run, filling->generation, feed_docs) : FC_E_NOMEM;
+    if (!feed_docs)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_generation(filling->run, filling->generation, feed_docs);
     if (err == FC_OK) {
         fc_docs_and(feed_docs, filling->run->seen);
         filling->docs = calloc(fc_docs_count(feed_docs) + 1, sizeof *filling->docs);
@@ -96,9 +99,12 @@ static enum fc_err list_docs(struct filling *filling)
     }
     if (err == FC_OK)
         filling->count = fc_docs_up(feed_docs, 0, filling->docs, fc_docs_count(feed_docs));
-    for (uint32_t chunk = 0;
-         err == FC_OK && (chunk = fc_docs_chunk(feed_docs, chunk)) != UINT32_MAX;)
-        err = add_chunk(filling->columns, chunk++);
+
+    uint32_t chunk = fc_docs_chunk(feed_docs, 0);
+    while (err == FC_OK && chunk != UINT32_MAX) {
+        err = add_chunk(filling->columns, chunk);
+        chunk = fc_docs_chunk(feed_docs, chunk + 1);
+    }
     fc_docs_destroy(feed_docs);
     return err;
 }
@@ -112,7 +118,9 @@ static enum fc_err read_hashes(const struct filling *filling)
         uint32_t doc = filling->docs[i];
         if (*hash_of(filling, doc) != 0)
             continue;
-        enum fc_err err = doc / FC_DOC_PAGE == page ? FC_OK : fc_run_row(filling->run, doc, &row);
+        enum fc_err err = FC_OK;
+        if (doc / FC_DOC_PAGE != page)
+            err = fc_run_row(filling->run, doc, &row);
         err = err == FC_OK ? fc_index_doc_parse(row, doc, &location) : err;
         if (err != FC_OK)
             return err;
@@ -129,7 +137,7 @@ static struct fc_kv_scan scan_versions(const struct filling *filling, fc_version
 {
     *key = fc_version_key(filling->generation, from, &(struct fc_hash){{0}});
     return fc_kv_scan_from(filling->run->read.txn, FC_TABLE_BYVER, fc_span(key->b, sizeof key->b),
-                           4);
+                           VERSION_OFFSET);
 }
 
 /* Updates the entries that changed after a version: a change of status gives an entry a new
@@ -144,14 +152,19 @@ static enum fc_err update_changed_versions(const struct filling *filling, fc_ver
     struct fc_kv_scan scan = scan_versions(filling, after + 1, &key);
     while (fc_kv_scan_next(&scan) && scan.key.len == sizeof key.b) {
         filling->columns->reads++;
-        memcpy(key_hash.b, scan.key.data + 12, sizeof key_hash);
-        scan.err = lookups_max-- == 0
-                       ? FC_E_BOUND
-                       : fc_index_doc_find(filling->run->txn, filling->generation, &key_hash, &doc);
+        if (lookups_max == 0) {
+            scan.err = FC_E_BOUND;
+            break;
+        }
+        lookups_max--;
+
+        memcpy(key_hash.b, scan.key.data + KEY_HASH_OFFSET, sizeof key_hash);
+        scan.err = fc_index_doc_find(filling->run->txn, filling->generation, &key_hash, &doc);
         if (scan.err == FC_OK && doc / FC_DOCS_CHUNK < columns->chunk_count &&
             columns->chunks[doc / FC_DOCS_CHUNK])
-            *version_of(filling, doc) = fc_get_be64(scan.key.data + 4);
-        scan.err = scan.err == FC_E_MISSING ? FC_OK : scan.err; /* not every entry is indexed */
+            *version_of(filling, doc) = fc_get_be64(scan.key.data + VERSION_OFFSET);
+        if (scan.err == FC_E_MISSING) /* not every entry is indexed */
+            scan.err = FC_OK;
     }
     return fc_kv_scan_end(&scan);
 }
@@ -187,8 +200,8 @@ static bool join_batch(const struct filling *filling, struct slot *slots, size_t
     } rows[BATCH];
     size_t row_count = 0;
     for (; row_count < BATCH && fc_kv_scan_next(scan); row_count++) {
-        rows[row_count].version = fc_get_be64(scan->key.data + 4);
-        rows[row_count].hash = fc_get_be32(scan->key.data + 12);
+        rows[row_count].version = fc_get_be64(scan->key.data + VERSION_OFFSET);
+        rows[row_count].hash = fc_get_be32(scan->key.data + KEY_HASH_OFFSET);
         __builtin_prefetch(first_slot(slots, slot_count, rows[row_count].hash));
     }
     for (size_t i = 0; i < row_count; i++) {
@@ -245,8 +258,11 @@ static enum fc_err look_up_versions(const struct filling *filling, size_t lookup
         fc_version *version = version_of(filling, filling->docs[i]);
         if (*version != 0 && *version != AMBIGUOUS)
             continue;
-        enum fc_err err =
-            lookups_max-- == 0 ? FC_E_BOUND : fc_run_doc(filling->run, filling->docs[i], &location);
+        if (lookups_max == 0)
+            return FC_E_BOUND;
+        lookups_max--;
+
+        enum fc_err err = fc_run_doc(filling->run, filling->docs[i], &location);
         err = err == FC_OK ? fc_run_entry(filling->run, &location, &entry) : err;
         if (err != FC_OK)
             return err;
@@ -260,13 +276,14 @@ static enum fc_err look_up_versions(const struct filling *filling, size_t lookup
 static enum fc_err read_versions(const struct filling *filling, fc_version cached_head,
                                  fc_version head, uint32_t lookups_max)
 {
-    enum fc_err err = cached_head == 0 || cached_head > head
-                          ? FC_E_BOUND
-                          : update_changed_versions(filling, cached_head, lookups_max);
-    err = err == FC_OK ? look_up_versions(filling, lookups_max) : err;
-    if (err != FC_E_BOUND)
-        return err;
-    err = join_versions(filling);
+    if (cached_head != 0 && cached_head <= head) {
+        enum fc_err err = update_changed_versions(filling, cached_head, lookups_max);
+        if (err == FC_OK)
+            err = look_up_versions(filling, lookups_max);
+        if (err != FC_E_BOUND)
+            return err;
+    }
+    enum fc_err err = join_versions(filling);
     return err == FC_OK ? look_up_versions(filling, SIZE_MAX) : err;
 }
 

@@ -12,8 +12,9 @@ struct order {
     struct fc_cache_claim claim;
 };
 struct fc_name_orders {
-    uint64_t epoch, commit; /* of the index and of the last commit seen; 0: valid for one search */
-    uint32_t clock;
+    uint64_t epoch;  /* of the index */
+    uint64_t commit; /* the last one seen; if 0, the orders are valid for one search only */
+    uint32_t clock;  /* counts uses */
     struct order list[FC_NAME_ORDERS_MAX];
     struct fc_key_columns keys;
 };
@@ -26,12 +27,17 @@ static void drop_order(struct order *order)
     *order = (struct order){0};
 }
 
+static void clear_orders(struct fc_name_orders *orders)
+{
+    for (size_t i = 0; i < FC_NAME_ORDERS_MAX; i++)
+        drop_order(&orders->list[i]);
+    fc_key_columns_finish(&orders->keys);
+}
+
 void fc_name_orders_destroy(struct fc_name_orders *orders)
 {
-    for (size_t i = 0; orders && i < FC_NAME_ORDERS_MAX; i++)
-        drop_order(&orders->list[i]);
     if (orders)
-        fc_key_columns_finish(&orders->keys);
+        clear_orders(orders);
     free(orders);
 }
 
@@ -42,15 +48,14 @@ static enum fc_err open_orders(struct fc_search_run *run, struct fc_name_orders 
     struct fc_query_memory *memory = run->memory;
     if (!memory->orders)
         memory->orders = calloc(1, sizeof *memory->orders);
-    struct fc_name_orders *orders = *out = memory->orders;
+    struct fc_name_orders *orders = memory->orders;
+    *out = orders;
     if (!orders)
         return FC_E_NOMEM;
 
     bool still_valid = orders->epoch == run->index->epoch && orders->commit > 0 && run->number > 0;
-    for (size_t i = 0; !still_valid && i < FC_NAME_ORDERS_MAX; i++)
-        drop_order(&orders->list[i]);
     if (!still_valid)
-        fc_key_columns_finish(&orders->keys);
+        clear_orders(orders);
     orders->keys.claim.budget = run->replica->budget;
     orders->epoch = run->index->epoch;
     orders->commit = run->number;
@@ -88,7 +93,7 @@ static struct order *find_or_evict_order(struct fc_name_orders *orders, const ch
     return found;
 }
 
-/* -- keeping it up ----------------------------------------------------------------------------- */
+/* -- updating ---------------------------------------------------------------------------------- */
 
 static void remove_docs(struct order *order, const struct fc_docs *removed)
 {

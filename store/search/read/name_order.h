@@ -8,8 +8,8 @@
 
 enum {
     FC_NAME_ORDERS_MAX = 8, /* languages that sort alike share one */
-    FC_NAME_ORDER_DOCS_MAX =
-        256 * 1024, /* with more documents, building one would block other requests */
+    /* With more documents, building an order would block other requests. */
+    FC_NAME_ORDER_DOCS_MAX = 256 * 1024,
 };
 
 struct fc_name_orders;

@@ -106,6 +106,8 @@ enum fc_err fc_run_place_by_name(struct fc_search_run *run, const struct fc_coll
     return err;
 }
 
+/* -- lookup ------------------------------------------------------------------------------------ */
+
 struct name_lookup {
     struct fc_span name;
     uint32_t max;
