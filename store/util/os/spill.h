@@ -38,6 +38,7 @@ size_t fc_spill_double(void *list, size_t item_bytes, size_t cap);
 /* Implements the macro above. Returns the new capacity, or `cap` if it did not grow. */
 size_t fc_spill_reserve(void *list, size_t item_bytes, size_t count, size_t cap);
 
+/* A text buffer of any length, in spill memory. */
 struct fc_spill_text { /* all zero is empty */
     uint8_t *bytes;
     size_t len, cap;
