@@ -8,20 +8,25 @@
 #include "store/rdf/shacl/literal/xsd.h"
 #include "store/util/arena.h"
 
+/* A constraint's parameters, in the form that the validator needs. */
 struct fc_shacl_operands {
     fc_rdf_id parameter;
-    const fc_rdf_id *members; /* the constraint's `values`, sorted by number */
-    unsigned node_kinds;
-    size_t regex; /* its index in `regexes` */
-    struct fc_xsd_value bound;
+    const fc_rdf_id *members;  /* the constraint's `values`, sorted by number */
+    unsigned node_kinds;       /* for sh:nodeKind: the allowed FC_SHACL_KIND_ bits */
+    size_t regex;              /* for sh:pattern: an index into the shapes' `regexes` */
+    struct fc_xsd_value bound; /* for sh:minInclusive and the other range constraints */
     const struct fc_shacl_shape *const *siblings; /* for sh:qualifiedValueShapesDisjoint */
     size_t sibling_count;
 };
 
+/* What the compiler has found out about one shape. */
 struct fc_shacl_traits {
-    uint32_t cycle; /* shared by shapes that refer to each other; 0: the shape is not recursive */
-    bool noticed;   /* some of its constraints are ignored */
-    bool partial;   /* the same, or for a shape that it refers to: conformance is not certain */
+    /* A number shared by shapes that refer to each other, or 0 if the shape is not recursive. */
+    uint32_t cycle;
+    bool noticed; /* some of its constraints are ignored */
+    /* Constraints are ignored in this shape or in one that it refers to, so conformance is not
+     * certain. */
+    bool partial;
 };
 
 enum fc_shacl_target_kind {
@@ -32,8 +37,8 @@ enum fc_shacl_target_kind {
 };
 struct fc_shacl_target {
     enum fc_shacl_target_kind kind;
-    fc_rdf_id term;
-    uint32_t shape;
+    fc_rdf_id term; /* the node, class or predicate that is targeted */
+    uint32_t shape; /* its index */
 };
 
 struct fc_shacl_shapes {
@@ -41,12 +46,12 @@ struct fc_shacl_shapes {
     struct fc_shacl_graph background; /* its `rdf` is NULL if there is none */
     struct fc_arena arena;
     struct fc_shacl_shape *list;
-    struct fc_shacl_traits *traits;
+    struct fc_shacl_traits *traits; /* one for each shape in `list` */
     size_t count, targeted_count;
     struct fc_shacl_target *targets; /* sorted by kind, term and shape */
     size_t target_count;
-    size_t unchecked_targets;
-    const char **classes;
+    size_t unchecked_targets; /* the number of ignored SHACL-SPARQL targets */
+    const char **classes;     /* the sorted IRIs of the targeted classes */
     size_t class_count;
     struct fc_shacl_notice *notices;
     size_t notice_count;

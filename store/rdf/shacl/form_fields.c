@@ -7,33 +7,35 @@
 enum { ANY_KIND = FC_SHACL_KIND_IRI | FC_SHACL_KIND_BLANK | FC_SHACL_KIND_LITERAL };
 
 /* The shapes that apply to one node, each listed once. */
-struct applying {
+struct shape_set {
     const struct fc_shacl_shapes *shapes;
     const struct fc_shacl_shape **list;
     size_t count;
-    bool *listed;
+    bool *listed; /* by shape index */
 };
 
-static void add_shape(struct applying *a, const struct fc_shacl_shape *shape)
+static void add_shape(struct shape_set *set, const struct fc_shacl_shape *shape)
 {
-    if (!shape->deactivated && !a->listed[shape->index]) {
-        a->listed[shape->index] = true;
-        a->list[a->count++] = shape;
+    if (!shape->deactivated && !set->listed[shape->index]) {
+        set->listed[shape->index] = true;
+        set->list[set->count++] = shape;
     }
 }
 
-/* Adds the shapes that the listed node shapes include. */
-static void add_included(struct applying *a)
+/* Adds the shapes that the node shapes in the set include through sh:property, sh:node and sh:and.
+ * The list grows during the loop, so this is transitive. */
+static void add_included(struct shape_set *set)
 {
-    for (size_t i = 0; i < a->count; i++) {
-        const struct fc_shacl_shape *shape = a->list[i];
+    for (size_t i = 0; i < set->count; i++) {
+        const struct fc_shacl_shape *shape = set->list[i];
         for (size_t k = 0; !shape->path && k < shape->property_count; k++)
-            add_shape(a, shape->properties[k]);
+            add_shape(set, shape->properties[k]);
         for (size_t k = 0; !shape->path && k < shape->constraint_count; k++) {
-            const struct fc_shacl_constraint *c = &shape->constraints[k];
-            bool includes = c->component == FC_SHACL_NODE || c->component == FC_SHACL_AND;
-            for (size_t m = 0; includes && m < c->shape_count; m++)
-                add_shape(a, c->shapes[m]);
+            const struct fc_shacl_constraint *constraint = &shape->constraints[k];
+            bool includes =
+                constraint->component == FC_SHACL_NODE || constraint->component == FC_SHACL_AND;
+            for (size_t m = 0; includes && m < constraint->shape_count; m++)
+                add_shape(set, constraint->shapes[m]);
         }
     }
 }
@@ -43,9 +45,10 @@ static const char *text_of(struct fc_rdf_term term)
     return (const char *)term.text.data;
 }
 
-/* Takes what says which values are allowed; the first shape that says it wins. */
+/* Merges a constraint on the allowed values into the field. The first constraint of each kind wins,
+ * except that node kinds are intersected. */
 static void merge_value_constraint(struct fc_shacl_field *field,
-                                   const struct fc_shacl_constraint *c)
+                                   const struct fc_shacl_constraint *constraint)
 {
     const struct fc_shacl_constraint **const slots[FC_SHACL_QUALIFIED_MAX_COUNT + 1] = {
         [FC_SHACL_IN] = &field->in,
@@ -55,32 +58,36 @@ static void merge_value_constraint(struct fc_shacl_field *field,
         [FC_SHACL_OR] = &field->alternatives,
         [FC_SHACL_XONE] = &field->alternatives,
     };
-    if (slots[c->component] && !*slots[c->component])
-        *slots[c->component] = c;
-    else if (c->component == FC_SHACL_DATATYPE && !field->datatype)
-        field->datatype = text_of(c->parameter);
-    else if (c->component == FC_SHACL_CLASS && !field->class_iri)
-        field->class_iri = text_of(c->parameter);
-    else if (c->component == FC_SHACL_NODE_KIND)
-        field->node_kinds &= c->operands->node_kinds;
+    if (slots[constraint->component] && !*slots[constraint->component])
+        *slots[constraint->component] = constraint;
+    else if (constraint->component == FC_SHACL_DATATYPE && !field->datatype)
+        field->datatype = text_of(constraint->parameter);
+    else if (constraint->component == FC_SHACL_CLASS && !field->class_iri)
+        field->class_iri = text_of(constraint->parameter);
+    else if (constraint->component == FC_SHACL_NODE_KIND)
+        field->node_kinds &= constraint->operands->node_kinds;
 }
 
 static void merge_shape(struct fc_shacl_field *field, const struct fc_shacl_shape *shape)
 {
-    bool binding = shape->severity == FC_SHACL_VIOLATION;
+    bool mandatory = shape->severity == FC_SHACL_VIOLATION;
     for (size_t i = 0; i < shape->constraint_count; i++) {
-        const struct fc_shacl_constraint *c = &shape->constraints[i];
-        if (c->component == FC_SHACL_MIN_COUNT && !binding)
-            field->recommended |= c->number > 0;
-        else if (c->component == FC_SHACL_MIN_COUNT && c->number > field->min_count)
-            field->min_count = c->number;
-        else if (c->component == FC_SHACL_MAX_COUNT && binding && c->number < field->max_count)
-            field->max_count = c->number;
-        else if (c->component == FC_SHACL_NODE && !field->node)
-            field->node = c->shapes[0];
-        field->unique_language |= c->component == FC_SHACL_UNIQUE_LANG;
-        merge_value_constraint(field, c);
+        const struct fc_shacl_constraint *constraint = &shape->constraints[i];
+        if (constraint->component == FC_SHACL_MIN_COUNT && !mandatory)
+            field->recommended |= constraint->number > 0;
+        else if (constraint->component == FC_SHACL_MIN_COUNT &&
+                 constraint->number > field->min_count)
+            field->min_count = constraint->number;
+        else if (constraint->component == FC_SHACL_MAX_COUNT && mandatory &&
+                 constraint->number < field->max_count)
+            field->max_count = constraint->number;
+        else if (constraint->component == FC_SHACL_NODE && !field->node)
+            field->node = constraint->shapes[0];
+        field->unique_language |= constraint->component == FC_SHACL_UNIQUE_LANG;
+        merge_value_constraint(field, constraint);
     }
+
+    /* The first shape that has an annotation supplies it. */
     field->names = field->names.count ? field->names : shape->names;
     field->descriptions = field->descriptions.count ? field->descriptions : shape->descriptions;
     field->group = field->group.kind ? field->group : shape->group;
@@ -89,11 +96,13 @@ static void merge_shape(struct fc_shacl_field *field, const struct fc_shacl_shap
     field->has_order |= shape->has_order;
 }
 
-/* DCAT-AP, for one, states a date's datatypes as an sh:or within an sh:node. */
+/* Merges the constraints within the field's sh:node and its alternatives. DCAT-AP, for example,
+ * states a date's datatypes as an sh:or within an sh:node. */
 static void merge_nested(struct fc_shacl_field *field)
 {
     for (size_t i = 0; field->node && !field->node->path && i < field->node->constraint_count; i++)
         merge_value_constraint(field, &field->node->constraints[i]);
+
     struct fc_shacl_field first = {0};
     for (size_t i = 0; field->alternatives && i < field->alternatives->shape_count; i++) {
         const struct fc_shacl_shape *member = field->alternatives->shapes[i];
@@ -127,20 +136,23 @@ static int by_position(const void *a, const void *b)
     return strcmp(x->predicate, y->predicate);
 }
 
-static enum fc_err make_fields(struct applying *a, struct fc_shacl_field **out, size_t *out_count)
+/* Makes one field for each predicate that is the path of a shape in the set. */
+static enum fc_err make_fields(struct shape_set *set, struct fc_shacl_field **out,
+                               size_t *out_count)
 {
     size_t kept = 0, count = 0;
-    add_included(a);
-    for (size_t i = 0; i < a->count; i++)
-        if (a->list[i]->path && a->list[i]->path->kind == FC_SHACL_PATH_PREDICATE)
-            a->list[kept++] = a->list[i];
-    qsort((void *)a->list, kept, sizeof *a->list, by_predicate);
+    add_included(set);
+    for (size_t i = 0; i < set->count; i++)
+        if (set->list[i]->path && set->list[i]->path->kind == FC_SHACL_PATH_PREDICATE)
+            set->list[kept++] = set->list[i];
+    qsort((void *)set->list, kept, sizeof *set->list, by_predicate);
+
     struct fc_shacl_field *fields = calloc(kept + 1, sizeof *fields);
     if (!fields)
         return FC_E_NOMEM;
     for (size_t i = 0; i < kept; i++) {
-        const struct fc_shacl_shape *shape = a->list[i];
-        if (i == 0 || shape->path->id != a->list[i - 1]->path->id) {
+        const struct fc_shacl_shape *shape = set->list[i];
+        if (i == 0 || shape->path->id != set->list[i - 1]->path->id) {
             fields[count++] = (struct fc_shacl_field){.predicate = text_of(shape->path->predicate),
                                                       .shape = shape,
                                                       .max_count = UINT64_MAX,
@@ -148,6 +160,7 @@ static enum fc_err make_fields(struct applying *a, struct fc_shacl_field **out, 
         }
         merge_shape(&fields[count - 1], shape);
     }
+
     for (size_t i = 0; i < count; i++)
         merge_nested(&fields[i]);
     qsort(fields, count, sizeof *fields, by_position);
@@ -156,52 +169,54 @@ static enum fc_err make_fields(struct applying *a, struct fc_shacl_field **out, 
     return FC_OK;
 }
 
-static void add_targeting(struct applying *a, const struct fc_rdf_term *class_term)
+static void add_shapes_targeting(struct shape_set *set, const struct fc_rdf_term *class_term)
 {
     size_t count;
     const struct fc_shacl_target *targets = fc_shacl_targets_of(
-        a->shapes, FC_SHACL_TARGET_CLASS, fc_rdf_find(a->shapes->graph, class_term), &count);
+        set->shapes, FC_SHACL_TARGET_CLASS, fc_rdf_find(set->shapes->graph, class_term), &count);
     for (size_t i = 0; i < count; i++)
-        add_shape(a, &a->shapes->list[targets[i].shape]);
+        add_shape(set, &set->shapes->list[targets[i].shape]);
 }
 
-static enum fc_err add_class(struct applying *a, const char *class_iri)
+/* Adds the shapes that target the class, or one of its superclasses in the background graph. */
+static enum fc_err add_shapes_of_class(struct shape_set *set, const char *class_iri)
 {
-    const struct fc_shacl_graph *background = &a->shapes->background;
+    const struct fc_shacl_graph *background = &set->shapes->background;
     struct fc_rdf_term term = fc_rdf_iri(class_iri);
     fc_rdf_id *classes;
     size_t count;
-    add_targeting(a, &term);
+    add_shapes_targeting(set, &term);
     if (!background->rdf)
         return FC_OK;
     enum fc_err err = fc_shacl_graph_classes(background, fc_rdf_find(background->rdf, &term), false,
                                              &classes, &count);
     for (size_t i = 0; i < count; i++) {
         term = fc_rdf_term(background->rdf, classes[i]);
-        add_targeting(a, &term);
+        add_shapes_targeting(set, &term);
     }
     free(classes);
     return err;
 }
 
+/* Starts from `shape`, or from the class if `shape` is NULL. */
 static enum fc_err find_fields(const struct fc_shacl_shapes *shapes, const char *class_iri,
                                const struct fc_shacl_shape *shape, struct fc_shacl_field **fields,
                                size_t *count)
 {
-    struct applying a = {.shapes = shapes,
-                         .list = calloc(shapes->count + 1, sizeof *a.list),
-                         .listed = calloc(shapes->count + 1, sizeof *a.listed)};
-    enum fc_err err = a.list && a.listed ? FC_OK : FC_E_NOMEM;
+    struct shape_set set = {.shapes = shapes,
+                            .list = calloc(shapes->count + 1, sizeof *set.list),
+                            .listed = calloc(shapes->count + 1, sizeof *set.listed)};
+    enum fc_err err = set.list && set.listed ? FC_OK : FC_E_NOMEM;
     *fields = NULL;
     *count = 0;
     if (err == FC_OK && shape)
-        add_shape(&a, shape);
+        add_shape(&set, shape);
     else if (err == FC_OK)
-        err = add_class(&a, class_iri);
+        err = add_shapes_of_class(&set, class_iri);
     if (err == FC_OK)
-        err = make_fields(&a, fields, count);
-    free((void *)a.list);
-    free(a.listed);
+        err = make_fields(&set, fields, count);
+    free((void *)set.list);
+    free(set.listed);
     return err;
 }
 

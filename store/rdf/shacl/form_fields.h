@@ -11,7 +11,7 @@ enum { FC_SHACL_KIND_IRI = 1, FC_SHACL_KIND_BLANK = 2, FC_SHACL_KIND_LITERAL = 4
 struct fc_shacl_field {
     const char *predicate;
     const struct fc_shacl_shape *shape; /* the first of them */
-    uint64_t min_count, max_count;      /* UINT64_MAX: no maximum */
+    uint64_t min_count, max_count;      /* max_count is UINT64_MAX if there is no maximum */
     bool recommended;                   /* a warning or an info asks for a value */
     bool unique_language;
     unsigned node_kinds;              /* the allowed FC_SHACL_KIND_ bits */
@@ -25,9 +25,9 @@ struct fc_shacl_field {
     double order;
 };
 
-/* The fields of all shapes that target the class or a superclass, following sh:node and sh:and.
- * They are sorted by sh:order, then required ones first, then by predicate. free() the array.
- * FC_E_NOMEM. */
+/* Builds the fields of all shapes that target the class or a superclass, following sh:node and
+ * sh:and. They are sorted by sh:order, then required ones first, then by predicate. The caller
+ * frees the array. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_class_fields(const struct fc_shacl_shapes *shapes,
                                               const char *class_iri, struct fc_shacl_field **fields,
                                               size_t *count);

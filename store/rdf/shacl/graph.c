@@ -4,7 +4,9 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-enum { SCANNED = 64 }; /* up to this many statements, a scan beats comparing predicates by text */
+enum {
+    LINEAR_SCAN_STATEMENTS = 64
+}; /* up to this many statements, a scan beats comparing predicates by text */
 
 static void drop_inverse(struct fc_shacl_graph *graph)
 {
@@ -20,11 +22,13 @@ enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_r
     drop_inverse(graph);
     if (!fc_reserve(graph->starts, graph->starts_cap, terms + 1, 256))
         return FC_E_NOMEM;
+
     graph->rdf = rdf;
     graph->terms = (uint32_t)terms;
     graph->all.at = fc_rdf_all(rdf, &graph->all.count);
     graph->type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
     graph->subclass_of = fc_rdf_find_iri(rdf, FC_SHACL_RDFS "subClassOf");
+
     for (size_t id = 0; id <= terms; id++) {
         while (at < graph->all.count && graph->all.at[at].s < id)
             at++;
@@ -33,9 +37,11 @@ enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_r
     return FC_OK;
 }
 
-/* Stable counting sort by object or predicate. `starts` has terms + 2 slots. */
-static void distribute(const struct fc_shacl_graph *graph, const struct fc_rdf_triple *from,
-                       bool by_object, struct fc_rdf_triple *to, size_t *starts)
+/* Sorts the statements by object or by predicate, stably. `starts` has two more slots than there
+ * are terms. Counts are stored two slots up and consumed one slot up, so that afterwards starts[id]
+ * is the position of the term's first statement. */
+static void counting_sort(const struct fc_shacl_graph *graph, const struct fc_rdf_triple *from,
+                          bool by_object, struct fc_rdf_triple *to, size_t *starts)
 {
     size_t slots = (size_t)graph->terms + 2;
     memset(starts, 0, slots * sizeof *starts);
@@ -56,8 +62,8 @@ enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph)
     graph->object_starts = calloc((size_t)graph->terms + 2, sizeof *graph->object_starts);
     bool allocated = by_predicate && graph->by_object && graph->object_starts;
     if (allocated) {
-        distribute(graph, graph->all.at, false, by_predicate, graph->object_starts);
-        distribute(graph, by_predicate, true, graph->by_object, graph->object_starts);
+        counting_sort(graph, graph->all.at, false, by_predicate, graph->object_starts);
+        counting_sort(graph, by_predicate, true, graph->by_object, graph->object_starts);
     } else {
         drop_inverse(graph);
     }
@@ -92,11 +98,13 @@ struct fc_shacl_range fc_shacl_graph_from(const struct fc_shacl_graph *graph, fc
     size_t first = 0;
     if (p == FC_RDF_NONE || about.count == 0)
         return (struct fc_shacl_range){0};
-    if (about.count > SCANNED)
+
+    if (about.count > LINEAR_SCAN_STATEMENTS)
         first = fc_lower_bound(i, about.count, sorts_before(graph->rdf, about.at[i].p, p));
     else
         while (first < about.count && about.at[first].p != p)
             first++;
+
     size_t end = first;
     while (end < about.count && about.at[end].p == p)
         end++;
@@ -114,8 +122,8 @@ struct fc_shacl_range fc_shacl_graph_to(const struct fc_shacl_graph *graph, fc_r
     return (struct fc_shacl_range){at + first, fc_lower_bound(i, count, at[i].p <= p) - first};
 }
 
-enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id start, bool down,
-                                   fc_rdf_id **classes, size_t *count)
+enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id start,
+                                   bool subclasses, fc_rdf_id **classes, size_t *count)
 {
     bool *seen = calloc((size_t)graph->terms + 1, sizeof *seen);
     fc_rdf_id *found = seen ? malloc(((size_t)graph->terms + 1) * sizeof *found) : NULL;
@@ -124,18 +132,21 @@ enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id
         found[end++] = start;
         seen[start] = true;
     }
+
+    /* Breadth-first search, with `found` as the queue. */
     for (size_t i = 0; i < end; i++) {
         struct fc_shacl_range links =
-            down ? fc_shacl_graph_to(graph, found[i], graph->subclass_of)
-                 : fc_shacl_graph_from(graph, found[i], graph->subclass_of);
+            subclasses ? fc_shacl_graph_to(graph, found[i], graph->subclass_of)
+                       : fc_shacl_graph_from(graph, found[i], graph->subclass_of);
         for (size_t k = 0; k < links.count; k++) {
-            fc_rdf_id next = down ? links.at[k].s : links.at[k].o;
+            fc_rdf_id next = subclasses ? links.at[k].s : links.at[k].o;
             if (!seen[next]) {
                 seen[next] = true;
                 found[end++] = next;
             }
         }
     }
+
     free(seen);
     *classes = found;
     *count = end;

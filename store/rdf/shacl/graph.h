@@ -6,6 +6,7 @@
 
 #define FC_SHACL_RDFS "http://www.w3.org/2000/01/rdf-schema#"
 
+/* Consecutive statements, borrowed from the graph or its index. */
 struct fc_shacl_range {
     const struct fc_rdf_triple *at;
     size_t count;
@@ -14,29 +15,32 @@ struct fc_shacl_graph { /* all zero is empty */
     const struct fc_rdf *rdf;
     struct fc_shacl_range all;
     uint32_t terms;
-    fc_rdf_id type, subclass_of;     /* rdf:type and rdfs:subClassOf; FC_RDF_NONE if absent */
-    size_t *starts, starts_cap;      /* each subject's first statement */
-    struct fc_rdf_triple *by_object; /* NULL until fc_shacl_graph_invert */
-    size_t *object_starts;
+    fc_rdf_id type, subclass_of; /* rdf:type and rdfs:subClassOf; FC_RDF_NONE if absent */
+    size_t *starts, starts_cap;  /* by subject id: the position of its first statement in `all` */
+    /* sorted by object and predicate; NULL until fc_shacl_graph_invert */
+    struct fc_rdf_triple *by_object;
+    size_t *object_starts; /* by object id: the position of its first statement in `by_object` */
 };
 
-/* Indexes `rdf`, reusing the memory of an earlier index. FC_E_NOMEM. */
+/* Indexes `rdf`, which it borrows, reusing the memory of an earlier index. Can fail with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph,
                                              const struct fc_rdf *rdf);
-/* Adds the index by object unless it exists. FC_E_NOMEM. */
+/* Adds the index by object unless it exists. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph);
 void fc_shacl_graph_finish(struct fc_shacl_graph *graph);
 
-/* These return an empty range if an argument is FC_RDF_NONE. */
+/* These return the statements with the given subject `s`, predicate `p` or object `o`. The range is
+ * empty if an argument is FC_RDF_NONE. fc_shacl_graph_to needs the index by object. */
 struct fc_shacl_range fc_shacl_graph_about(const struct fc_shacl_graph *graph, fc_rdf_id s);
 struct fc_shacl_range fc_shacl_graph_from(const struct fc_shacl_graph *graph, fc_rdf_id s,
                                           fc_rdf_id p);
 struct fc_shacl_range fc_shacl_graph_to(const struct fc_shacl_graph *graph, fc_rdf_id o,
                                         fc_rdf_id p);
 
-/* A class followed by all its subclasses (`down`; needs the index by object) or superclasses.
- * free() the array. FC_E_NOMEM. */
+/* Lists the class `start` followed by all its superclasses, or else by its subclasses, which needs
+ * the index by object. The caller frees the array. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id start,
-                                               bool down, fc_rdf_id **classes, size_t *count);
+                                               bool subclasses, fc_rdf_id **classes, size_t *count);
 
 #endif

@@ -10,7 +10,7 @@
 #include "store/util/sorted.h"
 #include "store/util/text.h"
 
-enum { QUOTED_BYTES = 200 };
+enum { QUOTED_BYTES = 200 }; /* a longer literal is truncated in messages */
 
 const char *fc_shacl_component_iri(enum fc_shacl_component component)
 {
@@ -25,7 +25,7 @@ static struct fc_span primary_subtag(struct fc_span tag)
     return fc_span_take(&tag, '-');
 }
 
-static unsigned preference(struct fc_span tag, const char *language)
+static unsigned rank_language(struct fc_span tag, const char *language)
 {
     struct fc_span primary = primary_subtag(tag);
     if (tag.len == 0)
@@ -44,7 +44,7 @@ const char *fc_shacl_text(struct fc_shacl_texts texts, const char *language)
     const char *text = NULL;
     unsigned best = 0;
     for (size_t i = 0; i < texts.count; i++) {
-        unsigned rank = preference(texts.items[i].language, language);
+        unsigned rank = rank_language(texts.items[i].language, language);
         if (rank > best) {
             best = rank;
             text = (const char *)texts.items[i].text.data;

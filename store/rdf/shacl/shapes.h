@@ -44,7 +44,7 @@ enum fc_shacl_component {
     FC_SHACL_COMPONENT_TABLE(FC_SHACL_COMPONENT_ENUM)
 #undef FC_SHACL_COMPONENT_ENUM
 };
-/* "http://www.w3.org/ns/shacl#MinCountConstraintComponent" */
+/* Returns an IRI such as "http://www.w3.org/ns/shacl#MinCountConstraintComponent". */
 const char *fc_shacl_component_iri(enum fc_shacl_component component);
 
 /* A severity that SHACL does not define counts as a violation; the shape has its IRI. */
@@ -87,15 +87,15 @@ struct fc_shacl_texts {
     const struct fc_rdf_term *items;
     size_t count;
 };
-/* The text in `language` ("pl"; may be NULL), else in English, else without a language, else the
- * first. NULL: there is none. */
+/* Returns the text in `language` (such as "pl"; may be NULL), else in English, else without a
+ * language, else the first. Returns NULL if there are no texts. */
 const char *fc_shacl_text(struct fc_shacl_texts texts, const char *language);
 
 struct fc_shacl_shape {
     struct fc_rdf_term node; /* its IRI or blank node */
     fc_rdf_id id;            /* of that node in the shapes graph, to read other annotations */
     uint32_t index;          /* for fc_shacl_shape_at */
-    const struct fc_shacl_path *path; /* NULL: a node shape */
+    const struct fc_shacl_path *path; /* NULL for a node shape */
     enum fc_shacl_severity severity;
     const char *severity_iri;
     bool deactivated; /* by sh:deactivated, or because it is malformed; it has no constraints */
@@ -121,11 +121,12 @@ struct fc_shacl_notice {
 };
 
 struct fc_shacl_shapes;
-/* Compiles all shapes in the default graph of `graph`. `background` may be NULL, or `graph` itself:
- * its statements count as part of every data graph for sh:class, class hierarchies and paths, but
- * it supplies no focus nodes. Both are sorted (fc_rdf_sort), borrowed, and must not change while
- * the shapes exist. owl:imports is the caller's job. Problems in shapes are notices, not errors.
- * FC_E_NOMEM. */
+/* Compiles all shapes in the default graph of `graph`. Problems in shapes become notices; the only
+ * error is FC_E_NOMEM. The caller resolves owl:imports.
+ *
+ * `background` may be NULL, or `graph` itself. Its statements count as part of every data graph for
+ * sh:class, class hierarchies and paths, but it supplies no focus nodes. Both graphs must be sorted
+ * (fc_rdf_sort). They are borrowed, and must not change while the shapes exist. */
 FC_MUST_USE enum fc_err fc_shacl_compile(const struct fc_rdf *graph,
                                          const struct fc_rdf *background,
                                          struct fc_shacl_shapes **shapes);

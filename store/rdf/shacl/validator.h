@@ -4,16 +4,17 @@
 
 #include "store/rdf/shacl/shapes.h"
 
-/* The default work limit: so many steps, plus so many for each statement of the data graph. */
+/* The default work limit is FC_SHACL_STEPS_MAX, plus FC_SHACL_STATEMENT_STEPS_MAX for each
+ * statement of the data graph. */
 enum { FC_SHACL_STEPS_MAX = 5 * 1000 * 1000, FC_SHACL_STATEMENT_STEPS_MAX = 1000 };
-/* Details are a help to readers and may be incomplete: a result has at most so many, in so many
- * levels, and none once a limit has been reached. */
+/* The most details that a result has, and how deeply they nest. Details only help readers, and may
+ * be incomplete: none are added once a limit has been reached. */
 enum { FC_SHACL_DETAILS_KEPT = 64, FC_SHACL_DETAIL_LEVELS = 4 };
 
 struct fc_shacl_result {
     const struct fc_shacl_shape *shape;           /* sh:sourceShape; has severity and messages */
     const struct fc_shacl_constraint *constraint; /* the component and its parameters */
-    const struct fc_shacl_path *path;             /* sh:resultPath; NULL: none */
+    const struct fc_shacl_path *path;             /* sh:resultPath, or NULL */
     struct fc_rdf_term focus, value;              /* value.kind is 0 if there is no sh:value */
     fc_rdf_id focus_id, value_id;                 /* in the data graph; else FC_RDF_NONE */
     uint64_t found; /* values counted (counts, sh:uniqueLang) or shapes matched (sh:xone) */
@@ -35,7 +36,7 @@ struct fc_shacl_report {
     size_t result_count;
     uint64_t counts[3];   /* by enum fc_shacl_severity, including results that were not kept */
     uint64_t focus_count; /* nodes that a target selected; 0: no shape applies to this data */
-    uint64_t unchecked;   /* not 0: a shape with a notice applied, or may have */
+    uint64_t unchecked;   /* non-zero if a shape with a notice applied, or may have applied */
     uint64_t work;        /* steps taken */
     /* If incomplete: which limit was reached, and in which shape, which may be NULL. */
     const char *limit;
@@ -53,14 +54,15 @@ struct fc_shacl_options { /* all zero is the default */
 };
 
 struct fc_shacl_validator;
-/* Borrows the shapes. FC_E_NOMEM. */
+/* The shapes must outlive the validator. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
                                                   struct fc_shacl_validator **validator);
 void fc_shacl_validator_destroy(struct fc_shacl_validator *validator); /* NULL is fine */
 
 /* Validates the default graph of `data`, which is sorted (fc_rdf_sort) and is only read. `options`
  * may be NULL. The report is valid until the next call, and while `data` is unchanged. It depends
- * only on the arguments and the shapes, never on earlier calls or a clock. FC_E_NOMEM. */
+ * only on the arguments and the shapes, never on earlier calls or a clock. Can fail with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_validate(struct fc_shacl_validator *validator,
                                           const struct fc_rdf *data,
                                           const struct fc_shacl_options *options,

@@ -9,10 +9,10 @@
 
 /* -- character references ---------------------------------------------------------------------- */
 
-enum { NAME_MAX_LEN = 8 }; /* of a reference, or an element */
+enum { NAME_MAX_LEN = 8 }; /* of a character reference */
 struct reference {
     char name[NAME_MAX_LEN + 1];
-    uint16_t point;
+    uint16_t code_point;
 };
 static const struct reference references[] = {
     /* in byte order */
@@ -82,26 +82,28 @@ static const struct reference references[] = {
     {"zwnj", 0x200c},
 };
 
-static int compare(const void *name, const void *reference)
+static int compare_reference(const void *name, const void *reference)
 {
     return strcmp(name, ((const struct reference *)reference)->name);
 }
 
-/* The windows-1252 characters that browsers substitute for these numbers. */
-static int32_t as_meant(int32_t point)
+/* Returns the character that a numeric reference stands for, or 0 for surrogates and unwanted
+ * control characters. As in browsers, 0x80 to 0x9f are read as windows-1252. */
+static int32_t repair_code_point(int32_t code_point)
 {
-    static const uint16_t points[32] = {
+    static const uint16_t windows_1252[32] = {
         0x20ac, 0,      0x201a, 0x192,  0x201e, 0x2026, 0x2020, 0x2021, 0x2c6,  0x2030, 0x160,
         0x2039, 0x152,  0,      0x17d,  0,      0,      0x2018, 0x2019, 0x201c, 0x201d, 0x2022,
         0x2013, 0x2014, 0x2dc,  0x2122, 0x161,  0x203a, 0x153,  0,      0x17e,  0x178};
-    if (point >= 0x80 && point < 0xa0)
-        return points[point - 0x80];
-    if (point >= 0xd800 && point < 0xe000)
+    if (code_point >= 0x80 && code_point < 0xa0)
+        return windows_1252[code_point - 0x80];
+    if (code_point >= 0xd800 && code_point < 0xe000)
         return 0;
-    return point < ' ' && point != '\n' && point != '\t' ? 0 : point;
+    return code_point < ' ' && code_point != '\n' && code_point != '\t' ? 0 : code_point;
 }
 
-static int32_t by_number(const char *digits, size_t len)
+/* Parses the "233" or "xe9" of a numeric reference. Returns 0 if it is invalid. */
+static int32_t parse_numeric_reference(const char *digits, size_t len)
 {
     char text[NAME_MAX_LEN + 1], *end;
     if (len == 0 || len > NAME_MAX_LEN || digits[0] == '-' || digits[0] == '+')
@@ -109,30 +111,35 @@ static int32_t by_number(const char *digits, size_t len)
     memcpy(text, digits, len);
     text[len] = '\0';
     bool hex = text[0] == 'x' || text[0] == 'X';
-    long point = strtol(text + hex, &end, hex ? 16 : 10);
-    return *end == '\0' && end > text + hex && point <= 0x10ffff ? as_meant((int32_t)point) : 0;
+    long code_point = strtol(text + hex, &end, hex ? 16 : 10);
+    return *end == '\0' && end > text + hex && code_point <= 0x10ffff
+               ? repair_code_point((int32_t)code_point)
+               : 0;
 }
 
-/* Parses a reference such as "&eacute;" at the start of `text`: its character and length; 0: there
- * is none. */
-static int32_t reference_at(const char *text, size_t len, size_t *taken)
+/* Parses a reference such as "&eacute;" at the start of `text`. Returns its code point and sets
+ * `*consumed` to its length, or returns 0 if there is no valid reference. */
+static int32_t parse_reference(const char *text, size_t len, size_t *consumed)
 {
     char name[NAME_MAX_LEN + 1];
-    size_t most = len < NAME_MAX_LEN + 4 ? len : NAME_MAX_LEN + 4;
-    const char *end = memchr(text, ';', most);
+    size_t search_len = len < NAME_MAX_LEN + 4 ? len : NAME_MAX_LEN + 4;
+    const char *end = memchr(text, ';', search_len);
     if (!end || end < text + 3)
         return 0;
-    size_t named = (size_t)(end - text) - 1;
-    *taken = named + 2;
+
+    size_t name_len = (size_t)(end - text) - 1;
+    *consumed = name_len + 2;
     if (text[1] == '#')
-        return by_number(text + 2, named - 1);
-    if (named > NAME_MAX_LEN)
+        return parse_numeric_reference(text + 2, name_len - 1);
+
+    if (name_len > NAME_MAX_LEN)
         return 0;
-    memcpy(name, text + 1, named);
-    name[named] = '\0';
-    const struct reference *found = bsearch(
-        name, references, sizeof references / sizeof references[0], sizeof references[0], compare);
-    return found ? found->point : 0;
+    memcpy(name, text + 1, name_len);
+    name[name_len] = '\0';
+    const struct reference *found =
+        bsearch(name, references, sizeof references / sizeof references[0], sizeof references[0],
+                compare_reference);
+    return found ? found->code_point : 0;
 }
 
 /* -- tags -------------------------------------------------------------------------------------- */
@@ -142,7 +149,7 @@ enum effect { NONE, INLINE, CELL, BREAK, BLOCK, ITEM, HIDDEN };
 /* Limits the total time spent searching for terminators that are missing. */
 struct source {
     const char *text;
-    size_t len, looks;
+    size_t len, scan_budget;
 };
 
 static enum effect effect_of(const char *name, size_t len)
@@ -163,12 +170,14 @@ static enum effect effect_of(const char *name, size_t len)
         {" li ", ITEM},
         {" head noscript script style template title ", HIDDEN},
     };
+    /* The name in lower case, between two spaces. */
     char wanted[16] = " ";
     if (len == 0 || len > sizeof wanted - 3)
         return NONE;
     for (size_t i = 0; i < len; i++)
         wanted[i + 1] = (char)(name[i] | 0x20);
     wanted[len + 1] = ' ';
+
     for (size_t i = 0; i < sizeof elements / sizeof elements[0]; i++)
         for (const char *at = elements[i].names; (at = strchr(at + 1, wanted[1]));)
             if (at[-1] == ' ' && strncmp(at - 1, wanted, len + 2) == 0) /* strstr is slower */
@@ -182,7 +191,7 @@ struct tag {
     size_t len;
 };
 
-static size_t after_blanks(const struct source *in, size_t at)
+static size_t skip_blanks(const struct source *in, size_t at)
 {
     while (at < in->len && (uint8_t)in->text[at] <= ' ')
         at++;
@@ -190,9 +199,9 @@ static size_t after_blanks(const struct source *in, size_t at)
 }
 
 /* Whether an element's name is followed by its tag's end or an attribute, unlike "a<b and c>d". */
-static bool goes_on(const struct source *in, size_t at)
+static bool continues_as_tag(const struct source *in, size_t at)
 {
-    size_t next = after_blanks(in, at);
+    size_t next = skip_blanks(in, at);
     if (next < in->len && (in->text[next] == '>' || in->text[next] == '/'))
         return true;
     if (next == at)
@@ -200,15 +209,16 @@ static bool goes_on(const struct source *in, size_t at)
     while (next < in->len &&
            (fc_ascii_alnum((uint8_t)in->text[next]) || strchr("-_:", in->text[next])))
         next++;
-    next = after_blanks(in, next);
+    next = skip_blanks(in, next);
     return next < in->len && (in->text[next] == '=' || in->text[next] == '>');
 }
 
-/* Skips past the '>' that ends a tag, ignoring any in quoted values; 0: there is none. */
+/* Returns the position after the '>' that ends a tag, ignoring any in quoted values, or 0 if there
+ * is none. */
 static size_t end_of_tag(struct source *in, size_t at)
 {
     char quote = '\0';
-    for (; at < in->len && in->looks > 0; at++, in->looks--)
+    for (; at < in->len && in->scan_budget > 0; at++, in->scan_budget--)
         if (quote != '\0' && in->text[at] == quote)
             quote = '\0';
         else if (quote != '\0')
@@ -220,69 +230,74 @@ static size_t end_of_tag(struct source *in, size_t at)
     return 0;
 }
 
-static size_t find(struct source *in, size_t at, const char *what, size_t len)
+/* Returns the position of `needle`, searching from `at`, or 0 if it is not found. */
+static size_t find_ignoring_case(struct source *in, size_t at, const char *needle, size_t len)
 {
-    for (; at + len <= in->len && in->looks > 0; at++, in->looks--)
-        if (strncasecmp(in->text + at, what, len) == 0)
+    for (; at + len <= in->len && in->scan_budget > 0; at++, in->scan_budget--)
+        if (strncasecmp(in->text + at, needle, len) == 0)
             return at;
     return 0;
 }
 
-/* Skips an HTML tag with any hidden content, or a comment. */
-static struct tag tag_at(struct source *in, size_t start)
+/* Parses the tag or comment whose '<' is at `start`. The length of a HIDDEN opening tag includes
+ * the element's content. */
+static struct tag parse_tag(struct source *in, size_t start)
 {
     struct tag tag = {.effect = NONE, .closes = start + 1 < in->len && in->text[start + 1] == '/'};
-    char end[16] = "</";
+    char closing_tag[16] = "</";
     if (start + 4 < in->len && memcmp(in->text + start, "<!--", 4) == 0) {
-        size_t at = find(in, start + 4, "-->", 3);
+        size_t at = find_ignoring_case(in, start + 4, "-->", 3);
         return (struct tag){.effect = at ? INLINE : NONE, .len = at ? at + 3 - start : 0};
     }
+
     size_t name = start + 1 + tag.closes, at = name;
     while (at < in->len && fc_ascii_alnum((uint8_t)in->text[at]))
         at++;
-    if (goes_on(in, at))
+    if (continues_as_tag(in, at))
         tag.effect = effect_of(in->text + name, at - name);
-    size_t past = tag.effect == NONE ? 0 : end_of_tag(in, at);
-    if (past == 0)
+    size_t tag_end = tag.effect == NONE ? 0 : end_of_tag(in, at);
+    if (tag_end == 0)
         return (struct tag){.effect = NONE};
+
     if (tag.effect == HIDDEN && !tag.closes) {
-        memcpy(end + 2, in->text + name, at - name);
-        size_t closing = find(in, past, end, at - name + 2);
-        past = closing ? closing : past;
+        memcpy(closing_tag + 2, in->text + name, at - name);
+        size_t closing = find_ignoring_case(in, tag_end, closing_tag, at - name + 2);
+        tag_end = closing ? closing : tag_end;
     }
-    tag.len = past - start;
+    tag.len = tag_end - start;
     return tag;
 }
 
 /* -- text -------------------------------------------------------------------------------------- */
 
-struct out {
+struct output {
     char *text;
     size_t len;
 };
 
-/* Adds one line break, or an empty line after blocks; never at the start. */
-static void end_line(struct out *out, unsigned lines)
+/* Replaces the trailing white space with `lines` line breaks, or with as many as it had, but at
+ * most two. Adds none at the start of the text. */
+static void end_line(struct output *out, unsigned lines)
 {
-    unsigned there = 0;
+    unsigned existing = 0;
     while (out->len > 0 && (out->text[out->len - 1] == ' ' || out->text[out->len - 1] == '\n')) {
-        there += out->text[out->len - 1] == '\n';
+        existing += out->text[out->len - 1] == '\n';
         out->len--;
     }
     if (out->len == 0)
         return;
-    for (unsigned i = 0; i < (there > lines ? there : lines) && i < 2; i++)
+    for (unsigned i = 0; i < (existing > lines ? existing : lines) && i < 2; i++)
         out->text[out->len++] = '\n';
 }
 
 /* HTML white space collapses to one space. */
-static void put_blank(struct out *out)
+static void put_blank(struct output *out)
 {
     if (out->len > 0 && out->text[out->len - 1] != ' ' && out->text[out->len - 1] != '\n')
         out->text[out->len++] = ' ';
 }
 
-static void put_tag(struct out *out, const struct tag *tag)
+static void put_tag(struct output *out, const struct tag *tag)
 {
     if (tag->effect == CELL)
         put_blank(out);
@@ -297,12 +312,12 @@ static void put_tag(struct out *out, const struct tag *tag)
     }
 }
 
-static void put_point(struct out *out, int32_t point)
+static void put_code_point(struct output *out, int32_t code_point)
 {
-    if (point == 0xa0 || point == '\n' || point == '\t')
+    if (code_point == 0xa0 || code_point == '\n' || code_point == '\t')
         put_blank(out);
-    else if (point != 0xad) /* an invisible word break */
-        out->len += fc_character_write(point, out->text + out->len);
+    else if (code_point != 0xad) /* an invisible word break */
+        out->len += fc_character_write(code_point, out->text + out->len);
 }
 
 bool fc_html_may_be(struct fc_span text)
@@ -313,37 +328,39 @@ bool fc_html_may_be(struct fc_span text)
 static bool has_tags(struct source *in)
 {
     for (size_t i = 0; i < in->len; i++)
-        if (in->text[i] == '<' && tag_at(in, i).effect != NONE)
+        if (in->text[i] == '<' && parse_tag(in, i).effect != NONE)
             return true;
     return false;
 }
 
 size_t fc_html_read(char *text, size_t len)
 {
-    struct out out = {text, 0};
+    struct output out = {text, 0};
     struct source in = {text, len, 16 * len};
     if (!fc_html_may_be(fc_span(text, len)))
         return len;
-    bool html = has_tags(&in); /* otherwise the author's line breaks are kept */
-    for (size_t at = 0, taken = 0; at < len; at += taken) {
+
+    bool is_html = has_tags(&in); /* otherwise the author's line breaks are kept */
+    for (size_t at = 0, consumed = 0; at < len; at += consumed) {
         struct tag tag = {.effect = NONE};
-        int32_t point = text[at] == '&' ? reference_at(text + at, len - at, &taken) : 0;
-        if (html && text[at] == '<')
-            tag = tag_at(&in, at);
+        int32_t code_point = text[at] == '&' ? parse_reference(text + at, len - at, &consumed) : 0;
+        if (is_html && text[at] == '<')
+            tag = parse_tag(&in, at);
         if (tag.effect != NONE)
-            taken = tag.len;
-        else if (point == 0)
-            taken = 1;
+            consumed = tag.len;
+        else if (code_point == 0)
+            consumed = 1;
         if (tag.effect != NONE)
             put_tag(&out, &tag);
-        else if (point != 0)
-            put_point(&out, point);
-        else if (html && (uint8_t)text[at] <= ' ')
+        else if (code_point != 0)
+            put_code_point(&out, code_point);
+        else if (is_html && (uint8_t)text[at] <= ' ')
             put_blank(&out);
         else
             text[out.len++] = text[at];
     }
-    while (html && out.len > 0 && (text[out.len - 1] == ' ' || text[out.len - 1] == '\n'))
+
+    while (is_html && out.len > 0 && (text[out.len - 1] == ' ' || text[out.len - 1] == '\n'))
         out.len--;
     return out.len;
 }

@@ -9,9 +9,9 @@ struct fc_iso639 {
     const char *name; /* in English; NULL for a bibliographic code, such as "ger" beside "deu" */
 };
 
-/* The two-letter code for a three-letter one in any case. NULL: there is none. */
+/* Returns the two-letter code for a three-letter one (ignoring case), or NULL if there is none. */
 const char *fc_iso639_alpha2(const char *alpha3);
-/* All rows, counted from 0; NULL after the last. */
+/* Returns a row of the table, counted from 0, or NULL after the last. */
 const struct fc_iso639 *fc_iso639_at(size_t number);
 
 #endif

@@ -10,6 +10,7 @@ bool fc_listed_name(struct fc_span text, char out[FC_LISTED_NAME_BYTES])
     struct fc_word word;
     size_t len = 0;
     while (fc_word_next(&reader, &word)) {
+        /* with a separator, the last bar and the NUL */
         if (len + word.len + 3 > FC_LISTED_NAME_BYTES)
             return false;
         out[len] = len > 0 ? ' ' : '|';

@@ -12,7 +12,7 @@ static const struct {
 };
 enum { THEMES = sizeof themes / sizeof themes[0] };
 
-static int place_of(struct fc_span code)
+static int find_code(struct fc_span code)
 {
     for (int i = 0; i < THEMES; i++)
         if (fc_span_eq(code, fc_span_str(themes[i].code)))
@@ -22,8 +22,8 @@ static int place_of(struct fc_span code)
 
 const char *fc_theme_english(struct fc_span code)
 {
-    int place = place_of(code);
-    return place < 0 ? NULL : themes[place].english;
+    int index = find_code(code);
+    return index < 0 ? NULL : themes[index].english;
 }
 
 bool fc_theme_names(size_t number, const char **code, const char **names)
@@ -40,9 +40,9 @@ const char *fc_theme_find(struct fc_span text)
     char name[FC_LISTED_NAME_BYTES];
     if (!fc_listed_name(text, name))
         return NULL;
-    int place = place_of(fc_span(name + 1, strlen(name) - 2));
-    for (int i = 0; place < 0 && i < THEMES; i++)
+    int index = find_code(fc_span(name + 1, strlen(name) - 2)); /* without the bars */
+    for (int i = 0; index < 0 && i < THEMES; i++)
         if (strstr(themes[i].names, name))
-            place = i;
-    return place < 0 ? NULL : themes[place].code;
+            index = i;
+    return index < 0 ? NULL : themes[index].code;
 }

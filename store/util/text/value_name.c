@@ -19,7 +19,7 @@ enum {
     KINDS = sizeof kinds / sizeof kinds[0],
 };
 
-static const char *find(const struct value *list, size_t count, struct fc_span text)
+static const char *find_code(const struct value *list, size_t count, struct fc_span text)
 {
     char name[FC_LISTED_NAME_BYTES];
     bool is_name = fc_listed_name(text, name);
@@ -31,12 +31,12 @@ static const char *find(const struct value *list, size_t count, struct fc_span t
 
 const char *fc_language_named(struct fc_span text)
 {
-    return find(languages, LANGUAGES, text);
+    return find_code(languages, LANGUAGES, text);
 }
 
 const char *fc_kind_named(struct fc_span text)
 {
-    return find(kinds, KINDS, text);
+    return find_code(kinds, KINDS, text);
 }
 
 const char *fc_value_names(size_t number)

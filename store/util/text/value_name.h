@@ -5,11 +5,12 @@
 
 #include "store/util/bytes.h"
 
-/* The ISO 639-1 code, and the kind's facet value. NULL: unknown name. */
+/* Returns the ISO 639-1 code of the language with this name, or NULL. */
 const char *fc_language_named(struct fc_span text);
+/* Returns the facet value of the entry kind with this name, or NULL. */
 const char *fc_kind_named(struct fc_span text);
-/* All names of both, as in store/util/text/name_list.h; `number` counts from 0, NULL after the
- * last. */
+/* Returns the name list (name_list.h) of one value, counting from 0 through the languages and then
+ * the kinds. Returns NULL after the last. */
 const char *fc_value_names(size_t number);
 
 #endif

@@ -6,7 +6,7 @@
 
 enum { SAMPLE_BYTES = 16 * 1024 };
 
-/* "name: value", "name:" or "- name: value". Turtle has no blank after a prefix's colon. */
+/* Whether the line has the form "name: value", "name:" or "- name: value". */
 static bool is_mapping_line(struct fc_span line)
 {
     size_t len = 0;
