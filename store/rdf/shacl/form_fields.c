@@ -28,13 +28,15 @@ static void add_included(struct shape_set *set)
 {
     for (size_t i = 0; i < set->count; i++) {
         const struct fc_shacl_shape *shape = set->list[i];
-        for (size_t k = 0; !shape->path && k < shape->property_count; k++)
+        if (shape->path)
+            continue;
+        for (size_t k = 0; k < shape->property_count; k++)
             add_shape(set, shape->properties[k]);
-        for (size_t k = 0; !shape->path && k < shape->constraint_count; k++) {
+        for (size_t k = 0; k < shape->constraint_count; k++) {
             const struct fc_shacl_constraint *constraint = &shape->constraints[k];
-            bool includes =
-                constraint->component == FC_SHACL_NODE || constraint->component == FC_SHACL_AND;
-            for (size_t m = 0; includes && m < constraint->shape_count; m++)
+            if (constraint->component != FC_SHACL_NODE && constraint->component != FC_SHACL_AND)
+                continue;
+            for (size_t m = 0; m < constraint->shape_count; m++)
                 add_shape(set, constraint->shapes[m]);
         }
     }
@@ -83,34 +85,51 @@ static void merge_shape(struct fc_shacl_field *field, const struct fc_shacl_shap
             field->max_count = constraint->number;
         else if (constraint->component == FC_SHACL_NODE && !field->node)
             field->node = constraint->shapes[0];
-        field->unique_language |= constraint->component == FC_SHACL_UNIQUE_LANG;
+        else if (constraint->component == FC_SHACL_UNIQUE_LANG)
+            field->unique_language = true;
         merge_value_constraint(field, constraint);
     }
 
     /* The first shape that has an annotation supplies it. */
-    field->names = field->names.count ? field->names : shape->names;
-    field->descriptions = field->descriptions.count ? field->descriptions : shape->descriptions;
-    field->group = field->group.kind ? field->group : shape->group;
-    field->default_value = field->default_value.kind ? field->default_value : shape->default_value;
-    field->order = field->has_order ? field->order : shape->order;
-    field->has_order |= shape->has_order;
+    if (field->names.count == 0)
+        field->names = shape->names;
+    if (field->descriptions.count == 0)
+        field->descriptions = shape->descriptions;
+    if (!field->group.kind)
+        field->group = shape->group;
+    if (!field->default_value.kind)
+        field->default_value = shape->default_value;
+    if (!field->has_order) {
+        field->order = shape->order;
+        field->has_order = shape->has_order;
+    }
+}
+
+/* Does nothing if `shape` is a property shape. */
+static void merge_node_shape(struct fc_shacl_field *field, const struct fc_shacl_shape *shape)
+{
+    if (shape->path)
+        return;
+    for (size_t i = 0; i < shape->constraint_count; i++)
+        merge_value_constraint(field, &shape->constraints[i]);
 }
 
 /* Merges the constraints within the field's sh:node and its alternatives. DCAT-AP, for example,
  * states a date's datatypes as an sh:or within an sh:node. */
 static void merge_nested(struct fc_shacl_field *field)
 {
-    for (size_t i = 0; field->node && !field->node->path && i < field->node->constraint_count; i++)
-        merge_value_constraint(field, &field->node->constraints[i]);
+    if (field->node)
+        merge_node_shape(field, field->node);
+    if (!field->alternatives)
+        return;
 
     struct fc_shacl_field first = {0};
-    for (size_t i = 0; field->alternatives && i < field->alternatives->shape_count; i++) {
-        const struct fc_shacl_shape *member = field->alternatives->shapes[i];
-        for (size_t k = 0; !member->path && k < member->constraint_count; k++)
-            merge_value_constraint(&first, &member->constraints[k]);
-    }
-    field->datatype = field->datatype ? field->datatype : first.datatype;
-    field->class_iri = field->class_iri ? field->class_iri : first.class_iri;
+    for (size_t i = 0; i < field->alternatives->shape_count; i++)
+        merge_node_shape(&first, field->alternatives->shapes[i]);
+    if (!field->datatype)
+        field->datatype = first.datatype;
+    if (!field->class_iri)
+        field->class_iri = first.class_iri;
 }
 
 static int by_predicate(const void *a, const void *b)

@@ -25,18 +25,20 @@ static struct fc_span primary_subtag(struct fc_span tag)
     return fc_span_take(&tag, '-');
 }
 
+/* How well a text's language suits the reader, from worst to best. */
+enum { OTHER_LANGUAGE = 1, NO_LANGUAGE, ENGLISH, SAME_PRIMARY_SUBTAG, SAME_TAG };
 static unsigned rank_language(struct fc_span tag, const char *language)
 {
     struct fc_span primary = primary_subtag(tag);
     if (tag.len == 0)
-        return 2;
+        return NO_LANGUAGE;
     if (language && fc_ascii_eq(tag, language))
-        return 5;
+        return SAME_TAG;
     if (language && primary_subtag(fc_span_str(language)).len == primary.len &&
         strncasecmp(language, (const char *)primary.data, primary.len) == 0) {
-        return 4;
+        return SAME_PRIMARY_SUBTAG;
     }
-    return fc_ascii_eq(primary, "en") ? 3 : 1;
+    return fc_ascii_eq(primary, "en") ? ENGLISH : OTHER_LANGUAGE;
 }
 
 const char *fc_shacl_text(struct fc_shacl_texts texts, const char *language)

@@ -111,10 +111,11 @@ static int32_t parse_numeric_reference(const char *digits, size_t len)
     memcpy(text, digits, len);
     text[len] = '\0';
     bool hex = text[0] == 'x' || text[0] == 'X';
-    long code_point = strtol(text + hex, &end, hex ? 16 : 10);
-    return *end == '\0' && end > text + hex && code_point <= 0x10ffff
-               ? repair_code_point((int32_t)code_point)
-               : 0;
+    const char *start = hex ? text + 1 : text;
+    long code_point = strtol(start, &end, hex ? 16 : 10);
+    if (*end != '\0' || end == start || code_point > 0x10ffff)
+        return 0;
+    return repair_code_point((int32_t)code_point);
 }
 
 /* Parses a reference such as "&eacute;" at the start of `text`. Returns its code point and sets
@@ -144,13 +145,35 @@ static int32_t parse_reference(const char *text, size_t len, size_t *consumed)
 
 /* -- tags -------------------------------------------------------------------------------------- */
 
-enum effect { NONE, INLINE, CELL, BREAK, BLOCK, ITEM, HIDDEN };
+/* What a tag does to the plain text. */
+enum effect {
+    NONE,   /* not a known tag: it is kept as text */
+    INLINE, /* disappears */
+    CELL,   /* becomes a space */
+    BREAK,  /* ends the line */
+    BLOCK,  /* ends the paragraph */
+    ITEM,   /* starts a line with "- " */
+    HIDDEN, /* disappears with its content */
+};
 
-/* Limits the total time spent searching for terminators that are missing. */
 struct source {
     const char *text;
-    size_t len, scan_budget;
+    size_t len;
+    /* How many more bytes may be searched for terminators, so that missing ones cannot make the
+     * time quadratic. */
+    size_t scan_budget;
 };
+enum { SCAN_BUDGET_PER_BYTE = 16 };
+
+/* As strstr, for a `word` of `len` bytes that begins with a space. Searching for its first letter
+ * is faster. */
+static bool contains_word(const char *names, const char *word, size_t len)
+{
+    for (const char *at = strchr(names + 1, word[1]); at; at = strchr(at + 1, word[1]))
+        if (at[-1] == ' ' && strncmp(at - 1, word, len) == 0)
+            return true;
+    return false;
+}
 
 static enum effect effect_of(const char *name, size_t len)
 {
@@ -179,9 +202,8 @@ static enum effect effect_of(const char *name, size_t len)
     wanted[len + 1] = ' ';
 
     for (size_t i = 0; i < sizeof elements / sizeof elements[0]; i++)
-        for (const char *at = elements[i].names; (at = strchr(at + 1, wanted[1]));)
-            if (at[-1] == ' ' && strncmp(at - 1, wanted, len + 2) == 0) /* strstr is slower */
-                return elements[i].effect;
+        if (contains_word(elements[i].names, wanted, len + 2))
+            return elements[i].effect;
     return NONE;
 }
 
@@ -218,15 +240,17 @@ static bool continues_as_tag(const struct source *in, size_t at)
 static size_t end_of_tag(struct source *in, size_t at)
 {
     char quote = '\0';
-    for (; at < in->len && in->scan_budget > 0; at++, in->scan_budget--)
-        if (quote != '\0' && in->text[at] == quote)
-            quote = '\0';
-        else if (quote != '\0')
-            continue;
-        else if (in->text[at] == '>')
+    for (; at < in->len && in->scan_budget > 0; at++, in->scan_budget--) {
+        const char c = in->text[at];
+        if (quote != '\0') {
+            if (c == quote)
+                quote = '\0';
+        } else if (c == '>') {
             return at + 1;
-        else if ((in->text[at] == '"' || in->text[at] == '\'') && in->text[at - 1] == '=')
-            quote = in->text[at];
+        } else if ((c == '"' || c == '\'') && in->text[at - 1] == '=') {
+            quote = c;
+        }
+    }
     return 0;
 }
 
@@ -247,15 +271,19 @@ static struct tag parse_tag(struct source *in, size_t start)
     char closing_tag[16] = "</";
     if (start + 4 < in->len && memcmp(in->text + start, "<!--", 4) == 0) {
         size_t at = find_ignoring_case(in, start + 4, "-->", 3);
-        return (struct tag){.effect = at ? INLINE : NONE, .len = at ? at + 3 - start : 0};
+        if (at == 0)
+            return (struct tag){.effect = NONE};
+        return (struct tag){.effect = INLINE, .len = at + 3 - start};
     }
 
-    size_t name = start + 1 + tag.closes, at = name;
+    size_t name = start + (tag.closes ? 2 : 1), at = name;
     while (at < in->len && fc_ascii_alnum((uint8_t)in->text[at]))
         at++;
     if (continues_as_tag(in, at))
         tag.effect = effect_of(in->text + name, at - name);
-    size_t tag_end = tag.effect == NONE ? 0 : end_of_tag(in, at);
+    if (tag.effect == NONE)
+        return (struct tag){.effect = NONE};
+    size_t tag_end = end_of_tag(in, at);
     if (tag_end == 0)
         return (struct tag){.effect = NONE};
 
@@ -281,12 +309,15 @@ static void end_line(struct output *out, unsigned lines)
 {
     unsigned existing = 0;
     while (out->len > 0 && (out->text[out->len - 1] == ' ' || out->text[out->len - 1] == '\n')) {
-        existing += out->text[out->len - 1] == '\n';
+        if (out->text[out->len - 1] == '\n')
+            existing++;
         out->len--;
     }
     if (out->len == 0)
         return;
-    for (unsigned i = 0; i < (existing > lines ? existing : lines) && i < 2; i++)
+    if (existing > lines)
+        lines = existing;
+    for (unsigned i = 0; i < lines && i < 2; i++)
         out->text[out->len++] = '\n';
 }
 
@@ -314,9 +345,10 @@ static void put_tag(struct output *out, const struct tag *tag)
 
 static void put_code_point(struct output *out, int32_t code_point)
 {
-    if (code_point == 0xa0 || code_point == '\n' || code_point == '\t')
+    enum { NO_BREAK_SPACE = 0xa0, SOFT_HYPHEN = 0xad };
+    if (code_point == NO_BREAK_SPACE || code_point == '\n' || code_point == '\t')
         put_blank(out);
-    else if (code_point != 0xad) /* an invisible word break */
+    else if (code_point != SOFT_HYPHEN)
         out->len += fc_character_write(code_point, out->text + out->len);
 }
 
@@ -333,32 +365,42 @@ static bool has_tags(struct source *in)
     return false;
 }
 
+/* Converts the tag, reference or plain byte at `at`, and returns its length. */
+static size_t convert_token(struct source *in, size_t at, bool is_html, struct output *out)
+{
+    const char c = in->text[at];
+    if (c == '&') {
+        size_t consumed = 0;
+        int32_t code_point = parse_reference(in->text + at, in->len - at, &consumed);
+        if (code_point != 0) {
+            put_code_point(out, code_point);
+            return consumed;
+        }
+    } else if (is_html && c == '<') {
+        struct tag tag = parse_tag(in, at);
+        if (tag.effect != NONE) {
+            put_tag(out, &tag);
+            return tag.len;
+        }
+    }
+
+    if (is_html && (uint8_t)c <= ' ')
+        put_blank(out);
+    else
+        out->text[out->len++] = c;
+    return 1;
+}
+
 size_t fc_html_read(char *text, size_t len)
 {
     struct output out = {text, 0};
-    struct source in = {text, len, 16 * len};
+    struct source in = {text, len, SCAN_BUDGET_PER_BYTE * len};
     if (!fc_html_may_be(fc_span(text, len)))
         return len;
 
     bool is_html = has_tags(&in); /* otherwise the author's line breaks are kept */
-    for (size_t at = 0, consumed = 0; at < len; at += consumed) {
-        struct tag tag = {.effect = NONE};
-        int32_t code_point = text[at] == '&' ? parse_reference(text + at, len - at, &consumed) : 0;
-        if (is_html && text[at] == '<')
-            tag = parse_tag(&in, at);
-        if (tag.effect != NONE)
-            consumed = tag.len;
-        else if (code_point == 0)
-            consumed = 1;
-        if (tag.effect != NONE)
-            put_tag(&out, &tag);
-        else if (code_point != 0)
-            put_code_point(&out, code_point);
-        else if (is_html && (uint8_t)text[at] <= ' ')
-            put_blank(&out);
-        else
-            text[out.len++] = text[at];
-    }
+    for (size_t at = 0; at < len;)
+        at += convert_token(&in, at, is_html, &out);
 
     while (is_html && out.len > 0 && (text[out.len - 1] == ' ' || text[out.len - 1] == '\n'))
         out.len--;

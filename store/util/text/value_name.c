@@ -22,8 +22,9 @@ enum {
 static const char *find_code(const struct value *list, size_t count, struct fc_span text)
 {
     char name[FC_LISTED_NAME_BYTES];
-    bool is_name = fc_listed_name(text, name);
-    for (size_t i = 0; is_name && i < count; i++)
+    if (!fc_listed_name(text, name))
+        return NULL;
+    for (size_t i = 0; i < count; i++)
         if (strstr(list[i].names, name))
             return list[i].code;
     return NULL;
