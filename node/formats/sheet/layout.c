@@ -4,6 +4,9 @@
 
 #include "node/formats/sheet/reading.h"
 
+/* Counts the different fields that a row's cells name as headings, and sets `*language` to the
+ * language that most of them are in. Returns 0 unless they include the title, or the ID and another
+ * field. */
 static size_t count_fields(const struct fc_workbook *book, size_t row, const char **language)
 {
     const struct fc_cell *cells = book->cells + book->rows[row].first;
@@ -17,6 +20,7 @@ static size_t count_fields(const struct fc_workbook *book, size_t row, const cha
         for (size_t j = 0; j < FC_HEADING_LANGUAGES; j++)
             votes[j] += heading.languages >> j & 1;
     }
+
     for (size_t i = 1; i < FC_HEADING_LANGUAGES; i++)
         best = votes[i] > votes[best] ? i : best;
     *language = fc_heading_language_tag(best);
@@ -30,26 +34,28 @@ size_t fc_sheet_find_headings(const struct fc_workbook *book, size_t worksheet, 
     const struct fc_worksheet *sheet = &book->worksheets[worksheet];
     size_t best = 0;
     for (size_t i = 0; i < sheet->count && i < FC_HEADING_ROWS; i++) {
-        const char *its_language;
-        size_t count = count_fields(book, sheet->first + i, &its_language);
+        const char *row_language;
+        size_t count = count_fields(book, sheet->first + i, &row_language);
         if (count > best) {
             best = count;
             *row = sheet->first + i;
-            *language = its_language;
+            *language = row_language;
         }
     }
     return best;
 }
 
-static bool same_slot(const struct fc_heading *a, enum fc_sheet_field_id field, const char *tag)
+static bool is_same_slot(const struct fc_heading *a, enum fc_sheet_field_id field, const char *tag)
 {
     return a->field == field && strcasecmp(a->tag, tag) == 0;
 }
 
+/* Finds or adds the slot for a column's field and language. Returns false if the slots are used
+ * up. */
 static bool assign_slot(struct fc_sheet_reading *reading, struct fc_sheet_column *column)
 {
     struct fc_sheet_slot *slot = reading->slots, *end = slot + reading->slot_count;
-    while (slot < end && !same_slot(&column->about, slot->field, slot->language))
+    while (slot < end && !is_same_slot(&column->about, slot->field, slot->language))
         slot++;
     if (slot == reading->slots + FC_SHEET_SLOTS_MAX)
         return false;
@@ -72,6 +78,7 @@ static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_la
         if (column->used &&
             (!chosen[column->slot] || chosen[column->slot]->about.synonym > column->about.synonym))
             chosen[column->slot] = column;
+
     for (struct fc_sheet_column *column = layout->columns; column < end; column++) {
         const struct fc_sheet_column *other = column->used ? chosen[column->slot] : NULL;
         if (!other || fc_sheet_fields[column->about.field].list ||
@@ -97,6 +104,7 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
     layout->columns = calloc(layout->column_count + 1, sizeof *layout->columns);
     if (!layout->columns)
         return FC_E_NOMEM;
+
     for (size_t i = row->first; i < row->first + row->count; i++) {
         struct fc_sheet_column *column = &layout->columns[book->cells[i].column];
         const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
@@ -121,8 +129,9 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
     return FC_OK;
 }
 
-/* Titles and notes above the headings are skipped. A table there is not: the headings may then be a
- * data row that happens to contain a word such as "Name", or those of a second table. */
+/* Titles and notes above the headings are skipped with a warning. If the rows there look like a
+ * table, the file is refused: the supposed headings may be a data row that happens to contain a
+ * word such as "Name", or belong to a second table. `fields` is the number of known headings. */
 static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
                                     const struct fc_worksheet *sheet, size_t heading_row,
                                     size_t fields)
@@ -131,17 +140,17 @@ static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
     const struct fc_workbook *book = &reading->book;
     const struct fc_sheet_cell place = {.row = sheet->first};
     const size_t above = heading_row - sheet->first, cells = book->rows[heading_row].count;
-    size_t wide = 0;
+    size_t wide_rows = 0; /* with more than two thirds as many cells as the heading row */
     bool has_headings = false;
     for (size_t row = sheet->first; row < heading_row; row++) {
         const char *language;
         const size_t count = book->rows[row].count, known = count_fields(book, row, &language);
-        wide += count > 1 && 3 * count > 2 * cells;
+        wide_rows += count > 1 && 3 * count > 2 * cells;
         has_headings = has_headings || (2 * known > count && row + 1 < heading_row && count > 1);
     }
     const bool doubtful = fields == 1 || fields < cells;
     const bool refused =
-        has_headings || (doubtful && wide >= (fields == 1 && cells > 1 ? 1 : TABLE_ROWS));
+        has_headings || (doubtful && wide_rows >= (fields == 1 && cells > 1 ? 1 : TABLE_ROWS));
     if (refused)
         fc_sheet_report(reading, &place, "rows_above", false,
                         "row %u looks like the headings, but the %zu %s above it would be lost: "
@@ -149,8 +158,8 @@ static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
                         "own worksheet",
                         book->rows[heading_row].number, above, above == 1 ? "row" : "rows");
     else if (above > 0)
-        fc_sheet_report(reading, &place, wide < TABLE_ROWS ? "skipped_row" : "rows_above", true,
-                        "%zu %s above the headings in row %u %s not imported", above,
+        fc_sheet_report(reading, &place, wide_rows < TABLE_ROWS ? "skipped_row" : "rows_above",
+                        true, "%zu %s above the headings in row %u %s not imported", above,
                         above == 1 ? "row" : "rows", book->rows[heading_row].number,
                         above == 1 ? "is" : "are");
     return refused ? FC_E_FORMAT : FC_OK;
@@ -161,6 +170,8 @@ static bool is_date(const struct fc_sheet_column *column)
     return fc_sheet_fields[column->about.field].type == FC_VALUE_DATE;
 }
 
+/* Records in the column if the cell is valid under only one convention, as 31/01/2026 is. Also
+ * warns once about a column without a heading. */
 static void survey_cell(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout,
                         size_t row, const struct fc_cell *cell)
 {
@@ -180,10 +191,13 @@ static void survey_cell(struct fc_sheet_reading *reading, struct fc_sheet_layout
     }
 }
 
-/* An option settles a column's convention, else its own cells, else the other columns. */
-static void settle_conventions(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
+/* Decides each column's date order or decimal separator: by the option if it is set, else by the
+ * column's own cells, else by the other columns of the same kind. */
+static void choose_conventions(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
 {
     const struct fc_workbook *book = &reading->book;
+    /* The evidence of all columns, and of all but the buyers' fields. Index 0 is for numbers, and 1
+     * for dates. */
     unsigned all[2] = {0}, general[2] = {0};
     for (size_t row = layout->heading_row + 1; row < layout->end_row; row++)
         for (size_t i = 0; i < book->rows[row].count; i++)
@@ -194,6 +208,7 @@ static void settle_conventions(struct fc_sheet_reading *reading, struct fc_sheet
         if (!fc_sheet_is_buyers_field(column->about.field))
             general[is_date(column)] |= column->evidence;
     }
+
     for (size_t i = 0; i < layout->column_count; i++) {
         struct fc_sheet_column *column = &layout->columns[i];
         unsigned option = is_date(column) ? (unsigned)reading->options->dates
@@ -207,7 +222,9 @@ static void settle_conventions(struct fc_sheet_reading *reading, struct fc_sheet
     }
 }
 
-/* A lone "Title" is a cover or a legend. With only "Headquarters", it may be a list of partners. */
+/* Whether a row names more than one field, not counting the buyers' fields. A worksheet with only
+ * "Title" is a cover or a legend, and one that adds only "Headquarters" may be a list of
+ * partners. */
 static bool names_several_fields(const struct fc_workbook *book, size_t row)
 {
     const struct fc_cell *cells = book->cells + book->rows[row].first;
@@ -244,28 +261,29 @@ static void report_no_headings(struct fc_sheet_reading *reading)
 enum fc_err fc_sheet_lay_out(struct fc_sheet_reading *reading)
 {
     const struct fc_workbook *book = &reading->book;
-    size_t counts[FC_WORKSHEETS_MAX] = {0}, most = 0;
+    size_t counts[FC_WORKSHEETS_MAX] = {0}, max_count = 0;
     for (size_t i = 0; i < book->worksheet_count; i++) {
         struct fc_sheet_layout *layout = &reading->layouts[i];
         if (is_chosen(reading, &book->worksheets[i]))
             counts[i] = fc_sheet_find_headings(book, i, &layout->heading_row, &layout->language);
-        most = counts[i] > most ? counts[i] : most;
+        max_count = counts[i] > max_count ? counts[i] : max_count;
     }
-    if (most == 0) {
+    if (max_count == 0) {
         report_no_headings(reading);
         return FC_E_FORMAT;
     }
+
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < book->worksheet_count && err == FC_OK; i++) {
         const struct fc_worksheet *sheet = &book->worksheets[i];
-        if (counts[i] == most ||
+        if (counts[i] == max_count ||
             (counts[i] > 1 && names_several_fields(book, reading->layouts[i].heading_row))) {
             reading->layouts[i].end_row = sheet->first + sheet->count;
             err = check_rows_above(reading, sheet, reading->layouts[i].heading_row, counts[i]);
             if (err == FC_OK)
                 err = read_headings(reading, &reading->layouts[i]);
             if (err == FC_OK)
-                settle_conventions(reading, &reading->layouts[i]);
+                choose_conventions(reading, &reading->layouts[i]);
         } else if (sheet->count > 0 && !reading->options->worksheet) {
             fc_sheet_report(reading, &(struct fc_sheet_cell){.row = sheet->first}, "no_headings",
                             true, "this worksheet is not imported, because it %s (%u %s)",

@@ -1,4 +1,5 @@
-/* Local dates. */
+/* Parses dates such as "1. März 2026" or "03/01/26 2:30 pm". Text that is not ISO 8601 is split
+ * into numbers, a month's name and a time, which are then arranged as an ISO date and validated. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -51,17 +52,19 @@ static const char *const croatian_months[MONTHS] = {
     " tra travanj travnja ",    " svi svibanj svibnja ",   " lip lipanj lipnja ",
     " srp srpanj srpnja ",      " kol kolovoz kolovoza ",  " ruj rujan rujna ",
     " lis listopad listopada ", " stu studeni studenoga ", " pro prosinac prosinca "};
+/* Words that may appear in a date, and are ignored. */
 static const char fillers[] =
     " de del of the st nd rd th er r roku g gada m d г година godine ta t den uhr kl ";
 
-struct parts {
-    unsigned numbers[3], digits[3], count;
-    unsigned month; /* given by its name */
-    char separator; /* after the first number */
-    bool timed;
+struct date_parts {
+    unsigned numbers[3], digits[3], count; /* the numbers in order, and the length of each */
+    unsigned month;                        /* from 1 if the text names a month, else 0 */
+    char separator;                        /* after the first number */
+    bool has_time;
     unsigned hour, minute, second;
 };
 
+/* Returns the month, from 1, that has `word` as a name, or 0. The word must be between spaces. */
 static unsigned month_in(const char *const names[MONTHS], const char *word)
 {
     for (unsigned i = 0; i < MONTHS; i++)
@@ -70,7 +73,9 @@ static unsigned month_in(const char *const names[MONTHS], const char *word)
     return 0;
 }
 
-static bool read_word(const char **at, const char *language, struct parts *parts)
+/* Reads a month's name, "am", "pm" or a filler, and advances `*at`. Returns false for any other
+ * word, an ambiguous month or a second one. */
+static bool read_word(const char **at, const char *language, struct date_parts *parts)
 {
     char word[FC_LOCAL_BYTES + 3];
     int len = 0;
@@ -78,11 +83,13 @@ static bool read_word(const char **at, const char *language, struct parts *parts
         len++;
     (void)snprintf(word, sizeof word, " %.*s ", len, *at);
     *at += len;
-    if (parts->timed && (strcmp(word, " am ") == 0 || strcmp(word, " pm ") == 0)) {
+
+    if (parts->has_time && (strcmp(word, " am ") == 0 || strcmp(word, " pm ") == 0)) {
         bool valid = parts->hour <= 12;
         parts->hour = parts->hour % 12 + (word[1] == 'p' ? 12 : 0);
         return valid;
     }
+
     unsigned month = month_in(months, word), croatian = month_in(croatian_months, word);
     if (!month && !croatian)
         return len > 0 && strstr(fillers, word);
@@ -95,13 +102,14 @@ static bool read_word(const char **at, const char *language, struct parts *parts
     return parts->month != 0;
 }
 
-static bool read_number(const char **at, struct parts *parts)
+/* Reads a time of day, or a number of one, two or four digits, and advances `*at`. */
+static bool read_number(const char **at, struct date_parts *parts)
 {
     char *end;
     unsigned long number = strtoul(*at, &end, 10);
     size_t digits = (size_t)(end - *at);
-    if (*end == ':' && !parts->timed && digits <= 2 && strspn(end + 1, "0123456789") == 2) {
-        parts->timed = true;
+    if (*end == ':' && !parts->has_time && digits <= 2 && strspn(end + 1, "0123456789") == 2) {
+        parts->has_time = true;
         parts->hour = (unsigned)number;
         parts->minute = (unsigned)strtoul(end + 1, &end, 10);
         if (*end == ':' && strspn(end + 1, "0123456789") == 2)
@@ -109,6 +117,7 @@ static bool read_number(const char **at, struct parts *parts)
         *at = end;
         return true;
     }
+
     if (parts->count == 3 || digits > 4 || digits == 3)
         return false;
     if (parts->count == 0)
@@ -119,7 +128,7 @@ static bool read_number(const char **at, struct parts *parts)
     return true;
 }
 
-static bool read_parts(const char *text, const char *language, struct parts *parts)
+static bool read_parts(const char *text, const char *language, struct date_parts *parts)
 {
     char folded[FC_LOCAL_BYTES];
     folded[fc_fold(fc_span_str(text), folded, sizeof folded - 1)] = '\0';
@@ -132,10 +141,11 @@ static bool read_parts(const char *text, const char *language, struct parts *par
     return true;
 }
 
-/* Orders the parts as year, month and day, of which it returns how many there are; 0: none. */
-static unsigned arrange(const struct parts *parts, bool month_first, unsigned date[3])
+/* Orders the parts as year, month and day. Returns 3 for a full date, 2 for one without a day, and
+ * 0 if the parts are not a date. */
+static unsigned arrange(const struct date_parts *parts, bool month_first, unsigned date[3])
 {
-    const unsigned *n = parts->numbers, count = parts->count + (parts->month != 0);
+    const unsigned *numbers = parts->numbers, count = parts->count + (parts->month != 0);
     if (parts->count == 0 || count < 2 || count > 3)
         return 0;
     bool year_first = parts->digits[0] == 4;
@@ -144,17 +154,18 @@ static unsigned arrange(const struct parts *parts, bool month_first, unsigned da
     if (year_digits != 4 &&
         (year_digits != 2 || count < 3 || (!parts->month && parts->separator == '-')))
         return 0;
-    date[0] = n[year_first ? 0 : last];
+    date[0] = numbers[year_first ? 0 : last];
     if (year_digits == 2)
         date[0] += date[0] < 69 ? 2000 : 1900; /* as POSIX does */
-    const unsigned *rest = n + year_first;
+    const unsigned *rest = numbers + year_first;
     bool swapped = !year_first && count == 3 && (!month_first || parts->separator == '.');
     date[1] = parts->month ? parts->month : rest[swapped];
     date[2] = count == 2 ? 1 : parts->month ? rest[0] : rest[!swapped];
     return count;
 }
 
-static bool write_iso(const char *text, char out[FC_LOCAL_BYTES])
+/* Writes an ISO 8601 date in XML Schema's form. Returns false if it is invalid. */
+static bool normalise_iso(const char *text, char out[FC_LOCAL_BYTES])
 {
     struct fc_date date;
     if (!fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date) || date.fraction.len > 10)
@@ -164,7 +175,7 @@ static bool write_iso(const char *text, char out[FC_LOCAL_BYTES])
                  date.day, date.hour, date.minute, date.second, (int)date.fraction.len,
                  date.fraction.len ? (const char *)date.fraction.data : "");
     if (date.precision != FC_DATE_TIME)
-        out[4 + 3 * date.precision] = '\0';
+        out[4 + 3 * date.precision] = '\0'; /* cut after the year, month or day */
     else if (date.zone == 'Z')
         (void)snprintf(out + len, FC_LOCAL_BYTES - (size_t)len, "Z");
     else if (date.zone)
@@ -178,7 +189,7 @@ static bool write_iso(const char *text, char out[FC_LOCAL_BYTES])
 bool fc_local_date(const char *text, bool month_first, const char *language,
                    char out[FC_LOCAL_BYTES])
 {
-    struct parts parts = {0};
+    struct date_parts parts = {0};
     unsigned date[3];
     char iso[2 * FC_LOCAL_BYTES];
     if (strlen(text) >= FC_LOCAL_BYTES - 1)
@@ -187,16 +198,16 @@ bool fc_local_date(const char *text, bool month_first, const char *language,
     char *comma = strchr(iso, ',');
     if (comma == iso + strlen("2026-03-01T12:00:00")) /* before the fraction of a second */
         *comma = '.';
-    if (write_iso(iso, out))
+    if (normalise_iso(iso, out))
         return true;
     unsigned count = read_parts(text, language, &parts) ? arrange(&parts, month_first, date) : 0;
-    if (count == 0 || (count == 2 && parts.timed) || date[1] > MONTHS)
+    if (count == 0 || (count == 2 && parts.has_time) || date[1] > MONTHS)
         return false;
     (void)snprintf(iso, sizeof iso, "%04u-%02u-%02uT%02u:%02u:%02u", date[0], date[1], date[2],
                    parts.hour, parts.minute, parts.second);
     if (count == 2)
         iso[strlen("2026-03")] = '\0';
-    return write_iso(iso, out);
+    return normalise_iso(iso, out);
 }
 
 const char *fc_local_date_type(const char *date)

@@ -1,4 +1,4 @@
-/* Local numbers, sizes and prices. */
+/* Parses sizes, prices and currencies as people write them, such as "1,5 MB" or "€ 1.200,-". */
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,7 +14,7 @@ static const char free_of_charge[] =
     "bezplatnie|bezplatny|bezplatne|za darmo|zdarma|zadarmo|besplatno|brezplacno|ingyenes|"
     "maksuton|ilmainen|tasuta|nemokamai|bez maksas|bezmaksas|kostnadsfri|avgiftsfri|δωρεαν|"
     "безплатно|saor in aisce|b'xejn|";
-static const char nothing[] =
+static const char no_value[] =
     "|-|--|---|–|—|/|?|n/a|n.a.|n. a.|n/d|n.d.|n.c.|k.a.|k. a.|keine angabe|entfallt|n.v.t.|"
     "b/d|b.d.|brak|brak danych|neant|sans objet|no aplica|";
 static const char euro[] = "|€|e|eur.|euro|euros|euroa|eurot|eura|euru|ευρω|евро|";
@@ -39,7 +39,7 @@ static bool is_one_of(const char *phrases, struct fc_span text)
 
 bool fc_local_is_nothing(const char *text)
 {
-    return is_one_of(nothing, fc_span_str(text));
+    return is_one_of(no_value, fc_span_str(text));
 }
 
 size_t fc_local_space(struct fc_span text)
@@ -54,6 +54,7 @@ size_t fc_local_space(struct fc_span text)
 enum { PRECISION = 15 }; /* the significant digits that spreadsheet programs keep */
 static const char digits[] = "0123456789";
 
+/* Counts the digits from the first to the last that is not zero. */
 static size_t significant_digits(const char *text, size_t len)
 {
     size_t count = 0, seen = 0;
@@ -67,27 +68,33 @@ static size_t significant_digits(const char *text, size_t len)
 bool fc_local_number(const char *text, double *value, double range[2])
 {
     char copy[FC_LOCAL_BYTES];
-    const size_t whole = strspn(text, digits);
-    const bool marked = text[whole] == '.' || text[whole] == ',';
-    const size_t decimals = marked ? strspn(text + whole + 1, digits) : 0;
-    const char *rest = text + whole + (decimals > 0) + decimals;
+    const size_t integer_len = strspn(text, digits);
+    const bool has_separator = text[integer_len] == '.' || text[integer_len] == ',';
+    const size_t decimals = has_separator ? strspn(text + integer_len + 1, digits) : 0;
+    const char *exponent = text + integer_len + (decimals > 0) + decimals;
     char *end;
-    if (whole == 0 || (*rest && *rest != 'e' && *rest != 'E') || strlen(text) >= sizeof copy)
+    if (integer_len == 0 || (*exponent && *exponent != 'e' && *exponent != 'E') ||
+        strlen(text) >= sizeof copy)
         return false;
+
     memcpy(copy, text, strlen(text) + 1);
-    if (marked)
-        copy[whole] = '.';
+    if (has_separator)
+        copy[integer_len] = '.';
     *value = strtod(copy, &end);
     if (*end || !isfinite(*value))
         return false;
-    double error = *value < 1e15 ? 0 : *value * 1e-14;
-    if (*rest && !fc_ascii_digit((uint8_t)rest[1]))
-        error = fmax(error, 0.5000001 * pow(10, strtod(rest + 1, NULL) - (double)decimals));
-    if (significant_digits(text, (size_t)(rest - text)) > PRECISION)
-        error = -INFINITY;
+
+    /* Spreadsheet programs round numbers of more than 15 digits. Their scientific notation has a
+     * signed exponent, and is off by up to half of its last digit. */
+    double tolerance = *value < 1e15 ? 0 : *value * 1e-14;
+    if (*exponent && !fc_ascii_digit((uint8_t)exponent[1]))
+        tolerance =
+            fmax(tolerance, 0.5000001 * pow(10, strtod(exponent + 1, NULL) - (double)decimals));
+    if (significant_digits(text, (size_t)(exponent - text)) > PRECISION)
+        tolerance = -INFINITY; /* makes the range empty */
     if (range) {
-        range[0] = *value - error;
-        range[1] = *value + error;
+        range[0] = *value - tolerance;
+        range[1] = *value + tolerance;
     }
     return true;
 }
@@ -100,6 +107,7 @@ const char *fc_local_plain(const char *text, char out[FC_LOCAL_BYTES])
         (void)snprintf(out, FC_LOCAL_BYTES, "%.*g", PRECISION, value);
         return out;
     }
+
     /* A German locale reads the version 1.2.3 as a date, and writes 01.02.03 or 2003-02-01. */
     const bool iso = strspn(text, digits) == 4;
     const char *at = text;
@@ -121,24 +129,26 @@ bool fc_local_is_reformatted(const char *original, const char *text)
 {
     char plain[2][FC_LOCAL_BYTES];
     double value, range[2];
-    const size_t len = strlen(text), whole = strspn(original, digits);
+    const size_t len = strlen(text), integer_len = strspn(original, digits);
     if (!fc_local_number(text, &value, range))
         return len >= strlen("01.02.03") &&
                strcmp(fc_local_plain(original, plain[0]), fc_local_plain(text, plain[1])) == 0;
+
     const bool padded = (text[0] == '0' && fc_ascii_digit((uint8_t)text[1])) ||
                         (strpbrk(text, ".,") && !strpbrk(text, "eE") && text[len - 1] == '0');
     if (padded || !fc_local_number(original, &value, NULL))
         return false;
     /* Another locale takes the point of 1.125 for a thousands separator. */
-    const bool regrouped = len == whole + 3 && strncmp(original, text, whole) == 0 &&
-                           original[whole] && strcmp(original + whole + 1, text + whole) == 0;
+    const bool regrouped = len == integer_len + 3 && strncmp(original, text, integer_len) == 0 &&
+                           original[integer_len] &&
+                           strcmp(original + integer_len + 1, text + integer_len) == 0;
     return regrouped || (value >= range[0] && value <= range[1]);
 }
 
 struct number {
-    char folded[FC_LOCAL_BYTES];
+    char folded[FC_LOCAL_BYTES]; /* the text without case and accents */
     char digits[FC_LOCAL_BYTES]; /* with a decimal point */
-    struct fc_span unit;         /* what comes before or after it */
+    struct fc_span unit;         /* the part of `folded` before or after the digits */
 };
 
 /* Copies digits that are either not grouped, or grouped in threes. Returns what follows. */
@@ -159,7 +169,7 @@ static const char *read_integer(const char *at, char decimal, char *out)
     return at;
 }
 
-/* 1.50025E+03, with either decimal separator. */
+/* Reads a number such as 1.50025E+03, with either decimal separator. */
 static bool read_scientific(const char *text, struct number *number)
 {
     const char *mark = strpbrk(text, "eE");
@@ -174,6 +184,7 @@ static bool read_scientific(const char *text, struct number *number)
     return true;
 }
 
+/* Reads a number with an optional unit, which may come before or after it, but not both. */
 static bool read_number(const char *text, bool decimal_comma, struct number *number)
 {
     const char decimal = decimal_comma ? ',' : '.';
@@ -187,24 +198,25 @@ static bool read_number(const char *text, bool decimal_comma, struct number *num
         *quote = '\'';
         memmove(quote + 1, quote + strlen("’"), strlen(quote + strlen("’")) + 1);
     }
-    size_t before = strcspn(folded, "0123456789");
-    if (!folded[before])
+
+    size_t prefix_len = strcspn(folded, "0123456789");
+    if (!folded[prefix_len])
         return false;
-    const char *at = read_integer(folded + before, decimal, number->digits);
+    const char *at = read_integer(folded + prefix_len, decimal, number->digits);
     size_t fraction = *at == decimal ? strspn(at + 1, "0123456789") : 0;
     size_t len = strlen(number->digits);
     if (fraction > 0) {
         (void)snprintf(number->digits + len, FC_LOCAL_BYTES - len, ".%.*s", (int)fraction, at + 1);
         at += 1 + fraction;
-    } else if ((*at == ',' || *at == '.') && at[1] == '-') {
+    } else if ((*at == ',' || *at == '.') && at[1] == '-') { /* "12,-" is a round amount */
         at += 2;
     }
-    number->unit = fc_ascii_trim(before > 0 ? fc_span(folded, before) : fc_span_str(at));
-    return before == 0 || !*at;
+    number->unit = fc_ascii_trim(prefix_len > 0 ? fc_span(folded, prefix_len) : fc_span_str(at));
+    return prefix_len == 0 || !*at;
 }
 
-/* 0: it is no unit of size. */
-static double factor_of(struct fc_span unit)
+/* Returns 0 if the text is not a unit of size. */
+static double bytes_per_unit(struct fc_span unit)
 {
     static const char *const names[] = {" b byte bytes o octets ",
                                         " kb ko kt kbyte кб ",
@@ -225,7 +237,7 @@ static double factor_of(struct fc_span unit)
 
 bool fc_local_is_size_unit(const char *text)
 {
-    return factor_of(fc_span_str(text)) > 0;
+    return bytes_per_unit(fc_span_str(text)) > 0;
 }
 
 bool fc_local_bytes(const char *text, bool decimal_comma, const char *unit,
@@ -234,12 +246,13 @@ bool fc_local_bytes(const char *text, bool decimal_comma, const char *unit,
     struct number number;
     if (!read_number(text, decimal_comma, &number))
         return false;
-    double factor =
-        number.unit.len > 0 ? factor_of(number.unit) : fmax(factor_of(fc_span_str(unit)), 1);
+    double factor = number.unit.len > 0 ? bytes_per_unit(number.unit)
+                                        : fmax(bytes_per_unit(fc_span_str(unit)), 1);
     const char *point = strchr(number.digits, '.');
     double bytes = round(strtod(number.digits, NULL) * factor);
-    bool whole = !point || strcmp(point, ".0") == 0 || strcmp(point, ".00") == 0;
-    if (factor < 1 || (factor < 2 && !whole) || bytes > 9e15)
+    bool is_integer = !point || strcmp(point, ".0") == 0 || strcmp(point, ".00") == 0;
+    /* Refuse an unknown unit, a fraction of a byte, and more than a double holds exactly. */
+    if (factor < 1 || (factor < 2 && !is_integer) || bytes > 9e15)
         return false;
     (void)snprintf(out, FC_LOCAL_BYTES, "%.0f", bytes);
     return true;
@@ -265,11 +278,12 @@ bool fc_local_currency(struct fc_span text, char out[4])
             return true;
         }
     }
+
     if (len != 3 || strspn(folded, "abcdefghijklmnopqrstuvwxyz") != 3 ||
         !strcasestr(currencies, folded))
         return false;
     for (size_t i = 0; i < 4; i++)
-        out[i] = (char)(folded[i] & ~0x20);
+        out[i] = (char)(folded[i] & ~0x20); /* to upper case */
     return true;
 }
 
@@ -289,6 +303,8 @@ bool fc_local_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTE
     if (!read_number(text, decimal_comma, &number) ||
         (number.unit.len > 0 && !fc_local_currency(number.unit, currency)))
         return false;
+
+    /* Drop the fraction's trailing zeros, and then a trailing point. */
     size_t len = strlen(number.digits);
     while (memchr(number.digits, '.', len) && strchr("0.", number.digits[len - 1]))
         len--;

@@ -11,8 +11,8 @@
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 
-/* An import recognises its own documents by their start, and so does a sheet. These members of the
- * context have no effect, but keep the origins apart. */
+/* Imports and sheets recognise their own documents by the first bytes. These members of the JSON-LD
+ * context have no effect, except to tell the origins apart. */
 #define CONTEXT_START "{\"@context\":{"
 #define SHEET_START   CONTEXT_START "\"sheet\":\"urn:fedcat:sheet:\","
 #define EDITED_START  CONTEXT_START "\"@version\":1.1,"
@@ -145,7 +145,7 @@ const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text)
     return kept;
 }
 
-/* Marks what the subject and the detached nodes lead to. */
+/* Marks the nodes that can be reached from the subject or from a detached node. */
 static void mark_reached(struct fc_sheet_model *model)
 {
     struct fc_sheet_node *queue = NULL;
@@ -166,53 +166,59 @@ static void mark_reached(struct fc_sheet_model *model)
     }
 }
 
-static enum fc_err reset(struct fc_rdf **rdf)
+static enum fc_err reset_graph(struct fc_rdf **rdf)
 {
     return *rdf ? fc_rdf_empty(*rdf) : fc_rdf_create(rdf);
 }
 
-/* Whether the statements are all that the document says, and no signature covers them. */
+/* Parses a document into `loaded`. Returns whether it can be edited without loss: it parses
+ * strictly, describes `key`, has no named graphs, and is not a credential, whose signature would
+ * break. */
 static bool read_losslessly(struct fc_sheet_model *model, const char *key, struct fc_span document)
 {
-    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_diagnostics diagnostics = {0};
     struct fc_error fault = {0};
-    size_t count, named;
+    size_t count, named_count;
     enum fc_err err = fc_rdf_read_strictly(model->loaded, FC_RDF_JSON_LD, document,
-                                           &(struct fc_rdf_from){0}, &odds, &fault);
-    fc_rdf_diagnostics_finish(&odds);
+                                           &(struct fc_rdf_from){0}, &diagnostics, &fault);
+    fc_rdf_diagnostics_finish(&diagnostics);
     if (err == FC_E_NOMEM)
         model->err = err;
     if (err != FC_OK)
         return false;
-    fc_rdf_named(model->loaded, &named);
-    const struct fc_rdf_triple *all = fc_rdf_all(model->loaded, &count);
+
+    fc_rdf_named(model->loaded, &named_count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(model->loaded, &count);
     fc_rdf_id subject = fc_rdf_find_iri(model->loaded, key);
     bool described = false;
     for (size_t i = 0; i < count; i++) {
-        if (fc_dcat_is_credential_property(fc_rdf_term(model->loaded, all[i].p).text))
+        if (fc_dcat_is_credential_property(fc_rdf_term(model->loaded, triples[i].p).text))
             return false;
-        described = described || all[i].s == subject;
+        described = described || triples[i].s == subject;
     }
-    return described && named == 0;
+    return described && named_count == 0;
 }
 
+/* Fills `loaded` and sets `origin`. For a document that cannot be edited, it loads the DCAT
+ * description instead. */
 static void read_statements(struct fc_sheet_model *model, const char *key, struct fc_span document)
 {
-    bool read = false;
+    bool is_read = false;
     model->origin = fc_sheet_made(document)      ? FC_ORIGIN_SHEET
                     : fc_dcat_is_split(document) ? FC_ORIGIN_IMPORT
                                                  : FC_ORIGIN_OTHER;
-    model->err = reset(&model->loaded);
+    model->err = reset_graph(&model->loaded);
     if (model->err == FC_OK && model->origin == FC_ORIGIN_IMPORT)
-        model->err = fc_dcat_written_read(model->loaded, fc_span_str(key), document, &read);
-    if (model->err != FC_OK || read || read_losslessly(model, key, document))
+        model->err = fc_dcat_written_read(model->loaded, fc_span_str(key), document, &is_read);
+    if (model->err != FC_OK || is_read || read_losslessly(model, key, document))
         return;
+
     const struct fc_dcat_entry entry = {.key = fc_span_str(key), .content = document};
     model->origin = FC_ORIGIN_READ_ONLY;
     fc_rdf_destroy(model->loaded);
     model->loaded = NULL;
     if (model->err == FC_OK)
-        model->err = reset(&model->loaded);
+        model->err = reset_graph(&model->loaded);
     if (model->err == FC_OK && fc_dcat_entry_describe(model->loaded, &entry, NULL) == FC_E_NOMEM)
         model->err = FC_E_NOMEM;
 }
@@ -222,6 +228,7 @@ static const char *string_of(struct fc_span text)
     return text.len > 0 ? (const char *)text.data : "";
 }
 
+/* Returns the node for a term, creating it on first use. `nodes` is indexed by term id. */
 static struct fc_sheet_node *node_of(struct fc_sheet_model *model, struct fc_sheet_node **nodes,
                                      fc_rdf_id id)
 {
@@ -235,23 +242,24 @@ static void build_nodes(struct fc_sheet_model *model, const char *key)
 {
     size_t count;
     fc_rdf_sort(model->loaded);
-    const struct fc_rdf_triple *all = fc_rdf_all(model->loaded, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(model->loaded, &count);
     struct fc_sheet_node **nodes =
         fc_sheet_alloc(model, fc_rdf_term_count(model->loaded) * sizeof(struct fc_sheet_node *));
     fc_rdf_id subject = fc_rdf_find_iri(model->loaded, key);
     if (nodes && subject != FC_RDF_NONE)
         nodes[subject] = model->subject;
     while (nodes && count-- > 0) {
-        struct fc_rdf_term o = fc_rdf_term(model->loaded, all[count].o);
+        struct fc_rdf_term o = fc_rdf_term(model->loaded, triples[count].o);
         struct fc_sheet_statement value =
             o.kind == FC_RDF_LITERAL
                 ? fc_sheet_literal(string_of(o.text), string_of(o.datatype), string_of(o.language))
-                : fc_sheet_link(node_of(model, nodes, all[count].o));
+                : fc_sheet_link(node_of(model, nodes, triples[count].o));
         if (value.node)
             value.node->references++;
-        fc_sheet_add(model, node_of(model, nodes, all[count].s),
-                     string_of(fc_rdf_term(model->loaded, all[count].p).text), value);
+        fc_sheet_add(model, node_of(model, nodes, triples[count].s),
+                     string_of(fc_rdf_term(model->loaded, triples[count].p).text), value);
     }
+
     mark_reached(model);
     for (struct fc_sheet_node *node = model->nodes; node; node = node->next)
         node->detached = !node->reached;
@@ -285,18 +293,18 @@ static struct fc_rdf_term term_of(const struct fc_sheet_node *node, char label[L
 
 static enum fc_err add_node(struct fc_rdf *rdf, const struct fc_sheet_node *node)
 {
-    char own[LABEL_BYTES], other[LABEL_BYTES];
-    const struct fc_rdf_term s = term_of(node, own);
+    char subject_label[LABEL_BYTES], object_label[LABEL_BYTES];
+    const struct fc_rdf_term subject = term_of(node, subject_label);
     enum fc_err err = FC_OK;
     for (const struct fc_sheet_statement *each = node->first; each && err == FC_OK;
          each = each->next) {
-        const struct fc_rdf_term p = fc_rdf_iri(each->predicate);
-        const struct fc_rdf_term o =
+        const struct fc_rdf_term predicate = fc_rdf_iri(each->predicate);
+        const struct fc_rdf_term object =
             each->node
-                ? term_of(each->node, other)
+                ? term_of(each->node, object_label)
                 : (struct fc_rdf_term){FC_RDF_LITERAL, fc_span_str(each->text),
                                        fc_span_str(each->datatype), fc_span_str(each->language)};
-        err = fc_rdf_add(rdf, &s, &p, &o);
+        err = fc_rdf_add(rdf, &subject, &predicate, &object);
     }
     return err;
 }
@@ -327,14 +335,17 @@ enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *ou
     const char *start = model->origin == FC_ORIGIN_SHEET    ? SHEET_START
                         : model->origin == FC_ORIGIN_IMPORT ? CONTEXT_START
                                                             : EDITED_START;
-    enum fc_err err = model->err == FC_OK ? reset(&model->written) : model->err;
+    enum fc_err err = model->err == FC_OK ? reset_graph(&model->written) : model->err;
     mark_reached(model);
     for (const struct fc_sheet_node *node = model->nodes; node && err == FC_OK; node = node->next)
         if (node->reached)
             err = add_node(model->written, node);
+
+    /* The JSON begins with CONTEXT_START. Leave a gap before it, so that `start` can overwrite
+     * both. */
     size_t len = strlen(start);
     fc_buf_clear(out);
-    fc_buf_extend(out, len - strlen(CONTEXT_START)); /* `start` replaces the usual start */
+    fc_buf_extend(out, len - strlen(CONTEXT_START));
     if (err == FC_OK)
         err = write_json(model, out);
     if (err == FC_OK)

@@ -1,5 +1,7 @@
-/* An entry as a graph that can be edited statement by statement and written again. Running out of
- * memory sets `err`; the functions then return harmless values. */
+/* An entry as an RDF graph that can be edited statement by statement and written back. The model
+ * owns all nodes and statements, which last until it loads the next entry. Strings that are passed
+ * in are borrowed, and must last as long. Running out of memory sets `err`, and the functions then
+ * return harmless values. */
 #ifndef FC_NODE_FORMATS_SHEET_MODEL_H
 #define FC_NODE_FORMATS_SHEET_MODEL_H
 
@@ -10,31 +12,33 @@
 struct fc_sheet_statement {
     struct fc_sheet_statement *next;
     const char *predicate;
-    struct fc_sheet_node *node;             /* the object; NULL: it is a literal */
+    struct fc_sheet_node *node;             /* the object, or NULL if that is a literal */
     const char *text, *datatype, *language; /* of a literal; "" if it has none */
 };
 struct fc_sheet_node {
-    const char *iri; /* NULL: a blank node */
+    const char *iri; /* NULL for a blank node */
     struct fc_sheet_statement *first;
     struct fc_sheet_node *next, *queued;
     uint32_t number;
     uint32_t references;    /* in the document as it was loaded */
     bool reached, detached; /* from the subject: now; not even when it was loaded */
 };
+/* What produced the entry's document. */
 enum fc_sheet_origin {
     FC_ORIGIN_SHEET,
-    FC_ORIGIN_IMPORT,
+    FC_ORIGIN_IMPORT, /* the import of a catalogue */
     FC_ORIGIN_OTHER,
     FC_ORIGIN_READ_ONLY, /* signed, or not fully understood: only its description was loaded */
 };
-struct fc_sheet_model { /* all zero is empty */
+/* A zeroed model is empty and ready to use. */
+struct fc_sheet_model {
     struct fc_arena arena;
-    struct fc_rdf *loaded, *written;
+    struct fc_rdf *loaded, *written; /* the graphs that are read and written, kept for reuse */
     struct fc_sheet_node *subject, *nodes, spare;
     const struct fc_sheet_node *main_plan; /* under "Price", not under "Other plans"; or NULL */
     uint32_t node_count;
     enum fc_sheet_origin origin;
-    bool has_parts; /* then the graph has only some of its files */
+    bool has_parts; /* the dataset is split into parts, so the graph lacks some of its files */
     enum fc_err err;
 };
 void fc_sheet_model_finish(struct fc_sheet_model *model);
@@ -42,37 +46,42 @@ void fc_sheet_model_finish(struct fc_sheet_model *model);
  */
 void fc_sheet_model_load(struct fc_sheet_model *model, const char *key,
                          const struct fc_span *document);
-/* Replaces `out` with the entry as JSON-LD. FC_E_FORMAT and FC_E_BOUND: a value is not valid RDF.
- */
+/* Replaces `out` with the entry as JSON-LD. Returns FC_E_FORMAT or FC_E_BOUND if a value is not
+ * valid RDF. */
 FC_MUST_USE enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *out);
 
-void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size); /* zeroed; NULL: out of memory */
+/* Returns zeroed memory that the model owns, or NULL if memory ran out. */
+void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size);
+/* Returns a NUL-terminated copy that the model owns, or "" if memory ran out. */
 const char *fc_sheet_copy(struct fc_sheet_model *model, struct fc_span text);
-/* A new node; `iri` and `type` may be NULL, and are borrowed like all strings here. */
+/* Creates a node. `iri` and `type` may be NULL. */
 struct fc_sheet_node *fc_sheet_node(struct fc_sheet_model *model, const char *iri,
                                     const char *type);
+/* These two make the object of a statement, to be passed to fc_sheet_add. */
 struct fc_sheet_statement fc_sheet_literal(const char *text, const char *datatype,
                                            const char *language);
 struct fc_sheet_statement fc_sheet_link(struct fc_sheet_node *node);
 void fc_sheet_add(struct fc_sheet_model *model, struct fc_sheet_node *node, const char *predicate,
                   struct fc_sheet_statement value);
-/* The statement's `next` stays valid. */
+/* Unlinks a statement. Its `next` stays valid, so a loop may remove its current statement. */
 void fc_sheet_remove(struct fc_sheet_node *node, const struct fc_sheet_statement *statement);
 
-/* The predicate under which a node has a property, or would get it. */
+/* Returns the predicate under which the node has a property, which may be an alias. Defaults to the
+ * property's own IRI. */
 const char *fc_sheet_predicate(const struct fc_sheet_node *node,
                                const struct fc_sheet_property *property);
-/* The first statement from `from` on that has the predicate; NULL. */
+/* Returns the first statement with the predicate, starting at `from`, or NULL. */
 struct fc_sheet_statement *fc_sheet_find(struct fc_sheet_statement *from, const char *predicate);
-/* The first statement from `from` on that has the predicate and leads to a node; NULL. */
+/* Like fc_sheet_find, but skips literals. */
 struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
                                               const char *predicate);
-/* The first statement of `node` that has the property and leads to a node; NULL. */
+/* Returns the first statement that links `node` to another node by the property or an alias, or
+ * NULL. */
 struct fc_sheet_statement *fc_sheet_first_link(const struct fc_sheet_node *node,
                                                const struct fc_sheet_property *property);
-/* The statement that names a node; NULL. */
+/* Returns the literal that names a node, such as its foaf:name, or NULL. */
 struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node);
-/* Moves the text into the model. */
+/* Copies a buffer into the model as a string, and frees the buffer. */
 const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text);
 
 #endif
