@@ -86,9 +86,10 @@ static uint32_t store_key(struct grouping *grouping, const char *key)
 {
     struct fc_spill_text *keys = &grouping->reading->keys;
     size_t at = keys->len;
+    if (grouping->err == FC_OK && at > INT32_MAX)
+        grouping->err = FC_E_NOMEM;
     if (grouping->err == FC_OK)
-        grouping->err =
-            at > INT32_MAX ? FC_E_NOMEM : fc_spill_text_add(keys, fc_span(key, strlen(key) + 1));
+        grouping->err = fc_spill_text_add(keys, fc_span(key, strlen(key) + 1));
     return grouping->err == FC_OK ? (uint32_t)at : 0;
 }
 
@@ -131,7 +132,9 @@ static const char *compose_key(struct grouping *grouping, const char *part, cons
 static bool entry_exists(struct grouping *grouping, const char *key)
 {
     const struct fc_sheet_sink *sink = grouping->reading->sink;
-    enum fc_err err = sink->current ? sink->current(sink->ctx, key, NULL) : FC_E_MISSING;
+    if (!sink->current)
+        return false;
+    enum fc_err err = sink->current(sink->ctx, key, NULL);
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         grouping->err = err;
     return err == FC_OK || err == FC_E_WITHHELD;
@@ -141,7 +144,9 @@ static bool entry_exists(struct grouping *grouping, const char *key)
  * as "DS:7" looks the same. */
 static const char *key_of_id(struct grouping *grouping, const char *id)
 {
-    return fc_sheet_is_iri(id) || entry_exists(grouping, id) ? id : compose_key(grouping, "", id);
+    if (fc_sheet_is_iri(id) || entry_exists(grouping, id))
+        return id;
+    return compose_key(grouping, "", id);
 }
 
 static const char *stored_key(const struct grouping *grouping, uint32_t key)
@@ -266,9 +271,15 @@ static uint32_t find_original(struct grouping *grouping, size_t row, const char 
     double value, range[2];
     if (!fc_local_number(id, &value, range) || entry_exists(grouping, key_of_id(grouping, id)))
         return 0;
-    uint32_t key = title && url ? find_candidate(grouping, title, url, range, true) : 0;
-    key = !key && title ? find_candidate(grouping, title, "", range, true) : key;
-    return !key && url ? find_candidate(grouping, "", url, range, true) : key;
+
+    uint32_t key = 0;
+    if (title && url)
+        key = find_candidate(grouping, title, url, range, true);
+    if (!key && title)
+        key = find_candidate(grouping, title, "", range, true);
+    if (!key && url)
+        key = find_candidate(grouping, "", url, range, true);
+    return key;
 }
 
 /* Fills the "reformatted" table. One row that agrees with an entry decides for all rows with its
@@ -291,13 +302,20 @@ static uint32_t original_key(struct grouping *grouping, size_t row, const char *
     struct fc_sheet_reading *reading = grouping->reading;
     const uint32_t *found =
         grouping->candidate_count > 0 ? map_get(grouping, "reformatted", id) : NULL;
-    if (!found || *found != AMBIGUOUS)
-        return found ? *found : 0;
+    if (!found)
+        return 0;
+    if (*found != AMBIGUOUS)
+        return *found;
+
+    /* Rounding gave several offers the same ID, so each row is matched by itself. One that matches
+     * nothing and has no title is a further file of the offer above. */
     const uint32_t key = find_original(grouping, row, id);
-    const char *above = previous ? id_of_row(reading, reading->groups[*previous].last) : NULL;
-    return !key && above && strcmp(above, id) == 0 && !text_of(reading, row, FC_COL_TITLE)
-               ? reading->groups[*previous].key
-               : key;
+    if (key || !previous)
+        return key;
+    const char *id_above = id_of_row(reading, reading->groups[*previous].last);
+    if (id_above && strcmp(id_above, id) == 0 && !text_of(reading, row, FC_COL_TITLE))
+        return reading->groups[*previous].key;
+    return 0;
 }
 
 /* Warns if a new offer may be an existing one under another ID. */
@@ -313,10 +331,14 @@ static void check_new_offer(struct grouping *grouping, const struct fc_sheet_gro
     if (!group->key || entry_exists(grouping, stored_key(grouping, group->key)))
         return;
 
-    uint32_t key =
-        title && url ? find_candidate(grouping, title, url, (double[]){-1, INFINITY}, false) : 0;
+    const double any_id[2] = {-1, INFINITY};
+    uint32_t key = 0;
+    if (title && url)
+        key = find_candidate(grouping, title, url, any_id, false);
     const char *reason = key ? "the same title and download URL" : "the same number as its ID";
-    key = !key && numeric ? find_candidate(grouping, "", "", range, false) : key;
+    if (!key && numeric)
+        key = find_candidate(grouping, "", "", range, false);
+
     if (key && !map_get(grouping, "key", stored_key(grouping, key))) {
         place.published = id_of_key(grouping, stored_key(grouping, key));
         fc_sheet_report(
@@ -370,13 +392,18 @@ static uint32_t add_row(struct grouping *grouping, size_t row, enum row_type typ
     const char *title_above =
         previous ? text_of(reading, reading->groups[*previous].first, FC_COL_TITLE) : NULL;
     const uint32_t original = id ? original_key(grouping, row, id, previous) : 0;
-    const char *key = original ? stored_key(grouping, original)
-                      : id     ? key_of_id(grouping, id)
-                               : NULL;
-    const uint32_t *known = key ? map_get(grouping, "key", key) : NULL;
-    if (!key && (type == ROW_FILE || (title && title_above && strcmp(title, title_above) == 0)))
+    const char *key = NULL;
+    if (original)
+        key = stored_key(grouping, original);
+    else if (id)
+        key = key_of_id(grouping, id);
+
+    const uint32_t *known = NULL;
+    if (key)
+        known = map_get(grouping, "key", key);
+    else if (type == ROW_FILE || (title && title_above && strcmp(title, title_above) == 0))
         known = previous;
-    else if (!key && title)
+    else if (title)
         known = map_get(grouping, "title", title);
 
     if (known) {
@@ -392,18 +419,24 @@ static uint32_t add_row(struct grouping *grouping, size_t row, enum row_type typ
         return 0;
     }
     uint32_t group_index = (uint32_t)reading->group_count++;
-    reading->groups[group_index] = (struct fc_sheet_group){
-        (uint32_t)row, (uint32_t)row, 1, key && !original ? store_key(grouping, key) : original};
-    if (key || title)
-        map_put(grouping, key ? "key" : "title", key ? key : title, group_index);
+    struct fc_sheet_group *added = &reading->groups[group_index];
+    *added = (struct fc_sheet_group){
+        .first = (uint32_t)row, .last = (uint32_t)row, .count = 1, .key = original};
+    if (key && !original)
+        added->key = store_key(grouping, key);
+    if (key)
+        map_put(grouping, "key", key, group_index);
+    else if (title)
+        map_put(grouping, "title", title, group_index);
     return group_index;
 }
 
 static void index_old_values(struct grouping *grouping, const struct fc_sheet_node *node,
                              enum fc_sheet_field_id field, uint32_t key)
 {
-    for (struct fc_sheet_statement *each = node->first;
-         (each = fc_sheet_find(each, fc_sheet_fields[field].property.iri)); each = each->next)
+    const char *predicate = fc_sheet_fields[field].property.iri;
+    for (struct fc_sheet_statement *each = fc_sheet_find(node->first, predicate); each;
+         each = fc_sheet_find(each->next, predicate))
         map_put(grouping, field == FC_COL_TITLE ? "old title" : "old url",
                 fc_sheet_shown_value(&grouping->reading->model, field, each), key);
 }
@@ -417,8 +450,9 @@ static enum fc_err index_old_entry(void *arg, const char *key, struct fc_span do
     fc_sheet_model_load(model, key, &document);
     index_old_values(grouping, model->subject, FC_COL_TITLE, stored);
     index_old_values(grouping, model->subject, FC_COL_ENDPOINT, stored);
-    for (struct fc_sheet_statement *each = model->subject->first;
-         (each = fc_sheet_find_link(each, fc_sheet_distribution.iri)); each = each->next)
+    const char *predicate = fc_sheet_distribution.iri;
+    for (struct fc_sheet_statement *each = fc_sheet_find_link(model->subject->first, predicate);
+         each; each = fc_sheet_find_link(each->next, predicate))
         index_old_values(grouping, each->node, FC_COL_DOWNLOAD_URL, stored);
     return model->err == FC_OK ? grouping->err : model->err;
 }
@@ -431,8 +465,11 @@ static void adopt_keys(struct grouping *grouping, enum fc_sheet_field_id field)
     for (uint32_t i = 0; i < reading->group_count; i++) {
         struct fc_sheet_group *group = &reading->groups[i];
         for (size_t row = group->first; row && !group->key; row = reading->next_rows[row]) {
-            const char *text;
-            for (size_t at = 0; !group->key && (text = next_text(reading, row, field, &at));) {
+            size_t at = 0;
+            while (!group->key) {
+                const char *text = next_text(reading, row, field, &at);
+                if (!text)
+                    break;
                 const uint32_t *old =
                     map_get(grouping, field == FC_COL_TITLE ? "old title" : "old url", text);
                 if (!old || *old == AMBIGUOUS ||
@@ -453,13 +490,15 @@ static void make_title_key(struct grouping *grouping, uint32_t group_index, cons
     const uint32_t *same_title = map_get(grouping, "old title", title);
     const bool ambiguous = same_title && *same_title == AMBIGUOUS;
     const char *key;
-    for (;; hash = fc_hash("fedcat.sheet", fc_span(hash.b, sizeof hash.b))) {
+    for (;;) {
         char hex[21];
         fc_hex(hash.b, 10, hex);
         key = compose_key(grouping, TITLE_PART, hex);
-        if (grouping->err != FC_OK ||
-            (!map_get(grouping, "key", key) && (ambiguous || !map_get(grouping, "old key", key))))
+        const bool is_taken =
+            map_get(grouping, "key", key) || (!ambiguous && map_get(grouping, "old key", key));
+        if (grouping->err != FC_OK || !is_taken)
             break;
+        hash = fc_hash("fedcat.sheet", fc_span(hash.b, sizeof hash.b));
     }
     grouping->reading->groups[group_index].key = store_key(grouping, key);
     map_put(grouping, "key", key, group_index);
@@ -475,7 +514,8 @@ static void assign_missing_keys(struct grouping *grouping)
     if (first < reading->group_count && sink->entries && grouping->err == FC_OK) {
         const char *prefix = compose_key(grouping, TITLE_PART, "");
         enum fc_err err = sink->entries(sink->ctx, prefix, index_old_entry, grouping);
-        grouping->err = grouping->err == FC_OK ? err : grouping->err;
+        if (grouping->err == FC_OK)
+            grouping->err = err;
         adopt_keys(grouping, FC_COL_TITLE);
         adopt_keys(grouping, FC_COL_DOWNLOAD_URL);
         adopt_keys(grouping, FC_COL_ENDPOINT);
@@ -516,11 +556,12 @@ enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading)
         for (size_t row = layout->heading_row + 1; row < layout->end_row && grouping.err == FC_OK;
              row++) {
             enum row_type type = type_of_row(reading, row);
-            if (type != ROW_IGNORED)
-                group = add_row(&grouping, row, type, has_previous ? &group : NULL);
-            else
+            if (type == ROW_IGNORED) {
                 report_ignored(reading, row);
-            has_previous = has_previous || type != ROW_IGNORED;
+                continue;
+            }
+            group = add_row(&grouping, row, type, has_previous ? &group : NULL);
+            has_previous = true;
         }
     }
 

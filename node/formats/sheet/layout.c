@@ -18,14 +18,16 @@ static size_t count_fields(const struct fc_workbook *book, size_t row, const cha
             continue;
         fields |= (uint64_t)1 << heading.field;
         for (size_t j = 0; j < FC_HEADING_LANGUAGES; j++)
-            votes[j] += heading.languages >> j & 1;
+            if (heading.languages & 1u << j)
+                votes[j]++;
     }
 
     for (size_t i = 1; i < FC_HEADING_LANGUAGES; i++)
         best = votes[i] > votes[best] ? i : best;
     *language = fc_heading_language_tag(best);
     size_t count = (size_t)__builtin_popcountll(fields);
-    return (fields & 1u << FC_COL_TITLE) || ((fields & 1u << FC_COL_ID) && count > 1) ? count : 0;
+    const bool has_title = fields & (1u << FC_COL_TITLE), has_id = fields & (1u << FC_COL_ID);
+    return has_title || (has_id && count > 1) ? count : 0;
 }
 
 size_t fc_sheet_find_headings(const struct fc_workbook *book, size_t worksheet, size_t *row,
@@ -74,10 +76,13 @@ static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_la
 {
     const struct fc_sheet_column *chosen[FC_SHEET_SLOTS_MAX] = {0};
     struct fc_sheet_column *end = layout->columns + layout->column_count;
-    for (const struct fc_sheet_column *column = layout->columns; column < end; column++)
-        if (column->used &&
-            (!chosen[column->slot] || chosen[column->slot]->about.synonym > column->about.synonym))
+    for (const struct fc_sheet_column *column = layout->columns; column < end; column++) {
+        if (!column->used)
+            continue;
+        const struct fc_sheet_column *earlier = chosen[column->slot];
+        if (!earlier || (earlier->about.synonym && !column->about.synonym))
             chosen[column->slot] = column;
+    }
 
     for (struct fc_sheet_column *column = layout->columns; column < end; column++) {
         const struct fc_sheet_column *other = column->used ? chosen[column->slot] : NULL;
@@ -99,7 +104,8 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
     const struct fc_workbook_row *row = &book->rows[layout->heading_row];
     for (size_t i = layout->heading_row; i < layout->end_row; i++) {
         size_t last = book->cells[book->rows[i].first + book->rows[i].count - 1].column;
-        layout->column_count = last < layout->column_count ? layout->column_count : last + 1;
+        if (last >= layout->column_count)
+            layout->column_count = last + 1;
     }
     layout->columns = calloc(layout->column_count + 1, sizeof *layout->columns);
     if (!layout->columns)
@@ -145,12 +151,18 @@ static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
     for (size_t row = sheet->first; row < heading_row; row++) {
         const char *language;
         const size_t count = book->rows[row].count, known = count_fields(book, row, &language);
-        wide_rows += count > 1 && 3 * count > 2 * cells;
-        has_headings = has_headings || (2 * known > count && row + 1 < heading_row && count > 1);
+        if (count <= 1)
+            continue;
+        if (3 * count > 2 * cells)
+            wide_rows++;
+        const bool is_mostly_headings = 2 * known > count;
+        if (is_mostly_headings && row + 1 < heading_row)
+            has_headings = true;
     }
+
     const bool doubtful = fields == 1 || fields < cells;
-    const bool refused =
-        has_headings || (doubtful && wide_rows >= (fields == 1 && cells > 1 ? 1 : TABLE_ROWS));
+    const size_t table_rows_min = fields == 1 && cells > 1 ? 1 : TABLE_ROWS;
+    const bool refused = has_headings || (doubtful && wide_rows >= table_rows_min);
     if (refused)
         fc_sheet_report(reading, &place, "rows_above", false,
                         "row %u looks like the headings, but the %zu %s above it would be lost: "
@@ -218,7 +230,9 @@ static void choose_conventions(struct fc_sheet_reading *reading, struct fc_sheet
             found = general[is_date(column)];
         if (!found)
             found = all[is_date(column)];
-        column->reading = (uint8_t)(option ? option : found % 3);
+        if (found == (FC_FIRST_READING | FC_SECOND_READING))
+            found = 0; /* the evidence is contradictory */
+        column->reading = (uint8_t)(option ? option : found);
     }
 }
 
@@ -241,9 +255,9 @@ static bool names_several_fields(const struct fc_workbook *book, size_t row)
 static bool is_chosen(const struct fc_sheet_reading *reading, const struct fc_worksheet *sheet)
 {
     const char *wanted = reading->options->worksheet;
-    return wanted && !reading->book.is_csv
-               ? strcasecmp(fc_workbook_text(&reading->book, sheet->name), wanted) == 0
-               : !sheet->hidden;
+    if (wanted && !reading->book.is_csv)
+        return strcasecmp(fc_workbook_text(&reading->book, sheet->name), wanted) == 0;
+    return !sheet->hidden;
 }
 
 static void report_no_headings(struct fc_sheet_reading *reading)

@@ -6,7 +6,10 @@
 
 #include "store/util/bytes.h"
 
-enum { FC_LOCAL_BYTES = 64 };
+enum {
+    FC_LOCAL_BYTES = 64,
+    FC_LOCAL_PRECISION = 15, /* the significant digits that spreadsheet programs keep */
+};
 
 /* Parses a date, and writes it as an xsd:gYear, gYearMonth, date or dateTime. `month_first` applies
  * to 01/02/2024 and 01-02-2024, but 01.02.2024 always starts with the day. `language` decides the

@@ -132,35 +132,49 @@ static bool read_parts(const char *text, const char *language, struct date_parts
 {
     char folded[FC_LOCAL_BYTES];
     folded[fc_fold(fc_span_str(text), folded, sizeof folded - 1)] = '\0';
-    for (const char *at = folded; *at;)
+    bool valid = true;
+    for (const char *at = folded; valid && *at;)
         if (strchr(" ./-,'", *at))
             at++;
-        else if (!(fc_ascii_digit((uint8_t)*at) ? read_number(&at, parts)
-                                                : read_word(&at, language, parts)))
-            return false;
-    return true;
+        else if (fc_ascii_digit((uint8_t)*at))
+            valid = read_number(&at, parts);
+        else
+            valid = read_word(&at, language, parts);
+    return valid;
 }
+
+enum { YEAR, MONTH, DAY };
 
 /* Orders the parts as year, month and day. Returns 3 for a full date, 2 for one without a day, and
  * 0 if the parts are not a date. */
 static unsigned arrange(const struct date_parts *parts, bool month_first, unsigned date[3])
 {
-    const unsigned *numbers = parts->numbers, count = parts->count + (parts->month != 0);
+    const unsigned count = parts->month ? parts->count + 1 : parts->count;
     if (parts->count == 0 || count < 2 || count > 3)
         return 0;
-    bool year_first = parts->digits[0] == 4;
-    unsigned last = parts->count - 1, year_digits = parts->digits[year_first ? 0 : last];
-    /* 24-02-01 could start with its year. */
-    if (year_digits != 4 &&
-        (year_digits != 2 || count < 3 || (!parts->month && parts->separator == '-')))
+
+    const bool year_first = parts->digits[0] == 4;
+    const unsigned year_index = year_first ? 0 : parts->count - 1;
+    const unsigned year_digits = parts->digits[year_index];
+    const bool may_start_with_year = !parts->month && parts->separator == '-'; /* 24-02-01 */
+    date[YEAR] = parts->numbers[year_index];
+    if (year_digits == 2 && count == 3 && !may_start_with_year)
+        date[YEAR] += date[YEAR] < 69 ? 2000 : 1900; /* as POSIX does */
+    else if (year_digits != 4)
         return 0;
-    date[0] = numbers[year_first ? 0 : last];
-    if (year_digits == 2)
-        date[0] += date[0] < 69 ? 2000 : 1900; /* as POSIX does */
-    const unsigned *rest = numbers + year_first;
-    bool swapped = !year_first && count == 3 && (!month_first || parts->separator == '.');
-    date[1] = parts->month ? parts->month : rest[swapped];
-    date[2] = count == 2 ? 1 : parts->month ? rest[0] : rest[!swapped];
+
+    const unsigned *rest = year_first ? parts->numbers + 1 : parts->numbers;
+    if (count == 2) {
+        date[MONTH] = parts->month ? parts->month : rest[0];
+        date[DAY] = 1;
+    } else if (parts->month) {
+        date[MONTH] = parts->month;
+        date[DAY] = rest[0];
+    } else {
+        const bool day_first = !year_first && (!month_first || parts->separator == '.');
+        date[MONTH] = day_first ? rest[1] : rest[0];
+        date[DAY] = day_first ? rest[0] : rest[1];
+    }
     return count;
 }
 
@@ -200,11 +214,14 @@ bool fc_local_date(const char *text, bool month_first, const char *language,
         *comma = '.';
     if (normalise_iso(iso, out))
         return true;
-    unsigned count = read_parts(text, language, &parts) ? arrange(&parts, month_first, date) : 0;
-    if (count == 0 || (count == 2 && parts.has_time) || date[1] > MONTHS)
+
+    if (!read_parts(text, language, &parts))
         return false;
-    (void)snprintf(iso, sizeof iso, "%04u-%02u-%02uT%02u:%02u:%02u", date[0], date[1], date[2],
-                   parts.hour, parts.minute, parts.second);
+    unsigned count = arrange(&parts, month_first, date);
+    if (count == 0 || (count == 2 && parts.has_time) || date[MONTH] > MONTHS)
+        return false;
+    (void)snprintf(iso, sizeof iso, "%04u-%02u-%02uT%02u:%02u:%02u", date[YEAR], date[MONTH],
+                   date[DAY], parts.hour, parts.minute, parts.second);
     if (count == 2)
         iso[strlen("2026-03")] = '\0';
     return normalise_iso(iso, out);
@@ -213,8 +230,11 @@ bool fc_local_date(const char *text, bool month_first, const char *language,
 const char *fc_local_date_type(const char *date)
 {
     size_t len = strlen(date);
-    return len == strlen("2026")         ? FC_XSD "gYear"
-           : len == strlen("2026-03")    ? FC_XSD "gYearMonth"
-           : len == strlen("2026-03-01") ? FC_XSD "date"
-                                         : FC_XSD "dateTime";
+    if (len == strlen("2026"))
+        return FC_XSD "gYear";
+    if (len == strlen("2026-03"))
+        return FC_XSD "gYearMonth";
+    if (len == strlen("2026-03-01"))
+        return FC_XSD "date";
+    return FC_XSD "dateTime";
 }

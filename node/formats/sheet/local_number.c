@@ -32,7 +32,9 @@ static const char currencies[] =
 static bool is_one_of(const char *phrases, struct fc_span text)
 {
     char phrase[FC_LOCAL_BYTES] = "|";
-    size_t len = text.len < sizeof phrase - 3 ? fc_fold(text, phrase + 1, sizeof phrase - 3) : 0;
+    size_t len = 0;
+    if (text.len < sizeof phrase - 3)
+        len = fc_fold(text, phrase + 1, sizeof phrase - 3);
     memcpy(phrase + 1 + len, "|", 2);
     return !memchr(phrase + 1, '|', len) && strstr(phrases, phrase);
 }
@@ -51,7 +53,6 @@ size_t fc_local_space(struct fc_span text)
     return 0;
 }
 
-enum { PRECISION = 15 }; /* the significant digits that spreadsheet programs keep */
 static const char digits[] = "0123456789";
 
 /* Counts the digits from the first to the last that is not zero. */
@@ -59,8 +60,10 @@ static size_t significant_digits(const char *text, size_t len)
 {
     size_t count = 0, seen = 0;
     for (size_t i = strspn(text, "0.,"); i < len; i++) {
-        seen += fc_ascii_digit((uint8_t)text[i]);
-        count = text[i] > '0' ? seen : count;
+        if (fc_ascii_digit((uint8_t)text[i]))
+            seen++;
+        if (text[i] > '0')
+            count = seen;
     }
     return count;
 }
@@ -71,7 +74,7 @@ bool fc_local_number(const char *text, double *value, double range[2])
     const size_t integer_len = strspn(text, digits);
     const bool has_separator = text[integer_len] == '.' || text[integer_len] == ',';
     const size_t decimals = has_separator ? strspn(text + integer_len + 1, digits) : 0;
-    const char *exponent = text + integer_len + (decimals > 0) + decimals;
+    const char *exponent = decimals > 0 ? text + integer_len + 1 + decimals : text + integer_len;
     char *end;
     if (integer_len == 0 || (*exponent && *exponent != 'e' && *exponent != 'E') ||
         strlen(text) >= sizeof copy)
@@ -90,7 +93,7 @@ bool fc_local_number(const char *text, double *value, double range[2])
     if (*exponent && !fc_ascii_digit((uint8_t)exponent[1]))
         tolerance =
             fmax(tolerance, 0.5000001 * pow(10, strtod(exponent + 1, NULL) - (double)decimals));
-    if (significant_digits(text, (size_t)(exponent - text)) > PRECISION)
+    if (significant_digits(text, (size_t)(exponent - text)) > FC_LOCAL_PRECISION)
         tolerance = -INFINITY; /* makes the range empty */
     if (range) {
         range[0] = *value - tolerance;
@@ -104,24 +107,26 @@ const char *fc_local_plain(const char *text, char out[FC_LOCAL_BYTES])
     double value, range[2];
     unsigned long parts[3];
     if (fc_local_number(text, &value, range) && range[0] <= range[1]) {
-        (void)snprintf(out, FC_LOCAL_BYTES, "%.*g", PRECISION, value);
+        (void)snprintf(out, FC_LOCAL_BYTES, "%.*g", FC_LOCAL_PRECISION, value);
         return out;
     }
 
     /* A German locale reads the version 1.2.3 as a date, and writes 01.02.03 or 2003-02-01. */
     const bool iso = strspn(text, digits) == 4;
+    const char separator = iso ? '-' : '.';
     const char *at = text;
     for (size_t i = 0; i < 3; i++) {
         const size_t len = strspn(at, digits);
-        if (len == 0 || len > 4 || at[len] != (i == 2 ? '\0' : iso ? '-' : '.'))
+        if (len == 0 || len > 4 || at[len] != (i == 2 ? '\0' : separator))
             return text;
         parts[iso ? 2 - i : i] = strtoul(at, NULL, 10);
         at += len + 1;
     }
-    if (parts[0] < 1 || parts[0] > 31 || parts[1] < 1 || parts[1] > 12 ||
-        (parts[2] >= 100 && (parts[2] < 1930 || parts[2] > 2099)))
+    const unsigned long day = parts[0], month = parts[1], year = parts[2];
+    const bool is_likely_year = year < 100 || (year >= 1930 && year <= 2099);
+    if (day < 1 || day > 31 || month < 1 || month > 12 || !is_likely_year)
         return text;
-    (void)snprintf(out, FC_LOCAL_BYTES, "%lu.%lu.%lu", parts[0], parts[1], parts[2] % 100);
+    (void)snprintf(out, FC_LOCAL_BYTES, "%lu.%lu.%lu", day, month, year % 100);
     return out;
 }
 
@@ -134,9 +139,11 @@ bool fc_local_is_reformatted(const char *original, const char *text)
         return len >= strlen("01.02.03") &&
                strcmp(fc_local_plain(original, plain[0]), fc_local_plain(text, plain[1])) == 0;
 
-    const bool padded = (text[0] == '0' && fc_ascii_digit((uint8_t)text[1])) ||
-                        (strpbrk(text, ".,") && !strpbrk(text, "eE") && text[len - 1] == '0');
-    if (padded || !fc_local_number(original, &value, NULL))
+    /* A spreadsheet program would have dropped these zeros. */
+    const bool has_leading_zero = text[0] == '0' && fc_ascii_digit((uint8_t)text[1]);
+    const bool has_trailing_zero =
+        strpbrk(text, ".,") && !strpbrk(text, "eE") && text[len - 1] == '0';
+    if (has_leading_zero || has_trailing_zero || !fc_local_number(original, &value, NULL))
         return false;
     /* Another locale takes the point of 1.125 for a thousands separator. */
     const bool regrouped = len == integer_len + 3 && strncmp(original, text, integer_len) == 0 &&
@@ -177,7 +184,7 @@ static bool read_scientific(const char *text, struct number *number)
     if (!mark || !fc_local_number(text, &value, NULL) || value >= 1e18 ||
         (value > 0 && value < 1e-18))
         return false;
-    const int decimals = value > 0 ? PRECISION - 1 - (int)floor(log10(value)) : 0;
+    const int decimals = value > 0 ? FC_LOCAL_PRECISION - 1 - (int)floor(log10(value)) : 0;
     (void)snprintf(number->digits, FC_LOCAL_BYTES, "%.*f", value == floor(value) ? 0 : decimals,
                    value);
     number->unit = fc_span_str("");
@@ -194,7 +201,8 @@ static bool read_number(const char *text, bool decimal_comma, struct number *num
     if (read_scientific(text, number))
         return true;
     folded[fc_fold(fc_span_str(text), folded, FC_LOCAL_BYTES - 1)] = '\0';
-    for (char *quote; (quote = strstr(folded, "’"));) { /* Swiss grouping */
+    /* The Swiss group digits with apostrophes, which may be typographic ones. */
+    for (char *quote = strstr(folded, "’"); quote; quote = strstr(folded, "’")) {
         *quote = '\'';
         memmove(quote + 1, quote + strlen("’"), strlen(quote + strlen("’")) + 1);
     }
@@ -218,6 +226,7 @@ static bool read_number(const char *text, bool decimal_comma, struct number *num
 /* Returns 0 if the text is not a unit of size. */
 static double bytes_per_unit(struct fc_span unit)
 {
+    enum { LAST_DECIMAL = 4 }; /* powers of 1000 come first, then those of 1024 */
     static const char *const names[] = {" b byte bytes o octets ",
                                         " kb ko kt kbyte кб ",
                                         " mb mo mt mbyte мб ",
@@ -231,7 +240,7 @@ static double bytes_per_unit(struct fc_span unit)
     (void)snprintf(word, sizeof word, " %.*s ", (int)unit.len, unit.data);
     for (int i = 0; i < (int)(sizeof names / sizeof names[0]); i++)
         if (strcasestr(names[i], word))
-            return i <= 4 ? pow(1000, i) : pow(1024, i - 4);
+            return i <= LAST_DECIMAL ? pow(1000, i) : pow(1024, i - LAST_DECIMAL);
     return 0;
 }
 
@@ -295,7 +304,7 @@ bool fc_local_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTE
     currency[0] = '\0';
     if (is_one_of(free_of_charge, fc_span_str(text))) {
         text = "0";
-    } else if (dash && !strpbrk(text, digits) && !fc_local_is_nothing(text)) {
+    } else if (dash && !strpbrk(text, "0123456789") && !fc_local_is_nothing(text)) {
         /* Excel's accounting format writes zero as "-   €". */
         (void)snprintf(out, FC_LOCAL_BYTES, "%.*s0%s", (int)(dash - text), text, dash + 1);
         text = out;

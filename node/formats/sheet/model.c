@@ -31,16 +31,22 @@ void fc_sheet_model_finish(struct fc_sheet_model *model)
 
 void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size)
 {
-    void *memory = fc_arena_take(&model->arena, size + !size);
-    if (!memory)
+    void *memory = fc_arena_take(&model->arena, size > 0 ? size : 1);
+    if (!memory) {
         model->err = FC_E_NOMEM;
-    return memory ? memset(memory, 0, size) : NULL;
+        return NULL;
+    }
+    return memset(memory, 0, size);
 }
 
 const char *fc_sheet_copy(struct fc_sheet_model *model, struct fc_span text)
 {
-    char *copy = text.len > 0 ? fc_sheet_alloc(model, text.len + 1) : NULL;
-    return copy ? memcpy(copy, text.data, text.len) : "";
+    if (text.len == 0)
+        return "";
+    char *copy = fc_sheet_alloc(model, text.len + 1);
+    if (!copy)
+        return "";
+    return memcpy(copy, text.data, text.len);
 }
 
 struct fc_sheet_statement fc_sheet_literal(const char *text, const char *datatype,
@@ -117,8 +123,9 @@ const char *fc_sheet_predicate(const struct fc_sheet_node *node,
 struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
                                               const char *predicate)
 {
-    while ((from = fc_sheet_find(from, predicate)) && !from->node)
-        from = from->next;
+    from = fc_sheet_find(from, predicate);
+    while (from && !from->node)
+        from = fc_sheet_find(from->next, predicate);
     return from;
 }
 
@@ -155,8 +162,9 @@ static void mark_reached(struct fc_sheet_model *model)
         queue = node->reached ? node : queue;
     }
     while (queue) {
-        const struct fc_sheet_statement *each = queue->first;
-        for (queue = queue->queued; each; each = each->next) {
+        const struct fc_sheet_node *node = queue;
+        queue = node->queued;
+        for (const struct fc_sheet_statement *each = node->first; each; each = each->next) {
             if (each->node && !each->node->reached) {
                 each->node->reached = true;
                 each->node->queued = queue;
@@ -168,7 +176,9 @@ static void mark_reached(struct fc_sheet_model *model)
 
 static enum fc_err reset_graph(struct fc_rdf **rdf)
 {
-    return *rdf ? fc_rdf_empty(*rdf) : fc_rdf_create(rdf);
+    if (*rdf)
+        return fc_rdf_empty(*rdf);
+    return fc_rdf_create(rdf);
 }
 
 /* Parses a document into `loaded`. Returns whether it can be edited without loss: it parses
@@ -204,9 +214,13 @@ static bool read_losslessly(struct fc_sheet_model *model, const char *key, struc
 static void read_statements(struct fc_sheet_model *model, const char *key, struct fc_span document)
 {
     bool is_read = false;
-    model->origin = fc_sheet_made(document)      ? FC_ORIGIN_SHEET
-                    : fc_dcat_is_split(document) ? FC_ORIGIN_IMPORT
-                                                 : FC_ORIGIN_OTHER;
+    if (fc_sheet_made(document))
+        model->origin = FC_ORIGIN_SHEET;
+    else if (fc_dcat_is_split(document))
+        model->origin = FC_ORIGIN_IMPORT;
+    else
+        model->origin = FC_ORIGIN_OTHER;
+
     model->err = reset_graph(&model->loaded);
     if (model->err == FC_OK && model->origin == FC_ORIGIN_IMPORT)
         model->err = fc_dcat_written_read(model->loaded, fc_span_str(key), document, &is_read);
@@ -248,16 +262,21 @@ static void build_nodes(struct fc_sheet_model *model, const char *key)
     fc_rdf_id subject = fc_rdf_find_iri(model->loaded, key);
     if (nodes && subject != FC_RDF_NONE)
         nodes[subject] = model->subject;
-    while (nodes && count-- > 0) {
-        struct fc_rdf_term o = fc_rdf_term(model->loaded, triples[count].o);
-        struct fc_sheet_statement value =
-            o.kind == FC_RDF_LITERAL
-                ? fc_sheet_literal(string_of(o.text), string_of(o.datatype), string_of(o.language))
-                : fc_sheet_link(node_of(model, nodes, triples[count].o));
-        if (value.node)
+
+    /* Go backwards, because each statement is added to the front of its list. */
+    for (size_t i = count; nodes && i > 0; i--) {
+        const struct fc_rdf_triple *triple = &triples[i - 1];
+        struct fc_rdf_term object = fc_rdf_term(model->loaded, triple->o);
+        struct fc_sheet_statement value;
+        if (object.kind == FC_RDF_LITERAL) {
+            value = fc_sheet_literal(string_of(object.text), string_of(object.datatype),
+                                     string_of(object.language));
+        } else {
+            value = fc_sheet_link(node_of(model, nodes, triple->o));
             value.node->references++;
-        fc_sheet_add(model, node_of(model, nodes, triples[count].s),
-                     string_of(fc_rdf_term(model->loaded, triples[count].p).text), value);
+        }
+        fc_sheet_add(model, node_of(model, nodes, triple->s),
+                     string_of(fc_rdf_term(model->loaded, triple->p).text), value);
     }
 
     mark_reached(model);
@@ -317,10 +336,10 @@ static enum fc_err write_json(struct fc_sheet_model *model, struct fc_buf *out)
     fc_json_object(json, NULL);
     fc_rdf_json_context(json);
     fc_json_array(json, "@graph");
-    enum fc_err err =
-        json ? fc_rdf_json_nodes(json, model->written,
-                                 fc_rdf_find_iri(model->written, model->subject->iri), "b", &work)
-             : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (json)
+        err = fc_rdf_json_nodes(json, model->written,
+                                fc_rdf_find_iri(model->written, model->subject->iri), "b", &work);
     fc_json_end(json);
     fc_json_end(json);
     if (err == FC_OK)
@@ -332,10 +351,15 @@ static enum fc_err write_json(struct fc_sheet_model *model, struct fc_buf *out)
 
 enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *out)
 {
-    const char *start = model->origin == FC_ORIGIN_SHEET    ? SHEET_START
-                        : model->origin == FC_ORIGIN_IMPORT ? CONTEXT_START
-                                                            : EDITED_START;
-    enum fc_err err = model->err == FC_OK ? reset_graph(&model->written) : model->err;
+    const char *start = EDITED_START;
+    if (model->origin == FC_ORIGIN_SHEET)
+        start = SHEET_START;
+    else if (model->origin == FC_ORIGIN_IMPORT)
+        start = CONTEXT_START;
+
+    enum fc_err err = model->err;
+    if (err == FC_OK)
+        err = reset_graph(&model->written);
     mark_reached(model);
     for (const struct fc_sheet_node *node = model->nodes; node && err == FC_OK; node = node->next)
         if (node->reached)

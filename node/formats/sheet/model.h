@@ -16,12 +16,14 @@ struct fc_sheet_statement {
     const char *text, *datatype, *language; /* of a literal; "" if it has none */
 };
 struct fc_sheet_node {
-    const char *iri; /* NULL for a blank node */
-    struct fc_sheet_statement *first;
-    struct fc_sheet_node *next, *queued;
-    uint32_t number;
-    uint32_t references;    /* in the document as it was loaded */
-    bool reached, detached; /* from the subject: now; not even when it was loaded */
+    const char *iri;                  /* NULL for a blank node */
+    struct fc_sheet_statement *first; /* the statements that it is the subject of */
+    struct fc_sheet_node *next;       /* in the list of all nodes */
+    struct fc_sheet_node *queued;     /* the next node to visit during a traversal */
+    uint32_t number;                  /* unique; used in a blank node's label */
+    uint32_t references;              /* links to it in the document as it was loaded */
+    bool reached;                     /* the last traversal found it, so it is written */
+    bool detached;                    /* it was unreachable when loaded, and is kept regardless */
 };
 /* What produced the entry's document. */
 enum fc_sheet_origin {
@@ -34,8 +36,11 @@ enum fc_sheet_origin {
 struct fc_sheet_model {
     struct fc_arena arena;
     struct fc_rdf *loaded, *written; /* the graphs that are read and written, kept for reuse */
-    struct fc_sheet_node *subject, *nodes, spare;
-    const struct fc_sheet_node *main_plan; /* under "Price", not under "Other plans"; or NULL */
+    struct fc_sheet_node *subject;   /* the offer itself */
+    struct fc_sheet_node *nodes;     /* the list of all nodes */
+    struct fc_sheet_node spare;      /* returned in place of a node that cannot be allocated */
+    /* The price plan that is shown under "Price" rather than "Other plans", or NULL. */
+    const struct fc_sheet_node *main_plan;
     uint32_t node_count;
     enum fc_sheet_origin origin;
     bool has_parts; /* the dataset is split into parts, so the graph lacks some of its files */
