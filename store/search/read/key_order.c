@@ -1,3 +1,7 @@
+/* An order is a list of key ranges (key_ranges.h). A page near either end, or a filter that
+ * separates few entries from the rest, is found by walking the ranges' rows with a cursor. A walk
+ * that is too long stops with FC_E_BOUND, and key_ranges.c then does the job from cached sort
+ * keys. */
 #include "store/search/read/key_order.h"
 
 #include <stdlib.h>
@@ -9,45 +13,46 @@
 #include "store/util/sorted.h"
 
 enum {
-    BACKWARD_COST = 8, /* of a step back by key hash, in steps forward */
-    ROWS_PER_FEW = 3,  /* a walk may visit so many times `few` rows */
+    BACKWARD_COST = 8, /* a step back by key hash costs this many steps forward */
+    ROWS_PER_FEW = 3,  /* a walk may visit this many times `few` rows */
 };
 
-/* The parts of store/search/read/key_order.h. An order is a list of key ranges: of the index's rows
- * by key hash, one range for each feed, or of the replica's rows by version, one range for each
- * arrival. Where walking them would take too long, the functions here use cached sort keys. */
-
-struct fc_key_position { /* sorts as bytes */
+/* An entry's position in an order. Numbers are big-endian, so positions sort with memcmp. Time and
+ * version are 0 in the order by key hash. */
+struct fc_key_position {
     uint8_t time[8], participant[32], version[8], key_hash[32];
 };
 struct fc_key_range {
+    /* inclusive; only `first` has the time and the participant */
     struct fc_key_position first, last;
     uint32_t generation;
     fc_version head; /* of the feed */
     uint32_t rank;   /* among the ranges, once they are sorted */
-    bool kept;       /* by a filter, which may have narrowed its key hashes */
+    bool kept;       /* a filter selects it, and may have narrowed its key hashes */
 };
 struct fc_key_ranges {
     struct fc_search_run *run;
-    const struct fc_docs *docs;
+    const struct fc_docs *docs; /* the set that is paged or filtered */
     bool by_time;
-    uint32_t few;
-    struct fc_key_range *list; /* feed by feed, oldest first; of feeds that have any of `docs` */
+    uint32_t few; /* see FC_KEY_ORDER_FEW */
+    /* For the feeds that have any of `docs`: feed by feed, oldest first. */
+    struct fc_key_range *list;
     size_t count, cap;
 };
 
 enum { BATCH = 512 };
 
-struct key {
+/* A document's cached sort key. `hash` is only the start of its key hash, so keys may tie. */
+struct sort_key {
     fc_version version;
     uint32_t rank, hash, doc;
     uint32_t range; /* its place in the list */
 };
-typedef enum fc_err visit_keys(void *ctx, const struct key *keys, size_t count);
+typedef enum fc_err visit_keys(void *ctx, const struct sort_key *keys, size_t count);
 
 static inline int compare_keys(const void *a, const void *b)
 {
-    const struct key *left = a, *right = b;
+    const struct sort_key *left = a, *right = b;
     if (left->rank != right->rank)
         return left->rank < right->rank ? -1 : 1;
     if (left->version != right->version)
@@ -57,6 +62,7 @@ static inline int compare_keys(const void *a, const void *b)
 
 /* -- reading keys ------------------------------------------------------------------------------ */
 
+/* A pass over the sort keys of the documents, in batches. */
 struct pass {
     const struct fc_key_ranges *ranges;
     struct fc_key_columns *columns;
@@ -65,9 +71,9 @@ struct pass {
     void *ctx;
 };
 
-/* Among the ranges from `low` to `high`, which are one feed's. */
-static uint32_t range_of(const struct fc_key_range *list, size_t low, size_t high,
-                         fc_version version)
+/* Finds a version's range among those from `low` to `high`, which belong to one feed. */
+static uint32_t find_range(const struct fc_key_range *list, size_t low, size_t high,
+                           fc_version version)
 {
     if (version <= fc_get_be64(list[low].last.version))
         return (uint32_t)low; /* the oldest has most entries */
@@ -75,35 +81,37 @@ static uint32_t range_of(const struct fc_key_range *list, size_t low, size_t hig
     return (uint32_t)(low + older);
 }
 
-static enum fc_err pass_feed(struct pass *pass, size_t first, size_t last)
+static enum fc_err visit_feed(struct pass *pass, size_t first, size_t last)
 {
     const struct fc_key_ranges *ranges = pass->ranges;
     const struct fc_key_range *feed = &ranges->list[first];
     uint32_t docs[BATCH], from = 0;
-    struct key keys[BATCH];
-    struct fc_docs *own = fc_docs_create();
-    enum fc_err err = own ? fc_run_generation(ranges->run, feed->generation, own) : FC_E_NOMEM;
+    struct sort_key keys[BATCH];
+    struct fc_docs *feed_docs = fc_docs_create();
+    enum fc_err err =
+        feed_docs ? fc_run_generation(ranges->run, feed->generation, feed_docs) : FC_E_NOMEM;
     if (err == FC_OK) {
-        fc_docs_and(own, ranges->docs);
-        fc_docs_and(own, ranges->run->seen);
+        fc_docs_and(feed_docs, ranges->docs);
+        fc_docs_and(feed_docs, ranges->run->seen);
         err = fc_key_columns_fill(pass->columns, ranges->run, feed->generation, feed->head,
                                   ranges->by_time, ranges->few);
     }
-    for (size_t got; err == FC_OK && (got = fc_docs_up(own, from, docs, BATCH)) > 0;) {
+    for (size_t doc_count;
+         err == FC_OK && (doc_count = fc_docs_up(feed_docs, from, docs, BATCH)) > 0;) {
         size_t count = 0, at = pass->next;
-        for (; at < got; at += pass->stride) {
+        for (; at < doc_count; at += pass->stride) {
             const struct fc_key_chunk *chunk = pass->columns->chunks[docs[at] / FC_DOCS_CHUNK];
             uint32_t slot = docs[at] % FC_DOCS_CHUNK;
             fc_version version = ranges->by_time ? chunk->versions[slot] : 0;
-            uint32_t range = range_of(ranges->list, first, last, version);
-            keys[count++] = (struct key){version, ranges->list[range].rank, chunk->hashes[slot],
-                                         docs[at], range};
+            uint32_t range = find_range(ranges->list, first, last, version);
+            keys[count++] = (struct sort_key){version, ranges->list[range].rank,
+                                              chunk->hashes[slot], docs[at], range};
         }
-        pass->next = at - got;
-        from = docs[got - 1] + 1;
+        pass->next = at - doc_count;
+        from = docs[doc_count - 1] + 1;
         err = pass->visit(pass->ctx, keys, count);
     }
-    fc_docs_destroy(own);
+    fc_docs_destroy(feed_docs);
     return err;
 }
 
@@ -115,7 +123,7 @@ static enum fc_err run_pass(struct pass *pass, size_t stride, visit_keys *visit,
     for (size_t first = 0, i = 0; err == FC_OK && i < ranges->count; i++) {
         if (i + 1 == ranges->count ||
             ranges->list[i + 1].generation != ranges->list[i].generation) {
-            err = pass_feed(pass, first, i);
+            err = visit_feed(pass, first, i);
             first = i + 1;
         }
     }
@@ -124,16 +132,17 @@ static enum fc_err run_pass(struct pass *pass, size_t stride, visit_keys *visit,
 
 /* -- selecting by rank ------------------------------------------------------------------------- */
 
+/* The keys between two bounds. */
 struct window {
-    struct key low, high; /* both included */
-    uint64_t below;
-    struct key *keys;
+    struct sort_key low, high; /* both included */
+    uint64_t below;            /* how many keys are below `low` */
+    struct sort_key *keys;
     size_t count, cap;
 };
-static const struct window everything = {
+static const struct window unbounded_window = {
     .high = {.version = UINT64_MAX, .rank = UINT32_MAX, .hash = UINT32_MAX}};
 
-static enum fc_err collect(void *ctx, const struct key *keys, size_t count)
+static enum fc_err collect_window(void *ctx, const struct sort_key *keys, size_t count)
 {
     struct window *window = ctx;
     if (!fc_reserve(window->keys, window->cap, window->count + count + 1, BATCH))
@@ -150,14 +159,15 @@ static enum fc_err collect(void *ctx, const struct key *keys, size_t count)
 
 static enum fc_err fill_window(struct pass *pass, size_t stride, struct window *window)
 {
-    enum fc_err err = run_pass(pass, stride, collect, window);
+    enum fc_err err = run_pass(pass, stride, collect_window, window);
     if (err == FC_OK && window->count > 0)
         qsort(window->keys, window->count, sizeof *window->keys, compare_keys);
     return err;
 }
 
-static void take_page(const struct window *window, size_t at, size_t count, struct fc_docs *out,
-                      uint64_t *before)
+/* Adds the window's `count` documents from index `at` on, and any that tie with either end. */
+static void add_page_docs(const struct window *window, size_t at, size_t count, struct fc_docs *out,
+                          uint64_t *before)
 {
     size_t first = at, end = at + count;
     while (first > 0 && compare_keys(&window->keys[first - 1], &window->keys[at]) == 0)
@@ -169,33 +179,34 @@ static void take_page(const struct window *window, size_t at, size_t count, stru
         fc_docs_add(out, window->keys[first++].doc);
 }
 
-/* Both return store errors and FC_E_NOMEM. */
-/* Adds to `out` the `count` documents from rank `start` on, and any neighbours that the cache
- * cannot tell from them. `*before` gets the number of added documents that precede `start`. A
- * sorted sample gives two keys that enclose the page, and only what lies between them is sorted
- * (Floyd and Rivest, "Expected time bounds for selection", 1975). If they miss it, the margin
- * grows. */
+/* Adds to `out` the `count` documents from rank `start` on, and any neighbours whose cached keys
+ * tie with theirs. `*before` gets the number of added documents that precede `start`. */
 static enum fc_err key_ranges_select(const struct fc_key_ranges *ranges, uint64_t start,
                                      size_t count, struct fc_docs *out, uint64_t *before)
 {
     struct pass pass = {.ranges = ranges};
-    struct window sample = everything;
+    struct window sample = unbounded_window;
     size_t samples = 2 * (size_t)ranges->few + 16;
     size_t stride = (size_t)fc_docs_count(ranges->docs) / samples + 1;
     enum fc_err err = fc_run_key_columns(ranges->run, &pass.columns);
     err = err == FC_OK ? fill_window(&pass, stride, &sample) : err;
+
     bool found = false;
+    /* A sorted sample gives two keys that enclose the page, and only what lies between them is
+     * sorted (Floyd and Rivest, "Expected time bounds for selection", 1975). If they miss the page,
+     * the margin grows. */
     for (size_t margin = samples / 64 + 1; err == FC_OK && !found; margin *= 4) {
-        struct window window = everything;
+        struct window window = unbounded_window;
         size_t low = start / stride, high = (start + count) / stride + margin;
         bool has_low = low >= margin && low - margin < sample.count, has_high = high < sample.count;
         window.low = has_low ? sample.keys[low - margin] : window.low;
         window.high = has_high ? sample.keys[high] : window.high;
+
         err = fill_window(&pass, 1, &window);
         found = err == FC_OK && window.keys && window.below <= start &&
                 start + count <= window.below + window.count;
         if (found)
-            take_page(&window, start - window.below, count, out, before);
+            add_page_docs(&window, start - window.below, count, out, before);
         else if (err == FC_OK && !has_low && !has_high)
             err = FC_E_CORRUPT;
         free(window.keys);
@@ -211,7 +222,7 @@ struct filter {
     struct fc_docs *out;
 };
 
-static enum fc_err add_kept(void *ctx, const struct key *keys, size_t count)
+static enum fc_err add_kept(void *ctx, const struct sort_key *keys, size_t count)
 {
     const struct filter *filter = ctx;
     uint32_t docs[BATCH];
@@ -220,16 +231,18 @@ static enum fc_err add_kept(void *ctx, const struct key *keys, size_t count)
         const struct fc_key_range *range = &filter->ranges->list[keys[i].range];
         uint32_t low = fc_get_be32(range->first.key_hash), high = fc_get_be32(range->last.key_hash);
         bool inside = keys[i].hash >= low && keys[i].hash <= high;
+        /* On a boundary, only the full key hash can decide. */
         if (keys[i].hash == low || keys[i].hash == high) {
-            struct fc_index_doc place;
-            enum fc_err err = fc_run_doc(filter->ranges->run, keys[i].doc, &place);
+            struct fc_index_doc location;
+            enum fc_err err = fc_run_doc(filter->ranges->run, keys[i].doc, &location);
             if (err != FC_OK)
                 return err;
-            inside = memcmp(place.key_hash.b, range->first.key_hash, sizeof place.key_hash) >= 0 &&
-                     memcmp(place.key_hash.b, range->last.key_hash, sizeof place.key_hash) <= 0;
+            inside =
+                memcmp(location.key_hash.b, range->first.key_hash, sizeof location.key_hash) >= 0 &&
+                memcmp(location.key_hash.b, range->last.key_hash, sizeof location.key_hash) <= 0;
         }
         docs[kept] = keys[i].doc;
-        kept += inside && range->kept;
+        kept += inside && range->kept; /* avoids a branch */
     }
     fc_docs_add_many(filter->out, docs, kept);
     return FC_OK;
@@ -247,18 +260,20 @@ struct walk {
     struct fc_key_ranges ranges;
     bool backward;
     bool by_arrival;          /* a position's time is the index of its arrival */
-    struct fc_key_range next; /* while they are listed */
+    struct fc_key_range next; /* the range being built by add_feed_ranges */
     uint64_t skip, rows;
     size_t wanted; /* SIZE_MAX: all */
     uint32_t *found;
     size_t found_count, found_cap;
 };
 
+/* Also compares structs that begin with a position. */
 static int compare_positions(const void *a, const void *b)
 {
     return memcmp(a, b, sizeof(struct fc_key_position));
 }
 
+/* Ends the range `walk->next` at version `last`, appends it, and starts the following one. */
 static enum fc_err add_range(void *ctx, fc_version last, uint64_t time_ms)
 {
     struct walk *walk = ctx;
@@ -273,33 +288,37 @@ static enum fc_err add_range(void *ctx, fc_version last, uint64_t time_ms)
     return FC_OK;
 }
 
-static enum fc_err add_step(void *ctx, fc_version last, const struct fc_news *step)
+static enum fc_err add_arrival_range(void *ctx, fc_version last, const struct fc_news *step)
 {
     const struct walk *walk = ctx;
     return add_range(ctx, last, walk->by_arrival ? step->index : step->accepted_ms);
 }
 
-static enum fc_err add_feed(void *ctx, const struct fc_replica_row *row)
+/* Appends a feed's ranges, unless it has none of the documents. */
+static enum fc_err add_feed_ranges(void *ctx, const struct fc_replica_row *row)
 {
     struct walk *walk = ctx;
     const struct fc_feed *feed = &row->feed;
-    struct fc_docs *own = fc_docs_create();
-    enum fc_err err = own ? fc_run_generation(walk->ranges.run, feed->generation, own) : FC_E_NOMEM;
-    bool any = err == FC_OK && fc_docs_count_and(own, walk->ranges.docs) > 0;
-    fc_docs_destroy(own);
-    if (!any)
+    struct fc_docs *feed_docs = fc_docs_create();
+    enum fc_err err =
+        feed_docs ? fc_run_generation(walk->ranges.run, feed->generation, feed_docs) : FC_E_NOMEM;
+    bool has_docs = err == FC_OK && fc_docs_count_and(feed_docs, walk->ranges.docs) > 0;
+    fc_docs_destroy(feed_docs);
+    if (!has_docs)
         return err;
+
     walk->next = (struct fc_key_range){.generation = feed->generation, .head = feed->version};
     memcpy(walk->next.first.participant, feed->participant.b, sizeof feed->participant);
     memset(walk->next.last.key_hash, 0xff, sizeof walk->next.last.key_hash);
     if (walk->ranges.by_time)
-        err = fc_replica_news_steps(walk->ranges.run->replica, &feed->participant, add_step, walk);
+        err = fc_replica_news_steps(walk->ranges.run->replica, &feed->participant,
+                                    add_arrival_range, walk);
     uint64_t latest = walk->by_arrival ? UINT64_MAX : feed->accepted_ms;
     return err == FC_OK ? add_range(walk, UINT64_MAX, walk->ranges.by_time ? latest : 0) : err;
 }
 
-static struct fc_index_key key_at(const struct walk *walk, uint32_t generation,
-                                  const struct fc_key_position *position)
+static struct fc_index_key store_key_at(const struct walk *walk, uint32_t generation,
+                                        const struct fc_key_position *position)
 {
     struct fc_hash key_hash;
     memcpy(key_hash.b, position->key_hash, sizeof key_hash);
@@ -318,9 +337,10 @@ static uint64_t rows_allowed(const struct walk *walk)
     return (uint64_t)ROWS_PER_FEW * walk->ranges.few;
 }
 
-/* FC_E_BOUND: the walk is too long. */
-static enum fc_err visit(struct walk *walk, uint32_t generation, struct fc_span key,
-                         struct fc_span value)
+/* Skips or collects the row's document, if it is in the set. Returns FC_E_BOUND if the walk is too
+ * long. */
+static enum fc_err visit_row(struct walk *walk, uint32_t generation, struct fc_span key,
+                             struct fc_span value)
 {
     struct fc_hash key_hash;
     uint32_t doc = value.len == 4 ? fc_get_be32(value.data) : UINT32_MAX;
@@ -345,8 +365,9 @@ static enum fc_err visit(struct walk *walk, uint32_t generation, struct fc_span 
 
 static enum fc_err walk_range(struct walk *walk, const struct fc_key_range *range)
 {
-    const struct fc_index_key first = key_at(walk, range->generation, &range->first);
-    struct fc_index_key last = key_at(walk, range->generation, &range->last), before = last;
+    const struct fc_index_key first = store_key_at(walk, range->generation, &range->first);
+    struct fc_index_key last = store_key_at(walk, range->generation, &range->last),
+                        upper_bound = last;
     struct fc_kv_cursor *cursor = NULL;
     struct fc_span key, value;
     enum fc_err err = walk->ranges.by_time
@@ -354,16 +375,16 @@ static enum fc_err walk_range(struct walk *walk, const struct fc_key_range *rang
                           : fc_kv_cursor_open(walk->ranges.run->txn, FC_TABLE_INDEX, &cursor);
     if (err != FC_OK)
         return err;
-    before.b[before.len++] = 0;
-    err = walk->backward ? fc_kv_seek_before(cursor, fc_index_span(&before), &key, &value)
+    upper_bound.b[upper_bound.len++] = 0;
+    err = walk->backward ? fc_kv_seek_before(cursor, fc_index_span(&upper_bound), &key, &value)
                          : fc_kv_seek(cursor, fc_index_span(&first), &key, &value);
     while (err == FC_OK && walk->found_count < walk->wanted && key.len == first.len &&
            (walk->backward ? memcmp(key.data, first.b, key.len) >= 0
                            : memcmp(key.data, last.b, key.len) <= 0)) {
-        err = visit(walk, range->generation, key, value);
+        err = visit_row(walk, range->generation, key, value);
         if (err == FC_OK && walk->backward) {
-            memcpy(before.b, key.data, key.len);
-            err = fc_kv_seek_before(cursor, fc_span(before.b, key.len), &key, &value);
+            memcpy(upper_bound.b, key.data, key.len);
+            err = fc_kv_seek_before(cursor, fc_span(upper_bound.b, key.len), &key, &value);
         } else if (err == FC_OK) {
             err = fc_kv_next(cursor, &key, &value);
         }
@@ -379,7 +400,8 @@ enum fc_err fc_key_order_time(struct fc_replica *replica, const struct fc_hash *
     struct fc_feed feed;
     enum fc_err err = fc_replica_news_arrival(replica, participant, version, &news);
     *time_ms = news.accepted_ms;
-    if (err == FC_E_MISSING) { /* too late is safe for harvesters */
+    if (err == FC_E_MISSING) {
+        /* The feed's latest time may be too late, which is safe for harvesters. */
         err = fc_replica_feed(replica, participant, &feed);
         *time_ms = err == FC_OK ? feed.accepted_ms : 0;
     }
@@ -398,25 +420,26 @@ static enum fc_err find_time(const struct walk *walk, const struct fc_hash *part
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err locate(const struct walk *walk, uint32_t doc, struct fc_key_position *out)
+static enum fc_err read_position(const struct walk *walk, uint32_t doc, struct fc_key_position *out)
 {
-    struct fc_index_doc place;
+    struct fc_index_doc location;
     struct fc_index_generation owner;
     struct fc_entry entry = {0};
     uint64_t time_ms = 0;
-    enum fc_err err = fc_run_doc(walk->ranges.run, doc, &place);
+    enum fc_err err = fc_run_doc(walk->ranges.run, doc, &location);
     if (err == FC_OK)
-        err = fc_index_generation_get(walk->ranges.run->txn, place.generation, &owner);
+        err = fc_index_generation_get(walk->ranges.run->txn, location.generation, &owner);
     if (err == FC_OK && walk->ranges.by_time)
-        err = fc_run_entry(walk->ranges.run, &place, &entry);
+        err = fc_run_entry(walk->ranges.run, &location, &entry);
     if (err == FC_OK && walk->ranges.by_time)
         err = find_time(walk, &owner.participant, entry.version, &time_ms);
     if (err != FC_OK)
         return err;
+
     fc_put_be64(out->time, time_ms);
     memcpy(out->participant, owner.participant.b, sizeof out->participant);
     fc_put_be64(out->version, entry.version);
-    memcpy(out->key_hash, place.key_hash.b, sizeof out->key_hash);
+    memcpy(out->key_hash, location.key_hash.b, sizeof out->key_hash);
     return FC_OK;
 }
 
@@ -428,6 +451,8 @@ static void write_document(const struct fc_key_position *position, uint32_t doc,
     memcpy(out->key_hash.b, position->key_hash, sizeof out->key_hash);
 }
 
+/* Reads and sorts all of `docs`, and writes the `walk->wanted` that follow the first
+ * `walk->skip`. */
 static enum fc_err sort_page(const struct walk *walk, const struct fc_docs *docs, bool descending,
                              struct fc_query_document *page)
 {
@@ -439,19 +464,20 @@ static enum fc_err sort_page(const struct walk *walk, const struct fc_docs *docs
     enum fc_err err = list ? FC_OK : FC_E_NOMEM;
     for (size_t i = 0; err == FC_OK && i < total; i++) {
         fc_docs_up(docs, i ? list[i - 1].doc + 1 : 0, &list[i].doc, 1);
-        err = locate(walk, list[i].doc, &list[i].position);
+        err = read_position(walk, list[i].doc, &list[i].position);
     }
     if (err == FC_OK)
         qsort(list, total, sizeof *list, compare_positions);
     for (size_t i = 0; err == FC_OK && i < walk->wanted; i++) {
-        const struct sorted *one = &list[walk->skip + i];
-        write_document(&one->position, one->doc, &page[descending ? walk->wanted - 1 - i : i]);
+        const struct sorted *item = &list[walk->skip + i];
+        write_document(&item->position, item->doc, &page[descending ? walk->wanted - 1 - i : i]);
     }
     free(list);
     return err;
 }
 
-/* Sets the ranks, and returns a sorted copy of the ranges; NULL: no memory. */
+/* Sets the ranges' ranks, and returns a sorted copy for the caller to free, or NULL if out of
+ * memory. */
 static struct fc_key_range *sort_ranges(const struct fc_key_ranges *ranges)
 {
     struct fc_key_range *sorted = calloc(ranges->count + 1, sizeof *sorted);
@@ -459,7 +485,7 @@ static struct fc_key_range *sort_ranges(const struct fc_key_ranges *ranges)
         return NULL;
     for (size_t i = 0; i < ranges->count; i++) {
         sorted[i] = ranges->list[i];
-        sorted[i].rank = (uint32_t)i;
+        sorted[i].rank = (uint32_t)i; /* in the copy, this is the original index */
     }
     qsort(sorted, ranges->count, sizeof *sorted, compare_positions);
     for (size_t i = 0; i < ranges->count; i++)
@@ -467,20 +493,21 @@ static struct fc_key_range *sort_ranges(const struct fc_key_ranges *ranges)
     return sorted;
 }
 
-/* FC_E_BOUND: the page is too far from both ends. */
+/* Finds the page by walking. Returns FC_E_BOUND if it is too far from both ends. */
 static enum fc_err walk_to_page(struct walk *walk, const struct fc_key_range *sorted,
                                 bool descending, struct fc_query_document *page)
 {
-    size_t count = walk->wanted, ranges = walk->ranges.count;
+    size_t count = walk->wanted, range_count = walk->ranges.count;
     enum fc_err err = walk->skip + count > rows_allowed(walk) ? FC_E_BOUND : FC_OK;
-    for (size_t i = 0; err == FC_OK && i < ranges && walk->found_count < count; i++)
-        err = walk_range(walk, &sorted[walk->backward ? ranges - 1 - i : i]);
+    for (size_t i = 0; err == FC_OK && i < range_count && walk->found_count < count; i++)
+        err = walk_range(walk, &sorted[walk->backward ? range_count - 1 - i : i]);
     if (err != FC_OK)
         return err;
+
     walk->ranges.by_time = false; /* the page needs no times */
     for (size_t i = 0; err == FC_OK && i < count; i++) {
         struct fc_key_position position;
-        err = i < walk->found_count ? locate(walk, walk->found[i], &position) : FC_E_CORRUPT;
+        err = i < walk->found_count ? read_position(walk, walk->found[i], &position) : FC_E_CORRUPT;
         if (err == FC_OK)
             write_document(&position, walk->found[i],
                            &page[walk->backward == descending ? i : count - 1 - i]);
@@ -488,26 +515,27 @@ static enum fc_err walk_to_page(struct walk *walk, const struct fc_key_range *so
     return err;
 }
 
+/* Finds the page, which has `below` documents before it in ascending order, from cached keys. */
 static enum fc_err select_page(struct walk *walk, uint64_t below, bool descending,
                                struct fc_query_document *page)
 {
-    struct fc_docs *near = fc_docs_create();
-    enum fc_err err = near
-                          ? key_ranges_select(&walk->ranges, below, walk->wanted, near, &walk->skip)
-                          : FC_E_NOMEM;
-    err = err == FC_OK ? sort_page(walk, near, descending, page) : err;
-    fc_docs_destroy(near);
+    struct fc_docs *candidates = fc_docs_create();
+    enum fc_err err =
+        candidates ? key_ranges_select(&walk->ranges, below, walk->wanted, candidates, &walk->skip)
+                   : FC_E_NOMEM;
+    err = err == FC_OK ? sort_page(walk, candidates, descending, page) : err;
+    fc_docs_destroy(candidates);
     return err;
 }
 
-enum fc_err fc_key_order_page(const struct fc_query_matches *index, const struct fc_docs *docs,
+enum fc_err fc_key_order_page(const struct fc_query_matches *matches, const struct fc_docs *docs,
                               struct fc_key_order order, uint64_t start, size_t count,
                               struct fc_query_document *page)
 {
     uint64_t total = fc_docs_count(docs), rest = total - start - count;
     uint64_t below = order.descending ? rest : start, above = order.descending ? start : rest;
     struct walk walk = {
-        .ranges = {.run = index->run, .docs = docs, .by_time = order.by_time, .few = order.few},
+        .ranges = {.run = matches->run, .docs = docs, .by_time = order.by_time, .few = order.few},
         .by_arrival = order.by_arrival,
         .skip = below,
         .wanted = count};
@@ -515,9 +543,10 @@ enum fc_err fc_key_order_page(const struct fc_query_matches *index, const struct
         return FC_OK;
     if (total <= order.few)
         return sort_page(&walk, docs, order.descending, page);
+
     walk.backward = above * (order.by_time ? 2 : BACKWARD_COST) < below;
     walk.skip = walk.backward ? above : below;
-    enum fc_err err = fc_replica_rows_each(index->run->replica, add_feed, &walk);
+    enum fc_err err = fc_replica_rows_each(matches->run->replica, add_feed_ranges, &walk);
     struct fc_key_range *sorted = err == FC_OK ? sort_ranges(&walk.ranges) : NULL;
     if (err == FC_OK)
         err = sorted ? walk_to_page(&walk, sorted, order.descending, page) : FC_E_NOMEM;
@@ -534,21 +563,23 @@ static bool is_narrowed(const struct fc_key_range *range)
     return fc_get_be64(range->first.key_hash) > 0 || fc_get_be64(range->last.key_hash) < UINT64_MAX;
 }
 
-/* A feed's oldest range holds most of its entries, so the ranges that are unlike it are walked.
- * FC_E_BOUND: they are too long. */
+/* Adds the documents of the kept ranges. A feed's oldest range holds most of its entries, so the
+ * feed is first added or left out as that range is. Only the ranges that differ are walked, and
+ * their documents are toggled. Returns FC_E_BOUND if they are too long. */
 static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
 {
     enum fc_err err = FC_OK;
-    bool whole = false;
+    bool feed_added = false;
     for (size_t i = 0; err == FC_OK && i < walk->ranges.count; i++) {
         const struct fc_key_range *range = &walk->ranges.list[i];
         if (i == 0 || range->generation != range[-1].generation) {
-            whole = range->kept && !is_narrowed(range);
-            err = whole ? fc_run_generation(walk->ranges.run, range->generation, kept) : FC_OK;
+            feed_added = range->kept && !is_narrowed(range);
+            err = feed_added ? fc_run_generation(walk->ranges.run, range->generation, kept) : FC_OK;
         }
-        if (range->kept != whole)
+        if (range->kept != feed_added)
             err = walk_range(walk, range);
     }
+
     for (size_t i = 0; err == FC_OK && i < walk->found_count; i++)
         if (fc_docs_has(kept, walk->found[i]))
             fc_docs_remove(kept, walk->found[i]);
@@ -558,13 +589,13 @@ static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
 }
 
 /* Narrows `docs` to the kept ranges, unless `err` is an error. Frees the walk. */
-static enum fc_err keep_ranges(struct walk *walk, struct fc_docs *docs, enum fc_err err)
+static enum fc_err apply_kept_ranges(struct walk *walk, struct fc_docs *docs, enum fc_err err)
 {
     struct fc_docs *kept = fc_docs_create();
     if (err == FC_OK)
         err = kept ? walk_kept(walk, kept) : FC_E_NOMEM;
     if (err == FC_E_BOUND) {
-        fc_docs_and(kept, NULL);
+        fc_docs_and(kept, NULL); /* empties it */
         err = key_ranges_filter(&walk->ranges, kept);
     }
     fc_docs_and(docs, kept);
@@ -574,17 +605,17 @@ static enum fc_err keep_ranges(struct walk *walk, struct fc_docs *docs, enum fc_
     return err;
 }
 
-enum fc_err fc_key_order_keep_times(const struct fc_query_matches *index, int64_t low_ms,
+enum fc_err fc_key_order_keep_times(const struct fc_query_matches *matches, int64_t low_ms,
                                     int64_t high_ms, uint32_t few, struct fc_docs *docs)
 {
-    struct walk walk = {.ranges = {.run = index->run, .docs = docs, .by_time = true, .few = few},
+    struct walk walk = {.ranges = {.run = matches->run, .docs = docs, .by_time = true, .few = few},
                         .wanted = SIZE_MAX};
-    enum fc_err err = fc_replica_rows_each(index->run->replica, add_feed, &walk);
+    enum fc_err err = fc_replica_rows_each(matches->run->replica, add_feed_ranges, &walk);
     for (size_t i = 0; i < walk.ranges.count; i++) {
         int64_t time_ms = (int64_t)fc_get_be64(walk.ranges.list[i].first.time);
         walk.ranges.list[i].kept = time_ms >= low_ms && time_ms <= high_ms;
     }
-    return keep_ranges(&walk, docs, err);
+    return apply_kept_ranges(&walk, docs, err);
 }
 
 /* Splits a range that contains the mark into the versions before, at and after the mark's. */
@@ -597,6 +628,7 @@ static enum fc_err split_range(struct fc_key_ranges *ranges, size_t at,
     memmove(range + 2, range, (ranges->count - at) * sizeof *range);
     ranges->count += 2;
     range[1] = range[0];
+
     fc_put_be64(range[0].last.version, after->version - 1);
     fc_put_be64(range[1].first.version, after->version);
     fc_put_be64(range[1].last.version, after->version);
@@ -609,12 +641,13 @@ static enum fc_err split_range(struct fc_key_ranges *ranges, size_t at,
     return FC_OK;
 }
 
+/* Compares each document with the mark, which is fastest for a small set. */
 static enum fc_err keep_few_after(const struct walk *walk, const struct fc_news_mark *after,
                                   struct fc_docs *docs)
 {
     for (uint32_t doc, from = 0; fc_docs_up(docs, from, &doc, 1) > 0; from = doc + 1) {
         struct fc_key_position position;
-        enum fc_err err = locate(walk, doc, &position);
+        enum fc_err err = read_position(walk, doc, &position);
         if (err != FC_OK)
             return err;
         struct fc_key_position mark = position;
@@ -627,54 +660,57 @@ static enum fc_err keep_few_after(const struct walk *walk, const struct fc_news_
     return FC_OK;
 }
 
-enum fc_err fc_key_order_keep_after(const struct fc_query_matches *index,
+enum fc_err fc_key_order_keep_after(const struct fc_query_matches *matches,
                                     const struct fc_news_mark *after, uint32_t few,
                                     struct fc_docs *docs)
 {
-    struct walk walk = {.ranges = {.run = index->run, .docs = docs, .by_time = true, .few = few},
+    struct walk walk = {.ranges = {.run = matches->run, .docs = docs, .by_time = true, .few = few},
                         .by_arrival = true,
                         .wanted = SIZE_MAX};
     if (fc_docs_count(docs) <= few)
         return keep_few_after(&walk, after, docs);
-    enum fc_err err = fc_replica_rows_each(index->run->replica, add_feed, &walk);
-    size_t marked = SIZE_MAX;
+
+    enum fc_err err = fc_replica_rows_each(matches->run->replica, add_feed_ranges, &walk);
+    size_t split_at = SIZE_MAX;
     for (size_t i = 0; i < walk.ranges.count; i++) {
         struct fc_key_range *range = &walk.ranges.list[i];
         uint64_t arrival = fc_get_be64(range->first.time);
-        bool below = after->version == 0 || after->version < fc_get_be64(range->first.version);
-        range->kept = arrival > after->index || (arrival == after->index && below);
-        if (arrival == after->index && !below && after->version < UINT64_MAX &&
+        bool starts_after_mark =
+            after->version == 0 || after->version < fc_get_be64(range->first.version);
+        range->kept = arrival > after->index || (arrival == after->index && starts_after_mark);
+        if (arrival == after->index && !starts_after_mark && after->version < UINT64_MAX &&
             after->version <= fc_get_be64(range->last.version))
-            marked = i;
+            split_at = i;
     }
-    if (err == FC_OK && marked != SIZE_MAX)
-        err = split_range(&walk.ranges, marked, after);
-    return keep_ranges(&walk, docs, err);
+    if (err == FC_OK && split_at != SIZE_MAX)
+        err = split_range(&walk.ranges, split_at, after);
+    return apply_kept_ranges(&walk, docs, err);
 }
 
-enum fc_err fc_key_order_keep_keys(const struct fc_query_matches *index, struct fc_short_key low,
+enum fc_err fc_key_order_keep_keys(const struct fc_query_matches *matches, struct fc_short_key low,
                                    struct fc_short_key high, uint32_t few, struct fc_docs *docs)
 {
-    struct walk walk = {.ranges = {.run = index->run, .docs = docs, .few = few},
+    struct walk walk = {.ranges = {.run = matches->run, .docs = docs, .few = few},
                         .wanted = SIZE_MAX};
-    enum fc_err err = fc_replica_rows_each(index->run->replica, add_feed, &walk);
+    enum fc_err err = fc_replica_rows_each(matches->run->replica, add_feed_ranges, &walk);
     for (size_t i = 0; i < walk.ranges.count; i++) {
         struct fc_key_range *range = &walk.ranges.list[i];
-        int from = memcmp(range->first.participant, low.participant, sizeof low.participant);
-        int to = memcmp(range->first.participant, high.participant, sizeof high.participant);
-        if (from == 0)
+        int versus_low = memcmp(range->first.participant, low.participant, sizeof low.participant);
+        int versus_high =
+            memcmp(range->first.participant, high.participant, sizeof high.participant);
+        if (versus_low == 0)
             memcpy(range->first.key_hash, low.key_hash, sizeof low.key_hash);
-        if (to == 0)
+        if (versus_high == 0)
             memcpy(range->last.key_hash, high.key_hash, sizeof high.key_hash);
-        range->kept = from >= 0 && to <= 0;
+        range->kept = versus_low >= 0 && versus_high <= 0;
     }
-    return keep_ranges(&walk, docs, err);
+    return apply_kept_ranges(&walk, docs, err);
 }
 
-enum fc_err fc_key_order_matches_within(const struct fc_query_matches *index, int64_t low_ms,
+enum fc_err fc_key_order_matches_within(const struct fc_query_matches *matches, int64_t low_ms,
                                         int64_t high_ms, struct fc_docs **docs)
 {
-    *docs = index->run->found ? fc_docs_copy(index->run->found) : fc_docs_create();
-    return *docs ? fc_key_order_keep_times(index, low_ms, high_ms, FC_KEY_ORDER_FEW, *docs)
+    *docs = matches->run->found ? fc_docs_copy(matches->run->found) : fc_docs_create();
+    return *docs ? fc_key_order_keep_times(matches, low_ms, high_ms, FC_KEY_ORDER_FEW, *docs)
                  : FC_E_NOMEM;
 }
