@@ -45,8 +45,9 @@ enum { BATCH = 512 };
 /* A document's cached sort key. `hash` is only the start of its key hash, so keys may tie. */
 struct sort_key {
     fc_version version;
-    uint32_t rank, hash, doc;
-    uint32_t range; /* its place in the list */
+    uint32_t rank; /* of its range */
+    uint32_t hash, doc;
+    uint32_t range; /* its range's index in the list */
 };
 typedef enum fc_err visit_keys(void *ctx, const struct sort_key *keys, size_t count);
 
@@ -66,7 +67,8 @@ static inline int compare_keys(const void *a, const void *b)
 struct pass {
     const struct fc_key_ranges *ranges;
     struct fc_key_columns *columns;
-    size_t stride, next; /* visits every stride-th document; the next one in the coming batch */
+    size_t stride; /* visits one document in this many */
+    size_t next;   /* the index of the first one to visit in the next batch */
     visit_keys *visit;
     void *ctx;
 };
@@ -88,16 +90,20 @@ static enum fc_err visit_feed(struct pass *pass, size_t first, size_t last)
     uint32_t docs[BATCH], from = 0;
     struct sort_key keys[BATCH];
     struct fc_docs *feed_docs = fc_docs_create();
-    enum fc_err err =
-        feed_docs ? fc_run_generation(ranges->run, feed->generation, feed_docs) : FC_E_NOMEM;
+    if (!feed_docs)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_generation(ranges->run, feed->generation, feed_docs);
     if (err == FC_OK) {
         fc_docs_and(feed_docs, ranges->docs);
         fc_docs_and(feed_docs, ranges->run->seen);
         err = fc_key_columns_fill(pass->columns, ranges->run, feed->generation, feed->head,
                                   ranges->by_time, ranges->few);
     }
-    for (size_t doc_count;
-         err == FC_OK && (doc_count = fc_docs_up(feed_docs, from, docs, BATCH)) > 0;) {
+
+    while (err == FC_OK) {
+        const size_t doc_count = fc_docs_up(feed_docs, from, docs, BATCH);
+        if (doc_count == 0)
+            break;
         size_t count = 0, at = pass->next;
         for (; at < doc_count; at += pass->stride) {
             const struct fc_key_chunk *chunk = pass->columns->chunks[docs[at] / FC_DOCS_CHUNK];
@@ -150,8 +156,10 @@ static enum fc_err collect_window(void *ctx, const struct sort_key *keys, size_t
     for (size_t i = 0; i < count; i++) {
         bool below = compare_keys(&keys[i], &window->low) < 0;
         bool above = compare_keys(&keys[i], &window->high) > 0;
+        /* To avoid branches, every key is stored, but only one inside the window is counted. */
+        const bool inside = !below && !above;
         window->keys[window->count] = keys[i];
-        window->count += below == above;
+        window->count += inside;
         window->below += below;
     }
     return FC_OK;
@@ -256,13 +264,16 @@ static enum fc_err key_ranges_filter(const struct fc_key_ranges *ranges, struct 
     return err == FC_OK ? run_pass(&pass, 1, add_kept, &(struct filter){ranges, out}) : err;
 }
 
+/* -- walking the store ------------------------------------------------------------------------- */
+
 struct walk {
     struct fc_key_ranges ranges;
     bool backward;
     bool by_arrival;          /* a position's time is the index of its arrival */
     struct fc_key_range next; /* the range being built by add_feed_ranges */
-    uint64_t skip, rows;
-    size_t wanted; /* SIZE_MAX: all */
+    uint64_t skip;            /* documents still to pass before any is collected */
+    uint64_t rows;            /* visited so far */
+    size_t wanted;            /* documents to collect, or SIZE_MAX for all */
     uint32_t *found;
     size_t found_count, found_cap;
 };
@@ -300,8 +311,9 @@ static enum fc_err add_feed_ranges(void *ctx, const struct fc_replica_row *row)
     struct walk *walk = ctx;
     const struct fc_feed *feed = &row->feed;
     struct fc_docs *feed_docs = fc_docs_create();
-    enum fc_err err =
-        feed_docs ? fc_run_generation(walk->ranges.run, feed->generation, feed_docs) : FC_E_NOMEM;
+    if (!feed_docs)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_generation(walk->ranges.run, feed->generation, feed_docs);
     bool has_docs = err == FC_OK && fc_docs_count_and(feed_docs, walk->ranges.docs) > 0;
     fc_docs_destroy(feed_docs);
     if (!has_docs)
@@ -310,11 +322,15 @@ static enum fc_err add_feed_ranges(void *ctx, const struct fc_replica_row *row)
     walk->next = (struct fc_key_range){.generation = feed->generation, .head = feed->version};
     memcpy(walk->next.first.participant, feed->participant.b, sizeof feed->participant);
     memset(walk->next.last.key_hash, 0xff, sizeof walk->next.last.key_hash);
-    if (walk->ranges.by_time)
-        err = fc_replica_news_steps(walk->ranges.run->replica, &feed->participant,
-                                    add_arrival_range, walk);
-    uint64_t latest = walk->by_arrival ? UINT64_MAX : feed->accepted_ms;
-    return err == FC_OK ? add_range(walk, UINT64_MAX, walk->ranges.by_time ? latest : 0) : err;
+    if (!walk->ranges.by_time)
+        return add_range(walk, UINT64_MAX, 0);
+
+    err = fc_replica_news_steps(walk->ranges.run->replica, &feed->participant, add_arrival_range,
+                                walk);
+    if (err != FC_OK)
+        return err;
+    /* The last range takes the versions that no arrival covers. */
+    return add_range(walk, UINT64_MAX, walk->by_arrival ? UINT64_MAX : feed->accepted_ms);
 }
 
 static struct fc_index_key store_key_at(const struct walk *walk, uint32_t generation,
@@ -368,19 +384,28 @@ static enum fc_err walk_range(struct walk *walk, const struct fc_key_range *rang
     const struct fc_index_key first = store_key_at(walk, range->generation, &range->first);
     struct fc_index_key last = store_key_at(walk, range->generation, &range->last),
                         upper_bound = last;
+    const struct fc_search_run *run = walk->ranges.run;
     struct fc_kv_cursor *cursor = NULL;
     struct fc_span key, value;
-    enum fc_err err = walk->ranges.by_time
-                          ? fc_kv_cursor_open(walk->ranges.run->read.txn, FC_TABLE_BYVER, &cursor)
-                          : fc_kv_cursor_open(walk->ranges.run->txn, FC_TABLE_INDEX, &cursor);
+    enum fc_err err;
+    if (walk->ranges.by_time)
+        err = fc_kv_cursor_open(run->read.txn, FC_TABLE_BYVER, &cursor);
+    else
+        err = fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &cursor);
     if (err != FC_OK)
         return err;
-    upper_bound.b[upper_bound.len++] = 0;
-    err = walk->backward ? fc_kv_seek_before(cursor, fc_index_span(&upper_bound), &key, &value)
-                         : fc_kv_seek(cursor, fc_index_span(&first), &key, &value);
-    while (err == FC_OK && walk->found_count < walk->wanted && key.len == first.len &&
-           (walk->backward ? memcmp(key.data, first.b, key.len) >= 0
-                           : memcmp(key.data, last.b, key.len) <= 0)) {
+
+    upper_bound.b[upper_bound.len++] = 0; /* the smallest key after `last` */
+    if (walk->backward)
+        err = fc_kv_seek_before(cursor, fc_index_span(&upper_bound), &key, &value);
+    else
+        err = fc_kv_seek(cursor, fc_index_span(&first), &key, &value);
+
+    while (err == FC_OK && walk->found_count < walk->wanted && key.len == first.len) {
+        const bool in_range = walk->backward ? memcmp(key.data, first.b, key.len) >= 0
+                                             : memcmp(key.data, last.b, key.len) <= 0;
+        if (!in_range)
+            break;
         err = visit_row(walk, range->generation, key, value);
         if (err == FC_OK && walk->backward) {
             memcpy(upper_bound.b, key.data, key.len);
@@ -392,6 +417,8 @@ static enum fc_err walk_range(struct walk *walk, const struct fc_key_range *rang
     fc_kv_cursor_close(cursor);
     return err == FC_E_MISSING ? FC_OK : err;
 }
+
+/* -- a document's position --------------------------------------------------------------------- */
 
 enum fc_err fc_key_order_time(struct fc_replica *replica, const struct fc_hash *participant,
                               fc_version version, uint64_t *time_ms)
@@ -443,6 +470,8 @@ static enum fc_err read_position(const struct walk *walk, uint32_t doc, struct f
     return FC_OK;
 }
 
+/* -- pages ------------------------------------------------------------------------------------- */
+
 static void write_document(const struct fc_key_position *position, uint32_t doc,
                            struct fc_query_document *out)
 {
@@ -463,7 +492,8 @@ static enum fc_err sort_page(const struct walk *walk, const struct fc_docs *docs
     } *list = calloc(total, sizeof *list);
     enum fc_err err = list ? FC_OK : FC_E_NOMEM;
     for (size_t i = 0; err == FC_OK && i < total; i++) {
-        fc_docs_up(docs, i ? list[i - 1].doc + 1 : 0, &list[i].doc, 1);
+        const uint32_t from = i > 0 ? list[i - 1].doc + 1 : 0;
+        fc_docs_up(docs, from, &list[i].doc, 1);
         err = read_position(walk, list[i].doc, &list[i].position);
     }
     if (err == FC_OK)
@@ -507,7 +537,9 @@ static enum fc_err walk_to_page(struct walk *walk, const struct fc_key_range *so
     walk->ranges.by_time = false; /* the page needs no times */
     for (size_t i = 0; err == FC_OK && i < count; i++) {
         struct fc_key_position position;
-        err = i < walk->found_count ? read_position(walk, walk->found[i], &position) : FC_E_CORRUPT;
+        if (i >= walk->found_count)
+            return FC_E_CORRUPT;
+        err = read_position(walk, walk->found[i], &position);
         if (err == FC_OK)
             write_document(&position, walk->found[i],
                            &page[walk->backward == descending ? i : count - 1 - i]);
@@ -520,9 +552,10 @@ static enum fc_err select_page(struct walk *walk, uint64_t below, bool descendin
                                struct fc_query_document *page)
 {
     struct fc_docs *candidates = fc_docs_create();
+    if (!candidates)
+        return FC_E_NOMEM;
     enum fc_err err =
-        candidates ? key_ranges_select(&walk->ranges, below, walk->wanted, candidates, &walk->skip)
-                   : FC_E_NOMEM;
+        key_ranges_select(&walk->ranges, below, walk->wanted, candidates, &walk->skip);
     err = err == FC_OK ? sort_page(walk, candidates, descending, page) : err;
     fc_docs_destroy(candidates);
     return err;
@@ -544,12 +577,18 @@ enum fc_err fc_key_order_page(const struct fc_query_matches *matches, const stru
     if (total <= order.few)
         return sort_page(&walk, docs, order.descending, page);
 
-    walk.backward = above * (order.by_time ? 2 : BACKWARD_COST) < below;
+    const uint64_t backward_cost = order.by_time ? 2 : BACKWARD_COST;
+    walk.backward = above * backward_cost < below;
     walk.skip = walk.backward ? above : below;
     enum fc_err err = fc_replica_rows_each(matches->run->replica, add_feed_ranges, &walk);
-    struct fc_key_range *sorted = err == FC_OK ? sort_ranges(&walk.ranges) : NULL;
+    struct fc_key_range *sorted = NULL;
+    if (err == FC_OK) {
+        sorted = sort_ranges(&walk.ranges);
+        if (!sorted)
+            err = FC_E_NOMEM;
+    }
     if (err == FC_OK)
-        err = sorted ? walk_to_page(&walk, sorted, order.descending, page) : FC_E_NOMEM;
+        err = walk_to_page(&walk, sorted, order.descending, page);
     if (err == FC_E_BOUND)
         err = select_page(&walk, below, order.descending, page);
     free(sorted);
@@ -557,6 +596,8 @@ enum fc_err fc_key_order_page(const struct fc_query_matches *matches, const stru
     free(walk.found);
     return err;
 }
+
+/* -- filters ----------------------------------------------------------------------------------- */
 
 static bool is_narrowed(const struct fc_key_range *range)
 {
@@ -574,7 +615,8 @@ static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
         const struct fc_key_range *range = &walk->ranges.list[i];
         if (i == 0 || range->generation != range[-1].generation) {
             feed_added = range->kept && !is_narrowed(range);
-            err = feed_added ? fc_run_generation(walk->ranges.run, range->generation, kept) : FC_OK;
+            if (feed_added)
+                err = fc_run_generation(walk->ranges.run, range->generation, kept);
         }
         if (range->kept != feed_added)
             err = walk_range(walk, range);
@@ -618,6 +660,17 @@ enum fc_err fc_key_order_keep_times(const struct fc_query_matches *matches, int6
     return apply_kept_ranges(&walk, docs, err);
 }
 
+/* Adds 1 to a big-endian number. Returns false if it wraps around. */
+static bool increment_bytes(uint8_t *bytes, size_t len)
+{
+    for (size_t i = len; i > 0; i--) {
+        bytes[i - 1]++;
+        if (bytes[i - 1] != 0)
+            return true;
+    }
+    return false;
+}
+
 /* Splits a range that contains the mark into the versions before, at and after the mark's. */
 static enum fc_err split_range(struct fc_key_ranges *ranges, size_t at,
                                const struct fc_news_mark *after)
@@ -633,11 +686,12 @@ static enum fc_err split_range(struct fc_key_ranges *ranges, size_t at,
     fc_put_be64(range[1].first.version, after->version);
     fc_put_be64(range[1].last.version, after->version);
     fc_put_be64(range[2].first.version, after->version + 1);
+
+    /* In the mark's version, only the key hashes after the mark's are kept. */
     memcpy(range[1].first.key_hash, after->key_hash.b, sizeof after->key_hash);
-    range[0].kept = range[1].kept = false;
+    range[0].kept = false;
+    range[1].kept = increment_bytes(range[1].first.key_hash, sizeof after->key_hash);
     range[2].kept = true;
-    for (size_t i = sizeof after->key_hash; i-- > 0 && !range[1].kept;) /* to the next key hash */
-        range[1].kept = ++range[1].first.key_hash[i] != 0;
     return FC_OK;
 }
 
@@ -711,6 +765,7 @@ enum fc_err fc_key_order_matches_within(const struct fc_query_matches *matches, 
                                         int64_t high_ms, struct fc_docs **docs)
 {
     *docs = matches->run->found ? fc_docs_copy(matches->run->found) : fc_docs_create();
-    return *docs ? fc_key_order_keep_times(matches, low_ms, high_ms, FC_KEY_ORDER_FEW, *docs)
-                 : FC_E_NOMEM;
+    if (!*docs)
+        return FC_E_NOMEM;
+    return fc_key_order_keep_times(matches, low_ms, high_ms, FC_KEY_ORDER_FEW, *docs);
 }
