@@ -1,5 +1,11 @@
-/* Converts rows of published.table back to JSON. write-tables defines the row format; its output is
- * trusted and not validated here. */
+/* Converts rows of published.table back to JSON. The script write-tables defines the format; its
+ * output is trusted and not validated here.
+ *
+ * The table starts with an index of "OFFSET URL" lines, which ends at an empty line. A "~" before
+ * the URL marks an approximation. In the body, each row defines a term as "name IRI options...",
+ * where the IRI "-" means that it has no @id. Rows are indented by one space, and those of a term's
+ * scoped context by one more than the term. A row ", URL" stands for a remote context in a list of
+ * contexts. */
 #include "store/rdf/contexts/built_in.h"
 
 #include <stdlib.h>
@@ -7,6 +13,7 @@
 
 #include "store/util/append.h"
 
+/* Embeds the table between the two symbols. */
 __asm__(".pushsection .rodata\n"
         "fc_contexts_first:\n"
         ".incbin \"" FC_CONTEXTS_TABLE "\"\n"
@@ -17,17 +24,18 @@ __asm__(".pushsection .rodata\n"
         ".globl fc_contexts_last\n");
 extern const uint8_t fc_contexts_first[], fc_contexts_last[];
 
+/* A cursor in the table, and the JSON written so far. */
 struct rows {
-    struct fc_span left; /* the rest of the table, from the current row */
+    struct fc_span rest; /* the rest of the table, from the current row */
     struct fc_buf *out;
 };
 
-static struct fc_span line_of(struct fc_span table)
+static struct fc_span first_line(struct fc_span table)
 {
     return fc_span_take(&table, '\n');
 }
 
-static void step(struct fc_span *table)
+static void skip_line(struct fc_span *table)
 {
     (void)fc_span_take(table, '\n');
 }
@@ -40,93 +48,93 @@ static size_t depth_of(struct fc_span line)
     return depth;
 }
 
-/* -- JSON -------------------------------------------------------------------------------------- */
-
-static bool is(struct fc_span word, const char *text)
+static bool equals(struct fc_span word, const char *text)
 {
     return fc_span_eq(word, fc_span_str(text));
 }
 
-static void put_text(struct fc_buf *out, struct fc_span text)
+static void put_quoted(struct fc_buf *out, struct fc_span text)
 {
     fc_buf_text(out, "\"");
     fc_buf_append(out, text.data, text.len);
     fc_buf_text(out, "\"");
 }
 
-/* A value in which * is replaced by the name; numbers, null and booleans are written unquoted. */
+/* Appends a JSON value. A trailing * stands for the term's name. Numbers, null and booleans are
+ * written unquoted. */
 static void put_value(struct fc_buf *out, struct fc_span value, struct fc_span name)
 {
-    bool star = value.len > 0 && value.data[value.len - 1] == '*';
-    if (is(value, "null") || is(value, "true") || is(value, "false") ||
+    bool ends_with_star = value.len > 0 && value.data[value.len - 1] == '*';
+    if (equals(value, "null") || equals(value, "true") || equals(value, "false") ||
         (value.len > 0 && value.data[0] >= '0' && value.data[0] <= '9')) {
         fc_buf_append(out, value.data, value.len);
         return;
     }
     fc_buf_text(out, "\"");
-    fc_buf_append(out, value.data, value.len - star);
-    if (star)
+    fc_buf_append(out, value.data, value.len - ends_with_star);
+    if (ends_with_star)
         fc_buf_append(out, name.data, name.len);
     fc_buf_text(out, "\"");
 }
 
-/* "+@set", "+@graph,@id" */
-static void put_container(struct fc_buf *out, struct fc_span word)
+/* Appends the @container member for an option such as "+@set" or "+@graph,@id". */
+static void put_container(struct fc_buf *out, struct fc_span option)
 {
-    bool many = memchr(word.data, ',', word.len) != NULL;
-    fc_buf_text(out, many ? "\"@container\":[" : "\"@container\":");
-    for (size_t at = 1, end; at < word.len; at = end + 1) {
-        for (end = at; end < word.len && word.data[end] != ',';)
+    bool is_array = memchr(option.data, ',', option.len) != NULL;
+    fc_buf_text(out, is_array ? "\"@container\":[" : "\"@container\":");
+    for (size_t at = 1, end; at < option.len; at = end + 1) {
+        for (end = at; end < option.len && option.data[end] != ',';)
             end++;
         fc_buf_text(out, at > 1 ? "," : "");
-        put_text(out, fc_span(word.data + at, end - at));
+        put_quoted(out, fc_span(option.data + at, end - at));
     }
-    fc_buf_text(out, many ? "]" : "");
+    fc_buf_text(out, is_array ? "]" : "");
 }
 
-/* What follows a term's own @id in its row. */
-static void put_part(struct fc_buf *out, struct fc_span part, struct fc_span name)
+/* Appends the member for one option of a term: "+CONTAINER", "@key=value", or else its type. */
+static void put_option(struct fc_buf *out, struct fc_span option, struct fc_span name)
 {
-    const uint8_t *equal = part.data[0] == '@' ? memchr(part.data, '=', part.len) : NULL;
-    size_t len = equal ? (size_t)(equal - part.data) : 0;
-    if (part.data[0] == '+') {
-        put_container(out, part);
+    const uint8_t *equal = option.data[0] == '@' ? memchr(option.data, '=', option.len) : NULL;
+    size_t len = equal ? (size_t)(equal - option.data) : 0;
+    if (option.data[0] == '+') {
+        put_container(out, option);
     } else if (equal) {
-        put_text(out, fc_span(part.data, len));
+        put_quoted(out, fc_span(option.data, len));
         fc_buf_text(out, ":");
-        put_value(out, fc_span(equal + 1, part.len - len - 1), name);
+        put_value(out, fc_span(equal + 1, option.len - len - 1), name);
     } else {
         fc_buf_text(out, "\"@type\":");
-        put_value(out, part, name);
+        put_value(out, option, name);
     }
 }
 
 static void put_rows(struct rows *rows, size_t depth);
 
+/* Appends the definition in the current row, with its scoped context, and moves past both. */
 static void put_term(struct rows *rows, size_t depth)
 {
-    struct fc_span line = line_of(rows->left);
+    struct fc_span line = first_line(rows->rest);
     line = fc_span(line.data + depth, line.len - depth);
-    struct fc_span name = fc_span_take(&line, ' '), value = fc_span_take(&line, ' '), part;
-    step(&rows->left);
-    bool inner = depth_of(line_of(rows->left)) > depth, comma = !is(value, "-");
-    put_text(rows->out, name);
+    struct fc_span name = fc_span_take(&line, ' '), value = fc_span_take(&line, ' '), option;
+    skip_line(&rows->rest);
+    bool has_scoped_context = depth_of(first_line(rows->rest)) > depth, comma = !equals(value, "-");
+    put_quoted(rows->out, name);
     fc_buf_text(rows->out, ":");
-    if (line.len == 0 && !inner) {
+    if (line.len == 0 && !has_scoped_context) {
         put_value(rows->out, value, name);
         return;
     }
     fc_buf_text(rows->out, comma ? "{\"@id\":" : "{");
     if (comma)
         put_value(rows->out, value, name);
-    while ((part = fc_span_take(&line, ' ')).len > 0) {
-        if (is(part, "{}"))
+    while ((option = fc_span_take(&line, ' ')).len > 0) {
+        if (equals(option, "{}"))
             continue;
         fc_buf_text(rows->out, comma ? "," : "");
-        put_part(rows->out, part, name);
+        put_option(rows->out, option, name);
         comma = true;
     }
-    if (inner) {
+    if (has_scoped_context) {
         fc_buf_text(rows->out, comma ? ",\"@context\":{" : "\"@context\":{");
         put_rows(rows, depth + 1);
         fc_buf_text(rows->out, "}");
@@ -134,46 +142,44 @@ static void put_term(struct rows *rows, size_t depth)
     fc_buf_text(rows->out, "}");
 }
 
-/* The rows at one depth, with their children. */
+/* Appends the terms at one depth, up to the end of their context or a ", URL" row. */
 static void put_rows(struct rows *rows, size_t depth)
 {
-    for (bool first = true; depth_of(line_of(rows->left)) == depth; first = false) {
-        if (line_of(rows->left).data[depth] == ',')
+    for (bool first = true; depth_of(first_line(rows->rest)) == depth; first = false) {
+        if (first_line(rows->rest).data[depth] == ',')
             return;
         fc_buf_text(rows->out, first ? "" : ",");
         put_term(rows, depth);
     }
 }
 
-/* Whether this is a comma-separated list of contexts. */
+/* Whether the context that starts here has a ", URL" row, and so is a list of contexts. */
 static bool is_list(struct fc_span table)
 {
-    for (; depth_of(line_of(table)) > 0; step(&table))
-        if (line_of(table).data[1] == ',')
+    for (; depth_of(first_line(table)) > 0; skip_line(&table))
+        if (first_line(table).data[1] == ',')
             return true;
     return false;
 }
 
 static void put_contexts(struct rows *rows)
 {
-    bool list = is_list(rows->left);
+    bool list = is_list(rows->rest);
     fc_buf_text(rows->out, list ? "{\"@context\":[{" : "{\"@context\":{");
     put_rows(rows, 1);
-    while (depth_of(line_of(rows->left)) == 1) {
-        struct fc_span line = line_of(rows->left); /* " , ADDRESS" */
+    while (depth_of(first_line(rows->rest)) == 1) {
+        struct fc_span line = first_line(rows->rest); /* " , URL" */
         fc_buf_text(rows->out, "},");
-        put_text(rows->out, fc_span(line.data + 3, line.len - 3));
-        step(&rows->left);
+        put_quoted(rows->out, fc_span(line.data + 3, line.len - 3));
+        skip_line(&rows->rest);
         fc_buf_text(rows->out, ",{");
         put_rows(rows, 1);
     }
     fc_buf_text(rows->out, list ? "}]}" : "}}");
 }
 
-/* -- the table --------------------------------------------------------------------------------- */
-
 /* Glob match: a star in the pattern matches anything. */
-static bool fits(struct fc_span pattern, struct fc_span text)
+static bool glob_matches(struct fc_span pattern, struct fc_span text)
 {
     const uint8_t *star = memchr(pattern.data, '*', pattern.len);
     size_t len = star ? (size_t)(star - pattern.data) : pattern.len;
@@ -181,33 +187,34 @@ static bool fits(struct fc_span pattern, struct fc_span text)
         return !star && fc_span_eq(pattern, text);
     struct fc_span rest = fc_span(star + 1, pattern.len - len - 1);
     for (size_t at = len; at <= text.len; at++)
-        if (rest.len == 0 || fits(rest, fc_span(text.data + at, text.len - at)))
+        if (rest.len == 0 || glob_matches(rest, fc_span(text.data + at, text.len - at)))
             return true;
     return false;
 }
 
-/* The rows of a context; data NULL: it is not in the table. */
-static struct fc_span find(struct fc_span address, bool exact)
+/* Returns the table from the first row of a context onwards, or a span with NULL data if the index
+ * lacks the URL. */
+static struct fc_span find_rows(struct fc_span url, bool exact_only)
 {
     struct fc_span table =
         fc_span(fc_contexts_first, (size_t)(fc_contexts_last - fc_contexts_first));
     const uint8_t *body = memmem(table.data, table.len, "\n\n", 2);
-    for (; line_of(table).len > 0; step(&table)) {
-        struct fc_span name = line_of(table), place = fc_span_take(&name, ' ');
-        bool near = name.len > 0 && name.data[0] == '~';
-        name = near ? fc_span(name.data + 1, name.len - 1) : name;
-        if (place.data[0] == '#' || (near && exact) || !fits(name, address))
+    for (; first_line(table).len > 0; skip_line(&table)) {
+        struct fc_span pattern = first_line(table), offset = fc_span_take(&pattern, ' ');
+        bool approximate = pattern.len > 0 && pattern.data[0] == '~';
+        pattern = approximate ? fc_span(pattern.data + 1, pattern.len - 1) : pattern;
+        if (offset.data[0] == '#' || (approximate && exact_only) || !glob_matches(pattern, url))
             continue;
-        const uint8_t *rows = body + 2 + strtoul((const char *)place.data, NULL, 10);
+        const uint8_t *rows = body + 2 + strtoul((const char *)offset.data, NULL, 10);
         return fc_span(rows, (size_t)(fc_contexts_last - rows));
     }
     return fc_span(NULL, 0);
 }
 
-enum fc_err fc_context_published(struct fc_span address, bool exact, struct fc_buf *out)
+enum fc_err fc_context_published(struct fc_span url, bool exact_only, struct fc_buf *out)
 {
-    struct rows rows = {find(address, exact), out};
-    if (!rows.left.data || address.len == 0)
+    struct rows rows = {find_rows(url, exact_only), out};
+    if (!rows.rest.data || url.len == 0)
         return FC_E_MISSING;
     put_contexts(&rows);
     return fc_buf_check(out);

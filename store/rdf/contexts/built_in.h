@@ -5,9 +5,10 @@
 
 #include "store/util/bytes.h"
 
-/* Appends the context for a URL as a JSON-LD document. `exact`: only if it is an exact copy of
- * the published one, not an approximation. FC_E_MISSING: not built in; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_context_published(struct fc_span address, bool exact,
+/* Appends the context for a URL as a JSON-LD document. Some built-in contexts only approximate the
+ * published ones; `exact_only` excludes them. Returns FC_E_MISSING if the context is not built in,
+ * or FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_context_published(struct fc_span url, bool exact_only,
                                              struct fc_buf *out);
 
 #endif

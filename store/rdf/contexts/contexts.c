@@ -9,66 +9,68 @@
 
 /* The part of a URL that names a file: without scheme, fragment and trailing slash. Empty if it is
  * not a URL or would escape the folder. */
-static struct fc_span path_of(struct fc_span address)
+static struct fc_span path_of(struct fc_span url)
 {
     static const char *const schemes[] = {"https://", "http://"};
     struct fc_span path = fc_span("", 0);
     for (size_t i = 0; i < 2; i++)
-        if (fc_span_begins(address, fc_span_str(schemes[i])))
-            path = fc_span(address.data + strlen(schemes[i]), address.len - strlen(schemes[i]));
+        if (fc_span_begins(url, fc_span_str(schemes[i])))
+            path = fc_span(url.data + strlen(schemes[i]), url.len - strlen(schemes[i]));
+
     const uint8_t *fragment = path.len ? memchr(path.data, '#', path.len) : NULL;
     if (fragment)
         path.len = (size_t)(fragment - path.data);
     while (path.len > 0 && path.data[path.len - 1] == '/')
         path.len--;
-    bool out = path.len == 0 || path.data[0] == '.' || memchr(path.data, 0, path.len) ||
-               memmem(path.data, path.len, "/.", 2);
-    return out ? fc_span("", 0) : path;
+
+    bool is_unsafe = path.len == 0 || path.data[0] == '.' || memchr(path.data, 0, path.len) ||
+                     memmem(path.data, path.len, "/.", 2);
+    return is_unsafe ? fc_span("", 0) : path;
 }
 
-/* `folder` NULL: in the snapshot. */
-static enum fc_err find_file(const char *folder, struct fc_span address, struct fc_buf *out)
+/* Appends the file for a URL from `folder`, or from the snapshot if that is NULL. */
+static enum fc_err find_file(const char *folder, struct fc_span url, struct fc_buf *out)
 {
-    static const char *const endings[] = {"", ".jsonld", ".json"};
-    struct fc_span path = path_of(address);
-    size_t before = out->len;
-    for (size_t i = 0; path.len > 0 && i < sizeof endings / sizeof endings[0]; i++) {
+    static const char *const extensions[] = {"", ".jsonld", ".json"};
+    struct fc_span path = path_of(url);
+    size_t old_len = out->len;
+    for (size_t i = 0; path.len > 0 && i < sizeof extensions / sizeof extensions[0]; i++) {
         char name[1024];
         int len = snprintf(name, sizeof name, "%s%s%.*s%s", folder ? folder : "", folder ? "/" : "",
-                           (int)path.len, (const char *)path.data, endings[i]);
+                           (int)path.len, (const char *)path.data, extensions[i]);
         if (len < 0 || (size_t)len >= sizeof name)
             return FC_E_MISSING;
         enum fc_err err =
             folder ? fc_contexts_read_file(name, out) : fc_contexts_snapshot_read(name, out);
         if (err == FC_OK || err == FC_E_NOMEM)
             return err;
-        out->len = before;
+        out->len = old_len;
     }
     return FC_E_MISSING;
 }
 
-static enum fc_err find_entry(const struct fc_contexts *contexts, struct fc_span address,
+static enum fc_err find_entry(const struct fc_contexts *contexts, struct fc_span url,
                               struct fc_buf *out)
 {
-    size_t before = out->len;
-    enum fc_err err = contexts->entry(contexts->ctx, &contexts->publisher, address, out);
+    size_t old_len = out->len;
+    enum fc_err err = contexts->entry(contexts->ctx, &contexts->publisher, url, out);
     if (err == FC_OK || err == FC_E_NOMEM)
         return err;
-    out->len = before;
+    out->len = old_len;
     return FC_E_MISSING;
 }
 
-enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span address,
+enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span url,
                              struct fc_buf *out)
 {
-    enum fc_err err = fc_context_published(address, false, out);
+    enum fc_err err = fc_context_published(url, false, out);
     if (err == FC_E_MISSING && contexts)
-        err = find_file(NULL, address, out);
+        err = find_file(NULL, url, out);
     if (err == FC_E_MISSING && contexts && contexts->folder && contexts->folder[0] &&
         !fc_contexts_snapshot_is_of(contexts->folder))
-        err = find_file(contexts->folder, address, out);
+        err = find_file(contexts->folder, url, out);
     if (err == FC_E_MISSING && contexts && contexts->entry)
-        err = find_entry(contexts, address, out);
+        err = find_entry(contexts, url, out);
     return err;
 }
 
@@ -82,21 +84,22 @@ static enum fc_err check_is_context(struct fc_span text)
     return usable || err == FC_E_NOMEM ? err : FC_E_CORRUPT;
 }
 
-enum fc_err fc_contexts_find_for_proof(struct fc_span address, struct fc_buf *out,
-                                       bool *approximate)
+enum fc_err fc_contexts_find_for_proof(struct fc_span url, struct fc_buf *out, bool *approximate)
 {
-    const size_t before = out->len;
+    const size_t old_len = out->len;
     *approximate = false;
-    enum fc_err err = fc_context_published(address, true, out);
+    enum fc_err err = fc_context_published(url, true, out);
     if (err != FC_E_MISSING)
         return err;
-    err = find_file(NULL, address, out);
+
+    err = find_file(NULL, url, out);
     if (err == FC_OK) {
-        const size_t len = out->len - before;
-        return len > 0 ? check_is_context(fc_span(out->data + before, len)) : FC_E_CORRUPT;
+        const size_t len = out->len - old_len;
+        return len > 0 ? check_is_context(fc_span(out->data + old_len, len)) : FC_E_CORRUPT;
     }
+
     if (err == FC_E_MISSING) {
-        err = fc_context_published(address, false, out);
+        err = fc_context_published(url, false, out);
         *approximate = err == FC_OK;
     }
     return err;

@@ -23,14 +23,14 @@ struct snapshot {
     char *folder;
     struct file *files; /* sorted by path */
     size_t count, cap;
-    size_t seen, bytes; /* for the limits */
+    size_t entries_seen, bytes; /* for the limits */
 };
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards `current` */
 static struct snapshot current;
 static _Atomic uint32_t fingerprint;
 
-static void finish(struct snapshot *snapshot)
+static void finish_snapshot(struct snapshot *snapshot)
 {
     for (size_t i = 0; i < snapshot->count; i++) {
         free(snapshot->files[i].path);
@@ -43,16 +43,16 @@ static void finish(struct snapshot *snapshot)
 
 enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out)
 {
-    struct fc_buf bytes = {0}, hold = {0};
+    struct fc_buf bytes = {0}, decoded = {0};
     struct fc_span text;
     enum fc_err err = fc_file_read(path, FC_CONTEXT_BYTES_MAX, &bytes);
     if (err == FC_OK)
-        err = fc_decode(fc_buf_span(&bytes), &hold, &text);
+        err = fc_decode(fc_buf_span(&bytes), &decoded, &text);
     if (err == FC_OK) {
         fc_buf_append(out, text.data, text.len);
         err = fc_buf_check(out);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&decoded);
     fc_buf_finish(&bytes);
     return err;
 }
@@ -65,6 +65,7 @@ static enum fc_err add_file(struct snapshot *snapshot, const char *path)
         fc_buf_finish(&file.text);
         return err == FC_E_NOMEM ? err : FC_OK;
     }
+
     file.path = strdup(path + strlen(snapshot->folder) + 1);
     if (!file.path || !fc_list_room(snapshot->files, snapshot->count, snapshot->cap)) {
         free(file.path);
@@ -76,22 +77,25 @@ static enum fc_err add_file(struct snapshot *snapshot, const char *path)
     return snapshot->bytes > FC_CONTEXT_FOLDER_BYTES_MAX ? FC_E_BOUND : FC_OK;
 }
 
-/* `path` has PATH_BYTES of room. Links are followed; the limits end a cycle. */
+/* Adds a folder recursively. `path` is a buffer of PATH_BYTES, to which the entries' names are
+ * appended. Symbolic links are followed; the limits end a cycle. */
 static enum fc_err add_folder(struct snapshot *snapshot, char *path)
 {
     const size_t len = strlen(path);
     DIR *folder = opendir(path);
     if (!folder)
         return errno == ENOMEM ? FC_E_NOMEM : FC_OK;
+
     enum fc_err err = FC_OK;
-    for (const struct dirent *e = readdir(folder); e && err == FC_OK; e = readdir(folder)) {
+    for (const struct dirent *entry = readdir(folder); entry && err == FC_OK;
+         entry = readdir(folder)) {
         struct stat status;
-        const int added = snprintf(path + len, PATH_BYTES - len, "/%s", e->d_name);
-        if (e->d_name[0] == '.' || added < 0 || (size_t)added >= PATH_BYTES - len ||
+        const int added = snprintf(path + len, PATH_BYTES - len, "/%s", entry->d_name);
+        if (entry->d_name[0] == '.' || added < 0 || (size_t)added >= PATH_BYTES - len ||
             stat(path, &status) != 0) {
             continue;
         }
-        if (++snapshot->seen > FC_CONTEXT_FILES_MAX)
+        if (++snapshot->entries_seen > FC_CONTEXT_FILES_MAX)
             err = FC_E_BOUND;
         else if (S_ISDIR(status.st_mode))
             err = add_folder(snapshot, path);
@@ -102,14 +106,15 @@ static enum fc_err add_folder(struct snapshot *snapshot, char *path)
     return err;
 }
 
-static int by_path(const void *a, const void *b)
+static int compare_paths(const void *a, const void *b)
 {
     return strcmp(((const struct file *)a)->path, ((const struct file *)b)->path);
 }
 
 static uint32_t fingerprint_of(const struct snapshot *snapshot)
 {
-    struct fc_hash parts[3] = {0}; /* all files before, a path, a text */
+    /* A hash chain over the files: the hash so far, that of a path, and that of its contents. */
+    struct fc_hash parts[3] = {0};
     for (size_t i = 0; i < snapshot->count; i++) {
         parts[1] = fc_sha256(fc_span_str(snapshot->files[i].path));
         parts[2] = fc_sha256(fc_buf_span(&snapshot->files[i].text));
@@ -129,11 +134,12 @@ enum fc_err fc_contexts_snapshot_take(const char *folder)
         err = next.folder ? add_folder(&next, path) : FC_E_NOMEM;
     }
     if (err != FC_OK)
-        finish(&next);
+        finish_snapshot(&next);
     if (next.count > 0)
-        qsort(next.files, next.count, sizeof *next.files, by_path);
+        qsort(next.files, next.count, sizeof *next.files, compare_paths);
+
     pthread_mutex_lock(&mutex);
-    finish(&current);
+    finish_snapshot(&current);
     current = next;
     fingerprint = fingerprint_of(&current);
     pthread_mutex_unlock(&mutex);
@@ -157,9 +163,9 @@ enum fc_err fc_contexts_snapshot_read(const char *path, struct fc_buf *out)
 {
     const struct file wanted = {.path = (char *)(uintptr_t)path};
     pthread_mutex_lock(&mutex);
-    const struct file *file =
-        current.count > 0 ? bsearch(&wanted, current.files, current.count, sizeof wanted, by_path)
-                          : NULL;
+    const struct file *file = current.count > 0 ? bsearch(&wanted, current.files, current.count,
+                                                          sizeof wanted, compare_paths)
+                                                : NULL;
     if (file)
         fc_buf_append(out, file->text.data, file->text.len);
     pthread_mutex_unlock(&mutex);

@@ -6,15 +6,15 @@
 
 #include "store/rdf/graph/rdf.h"
 
-/* Appends a term, repaired for strict parsers (store/rdf/graph/iri.h); a blank node keeps its
+/* Appends a term, repaired for strict parsers (store/rdf/graph/strict.h). A blank node keeps its
  * label. */
 void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term);
-/* The same without repairs, for canonical forms and messages. */
+/* Appends a term without repairs, for canonical forms and messages. */
 void fc_nquads_put_verbatim(struct fc_buf *out, const struct fc_rdf_term *term);
 
 /* Writes all statements, one per line, with or without graph names. Blank nodes keep their labels
- * if these are valid, so that chunks of one input stay consistent. The graph is repaired first
- * (fc_rdf_strict). FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_nquads_print(struct fc_rdf *rdf, bool graphs, FILE *out);
+ * if these are valid, so that chunks of one input stay consistent. The graph is first repaired in
+ * place (fc_rdf_strict). Returns FC_E_IO or FC_E_NOMEM on failure. */
+FC_MUST_USE enum fc_err fc_nquads_print(struct fc_rdf *rdf, bool with_graphs, FILE *out);
 
 #endif

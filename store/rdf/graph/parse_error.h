@@ -6,7 +6,8 @@
 
 #include <stddef.h>
 
-/* Sets the error text unless one is already set. */
+/* Records a syntax error (FC_E_FORMAT) and its position, unless `fault` already has a text. A line
+ * or column of 0 means unknown. */
 void fc_rdf_say(struct fc_error *fault, unsigned line, unsigned column, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 /* Like snprintf, where truncation is intended. */

@@ -1,6 +1,9 @@
-/* JSON-LD processor internals, in dependency order: spelling, reader, table, words, iri,
- * definition, term, remote_context, settings, context, context_cache, property, values, the files
- * in store/rdf/jsonld/object.h, expand; literal, to_rdf; fast_path, parts; lossless, plain. */
+/* Internals of the JSON-LD processor, grouped by the file that implements them. Each file depends
+ * only on earlier ones. "API" is the specification named in jsonld.h.
+ *
+ * Everything is allocated from the reader's two arenas, and nothing is freed singly. A span with
+ * NULL data is absent. `at` is a position in the input, for messages, and `hash` is
+ * fc_json_view_hash of the name beside it. */
 #ifndef FC_STORE_RDF_JSONLD_INTERNAL_H
 #define FC_STORE_RDF_JSONLD_INTERNAL_H
 
@@ -43,28 +46,34 @@ enum fc_ld_keyword {
 #undef FC_LD_KEYWORD_ENUM
         FC_LD_KEYWORDS
 };
+/* A keyword's bit in a set of keywords. */
 #define FC_LD_BIT(keyword) (1u << (keyword))
 
+/* Returns FC_LD_NO_KEYWORD, which is 0, if the text is not a keyword. */
 enum fc_ld_keyword fc_ld_keyword(struct fc_span text);
 struct fc_span fc_ld_keyword_text(enum fc_ld_keyword keyword);
-bool fc_ld_like_keyword(struct fc_span text); /* "@" and letters: reserved for future keywords */
-/* A scheme, a colon, and no white space. */
+/* Whether the text is "@" followed by letters, a form that is reserved for future keywords. */
+bool fc_ld_like_keyword(struct fc_span text);
+/* Whether the text starts with a scheme and a colon, and has no white space. */
 bool fc_ld_is_iri(struct fc_span text);
-bool fc_ld_is_blank(struct fc_span text); /* "_:" */
-/* The end of a compact IRI's prefix: a colon after the first character; 0: none. */
+/* Whether the text starts with "_:". */
+bool fc_ld_is_blank(struct fc_span text);
+/* Returns the length of a compact IRI's prefix, up to the first colon, or 0 if it has none. */
 size_t fc_ld_prefix_len(struct fc_span text);
 
 /* -- reader.c ---------------------------------------------------------------------------------- */
 
 struct fc_ld_context;
-struct fc_ld_document { /* a remote context */
+/* A loaded remote context document. */
+struct fc_ld_document {
     struct fc_ld_document *next;
     struct fc_span address;
-    const struct fc_json_view *context; /* the value of its "@context"; NULL: it has none */
+    const struct fc_json_view *context; /* the value of its "@context", or NULL */
     bool missing;                       /* unknown and already reported: it has no effect */
 };
 
-struct fc_ld_rest { /* state of a document that is read in parts */
+/* The progress of fc_ld_next through a document. */
+struct fc_ld_rest {
     size_t *used;
     bool parts, done;       /* it has parts; otherwise it was read whole */
     struct fc_span context; /* the value of its "@context"; data NULL: none */
@@ -75,77 +84,86 @@ struct fc_ld {
     struct fc_ld_options options;
     struct fc_arena shared;        /* remote contexts, for the reader's lifetime */
     struct fc_arena arena;         /* the current document */
-    struct fc_arena *into;         /* the arena in use */
+    struct fc_arena *into;         /* the one of the two that allocations now come from */
     struct fc_ld_document *loaded; /* in `shared` */
-    struct fc_ld_context *nothing; /* no context at all; in `shared` */
+    struct fc_ld_context *nothing; /* the context that all others derive from; in `shared` */
     struct fc_span text;           /* of the document */
-    struct fc_ld_items items;      /* its result */
+    struct fc_ld_items items;      /* the result of fc_ld_expand */
     struct fc_ld_rest rest;
-    uint64_t steps;    /* remaining */
+    uint64_t steps;    /* the remaining work budget */
     uint32_t blanks;   /* blank node labels issued */
     struct fc_buf buf; /* scratch buffer */
     struct fc_ld_fault fault;
-    unsigned defining;                     /* term definitions that wait for one another */
-    const struct fc_ld_lossless *lossless; /* NULL: not in that mode */
+    unsigned defining; /* nesting of term definitions that depend on one another */
+    const struct fc_ld_lossless *lossless; /* NULL except in lossless mode */
+    /* The context cache of lossless mode, which lives in `shared`. */
     struct {
-        uint64_t steps;             /* that were spent on its contents */
-        uint32_t contexts;          /* in it */
-        struct fc_ld_name *unknown; /* remote contexts that the one being added lacks */
-    } cache;                        /* of lossless mode, in `shared` */
+        uint64_t steps;             /* spent on building its contents */
+        uint32_t contexts;          /* how many it holds */
+        struct fc_ld_name *unknown; /* URLs that failed to load for the context being added */
+    } cache;
 };
 
-/* In lossless mode, what is allocated between these two calls belongs to the cache. */
+/* What fc_ld_cache_leave needs to undo fc_ld_cache_enter. */
 struct fc_ld_outside {
     struct fc_arena *into;
     uint64_t steps;
 };
+/* In lossless mode, memory and steps used from here until fc_ld_cache_leave belong to the cache.
+ * Has no effect in other modes. */
 static inline struct fc_ld_outside fc_ld_cache_enter(struct fc_ld *ld)
 {
-    const struct fc_ld_outside outside = {ld->into, ld->steps};
+    const struct fc_ld_outside saved = {ld->into, ld->steps};
     if (ld->lossless)
         ld->into = &ld->shared;
-    return outside;
+    return saved;
 }
-static inline void fc_ld_cache_leave(struct fc_ld *ld, struct fc_ld_outside outside)
+static inline void fc_ld_cache_leave(struct fc_ld *ld, struct fc_ld_outside saved)
 {
-    if (ld->into != outside.into)
-        ld->cache.steps += outside.steps - ld->steps;
-    ld->into = outside.into;
+    if (ld->into != saved.into)
+        ld->cache.steps += saved.steps - ld->steps;
+    ld->into = saved.into;
 }
 
-/* Begins a document. */
+/* Frees the previous document, and resets the limits and the error for a new one. */
 void fc_ld_start(struct fc_ld *ld, struct fc_span text);
 /* Parses a part of the document like fc_json_view_read, reporting errors at their position in the
  * document. */
 FC_MUST_USE enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
                                    const struct fc_json_view **view);
-/* Allocates zeroed memory from `into`. NULL: fc_ld_no_memory gives the reason. */
+/* Allocates zeroed memory from the current arena. If it returns NULL, fc_ld_no_memory gives the
+ * error. */
 static inline void *fc_ld_new(struct fc_ld *ld, size_t size)
 {
-    void *taken = fc_arena_take(ld->into, size);
-    return taken ? memset(taken, 0, size) : NULL;
+    void *memory = fc_arena_take(ld->into, size);
+    return memory ? memset(memory, 0, size) : NULL;
 }
+/* Concatenates two strings in the current arena. With an empty `b`, this copies `a`. */
 FC_MUST_USE enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b,
                                    struct fc_span *out);
-/* Reports a warning; FC_OK: continue without the value. */
+/* Reports a malformed key or value. FC_OK means that the caller continues without it. In strict
+ * mode it fails with FC_E_FORMAT, unless the specification ignores the case. */
 FC_MUST_USE enum fc_err fc_ld_odd(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                                  const uint8_t *at, const char *text);
+                                  const uint8_t *at, const char *message);
 /* Fails with FC_E_FORMAT, even in lenient mode. */
 FC_MUST_USE enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                                     const uint8_t *at, const char *text);
-/* A member's key or a value's text, for messages. */
+                                     const uint8_t *at, const char *message);
+/* Returns a member's key, or else a string's text, for messages. */
 struct fc_span fc_ld_named(const struct fc_json_view *value);
-/* A value as a list: the items of an array, or `*one`, set to the single value. */
-const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value, struct fc_json_view *one);
+/* Returns the first item for a loop over a value that may or may not be an array. Any other value
+ * is copied to `*single` as a list of one. */
+const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value,
+                                        struct fc_json_view *single);
 
 /* -- hash_table.c ------------------------------------------------------------------------------ */
 
-struct fc_ld_table { /* all zero is empty */
+/* A hash table of pointers. A zeroed struct is an empty table. */
+struct fc_ld_table {
     struct fc_hash_table
         index;    /* of positions in `items`. In the arena: never reserve or finish it */
     void **items; /* in the order in which they were added */
 };
-/* Errors as from fc_ld_no_memory. */
+/* Adds an item, growing the table if needed. Fails with the errors of fc_ld_no_memory. */
 FC_MUST_USE enum fc_err fc_ld_table_add(struct fc_ld *ld, struct fc_ld_table *table, uint32_t hash,
                                         void *item);
 /* The slots that a probe has passed over. They count as steps, because input can be crafted to
@@ -157,84 +175,94 @@ static inline uint32_t fc_ld_table_skipped(const struct fc_hash_probe *probe)
 
 /* -- term_table.c ------------------------------------------------------------------------------ */
 
-struct fc_ld_iri { /* neither: undefined */
+/* The result of IRI expansion: a keyword or an IRI. If neither is set, it is null. */
+struct fc_ld_iri {
     enum fc_ld_keyword keyword;
     struct fc_span text;
 };
-struct fc_ld_term { /* a term definition (API, 4.1) */
+/* A term definition (API, 4.1). */
+struct fc_ld_term {
     struct fc_ld_iri iri;
     struct fc_ld_iri type; /* @id, @vocab, @json, @none or a datatype */
     struct fc_span language, index, nest;
     enum fc_ld_direction direction;
     bool has_language, has_direction, prefix, protect, reverse;
-    bool namespace;     /* not a prefix, although it ends like one and @prefix is not false */
-    unsigned container; /* a bit for each keyword */
-    const struct fc_json_view *context; /* its scoped context */
+    bool namespace;     /* ends like a prefix and has no @prefix entry, but is not a prefix */
+    unsigned container; /* a set of FC_LD_BIT */
+    const struct fc_json_view *context; /* its scoped context, or NULL */
     struct fc_span base_url;            /* the base URL of that context */
 };
 
+/* How far a term's definition has been processed. This detects circular definitions. */
 enum fc_ld_state { FC_LD_KNOWN, FC_LD_PENDING, FC_LD_AT_WORK };
-struct fc_ld_word { /* a string that was looked up or defined in a context */
+/* An entry in a context's symbol table: a name that the context defines, or the cached result of
+ * looking one up. */
+struct fc_ld_word {
     struct fc_span name;
     enum fc_ld_state state;
-    const struct fc_json_view *entry; /* its definition in the current context */
-    const struct fc_ld_term *term;    /* NULL: none */
+    const struct fc_json_view *entry; /* its definition as JSON, if this context has one */
+    const struct fc_ld_term *term;    /* the definition in force, or NULL */
     bool expanded, relative;          /* `iri` is known; it equals the name itself */
-    bool property;                    /* it is the name of a property */
-    enum fc_ld_keyword likely;        /* of an undefined "id" or "type" */
+    bool property;                    /* `iri` is usable as a property */
+    enum fc_ld_keyword likely;        /* @id or @type, for an undefined "id" or "type" */
     uint32_t iri_hash;
-    uint32_t note;        /* for the consumer of statements with this property */
+    uint32_t note;        /* what `note` points to in statements with this property */
     struct fc_ld_iri iri; /* its expansion as a property */
 };
-struct fc_ld_made { /* cached result of applying another context to this one */
+/* A cached result of applying the context `local` to an active context. */
+struct fc_ld_made {
     struct fc_ld_made *next;
     const struct fc_json_view *local;
     unsigned how;
     struct fc_ld_context *context;
 };
-struct fc_ld_context {                /* an active context; immutable once built */
-    struct fc_ld_context *outer;      /* has the terms that are not defined here */
-    struct fc_ld_context *previous;   /* restored in the next nested node; may be NULL */
-    struct fc_ld_context *stands_for; /* the equal shared context; may be NULL */
-    struct fc_ld_table words;
-    struct fc_span base, vocab, language; /* data NULL: none */
+/* An active context. Once it is built, only its caches change. */
+struct fc_ld_context {
+    struct fc_ld_context *outer;          /* has the terms that are not defined here */
+    struct fc_ld_context *previous;       /* restored in the next nested node; may be NULL */
+    struct fc_ld_context *stands_for;     /* an equal context in the shared arena; may be NULL */
+    struct fc_ld_table words;             /* of struct fc_ld_symbol */
+    struct fc_span base, vocab, language; /* each may be absent */
     enum fc_ld_direction direction;
     uint32_t protected_count;
-    bool ready;     /* complete: lookups are cached */
-    bool scoped;    /* some term has a scoped context */
-    size_t aliases; /* length of the longest keyword alias */
-    uint32_t depth; /* the number of outer contexts */
-    struct fc_ld_made *made;
-    struct fc_ld_cached *cached;         /* the same in lossless mode */
-    const struct fc_ld_choices *choices; /* for compaction: store/rdf/jsonld/compact.h */
+    bool ready;                          /* fully built, so expansions may be cached */
+    bool scoped;                         /* some term has a scoped context */
+    size_t aliases;                      /* the length of the longest keyword alias */
+    uint32_t depth;                      /* the number of outer contexts */
+    struct fc_ld_made *made;             /* results of applying other contexts to this one */
+    struct fc_ld_cached *cached;         /* such results in lossless mode */
+    const struct fc_ld_choices *choices; /* built on demand for compaction (compact.h) */
 };
 
-/* A new context that inherits from `outer`; NULL: out of memory. */
+/* Returns a new context that inherits from `outer`, or NULL if memory runs out. */
 struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_context *outer);
-/* Finds a word, or adds it with its definition from outer contexts. */
+/* Finds a name's symbol, or adds one with the definition from the outer contexts, if any. */
 FC_MUST_USE enum fc_err fc_ld_word(struct fc_ld *ld, struct fc_ld_context *context,
-                                   struct fc_span name, uint32_t hash, struct fc_ld_word **word);
-/* A word in this context itself, or NULL. */
+                                   struct fc_span name, uint32_t hash, struct fc_ld_word **symbol);
+/* Finds a symbol without looking in outer contexts. Returns NULL if there is none. */
 struct fc_ld_word *fc_ld_word_here(const struct fc_ld_context *context, struct fc_span name,
                                    uint32_t hash);
-/* The definition in force; NULL: there is none. */
+/* Returns the definition in force for a name, or NULL. */
 const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_context *context,
                                          struct fc_span name, uint32_t hash);
 
 /* -- iri.c ------------------------------------------------------------------------------------- */
 
-/* IRI expansion (API, 5.2) with `vocab`; `*relative`: the result is just the input. */
+/* IRI Expansion (API, 5.2) with the specification's "vocab" flag: terms and @vocab apply. Sets
+ * `*relative` if the name is a relative reference, which is returned unchanged. */
 FC_MUST_USE enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context,
                                           struct fc_span name, uint32_t hash, struct fc_ld_iri *iri,
                                           bool *relative);
-/* The word for a member's key, with its expansion. */
+/* Finds or adds the symbol for a member's key, and makes sure that it has its expansion. */
 FC_MUST_USE enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context,
                                          struct fc_span name, uint32_t hash,
-                                         struct fc_ld_word **word);
-enum { FC_LD_AS_WORD = 1 }; /* with `vocab` */
-/* The same with `document relative`: for an id, a type, or a term used as a value. */
+                                         struct fc_ld_word **symbol);
+/* The specification's "vocab" flag. */
+enum { FC_LD_AS_WORD = 1 };
+/* IRI Expansion for an id, a type, or a term used as a value. A relative result is resolved against
+ * the base IRI. `flags` is 0 or FC_LD_USE_VOCAB. */
 FC_MUST_USE enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context,
-                                        struct fc_span text, const uint8_t *at, unsigned how,
+                                        struct fc_span text, const uint8_t *at, unsigned flags,
                                         struct fc_ld_iri *iri);
 /* Resolves a reference against `base`. */
 FC_MUST_USE enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
@@ -242,52 +270,57 @@ FC_MUST_USE enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, str
 
 /* -- term_definition.c ------------------------------------------------------------------------- */
 
-struct fc_ld_local { /* a context being processed */
-    struct fc_ld_context *context;
+/* A local context whose terms are being defined. */
+struct fc_ld_local {
+    struct fc_ld_context *context; /* receives the definitions */
     struct fc_span base_url;
     bool protect, override;
 };
 /* Create Term Definition (API, 4.2). */
 FC_MUST_USE enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
-                                     struct fc_ld_word *word);
+                                     struct fc_ld_word *symbol);
 
 /* -- remote_context.c -------------------------------------------------------------------------- */
 
-/* Loads the document at a URL; `at` is the value that refers to it. */
-FC_MUST_USE enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span address,
-                                   const struct fc_json_view *at, struct fc_ld_document **document);
+/* Loads the document at a URL, or finds it in the cache. `reference` is the value that names it. */
+FC_MUST_USE enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span url,
+                                   const struct fc_json_view *reference,
+                                   struct fc_ld_document **document);
 
 /* In lossless mode, notes a remote context that cannot be loaded. */
-FC_MUST_USE enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span address);
+FC_MUST_USE enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span url);
 
 /* -- context.c --------------------------------------------------------------------------------- */
 
+/* Flags for context processing. */
 enum {
-    FC_LD_OVERRIDE = 1,
+    FC_LD_OVERRIDE = 1, /* protected terms may be overridden */
+    /* nested nodes revert to the previous context, as for type-scoped ones */
     FC_LD_NO_PROPAGATE = 2
-}; /* protected terms may be overridden; type-scoped */
+};
 /* Context Processing (API, 4.1). */
 FC_MUST_USE enum fc_err fc_ld_context_apply(struct fc_ld *ld, struct fc_ld_context *active,
                                             const struct fc_json_view *local,
-                                            struct fc_span base_url, unsigned how,
+                                            struct fc_span base_url, unsigned flags,
                                             struct fc_ld_context **result);
-/* The same for a term's scoped context; cached, since many values use it. */
+/* Applies a term's scoped context. The result is cached, since many values use it. */
 FC_MUST_USE enum fc_err fc_ld_context_scope(struct fc_ld *ld, struct fc_ld_context *active,
-                                            const struct fc_ld_term *term, unsigned how,
+                                            const struct fc_ld_term *term, unsigned flags,
                                             struct fc_ld_context **result);
-/* Processes a context given as JSON text, alone or under "@context", on an empty context; `*read`
- * is its value. */
+/* Applies a context given as JSON text, alone or under "@context", to the empty context. Unless the
+ * text is empty, `*parsed` receives the context's JSON value. */
 FC_MUST_USE enum fc_err fc_ld_context_given(struct fc_ld *ld, struct fc_span text,
                                             struct fc_ld_context **result,
-                                            const struct fc_json_view **read);
-/* The initial context of a document. */
+                                            const struct fc_json_view **parsed);
+/* Builds the initial context of a document from the reader's options. */
 FC_MUST_USE enum fc_err fc_ld_context_begin(struct fc_ld *ld, struct fc_ld_context **result);
 
 /* -- context_cache.c --------------------------------------------------------------------------- */
 
-/* In lossless mode, apply a term's scoped context, or an object's own, to `*context`. */
+/* In lossless mode, applies a term's scoped context to `*context`. */
 FC_MUST_USE enum fc_err fc_ld_cache_scope(struct fc_ld *ld, const struct fc_ld_term *term,
-                                          unsigned how, struct fc_ld_context **context);
+                                          unsigned flags, struct fc_ld_context **context);
+/* In lossless mode, applies an object's own "@context" to `*context`. */
 FC_MUST_USE enum fc_err fc_ld_cache_embedded(struct fc_ld *ld, const struct fc_json_view *local,
                                              struct fc_ld_context **context);
 
@@ -295,6 +328,7 @@ FC_MUST_USE enum fc_err fc_ld_cache_embedded(struct fc_ld *ld, const struct fc_j
 
 void fc_ld_append(struct fc_ld_items *items, struct fc_ld_item *item);
 void fc_ld_append_all(struct fc_ld_items *items, struct fc_ld_items more);
+/* Returns a new, empty item, or NULL if memory runs out. */
 struct fc_ld_item *fc_ld_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at);
 /* Finds or adds the property with this name. */
 FC_MUST_USE enum fc_err fc_ld_property(struct fc_ld *ld, struct fc_ld_properties *properties,
@@ -307,59 +341,67 @@ FC_MUST_USE enum fc_err fc_ld_property(struct fc_ld *ld, struct fc_ld_properties
 FC_MUST_USE enum fc_err fc_ld_value(struct fc_ld *ld, struct fc_ld_context *context,
                                     const struct fc_ld_term *term, const struct fc_json_view *value,
                                     struct fc_ld_item **item);
-/* Its two cases: under some terms a string is a node id, */
+/* Whether the term turns this value into a node reference, through "@type": "@id" or "@vocab". */
 bool fc_ld_names_node(const struct fc_ld_term *term, const struct fc_json_view *value);
+/* Expands such a value to the node's id. */
 FC_MUST_USE enum fc_err fc_ld_reference(struct fc_ld *ld, struct fc_ld_context *context,
                                         const struct fc_ld_term *term,
                                         const struct fc_json_view *value, struct fc_span *id);
-/* ... and anything else is a value, whose fields are set except for its sibling link. */
+/* Fills `*item` with a scalar that is not a node reference. Leaves its `next` and `index` alone. */
 void fc_ld_literal_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
                          const struct fc_json_view *value, struct fc_ld_item *item);
 /* Whether an object under a term with @container @language is a language map. */
 bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map);
+/* Appends a value to `items` for each string in a language map. */
 FC_MUST_USE enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
                                            const struct fc_ld_term *term,
                                            const struct fc_json_view *map,
                                            struct fc_ld_items *items);
-/* Applies a map key to the item under it. */
+/* Applies the key of an index, id or type map to an item under it. In a graph container, `*item`
+ * may be replaced by a graph that contains it. */
 FC_MUST_USE enum fc_err fc_ld_take_key(struct fc_ld *ld, struct fc_ld_context *context,
                                        const struct fc_ld_term *term,
                                        const struct fc_json_view *key, struct fc_ld_item **item);
 
 /* -- literal.c --------------------------------------------------------------------------------- */
 
-/* The text of `*term` is NULL if there is none. */
+/* Converts a value to an RDF literal. If it has no literal form, the term's text is absent. */
 FC_MUST_USE enum fc_err fc_ld_literal(struct fc_ld *ld, const struct fc_ld_item *item,
                                       struct fc_rdf_term *term);
 
 /* -- to_rdf.c ---------------------------------------------------------------------------------- */
 
-struct fc_ld_handing { /* the consumer of statements, and their graph */
+/* Where statements go: the consumer's callback, and the current graph. */
+struct fc_ld_handing {
     struct fc_ld *ld;
     fc_ld_take take;
     void *ctx;
     struct fc_ld_part graph;
 };
-struct fc_ld_handing fc_ld_handing(struct fc_ld *ld, fc_ld_take take, void *ctx);
-FC_MUST_USE enum fc_err fc_ld_say(const struct fc_ld_handing *h, const struct fc_ld_part *s,
+/* Returns an emitter for the default graph. */
+struct fc_ld_handing fc_ld_handing(struct fc_ld *ld, fc_ld_take callback, void *ctx);
+/* Passes a statement to the consumer, or drops it if one of its terms is absent. */
+FC_MUST_USE enum fc_err fc_ld_say(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
                                   const struct fc_ld_part *p, const struct fc_ld_part *o);
-/* The term for an expanded id: an IRI or a blank node. */
-void fc_ld_resource(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at, uint32_t *note);
-/* A node as a term; a node without an id is given a blank node label. */
-FC_MUST_USE enum fc_err fc_ld_subject(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *note,
-                                      struct fc_ld_part *subject);
-FC_MUST_USE enum fc_err fc_ld_hand_types(const struct fc_ld_handing *h,
+/* Fills `*part` with the IRI or blank node for an expanded id. `cache_slot` becomes its `note`. */
+void fc_ld_resource(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
+                    uint32_t *cache_slot);
+/* Fills `*subject` with a node's term, and clears `*cache_slot`. A node without an id is given a
+ * blank node label, which it keeps. */
+FC_MUST_USE enum fc_err fc_ld_subject(struct fc_ld *ld, struct fc_ld_item *node,
+                                      uint32_t *cache_slot, struct fc_ld_part *subject);
+FC_MUST_USE enum fc_err fc_ld_hand_types(const struct fc_ld_handing *emitter,
                                          const struct fc_ld_part *subject,
                                          const struct fc_ld_item *node);
-FC_MUST_USE enum fc_err fc_ld_hand_literal(const struct fc_ld_handing *h,
+FC_MUST_USE enum fc_err fc_ld_hand_literal(const struct fc_ld_handing *emitter,
                                            const struct fc_ld_part *s, const struct fc_ld_part *p,
                                            const struct fc_ld_item *value);
 /* Emits the values of a property, with their own statements. */
-FC_MUST_USE enum fc_err fc_ld_hand_values(const struct fc_ld_handing *h, const struct fc_ld_part *s,
-                                          const struct fc_ld_part *p,
+FC_MUST_USE enum fc_err fc_ld_hand_values(const struct fc_ld_handing *emitter,
+                                          const struct fc_ld_part *s, const struct fc_ld_part *p,
                                           const struct fc_ld_items *values);
 /* Emits the statements of top-level nodes. */
-FC_MUST_USE enum fc_err fc_ld_hand_nodes(const struct fc_ld_handing *h,
+FC_MUST_USE enum fc_err fc_ld_hand_nodes(const struct fc_ld_handing *emitter,
                                          const struct fc_ld_items *nodes);
 
 #endif
