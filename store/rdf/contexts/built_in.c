@@ -71,7 +71,7 @@ static void put_value(struct fc_buf *out, struct fc_span value, struct fc_span n
         return;
     }
     fc_buf_text(out, "\"");
-    fc_buf_append(out, value.data, value.len - ends_with_star);
+    fc_buf_append(out, value.data, ends_with_star ? value.len - 1 : value.len);
     if (ends_with_star)
         fc_buf_append(out, name.data, name.len);
     fc_buf_text(out, "\"");
@@ -83,7 +83,8 @@ static void put_container(struct fc_buf *out, struct fc_span option)
     bool is_array = memchr(option.data, ',', option.len) != NULL;
     fc_buf_text(out, is_array ? "\"@container\":[" : "\"@container\":");
     for (size_t at = 1, end; at < option.len; at = end + 1) {
-        for (end = at; end < option.len && option.data[end] != ',';)
+        end = at;
+        while (end < option.len && option.data[end] != ',')
             end++;
         fc_buf_text(out, at > 1 ? "," : "");
         put_quoted(out, fc_span(option.data + at, end - at));
@@ -115,19 +116,25 @@ static void put_term(struct rows *rows, size_t depth)
 {
     struct fc_span line = first_line(rows->rest);
     line = fc_span(line.data + depth, line.len - depth);
-    struct fc_span name = fc_span_take(&line, ' '), value = fc_span_take(&line, ' '), option;
+    struct fc_span name = fc_span_take(&line, ' ');
+    struct fc_span value = fc_span_take(&line, ' ');
     skip_line(&rows->rest);
-    bool has_scoped_context = depth_of(first_line(rows->rest)) > depth, comma = !equals(value, "-");
+    const bool has_scoped_context = depth_of(first_line(rows->rest)) > depth;
+    const bool has_id = !equals(value, "-");
+
     put_quoted(rows->out, name);
     fc_buf_text(rows->out, ":");
     if (line.len == 0 && !has_scoped_context) {
         put_value(rows->out, value, name);
         return;
     }
-    fc_buf_text(rows->out, comma ? "{\"@id\":" : "{");
-    if (comma)
+
+    fc_buf_text(rows->out, has_id ? "{\"@id\":" : "{");
+    if (has_id)
         put_value(rows->out, value, name);
-    while ((option = fc_span_take(&line, ' ')).len > 0) {
+    bool comma = has_id;
+    for (struct fc_span option = fc_span_take(&line, ' '); option.len > 0;
+         option = fc_span_take(&line, ' ')) {
         if (equals(option, "{}"))
             continue;
         fc_buf_text(rows->out, comma ? "," : "");
@@ -182,9 +189,12 @@ static void put_contexts(struct rows *rows)
 static bool glob_matches(struct fc_span pattern, struct fc_span text)
 {
     const uint8_t *star = memchr(pattern.data, '*', pattern.len);
-    size_t len = star ? (size_t)(star - pattern.data) : pattern.len;
-    if (!star || !fc_span_begins(text, fc_span(pattern.data, len)))
-        return !star && fc_span_eq(pattern, text);
+    if (!star)
+        return fc_span_eq(pattern, text);
+    size_t len = (size_t)(star - pattern.data);
+    if (!fc_span_begins(text, fc_span(pattern.data, len)))
+        return false;
+
     struct fc_span rest = fc_span(star + 1, pattern.len - len - 1);
     for (size_t at = len; at <= text.len; at++)
         if (rest.len == 0 || glob_matches(rest, fc_span(text.data + at, text.len - at)))

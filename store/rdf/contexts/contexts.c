@@ -40,8 +40,11 @@ static enum fc_err find_file(const char *folder, struct fc_span url, struct fc_b
                            (int)path.len, (const char *)path.data, extensions[i]);
         if (len < 0 || (size_t)len >= sizeof name)
             return FC_E_MISSING;
-        enum fc_err err =
-            folder ? fc_contexts_read_file(name, out) : fc_contexts_snapshot_read(name, out);
+        enum fc_err err;
+        if (folder)
+            err = fc_contexts_read_file(name, out);
+        else
+            err = fc_contexts_snapshot_read(name, out);
         if (err == FC_OK || err == FC_E_NOMEM)
             return err;
         out->len = old_len;

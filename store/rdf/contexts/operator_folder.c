@@ -163,9 +163,9 @@ enum fc_err fc_contexts_snapshot_read(const char *path, struct fc_buf *out)
 {
     const struct file wanted = {.path = (char *)(uintptr_t)path};
     pthread_mutex_lock(&mutex);
-    const struct file *file = current.count > 0 ? bsearch(&wanted, current.files, current.count,
-                                                          sizeof wanted, compare_paths)
-                                                : NULL;
+    const struct file *file = NULL;
+    if (current.count > 0)
+        file = bsearch(&wanted, current.files, current.count, sizeof wanted, compare_paths);
     if (file)
         fc_buf_append(out, file->text.data, file->text.len);
     pthread_mutex_unlock(&mutex);

@@ -110,7 +110,9 @@ static enum fc_err print_statement(const struct fc_rdf *rdf, const struct fc_rdf
         put_term(line, rdf, graph);
     fc_buf_append(line, ".\n", 2);
     enum fc_err err = fc_buf_check(line);
-    return err == FC_OK && fwrite(line->data, 1, line->len, out) != line->len ? FC_E_IO : err;
+    if (err != FC_OK)
+        return err;
+    return fwrite(line->data, 1, line->len, out) == line->len ? FC_OK : FC_E_IO;
 }
 
 enum fc_err fc_nquads_print(struct fc_rdf *rdf, bool with_graphs, FILE *out)

@@ -47,9 +47,13 @@ static size_t remove_duplicates(void *list, size_t count, size_t item_size)
     size_t last = 0;
     if (count == 0)
         return 0;
-    for (size_t i = 1; i < count; i++)
-        if (memcmp(items + last * item_size, items + i * item_size, item_size) != 0 && ++last != i)
+    for (size_t i = 1; i < count; i++) {
+        if (memcmp(items + last * item_size, items + i * item_size, item_size) == 0)
+            continue;
+        last++;
+        if (last != i)
             memcpy(items + last * item_size, items + i * item_size, item_size);
+    }
     return last + 1;
 }
 
@@ -102,7 +106,8 @@ static void sort_subjects(struct fc_rdf *rdf, size_t from, size_t to)
 {
     struct fc_rdf_triple *triples = rdf->triples;
     for (size_t i = from, end; i < to; i = end) {
-        for (end = i + 1; end < to && triples[end].s == triples[i].s;)
+        end = i + 1;
+        while (end < to && triples[end].s == triples[i].s)
             end++;
         if (!is_sorted(rdf, triples + i, end - i))
             qsort_r(triples + i, end - i, sizeof *triples, compare_triples, rdf);
@@ -133,30 +138,38 @@ static bool sort_subjects_in_parallel(struct fc_rdf *rdf)
 {
     const struct fc_thread_pool_plan plan = {.ctx = rdf, .bytes_max = 1, .work = sort_part};
     const struct fc_rdf_triple *triples = rdf->triples;
-    size_t count = rdf->triple_count, least = count / FC_THREAD_POOL_JOBS + 1;
+    const size_t count = rdf->triple_count;
+    if (count <= (size_t)PARTS_MIN * PART_STATEMENTS_MIN)
+        return false;
+
+    size_t part_size = count / FC_THREAD_POOL_JOBS + 1;
+    if (part_size < PART_STATEMENTS_MIN)
+        part_size = PART_STATEMENTS_MIN;
     struct fc_thread_pool *pool = NULL;
-    struct part *parts = count > (size_t)PARTS_MIN * PART_STATEMENTS_MIN
-                             ? calloc(FC_THREAD_POOL_JOBS, sizeof *parts)
-                             : NULL;
-    bool able = parts && fc_thread_pool_create(&plan, &pool) == FC_OK;
-    for (size_t i = 0, from = 0; able && from < count; from = parts[i++].to) {
-        size_t to = from + (least > PART_STATEMENTS_MIN ? least : PART_STATEMENTS_MIN);
+    struct part *parts = calloc(FC_THREAD_POOL_JOBS, sizeof *parts);
+    bool started = parts && fc_thread_pool_create(&plan, &pool) == FC_OK;
+    for (size_t i = 0, from = 0; started && from < count; i++) {
+        size_t to = from + part_size;
         while (to < count && triples[to].s == triples[to - 1].s)
             to++;
         parts[i] = (struct part){from, to < count ? to : count};
         fc_thread_pool_put(pool, &parts[i]);
+        from = parts[i].to;
     }
-    while (able && fc_thread_pool_take(pool))
+
+    while (started && fc_thread_pool_take(pool))
         continue;
     fc_thread_pool_destroy(pool);
     free(parts);
-    return able;
+    return started;
 }
 
 static void sort_triples(struct fc_rdf *rdf)
 {
-    if (!is_grouped_by_subject(rdf) &&
-        (rdf->triple_count <= SMALL_GRAPH_MAX || !group_by_subject(rdf)))
+    bool grouped = is_grouped_by_subject(rdf);
+    if (!grouped && rdf->triple_count > SMALL_GRAPH_MAX)
+        grouped = group_by_subject(rdf);
+    if (!grouped)
         qsort(rdf->triples, rdf->triple_count, sizeof *rdf->triples, compare_subjects);
     if (!sort_subjects_in_parallel(rdf))
         sort_subjects(rdf, 0, rdf->triple_count);
@@ -208,7 +221,8 @@ static size_t lower_bound(const struct fc_rdf *rdf, struct fc_rdf_triple wanted,
                           unsigned term_count)
 {
     size_t low = 0, high = rdf->triple_count, slot = wanted.s / SUBJECTS_PER_SLOT;
-    if (rdf->placed > 0 && rdf->placed == high && slot + 1 < rdf->start_count) {
+    const bool index_is_current = rdf->placed > 0 && rdf->placed == rdf->triple_count;
+    if (index_is_current && slot + 1 < rdf->start_count) {
         low = rdf->starts[slot];
         high = rdf->starts[slot + 1];
     }

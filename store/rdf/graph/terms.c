@@ -118,18 +118,23 @@ static enum fc_err insert_and_grow(struct fc_rdf_terms *terms, size_t slot, uint
                                    fc_rdf_id id)
 {
     fill_slot(terms, slot, hash, id);
-    return terms->count * 4 > terms->slot_cap * 3 ? resize_table(terms, 2 * terms->slot_cap)
-                                                  : FC_OK;
+    if (terms->count * 4 > terms->slot_cap * 3)
+        return resize_table(terms, 2 * terms->slot_cap);
+    return FC_OK;
+}
+
+static bool is_scheme_character(uint8_t c, size_t position)
+{
+    if (fc_ascii_letter(c))
+        return true;
+    return position > 0 && (fc_ascii_digit(c) || c == '+' || c == '-' || c == '.');
 }
 
 /* Fast path for fc_iri_ok: a scheme, a colon and at least one more character. */
 bool fc_rdf_iri_ok(struct fc_span text)
 {
     size_t colon = 0;
-    while (colon < text.len &&
-           (fc_ascii_letter(text.data[colon]) ||
-            (colon > 0 && (fc_ascii_digit(text.data[colon]) || text.data[colon] == '+' ||
-                           text.data[colon] == '-' || text.data[colon] == '.'))))
+    while (colon < text.len && is_scheme_character(text.data[colon], colon))
         colon++;
     return colon > 0 && colon + 1 < text.len && text.data[colon] == ':' &&
            fc_bytes_of(FC_BYTE_IRI, text) == text.len;
@@ -138,19 +143,22 @@ bool fc_rdf_iri_ok(struct fc_span text)
 /* Letters, then subtags of letters and digits. */
 bool fc_rdf_language_ok(struct fc_span tag)
 {
+    enum { SUBTAG_LEN_MAX = 8, TAG_LEN_MAX = 64 };
     size_t subtag_len = 0;
     bool in_first_subtag = true;
     for (size_t i = 0; i < tag.len; i++) {
-        uint8_t c = tag.data[i] | 0x20;
-        bool letter = c >= 'a' && c <= 'z', digit = tag.data[i] >= '0' && tag.data[i] <= '9';
-        if (tag.data[i] == '-' && subtag_len > 0) {
+        const uint8_t c = tag.data[i];
+        if (c == '-' && subtag_len > 0) {
             subtag_len = 0;
             in_first_subtag = false;
-        } else if ((!letter && (!digit || in_first_subtag)) || ++subtag_len > 8) {
-            return false;
+            continue;
         }
+        const bool allowed = fc_ascii_letter(c) || (fc_ascii_digit(c) && !in_first_subtag);
+        if (!allowed || subtag_len == SUBTAG_LEN_MAX)
+            return false;
+        subtag_len++;
     }
-    return subtag_len > 0 && tag.len <= 64;
+    return subtag_len > 0 && tag.len <= TAG_LEN_MAX;
 }
 
 /* Whether the text is UTF-8 without a NUL. Text inside the trusted input is not checked again. */
@@ -174,10 +182,11 @@ static enum fc_err check_term(const struct fc_rdf_terms *terms, const struct loo
         return fc_rdf_iri_ok(text) ? FC_OK : FC_E_FORMAT;
     if (lookup->term->kind == FC_RDF_BLANK)
         return text.len > 0 ? FC_OK : FC_E_FORMAT;
-    bool fine =
-        extra.len == 0 || (lookup->has_language ? fc_rdf_language_ok(extra)
-                                                : fc_utf8_valid(extra) && fc_rdf_iri_ok(extra));
-    return fine ? FC_OK : FC_E_FORMAT;
+    if (extra.len == 0)
+        return FC_OK;
+    if (lookup->has_language)
+        return fc_rdf_language_ok(extra) ? FC_OK : FC_E_FORMAT;
+    return fc_utf8_valid(extra) && fc_rdf_iri_ok(extra) ? FC_OK : FC_E_FORMAT;
 }
 
 /* Packs small terms into chunks, because the arena's own alignment would waste a tenth of their
@@ -237,7 +246,9 @@ enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms, const struct fc_rdf_te
     if (parent)
         memcpy(terms->key, parent->key, sizeof terms->key);
     enum fc_err err = resize_table(terms, SLOTS_MIN);
-    return err == FC_OK && !parent ? fc_entropy_fill(terms->key, sizeof terms->key) : err;
+    if (err == FC_OK && !parent)
+        err = fc_entropy_fill(terms->key, sizeof terms->key);
+    return err;
 }
 
 enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms)

@@ -74,9 +74,10 @@ struct fc_ld_document {
 
 /* The progress of fc_ld_next through a document. */
 struct fc_ld_rest {
-    size_t *used;
-    bool parts, done;       /* it has parts; otherwise it was read whole */
-    struct fc_span context; /* the value of its "@context"; data NULL: none */
+    size_t *used;           /* as passed to fc_ld_open */
+    bool parts;             /* the document can be read in parts */
+    bool done;              /* a document without parts has been read */
+    struct fc_span context; /* the JSON text of its "@context", if any */
     const uint8_t *at;      /* the next node */
 };
 
@@ -159,8 +160,8 @@ const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value,
 
 /* A hash table of pointers. A zeroed struct is an empty table. */
 struct fc_ld_table {
-    struct fc_hash_table
-        index;    /* of positions in `items`. In the arena: never reserve or finish it */
+    /* Maps hashes to positions in `items`. It is in the arena: never reserve or finish it. */
+    struct fc_hash_table index;
     void **items; /* in the order in which they were added */
 };
 /* Adds an item, growing the table if needed. Fails with the errors of fc_ld_no_memory. */
@@ -202,7 +203,8 @@ struct fc_ld_word {
     enum fc_ld_state state;
     const struct fc_json_view *entry; /* its definition as JSON, if this context has one */
     const struct fc_ld_term *term;    /* the definition in force, or NULL */
-    bool expanded, relative;          /* `iri` is known; it equals the name itself */
+    bool expanded;                    /* the members below have been computed */
+    bool relative;                    /* nothing expands the name, so `iri` is the name itself */
     bool property;                    /* `iri` is usable as a property */
     enum fc_ld_keyword likely;        /* @id or @type, for an undefined "id" or "type" */
     uint32_t iri_hash;
@@ -274,7 +276,8 @@ FC_MUST_USE enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, str
 struct fc_ld_local {
     struct fc_ld_context *context; /* receives the definitions */
     struct fc_span base_url;
-    bool protect, override;
+    bool protect;  /* its terms are protected by default */
+    bool override; /* it may redefine protected terms */
 };
 /* Create Term Definition (API, 4.2). */
 FC_MUST_USE enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
