@@ -8,44 +8,42 @@
 #include "store/rdf/jsonld/reader.h"
 #include "store/util/sorted.h"
 
-/* The active property. */
-struct fc_ld_compact_under {
-    struct fc_span name; /* data NULL: none */
-    const struct fc_ld_term *term;
-    bool whole; /* @graph, @list: always an array */
+/* The key under which values are being written. */
+struct active_property {
+    struct fc_span name;           /* has NULL data at the top level, and in @graph and @included */
+    const struct fc_ld_term *term; /* its definition, or NULL */
+    bool keep_array;               /* write an array even for one item, as in @graph and @list */
 };
 
 static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct fc_ld_compact_under *under, struct fc_ld_item *item,
+                                const struct active_property *property, struct fc_ld_item *item,
                                 struct fc_ld_out **out);
-
-/* Value Compaction (API, 6.3), and the placement of values in containers and nests. */
 
 #define BIT(name) FC_LD_BIT(FC_LD_AT_##name)
 
-/* a bit for each keyword */
-static unsigned ld_container(const struct fc_ld_compact_under *under)
+/* Returns the property's container mapping, as a set of BIT(). */
+static unsigned container_of(const struct active_property *property)
 {
-    return under->term ? under->term->container : 0;
+    return property->term ? property->term->container : 0;
 }
 
-static struct fc_ld_compact_under ld_under(struct fc_ld *ld, const struct fc_ld_context *context,
-                                           struct fc_span name)
+static struct active_property look_up_property(struct fc_ld *ld,
+                                               const struct fc_ld_context *context,
+                                               struct fc_span name)
 {
-    return (struct fc_ld_compact_under){
+    return (struct active_property){
         name, fc_ld_term_find(ld, context, name, fc_json_view_hash(name)), false};
 }
 
-/* -- values ------------------------------------------------------------------------------------ */
-
-/* Adds a member for a keyword. `value` NULL: it could not be allocated. */
-static enum fc_err ld_put(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *to,
-                          enum fc_ld_keyword keyword, struct fc_ld_out *value)
+/* Adds a member under a keyword's alias. A NULL `value` is reported as a failed allocation. */
+static enum fc_err set_keyword(struct fc_ld *ld, struct fc_ld_context *context,
+                               struct fc_ld_out *target, enum fc_ld_keyword keyword,
+                               struct fc_ld_out *value)
 {
     struct fc_span alias;
     enum fc_err err = value ? fc_ld_alias(ld, context, keyword, &alias) : fc_ld_no_memory(ld);
     if (err == FC_OK)
-        fc_ld_out_set(to, alias, value);
+        fc_ld_out_set(target, alias, value);
     return err;
 }
 
@@ -59,19 +57,20 @@ static bool same_type(const struct fc_ld_term *term, struct fc_span type)
 static bool same_language(const struct fc_ld_context *context, const struct fc_ld_term *term,
                           const struct fc_ld_item *item)
 {
-    char is[FC_LD_KEY_BYTES], wanted[FC_LD_KEY_BYTES];
-    fc_ld_language_key(item->language, item->direction, is);
+    char actual[FC_LD_KEY_BYTES], wanted[FC_LD_KEY_BYTES];
+    fc_ld_language_key(item->language, item->direction, actual);
     fc_ld_language_key(term->has_language ? term->language : context->language,
                        term->has_direction ? term->direction : context->direction, wanted);
-    return strcasecmp(is, wanted) == 0;
+    return strcasecmp(actual, wanted) == 0;
 }
 
 /* Whether the term implies everything except the value itself. */
-static bool is_plain(const struct fc_ld_context *context, const struct fc_ld_compact_under *under,
-                     const struct fc_ld_item *item)
+static bool is_implied_by_term(const struct fc_ld_context *context,
+                               const struct active_property *property,
+                               const struct fc_ld_item *item)
 {
     static const struct fc_ld_term none = {0};
-    const struct fc_ld_term *term = under->term ? under->term : &none;
+    const struct fc_ld_term *term = property->term ? property->term : &none;
     if (item->index.data && !(term->container & BIT(INDEX)))
         return false;
     if (item->type.data)
@@ -82,9 +81,10 @@ static bool is_plain(const struct fc_ld_context *context, const struct fc_ld_com
     return item->value->kind != FC_JSON_TEXT || same_language(context, term, item);
 }
 
-static enum fc_err ld_brief_value(struct fc_ld *ld, struct fc_ld_context *context,
-                                  const struct fc_ld_compact_under *under,
-                                  const struct fc_ld_item *item, struct fc_ld_out **out)
+/* Value Compaction (API, 6.3): gives the bare value if possible, and otherwise a value object. */
+static enum fc_err compact_value(struct fc_ld *ld, struct fc_ld_context *context,
+                                 const struct active_property *property,
+                                 const struct fc_ld_item *item, struct fc_ld_out **out)
 {
     struct fc_ld_out *value = fc_ld_out_new(ld, FC_LD_OUT_VIEW), *object;
     struct fc_span type;
@@ -93,36 +93,40 @@ static enum fc_err ld_brief_value(struct fc_ld *ld, struct fc_ld_context *contex
         return fc_ld_no_memory(ld);
     value->view = item->value;
     *out = value;
-    if (is_plain(context, under, item))
+    if (is_implied_by_term(context, property, item))
         return FC_OK;
+
     *out = object = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
     if (!object)
         return fc_ld_no_memory(ld);
     if (item->type.data) {
         err = fc_ld_shorten(ld, context, item->type, NULL, FC_LD_AS_WORD, &type);
         if (err == FC_OK)
-            err = ld_put(ld, context, object, FC_LD_AT_TYPE, fc_ld_out_text(ld, type));
+            err = set_keyword(ld, context, object, FC_LD_AT_TYPE, fc_ld_out_text(ld, type));
     }
     if (err == FC_OK && item->language.data)
-        err = ld_put(ld, context, object, FC_LD_AT_LANGUAGE, fc_ld_out_text(ld, item->language));
+        err =
+            set_keyword(ld, context, object, FC_LD_AT_LANGUAGE, fc_ld_out_text(ld, item->language));
     if (err == FC_OK && item->direction)
-        err = ld_put(ld, context, object, FC_LD_AT_DIRECTION,
-                     fc_ld_out_text(ld, fc_span_str(item->direction == FC_LD_LTR ? "ltr" : "rtl")));
-    if (err == FC_OK && item->index.data && !(ld_container(under) & BIT(INDEX)))
-        err = ld_put(ld, context, object, FC_LD_AT_INDEX, fc_ld_out_text(ld, item->index));
-    return err == FC_OK ? ld_put(ld, context, object, FC_LD_AT_VALUE, value) : err;
+        err = set_keyword(
+            ld, context, object, FC_LD_AT_DIRECTION,
+            fc_ld_out_text(ld, fc_span_str(item->direction == FC_LD_LTR ? "ltr" : "rtl")));
+    if (err == FC_OK && item->index.data && !(container_of(property) & BIT(INDEX)))
+        err = set_keyword(ld, context, object, FC_LD_AT_INDEX, fc_ld_out_text(ld, item->index));
+    return err == FC_OK ? set_keyword(ld, context, object, FC_LD_AT_VALUE, value) : err;
 }
 
-/* A node reference as a string, if the term coerces strings to ids; else `*out` is NULL. */
-static enum fc_err ld_brief_reference(struct fc_ld *ld, struct fc_ld_context *context,
-                                      const struct fc_ld_compact_under *under,
-                                      const struct fc_ld_item *item, struct fc_ld_out **out)
+/* Compacts a node reference to a string if the term coerces strings to ids. Otherwise sets `*out`
+ * to NULL. */
+static enum fc_err compact_reference(struct fc_ld *ld, struct fc_ld_context *context,
+                                     const struct active_property *property,
+                                     const struct fc_ld_item *item, struct fc_ld_out **out)
 {
-    enum fc_ld_keyword type = under->term ? under->term->type.keyword : FC_LD_NO_KEYWORD;
+    enum fc_ld_keyword type = property->term ? property->term->type.keyword : FC_LD_NO_KEYWORD;
     struct fc_span name;
     *out = NULL;
     if ((type != FC_LD_AT_ID && type != FC_LD_AT_VOCAB) || !item->id.data ||
-        (item->index.data && !(ld_container(under) & BIT(INDEX))))
+        (item->index.data && !(container_of(property) & BIT(INDEX))))
         return FC_OK;
     enum fc_err err = fc_ld_shorten(ld, context, item->id, NULL,
                                     type == FC_LD_AT_VOCAB ? FC_LD_AS_WORD : 0, &name);
@@ -131,11 +135,9 @@ static enum fc_err ld_brief_reference(struct fc_ld *ld, struct fc_ld_context *co
     return err != FC_OK || *out ? err : fc_ld_no_memory(ld);
 }
 
-/* -- places
- * ---------------------------------------------------------------------------------------- */
-
-/* Removes and returns the first value of a member; `*key` is NULL if there is none. */
-static void ld_take_first(struct fc_ld_out *object, struct fc_span name, struct fc_span *key)
+/* If a member's first value is a string, removes it and stores it in `*key`. Otherwise `*key` gets
+ * NULL data. */
+static void pop_first_string(struct fc_ld_out *object, struct fc_span name, struct fc_span *key)
 {
     struct fc_ld_out *member = fc_ld_out_get(object, name), *first = member;
     *key = fc_span(NULL, 0);
@@ -145,10 +147,12 @@ static void ld_take_first(struct fc_ld_out *object, struct fc_span name, struct 
                    !(first->kind == FC_LD_OUT_VIEW && first->view->kind == FC_JSON_TEXT)))
         return;
     *key = first->kind == FC_LD_OUT_TEXT ? first->text : first->view->text;
+
     if (member->kind == FC_LD_OUT_ARRAY && member->count > 2) {
         member->first = first->next;
         member->count--;
     } else if (member->kind == FC_LD_OUT_ARRAY && member->count == 2) {
+        /* The remaining item replaces the array. */
         struct fc_ld_out *second = first->next;
         second->next = member->next;
         second->name = member->name;
@@ -158,59 +162,63 @@ static void ld_take_first(struct fc_ld_out *object, struct fc_span name, struct 
     }
 }
 
-/* Adds a value to a term's map; `key` NULL: under @none. */
-static enum fc_err ld_add_to_map(struct fc_ld *ld, struct fc_ld_context *context,
-                                 struct fc_ld_out *to, const struct fc_ld_compact_under *under,
-                                 struct fc_span key, struct fc_ld_out *value)
+/* Adds a value to a term's map, under @none if `key` has NULL data. */
+static enum fc_err add_to_map(struct fc_ld *ld, struct fc_ld_context *context,
+                              struct fc_ld_out *target, const struct active_property *property,
+                              struct fc_span key, struct fc_ld_out *value)
 {
-    struct fc_ld_out *map = fc_ld_out_get(to, under->name);
+    struct fc_ld_out *map = fc_ld_out_get(target, property->name);
     enum fc_err err = FC_OK;
     if (!map) {
         map = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
         if (!map)
             return fc_ld_no_memory(ld);
-        fc_ld_out_set(to, under->name, map);
+        fc_ld_out_set(target, property->name, map);
     }
     if (!key.data)
         err = fc_ld_alias(ld, context, FC_LD_AT_NONE, &key);
-    return err == FC_OK ? fc_ld_out_add(ld, map, key, value, ld_container(under) & BIT(SET)) : err;
+    return err == FC_OK ? fc_ld_out_add(ld, map, key, value, container_of(property) & BIT(SET))
+                        : err;
 }
 
 /* Replaces a value with an object that has it under a keyword. */
-static enum fc_err ld_wrap(struct fc_ld *ld, struct fc_ld_context *context,
-                           enum fc_ld_keyword keyword, struct fc_ld_out **value)
+static enum fc_err wrap_in_keyword(struct fc_ld *ld, struct fc_ld_context *context,
+                                   enum fc_ld_keyword keyword, struct fc_ld_out **value)
 {
     struct fc_ld_out *inner = *value;
     *value = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
-    return *value ? ld_put(ld, context, *value, keyword, inner) : fc_ld_no_memory(ld);
+    return *value ? set_keyword(ld, context, *value, keyword, inner) : fc_ld_no_memory(ld);
 }
 
-/* The object that receives a term's values: the node itself or its @nest object. */
-static enum fc_err ld_nest(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *node,
-                           const struct fc_ld_compact_under *under, struct fc_ld_out **to)
+/* Finds the object that receives a term's values: the node itself, or its @nest object, which is
+ * created if needed. */
+static enum fc_err find_nest_target(struct fc_ld *ld, struct fc_ld_context *context,
+                                    struct fc_ld_out *node, const struct active_property *property,
+                                    struct fc_ld_out **target)
 {
-    struct fc_ld_word *word;
-    *to = node;
-    if (!under->term || !under->term->nest.data)
+    struct fc_ld_word *symbol;
+    *target = node;
+    if (!property->term || !property->term->nest.data)
         return FC_OK;
-    struct fc_span nest = under->term->nest;
-    enum fc_err err = fc_ld_expand_key(ld, context, nest, fc_json_view_hash(nest), &word);
-    if (err == FC_OK && word->iri.keyword != FC_LD_AT_NEST)
-        return fc_ld_refuse(ld, FC_LD_NEST_VALUE, under->name, NULL,
+    struct fc_span nest = property->term->nest;
+    enum fc_err err = fc_ld_expand_key(ld, context, nest, fc_json_view_hash(nest), &symbol);
+    if (err == FC_OK && symbol->iri.keyword != FC_LD_AT_NEST)
+        return fc_ld_refuse(ld, FC_LD_NEST_VALUE, property->name, NULL,
                             "its @nest is not a term for @nest");
-    *to = fc_ld_out_get(node, nest);
-    if (err != FC_OK || *to)
+
+    *target = fc_ld_out_get(node, nest);
+    if (err != FC_OK || *target)
         return err;
-    *to = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
-    if (!*to)
+    *target = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
+    if (!*target)
         return fc_ld_no_memory(ld);
-    fc_ld_out_set(node, nest, *to);
+    fc_ld_out_set(node, nest, *target);
     return FC_OK;
 }
 
-/* All items as an array, or the only one by itself. */
+/* Compacts items to an array, or a single item to itself if the property allows that. */
 static enum fc_err compact_items(struct fc_ld *ld, struct fc_ld_context *context,
-                                 const struct fc_ld_compact_under *under,
+                                 const struct active_property *property,
                                  const struct fc_ld_items *items, struct fc_ld_out **out)
 {
     struct fc_ld_out *array = *out = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
@@ -218,25 +226,24 @@ static enum fc_err compact_items(struct fc_ld *ld, struct fc_ld_context *context
     if (!array)
         return fc_ld_no_memory(ld);
     for (struct fc_ld_item *item = items->first; item && err == FC_OK; item = item->next) {
-        struct fc_ld_out *one;
-        err = compact_item(ld, context, under, item, &one);
+        struct fc_ld_out *compacted;
+        err = compact_item(ld, context, property, item, &compacted);
         if (err == FC_OK)
-            fc_ld_out_append(array, one);
+            fc_ld_out_append(array, compacted);
     }
-    if (err == FC_OK && array->count == 1 && !under->whole &&
-        !(ld_container(under) & (BIT(LIST) | BIT(SET))))
+    if (err == FC_OK && array->count == 1 && !property->keep_array &&
+        !(container_of(property) & (BIT(LIST) | BIT(SET))))
         *out = array->first;
     return err;
 }
 
-/* -- maps -------------------------------------------------------------------------------------- */
-
-/* The map key for an item, which is removed from the compacted item. */
-static enum fc_err key_of(struct fc_ld *ld, struct fc_ld_context *context,
-                          const struct fc_ld_compact_under *under, struct fc_ld_item *item,
-                          struct fc_ld_out **compacted, struct fc_span *key)
+/* Finds an item's key in a language, index, id or type map. A key that comes from a member of
+ * `*compacted` is removed there. */
+static enum fc_err extract_map_key(struct fc_ld *ld, struct fc_ld_context *context,
+                                   const struct active_property *property, struct fc_ld_item *item,
+                                   struct fc_ld_out **compacted, struct fc_span *key)
 {
-    unsigned container = ld_container(under);
+    unsigned container = container_of(property);
     struct fc_span name;
     enum fc_err err = FC_OK;
     *key = fc_span(NULL, 0);
@@ -244,134 +251,145 @@ static enum fc_err key_of(struct fc_ld *ld, struct fc_ld_context *context,
         *key = item->kind == FC_LD_VALUE ? item->language : *key;
         return FC_OK;
     }
-    if ((container & BIT(INDEX)) && !under->term->index.data) {
+    if ((container & BIT(INDEX)) && !property->term->index.data) {
         *key = item->index;
         return FC_OK;
     }
+
     if (container & BIT(INDEX)) {
-        struct fc_ld_word *word;
-        struct fc_span index = under->term->index;
-        err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &word);
+        struct fc_ld_word *symbol;
+        struct fc_span index = property->term->index;
+        err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &symbol);
         if (err == FC_OK)
-            err = fc_ld_shorten(ld, context, word->iri.text, NULL, FC_LD_AS_WORD, &name);
+            err = fc_ld_shorten(ld, context, symbol->iri.text, NULL, FC_LD_AS_WORD, &name);
     } else {
         err = fc_ld_alias(ld, context, container & BIT(ID) ? FC_LD_AT_ID : FC_LD_AT_TYPE, &name);
     }
     if (err != FC_OK || (*compacted)->kind != FC_LD_OUT_OBJECT)
         return err;
-    ld_take_first(*compacted, name, key);
+    pop_first_string(*compacted, name, key);
     if (!(container & BIT(TYPE)) || (*compacted)->count != 1 || !item->has_id)
         return FC_OK;
+
+    /* Only the id is left, so compact the item again as a node reference. */
     struct fc_ld_item reference = {.kind = FC_LD_NODE, .has_id = true, .id = item->id};
-    return compact_item(ld, context, under, &reference, compacted);
+    return compact_item(ld, context, property, &reference, compacted);
 }
 
-/* -- lists and graphs -------------------------------------------------------------------------- */
-
-static enum fc_err add_list(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *to,
-                            const struct fc_ld_compact_under *under, const struct fc_ld_item *list)
+static enum fc_err add_list(struct fc_ld *ld, struct fc_ld_context *context,
+                            struct fc_ld_out *target, const struct active_property *property,
+                            const struct fc_ld_item *list)
 {
-    struct fc_ld_compact_under within = *under;
+    struct active_property inner = *property;
     struct fc_ld_out *value;
-    within.whole = true;
-    enum fc_err err = compact_items(ld, context, &within, &list->list, &value);
+    inner.keep_array = true;
+    enum fc_err err = compact_items(ld, context, &inner, &list->list, &value);
     if (err != FC_OK)
         return err;
-    if (ld_container(under) & BIT(LIST)) {
-        fc_ld_out_set(to, under->name, value);
+    if (container_of(property) & BIT(LIST)) {
+        fc_ld_out_set(target, property->name, value);
         return FC_OK;
     }
-    err = ld_wrap(ld, context, FC_LD_AT_LIST, &value);
+    err = wrap_in_keyword(ld, context, FC_LD_AT_LIST, &value);
     if (err == FC_OK && list->index.data)
-        err = ld_put(ld, context, value, FC_LD_AT_INDEX, fc_ld_out_text(ld, list->index));
-    return err == FC_OK ? fc_ld_out_add(ld, to, under->name, value, ld_container(under) & BIT(SET))
-                        : err;
+        err = set_keyword(ld, context, value, FC_LD_AT_INDEX, fc_ld_out_text(ld, list->index));
+    return err == FC_OK
+               ? fc_ld_out_add(ld, target, property->name, value, container_of(property) & BIT(SET))
+               : err;
 }
 
-static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *to,
-                             const struct fc_ld_compact_under *under,
+static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
+                             struct fc_ld_out *target, const struct active_property *property,
                              const struct fc_ld_item *graph)
 {
-    unsigned container = ld_container(under);
+    unsigned container = container_of(property);
     bool set = container & BIT(SET), simple = !graph->has_id;
-    struct fc_ld_compact_under within = *under;
+    struct active_property inner = *property;
     struct fc_ld_out *value;
     struct fc_span key = graph->index, id = simple ? fc_span(NULL, 0) : graph->id;
-    enum fc_err err = compact_items(ld, context, &within, &graph->graph, &value);
+    enum fc_err err = compact_items(ld, context, &inner, &graph->graph, &value);
     if (err != FC_OK)
         return err;
+
     if ((container & BIT(GRAPH)) && (container & BIT(ID))) {
         err = fc_ld_shorten(ld, context, id, NULL, 0, &key);
-        return err == FC_OK ? ld_add_to_map(ld, context, to, under, key, value) : err;
+        return err == FC_OK ? add_to_map(ld, context, target, property, key, value) : err;
     }
     if ((container & BIT(GRAPH)) && (container & BIT(INDEX)) && simple)
-        return ld_add_to_map(ld, context, to, under, key, value);
+        return add_to_map(ld, context, target, property, key, value);
     if ((container & BIT(GRAPH)) && simple) {
         if (value->kind == FC_LD_OUT_ARRAY && value->count > 1)
-            err = ld_wrap(ld, context, FC_LD_AT_INCLUDED, &value);
-        return err == FC_OK ? fc_ld_out_add(ld, to, under->name, value, set) : err;
+            err = wrap_in_keyword(ld, context, FC_LD_AT_INCLUDED, &value);
+        return err == FC_OK ? fc_ld_out_add(ld, target, property->name, value, set) : err;
     }
-    err = ld_wrap(ld, context, FC_LD_AT_GRAPH, &value);
+
+    /* No graph container fits, so write an explicit graph object. */
+    err = wrap_in_keyword(ld, context, FC_LD_AT_GRAPH, &value);
     if (err == FC_OK && id.data) {
         err = fc_ld_shorten(ld, context, id, NULL, 0, &key);
         if (err == FC_OK)
-            err = ld_put(ld, context, value, FC_LD_AT_ID, fc_ld_out_text(ld, key));
+            err = set_keyword(ld, context, value, FC_LD_AT_ID, fc_ld_out_text(ld, key));
     }
     if (err == FC_OK && graph->index.data)
-        err = ld_put(ld, context, value, FC_LD_AT_INDEX, fc_ld_out_text(ld, graph->index));
-    return err == FC_OK ? fc_ld_out_add(ld, to, under->name, value, set) : err;
+        err = set_keyword(ld, context, value, FC_LD_AT_INDEX, fc_ld_out_text(ld, graph->index));
+    return err == FC_OK ? fc_ld_out_add(ld, target, property->name, value, set) : err;
 }
 
-/* -- members ----------------------------------------------------------------------------------- */
-
+/* Compacts one value of the property `iri`, and adds it to `node` under the term that fits it
+ * best. */
 static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *node,
-                            struct fc_span iri, unsigned how, struct fc_ld_item *item)
+                            struct fc_span iri, unsigned flags, struct fc_ld_item *item)
 {
     static const unsigned maps = BIT(LANGUAGE) | BIT(INDEX) | BIT(ID) | BIT(TYPE);
     struct fc_span name, key;
-    struct fc_ld_out *to, *value;
-    enum fc_err err = fc_ld_shorten(ld, context, iri, item, how | FC_LD_AS_WORD, &name);
+    struct fc_ld_out *target, *value;
+    enum fc_err err = fc_ld_shorten(ld, context, iri, item, flags | FC_LD_AS_WORD, &name);
     if (err != FC_OK)
         return err;
-    struct fc_ld_compact_under under = ld_under(ld, context, name);
-    unsigned container = ld_container(&under);
-    err = ld_nest(ld, context, node, &under, &to);
+    struct active_property property = look_up_property(ld, context, name);
+    unsigned container = container_of(&property);
+    err = find_nest_target(ld, context, node, &property, &target);
     if (err != FC_OK)
         return err;
+
     if (item->kind == FC_LD_LIST)
-        return add_list(ld, context, to, &under, item);
+        return add_list(ld, context, target, &property, item);
     if (fc_ld_is_graph(item))
-        return add_graph(ld, context, to, &under, item);
-    err = compact_item(ld, context, &under, item, &value);
+        return add_graph(ld, context, target, &property, item);
+    err = compact_item(ld, context, &property, item, &value);
     if (err != FC_OK || !(container & maps) || (container & BIT(GRAPH)))
-        return err != FC_OK ? err : fc_ld_out_add(ld, to, name, value, container & BIT(SET));
+        return err != FC_OK ? err : fc_ld_out_add(ld, target, name, value, container & BIT(SET));
     if ((container & BIT(LANGUAGE)) && item->kind == FC_LD_VALUE) {
         value = fc_ld_out_new(ld, FC_LD_OUT_VIEW);
         if (!value)
             return fc_ld_no_memory(ld);
         value->view = item->value;
     }
-    err = key_of(ld, context, &under, item, &value, &key);
-    return err == FC_OK ? ld_add_to_map(ld, context, to, &under, key, value) : err;
+    err = extract_map_key(ld, context, &property, item, &value, &key);
+    return err == FC_OK ? add_to_map(ld, context, target, &property, key, value) : err;
 }
 
 static enum fc_err add_properties(struct fc_ld *ld, struct fc_ld_context *context,
-                                  struct fc_ld_out *node, unsigned how,
+                                  struct fc_ld_out *node, unsigned flags,
                                   const struct fc_ld_properties *properties)
 {
     enum fc_err err = FC_OK;
-    for (const struct fc_ld_property *p = properties->first; p && err == FC_OK; p = p->next) {
+    for (const struct fc_ld_property *expanded = properties->first; expanded && err == FC_OK;
+         expanded = expanded->next) {
         struct fc_span name;
-        for (struct fc_ld_item *item = p->items.first; item && err == FC_OK; item = item->next)
-            if (!fc_ld_is_reference(item) || item->id.data) /* else it means nothing */
-                err = add_item(ld, context, node, p->iri, how, item);
-        if (err != FC_OK || p->items.first)
+        for (struct fc_ld_item *item = expanded->items.first; item && err == FC_OK;
+             item = item->next)
+            if (!fc_ld_is_reference(item) || item->id.data) /* skip references to a null id */
+                err = add_item(ld, context, node, expanded->iri, flags, item);
+        if (err != FC_OK || expanded->items.first)
             continue;
-        struct fc_ld_out *none = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
-        err = none ? fc_ld_shorten(ld, context, p->iri, NULL, how | FC_LD_AS_WORD, &name)
-                   : fc_ld_no_memory(ld);
+
+        struct fc_ld_out *empty_array = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
+        err = empty_array
+                  ? fc_ld_shorten(ld, context, expanded->iri, NULL, flags | FC_LD_AS_WORD, &name)
+                  : fc_ld_no_memory(ld);
         if (err == FC_OK)
-            err = fc_ld_out_add(ld, node, name, none, true);
+            err = fc_ld_out_add(ld, node, name, empty_array, true);
     }
     return err;
 }
@@ -387,25 +405,23 @@ static enum fc_err add_reverse(struct fc_ld *ld, struct fc_ld_context *context,
     enum fc_err err = add_properties(ld, context, all, FC_LD_FOR_REVERSE, reverse);
     for (struct fc_ld_out *member = all->first, *next; member && err == FC_OK; member = next) {
         struct fc_span name = member->name;
-        struct fc_ld_compact_under under = ld_under(ld, context, name);
+        struct active_property property = look_up_property(ld, context, name);
         next = member->next;
-        if (under.term && under.term->reverse)
-            err = fc_ld_out_add(ld, node, name, member, ld_container(&under) & BIT(SET));
+        if (property.term && property.term->reverse)
+            err = fc_ld_out_add(ld, node, name, member, container_of(&property) & BIT(SET));
         else
             fc_ld_out_set(rest, name, member);
     }
     if (err != FC_OK || rest->count == 0)
         return err;
-    return ld_put(ld, context, node, FC_LD_AT_REVERSE, rest);
+    return set_keyword(ld, context, node, FC_LD_AT_REVERSE, rest);
 }
-
-/* -- nodes ------------------------------------------------------------------------------------- */
 
 /* Writes the types and applies their scoped contexts, which determine the alias of "@type". */
 static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
                              struct fc_ld_out *node, const struct fc_ld_name *types)
 {
-    struct fc_ld_context *before = *context;
+    struct fc_ld_context *outer_context = *context;
     struct fc_ld_out *list = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
     struct fc_span alias, *names;
     size_t count = 0;
@@ -413,33 +429,37 @@ static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
         count++;
     names = fc_ld_new(ld, (count + 1) * sizeof *names);
     enum fc_err err = names && list ? FC_OK : fc_ld_no_memory(ld);
+
     count = 0;
     for (const struct fc_ld_name *type = types; type && err == FC_OK; type = type->next) {
-        err = fc_ld_shorten(ld, before, type->iri, NULL, FC_LD_AS_WORD, &names[count]);
+        err = fc_ld_shorten(ld, outer_context, type->iri, NULL, FC_LD_AS_WORD, &names[count]);
         struct fc_ld_out *text = fc_ld_out_text(ld, names[count++]);
         if (!text)
             return fc_ld_no_memory(ld);
         fc_ld_out_append(list, text);
     }
+
+    /* Scoped contexts apply in lexicographic order of the compacted types. */
     if (err == FC_OK)
         qsort(names, count, sizeof *names, fc_compare_spans);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        struct fc_ld_compact_under under = ld_under(ld, before, names[i]);
-        if (under.term && under.term->context)
-            err = fc_ld_context_scope(ld, *context, under.term, FC_LD_NO_PROPAGATE, context);
+        struct active_property property = look_up_property(ld, outer_context, names[i]);
+        if (property.term && property.term->context)
+            err = fc_ld_context_scope(ld, *context, property.term, FC_LD_NO_PROPAGATE, context);
     }
+
     if (err == FC_OK)
         err = fc_ld_alias(ld, *context, FC_LD_AT_TYPE, &alias);
     if (err != FC_OK)
         return err;
-    struct fc_ld_compact_under under = ld_under(ld, *context, alias);
-    bool alone = list->count == 1 && !(ld_container(&under) & BIT(SET));
-    fc_ld_out_set(node, alias, alone ? list->first : list);
+    struct active_property property = look_up_property(ld, *context, alias);
+    bool is_single = list->count == 1 && !(container_of(&property) & BIT(SET));
+    fc_ld_out_set(node, alias, is_single ? list->first : list);
     return FC_OK;
 }
 
 static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct fc_ld_compact_under *under,
+                                const struct active_property *property,
                                 const struct fc_ld_item *node, struct fc_ld_out **out)
 {
     struct fc_ld_out *object = *out = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
@@ -453,10 +473,10 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
     if (err == FC_OK && node->id.data && node->has_id) {
         err = fc_ld_shorten(ld, context, node->id, NULL, 0, &id);
         if (err == FC_OK)
-            err = ld_put(ld, context, object, FC_LD_AT_ID, fc_ld_out_text(ld, id));
+            err = set_keyword(ld, context, object, FC_LD_AT_ID, fc_ld_out_text(ld, id));
     }
-    if (err == FC_OK && node->index.data && !(ld_container(under) & BIT(INDEX)))
-        err = ld_put(ld, context, object, FC_LD_AT_INDEX, fc_ld_out_text(ld, node->index));
+    if (err == FC_OK && node->index.data && !(container_of(property) & BIT(INDEX)))
+        err = set_keyword(ld, context, object, FC_LD_AT_INDEX, fc_ld_out_text(ld, node->index));
     if (err == FC_OK)
         err = add_properties(ld, context, object, 0, &node->properties);
     if (err == FC_OK && node->reverse)
@@ -464,12 +484,12 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
     const struct fc_ld_property *const both[] = {node->has_graph ? &graph : NULL,
                                                  node->included.first ? &included : NULL};
     for (size_t i = 0; i < 2 && err == FC_OK; i++) {
-        struct fc_ld_compact_under within = {.whole = true};
+        struct active_property inner = {.keep_array = true};
         struct fc_ld_out *value;
         struct fc_span alias;
         if (!both[i])
             continue;
-        err = compact_items(ld, context, &within, &both[i]->items, &value);
+        err = compact_items(ld, context, &inner, &both[i]->items, &value);
         if (err == FC_OK)
             err = fc_ld_shorten(ld, context, both[i]->iri, NULL, FC_LD_AS_WORD, &alias);
         if (err == FC_OK)
@@ -479,47 +499,47 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
 }
 
 static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct fc_ld_compact_under *given, struct fc_ld_item *item,
+                                const struct active_property *outer, struct fc_ld_item *item,
                                 struct fc_ld_out **out)
 {
-    struct fc_ld_compact_under under = *given;
+    struct active_property property = *outer;
     enum fc_err err = fc_ld_spend(ld, 1);
     if (context->previous && item->kind != FC_LD_VALUE && !fc_ld_is_reference(item))
         context = context->previous;
-    if (err == FC_OK && given->term && given->term->context) {
-        err = fc_ld_context_scope(ld, context, given->term, FC_LD_OVERRIDE, &context);
+    if (err == FC_OK && outer->term && outer->term->context) {
+        err = fc_ld_context_scope(ld, context, outer->term, FC_LD_OVERRIDE, &context);
         if (err == FC_OK)
-            under.term = ld_under(ld, context, given->name).term;
+            property.term = look_up_property(ld, context, outer->name).term;
     }
     if (err != FC_OK)
         return err;
+
     if (item->kind == FC_LD_VALUE)
-        return ld_brief_value(ld, context, &under, item, out);
+        return compact_value(ld, context, &property, item, out);
     if (item->kind == FC_LD_LIST) {
-        under.whole = true;
-        err = compact_items(ld, context, &under, &item->list, out);
-        return err == FC_OK && !(ld_container(&under) & BIT(LIST))
-                   ? ld_wrap(ld, context, FC_LD_AT_LIST, out)
+        property.keep_array = true;
+        err = compact_items(ld, context, &property, &item->list, out);
+        return err == FC_OK && !(container_of(&property) & BIT(LIST))
+                   ? wrap_in_keyword(ld, context, FC_LD_AT_LIST, out)
                    : err;
     }
+
     *out = NULL;
     if (fc_ld_is_reference(item))
-        err = ld_brief_reference(ld, context, &under, item, out);
-    return err != FC_OK || *out ? err : compact_node(ld, context, &under, item, out);
+        err = compact_reference(ld, context, &property, item, out);
+    return err != FC_OK || *out ? err : compact_node(ld, context, &property, item, out);
 }
 
-/* -- entry points ------------------------------------------------------------------------------ */
-
-/* The top-level nodes: a single node by itself, several as a graph. */
+/* Compacts the top-level nodes to one object: a single node by itself, several under @graph. */
 static enum fc_err compact_top(struct fc_ld *ld, struct fc_ld_context *context,
                                const struct fc_ld_items *items, struct fc_ld_out **out)
 {
-    const struct fc_ld_compact_under top = {0};
+    const struct active_property top = {0};
     enum fc_err err = compact_items(ld, context, &top, items, out);
     if (err != FC_OK || (*out)->kind != FC_LD_OUT_ARRAY)
         return err;
     if ((*out)->count > 0)
-        return ld_wrap(ld, context, FC_LD_AT_GRAPH, out);
+        return wrap_in_keyword(ld, context, FC_LD_AT_GRAPH, out);
     *out = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
     return *out ? FC_OK : fc_ld_no_memory(ld);
 }
@@ -528,20 +548,21 @@ enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items *items, str
                           struct fc_buf *out)
 {
     struct fc_ld_context *active;
-    struct fc_ld_out *top, *given;
-    const struct fc_json_view *read;
-    enum fc_err err = fc_ld_context_given(ld, context, &active, &read);
+    struct fc_ld_out *top, *context_member;
+    const struct fc_json_view *parsed;
+    enum fc_err err = fc_ld_context_given(ld, context, &active, &parsed);
     if (err == FC_OK)
         err = compact_top(ld, active, items, &top);
     if (err != FC_OK)
         return err;
-    given = fc_ld_out_new(ld, FC_LD_OUT_VIEW);
-    if (!given)
+
+    context_member = fc_ld_out_new(ld, FC_LD_OUT_VIEW);
+    if (!context_member)
         return fc_ld_no_memory(ld);
-    given->view = read;
-    given->name = fc_span_str("@context");
-    given->next = top->first; /* it is read first */
-    top->first = given;
+    context_member->view = parsed;
+    context_member->name = fc_span_str("@context");
+    context_member->next = top->first; /* it is written first */
+    top->first = context_member;
     fc_ld_out_write(top, out);
     return fc_buf_check(out);
 }

@@ -43,13 +43,13 @@ void fc_ld_out_append(struct fc_ld_out *array, struct fc_ld_out *item)
 
 void fc_ld_out_remove(struct fc_ld_out *object, struct fc_span name)
 {
-    struct fc_ld_out *kept = object->first;
+    struct fc_ld_out *member = object->first;
     object->first = object->last = NULL;
     object->count = 0;
-    for (struct fc_ld_out *next; kept; kept = next) {
-        next = kept->next;
-        if (!fc_span_eq(kept->name, name))
-            fc_ld_out_append(object, kept);
+    for (struct fc_ld_out *next; member; member = next) {
+        next = member->next;
+        if (!fc_span_eq(member->name, name))
+            fc_ld_out_append(object, member);
     }
 }
 
@@ -62,46 +62,49 @@ void fc_ld_out_set(struct fc_ld_out *object, struct fc_span name, struct fc_ld_o
 }
 
 enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object, struct fc_span name,
-                          struct fc_ld_out *value, bool array)
+                          struct fc_ld_out *value, bool as_array)
 {
-    struct fc_ld_out *there = fc_ld_out_get(object, name);
+    struct fc_ld_out *member = fc_ld_out_get(object, name);
     enum fc_err err = fc_ld_spend(ld, 1 + object->count / 8);
     if (err != FC_OK)
         return err;
-    if (!there && value->kind != FC_LD_OUT_ARRAY && !array) {
+    if (!member && value->kind != FC_LD_OUT_ARRAY && !as_array) {
         fc_ld_out_set(object, name, value);
         return FC_OK;
     }
-    if (!there || there->kind != FC_LD_OUT_ARRAY) {
+
+    /* Make sure that the member exists and is an array. */
+    if (!member || member->kind != FC_LD_OUT_ARRAY) {
         struct fc_ld_out *list = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
-        struct fc_ld_out *first = there ? fc_ld_new(ld, sizeof *first) : NULL;
-        if (!list || (there && !first))
+        struct fc_ld_out *first = member ? fc_ld_new(ld, sizeof *first) : NULL;
+        if (!list || (member && !first))
             return fc_ld_no_memory(ld);
-        if (there) { /* the array replaces it in the object */
-            *first = *there;
-            list->next = there->next;
+        if (member) { /* the array replaces it in the object */
+            *first = *member;
+            list->next = member->next;
             list->name = name;
-            *there = *list;
-            fc_ld_out_append(there, first);
+            *member = *list;
+            fc_ld_out_append(member, first);
         } else {
             fc_ld_out_set(object, name, list);
-            there = list;
+            member = list;
         }
     }
+
     if (value->kind != FC_LD_OUT_ARRAY) {
-        fc_ld_out_append(there, value);
+        fc_ld_out_append(member, value);
         return FC_OK;
     }
     for (struct fc_ld_out *item = value->first, *next; item; item = next) {
         next = item->next;
-        fc_ld_out_append(there, item);
+        fc_ld_out_append(member, item);
     }
     return FC_OK;
 }
 
 void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out)
 {
-    bool object = value->kind == FC_LD_OUT_OBJECT;
+    bool is_object = value->kind == FC_LD_OUT_OBJECT;
     if (value->kind == FC_LD_OUT_TEXT) {
         fc_json_quote(value->text, out);
         return;
@@ -110,15 +113,16 @@ void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out)
         fc_json_view_write(value->view, out);
         return;
     }
-    fc_buf_text(out, object ? "{" : "[");
+
+    fc_buf_text(out, is_object ? "{" : "[");
     for (const struct fc_ld_out *item = value->first; item; item = item->next) {
         if (item != value->first)
             fc_buf_text(out, ",");
-        if (object) {
+        if (is_object) {
             fc_json_quote(item->name, out);
             fc_buf_text(out, ":");
         }
         fc_ld_out_write(item, out);
     }
-    fc_buf_text(out, object ? "}" : "]");
+    fc_buf_text(out, is_object ? "}" : "]");
 }

@@ -4,29 +4,32 @@
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/jsonld/reader.h"
 
-struct fc_ld_entries { /* a context's entries by keyword, with those from @import as defaults */
-    const struct fc_json_view *is[FC_LD_KEYWORDS];
-    const struct fc_json_view *imported; /* NULL: no @import */
+/* A context's entries that are not term definitions. Those from @import are the defaults. */
+struct settings {
+    const struct fc_json_view *by_keyword[FC_LD_KEYWORDS];
+    const struct fc_json_view *imported; /* the context named by @import, or NULL */
 };
 
 /* The remote contexts that led to the current one. */
-struct remote {
-    const struct remote *before;
+struct remote_chain {
+    const struct remote_chain *parent;
     struct fc_span address;
     unsigned depth;
 };
-struct taking { /* how a context is processed */
+/* The parameters of context processing. */
+struct params {
     struct fc_span base_url;
-    unsigned how;
-    bool checking; /* validate only: a term's scoped context */
-    const struct remote *remote;
+    unsigned how;                      /* FC_LD_OVERRIDE, FC_LD_NO_PROPAGATE */
+    bool validate_only;                /* a term's scoped context is being checked, not used */
+    const struct remote_chain *remote; /* NULL outside remote contexts */
 };
 
-static enum fc_err apply(struct fc_ld *ld, struct fc_ld_context *active,
-                         const struct fc_json_view *local, const struct taking *taking,
-                         struct fc_ld_context **result);
+static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
+                                 const struct fc_json_view *local, const struct params *params,
+                                 struct fc_ld_context **result);
 
-static enum fc_err derive(struct fc_ld *ld, struct fc_ld_context *from, struct fc_ld_context **out)
+static enum fc_err derive_context(struct fc_ld *ld, struct fc_ld_context *from,
+                                  struct fc_ld_context **out)
 {
     *out = fc_ld_context_derive(ld, from);
     if (!*out)
@@ -34,7 +37,7 @@ static enum fc_err derive(struct fc_ld *ld, struct fc_ld_context *from, struct f
     return fc_ld_spend(ld, 4);
 }
 
-/* A reference resolved against `base`, in the current arena. */
+/* Resolves a reference against `base`. The result is in the current arena. */
 static enum fc_err resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
                            struct fc_span *out)
 {
@@ -44,209 +47,218 @@ static enum fc_err resolve(struct fc_ld *ld, struct fc_span base, struct fc_span
     return err == FC_OK ? fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), out) : err;
 }
 
-/* -- remote contexts --------------------------------------------------------------------------- */
-
 /* The shared context that `active` equals, if any. Applying a remote context to it gives a result
  * that can be shared too. */
-static struct fc_ld_context *shared_of(const struct fc_ld *ld, struct fc_ld_context *active)
+static struct fc_ld_context *shared_twin_of(const struct fc_ld *ld, struct fc_ld_context *active)
 {
     return ld->into == &ld->arena && !active->previous ? active->stands_for : NULL;
 }
 
-/* `*context` is NULL if it is not cached yet. */
-static enum fc_err find_made(struct fc_ld *ld, const struct fc_ld_context *active,
-                             const struct fc_json_view *local, unsigned how,
-                             struct fc_ld_context **context)
+/* Finds the result of applying `local` to `active`. Sets `*context` to NULL if it is not cached. */
+static enum fc_err find_cached(struct fc_ld *ld, const struct fc_ld_context *active,
+                               const struct fc_json_view *local, unsigned flags,
+                               struct fc_ld_context **context)
 {
     const struct fc_ld_made *made = active->made;
     uint64_t steps = 1;
-    for (; made && (made->local != local || made->how != how); steps++)
+    for (; made && (made->local != local || made->how != flags); steps++)
         made = made->next;
     *context = made ? made->context : NULL;
     return fc_ld_spend(ld, steps);
 }
 
-/* Allocates in the current arena. */
-static enum fc_err keep_made(struct fc_ld *ld, struct fc_ld_context *active,
-                             const struct fc_json_view *local, unsigned how,
-                             struct fc_ld_context *context)
+/* Remembers a result for find_cached, in the current arena. */
+static enum fc_err cache_result(struct fc_ld *ld, struct fc_ld_context *active,
+                                const struct fc_json_view *local, unsigned flags,
+                                struct fc_ld_context *context)
 {
     struct fc_ld_made *made = fc_ld_new(ld, sizeof *made);
     if (!made)
         return fc_ld_no_memory(ld);
-    *made = (struct fc_ld_made){active->made, local, how, context};
+    *made = (struct fc_ld_made){active->made, local, flags, context};
     active->made = made;
     return FC_OK;
 }
 
-/* Compiles it once for all documents. */
-static enum fc_err compile(struct fc_ld *ld, struct fc_ld_context *shared,
-                           const struct fc_json_view *local, const struct taking *taking,
-                           struct fc_ld_context **made)
+/* Applies a remote context to a shared one. The result is kept in the shared arena for all
+ * documents. */
+static enum fc_err compile_shared(struct fc_ld *ld, struct fc_ld_context *shared,
+                                  const struct fc_json_view *local, const struct params *params,
+                                  struct fc_ld_context **result)
 {
-    enum fc_err err = find_made(ld, shared, local, taking->how, made);
-    if (err != FC_OK || *made)
+    enum fc_err err = find_cached(ld, shared, local, params->how, result);
+    if (err != FC_OK || *result)
         return err;
     ld->into = &ld->shared;
-    err = apply(ld, shared, local, taking, made);
+    err = apply_context(ld, shared, local, params, result);
     if (err == FC_OK)
-        err = keep_made(ld, shared, local, taking->how, *made);
+        err = cache_result(ld, shared, local, params->how, *result);
     ld->into = &ld->arena;
     return err;
 }
 
-/* In lenient mode, an error in a remote context must not reject the document. In strict mode, `err`
- * is returned. */
-static enum fc_err do_without(struct fc_ld *ld, const struct fc_json_view *local, enum fc_err err,
-                              const char *text)
+/* Handles the error `err` in a remote context. Lenient mode turns it into a warning, so that the
+ * document is still read. Strict mode returns it. */
+static enum fc_err skip_remote_context(struct fc_ld *ld, const struct fc_json_view *local,
+                                       enum fc_err err, const char *message)
 {
-    const struct fc_ld_odd odd = {FC_LD_REMOTE_CONTEXT, local->text, local->at, text,
-                                  fc_span("", 0)};
+    const struct fc_ld_odd warning = {FC_LD_REMOTE_CONTEXT, local->text, local->at, message,
+                                      fc_span("", 0)};
     if (!ld->options.odd)
         return err;
     ld->fault = (struct fc_ld_fault){0};
-    return ld->options.odd(ld->options.ctx, &odd);
+    return ld->options.odd(ld->options.ctx, &warning);
 }
 
+/* Applies a loaded remote context, reusing its compiled form if `active` equals a shared
+ * context. */
 static enum fc_err apply_loaded(struct fc_ld *ld, struct fc_ld_context *active,
-                                const struct fc_ld_document *document, const struct taking *taking,
+                                const struct fc_ld_document *document, const struct params *params,
                                 struct fc_ld_context **result)
 {
-    struct fc_ld_context *shared = shared_of(ld, active), *made = NULL;
-    enum fc_err err = shared ? compile(ld, shared, document->context, taking, &made) : FC_OK;
-    if (err != FC_OK || !made)
-        return err != FC_OK ? err : apply(ld, active, document->context, taking, result);
-    err = derive(ld, made, result);
+    struct fc_ld_context *shared = shared_twin_of(ld, active), *compiled = NULL;
+    enum fc_err err =
+        shared ? compile_shared(ld, shared, document->context, params, &compiled) : FC_OK;
+    if (err != FC_OK || !compiled)
+        return err != FC_OK ? err : apply_context(ld, active, document->context, params, result);
+    err = derive_context(ld, compiled, result);
     if (err == FC_OK)
-        (*result)->stands_for = made;
+        (*result)->stands_for = compiled;
     return err;
 }
 
 static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
-                                const struct fc_json_view *local, const struct taking *taking,
+                                const struct fc_json_view *local, const struct params *params,
                                 struct fc_ld_context **result)
 {
-    struct remote here = {.before = taking->remote,
-                          .depth = taking->remote ? taking->remote->depth + 1 : 1};
+    struct remote_chain link = {.parent = params->remote,
+                                .depth = params->remote ? params->remote->depth + 1 : 1};
     struct fc_ld_document *document;
-    bool nowhere = taking->base_url.len == 0 && !fc_iri_is_absolute(local->text);
-    if (nowhere)
+    bool is_unresolvable = params->base_url.len == 0 && !fc_iri_is_absolute(local->text);
+    if (is_unresolvable)
         return fc_ld_refuse(ld, FC_LD_LOADING_DOCUMENT, local->text, local->at,
                             "the context URL is relative: specify --base");
-    enum fc_err err = resolve(ld, taking->base_url, local->text, &here.address);
+
+    enum fc_err err = resolve(ld, params->base_url, local->text, &link.address);
     *result = active;
-    for (const struct remote *r = taking->remote; r && err == FC_OK; r = r->before) {
-        bool again = fc_span_eq(r->address, here.address);
-        if (again && taking->checking)
+    for (const struct remote_chain *earlier = params->remote; earlier && err == FC_OK;
+         earlier = earlier->parent) {
+        bool is_cycle = fc_span_eq(earlier->address, link.address);
+        if (is_cycle && params->validate_only)
             return FC_OK;
-        if (again && ld->options.mode_1_0)
+        if (is_cycle && ld->options.mode_1_0)
             return fc_ld_refuse(ld, FC_LD_RECURSIVE_CONTEXT, local->text, local->at,
                                 "this context includes itself");
     }
-    if (err == FC_OK && here.depth > FC_LD_CONTEXTS_MAX)
+    if (err == FC_OK && link.depth > FC_LD_CONTEXTS_MAX)
         return fc_ld_refuse(ld, FC_LD_CONTEXT_OVERFLOW, local->text, local->at,
                             "the chain of remote contexts is too long");
+
     if (err == FC_OK)
-        err = fc_ld_load(ld, here.address, local, &document);
+        err = fc_ld_load(ld, link.address, local, &document);
     if (err != FC_OK || document->missing)
         return err;
     if (!document->context) {
         static const char text[] = "the document at this URL is not a context";
         err = fc_ld_refuse(ld, FC_LD_REMOTE_CONTEXT, local->text, local->at, text);
-        return do_without(ld, local, err, text);
+        return skip_remote_context(ld, local, err, text);
     }
-    struct taking inner = *taking;
+
+    struct params inner = *params;
     inner.base_url = document->address; /* shared data outlives the input text */
-    inner.remote = &here;
+    inner.remote = &link;
     err = apply_loaded(ld, active, document, &inner, result);
     if (err != FC_E_FORMAT)
         return err;
     *result = active;
-    return do_without(ld, local, err, "this context has errors: the document is read without it");
+    return skip_remote_context(ld, local, err,
+                               "this context has errors: the document is read without it");
 }
 
-/* -- one context ------------------------------------------------------------------------------- */
-
-/* Adds a context's entries; later ones replace earlier ones. */
-static enum fc_err enter(struct fc_ld *ld, struct fc_ld_context *context,
-                         const struct fc_json_view *local, struct fc_ld_entries *entries)
+/* Sorts a context's entries into `settings` and terms, which are marked as pending. Later entries
+ * replace earlier ones. */
+static enum fc_err collect_entries(struct fc_ld *ld, struct fc_ld_context *context,
+                                   const struct fc_json_view *local, struct settings *settings)
 {
-    static const unsigned about = FC_LD_BIT(FC_LD_AT_BASE) | FC_LD_BIT(FC_LD_AT_DIRECTION) |
-                                  FC_LD_BIT(FC_LD_AT_IMPORT) | FC_LD_BIT(FC_LD_AT_LANGUAGE) |
-                                  FC_LD_BIT(FC_LD_AT_PROPAGATE) | FC_LD_BIT(FC_LD_AT_PROTECTED) |
-                                  FC_LD_BIT(FC_LD_AT_VERSION) | FC_LD_BIT(FC_LD_AT_VOCAB);
+    static const unsigned setting_keywords =
+        FC_LD_BIT(FC_LD_AT_BASE) | FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_IMPORT) |
+        FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_PROPAGATE) |
+        FC_LD_BIT(FC_LD_AT_PROTECTED) | FC_LD_BIT(FC_LD_AT_VERSION) | FC_LD_BIT(FC_LD_AT_VOCAB);
     enum fc_err err = FC_OK;
-    for (const struct fc_json_view *m = local->first; m && err == FC_OK; m = m->next) {
-        enum fc_ld_keyword keyword = fc_ld_keyword(m->name);
-        struct fc_ld_word *word;
-        if (keyword && (about & FC_LD_BIT(keyword))) {
-            entries->is[keyword] = m;
+    for (const struct fc_json_view *member = local->first; member && err == FC_OK;
+         member = member->next) {
+        enum fc_ld_keyword keyword = fc_ld_keyword(member->name);
+        struct fc_ld_word *symbol;
+        if (keyword && (setting_keywords & FC_LD_BIT(keyword))) {
+            settings->by_keyword[keyword] = member;
             continue;
         }
-        err = fc_ld_word(ld, context, m->name, m->hash, &word);
+        err = fc_ld_word(ld, context, member->name, member->hash, &symbol);
         if (err != FC_OK)
             break;
-        word->entry = m;
-        word->state = FC_LD_PENDING;
+        symbol->entry = member;
+        symbol->state = FC_LD_PENDING;
     }
     return err;
 }
 
-static enum fc_err import(struct fc_ld *ld, struct fc_ld_context *context,
-                          const struct fc_json_view *at, const struct taking *taking,
-                          struct fc_ld_entries *entries)
+static enum fc_err import_context(struct fc_ld *ld, struct fc_ld_context *context,
+                                  const struct fc_json_view *reference, const struct params *params,
+                                  struct settings *settings)
 {
     struct fc_ld_document *document;
-    if (at->kind != FC_JSON_TEXT)
-        return fc_ld_odd(ld, FC_LD_IMPORT_VALUE, at->name, at->at, "not a URL: ignored");
+    if (reference->kind != FC_JSON_TEXT)
+        return fc_ld_odd(ld, FC_LD_IMPORT_VALUE, reference->name, reference->at,
+                         "not a URL: ignored");
     struct fc_span address;
-    enum fc_err err = resolve(ld, taking->base_url, at->text, &address);
+    enum fc_err err = resolve(ld, params->base_url, reference->text, &address);
     if (err == FC_OK)
-        err = fc_ld_load(ld, address, at, &document);
+        err = fc_ld_load(ld, address, reference, &document);
     if (err != FC_OK || document->missing)
         return err;
+
     if (!document->context || document->context->kind != FC_JSON_OBJECT)
-        return fc_ld_refuse(ld, FC_LD_REMOTE_CONTEXT, at->text, at->at,
+        return fc_ld_refuse(ld, FC_LD_REMOTE_CONTEXT, reference->text, reference->at,
                             "the document at this URL is not a context that can be imported");
     if (fc_json_view_get(document->context, "@import"))
-        return fc_ld_refuse(ld, FC_LD_CONTEXT_ENTRY, at->text, at->at,
+        return fc_ld_refuse(ld, FC_LD_CONTEXT_ENTRY, reference->text, reference->at,
                             "an imported context must not import another context");
-    entries->imported = document->context;
-    return enter(ld, context, document->context, entries);
+    settings->imported = document->context;
+    return collect_entries(ld, context, document->context, settings);
 }
 
-/* Validates a scoped context, so that errors are reported even before it is used. */
+/* Validates the scoped contexts of the new terms, so that errors are reported even before they are
+ * used. */
 static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct taking *taking)
+                                const struct params *params)
 {
-    struct taking inner = {taking->base_url, FC_LD_OVERRIDE, true, taking->remote};
+    struct params inner = {params->base_url, FC_LD_OVERRIDE, true, params->remote};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < context->words.index.count && err == FC_OK; i++) {
-        const struct fc_ld_word *word = context->words.items[i];
+        const struct fc_ld_word *symbol = context->words.items[i];
         struct fc_ld_context *unused;
-        if (!word->entry || !word->term || !word->term->context)
+        if (!symbol->entry || !symbol->term || !symbol->term->context)
             continue;
-        err = apply(ld, context, word->term->context, &inner, &unused);
+        err = apply_context(ld, context, symbol->term->context, &inner, &unused);
         if (err == FC_E_FORMAT)
             ld->fault.code = FC_LD_SCOPED_CONTEXT;
     }
     return err;
 }
 
-/* In document order, so that the same input gives the same errors. */
-static enum fc_err define_all(struct fc_ld *ld, const struct fc_ld_local *here,
+/* Defines the pending terms in document order, so that the same input gives the same errors. */
+static enum fc_err define_all(struct fc_ld *ld, const struct fc_ld_local *target,
                               const struct fc_json_view *local)
 {
     enum fc_err err = FC_OK;
-    for (const struct fc_json_view *m = local->first; m && err == FC_OK; m = m->next) {
-        struct fc_ld_word *word = fc_ld_word_here(here->context, m->name, m->hash);
-        if (word && word->entry)
-            err = fc_ld_define(ld, here, word);
+    for (const struct fc_json_view *member = local->first; member && err == FC_OK;
+         member = member->next) {
+        struct fc_ld_word *symbol = fc_ld_word_here(target->context, member->name, member->hash);
+        if (symbol && symbol->entry)
+            err = fc_ld_define(ld, target, symbol);
     }
     return err;
 }
-
-/* Context-wide settings: @base, @vocab, @language, @direction. */
 
 static bool is_null(const struct fc_json_view *value)
 {
@@ -260,11 +272,11 @@ static enum fc_err set_base(struct fc_ld *ld, struct fc_ld_context *context,
         context->base = fc_span(NULL, 0);
         return FC_OK;
     }
-    bool text = base->kind == FC_JSON_TEXT;
-    if (!text || (!fc_iri_is_absolute(base->text) && !context->base.data))
+    bool is_string = base->kind == FC_JSON_TEXT;
+    if (!is_string || (!fc_iri_is_absolute(base->text) && !context->base.data))
         return fc_ld_odd(ld, FC_LD_BASE_IRI, base->name, base->at,
-                         text ? "relative, and there is no base IRI: ignored"
-                              : "expected an IRI or null: ignored");
+                         is_string ? "relative, and there is no base IRI: ignored"
+                                   : "expected an IRI or null: ignored");
     return resolve(ld, context->base, base->text, &context->base);
 }
 
@@ -276,16 +288,18 @@ static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
         context->vocab = fc_span(NULL, 0);
         return FC_OK;
     }
-    bool text = vocab->kind == FC_JSON_TEXT, relative = false;
-    if (text && ld->options.mode_1_0 && !fc_ld_is_iri(vocab->text) && !fc_ld_is_blank(vocab->text))
-        text = false;
-    enum fc_err err = text ? fc_ld_expand_name(ld, context, vocab->text,
-                                               fc_json_view_hash(vocab->text), &iri, &relative)
-                           : FC_OK;
+    bool is_string = vocab->kind == FC_JSON_TEXT, relative = false;
+    if (is_string && ld->options.mode_1_0 && !fc_ld_is_iri(vocab->text) &&
+        !fc_ld_is_blank(vocab->text))
+        is_string = false;
+    enum fc_err err = is_string ? fc_ld_expand_name(ld, context, vocab->text,
+                                                    fc_json_view_hash(vocab->text), &iri, &relative)
+                                : FC_OK;
     if (err == FC_OK && relative)
         err = fc_ld_resolve(ld, context->base, vocab->text, vocab->at, &iri.text);
     if (err != FC_OK)
         return err;
+
     if (!iri.text.data)
         return fc_ld_odd(ld, FC_LD_VOCAB_MAPPING, vocab->name, vocab->at,
                          "expected an IRI or null: ignored");
@@ -310,6 +324,7 @@ static enum fc_err set_language(struct fc_ld *ld, struct fc_ld_context *context,
                         "expected a language tag or null: ignored");
     if (err != FC_OK || !direction)
         return err;
+
     if (is_null(direction))
         context->direction = FC_LD_UNSAID;
     else if (fc_json_view_is(direction, "ltr") || fc_json_view_is(direction, "rtl"))
@@ -320,14 +335,14 @@ static enum fc_err set_language(struct fc_ld *ld, struct fc_ld_context *context,
     return err;
 }
 
-/* The entries that only control how the context is processed. */
-static enum fc_err check_entries(struct fc_ld *ld, const struct fc_ld_entries *entries)
+/* Validates the settings that only control how the context is processed. */
+static enum fc_err check_settings(struct fc_ld *ld, const struct settings *settings)
 {
-    static const enum fc_ld_keyword modern[] = {FC_LD_AT_IMPORT, FC_LD_AT_DIRECTION,
-                                                FC_LD_AT_PROPAGATE};
-    const struct fc_json_view *version = entries->is[FC_LD_AT_VERSION];
-    const struct fc_json_view *propagate = entries->is[FC_LD_AT_PROPAGATE];
-    const struct fc_json_view *protect = entries->is[FC_LD_AT_PROTECTED];
+    static const enum fc_ld_keyword since_1_1[] = {FC_LD_AT_IMPORT, FC_LD_AT_DIRECTION,
+                                                   FC_LD_AT_PROPAGATE};
+    const struct fc_json_view *version = settings->by_keyword[FC_LD_AT_VERSION];
+    const struct fc_json_view *propagate = settings->by_keyword[FC_LD_AT_PROPAGATE];
+    const struct fc_json_view *protect = settings->by_keyword[FC_LD_AT_PROTECTED];
     bool number = version && (version->kind == FC_JSON_REAL || version->kind == FC_JSON_INT);
     enum fc_err err = FC_OK;
     if (version && !(number && fc_json_view_real(version) == 1.1))
@@ -336,10 +351,13 @@ static enum fc_err check_entries(struct fc_ld *ld, const struct fc_ld_entries *e
     else if (version && ld->options.mode_1_0)
         err = fc_ld_refuse(ld, FC_LD_PROCESSING_MODE, version->name, version->at,
                            "not allowed in JSON-LD 1.0 processing mode");
+
     for (size_t i = 0; ld->options.mode_1_0 && i < 3 && err == FC_OK; i++)
-        if (entries->is[modern[i]])
-            err = fc_ld_odd(ld, FC_LD_CONTEXT_ENTRY, entries->is[modern[i]]->name,
-                            entries->is[modern[i]]->at, "requires JSON-LD 1.1: ignored");
+        if (settings->by_keyword[since_1_1[i]])
+            err =
+                fc_ld_odd(ld, FC_LD_CONTEXT_ENTRY, settings->by_keyword[since_1_1[i]]->name,
+                          settings->by_keyword[since_1_1[i]]->at, "requires JSON-LD 1.1: ignored");
+
     if (err == FC_OK && propagate && propagate->kind != FC_JSON_BOOL)
         err = fc_ld_odd(ld, FC_LD_PROPAGATE_VALUE, propagate->name, propagate->at,
                         "expected true or false: ignored");
@@ -350,110 +368,114 @@ static enum fc_err check_entries(struct fc_ld *ld, const struct fc_ld_entries *e
 }
 
 /* Applies the context-wide settings. */
-static enum fc_err ld_set(struct fc_ld *ld, struct fc_ld_context *context,
-                          const struct fc_ld_entries *entries)
+static enum fc_err apply_settings(struct fc_ld *ld, struct fc_ld_context *context,
+                                  const struct settings *settings)
 {
-    enum fc_err err = check_entries(ld, entries);
-    if (err == FC_OK && entries->is[FC_LD_AT_BASE])
-        err = set_base(ld, context, entries->is[FC_LD_AT_BASE]);
-    if (err == FC_OK && entries->is[FC_LD_AT_VOCAB])
-        err = set_vocab(ld, context, entries->is[FC_LD_AT_VOCAB]);
+    enum fc_err err = check_settings(ld, settings);
+    if (err == FC_OK && settings->by_keyword[FC_LD_AT_BASE])
+        err = set_base(ld, context, settings->by_keyword[FC_LD_AT_BASE]);
+    if (err == FC_OK && settings->by_keyword[FC_LD_AT_VOCAB])
+        err = set_vocab(ld, context, settings->by_keyword[FC_LD_AT_VOCAB]);
     if (err == FC_OK)
-        err = set_language(ld, context, entries->is[FC_LD_AT_LANGUAGE],
-                           entries->is[FC_LD_AT_DIRECTION]);
+        err = set_language(ld, context, settings->by_keyword[FC_LD_AT_LANGUAGE],
+                           settings->by_keyword[FC_LD_AT_DIRECTION]);
     return err;
 }
 
 static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
-                                const struct fc_json_view *local, const struct taking *taking,
+                                const struct fc_json_view *local, const struct params *params,
                                 struct fc_ld_context **result)
 {
-    struct fc_ld_entries entries = {{0}};
+    struct settings settings = {{0}};
     const struct fc_json_view *imported = fc_json_view_get(local, "@import");
-    enum fc_err err = derive(ld, active, result);
+    enum fc_err err = derive_context(ld, active, result);
     struct fc_ld_context *context = *result;
     if (err == FC_OK && imported && !ld->options.mode_1_0)
-        err = import(ld, context, imported, taking, &entries);
+        err = import_context(ld, context, imported, params, &settings);
     if (err == FC_OK)
-        err = enter(ld, context, local, &entries);
-    if (taking->remote)
-        entries.is[FC_LD_AT_BASE] = NULL; /* it has no effect there */
+        err = collect_entries(ld, context, local, &settings);
+    if (params->remote)
+        settings.by_keyword[FC_LD_AT_BASE] = NULL; /* a remote context cannot set the base */
     if (err == FC_OK)
-        err = ld_set(ld, context, &entries);
-    const struct fc_json_view *protect = entries.is[FC_LD_AT_PROTECTED];
-    struct fc_ld_local here = {.context = context,
-                               .base_url = taking->base_url,
-                               .protect =
-                                   protect && protect->kind == FC_JSON_BOOL && protect->truth,
-                               .override = taking->how & FC_LD_OVERRIDE};
-    if (err == FC_OK && entries.imported)
-        err = define_all(ld, &here, entries.imported);
+        err = apply_settings(ld, context, &settings);
+
+    const struct fc_json_view *protect = settings.by_keyword[FC_LD_AT_PROTECTED];
+    struct fc_ld_local target = {.context = context,
+                                 .base_url = params->base_url,
+                                 .protect =
+                                     protect && protect->kind == FC_JSON_BOOL && protect->truth,
+                                 .override = params->how & FC_LD_OVERRIDE};
+    if (err == FC_OK && settings.imported)
+        err = define_all(ld, &target, settings.imported);
     if (err == FC_OK)
-        err = define_all(ld, &here, local);
+        err = define_all(ld, &target, local);
+
+    /* Only strict mode, which has no warning callback, checks scoped contexts early. */
     if (err == FC_OK && context->scoped && !ld->options.odd)
-        err = check_scoped(ld, context, taking);
+        err = check_scoped(ld, context, params);
     return err;
 }
 
-/* -- general case ------------------------------------------------------------------------------ */
-
 /* A null context resets everything except the document's base IRI. */
-static enum fc_err forget(struct fc_ld *ld, struct fc_ld_context *active,
-                          const struct fc_json_view *local, const struct taking *taking,
-                          struct fc_ld_context **result)
+static enum fc_err apply_null(struct fc_ld *ld, struct fc_ld_context *active,
+                              const struct fc_json_view *local, const struct params *params,
+                              struct fc_ld_context **result)
 {
     *result = active;
-    if (active->protected_count > 0 && !(taking->how & FC_LD_OVERRIDE))
+    if (active->protected_count > 0 && !(params->how & FC_LD_OVERRIDE))
         return fc_ld_odd(ld, FC_LD_CONTEXT_NULLIFICATION, fc_span_str("@context"), local->at,
                          "null cannot clear protected terms: they stay defined");
-    enum fc_err err = derive(ld, ld->nothing, result);
+    enum fc_err err = derive_context(ld, ld->nothing, result);
     if (err != FC_OK)
         return err;
     (*result)->stands_for = ld->nothing;
-    if (taking->how & FC_LD_NO_PROPAGATE)
+    if (params->how & FC_LD_NO_PROPAGATE)
         (*result)->previous = active;
     return FC_OK;
 }
 
 static enum fc_err apply_one(struct fc_ld *ld, struct fc_ld_context *active,
-                             const struct fc_json_view *local, const struct taking *taking,
+                             const struct fc_json_view *local, const struct params *params,
                              struct fc_ld_context **result)
 {
     *result = active;
     if (local->kind == FC_JSON_NULL)
-        return forget(ld, active, local, taking, result);
+        return apply_null(ld, active, local, params, result);
     if (local->kind == FC_JSON_TEXT)
-        return apply_remote(ld, active, local, taking, result);
+        return apply_remote(ld, active, local, params, result);
     if (local->kind == FC_JSON_OBJECT)
-        return apply_object(ld, active, local, taking, result);
+        return apply_object(ld, active, local, params, result);
     return fc_ld_odd(ld, FC_LD_LOCAL_CONTEXT, fc_span_str("@context"), local->at,
                      "expected an object or a URL: ignored");
 }
 
-static enum fc_err apply(struct fc_ld *ld, struct fc_ld_context *active,
-                         const struct fc_json_view *local, const struct taking *given,
-                         struct fc_ld_context **result)
+/* Applies one context or a list of them. */
+static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
+                                 const struct fc_json_view *local,
+                                 const struct params *outer_params, struct fc_ld_context **result)
 {
-    struct taking taking = *given;
-    struct fc_json_view alone;
+    struct params params = *outer_params;
+    struct fc_json_view single;
     const struct fc_json_view *propagate = fc_json_view_get(local, "@propagate");
     enum fc_err err = FC_OK;
     *result = active;
     if (propagate && propagate->kind == FC_JSON_BOOL && !ld->options.mode_1_0)
-        taking.how = propagate->truth ? taking.how & ~(unsigned)FC_LD_NO_PROPAGATE
-                                      : taking.how | FC_LD_NO_PROPAGATE;
+        params.how = propagate->truth ? params.how & ~(unsigned)FC_LD_NO_PROPAGATE
+                                      : params.how | FC_LD_NO_PROPAGATE;
     if (local->kind == FC_JSON_ARRAY && local->count > FC_LD_CONTEXTS_MAX)
         return fc_ld_refuse(ld, FC_LD_CONTEXT_OVERFLOW, fc_span_str("@context"), local->at,
                             "more than 64 contexts in a list");
-    if ((taking.how & FC_LD_NO_PROPAGATE) && !active->previous) {
+
+    if ((params.how & FC_LD_NO_PROPAGATE) && !active->previous) {
         *result = fc_ld_context_derive(ld, active);
         if (!*result)
             return fc_ld_no_memory(ld);
         (*result)->previous = active;
     }
-    for (const struct fc_json_view *one = fc_ld_listed(local, &alone); one && err == FC_OK;
-         one = one->next)
-        err = apply_one(ld, *result, one, &taking, result);
+
+    for (const struct fc_json_view *item = fc_ld_listed(local, &single); item && err == FC_OK;
+         item = item->next)
+        err = apply_one(ld, *result, item, &params, result);
     return err;
 }
 
@@ -461,51 +483,52 @@ enum fc_err fc_ld_context_apply(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_json_view *local, struct fc_span base_url,
                                 unsigned how, struct fc_ld_context **result)
 {
-    struct taking taking = {.base_url = base_url, .how = how};
-    enum fc_err err = apply(ld, active, local, &taking, result);
+    struct params params = {.base_url = base_url, .how = how};
+    enum fc_err err = apply_context(ld, active, local, &params, result);
     if (err == FC_OK && *result != active)
         (*result)->ready = true;
     return err;
 }
 
 enum fc_err fc_ld_context_scope(struct fc_ld *ld, struct fc_ld_context *active,
-                                const struct fc_ld_term *term, unsigned how,
+                                const struct fc_ld_term *term, unsigned flags,
                                 struct fc_ld_context **result)
 {
-    struct fc_ld_context *made;
-    enum fc_err err = find_made(ld, active, term->context, how, &made);
-    if (err != FC_OK || made) {
-        *result = made;
+    struct fc_ld_context *cached;
+    enum fc_err err = find_cached(ld, active, term->context, flags, &cached);
+    if (err != FC_OK || cached) {
+        *result = cached;
         return err;
     }
-    err = fc_ld_context_apply(ld, active, term->context, term->base_url, how, result);
-    return err == FC_OK ? keep_made(ld, active, term->context, how, *result) : err;
+    err = fc_ld_context_apply(ld, active, term->context, term->base_url, flags, result);
+    return err == FC_OK ? cache_result(ld, active, term->context, flags, *result) : err;
 }
 
 enum fc_err fc_ld_context_given(struct fc_ld *ld, struct fc_span text,
-                                struct fc_ld_context **result, const struct fc_json_view **read)
+                                struct fc_ld_context **result, const struct fc_json_view **parsed)
 {
     const struct fc_json_view *wrapped;
     struct fc_error fault;
-    enum fc_err err = derive(ld, ld->nothing, result);
+    enum fc_err err = derive_context(ld, ld->nothing, result);
     if (err != FC_OK)
         return err;
     (*result)->stands_for = ld->nothing;
     (*result)->ready = true;
     if (text.len == 0)
         return FC_OK;
-    err = fc_json_view_read(ld->into, text, NULL, read, &fault);
+
+    err = fc_json_view_read(ld->into, text, NULL, parsed, &fault);
     if (err == FC_E_JSON)
         return fc_ld_refuse(ld, FC_LD_LOCAL_CONTEXT, fc_span_str("@context"), NULL, fault.text);
     if (err != FC_OK)
         return err;
-    wrapped = fc_json_view_get(*read, "@context");
-    *read = wrapped ? wrapped : *read;
-    return fc_ld_context_apply(ld, *result, *read, ld->options.base, 0, result);
+    wrapped = fc_json_view_get(*parsed, "@context");
+    *parsed = wrapped ? wrapped : *parsed;
+    return fc_ld_context_apply(ld, *result, *parsed, ld->options.base, 0, result);
 }
 
 enum fc_err fc_ld_context_begin(struct fc_ld *ld, struct fc_ld_context **result)
 {
-    const struct fc_json_view *read;
-    return fc_ld_context_given(ld, ld->options.context, result, &read);
+    const struct fc_json_view *parsed;
+    return fc_ld_context_given(ld, ld->options.context, result, &parsed);
 }
