@@ -41,7 +41,9 @@ static enum fc_err set_keyword(struct fc_ld *ld, struct fc_ld_context *context,
                                struct fc_ld_out *value)
 {
     struct fc_span alias;
-    enum fc_err err = value ? fc_ld_alias(ld, context, keyword, &alias) : fc_ld_no_memory(ld);
+    if (!value)
+        return fc_ld_no_memory(ld);
+    enum fc_err err = fc_ld_alias(ld, context, keyword, &alias);
     if (err == FC_OK)
         fc_ld_out_set(target, alias, value);
     return err;
@@ -75,9 +77,12 @@ static bool is_implied_by_term(const struct fc_ld_context *context,
         return false;
     if (item->type.data)
         return same_type(term, item->type);
-    if (term->type.keyword || term->type.text.data)
-        return term->type.keyword != FC_LD_AT_NONE && item->value->kind != FC_JSON_TEXT &&
-               (term->type.keyword == FC_LD_AT_ID || term->type.keyword == FC_LD_AT_VOCAB);
+    if (term->type.keyword || term->type.text.data) {
+        /* Coercion to an id affects only strings. */
+        const bool coerces_to_id =
+            term->type.keyword == FC_LD_AT_ID || term->type.keyword == FC_LD_AT_VOCAB;
+        return coerces_to_id && item->value->kind != FC_JSON_TEXT;
+    }
     return item->value->kind != FC_JSON_TEXT || same_language(context, term, item);
 }
 
@@ -125,14 +130,16 @@ static enum fc_err compact_reference(struct fc_ld *ld, struct fc_ld_context *con
     enum fc_ld_keyword type = property->term ? property->term->type.keyword : FC_LD_NO_KEYWORD;
     struct fc_span name;
     *out = NULL;
-    if ((type != FC_LD_AT_ID && type != FC_LD_AT_VOCAB) || !item->id.data ||
-        (item->index.data && !(container_of(property) & BIT(INDEX))))
+    const bool coerces_to_id = type == FC_LD_AT_ID || type == FC_LD_AT_VOCAB;
+    const bool needs_index = item->index.data && !(container_of(property) & BIT(INDEX));
+    if (!coerces_to_id || !item->id.data || needs_index)
         return FC_OK;
     enum fc_err err = fc_ld_shorten(ld, context, item->id, NULL,
                                     type == FC_LD_AT_VOCAB ? FC_LD_AS_WORD : 0, &name);
-    if (err == FC_OK)
-        *out = fc_ld_out_text(ld, name);
-    return err != FC_OK || *out ? err : fc_ld_no_memory(ld);
+    if (err != FC_OK)
+        return err;
+    *out = fc_ld_out_text(ld, name);
+    return *out ? FC_OK : fc_ld_no_memory(ld);
 }
 
 /* If a member's first value is a string, removes it and stores it in `*key`. Otherwise `*key` gets
@@ -293,9 +300,9 @@ static enum fc_err add_list(struct fc_ld *ld, struct fc_ld_context *context,
     err = wrap_in_keyword(ld, context, FC_LD_AT_LIST, &value);
     if (err == FC_OK && list->index.data)
         err = set_keyword(ld, context, value, FC_LD_AT_INDEX, fc_ld_out_text(ld, list->index));
-    return err == FC_OK
-               ? fc_ld_out_add(ld, target, property->name, value, container_of(property) & BIT(SET))
-               : err;
+    if (err != FC_OK)
+        return err;
+    return fc_ld_out_add(ld, target, property->name, value, container_of(property) & BIT(SET));
 }
 
 static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context,
@@ -357,8 +364,11 @@ static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, str
     if (fc_ld_is_graph(item))
         return add_graph(ld, context, target, &property, item);
     err = compact_item(ld, context, &property, item, &value);
-    if (err != FC_OK || !(container & maps) || (container & BIT(GRAPH)))
-        return err != FC_OK ? err : fc_ld_out_add(ld, target, name, value, container & BIT(SET));
+    if (err != FC_OK)
+        return err;
+    if (!(container & maps) || (container & BIT(GRAPH)))
+        return fc_ld_out_add(ld, target, name, value, container & BIT(SET));
+
     if ((container & BIT(LANGUAGE)) && item->kind == FC_LD_VALUE) {
         value = fc_ld_out_new(ld, FC_LD_OUT_VIEW);
         if (!value)
@@ -385,9 +395,9 @@ static enum fc_err add_properties(struct fc_ld *ld, struct fc_ld_context *contex
             continue;
 
         struct fc_ld_out *empty_array = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
-        err = empty_array
-                  ? fc_ld_shorten(ld, context, expanded->iri, NULL, flags | FC_LD_AS_WORD, &name)
-                  : fc_ld_no_memory(ld);
+        if (!empty_array)
+            return fc_ld_no_memory(ld);
+        err = fc_ld_shorten(ld, context, expanded->iri, NULL, flags | FC_LD_AS_WORD, &name);
         if (err == FC_OK)
             err = fc_ld_out_add(ld, node, name, empty_array, true);
     }
@@ -458,14 +468,27 @@ static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
     return FC_OK;
 }
 
+/* Adds a node's @graph or @included member, which is always an array. */
+static enum fc_err add_node_array(struct fc_ld *ld, struct fc_ld_context *context,
+                                  struct fc_ld_out *object, const char *keyword,
+                                  const struct fc_ld_items *items)
+{
+    const struct active_property property = {.keep_array = true};
+    struct fc_ld_out *value;
+    struct fc_span alias;
+    enum fc_err err = compact_items(ld, context, &property, items, &value);
+    if (err == FC_OK)
+        err = fc_ld_shorten(ld, context, fc_span_str(keyword), NULL, FC_LD_AS_WORD, &alias);
+    if (err == FC_OK)
+        fc_ld_out_set(object, alias, value);
+    return err;
+}
+
 static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
                                 const struct active_property *property,
                                 const struct fc_ld_item *node, struct fc_ld_out **out)
 {
     struct fc_ld_out *object = *out = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
-    const struct fc_ld_property graph = {.iri = fc_span_str("@graph"), .items = node->graph};
-    const struct fc_ld_property included = {.iri = fc_span_str("@included"),
-                                            .items = node->included};
     struct fc_span id;
     enum fc_err err = object ? FC_OK : fc_ld_no_memory(ld);
     if (err == FC_OK && node->types)
@@ -481,20 +504,10 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
         err = add_properties(ld, context, object, 0, &node->properties);
     if (err == FC_OK && node->reverse)
         err = add_reverse(ld, context, object, node->reverse);
-    const struct fc_ld_property *const both[] = {node->has_graph ? &graph : NULL,
-                                                 node->included.first ? &included : NULL};
-    for (size_t i = 0; i < 2 && err == FC_OK; i++) {
-        struct active_property inner = {.keep_array = true};
-        struct fc_ld_out *value;
-        struct fc_span alias;
-        if (!both[i])
-            continue;
-        err = compact_items(ld, context, &inner, &both[i]->items, &value);
-        if (err == FC_OK)
-            err = fc_ld_shorten(ld, context, both[i]->iri, NULL, FC_LD_AS_WORD, &alias);
-        if (err == FC_OK)
-            fc_ld_out_set(object, alias, value);
-    }
+    if (err == FC_OK && node->has_graph)
+        err = add_node_array(ld, context, object, "@graph", &node->graph);
+    if (err == FC_OK && node->included.first)
+        err = add_node_array(ld, context, object, "@included", &node->included);
     return err;
 }
 
@@ -519,15 +532,17 @@ static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
     if (item->kind == FC_LD_LIST) {
         property.keep_array = true;
         err = compact_items(ld, context, &property, &item->list, out);
-        return err == FC_OK && !(container_of(&property) & BIT(LIST))
-                   ? wrap_in_keyword(ld, context, FC_LD_AT_LIST, out)
-                   : err;
+        if (err == FC_OK && !(container_of(&property) & BIT(LIST)))
+            err = wrap_in_keyword(ld, context, FC_LD_AT_LIST, out);
+        return err;
     }
 
     *out = NULL;
     if (fc_ld_is_reference(item))
         err = compact_reference(ld, context, &property, item, out);
-    return err != FC_OK || *out ? err : compact_node(ld, context, &property, item, out);
+    if (err != FC_OK || *out)
+        return err;
+    return compact_node(ld, context, &property, item, out);
 }
 
 /* Compacts the top-level nodes to one object: a single node by itself, several under @graph. */

@@ -160,8 +160,9 @@ static enum fc_err list_values(struct fc_ld *ld, struct fc_ld_context *context,
         enum fc_err err = fc_ld_shorten(ld, context, value->id, NULL, FC_LD_AS_WORD, &name);
         if (err != FC_OK)
             return err;
-        const struct fc_ld_term *term =
-            name.data ? fc_ld_term_find(ld, context, name, fc_json_view_hash(name)) : NULL;
+        const struct fc_ld_term *term = NULL;
+        if (name.data)
+            term = fc_ld_term_find(ld, context, name, fc_json_view_hash(name));
         is_term = term && fc_span_eq(term->iri.text, value->id);
         prefer_value(preferences, is_term ? vocab : id);
         prefer_value(preferences, is_term ? id : vocab);
@@ -197,12 +198,15 @@ static enum fc_err select_term(struct fc_ld *ld, struct fc_ld_context *context, 
     prefer_container(&preferences, 0); /* no container */
     if (!ld->options.mode_1_0 && (!value || !value->index.data))
         prefer_with_set(&preferences, BIT(INDEX));
-    if (!ld->options.mode_1_0 && value && value->kind == FC_LD_VALUE && !value->type.data &&
-        !value->language.data && !value->direction && !value->index.data)
+    const bool is_plain_value = value && value->kind == FC_LD_VALUE && !value->type.data &&
+                                !value->language.data && !value->direction && !value->index.data;
+    if (!ld->options.mode_1_0 && is_plain_value)
         prefer_with_set(&preferences, BIT(LANGUAGE));
     err = list_values(ld, context, value, best, flags, &preferences);
-    const struct fc_ld_choice *candidate =
-        err == FC_OK ? fc_ld_choose(context, inverse, iri, &preferences) : NULL;
+    if (err != FC_OK)
+        return err;
+
+    const struct fc_ld_choice *candidate = fc_ld_choose(context, inverse, iri, &preferences);
     if (candidate)
         *out = candidate->name;
     return err;
@@ -252,14 +256,14 @@ static enum fc_err check_scheme_is_no_prefix(struct fc_ld *ld, const struct fc_l
     size_t len = fc_ld_prefix_len(iri);
     struct fc_span scheme = fc_span(iri.data, len);
     bool authority = iri.len >= len + 3 && memcmp(iri.data + len + 1, "//", 2) == 0;
-    const struct fc_ld_term *term =
-        len > 0 && !authority ? fc_ld_term_find(ld, context, scheme, fc_json_view_hash(scheme))
-                              : NULL;
-    return term && term->prefix && !fc_ld_is_blank(iri)
-               ? fc_ld_refuse(
-                     ld, FC_LD_IRI_CONFUSED, iri, NULL,
-                     "the context defines a prefix with the same name as this IRI's scheme")
-               : FC_OK;
+    if (len == 0 || authority)
+        return FC_OK;
+
+    const struct fc_ld_term *term = fc_ld_term_find(ld, context, scheme, fc_json_view_hash(scheme));
+    if (term && term->prefix && !fc_ld_is_blank(iri))
+        return fc_ld_refuse(ld, FC_LD_IRI_CONFUSED, iri, NULL,
+                            "the context defines a prefix with the same name as this IRI's scheme");
+    return FC_OK;
 }
 
 enum fc_err fc_ld_shorten(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span iri,
@@ -292,7 +296,9 @@ enum fc_err fc_ld_shorten(struct fc_ld *ld, struct fc_ld_context *context, struc
         return err;
 
     *out = iri;
-    return fc_ld_keyword(iri) ? FC_OK : check_scheme_is_no_prefix(ld, context, iri);
+    if (fc_ld_keyword(iri))
+        return FC_OK;
+    return check_scheme_is_no_prefix(ld, context, iri);
 }
 
 enum fc_err fc_ld_alias(struct fc_ld *ld, struct fc_ld_context *context, enum fc_ld_keyword keyword,

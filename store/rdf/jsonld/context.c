@@ -117,10 +117,14 @@ static enum fc_err apply_loaded(struct fc_ld *ld, struct fc_ld_context *active,
                                 struct fc_ld_context **result)
 {
     struct fc_ld_context *shared = shared_twin_of(ld, active), *compiled = NULL;
-    enum fc_err err =
-        shared ? compile_shared(ld, shared, document->context, params, &compiled) : FC_OK;
-    if (err != FC_OK || !compiled)
-        return err != FC_OK ? err : apply_context(ld, active, document->context, params, result);
+    enum fc_err err = FC_OK;
+    if (shared)
+        err = compile_shared(ld, shared, document->context, params, &compiled);
+    if (err != FC_OK)
+        return err;
+    if (!compiled)
+        return apply_context(ld, active, document->context, params, result);
+
     err = derive_context(ld, compiled, result);
     if (err == FC_OK)
         (*result)->stands_for = compiled;
@@ -232,7 +236,10 @@ static enum fc_err import_context(struct fc_ld *ld, struct fc_ld_context *contex
 static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
                                 const struct params *params)
 {
-    struct params inner = {params->base_url, FC_LD_OVERRIDE, true, params->remote};
+    struct params inner = {.base_url = params->base_url,
+                           .how = FC_LD_OVERRIDE,
+                           .validate_only = true,
+                           .remote = params->remote};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < context->words.index.count && err == FC_OK; i++) {
         const struct fc_ld_word *symbol = context->words.items[i];
@@ -292,9 +299,10 @@ static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
     if (is_string && ld->options.mode_1_0 && !fc_ld_is_iri(vocab->text) &&
         !fc_ld_is_blank(vocab->text))
         is_string = false;
-    enum fc_err err = is_string ? fc_ld_expand_name(ld, context, vocab->text,
-                                                    fc_json_view_hash(vocab->text), &iri, &relative)
-                                : FC_OK;
+    enum fc_err err = FC_OK;
+    if (is_string)
+        err = fc_ld_expand_name(ld, context, vocab->text, fc_json_view_hash(vocab->text), &iri,
+                                &relative);
     if (err == FC_OK && relative)
         err = fc_ld_resolve(ld, context->base, vocab->text, vocab->at, &iri.text);
     if (err != FC_OK)
@@ -459,9 +467,12 @@ static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
     const struct fc_json_view *propagate = fc_json_view_get(local, "@propagate");
     enum fc_err err = FC_OK;
     *result = active;
-    if (propagate && propagate->kind == FC_JSON_BOOL && !ld->options.mode_1_0)
-        params.how = propagate->truth ? params.how & ~(unsigned)FC_LD_NO_PROPAGATE
-                                      : params.how | FC_LD_NO_PROPAGATE;
+    if (propagate && propagate->kind == FC_JSON_BOOL && !ld->options.mode_1_0) {
+        if (propagate->truth)
+            params.how &= ~(unsigned)FC_LD_NO_PROPAGATE;
+        else
+            params.how |= FC_LD_NO_PROPAGATE;
+    }
     if (local->kind == FC_JSON_ARRAY && local->count > FC_LD_CONTEXTS_MAX)
         return fc_ld_refuse(ld, FC_LD_CONTEXT_OVERFLOW, fc_span_str("@context"), local->at,
                             "more than 64 contexts in a list");
