@@ -9,37 +9,38 @@
 #include "store/util/sorted.h"
 
 enum {
-    BUCKET_ENTRIES = 4, /* on average, at most, when a tally is started */
-    GROWTH = 4,         /* of a feed, after which its tally is started again */
-    BITS = 24,          /* of a key hash, at most */
+    BUCKET_ENTRIES = 4, /* a new tally has at most this many entries per bucket, on average */
+    GROWTH_FACTOR = 4,  /* a feed that outgrows that by this factor gets a new tally */
+    PREFIX_BITS = 24,   /* the longest key hash prefix that selects a bucket */
 };
 
+/* The number of entries with each enum fc_dsp_outcome, in four bytes. */
 struct bucket {
     uint8_t datasets, no_policy, foreign;
     unsigned no_endpoint : 5;
-    unsigned counted : 1;
+    unsigned counted : 1;  /* the counts are valid */
     unsigned refers : 1;   /* one of its entries depends on another */
     unsigned referred : 1; /* an entry depends on one of its keys */
 };
-enum { BUCKET_COUNT = 31 }; /* the highest that every field holds */
+enum { HIGHEST_COUNT = 31 }; /* what fits in `no_endpoint`, the narrowest count */
 
 struct fc_dsp_tally {
     struct fc_hash participant;
-    struct fc_feed_stamp stamp;
-    unsigned bits;
-    struct bucket *buckets; /* NULL: not started */
-    struct fc_cache_claim claim;
+    struct fc_feed_stamp stamp;  /* the state of the feed that the counts describe */
+    unsigned bits;               /* there are 2^bits buckets */
+    struct bucket *buckets;      /* NULL until the tally is started */
+    struct fc_cache_claim claim; /* reports the buckets' memory to the cache budget */
 };
 struct filter {
     struct fc_hash hash;
-    uint64_t turn;              /* of its last use; 0: the place is free */
+    uint64_t last_use;          /* 0 for a free slot */
     struct fc_dsp_tally *feeds; /* in order of participant */
     size_t count, cap;
 };
 struct fc_dsp_tallies {
     struct filter filters[FC_DSP_TALLIES_KEPT], *selected;
-    uint64_t turn;
-    struct fc_buf takedowns;
+    uint64_t last_use;       /* a counter that orders the filters' uses */
+    struct fc_buf takedowns; /* from fc_feed_stamp_takedowns, for the current commit */
 };
 
 /* -- buckets ----------------------------------------------------------------------------------- */
@@ -65,17 +66,17 @@ struct fc_hash fc_dsp_tally_last_key(const struct fc_dsp_tally *tally, uint32_t 
 uint32_t fc_dsp_tally_pass(const struct fc_dsp_tally *tally, uint32_t bucket, uint64_t datasets,
                            uint64_t counts[FC_DSP_OUTCOMES])
 {
-    uint64_t passed = 0, no_policy = 0, foreign = 0, no_endpoint = 0;
+    uint64_t skipped = 0, no_policy = 0, foreign = 0, no_endpoint = 0;
     for (uint32_t size = fc_dsp_tally_size(tally); bucket < size; bucket++) {
-        const struct bucket one = tally->buckets[bucket];
-        if (!one.counted || passed + one.datasets >= datasets)
+        const struct bucket cached = tally->buckets[bucket];
+        if (!cached.counted || skipped + cached.datasets >= datasets)
             break;
-        passed += one.datasets;
-        no_policy += one.no_policy;
-        foreign += one.foreign;
-        no_endpoint += one.no_endpoint;
+        skipped += cached.datasets;
+        no_policy += cached.no_policy;
+        foreign += cached.foreign;
+        no_endpoint += cached.no_endpoint;
     }
-    counts[FC_DSP_DATASET] += passed;
+    counts[FC_DSP_DATASET] += skipped;
     counts[FC_DSP_NO_POLICY] += no_policy;
     counts[FC_DSP_FOREIGN] += foreign;
     counts[FC_DSP_NO_ENDPOINT] += no_endpoint;
@@ -90,13 +91,13 @@ bool fc_dsp_tally_has(const struct fc_dsp_tally *tally, uint32_t bucket)
 void fc_dsp_tally_set(struct fc_dsp_tally *tally, uint32_t bucket,
                       const uint64_t counts[FC_DSP_OUTCOMES])
 {
-    struct bucket *one = &tally->buckets[bucket];
-    one->datasets = (uint8_t)counts[FC_DSP_DATASET];
-    one->no_policy = (uint8_t)counts[FC_DSP_NO_POLICY];
-    one->foreign = (uint8_t)counts[FC_DSP_FOREIGN];
-    one->no_endpoint = counts[FC_DSP_NO_ENDPOINT] & BUCKET_COUNT;
-    one->counted = (counts[FC_DSP_DATASET] | counts[FC_DSP_NO_POLICY] | counts[FC_DSP_FOREIGN] |
-                    counts[FC_DSP_NO_ENDPOINT]) <= BUCKET_COUNT;
+    struct bucket *cached = &tally->buckets[bucket];
+    cached->datasets = (uint8_t)counts[FC_DSP_DATASET];
+    cached->no_policy = (uint8_t)counts[FC_DSP_NO_POLICY];
+    cached->foreign = (uint8_t)counts[FC_DSP_FOREIGN];
+    cached->no_endpoint = counts[FC_DSP_NO_ENDPOINT] & HIGHEST_COUNT;
+    cached->counted = (counts[FC_DSP_DATASET] | counts[FC_DSP_NO_POLICY] | counts[FC_DSP_FOREIGN] |
+                       counts[FC_DSP_NO_ENDPOINT]) <= HIGHEST_COUNT;
 }
 
 void fc_dsp_tally_refer(struct fc_dsp_tally *tally, const struct fc_hash *from,
@@ -112,7 +113,7 @@ static enum fc_err start_tally(struct fc_dsp_tally *tally, uint64_t entries)
 {
     free(tally->buckets);
     tally->bits = 0;
-    while (tally->bits < BITS && (uint64_t)BUCKET_ENTRIES << tally->bits < entries)
+    while (tally->bits < PREFIX_BITS && (uint64_t)BUCKET_ENTRIES << tally->bits < entries)
         tally->bits++;
     tally->buckets = calloc(fc_dsp_tally_size(tally), sizeof *tally->buckets);
     fc_cache_claim_set(&tally->claim,
@@ -120,12 +121,13 @@ static enum fc_err start_tally(struct fc_dsp_tally *tally, uint64_t entries)
     return tally->buckets ? FC_OK : FC_E_NOMEM;
 }
 
-static void reset_referring(struct fc_dsp_tally *tally)
+/* Which bucket refers to which is not recorded, so all that refer to any are invalidated. */
+static void invalidate_referring(struct fc_dsp_tally *tally)
 {
     for (uint32_t i = 0; i < fc_dsp_tally_size(tally); i++) {
-        struct bucket *one = &tally->buckets[i];
-        one->counted = one->counted && !one->refers;
-        one->refers = one->referred = 0;
+        struct bucket *bucket = &tally->buckets[i];
+        bucket->counted = bucket->counted && !bucket->refers;
+        bucket->refers = bucket->referred = 0;
     }
 }
 
@@ -135,52 +137,56 @@ static bool any_key(struct fc_span key)
     return true;
 }
 
-/* Resets the buckets of changed or deleted entries. FC_E_BOUND: they are too many to be worth it.
- */
-static enum fc_err reset_changed(struct fc_dsp_tally *tally, struct fc_replica *replica,
-                                 bool deleted, bool *referred)
+/* Invalidates the buckets of the changed entries, or of the deleted ones. Sets `*referred` if other
+ * entries may depend on them. Returns FC_E_BOUND if there are so many that starting again is
+ * cheaper. */
+static enum fc_err invalidate_changed(struct fc_dsp_tally *tally, struct fc_replica *replica,
+                                      bool deleted, bool *referred)
 {
     const struct fc_change_scan scan = {tally->participant, tally->stamp.version,
                                         deleted ? NULL : any_key};
-    struct fc_change_cursor at = {0};
+    struct fc_change_cursor cursor = {0};
     uint64_t rows = 0;
     while (rows <= fc_dsp_tally_size(tally)) {
-        enum fc_err err = fc_change_scan_next(replica, &scan, &at, &rows);
+        enum fc_err err = fc_change_scan_next(replica, &scan, &cursor, &rows);
         if (err != FC_OK && err != FC_E_AGAIN)
             return err == FC_E_MISSING ? FC_OK : err;
-        struct bucket *one = &tally->buckets[fc_dsp_tally_bucket(tally, &at.key_hash)];
-        one->counted = 0;
-        *referred = *referred || one->referred;
+        struct bucket *bucket = &tally->buckets[fc_dsp_tally_bucket(tally, &cursor.key_hash)];
+        bucket->counted = 0;
+        *referred = *referred || bucket->referred;
     }
     return FC_E_BOUND;
 }
 
 /* A content can go missing without a new version: when a takedown is lifted, or damage is found. */
-static enum fc_err reset_missing(void *ctx, const struct fc_hash *key_hash)
+static enum fc_err invalidate_missing(void *ctx, const struct fc_hash *key_hash)
 {
     struct fc_dsp_tally *tally = ctx;
     tally->buckets[fc_dsp_tally_bucket(tally, key_hash)].counted = 0;
     return FC_OK;
 }
 
-/* Buckets with a missing content are never counted, but other entries may refer to one.
- * FC_E_BOUND: the tally must be started again. */
-static enum fc_err follow(struct fc_dsp_tally *tally, struct fc_replica *replica,
-                          const struct fc_feed_stamp *now)
+/* Invalidates what changed between `tally->stamp` and `now`. Returns FC_E_BOUND if the tally must
+ * be started again. */
+static enum fc_err apply_feed_changes(struct fc_dsp_tally *tally, struct fc_replica *replica,
+                                      const struct fc_feed_stamp *now)
 {
     const struct fc_feed_stamp *before = &tally->stamp;
+    /* Buckets with a missing content are never counted, but other entries may refer to one. */
     bool referred = before->missing > 0 || now->missing > 0;
     if (!fc_feed_stamp_continues(before, now) || before->visible_to != now->visible_to ||
         !fc_hash_eq(&before->takedowns, &now->takedowns) ||
         now->missing > fc_dsp_tally_size(tally)) {
         return FC_E_BOUND;
     }
-    enum fc_err err = reset_changed(tally, replica, false, &referred);
-    err = err == FC_OK ? reset_changed(tally, replica, true, &referred) : err;
+
+    enum fc_err err = invalidate_changed(tally, replica, false, &referred);
+    err = err == FC_OK ? invalidate_changed(tally, replica, true, &referred) : err;
     if (err == FC_OK && now->missing > 0)
-        err = fc_derived_source_missing(replica, (uint32_t)now->generation, reset_missing, tally);
+        err = fc_derived_source_missing(replica, (uint32_t)now->generation, invalidate_missing,
+                                        tally);
     if (referred)
-        reset_referring(tally);
+        invalidate_referring(tally);
     return err;
 }
 
@@ -214,27 +220,30 @@ void fc_dsp_tallies_destroy(struct fc_dsp_tallies *tallies)
 enum fc_err fc_dsp_tallies_use(struct fc_dsp_tallies *tallies, struct fc_replica *replica,
                                const struct fc_hash *filter)
 {
-    struct filter *place = tallies->filters;
+    /* Find the filter's slot, or else the least recently used one. */
+    struct filter *slot = tallies->filters;
     for (size_t i = 0; i < FC_DSP_TALLIES_KEPT; i++) {
-        struct filter *one = &tallies->filters[i];
-        if (fc_hash_eq(&one->hash, filter)) {
-            place = one;
+        struct filter *candidate = &tallies->filters[i];
+        if (fc_hash_eq(&candidate->hash, filter)) {
+            slot = candidate;
             break;
         }
-        place = one->turn < place->turn ? one : place;
+        slot = candidate->last_use < slot->last_use ? candidate : slot;
     }
-    if (!fc_hash_eq(&place->hash, filter)) {
-        clear_filter(place);
-        place->hash = *filter;
+
+    if (!fc_hash_eq(&slot->hash, filter)) {
+        clear_filter(slot);
+        slot->hash = *filter;
     }
-    place->turn = ++tallies->turn;
-    tallies->selected = place;
+    slot->last_use = ++tallies->last_use;
+    tallies->selected = slot;
     fc_buf_finish(&tallies->takedowns);
     return fc_feed_stamp_takedowns(replica, &tallies->takedowns);
 }
 
-/* NULL: no memory. */
-static struct fc_dsp_tally *find_feed(struct filter *filter, const struct fc_hash *participant)
+/* Returns NULL if out of memory. */
+static struct fc_dsp_tally *find_or_add_tally(struct filter *filter,
+                                              const struct fc_hash *participant)
 {
     size_t at = fc_lower_bound(i, filter->count,
                                fc_hash_cmp(&filter->feeds[i].participant, participant) < 0);
@@ -252,16 +261,17 @@ enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies, struct fc_replic
                                 const struct fc_feed *feed, struct fc_dsp_tally **out)
 {
     struct fc_feed_stamp now;
-    struct fc_dsp_tally *tally = *out = find_feed(tallies->selected, &feed->participant);
+    struct fc_dsp_tally *tally = *out = find_or_add_tally(tallies->selected, &feed->participant);
     enum fc_err err = tally ? fc_feed_stamp_read(replica, fc_buf_span(&tallies->takedowns),
                                                  &feed->participant, &now)
                             : FC_E_NOMEM;
     if (err != FC_OK || (tally->buckets && fc_feed_stamp_eq(&tally->stamp, &now)))
         return err;
+
     tally->claim.budget = fc_replica_budget(replica);
-    bool fits = tally->buckets &&
-                feed->entries <= (uint64_t)GROWTH * BUCKET_ENTRIES * fc_dsp_tally_size(tally);
-    err = fits ? follow(tally, replica, &now) : FC_E_BOUND;
+    bool fits = tally->buckets && feed->entries <= (uint64_t)GROWTH_FACTOR * BUCKET_ENTRIES *
+                                                       fc_dsp_tally_size(tally);
+    err = fits ? apply_feed_changes(tally, replica, &now) : FC_E_BOUND;
     err = err == FC_E_BOUND ? start_tally(tally, feed->entries) : err;
     tally->stamp = err == FC_OK ? now : (struct fc_feed_stamp){0};
     return err;

@@ -22,8 +22,8 @@ static const char *text_of(const struct fc_json_value *value)
 
 /* -- participant id ---------------------------------------------------------------------------- */
 
-/* The identifier of the entry's publisher. */
-static struct fc_span publisher_of(struct fc_replica *replica, const struct fc_hash *id)
+/* Returns the URL in a participant's certificate if it is a DID, or else an empty span. */
+static struct fc_span publisher_did(struct fc_replica *replica, const struct fc_hash *id)
 {
     struct fc_participant participant;
     bool known = fc_ledger_participant(fc_replica_ledger(replica), id, &participant) == FC_OK;
@@ -54,27 +54,28 @@ static struct fc_span participant_of(const struct fc_json_value *dataset,
                                      const struct fc_document *document, struct fc_span publisher)
 {
     const struct fc_json_value *offer = fc_dsp_item(fc_json_get(dataset, "hasPolicy"), 0);
-    const char *said = stated_participant(document);
+    const char *stated = stated_participant(document);
     const char *names[] = {text_of(fc_json_get(offer, "assigner")), document->provider,
                            issuing_provider(document)};
-    for (size_t i = 0; i < 3 && !said; i++)
-        said = names[i] && strncmp(names[i], "did:", 4) == 0 ? names[i] : NULL;
-    for (size_t i = 0; i < 3 && !said && publisher.len == 0; i++)
-        said = names[i];
-    return said ? fc_span_str(said) : publisher;
+    for (size_t i = 0; i < 3 && !stated; i++)
+        stated = names[i] && strncmp(names[i], "did:", 4) == 0 ? names[i] : NULL;
+    for (size_t i = 0; i < 3 && !stated && publisher.len == 0; i++)
+        stated = names[i];
+    return stated ? fc_span_str(stated) : publisher;
 }
 
 /* -- asset id ---------------------------------------------------------------------------------- */
 
-/* The id that its connector uses. A credential's id differs from its subject's. */
+/* Returns the id by which the provider's connector knows the asset. For a credential, that is its
+ * subject's id, not its own. */
 static const char *asset_of(const struct fc_json_value *dataset, const struct fc_document *document)
 {
     const char *id = fc_json_get_text(dataset, "@id");
-    struct fc_buf hold = {0};
+    struct fc_buf iri_buf = {0};
     const bool is_key =
         document->key && document->subject && id &&
-        fc_span_eq(fc_span_str(id), fc_iri_strict(fc_span_str(document->key), &hold));
-    fc_buf_finish(&hold);
+        fc_span_eq(fc_span_str(id), fc_iri_strict(fc_span_str(document->key), &iri_buf));
+    fc_buf_finish(&iri_buf);
     return is_key ? document->subject : id;
 }
 
@@ -93,7 +94,8 @@ static const char *first_endpoint(const struct fc_json_value *dataset)
 
 /* Whether the dataset came from a connector: only connectors name participants this way or use
  * offer ids that are not IRIs. */
-static bool is_connectors(const struct fc_json_value *dataset, const struct fc_document *document)
+static bool is_from_connector(const struct fc_json_value *dataset,
+                              const struct fc_document *document)
 {
     const char *offers[] = {text_of(fc_json_get(dataset, "hasPolicy")), document->about.offer_id};
     bool is = stated_participant(document) != NULL;
@@ -106,14 +108,18 @@ static bool is_connectors(const struct fc_json_value *dataset, const struct fc_d
 static const char *connector_of(const struct fc_json_value *dataset,
                                 const struct fc_document *document)
 {
-    const char *endpoint = first_endpoint(dataset), *said = document->about.connector;
-    return !endpoint ? NULL : said ? said : is_connectors(dataset, document) ? endpoint : NULL;
+    const char *endpoint = first_endpoint(dataset), *stated = document->about.connector;
+    return !endpoint                              ? NULL
+           : stated                               ? stated
+           : is_from_connector(dataset, document) ? endpoint
+                                                  : NULL;
 }
 
 /* -- output ------------------------------------------------------------------------------------ */
 
-static enum fc_err write(const struct fc_json_value *dataset, const struct fc_document *document,
-                         struct fc_span publisher, struct fc_buf *out)
+static enum fc_err write_details(const struct fc_json_value *dataset,
+                                 const struct fc_document *document, struct fc_span publisher,
+                                 struct fc_buf *out)
 {
     const struct fc_json_value *offers = fc_json_get(dataset, "hasPolicy");
     const char *connector = connector_of(dataset, document);
@@ -147,12 +153,14 @@ enum fc_err fc_dsp_negotiation(struct fc_interop *interop, const struct fc_reada
     fc_dsp_sharing_use(&sharing, readable);
     enum fc_err err = fc_dsp_dataset_of(&sharing, from, participant, entry, &content, &text);
     fc_dsp_sharing_finish(&sharing);
+
     if (err == FC_OK)
         err = fc_json_parse(fc_buf_span(&text), &dataset, NULL);
     if (err == FC_OK)
         err = fc_document_describe(fc_buf_span(&content), &document, NULL);
     if (err == FC_OK)
-        err = write(dataset, &document, publisher_of(readable->replica, participant), out);
+        err = write_details(dataset, &document, publisher_did(readable->replica, participant), out);
+
     fc_document_finish(&document);
     fc_json_free(dataset);
     fc_buf_finish(&content);

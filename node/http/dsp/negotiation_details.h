@@ -8,10 +8,11 @@
 
 /* Appends a JSON object with "connector" (the protocol endpoint), "participant_id" (null if
  * unknown), "asset_id" and "offer_ids". Appends nothing if the entry is not a protocol dataset, has
- * no offer of its own, or names no connector. Never waits: until all policies of a large catalogue
- * have been indexed, an offer may have the id of a shared policy
- * (node/http/dsp/shared_policy_ids.h). `from`, one of `readable`, has the entry. FC_E_NOMEM; store
- * errors. */
+ * no offer of its own, or names no connector. `from` is the replica in `readable` that has the
+ * entry. Returns FC_E_NOMEM or the store's errors.
+ *
+ * It never waits: until all policies of a large catalogue have been indexed, an offer may have the
+ * id of a shared policy (node/http/dsp/shared_policy_ids.h). */
 FC_MUST_USE enum fc_err fc_dsp_negotiation(struct fc_interop *interop,
                                            const struct fc_readable *readable,
                                            struct fc_replica *from,

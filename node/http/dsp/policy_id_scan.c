@@ -14,13 +14,13 @@ static uint64_t hash_of(const char *domain, struct fc_span text)
     return fc_get_be64(hash.b);
 }
 
-static uint64_t whole(struct fc_span id)
+static uint64_t hash_full_id(struct fc_span id)
 {
     return hash_of("fedcat.policy.1", id);
 }
 
 /* Hash of the part after a prefix, or of the last path segment. */
-static uint64_t ending(struct fc_span id)
+static uint64_t hash_suffix(struct fc_span id)
 {
     size_t at = id.len;
     while (at > 0 && !memchr("#/:", id.data[at - 1], 3))
@@ -30,55 +30,58 @@ static uint64_t ending(struct fc_span id)
 
 void fc_policy_forms(struct fc_span id, uint64_t forms[FC_POLICY_FORMS])
 {
-    forms[0] = whole(id);
-    forms[1] = ending(id);
+    forms[0] = hash_full_id(id);
+    forms[1] = hash_suffix(id);
 }
 
 /* -- bytes ------------------------------------------------------------------------------------- */
 
-struct reading {
+struct scanner {
     struct fc_span text;
     size_t at;
     void (*each)(void *ctx, uint64_t form);
     void *ctx;
-    bool hidden; /* an escape sequence was found */
-    bool blank;  /* a policy is referenced without a name */
+    bool found_escape;     /* an id has an escape sequence, so the scan is not reliable */
+    bool found_blank_node; /* a policy is referenced as a blank node */
 };
 
-static uint8_t next_byte(struct reading *r)
+/* Skips white space, and returns the next byte without consuming it, or 0 at the end. */
+static uint8_t peek_token(struct scanner *scanner)
 {
-    while (r->at < r->text.len && memchr(" \t\r\n", r->text.data[r->at], 4))
-        r->at++;
-    return r->at < r->text.len ? r->text.data[r->at] : 0;
+    while (scanner->at < scanner->text.len && memchr(" \t\r\n", scanner->text.data[scanner->at], 4))
+        scanner->at++;
+    return scanner->at < scanner->text.len ? scanner->text.data[scanner->at] : 0;
 }
 
 /* Reads a string, from its opening quote to just past the closing one. */
-static struct fc_span read_text(struct reading *r)
+static struct fc_span read_string(struct scanner *scanner)
 {
-    size_t start = ++r->at;
-    while (r->at < r->text.len && r->text.data[r->at] != '"')
-        r->at += 1 + (r->text.data[r->at] == '\\');
-    size_t end = r->at < r->text.len ? r->at : r->text.len;
-    r->at = end + (end < r->text.len);
-    return fc_span(r->text.data + start, end - start);
+    size_t start = ++scanner->at;
+    while (scanner->at < scanner->text.len && scanner->text.data[scanner->at] != '"')
+        scanner->at += 1 + (scanner->text.data[scanner->at] == '\\');
+    size_t end = scanner->at < scanner->text.len ? scanner->at : scanner->text.len;
+    scanner->at = end + (end < scanner->text.len);
+    return fc_span(scanner->text.data + start, end - start);
 }
 
-/* A name that looks like an IRI may also be a prefixed name. */
-static void hand_on(struct reading *r, struct fc_span id)
+/* Reports the forms that an id may stand for. "ex:1" could be a full IRI or a prefixed name, so it
+ * gets both. */
+static void report_id(struct scanner *scanner, struct fc_span id)
 {
     bool iri = memmem(id.data, id.len, "://", 3) || fc_span_begins(id, fc_span_str("urn:"));
-    r->hidden = r->hidden || memchr(id.data, '\\', id.len);
+    scanner->found_escape = scanner->found_escape || memchr(id.data, '\\', id.len);
     if (fc_span_begins(id, fc_span_str("_:"))) {
-        r->blank = true;
+        scanner->found_blank_node = true;
         return;
     }
     if (memchr(id.data, ':', id.len))
-        r->each(r->ctx, whole(id));
+        scanner->each(scanner->ctx, hash_full_id(id));
     if (!iri)
-        r->each(r->ctx, ending(id));
+        scanner->each(scanner->ctx, hash_suffix(id));
 }
 
-static bool is_name(struct fc_span key)
+/* Whether a member's name, without its prefix, is one that gives an object its id. */
+static bool is_id_key(struct fc_span key)
 {
     static const char *const names[] = {"@id", "id", "uid", NULL};
     const uint8_t *colon = memrchr(key.data, ':', key.len);
@@ -87,59 +90,62 @@ static bool is_name(struct fc_span key)
 }
 
 /* Scans the whole value of a "hasPolicy" member. */
-static void read_policies(struct reading *r)
+static void read_policies(struct scanner *scanner)
 {
-    unsigned objects = 0, lists = 0;
+    unsigned object_depth = 0, array_depth = 0;
     do {
-        uint8_t byte = next_byte(r);
+        uint8_t byte = peek_token(scanner);
         if (byte == '"') {
-            struct fc_span text = read_text(r);
-            if (objects > 0 && objects <= DEPTH_MAX && is_name(text) && next_byte(r) == ':') {
-                r->at++;
-                if (next_byte(r) == '"')
-                    hand_on(r, read_text(r));
-            } else if (objects == 0 && !memchr(text.data, ' ', text.len)) { /* a reference */
-                hand_on(r, text);
+            struct fc_span text = read_string(scanner);
+            if (object_depth > 0 && object_depth <= DEPTH_MAX && is_id_key(text) &&
+                peek_token(scanner) == ':') {
+                scanner->at++;
+                if (peek_token(scanner) == '"')
+                    report_id(scanner, read_string(scanner));
+            } else if (object_depth == 0 && !memchr(text.data, ' ', text.len)) { /* a reference */
+                report_id(scanner, text);
             }
             continue;
         }
-        objects += byte == '{';
-        lists += byte == '[';
-        objects -= byte == '}' && objects > 0;
-        lists -= byte == ']' && lists > 0;
-        r->at += r->at < r->text.len;
-    } while ((objects > 0 || lists > 0) && r->at < r->text.len);
+        object_depth += byte == '{';
+        array_depth += byte == '[';
+        object_depth -= byte == '}' && object_depth > 0;
+        array_depth -= byte == ']' && array_depth > 0;
+        scanner->at += scanner->at < scanner->text.len;
+    } while ((object_depth > 0 || array_depth > 0) && scanner->at < scanner->text.len);
 }
 
 /* -- documents --------------------------------------------------------------------------------- */
 
-/* Whether the document is a JWT, or contains one that is more than a signature. */
-static bool is_wrapped(struct fc_span document)
+/* Whether the document is a JWT, or contains one with a payload. A JWT starts with "eyJ", and one
+ * with ".." is only a detached signature. */
+static bool contains_jwt(struct fc_span document)
 {
     static const char start[] = "\"eyJ";
-    struct reading r = {.text = document};
-    uint8_t first = next_byte(&r);
-    bool wrapped = (first != '{' && first != '[') || fc_span_contains(document, "+jwt");
-    while (!wrapped) {
+    struct scanner scanner = {.text = document};
+    uint8_t first = peek_token(&scanner);
+    bool has_jwt = (first != '{' && first != '[') || fc_span_contains(document, "+jwt");
+    while (!has_jwt) {
         const uint8_t *found =
-            memmem(document.data + r.at, document.len - r.at, start, sizeof start - 1);
+            memmem(document.data + scanner.at, document.len - scanner.at, start, sizeof start - 1);
         if (!found)
             break;
-        r.at = (size_t)(found - document.data);
-        wrapped = !fc_span_contains(read_text(&r), "..");
+        scanner.at = (size_t)(found - document.data);
+        has_jwt = !fc_span_contains(read_string(&scanner), "..");
     }
-    return wrapped;
+    return has_jwt;
 }
 
 /* Advances to the value of the next member whose name has this suffix. */
-static bool find_member(struct reading *r, const char *end)
+static bool find_member(struct scanner *scanner, const char *suffix)
 {
-    size_t len = strlen(end);
+    size_t len = strlen(suffix);
     const uint8_t *found;
-    while ((found = memmem(r->text.data + r->at, r->text.len - r->at, end, len))) {
-        r->at = (size_t)(found - r->text.data) + len;
-        if (next_byte(r) == ':') {
-            r->at++;
+    while ((found = memmem(scanner->text.data + scanner->at, scanner->text.len - scanner->at,
+                           suffix, len))) {
+        scanner->at = (size_t)(found - scanner->text.data) + len;
+        if (peek_token(scanner) == ':') {
+            scanner->at++;
             return true;
         }
     }
@@ -147,7 +153,7 @@ static bool find_member(struct reading *r, const char *end)
 }
 
 /* Whether the context at a URL is known to name its terms after their IRIs. */
-static bool is_familiar(struct fc_span url)
+static bool is_known_context(struct fc_span url)
 {
     static const char *const parts[] = {
         "://www.w3.org/",        "://w3id.org/catenax/", "://w3id.org/dspace/",
@@ -160,50 +166,52 @@ static bool is_familiar(struct fc_span url)
 }
 
 /* Scans a context, or an array of them, for an unfamiliar URL. */
-static bool names_foreign_context(struct reading *r)
+static bool names_foreign_context(struct scanner *scanner)
 {
-    int objects = 0, lists = 0;
+    int object_depth = 0, array_depth = 0;
     do {
-        uint8_t byte = next_byte(r);
+        uint8_t byte = peek_token(scanner);
         if (byte == '"') {
-            struct fc_span text = read_text(r);
-            if (objects == 0 && !is_familiar(text))
+            struct fc_span text = read_string(scanner);
+            if (object_depth == 0 && !is_known_context(text))
                 return true;
             continue;
         }
-        objects += (byte == '{') - (byte == '}');
-        lists += (byte == '[') - (byte == ']');
-        r->at += r->at < r->text.len;
-    } while (lists > 0 && r->at < r->text.len);
+        object_depth += (byte == '{') - (byte == '}');
+        array_depth += (byte == '[') - (byte == ']');
+        scanner->at += scanner->at < scanner->text.len;
+    } while (array_depth > 0 && scanner->at < scanner->text.len);
     return false;
 }
 
 bool fc_dsp_has_foreign_context(struct fc_span document)
 {
-    struct reading r = {.text = document};
+    struct scanner scanner = {.text = document};
     bool foreign = false;
-    while (!foreign && find_member(&r, "\"@context\""))
-        foreign = names_foreign_context(&r);
+    while (!foreign && find_member(&scanner, "\"@context\""))
+        foreign = names_foreign_context(&scanner);
     return foreign || fc_span_contains(document, "\"@import\"");
 }
 
-/* Whether a string that ends like this occurs as a value, as it does where a term is defined. */
-static bool has_value(struct fc_span document, const char *end, bool (*excused)(struct fc_span))
+/* Whether a string with this suffix occurs as a value, as it does where a context defines a term.
+ * `is_harmless` gets the text before the suffix, and can dismiss the occurrence. */
+static bool has_value_ending(struct fc_span document, const char *suffix,
+                             bool (*is_harmless)(struct fc_span))
 {
-    struct reading r = {.text = document};
-    size_t len = strlen(end);
+    struct scanner scanner = {.text = document};
+    size_t len = strlen(suffix);
     const uint8_t *found;
-    while ((found = memmem(document.data + r.at, document.len - r.at, end, len))) {
+    while ((found = memmem(document.data + scanner.at, document.len - scanner.at, suffix, len))) {
         size_t start = (size_t)(found - document.data);
-        r.at = start + len;
-        if (next_byte(&r) != ':' && !excused(fc_span(document.data, start)))
+        scanner.at = start + len;
+        if (peek_token(&scanner) != ':' && !is_harmless(fc_span(document.data, start)))
             return true;
     }
     return false;
 }
 
 /* `before` precedes "olicy": only the names of properties count, not classes or ids. */
-static bool is_no_property(struct fc_span before)
+static bool is_not_policy_property(struct fc_span before)
 {
     return !fc_span_ends(before, "hasP") && !fc_span_ends(before, "serviceP") &&
            !fc_span_ends(before, ":p");
@@ -221,20 +229,22 @@ static bool is_usual_id(struct fc_span before)
 /* Whether a context may give other names to policies or to "@id", or make ids into keys. */
 static bool has_aliases(struct fc_span document)
 {
-    return has_value(document, "olicy\"", is_no_property) ||
-           has_value(document, "\"@id\"", is_usual_id) || fc_dsp_has_foreign_context(document);
+    return has_value_ending(document, "olicy\"", is_not_policy_property) ||
+           has_value_ending(document, "\"@id\"", is_usual_id) ||
+           fc_dsp_has_foreign_context(document);
 }
 
-/* An import writes policies next to the dataset, with their upstream ids as uid. */
 bool fc_policy_names(struct fc_span document, void (*each)(void *ctx, uint64_t form), void *ctx)
 {
-    struct reading r = {.text = document, .each = each, .ctx = ctx};
-    if (is_wrapped(document) || has_aliases(document))
+    struct scanner scanner = {.text = document, .each = each, .ctx = ctx};
+    if (contains_jwt(document) || has_aliases(document))
         return false;
-    while (!r.hidden && find_member(&r, "olicy\"")) /* hasPolicy, servicePolicy, policy */
-        read_policies(&r);
-    for (r.at = 0; r.blank && !r.hidden && find_member(&r, "uid\"");)
-        if (next_byte(&r) == '"')
-            hand_on(&r, read_text(&r));
-    return !r.hidden;
+    while (!scanner.found_escape &&
+           find_member(&scanner, "olicy\"")) /* hasPolicy, servicePolicy, policy */
+        read_policies(&scanner);
+    for (scanner.at = 0;
+         scanner.found_blank_node && !scanner.found_escape && find_member(&scanner, "uid\"");)
+        if (peek_token(&scanner) == '"')
+            report_id(&scanner, read_string(&scanner));
+    return !scanner.found_escape;
 }

@@ -7,11 +7,13 @@
 #include "store/util/bytes.h"
 
 enum { FC_POLICY_FORMS = 2 };
-/* The forms of an identifier: the whole, and the suffix that every abbreviation keeps. */
+/* Computes the two hashes, or "forms", under which an id may be found. forms[0] is of the whole id,
+ * and forms[1] of the suffix that every abbreviation keeps: "1" for "https://example.org/1". */
 void fc_policy_forms(struct fc_span id, uint64_t forms[FC_POLICY_FORMS]);
 
-/* Calls back with a form of each policy id in the document, and possibly of ids nested in a policy.
- * False: Base64, escapes or aliases may hide ids, so the document must be parsed. */
+/* Calls `each` with a form of each policy id in the document, and possibly of ids nested in a
+ * policy. Returns false if Base64, escapes or aliases may hide ids, so that the document must be
+ * parsed instead. */
 FC_MUST_USE bool fc_policy_names(struct fc_span document, void (*each)(void *ctx, uint64_t form),
                                  void *ctx);
 

@@ -1,3 +1,6 @@
+/* A name index maps hashes of policy ids (policy_id_scan.h) to candidate entries. To learn an
+ * entry's real policy ids, it is converted to a dataset with a `shares` callback that only observes
+ * them, and the output is discarded. */
 #include "node/http/dsp/shared_policy_ids.h"
 
 #include <string.h>
@@ -5,7 +8,7 @@
 #include "node/http/dsp/entry_dataset.h"
 #include "node/http/dsp/policy_id_scan.h"
 
-enum { LOOKS_MAX = 64 }; /* candidates checked for still having a policy */
+enum { LOOKS_MAX = 64 }; /* candidates to verify for one form of an id */
 
 /* Matches "<key>#policy" and "<key>/policy", but no other path: <key>/1 may be another dataset. */
 static bool is_named_after(const char *policy, struct fc_span key)
@@ -17,122 +20,122 @@ static bool is_named_after(const char *policy, struct fc_span key)
 
 /* -- updating the index ------------------------------------------------------------------------ */
 
-struct noting {
+struct indexer {
     struct fc_name_index *index;
     const struct fc_entry *entry;
     enum fc_err err;
 };
 
-static void note(void *ctx, uint64_t form)
+static void index_form(void *ctx, uint64_t form)
 {
-    struct noting *noting = ctx;
-    enum fc_err err = fc_name_index_add(noting->index, form, &noting->entry->key_hash);
-    noting->err = noting->err == FC_OK ? err : noting->err;
+    struct indexer *indexer = ctx;
+    enum fc_err err = fc_name_index_add(indexer->index, form, &indexer->entry->key_hash);
+    indexer->err = indexer->err == FC_OK ? err : indexer->err;
 }
 
-static bool note_policy(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)
+static bool index_policy(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)
 {
     uint64_t forms[FC_POLICY_FORMS];
     (void)entry;
     (void)kept;
     fc_policy_forms(fc_span_str(policy), forms);
-    note(ctx, forms[0]);
+    index_form(ctx, forms[0]);
     return false;
 }
 
-static enum fc_err note_policies(void *ctx, struct fc_name_index *index,
-                                 const struct fc_hash *participant, const struct fc_entry *entry,
-                                 struct fc_span content)
+static enum fc_err index_entry(void *ctx, struct fc_name_index *index,
+                               const struct fc_hash *participant, const struct fc_entry *entry,
+                               struct fc_span content)
 {
     const struct fc_dsp_sharing *sharing = ctx;
-    struct noting noting = {.index = index, .entry = entry};
-    const struct fc_dsp_look look = {
-        .replica = sharing->replica, .shares = note_policy, .ctx = &noting};
+    struct indexer indexer = {.index = index, .entry = entry};
+    const struct fc_dsp_look options = {
+        .replica = sharing->replica, .shares = index_policy, .ctx = &indexer};
     struct fc_buf dataset = {0};
     enum fc_dsp_outcome outcome;
     enum fc_err err = FC_OK;
-    if (!fc_policy_names(content, note, &noting))
-        err = fc_dsp_look_into(&look, participant, entry, content, &dataset, &outcome);
+    if (!fc_policy_names(content, index_form, &indexer))
+        err = fc_dsp_look_into(&options, participant, entry, content, &dataset, &outcome);
     fc_buf_finish(&dataset);
-    return err == FC_OK ? noting.err : err;
+    return err == FC_OK ? indexer.err : err;
 }
 
 enum fc_err fc_dsp_sharing_update(struct fc_dsp_sharing *sharing)
 {
-    return fc_name_index_update(sharing->index, sharing->replica, sharing->until_us, note_policies,
+    return fc_name_index_update(sharing->index, sharing->replica, sharing->until_us, index_entry,
                                 sharing);
 }
 
 /* -- look-up ----------------------------------------------------------------------------------- */
 
-struct seeking {
+struct search {
     const struct fc_dsp_sharing *sharing;
     const char *policy;
-    bool has, found;
+    bool entry_has_policy, found; /* `found`: a dataset with the policy has been found */
 };
 
 static bool compare_policy(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)
 {
-    struct seeking *seeking = ctx;
+    struct search *search = ctx;
     (void)entry;
     (void)kept;
-    seeking->has = seeking->has || strcmp(policy, seeking->policy) == 0;
+    search->entry_has_policy = search->entry_has_policy || strcmp(policy, search->policy) == 0;
     return false;
 }
 
-static enum fc_err look_again(void *ctx, const struct fc_hash *participant,
-                              const struct fc_entry *entry)
+static enum fc_err verify_candidate(void *ctx, const struct fc_hash *participant,
+                                    const struct fc_entry *entry)
 {
-    struct seeking *seeking = ctx;
-    const struct fc_dsp_look look = {
-        .replica = seeking->sharing->replica, .shares = compare_policy, .ctx = seeking};
+    struct search *search = ctx;
+    const struct fc_dsp_look options = {
+        .replica = search->sharing->replica, .shares = compare_policy, .ctx = search};
     struct fc_buf content = {0}, dataset = {0};
     enum fc_dsp_outcome outcome;
-    seeking->has = false;
-    enum fc_err err = fc_dsp_look_at(&look, participant, entry, &content, &dataset, &outcome);
-    seeking->found = seeking->found || (seeking->has && outcome == FC_DSP_DATASET);
+    search->entry_has_policy = false;
+    enum fc_err err = fc_dsp_look_at(&options, participant, entry, &content, &dataset, &outcome);
+    search->found = search->found || (search->entry_has_policy && outcome == FC_DSP_DATASET);
     fc_buf_finish(&content);
     fc_buf_finish(&dataset);
     return err;
 }
 
-/* Checks the entries indexed under this form, except those with the key `own`: the same key means
- * the same dataset, whoever publishes it. Returns the number checked. */
-static unsigned look_for(struct seeking *seeking, struct fc_dsp_sharing *sharing, uint64_t own,
-                         uint64_t form)
+/* Checks the entries indexed under this form, except those with the key `own_key`: the same key
+ * means the same dataset, whoever publishes it. Returns the number checked. */
+static unsigned verify_candidates(struct search *search, struct fc_dsp_sharing *sharing,
+                                  uint64_t own_key, uint64_t form)
 {
-    struct fc_named named;
-    uint64_t seen = own;
-    unsigned looks = 0;
-    for (uint32_t at = 0; !seeking->found && sharing->err == FC_OK && looks < LOOKS_MAX &&
-                          fc_name_index_next(sharing->index, form, &at, &named);) {
-        if (named.key != own && named.key != seen) {
-            sharing->err = fc_named_read(sharing->replica, &named, look_again, seeking);
-            seen = named.key;
-            looks++;
+    struct fc_named candidate;
+    uint64_t previous_key = own_key;
+    unsigned checked = 0;
+    for (uint32_t at = 0; !search->found && sharing->err == FC_OK && checked < LOOKS_MAX &&
+                          fc_name_index_next(sharing->index, form, &at, &candidate);) {
+        if (candidate.key != own_key && candidate.key != previous_key) {
+            sharing->err = fc_named_read(sharing->replica, &candidate, verify_candidate, search);
+            previous_key = candidate.key;
+            checked++;
         }
     }
-    if (seeking->found)
-        sharing->elsewhere = seen;
-    return looks;
+    if (search->found)
+        sharing->elsewhere = previous_key;
+    return checked;
 }
 
-/* If the limit is spent on entries that no longer have the id, an unchecked one may still have it.
- */
+/* An id with too many candidates counts as shared, because an unchecked one may have it. */
 static bool is_shared(struct fc_dsp_sharing *sharing, const struct fc_entry *entry,
                       const char *policy)
 {
-    struct seeking seeking = {.sharing = sharing, .policy = policy};
-    uint64_t own = fc_get_be64(entry->key_hash.b), forms[FC_POLICY_FORMS];
+    struct search search = {.sharing = sharing, .policy = policy};
+    uint64_t own_key = fc_get_be64(entry->key_hash.b), forms[FC_POLICY_FORMS];
     fc_policy_forms(fc_span_str(policy), forms);
-    if (sharing->policy == forms[0] && sharing->elsewhere != own)
+    if (sharing->policy == forms[0] && sharing->elsewhere != own_key)
         return true;
-    bool many = look_for(&seeking, sharing, own, forms[0]) == LOOKS_MAX;
-    if (!seeking.found && !many)
-        look_for(&seeking, sharing, own, forms[1]);
-    if (seeking.found)
+
+    bool hit_limit = verify_candidates(&search, sharing, own_key, forms[0]) == LOOKS_MAX;
+    if (!search.found && !hit_limit)
+        verify_candidates(&search, sharing, own_key, forms[1]);
+    if (search.found)
         sharing->policy = forms[0];
-    return seeking.found || many;
+    return search.found || hit_limit;
 }
 
 bool fc_dsp_shares(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)

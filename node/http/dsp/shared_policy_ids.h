@@ -8,17 +8,23 @@
 #include "node/http/interop/name_index.h"
 #include "node/http/server/readable.h"
 
+/* The state of the detection during one request. The caller sets the first group of members, which
+ * are borrowed, and zeroes the rest. */
 struct fc_dsp_sharing {
-    struct fc_name_index *index; /* fc_interop_policy_index; NULL: no detection */
+    struct fc_name_index *index; /* from fc_interop_policy_index; NULL disables detection */
     struct fc_replica *replica;
     uint64_t until_us;               /* monotonic deadline for updating the index */
-    bool waits;                      /* wait for a complete index; else use it as it is */
-    struct fc_replica *const *views; /* a reader's, as in struct fc_readable */
+    bool waits;                      /* whether to wait for a complete index, or use it as it is */
+    struct fc_replica *const *views; /* the reader's restricted offers, as in struct fc_readable */
     size_t view_count;
 
-    bool read;
-    enum fc_err err; /* FC_E_AGAIN: still waiting, discard the output; store errors, FC_E_NOMEM */
-    uint64_t policy, elsewhere; /* the last shared id found, and a dataset that has it */
+    bool read; /* the index has been updated far enough to be used */
+    /* The callbacks' error, to check after a conversion: FC_E_NOMEM, the store's errors, or
+     * FC_E_AGAIN if the index is not complete yet and the output must be discarded. */
+    enum fc_err err;
+    /* Caches the last id that was found to be shared: its hash, and the key hash prefix of a
+     * dataset that has it. */
+    uint64_t policy, elsewhere;
     struct {
         struct fc_name_index *index; /* for this request only */
         bool read;
@@ -27,13 +33,15 @@ struct fc_dsp_sharing {
 /* Sets `replica` and the views. */
 void fc_dsp_sharing_use(struct fc_dsp_sharing *sharing, const struct fc_readable *readable);
 struct fc_readable fc_dsp_sharing_readable(const struct fc_dsp_sharing *sharing);
-/* Needed only after it had views. */
+/* Frees the indexes of the views. It is not needed if there were no views. */
 void fc_dsp_sharing_finish(struct fc_dsp_sharing *sharing);
 
 /* Indexes new entries until `until_us`. Errors of fc_name_index_update. */
 FC_MUST_USE enum fc_err fc_dsp_sharing_update(struct fc_dsp_sharing *sharing);
 
-/* The `shares` callback of struct fc_dsp_look; its context is the struct above. */
+/* The `shares` callback of struct fc_dsp_look: returns whether another dataset has a policy with
+ * the id `policy`. `sharing` is a struct fc_dsp_sharing. An id that is `kept`, because a connector
+ * assigned it, never counts as shared. */
 bool fc_dsp_shares(void *sharing, const struct fc_entry *entry, const char *policy, bool kept);
 /* The same for a restricted offer, which is compared with the reader's views as well. A public
  * dataset is not, so that it is the same for everyone. */
