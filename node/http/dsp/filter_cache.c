@@ -96,8 +96,9 @@ void fc_dsp_tally_set(struct fc_dsp_tally *tally, uint32_t bucket,
     cached->no_policy = (uint8_t)counts[FC_DSP_NO_POLICY];
     cached->foreign = (uint8_t)counts[FC_DSP_FOREIGN];
     cached->no_endpoint = counts[FC_DSP_NO_ENDPOINT] & HIGHEST_COUNT;
-    cached->counted = (counts[FC_DSP_DATASET] | counts[FC_DSP_NO_POLICY] | counts[FC_DSP_FOREIGN] |
-                       counts[FC_DSP_NO_ENDPOINT]) <= HIGHEST_COUNT;
+    cached->counted =
+        counts[FC_DSP_DATASET] <= HIGHEST_COUNT && counts[FC_DSP_NO_POLICY] <= HIGHEST_COUNT &&
+        counts[FC_DSP_FOREIGN] <= HIGHEST_COUNT && counts[FC_DSP_NO_ENDPOINT] <= HIGHEST_COUNT;
 }
 
 void fc_dsp_tally_refer(struct fc_dsp_tally *tally, const struct fc_hash *from,
@@ -113,7 +114,7 @@ static enum fc_err start_tally(struct fc_dsp_tally *tally, uint64_t entries)
 {
     free(tally->buckets);
     tally->bits = 0;
-    while (tally->bits < PREFIX_BITS && (uint64_t)BUCKET_ENTRIES << tally->bits < entries)
+    while (tally->bits < PREFIX_BITS && ((uint64_t)BUCKET_ENTRIES << tally->bits) < entries)
         tally->bits++;
     tally->buckets = calloc(fc_dsp_tally_size(tally), sizeof *tally->buckets);
     fc_cache_claim_set(&tally->claim,
@@ -252,7 +253,8 @@ static struct fc_dsp_tally *find_or_add_tally(struct filter *filter,
     if (!fc_list_room(filter->feeds, filter->count, filter->cap))
         return NULL;
     struct fc_dsp_tally *tally = &filter->feeds[at];
-    memmove(tally + 1, tally, (filter->count++ - at) * sizeof *tally);
+    memmove(tally + 1, tally, (filter->count - at) * sizeof *tally);
+    filter->count++;
     *tally = (struct fc_dsp_tally){.participant = *participant};
     return tally;
 }
@@ -261,18 +263,22 @@ enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies, struct fc_replic
                                 const struct fc_feed *feed, struct fc_dsp_tally **out)
 {
     struct fc_feed_stamp now;
-    struct fc_dsp_tally *tally = *out = find_or_add_tally(tallies->selected, &feed->participant);
-    enum fc_err err = tally ? fc_feed_stamp_read(replica, fc_buf_span(&tallies->takedowns),
-                                                 &feed->participant, &now)
-                            : FC_E_NOMEM;
+    struct fc_dsp_tally *tally = find_or_add_tally(tallies->selected, &feed->participant);
+    *out = tally;
+    if (!tally)
+        return FC_E_NOMEM;
+    enum fc_err err =
+        fc_feed_stamp_read(replica, fc_buf_span(&tallies->takedowns), &feed->participant, &now);
     if (err != FC_OK || (tally->buckets && fc_feed_stamp_eq(&tally->stamp, &now)))
         return err;
 
     tally->claim.budget = fc_replica_budget(replica);
     bool fits = tally->buckets && feed->entries <= (uint64_t)GROWTH_FACTOR * BUCKET_ENTRIES *
                                                        fc_dsp_tally_size(tally);
-    err = fits ? apply_feed_changes(tally, replica, &now) : FC_E_BOUND;
-    err = err == FC_E_BOUND ? start_tally(tally, feed->entries) : err;
+    if (fits)
+        err = apply_feed_changes(tally, replica, &now);
+    if (!fits || err == FC_E_BOUND)
+        err = start_tally(tally, feed->entries);
     tally->stamp = err == FC_OK ? now : (struct fc_feed_stamp){0};
     return err;
 }

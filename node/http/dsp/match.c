@@ -13,7 +13,10 @@
 #include "store/util/sorted.h"
 #include "store/util/text/words.h"
 
-enum { VALUE_NS = 100, NUMBER_BYTE_NS = 3, FOLD_NS = 50, STEP_NS = 2 };
+/* Estimated costs of testing a value, and of parsing or scanning one byte. */
+enum { VALUE_NS = 100, NUMBER_BYTE_NS = 3, SCAN_BYTE_NS = 2 };
+/* The estimated cost of parsing a document: a fixed part, and one for each byte. */
+enum { PARSE_NS = 10000, PARSE_BYTE_NS = 20 };
 
 struct matcher {
     const struct fc_dsp_criterion *criterion;
@@ -26,12 +29,24 @@ struct matcher {
 /* A compiled pattern is a table of bit masks over its positions. Each byte and each _ is a
  * position; a % is not. Rows 0 to 255 hold the positions that accept that byte, and these rows
  * follow. */
-enum { ANY_ROW = 256, RUN_ROW, ASCII_ROW, ROWS = ASCII_ROW + 0x80 };
-enum { FOLDED_BYTES = 64, POSITIONS = 12 * FC_DSP_PATTERN_BYTES_MAX }; /* U+FDFA grows 11-fold */
-enum { STATE_WORDS = POSITIONS / 64 + 1 };
+enum {
+    ANY_ROW = 256, /* the positions that are _ */
+    RUN_ROW,       /* the positions that follow a % */
+    ASCII_ROW,     /* one row for each ASCII character, which includes _ and case folding */
+    ROWS = ASCII_ROW + 0x80,
+};
+enum {
+    FOLDED_BYTES = 64,                         /* for one folded character */
+    POSITIONS = 12 * FC_DSP_PATTERN_BYTES_MAX, /* folding makes U+FDFA 11 times as long */
+    STATE_WORDS = POSITIONS / 64 + 1,
+};
+/* Estimated costs of folding a character, and of advancing one word of the state. */
+enum { FOLD_NS = 50, STEP_NS = 2 };
+
 struct fc_dsp_like {
-    size_t length, words;
-    bool fold; /* ignore case and accents */
+    size_t length; /* in positions */
+    size_t words;  /* 64-bit words in a mask */
+    bool fold;     /* ignore case and accents */
     /* ROWS masks of `words` words each. */
     uint64_t rows[];
 };
@@ -49,6 +64,17 @@ static struct fc_span next_character(struct fc_span *text, bool fold, char folde
     return len == 0 && fc_blank_at(character, 0) ? fc_span_str(" ") : fc_span(folded, len);
 }
 
+static void fill_ascii_rows(struct fc_dsp_like *like)
+{
+    const size_t words = like->words;
+    for (uint32_t c = 0; c < 0x80; c++) {
+        const size_t folded = like->fold && fc_ascii_upper(c) ? c + ('a' - 'A') : c;
+        uint64_t *row = like->rows + (ASCII_ROW + c) * words;
+        for (size_t i = 0; i < words; i++)
+            row[i] = like->rows[folded * words + i] | like->rows[ANY_ROW * words + i];
+    }
+}
+
 /* Compiles a pattern. With `fold`, it ignores case and accents. The caller frees the result with
  * free(). Returns NULL if out of memory. */
 static struct fc_dsp_like *like_create(struct fc_span pattern, bool fold)
@@ -59,8 +85,14 @@ static struct fc_dsp_like *like_create(struct fc_span pattern, bool fold)
     while (pattern.len > 0) {
         const uint8_t first = pattern.data[0];
         const struct fc_span bytes = next_character(&pattern, fold, folded);
-        for (size_t i = 0; i < bytes.len && count < POSITIONS; i++, length += first != '%')
-            symbols[count++] = first == '%' ? RUN_ROW : first == '_' ? ANY_ROW : bytes.data[i];
+        for (size_t i = 0; i < bytes.len && count < POSITIONS; i++) {
+            if (first == '%') {
+                symbols[count++] = RUN_ROW;
+            } else {
+                symbols[count++] = first == '_' ? ANY_ROW : bytes.data[i];
+                length++;
+            }
+        }
     }
 
     const size_t words = length / 64 + 1;
@@ -68,13 +100,14 @@ static struct fc_dsp_like *like_create(struct fc_span pattern, bool fold)
     if (!like)
         return NULL;
     *like = (struct fc_dsp_like){length, words, fold};
-    for (size_t i = 0, at = 0; i < count; at += symbols[i++] != RUN_ROW)
-        like->rows[symbols[i] * words + at / 64] |= 1ull << at % 64;
-    for (size_t i = 0; i < 0x80 * words; i++) {
-        const size_t lower = fold && fc_ascii_upper((uint32_t)(i / words)) ? i + 0x20 * words : i;
-        like->rows[ASCII_ROW * words + i] =
-            like->rows[lower] | like->rows[ANY_ROW * words + i % words];
+
+    size_t position = 0;
+    for (size_t i = 0; i < count; i++) {
+        like->rows[symbols[i] * words + position / 64] |= 1ull << (position % 64);
+        if (symbols[i] != RUN_ROW)
+            position++;
     }
+    fill_ascii_rows(like);
     return like;
 }
 
@@ -113,23 +146,32 @@ static bool is_like(const struct fc_dsp_like *like, struct fc_span text, uint64_
 {
     uint64_t state[STATE_WORDS];
     const size_t last = like->words - 1;
-    const uint64_t *runs = like->rows + RUN_ROW * like->words, end = 1ull << like->length % 64;
-    size_t words = 1; /* of the state that are in use */
+    const uint64_t *runs = like->rows + RUN_ROW * like->words;
+    const uint64_t end_bit = 1ull << (like->length % 64); /* in the last word: all has matched */
+    size_t words = 1;                                     /* the state's words that are in use */
     memset(state, 0, like->words * sizeof *state);
     state[0] = 1;
-    while (text.len > 0 && (words > 1 || state[0]) && !(state[last] & runs[last] & end)) {
-        size_t len = 0;
-        words += words <= last && state[words - 1] != 0;
+
+    while (text.len > 0) {
+        if (words == 1 && state[0] == 0)
+            break; /* no partial match is left */
+        if (state[last] & runs[last] & end_bit)
+            break; /* a final % matches the rest */
+
+        /* A round advances by at most 64 positions, so one more word is enough. */
+        if (words <= last && state[words - 1] != 0)
+            words++;
         if (text.data[0] >= 0x80) {
             *cost_ns += step_non_ascii(like, &text, state, words);
             continue;
         }
-        for (; len < text.len && len < 64 && text.data[len] < 0x80; len++) /* at most one word on */
+        size_t len = 0;
+        for (; len < text.len && len < 64 && text.data[len] < 0x80; len++)
             like_step(like, ASCII_ROW + text.data[len], state, words);
         *cost_ns += len * words * STEP_NS;
         text = fc_span_from(text, len);
     }
-    return state[last] & end;
+    return (state[last] & end_bit) != 0;
 }
 
 /* -- values ------------------------------------------------------------------------------------ */
@@ -162,12 +204,13 @@ enum fc_err fc_dsp_criterion_prepare(struct fc_dsp_criterion *criterion)
         return criterion->like && criterion->words ? FC_OK : FC_E_NOMEM;
     }
 
-    double *numbers = criterion->numbers = malloc((criterion->right_count + 1) * sizeof *numbers);
+    double *numbers = malloc((criterion->right_count + 1) * sizeof *numbers);
+    criterion->numbers = numbers;
     if (!numbers)
         return FC_E_NOMEM;
     for (size_t i = 0; i < criterion->right_count; i++)
-        criterion->number_count +=
-            parse_number(criterion->rights[i], &numbers[criterion->number_count]);
+        if (parse_number(criterion->rights[i], &numbers[criterion->number_count]))
+            criterion->number_count++;
     qsort(numbers, criterion->number_count, sizeof *numbers, compare_numbers);
     qsort(criterion->rights, criterion->right_count, sizeof *criterion->rights, fc_compare_strings);
     return FC_OK;
@@ -234,10 +277,14 @@ static bool any_text_matches(const struct matcher *matcher, char *const *values,
 /* The rest of the path if it begins with this step, else NULL. */
 static const char *after_step(const char *path, const char *name)
 {
-    const size_t len = name ? strlen(name) : 0;
-    if (!name || strncmp(path, name, len) != 0 || (path[len] && path[len] != '\n'))
+    if (!name)
         return NULL;
-    return path + len + (path[len] == '\n');
+    const size_t len = strlen(name);
+    if (strncmp(path, name, len) != 0)
+        return NULL;
+    if (path[len] == '\n')
+        return path + len + 1;
+    return path[len] == '\0' ? path + len : NULL;
 }
 
 static bool value_matches(const struct matcher *matcher, const struct fc_dsp_value *value,
@@ -263,8 +310,9 @@ static bool value_matches(const struct matcher *matcher, const struct fc_dsp_val
         return any_value_matches(matcher, value->types, "");
     if (!*path || path[0] == '@') {
         const char *name = fc_dsp_name(value);
-        return name ? text_matches(matcher, name, false)
-                    : value->raw && text_matches(matcher, value->raw, true);
+        if (name)
+            return text_matches(matcher, name, false);
+        return value->raw && text_matches(matcher, value->raw, true);
     }
     for (const struct fc_dsp_property *property = value->properties; property;
          property = property->next) {
@@ -375,8 +423,8 @@ bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_
             tree =
                 fc_dsp_frame(&scratch, statements, offer->document.about.node, FC_DSP_FRAME_ALWAYS);
         }
-        found = found || (matcher.criterion->way && tree &&
-                          value_matches(&matcher, tree, matcher.criterion->way));
+        if (!found && matcher.criterion->way && tree)
+            found = value_matches(&matcher, tree, matcher.criterion->way);
         matches = found != is_negated(matcher.criterion);
     }
 
@@ -413,7 +461,7 @@ static bool contains(struct fc_span content, const char *text, size_t len)
 /* The prefilter gives up once it has cost as much as parsing the document would. */
 static bool is_over_budget(const struct prefilter *prefilter)
 {
-    return prefilter->cost_ns > 10000 + 20 * prefilter->content.len;
+    return prefilter->cost_ns > PARSE_NS + PARSE_BYTE_NS * prefilter->content.len;
 }
 
 /* Whether a name or value may occur in the document. It searches for the suffix that every
@@ -426,33 +474,40 @@ static bool may_contain(struct prefilter *prefilter, const char *text, size_t le
         if (tail[-1] == '"' || tail[-1] == '\\' || (uint8_t)tail[-1] < ' ')
             return true;
     len = (size_t)(end - tail);
-    prefilter->cost_ns += VALUE_NS / 4 + prefilter->content.len / (len < 8 ? len / 2 + 1 : 4);
+    const size_t bytes_per_ns = len < 8 ? len / 2 + 1 : 4; /* longer strings are found faster */
+    prefilter->cost_ns += VALUE_NS / 4 + prefilter->content.len / bytes_per_ns;
     return is_over_budget(prefilter) || contains(prefilter->content, tail, len);
 }
 
 /* Whether one of the values may occur. A number has many spellings. */
 static bool may_contain_value(struct prefilter *prefilter, const struct fc_dsp_criterion *criterion)
 {
-    bool may_match = (criterion->op != FC_DSP_EQUAL && criterion->op != FC_DSP_CONTAINS &&
-                      criterion->op != FC_DSP_IN) ||
-                     criterion->number_count > 0 || criterion->right_count > FC_DSP_SOUGHT_VALUES;
-    for (size_t i = 0; !may_match && i < criterion->right_count; i++) {
+    const bool tests_equality = criterion->op == FC_DSP_EQUAL || criterion->op == FC_DSP_CONTAINS ||
+                                criterion->op == FC_DSP_IN;
+    if (!tests_equality || criterion->number_count > 0 ||
+        criterion->right_count > FC_DSP_SOUGHT_VALUES)
+        return true;
+    for (size_t i = 0; i < criterion->right_count; i++) {
         const size_t len = strlen(criterion->rights[i]);
-        prefilter->cost_ns += len * STEP_NS;
-        may_match = is_over_budget(prefilter) || may_contain(prefilter, criterion->rights[i], len);
+        prefilter->cost_ns += len * SCAN_BYTE_NS;
+        if (is_over_budget(prefilter) || may_contain(prefilter, criterion->rights[i], len))
+            return true;
     }
-    return may_match;
+    return false;
 }
 
 /* Whether all properties of the path may occur. */
 static bool may_contain_path(struct prefilter *prefilter, const struct fc_dsp_criterion *criterion)
 {
-    for (const char *step = criterion->way; *step; step += *step == '\n') {
+    const char *step = criterion->way;
+    while (*step) {
         size_t len = strcspn(step, "\n");
-        prefilter->cost_ns += len * STEP_NS;
+        prefilter->cost_ns += len * SCAN_BYTE_NS;
         if (*step != '@' && !may_contain(prefilter, step, len))
             return false;
         step += len;
+        if (*step == '\n')
+            step++;
     }
     return true;
 }
@@ -461,22 +516,27 @@ static bool may_contain_path(struct prefilter *prefilter, const struct fc_dsp_cr
  * not so for a type that is no IRI: it may match the entry's kind, which is derived. */
 static bool must_occur_in_text(const struct fc_dsp_criterion *criterion)
 {
-    bool said = criterion->way && !is_negated(criterion) &&
-                (criterion->field == FC_DSP_NO_FIELD || criterion->field == FC_DSP_TYPE);
-    for (size_t i = 0; said && criterion->field == FC_DSP_TYPE && i < criterion->right_count; i++)
-        said = strchr(criterion->rights[i], ':');
-    return said;
+    if (!criterion->way || is_negated(criterion))
+        return false;
+    if (criterion->field != FC_DSP_TYPE)
+        return criterion->field == FC_DSP_NO_FIELD;
+    for (size_t i = 0; i < criterion->right_count; i++)
+        if (!strchr(criterion->rights[i], ':'))
+            return false;
+    return true;
 }
 
 /* Whether a title or description may match a pattern: its words must occur, in their order. */
 static bool may_contain_pattern(struct prefilter *prefilter,
                                 const struct fc_dsp_criterion *criterion)
 {
-    return !criterion->words ||
-           (criterion->field != FC_DSP_NAME && criterion->field != FC_DSP_DESCRIPTION) ||
-           contains(prefilter->content, "<", 1) ||
-           contains(prefilter->content, "&", 1) || /* HTML can split a word */
-           is_like(criterion->words, prefilter->content, &prefilter->cost_ns);
+    if (!criterion->words)
+        return true;
+    if (criterion->field != FC_DSP_NAME && criterion->field != FC_DSP_DESCRIPTION)
+        return true;
+    if (contains(prefilter->content, "<", 1) || contains(prefilter->content, "&", 1))
+        return true; /* HTML can split a word */
+    return is_like(criterion->words, prefilter->content, &prefilter->cost_ns);
 }
 
 bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_span content,
@@ -486,9 +546,11 @@ bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_sp
     bool may_match = true;
     for (size_t i = 0; i < query->count && may_match && !is_over_budget(&prefilter); i++) {
         const struct fc_dsp_criterion *criterion = &query->criteria[i];
-        may_match = must_occur_in_text(criterion) ? may_contain_path(&prefilter, criterion) &&
-                                                        may_contain_value(&prefilter, criterion)
-                                                  : may_contain_pattern(&prefilter, criterion);
+        if (must_occur_in_text(criterion))
+            may_match =
+                may_contain_path(&prefilter, criterion) && may_contain_value(&prefilter, criterion);
+        else
+            may_match = may_contain_pattern(&prefilter, criterion);
     }
     *cost_ns += prefilter.cost_ns + query->filter.len / 4;
     /* Names and values can be hidden by Base64 (JSON then starts with "eyJ"), by escapes, by UTF-16

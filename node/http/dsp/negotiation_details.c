@@ -57,11 +57,20 @@ static struct fc_span participant_of(const struct fc_json_value *dataset,
     const char *stated = stated_participant(document);
     const char *names[] = {text_of(fc_json_get(offer, "assigner")), document->provider,
                            issuing_provider(document)};
-    for (size_t i = 0; i < 3 && !stated; i++)
-        stated = names[i] && strncmp(names[i], "did:", 4) == 0 ? names[i] : NULL;
-    for (size_t i = 0; i < 3 && !stated && publisher.len == 0; i++)
-        stated = names[i];
-    return stated ? fc_span_str(stated) : publisher;
+    const size_t count = sizeof names / sizeof names[0];
+    if (stated)
+        return fc_span_str(stated);
+
+    for (size_t i = 0; i < count; i++)
+        if (names[i] && strncmp(names[i], "did:", 4) == 0)
+            return fc_span_str(names[i]);
+    if (publisher.len > 0)
+        return publisher;
+
+    for (size_t i = 0; i < count; i++)
+        if (names[i])
+            return fc_span_str(names[i]);
+    return publisher; /* empty */
 }
 
 /* -- asset id ---------------------------------------------------------------------------------- */
@@ -98,21 +107,24 @@ static bool is_from_connector(const struct fc_json_value *dataset,
                               const struct fc_document *document)
 {
     const char *offers[] = {text_of(fc_json_get(dataset, "hasPolicy")), document->about.offer_id};
-    bool is = stated_participant(document) != NULL;
-    for (size_t i = 0; i < 2; i++)
-        is = is || (offers[i] && !fc_dsp_upstream_is_key(offers[i]));
-    return is;
+    if (stated_participant(document))
+        return true;
+    for (size_t i = 0; i < sizeof offers / sizeof offers[0]; i++)
+        if (offers[i] && !fc_dsp_upstream_is_key(offers[i]))
+            return true;
+    return false;
 }
 
 /* A service's endpoint counts as a connector only if the document marks it as one. */
 static const char *connector_of(const struct fc_json_value *dataset,
                                 const struct fc_document *document)
 {
-    const char *endpoint = first_endpoint(dataset), *stated = document->about.connector;
-    return !endpoint                              ? NULL
-           : stated                               ? stated
-           : is_from_connector(dataset, document) ? endpoint
-                                                  : NULL;
+    const char *endpoint = first_endpoint(dataset);
+    if (!endpoint)
+        return NULL;
+    if (document->about.connector)
+        return document->about.connector;
+    return is_from_connector(dataset, document) ? endpoint : NULL;
 }
 
 /* -- output ------------------------------------------------------------------------------------ */

@@ -45,6 +45,12 @@ struct scanner {
     bool found_blank_node; /* a policy is referenced as a blank node */
 };
 
+static void skip_byte(struct scanner *scanner)
+{
+    if (scanner->at < scanner->text.len)
+        scanner->at++;
+}
+
 /* Skips white space, and returns the next byte without consuming it, or 0 at the end. */
 static uint8_t peek_token(struct scanner *scanner)
 {
@@ -58,9 +64,10 @@ static struct fc_span read_string(struct scanner *scanner)
 {
     size_t start = ++scanner->at;
     while (scanner->at < scanner->text.len && scanner->text.data[scanner->at] != '"')
-        scanner->at += 1 + (scanner->text.data[scanner->at] == '\\');
+        scanner->at += scanner->text.data[scanner->at] == '\\' ? 2 : 1;
     size_t end = scanner->at < scanner->text.len ? scanner->at : scanner->text.len;
-    scanner->at = end + (end < scanner->text.len);
+    scanner->at = end;
+    skip_byte(scanner);
     return fc_span(scanner->text.data + start, end - start);
 }
 
@@ -107,11 +114,15 @@ static void read_policies(struct scanner *scanner)
             }
             continue;
         }
-        object_depth += byte == '{';
-        array_depth += byte == '[';
-        object_depth -= byte == '}' && object_depth > 0;
-        array_depth -= byte == ']' && array_depth > 0;
-        scanner->at += scanner->at < scanner->text.len;
+        if (byte == '{')
+            object_depth++;
+        else if (byte == '[')
+            array_depth++;
+        else if (byte == '}' && object_depth > 0)
+            object_depth--;
+        else if (byte == ']' && array_depth > 0)
+            array_depth--;
+        skip_byte(scanner);
     } while ((object_depth > 0 || array_depth > 0) && scanner->at < scanner->text.len);
 }
 
@@ -136,14 +147,22 @@ static bool contains_jwt(struct fc_span document)
     return has_jwt;
 }
 
+/* Advances past the next occurrence of `text`. Returns false if there is none. */
+static bool skip_past(struct scanner *scanner, const char *text)
+{
+    size_t len = strlen(text);
+    const uint8_t *found =
+        memmem(scanner->text.data + scanner->at, scanner->text.len - scanner->at, text, len);
+    if (!found)
+        return false;
+    scanner->at = (size_t)(found - scanner->text.data) + len;
+    return true;
+}
+
 /* Advances to the value of the next member whose name has this suffix. */
 static bool find_member(struct scanner *scanner, const char *suffix)
 {
-    size_t len = strlen(suffix);
-    const uint8_t *found;
-    while ((found = memmem(scanner->text.data + scanner->at, scanner->text.len - scanner->at,
-                           suffix, len))) {
-        scanner->at = (size_t)(found - scanner->text.data) + len;
+    while (skip_past(scanner, suffix)) {
         if (peek_token(scanner) == ':') {
             scanner->at++;
             return true;
@@ -177,9 +196,15 @@ static bool names_foreign_context(struct scanner *scanner)
                 return true;
             continue;
         }
-        object_depth += (byte == '{') - (byte == '}');
-        array_depth += (byte == '[') - (byte == ']');
-        scanner->at += scanner->at < scanner->text.len;
+        if (byte == '{')
+            object_depth++;
+        else if (byte == '[')
+            array_depth++;
+        else if (byte == '}')
+            object_depth--;
+        else if (byte == ']')
+            array_depth--;
+        skip_byte(scanner);
     } while (array_depth > 0 && scanner->at < scanner->text.len);
     return false;
 }
@@ -200,10 +225,8 @@ static bool has_value_ending(struct fc_span document, const char *suffix,
 {
     struct scanner scanner = {.text = document};
     size_t len = strlen(suffix);
-    const uint8_t *found;
-    while ((found = memmem(document.data + scanner.at, document.len - scanner.at, suffix, len))) {
-        size_t start = (size_t)(found - document.data);
-        scanner.at = start + len;
+    while (skip_past(&scanner, suffix)) {
+        size_t start = scanner.at - len;
         if (peek_token(&scanner) != ':' && !is_harmless(fc_span(document.data, start)))
             return true;
     }
@@ -242,9 +265,14 @@ bool fc_policy_names(struct fc_span document, void (*each)(void *ctx, uint64_t f
     while (!scanner.found_escape &&
            find_member(&scanner, "olicy\"")) /* hasPolicy, servicePolicy, policy */
         read_policies(&scanner);
-    for (scanner.at = 0;
-         scanner.found_blank_node && !scanner.found_escape && find_member(&scanner, "uid\"");)
-        if (peek_token(&scanner) == '"')
-            report_id(&scanner, read_string(&scanner));
+
+    /* An import writes policies as blank nodes next to the dataset, with their upstream ids as uid.
+     */
+    if (scanner.found_blank_node) {
+        scanner.at = 0;
+        while (!scanner.found_escape && find_member(&scanner, "uid\""))
+            if (peek_token(&scanner) == '"')
+                report_id(&scanner, read_string(&scanner));
+    }
     return !scanner.found_escape;
 }

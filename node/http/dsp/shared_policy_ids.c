@@ -107,8 +107,10 @@ static unsigned verify_candidates(struct search *search, struct fc_dsp_sharing *
     struct fc_named candidate;
     uint64_t previous_key = own_key;
     unsigned checked = 0;
-    for (uint32_t at = 0; !search->found && sharing->err == FC_OK && checked < LOOKS_MAX &&
-                          fc_name_index_next(sharing->index, form, &at, &candidate);) {
+    uint32_t cursor = 0;
+    while (!search->found && sharing->err == FC_OK && checked < LOOKS_MAX) {
+        if (!fc_name_index_next(sharing->index, form, &cursor, &candidate))
+            break;
         if (candidate.key != own_key && candidate.key != previous_key) {
             sharing->err = fc_named_read(sharing->replica, &candidate, verify_candidate, search);
             previous_key = candidate.key;
