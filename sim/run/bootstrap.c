@@ -36,101 +36,109 @@ enum fc_err fc_bootstrap_begin(struct fc_run *run)
     uint8_t seed[32] = {'b', 'o', 'o', 't'};
     if (!is_needed(run))
         return FC_OK;
-    struct fc_bootstrap_run *all = run->bootstrap = calloc(1, sizeof *all);
-    if (!all)
+    struct fc_bootstrap_run *state = run->bootstrap = calloc(1, sizeof *state);
+    if (!state)
         return FC_E_NOMEM;
     fc_put_be64(seed + 8, run->scenario->seed);
-    fc_rng_init(&all->rng, seed);
-    all->pools[DISHONEST].nodes = calloc(run->fleet.nodes, sizeof(uint32_t));
-    all->pools[HONEST].nodes = calloc(run->fleet.nodes, sizeof(uint32_t));
-    all->pool_place = malloc(run->fleet.nodes * sizeof(uint32_t));
-    all->colluders = calloc(run->fleet.nodes, sizeof(uint32_t));
-    all->newcomer_of = malloc(run->total * sizeof(uint32_t));
-    all->rows = calloc(run->total, sizeof *all->rows);
-    all->newcomers = calloc(run->total, sizeof *all->newcomers);
-    if (!all->pools[DISHONEST].nodes || !all->pools[HONEST].nodes || !all->pool_place ||
-        !all->colluders || !all->newcomer_of || !all->rows || !all->newcomers)
+    fc_rng_init(&state->rng, seed);
+
+    state->pools[DISHONEST].nodes = calloc(run->fleet.nodes, sizeof(uint32_t));
+    state->pools[HONEST].nodes = calloc(run->fleet.nodes, sizeof(uint32_t));
+    state->pool_place = malloc(run->fleet.nodes * sizeof(uint32_t));
+    state->colluders = calloc(run->fleet.nodes, sizeof(uint32_t));
+    state->newcomer_of = malloc(run->total * sizeof(uint32_t));
+    state->rows = calloc(run->total, sizeof *state->rows);
+    state->newcomers = calloc(run->total, sizeof *state->newcomers);
+    if (!state->pools[DISHONEST].nodes || !state->pools[HONEST].nodes || !state->pool_place ||
+        !state->colluders || !state->newcomer_of || !state->rows || !state->newcomers)
         return FC_E_NOMEM;
-    memset(all->pool_place, 0xff, run->fleet.nodes * sizeof(uint32_t));
-    memset(all->newcomer_of, 0xff, run->total * sizeof(uint32_t));
+
+    /* Fill both with FC_NUMBERS_NONE. */
+    memset(state->pool_place, 0xff, run->fleet.nodes * sizeof(uint32_t));
+    memset(state->newcomer_of, 0xff, run->total * sizeof(uint32_t));
+
     for (uint32_t i = 0; i < run->fleet.nodes; i++)
         if (!run->honest[i] && run->liars[i].kind == FC_DISHONEST_ECLIPSE)
-            all->colluders[all->colluder_count++] = i;
+            state->colluders[state->colluder_count++] = i;
+
     const struct fc_federation_spec *federation = &run->scenario->federation;
-    all->links =
+    state->links =
         federation->active ? federation->active : fc_module_view(federation->view)->active_default;
-    all->first_publisher = FC_NUMBERS_NONE;
+    state->first_publisher = FC_NUMBERS_NONE;
     if (federation->start == FC_START_JOIN)
-        all->first_heads_us[0] = all->first_heads_us[1] = FC_ECLIPSE_NEVER;
+        state->first_heads_us[0] = state->first_heads_us[1] = FC_ECLIPSE_NEVER;
     return run->fleet.light ? allow_light_joining(run) : FC_OK;
 }
 
 void fc_bootstrap_finish(struct fc_run *run)
 {
-    struct fc_bootstrap_run *all = run->bootstrap;
-    if (!all)
+    struct fc_bootstrap_run *state = run->bootstrap;
+    if (!state)
         return;
-    for (uint32_t i = 0; i < all->count; i++) {
-        free(all->rows[i].peers);
-        free(all->newcomers[i].wanted);
+    for (uint32_t i = 0; i < state->count; i++) {
+        free(state->rows[i].peers);
+        free(state->newcomers[i].wanted);
     }
-    free(all->pools[DISHONEST].nodes);
-    free(all->pools[HONEST].nodes);
-    free(all->pool_place);
-    free(all->colluders);
-    free(all->newcomer_of);
-    free(all->rows);
-    free(all->newcomers);
-    free(all);
+    free(state->pools[DISHONEST].nodes);
+    free(state->pools[HONEST].nodes);
+    free(state->pool_place);
+    free(state->colluders);
+    free(state->newcomer_of);
+    free(state->rows);
+    free(state->newcomers);
+    free(state);
     run->bootstrap = NULL;
 }
 
 /* -- the pools -------------------------------------------------------------------------------- */
 
-static void swap(struct fc_bootstrap_run *all, struct fc_peer_pool *pool, uint32_t a, uint32_t b)
+static void swap_in_pool(struct fc_bootstrap_run *state, struct fc_peer_pool *pool, uint32_t a,
+                         uint32_t b)
 {
     uint32_t first = pool->nodes[a], second = pool->nodes[b];
     pool->nodes[a] = second;
     pool->nodes[b] = first;
-    all->pool_place[second] = a;
-    all->pool_place[first] = b;
+    state->pool_place[second] = a;
+    state->pool_place[first] = b;
 }
 
 void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up)
 {
-    struct fc_bootstrap_run *all = run->bootstrap;
-    if (!all)
+    struct fc_bootstrap_run *state = run->bootstrap;
+    if (!state)
         return;
-    uint32_t index = all->newcomer_of[node];
-    if (!up && index != FC_NUMBERS_NONE && all->newcomers[index].down_us == FC_ECLIPSE_NEVER)
-        all->newcomers[index].down_us = fc_run_now_us(run);
+    uint32_t index = state->newcomer_of[node];
+    if (!up && index != FC_NUMBERS_NONE && state->newcomers[index].down_us == FC_ECLIPSE_NEVER)
+        state->newcomers[index].down_us = fc_run_now_us(run);
+
     if (node >= run->fleet.nodes || fc_fleet_dials_only(&run->fleet, node))
         return;
-    struct fc_peer_pool *pool = &all->pools[run->honest[node] ? HONEST : DISHONEST];
-    if (up && all->pool_place[node] == FC_NUMBERS_NONE) {
-        all->pool_place[node] = pool->count;
+    struct fc_peer_pool *pool = &state->pools[run->honest[node] ? HONEST : DISHONEST];
+    if (up && state->pool_place[node] == FC_NUMBERS_NONE) {
+        state->pool_place[node] = pool->count;
         pool->nodes[pool->count++] = node;
-    } else if (!up && all->pool_place[node] != FC_NUMBERS_NONE) {
-        swap(all, pool, all->pool_place[node], --pool->count);
-        all->pool_place[node] = FC_NUMBERS_NONE;
+    } else if (!up && state->pool_place[node] != FC_NUMBERS_NONE) {
+        swap_in_pool(state, pool, state->pool_place[node], --pool->count);
+        state->pool_place[node] = FC_NUMBERS_NONE;
     }
 }
 
 /* -- drawing ---------------------------------------------------------------------------------- */
 
-/* Adds peers until the list has `count`. `left` has the number of nodes at the front of each pool
- * that may still be drawn. */
-static void draw(struct fc_run *run, uint32_t left[2], uint32_t count, struct fc_eclipse_row *row)
+/* Adds peers until the list has `count`. `undrawn` has the number of nodes at the front of each
+ * pool that may still be drawn. */
+static void draw_peers(struct fc_run *run, uint32_t undrawn[2], uint32_t count,
+                       struct fc_eclipse_row *row)
 {
-    struct fc_bootstrap_run *all = run->bootstrap;
-    while (row->peer_count < count && left[DISHONEST] + left[HONEST] != 0) {
-        uint32_t at = (uint32_t)fc_rng_below(&all->rng, left[DISHONEST] + left[HONEST]);
-        int side = at < left[DISHONEST] ? DISHONEST : HONEST;
-        at -= side == HONEST ? left[DISHONEST] : 0;
-        uint32_t peer = all->pools[side].nodes[at];
-        swap(all, &all->pools[side], at, --left[side]);
+    struct fc_bootstrap_run *state = run->bootstrap;
+    while (row->peer_count < count && undrawn[DISHONEST] + undrawn[HONEST] != 0) {
+        uint32_t at = (uint32_t)fc_rng_below(&state->rng, undrawn[DISHONEST] + undrawn[HONEST]);
+        int side = at < undrawn[DISHONEST] ? DISHONEST : HONEST;
+        at -= side == HONEST ? undrawn[DISHONEST] : 0;
+        uint32_t peer = state->pools[side].nodes[at];
+        swap_in_pool(state, &state->pools[side], at, --undrawn[side]);
         if (run->left[peer])
-            continue;
+            continue; /* its operator was revoked */
         row->peers[row->peer_count++] = peer;
         row->dishonest_peers += side == DISHONEST;
     }
@@ -145,41 +153,43 @@ static void shuffle(struct fc_rng *rng, uint32_t *list, uint32_t count)
     }
 }
 
-/* Honest peers stand in for missing dishonest ones, so that the newcomer can still join. False: the
- * list is shorter than the scenario says, or has another number of dishonest peers. */
+/* Honest peers stand in for missing dishonest ones, so that the newcomer can still join. Returns
+ * false if the list is shorter than the scenario says, or has another number of dishonest peers. */
 static bool draw_list(struct fc_run *run, uint32_t count, struct fc_eclipse_row *row)
 {
     const struct fc_bootstrap_spec *spec = &run->scenario->bootstrap;
     const struct fc_peer_pool *pools = run->bootstrap->pools;
+    /* UINT32_MAX means that the scenario leaves the number to chance. */
     uint32_t dishonest = spec->honest != UINT32_MAX ? count - spec->honest : spec->dishonest;
     if (spec->peers == 0)
         dishonest = 0;
     if (dishonest == UINT32_MAX) {
-        draw(run, (uint32_t[]){pools[DISHONEST].count, pools[HONEST].count}, count, row);
+        draw_peers(run, (uint32_t[]){pools[DISHONEST].count, pools[HONEST].count}, count, row);
         return row->peer_count == count;
     }
-    draw(run, (uint32_t[]){pools[DISHONEST].count, 0}, dishonest, row);
-    draw(run, (uint32_t[]){0, pools[HONEST].count}, count, row);
+    draw_peers(run, (uint32_t[]){pools[DISHONEST].count, 0}, dishonest, row);
+    draw_peers(run, (uint32_t[]){0, pools[HONEST].count}, count, row);
     shuffle(&run->bootstrap->rng, row->peers, row->peer_count);
     return row->peer_count == count && row->dishonest_peers == dishonest;
 }
 
 void fc_bootstrap_assign(struct fc_run *run, uint32_t node)
 {
-    struct fc_bootstrap_run *all = run->bootstrap;
+    struct fc_bootstrap_run *state = run->bootstrap;
     uint32_t peers = run->scenario->bootstrap.peers, count = peers ? peers : 1;
     bool joins = node >= run->fleet.nodes ||
                  (node != 0 && peers != 0 && run->scenario->federation.start == FC_START_JOIN);
-    if (!all || !joins || !run->honest[node] || all->newcomer_of[node] != FC_NUMBERS_NONE)
+    if (!state || !joins || !run->honest[node] || state->newcomer_of[node] != FC_NUMBERS_NONE)
         return;
-    struct fc_eclipse_row *row = &all->rows[all->count];
+
+    struct fc_eclipse_row *row = &state->rows[state->count];
     *row = (struct fc_eclipse_row){.node = node, .peers = calloc(count, sizeof *row->peers)};
     if (!row->peers)
         abort();
-    all->irregular_lists += !draw_list(run, count, row);
+    state->irregular_lists += !draw_list(run, count, row);
     if (row->peer_count == 0) /* nobody is up: it waits for the founder */
         row->peers[row->peer_count++] = 0;
-    all->newcomer_of[node] = all->count++;
-    fc_eclipse_watch(run, all->newcomer_of[node]);
+    state->newcomer_of[node] = state->count++;
+    fc_eclipse_watch(run, state->newcomer_of[node]);
     fc_fleet_bootstrap(&run->fleet, node, row->peers, row->peer_count);
 }

@@ -11,7 +11,7 @@
 
 #define LONGEST_US (UINT64_C(1) << 56) /* outlasts any run, and cannot overflow the clock */
 
-/* With mean 1. */
+/* Draws a variate with mean 1. */
 static double draw_variate(struct fc_rng *rng, enum fc_length_distribution kind, double shape)
 {
     switch (kind) {
@@ -43,12 +43,13 @@ static uint64_t downtime_us(struct fc_run *run, const struct fc_fault_spec *spec
     return fc_churn_draw_us(&run->rng, &spec->down, spec->down_us);
 }
 
+/* A Poisson process: each FC_PHASE_NEXT crashes a random node, and schedules the next one. */
 static void churn_at_rate(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     const struct fc_fault_spec *spec = &fault->spec;
     uint64_t now_us = fc_run_now_us(run);
-    uint64_t per_hour_ppm =
-        (uint64_t)fault->count * spec->per_hour; /* nodes per hour, in millionths */
+    /* The number of crashes per hour, in millionths. */
+    uint64_t per_hour_ppm = (uint64_t)fault->count * spec->per_hour;
     if (fault->ended || per_hour_ppm == 0 || now_us > run->scenario->run_us)
         return;
     if (phase == FC_PHASE_NEXT) {
@@ -64,7 +65,7 @@ static void churn_at_rate(struct fc_run *run, struct fc_active_fault *fault, enu
 
 /* -- in sessions ------------------------------------------------------------------------------ */
 
-static void schedule(struct fc_run *run, uint32_t index)
+static void schedule_transition(struct fc_run *run, uint32_t index)
 {
     struct fc_churner *churner = &run->churners[index];
     const struct fc_fault_spec *spec = &run->faults[churner->fault]->spec;
@@ -81,6 +82,7 @@ static void begin_sessions(struct fc_run *run, const struct fc_active_fault *fau
         if (!fc_list_room(run->churners, run->churner_count, run->churner_cap))
             abort(); /* as in the network, whose events need more memory than this */
         struct fc_churner *churner = &run->churners[run->churner_count];
+        /* The seed depends only on the run's seed, the fault and the node. */
         uint8_t seed[32];
         uint64_t key = (uint64_t)fault->index << 32 | fault->nodes[i];
         for (size_t word = 0; word < 4; word++)
@@ -88,7 +90,7 @@ static void begin_sessions(struct fc_run *run, const struct fc_active_fault *fau
                         fc_sample_keyed(run->scenario->seed, 4 * key + word, 0, UINT64_MAX));
         *churner = (struct fc_churner){.fault = fault->index, .node = fault->nodes[i]};
         fc_rng_init(&churner->rng, seed);
-        schedule(run, run->churner_count++);
+        schedule_transition(run, run->churner_count++);
     }
 }
 
@@ -109,7 +111,7 @@ void fc_churn_alarm(struct fc_run *run, uint32_t index)
         fc_run_take_down(run, churner->node);
     else
         fc_run_bring_back(run, churner->node);
-    schedule(run, index);
+    schedule_transition(run, index);
 }
 
 void fc_fault_churn(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)

@@ -9,7 +9,7 @@
  * with one seed have the same churn whatever their protocol and workload. */
 struct fc_churner {
     struct fc_rng rng;
-    uint32_t fault, node;
+    uint32_t fault, node; /* `fault` is an index into the run's faults */
     bool down;
 };
 

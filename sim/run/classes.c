@@ -17,7 +17,7 @@ static uint64_t draw(const struct fc_classes *classes, enum purpose purpose, uin
     return fc_sample_keyed(classes->seed, (uint64_t)purpose << 32 | node, min, max);
 }
 
-static bool is_listed(const struct fc_class *class)
+static bool lists_its_nodes(const struct fc_class *class)
 {
     return class->spec.pick.kind == FC_PICK_LIST;
 }
@@ -31,38 +31,40 @@ static bool is_dishonest(const struct fc_scenario *scenario, const struct fc_cla
     return false;
 }
 
-/* The other nodes join through node 0, so it must be honest and accept connections. */
-static bool assign_first(struct fc_classes *classes, const struct fc_scenario *scenario,
-                         uint32_t *left)
+/* The other nodes join through node 0, so it must be honest and accept connections. Returns false
+ * if no class suits it. `vacancies` counts the unassigned places of each class. */
+static bool assign_node_zero(struct fc_classes *classes, const struct fc_scenario *scenario,
+                             uint32_t *vacancies)
 {
     for (uint32_t i = 0; classes->of[0] == FC_CLASS_NONE && i < classes->count; i++) {
         const struct fc_class *class = &classes->list[i];
-        if (left[i] > 0 && !class->spec.dials_only && !is_dishonest(scenario, class)) {
+        if (vacancies[i] > 0 && !class->spec.dials_only && !is_dishonest(scenario, class)) {
             classes->of[0] = (uint16_t)i;
-            left[i]--;
+            vacancies[i]--;
         }
     }
     return classes->of[0] != FC_CLASS_NONE && !classes->list[classes->of[0]].spec.dials_only;
 }
 
 /* Draws a class for each unassigned node below `end`, without replacement. */
-static void assign_below(struct fc_classes *classes, uint32_t *left, uint32_t end, bool publishers)
+static void assign_below(struct fc_classes *classes, uint32_t *vacancies, uint32_t end,
+                         bool only_publishers)
 {
     uint32_t places = 0;
     for (uint32_t i = 0; i < classes->count; i++)
-        places += !publishers || classes->list[i].spec.publishes ? left[i] : 0;
+        places += !only_publishers || classes->list[i].spec.publishes ? vacancies[i] : 0;
     for (uint32_t node = 0; node < end && places > 0; node++) {
         if (classes->of[node] != FC_CLASS_NONE)
             continue;
         uint64_t place = draw(classes, DRAW_ORDER, node, 0, --places);
         for (uint32_t i = 0; classes->of[node] == FC_CLASS_NONE; i++) {
-            if (publishers && !classes->list[i].spec.publishes)
+            if (only_publishers && !classes->list[i].spec.publishes)
                 continue;
-            if (place < left[i]) {
+            if (place < vacancies[i]) {
                 classes->of[node] = (uint16_t)i;
-                left[i]--;
+                vacancies[i]--;
             } else {
-                place -= left[i];
+                place -= vacancies[i];
             }
         }
     }
@@ -81,21 +83,21 @@ static void list_members(struct fc_classes *classes)
     }
 }
 
-static bool assign(struct fc_classes *classes, const struct fc_scenario *scenario)
+static bool assign_nodes(struct fc_classes *classes, const struct fc_scenario *scenario)
 {
-    uint32_t left[FC_SCENARIO_CLASSES_MAX + 1] = {0}, feeds = scenario->federation.feeds;
+    uint32_t vacancies[FC_SCENARIO_CLASSES_MAX + 1] = {0}, feeds = scenario->federation.feeds;
     for (uint32_t i = 0; i < classes->count; i++) {
         const struct fc_class *class = &classes->list[i];
-        left[i] = is_listed(class) ? 0 : class->size;
-        for (uint32_t j = 0; is_listed(class) && j < class->size; j++)
+        vacancies[i] = lists_its_nodes(class) ? 0 : class->size;
+        for (uint32_t j = 0; lists_its_nodes(class) && j < class->size; j++)
             classes->of[class->spec.pick.list[j]] = (uint16_t)i;
     }
-    if (!assign_first(classes, scenario, left))
+    if (!assign_node_zero(classes, scenario, vacancies))
         return false;
     /* Feed i is hosted by node i: if there are few feeds, their hosts should be publishers. */
     if (feeds < classes->nodes)
-        assign_below(classes, left, feeds, true);
-    assign_below(classes, left, classes->nodes, false);
+        assign_below(classes, vacancies, feeds, true);
+    assign_below(classes, vacancies, classes->nodes, false);
     list_members(classes);
     return true;
 }
@@ -115,13 +117,14 @@ enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario
     classes->members = calloc(classes->nodes + 1u, sizeof *classes->members);
     if (!classes->list || !classes->of || !classes->members)
         return FC_E_NOMEM;
-    memset(classes->of, 0xff, (total + 1u) * sizeof *classes->of);
+    memset(classes->of, 0xff, (total + 1u) * sizeof *classes->of); /* FC_CLASS_NONE */
+
     if (fits && sizes[classes->count] > 0)
-        classes->count++;
+        classes->count++; /* the class "other" has nodes */
     for (uint32_t i = 0; fits && i < classes->count; i++)
         classes->list[i] =
             (struct fc_class){.spec = fc_scenario_class(scenario, i), .size = sizes[i]};
-    if (fits && (classes->nodes == 0 || assign(classes, scenario)))
+    if (fits && (classes->nodes == 0 || assign_nodes(classes, scenario)))
         return FC_OK;
     return fc_error_set(
         error, FC_E_ARG, "%s: classes %s", scenario->name,
@@ -176,10 +179,6 @@ struct fc_class_draw fc_classes_draw(const struct fc_classes *classes, uint32_t 
         .verify_us = draw(classes, DRAW_VERIFY, node, spec->verify_us[0], spec->verify_us[1])};
 }
 
-/* -- reporting --------------------------------------------------------------------------------- */
-
-/* What a run records about its classes of nodes, and its warnings about them. */
-
 _Static_assert(FC_SCENARIO_CLASSES_MAX + 1 == FC_SUMMARY_CLASSES_MAX, "a summary has every class");
 
 void fc_run_record_class(struct fc_run *run, uint32_t node)
@@ -202,7 +201,7 @@ static bool has_joiners(const struct fc_scenario *scenario, const char *name)
     return false;
 }
 
-static void warn_of_classes(struct fc_run *run)
+static void warn_about_classes(struct fc_run *run)
 {
     const struct fc_class *first = NULL;
     for (uint32_t i = 0; i < run->classes.count; i++) {
@@ -237,5 +236,5 @@ void fc_run_record_classes(struct fc_run *run)
         fc_results_add_class(run->results, run->classes.list[i].spec.name);
     for (uint32_t node = 0; node < run->classes.nodes; node++)
         fc_run_record_class(run, node);
-    warn_of_classes(run);
+    warn_about_classes(run);
 }

@@ -18,23 +18,25 @@ struct fc_class {
 struct fc_classes {
     struct fc_class *list;
     uint32_t count;
-    bool declared;     /* the scenario has `classes:` */
-    uint16_t *of;      /* by node number */
-    uint32_t *members; /* the initial nodes by class; each class points to its part */
-    uint32_t nodes, total;
+    bool declared;         /* the scenario has `classes:` */
+    uint16_t *of;          /* the class of each node, or FC_CLASS_NONE */
+    uint32_t *members;     /* the initial nodes by class; each class points to its part */
+    uint32_t nodes, total; /* the initial nodes, and the length of `of` */
     uint64_t seed;
 };
 
-/* Assigns the initial nodes. `total` also counts later joiners and participants without a node.
- * The scenario must outlive the result. FC_E_NOMEM; FC_E_ARG, with a message. */
+/* Assigns the initial nodes. `total` also counts later joiners and participants without a node. The
+ * scenario must outlive the result, which must be finished even on failure. Returns FC_E_NOMEM, or
+ * FC_E_ARG with a message. */
 FC_MUST_USE enum fc_err fc_classes_init(struct fc_classes *classes,
                                         const struct fc_scenario *scenario, uint32_t total,
                                         struct fc_error *error);
 void fc_classes_finish(struct fc_classes *classes); /* all zero is fine */
 
-/* FC_CLASS_NONE: no class has this name. */
+/* Returns the index of the class with this name, or FC_CLASS_NONE. */
 uint32_t fc_classes_find(const struct fc_classes *classes, const char *name);
-/* FC_CLASS_NONE: a participant without a node, or a node that has not joined yet. */
+/* Returns a node's class. That is FC_CLASS_NONE for a participant without a node, and for a node
+ * that has not joined yet. */
 static inline uint32_t fc_classes_of(const struct fc_classes *classes, uint32_t node)
 {
     return node < classes->total ? classes->of[node] : FC_CLASS_NONE;
@@ -53,7 +55,7 @@ bool fc_classes_match(const struct fc_classes *classes, uint32_t node, const cha
  * to the classes' initial sizes. */
 void fc_classes_join(struct fc_classes *classes, uint32_t node, const char *name);
 
-/* A node's own values, drawn from the ranges of its class. 0: unlimited, or no time. */
+/* A node's own values, drawn from the ranges of its class. A bandwidth of 0 is unlimited. */
 struct fc_class_draw {
     uint64_t up_bps, down_bps, verify_us;
 };

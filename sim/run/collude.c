@@ -13,11 +13,11 @@ static bool colludes(const struct fc_run *run, uint32_t node)
 
 bool fc_collude_is_victim(const struct fc_run *run, uint32_t colluder, uint32_t node)
 {
-    const struct fc_bootstrap_run *all = run->bootstrap;
-    if (!all || !colludes(run, colluder) || node >= run->total)
+    const struct fc_bootstrap_run *state = run->bootstrap;
+    if (!state || !colludes(run, colluder) || node >= run->total)
         return false;
-    uint32_t index = all->newcomer_of[node];
-    return index != FC_NUMBERS_NONE && all->rows[index].joined_us >= run->liars[colluder].from_us;
+    uint32_t index = state->newcomer_of[node];
+    return index != FC_NUMBERS_NONE && state->rows[index].joined_us >= run->liars[colluder].from_us;
 }
 
 /* -- taking links ----------------------------------------------------------------------------- */
@@ -36,28 +36,29 @@ static bool is_victim(void *ctx, uint32_t colluder, const struct fc_key *key)
 }
 
 /* The colluders take turns, so that each newcomer is dialled by as many as it has links. */
-static bool target(void *ctx, uint32_t colluder, uint64_t turn, struct fc_key *key,
-                   uint64_t *until_us)
+static bool get_target(void *ctx, uint32_t colluder, uint64_t turn, struct fc_key *key,
+                       uint64_t *until_us)
 {
     const struct fc_run *run = ctx;
-    const struct fc_bootstrap_run *all = run->bootstrap;
-    uint32_t each = all->links < all->colluder_count ? all->links : all->colluder_count;
-    uint64_t rank = fc_lower_bound(i, all->colluder_count, all->colluders[i] < colluder);
-    uint64_t index = (turn * all->colluder_count + rank) / each;
-    if (index >= all->count)
+    const struct fc_bootstrap_run *state = run->bootstrap;
+    uint32_t per_victim =
+        state->links < state->colluder_count ? state->links : state->colluder_count;
+    uint64_t rank = fc_lower_bound(i, state->colluder_count, state->colluders[i] < colluder);
+    uint64_t index = (turn * state->colluder_count + rank) / per_victim;
+    if (index >= state->count)
         return false;
-    *key = key_of(run, all->rows[index].node);
-    *until_us = all->rows[index].joined_us + run->scenario->bootstrap.eclipsed_after_us;
+    *key = key_of(run, state->rows[index].node);
+    *until_us = state->rows[index].joined_us + run->scenario->bootstrap.eclipsed_after_us;
     return true;
 }
 
-static uint32_t accomplices(void *ctx, struct fc_key *out, uint32_t max)
+static uint32_t list_accomplices(void *ctx, struct fc_key *out, uint32_t max)
 {
     const struct fc_run *run = ctx;
-    struct fc_bootstrap_run *all = run->bootstrap;
-    uint32_t count = max < all->colluder_count ? max : all->colluder_count;
+    struct fc_bootstrap_run *state = run->bootstrap;
+    uint32_t count = max < state->colluder_count ? max : state->colluder_count;
     for (uint32_t i = 0; i < count; i++)
-        out[i] = key_of(run, all->colluders[all->next_recommended++ % all->colluder_count]);
+        out[i] = key_of(run, state->colluders[state->next_recommended++ % state->colluder_count]);
     return count;
 }
 
@@ -70,8 +71,8 @@ void fc_collude_prepare(struct fc_run *run, uint32_t node)
                                                   .ctx = run,
                                                   .node = node,
                                                   .is_victim = is_victim,
-                                                  .target = target,
-                                                  .accomplices = accomplices};
+                                                  .target = get_target,
+                                                  .accomplices = list_accomplices};
     if (protocol.active_max == 0)
         protocol.active_max = protocol.view->active_default;
     protocol.view = fc_view_eclipse(&config);
@@ -80,13 +81,13 @@ void fc_collude_prepare(struct fc_run *run, uint32_t node)
 
 /* -- censoring -------------------------------------------------------------------------------- */
 
-static bool shows_participant(const struct fc_run *run, uint32_t victim, const struct fc_hash *id)
+static bool may_see_participant(const struct fc_run *run, uint32_t victim, const struct fc_hash *id)
 {
     uint32_t owner = fc_world_owner_of(run->fleet.world, id);
     return owner == victim || colludes(run, owner);
 }
 
-static bool shows_record(const struct fc_run *run, uint32_t victim, struct fc_span bytes)
+static bool may_see_record(const struct fc_run *run, uint32_t victim, struct fc_span bytes)
 {
     struct fc_record record;
     union fc_record_any body;
@@ -94,13 +95,13 @@ static bool shows_record(const struct fc_run *run, uint32_t victim, struct fc_sp
         return false;
     if (record.type == FC_RECORD_CERTIFICATE)
         return fc_certificate_parse(&record, &body.certificate) == FC_OK &&
-               shows_participant(run, victim, &body.certificate.participant);
+               may_see_participant(run, victim, &body.certificate.participant);
     if (record.type == FC_RECORD_DESCRIPTOR)
         return fc_descriptor_parse(&record, &body.descriptor) == FC_OK &&
-               shows_participant(run, victim, &body.descriptor.participant);
+               may_see_participant(run, victim, &body.descriptor.participant);
     if (record.type == FC_RECORD_HEAD)
         return fc_head_parse(&record, &body.head) == FC_OK &&
-               shows_participant(run, victim, &body.head.participant);
+               may_see_participant(run, victim, &body.head.participant);
     return record.type == FC_RECORD_CHARTER || record.type == FC_RECORD_CARRY;
 }
 
@@ -108,13 +109,13 @@ static bool shows_record(const struct fc_run *run, uint32_t victim, struct fc_sp
 static void censor_page(const struct fc_run *run, uint32_t victim, struct fc_wire_list *rows,
                         struct fc_buf *kept)
 {
-    struct fc_unpack at;
+    struct fc_unpack cursor;
     uint32_t count = 0;
-    fc_wire_items(&at, rows);
-    while (fc_wire_more_items(&at)) {
+    fc_wire_items(&cursor, rows);
+    while (fc_wire_more_items(&cursor)) {
         struct fc_wire_row row;
-        fc_wire_get_row(&at, &row);
-        if (!shows_record(run, victim, row.record))
+        fc_wire_get_row(&cursor, &row);
+        if (!may_see_record(run, victim, row.record))
             continue;
         fc_wire_put_row(kept, &row);
         count++;
@@ -143,15 +144,17 @@ bool fc_collude_tamper(struct fc_run *run, uint32_t from, uint32_t to, struct fc
     if ((!to_victim && !fc_collude_is_victim(run, to, from)) ||
         fc_wire_decode(fc_buf_span(bytes), &message) != FC_OK)
         return true;
+
     if (to_victim && message.kind == FC_WIRE_PAGE)
         censor_page(run, to, &message.page.rows, &rows);
     else if (!to_victim && message.kind == FC_WIRE_COMPARE && fc_fleet_is_up(&run->fleet, to))
         avoid_comparison(run, to, &message);
     else
         return true;
-    bool whole = !rows.failed;
-    if (whole)
+
+    bool is_complete = !rows.failed;
+    if (is_complete)
         fc_lie_replace(bytes, &message);
     fc_buf_finish(&rows);
-    return whole;
+    return is_complete;
 }

@@ -17,13 +17,13 @@ static bool reports_link(const struct fc_run *run, uint32_t node, uint32_t peer)
 
 static void record_links(struct fc_run *run)
 {
-    uint32_t room = fc_fleet_count(&run->fleet);
-    uint32_t *peers = malloc(room * sizeof *peers);
+    uint32_t cap = fc_fleet_count(&run->fleet);
+    uint32_t *peers = malloc(cap * sizeof *peers);
     for (uint32_t i = 0; peers && i < fc_fleet_count(&run->fleet); i++) {
         if (!fc_fleet_is_up(&run->fleet, i))
             continue;
-        uint32_t count = fc_fleet_neighbours(&run->fleet, i, peers, room);
-        for (uint32_t j = 0; j < count && j < room; j++)
+        uint32_t count = fc_fleet_neighbours(&run->fleet, i, peers, cap);
+        for (uint32_t j = 0; j < count && j < cap; j++)
             if (peers[j] != FC_WORLD_NONE && reports_link(run, i, peers[j]) &&
                 fc_underlay_connected(run->underlay, i, peers[j]))
                 fc_results_link(run->results, i, peers[j],
@@ -32,31 +32,32 @@ static void record_links(struct fc_run *run)
     free(peers);
 }
 
-/* Builds the overlay graph of the running nodes. False: out of memory. */
-static bool overlay_of(const struct fc_run *run, struct fc_topology *graph)
+/* Builds the overlay graph of the running nodes. Returns false when out of memory. */
+static bool build_overlay(const struct fc_run *run, struct fc_topology *graph)
 {
     struct fc_topology_fault fault;
     uint32_t links = fc_results_link_count(run->results), total = fc_fleet_count(&run->fleet);
-    uint32_t *number = calloc(total, sizeof *number);
+    uint32_t *vertex_of = calloc(total, sizeof *vertex_of);
     graph->sites = calloc(total, sizeof *graph->sites);
     graph->edges = calloc(links, sizeof *graph->edges);
-    bool made = number && graph->sites && graph->edges;
-    for (uint32_t i = 0; made && i < total; i++) {
+    bool allocated = vertex_of && graph->sites && graph->edges;
+
+    for (uint32_t i = 0; allocated && i < total; i++) {
         if (!fc_fleet_is_up(&run->fleet, i))
             continue;
         struct fc_site *site = &graph->sites[graph->node_count];
         snprintf(site->name, sizeof site->name, "n%u", i);
         site->hub = FC_TOPOLOGY_NONE;
-        number[i] = graph->node_count++;
+        vertex_of[i] = graph->node_count++;
     }
-    for (uint32_t i = 0; made && i < links; i++) {
+    for (uint32_t i = 0; allocated && i < links; i++) {
         uint32_t a, b;
         fc_results_link_at(run->results, i, &a, &b);
         graph->edges[graph->edge_count++] =
-            (struct fc_edge){.a = number[a], .b = number[b], .latency_us = 1};
+            (struct fc_edge){.a = vertex_of[a], .b = vertex_of[b], .latency_us = 1};
     }
-    free(number);
-    return made && fc_topology_index(graph, &fault) == FC_OK;
+    free(vertex_of);
+    return allocated && fc_topology_index(graph, &fault) == FC_OK;
 }
 
 /* Overlay statistics from the graph library. */
@@ -74,7 +75,7 @@ static void describe_overlay(struct fc_run *run, struct fc_summary *summary)
                 NODES_MAX);
         return;
     }
-    if (overlay_of(run, &graph) && fc_topology_describe(&graph, SOURCES, &shape) == FC_OK) {
+    if (build_overlay(run, &graph) && fc_topology_describe(&graph, SOURCES, &shape) == FC_OK) {
         summary->value[FC_MEASURE_PATH_MEAN] = shape.path_hops_mean;
         summary->value[FC_MEASURE_DIAMETER] = shape.diameter_hops;
         summary->value[FC_MEASURE_CLUSTERING] = shape.clustering;
@@ -113,52 +114,53 @@ static void record_stores(struct fc_run *run)
     }
 }
 
-static void expect(struct fc_summary *summary, const char *name, const char *unit, double value,
-                   double limit, bool at_least)
+static void add_expectation(struct fc_summary *summary, const char *name, const char *unit,
+                            double value, double limit, bool at_least)
 {
-    struct fc_summary_expect *one = &summary->expects[summary->expect_count++];
-    snprintf(one->name, sizeof one->name, "%s", name);
-    snprintf(one->unit, sizeof one->unit, "%s", unit);
-    one->limit = limit;
-    one->value = value;
-    one->at_least = at_least;
-    one->met = at_least ? value >= limit : value <= limit;
+    struct fc_summary_expect *expectation = &summary->expects[summary->expect_count++];
+    snprintf(expectation->name, sizeof expectation->name, "%s", name);
+    snprintf(expectation->unit, sizeof expectation->unit, "%s", unit);
+    expectation->limit = limit;
+    expectation->value = value;
+    expectation->at_least = at_least;
+    expectation->met = at_least ? value >= limit : value <= limit;
 }
 
 static void expect_at_most(struct fc_summary *summary, const char *name, uint32_t limit_ppm,
                            enum fc_measure measure)
 {
     if (limit_ppm != UINT32_MAX)
-        expect(summary, name, "1", summary->value[measure], limit_ppm / 1e6, false);
+        add_expectation(summary, name, "1", summary->value[measure], limit_ppm / 1e6, false);
 }
 
+/* UINT32_MAX and FC_SCENARIO_ANY mark the limits that the scenario does not set. */
 static void check_expectations(const struct fc_run *run, struct fc_summary *summary)
 {
-    const struct fc_expect_spec *want = &run->scenario->expect;
+    const struct fc_expect_spec *limits = &run->scenario->expect;
     const double *value = summary->value;
-    if (want->delivery_ppm_min != UINT32_MAX)
-        expect(summary, "delivery", "share", value[FC_MEASURE_DELIVERY],
-               want->delivery_ppm_min / 1e6, true);
-    expect_at_most(summary, "redundancy", want->redundancy_ppm_max, FC_MEASURE_RMR);
-    expect_at_most(summary, "bytes_ratio", want->bytes_ratio_ppm_max, FC_MEASURE_BYTES_RATIO);
-    expect_at_most(summary, "last_ratio", want->last_ratio_ppm_max, FC_MEASURE_LAST_RATIO_P99);
-    if (want->converge_us_max != FC_SCENARIO_ANY)
-        expect(summary, "converge", "s", value[FC_MEASURE_CONVERGE_MAX_US] / 1e6,
-               (double)want->converge_us_max / 1e6, false);
-    expect_at_most(summary, "heal_bytes", want->heal_bytes_ratio_ppm_max, FC_MEASURE_HEAL_RATIO);
-    expect_at_most(summary, "growth", want->growth_ppm_max, FC_MEASURE_ROWS_GROWTH);
-    if (want->eclipsed_ppm_max != UINT32_MAX)
-        expect(summary, "eclipsed", "share", value[FC_MEASURE_ECLIPSED_SHARE],
-               want->eclipsed_ppm_max / 1e6, false);
-    if (want->memory_bytes_max != FC_SCENARIO_ANY)
-        expect(summary, "memory", "B", value[FC_MEASURE_RSS_BYTES], (double)want->memory_bytes_max,
-               false);
-    if (want->speed_milli_min != UINT32_MAX)
-        expect(summary, "speed", "1", value[FC_MEASURE_RUN_US] / value[FC_MEASURE_WALL_US],
-               want->speed_milli_min / 1000.0, true);
+    if (limits->delivery_ppm_min != UINT32_MAX)
+        add_expectation(summary, "delivery", "share", value[FC_MEASURE_DELIVERY],
+                        limits->delivery_ppm_min / 1e6, true);
+    expect_at_most(summary, "redundancy", limits->redundancy_ppm_max, FC_MEASURE_RMR);
+    expect_at_most(summary, "bytes_ratio", limits->bytes_ratio_ppm_max, FC_MEASURE_BYTES_RATIO);
+    expect_at_most(summary, "last_ratio", limits->last_ratio_ppm_max, FC_MEASURE_LAST_RATIO_P99);
+    if (limits->converge_us_max != FC_SCENARIO_ANY)
+        add_expectation(summary, "converge", "s", value[FC_MEASURE_CONVERGE_MAX_US] / 1e6,
+                        (double)limits->converge_us_max / 1e6, false);
+    expect_at_most(summary, "heal_bytes", limits->heal_bytes_ratio_ppm_max, FC_MEASURE_HEAL_RATIO);
+    expect_at_most(summary, "growth", limits->growth_ppm_max, FC_MEASURE_ROWS_GROWTH);
+    if (limits->eclipsed_ppm_max != UINT32_MAX)
+        add_expectation(summary, "eclipsed", "share", value[FC_MEASURE_ECLIPSED_SHARE],
+                        limits->eclipsed_ppm_max / 1e6, false);
+    if (limits->memory_bytes_max != FC_SCENARIO_ANY)
+        add_expectation(summary, "memory", "B", value[FC_MEASURE_RSS_BYTES],
+                        (double)limits->memory_bytes_max, false);
+    if (limits->speed_milli_min != UINT32_MAX)
+        add_expectation(summary, "speed", "1", value[FC_MEASURE_RUN_US] / value[FC_MEASURE_WALL_US],
+                        limits->speed_milli_min / 1000.0, true);
 }
 
-/* A control run has no faults, so there is nothing to hold against the expectations about them. */
+/* Marks the expectations about faults as met in a run without faults, such as a control run. */
 static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summary)
 {
     static const char *const about_faults[] = {"converge", "heal_bytes", "eclipsed", NULL};
@@ -168,9 +170,10 @@ static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summ
     if (scenario->fault_count > 0)
         return;
     for (uint32_t i = 0; i < summary->expect_count; i++) {
-        struct fc_summary_expect *one = &summary->expects[i];
-        if (fc_is_one_of(one->name, about_faults) && !(joins && strcmp(one->name, "eclipsed") == 0))
-            affected = one->met = true;
+        struct fc_summary_expect *expectation = &summary->expects[i];
+        if (fc_is_one_of(expectation->name, about_faults) &&
+            !(joins && strcmp(expectation->name, "eclipsed") == 0))
+            affected = expectation->met = true;
     }
     fc_warn(&run->warnings, "no-faults", affected,
             "the run has no faults, so the measures of convergence, recovery and newcomers are "
@@ -191,6 +194,8 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
         fc_error_set(run->error, err, "%s: %s", run->config.events_path, strerror(errno));
     if (err != FC_OK)
         return err;
+
+    /* What identifies the run. */
     fc_text_fit(run->scenario->name, summary->name, sizeof summary->name);
     fc_text_fit(run->scenario->about, summary->about, sizeof summary->about);
     snprintf(summary->version, sizeof summary->version, "%s", FEDCAT_VERSION);
@@ -204,6 +209,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     struct fc_hash trace =
         run->fleet.world ? fc_world_trace_hash(run->fleet.world) : fc_hasher_end(&run->trace);
     fc_hex(trace.b, sizeof trace.b, summary->trace);
+
     describe_overlay(run, summary);
     uint64_t now_us = fc_run_now_us(run), from_us = run->scenario->measure_us;
     fc_underlay_summarize(run->underlay, now_us > from_us ? now_us - from_us : 0, summary);
@@ -213,6 +219,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
         summary->value[FC_MEASURE_ROWS_GROWTH] = summary->value[FC_MEASURE_ROWS] / run->rows_midway;
     }
     fc_eclipse_conclude(run, summary);
+
     check_expectations(run, summary);
     waive_fault_expectations(run, summary);
     fc_run_network_limits(run);

@@ -29,7 +29,8 @@ static bool is_listed(const struct fc_pick *where, const char *code)
     return false;
 }
 
-/* Group i is class i, with what it inherits. The last group is that of `placement`. */
+/* Returns the placement of class `group`, with what it inherits. Group `class_count` stands for the
+ * scenario's own `placement`. */
 static struct fc_place_spec place_of(const struct fc_scenario *scenario, uint32_t group)
 {
     struct fc_place_spec place = scenario->placement.place;
@@ -49,6 +50,7 @@ static bool covers_all_countries(const struct fc_place_spec *place)
     return place->rule == FC_PLACE_COUNTRY && (place->where.kind == FC_PICK_ALL || place->outside);
 }
 
+/* Returns a bit mask over fc_europe_countries. */
 uint64_t fc_countries_required(const struct fc_scenario *scenario)
 {
     uint64_t required = 0;
@@ -84,6 +86,7 @@ void fc_countries_warn_of_missing(struct fc_run *run)
     }
     if (!wanted || scenario->topology_file || run->topology.region_count == 0)
         return;
+
     for (int i = 0; i < FC_EUROPE_COUNTRIES; i++) {
         const char *code = fc_europe_countries[i].code;
         if ((named[0] == 0 || strstr(named, code)) && !has_site(&run->topology, code))
@@ -109,6 +112,7 @@ void fc_countries_warn_of_hubs(struct fc_run *run)
         if (count == 0)
             list_add(&without, fc_fleet_country(&run->fleet, node));
     }
+
     fc_warn(&run->warnings, "no-national-hub", unserved,
             "%u nodes with hubs_by: country name no hub, because there is none in %s; give the "
             "hubs' class place: country and each: 1, on a topology with countries",

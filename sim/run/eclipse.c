@@ -7,11 +7,11 @@
 
 bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node)
 {
-    struct fc_bootstrap_run *all = run->bootstrap;
+    struct fc_bootstrap_run *state = run->bootstrap;
     struct fc_participant founder;
-    if (!all || node >= run->total || all->newcomer_of[node] == FC_NUMBERS_NONE)
+    if (!state || node >= run->total || state->newcomer_of[node] == FC_NUMBERS_NONE)
         return false;
-    struct fc_newcomer *newcomer = &all->newcomers[all->newcomer_of[node]];
+    struct fc_newcomer *newcomer = &state->newcomers[state->newcomer_of[node]];
     if (newcomer->captured || !newcomer->exposed || newcomer->informed)
         return newcomer->captured;
     if (run->fleet.light) {
@@ -48,24 +48,26 @@ static void find_reached(const struct fc_run *run, uint32_t *queue, uint32_t *pe
 
 bool fc_eclipse_find_captured(struct fc_run *run)
 {
-    struct fc_bootstrap_run *all = run->bootstrap;
+    struct fc_bootstrap_run *state = run->bootstrap;
     uint32_t total = fc_fleet_count(&run->fleet), captured = 0;
-    if (!all || all->colluder_count == 0)
+    if (!state || state->colluder_count == 0)
         return false;
+
     uint32_t *scratch = malloc(2 * (size_t)total * sizeof *scratch);
     bool *reached = malloc(total * sizeof *reached);
     if (!scratch || !reached)
         abort();
     find_reached(run, scratch, scratch + total, reached);
-    for (uint32_t i = 0; i < all->count; i++) {
-        uint32_t node = all->rows[i].node;
+    for (uint32_t i = 0; i < state->count; i++) {
+        uint32_t node = state->rows[i].node;
         if (reached[node] || !fc_fleet_is_up(&run->fleet, node) || fc_eclipse_is_cut_off(run, node))
             continue;
-        all->newcomers[i].captured = true;
+        state->newcomers[i].captured = true;
         captured++;
     }
     free(scratch);
     free(reached);
+
     fc_warn(&run->warnings, "eclipse-later", captured,
             "a newcomer learned of the honest nodes, but at the end no path of honest links led to "
             "it; it does not count as eclipsed if it got an honest head in time");
@@ -79,7 +81,9 @@ static bool is_honest_feed(struct fc_run *run, uint32_t feed)
     return feed < run->fleet.feeds && run->honest[host] && !fc_eclipse_is_cut_off(run, host);
 }
 
-static void want_current_heads(struct fc_run *run, uint32_t node, struct fc_newcomer *newcomer)
+/* Records the current version of each honest feed, which the newcomer has to reach. A seeded feed
+ * is at version 1.1 before it publishes. */
+static void list_wanted_heads(struct fc_run *run, uint32_t node, struct fc_newcomer *newcomer)
 {
     bool seeded = run->scenario->federation.start == FC_START_SEEDED;
     newcomer->wanted = calloc(run->fleet.feeds, sizeof *newcomer->wanted);
@@ -105,7 +109,7 @@ void fc_eclipse_watch(struct fc_run *run, uint32_t index)
     for (uint32_t i = 0; i < row->peer_count && !newcomer->exposed; i++)
         newcomer->exposed = fc_eclipse_is_cut_off(run, row->peers[i]);
     if (run->fleet.world)
-        want_current_heads(run, row->node, newcomer);
+        list_wanted_heads(run, row->node, newcomer);
 }
 
 void fc_eclipse_got_head(void *ctx, uint32_t node)
@@ -116,17 +120,18 @@ void fc_eclipse_got_head(void *ctx, uint32_t node)
         run->bootstrap->rows[index].first_head_us = fc_run_now_us(run);
 }
 
-static void note_published(struct fc_bootstrap_run *all, uint32_t node, uint64_t now_us)
+static void record_publication(struct fc_bootstrap_run *state, uint32_t node, uint64_t now_us)
 {
-    if (all->first_heads_us[0] == FC_ECLIPSE_NEVER) {
-        all->first_heads_us[0] = now_us;
-        all->first_publisher = node;
-    } else if (all->first_heads_us[1] == FC_ECLIPSE_NEVER && node != all->first_publisher) {
-        all->first_heads_us[1] = now_us;
+    if (state->first_heads_us[0] == FC_ECLIPSE_NEVER) {
+        state->first_heads_us[0] = now_us;
+        state->first_publisher = node;
+    } else if (state->first_heads_us[1] == FC_ECLIPSE_NEVER && node != state->first_publisher) {
+        state->first_heads_us[1] = now_us;
     }
 }
 
-static void full_accepted(struct fc_run *run, uint32_t index, uint32_t feed, fc_version version)
+static void on_full_node_accepted(struct fc_run *run, uint32_t index, uint32_t feed,
+                                  fc_version version)
 {
     struct fc_eclipse_row *row = &run->bootstrap->rows[index];
     struct fc_newcomer *newcomer = &run->bootstrap->newcomers[index];
@@ -145,16 +150,16 @@ static void full_accepted(struct fc_run *run, uint32_t index, uint32_t feed, fc_
 
 void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_version version)
 {
-    struct fc_bootstrap_run *all = run->bootstrap;
-    if (!all || !is_honest_feed(run, feed))
+    struct fc_bootstrap_run *state = run->bootstrap;
+    if (!state || !is_honest_feed(run, feed))
         return;
     bool own = fc_fleet_host(&run->fleet, feed) == node;
     if (own)
-        note_published(all, node, fc_run_now_us(run));
-    if (run->fleet.light && (!own || all->newcomer_of[node] == FC_NUMBERS_NONE))
+        record_publication(state, node, fc_run_now_us(run));
+    if (run->fleet.light && (!own || state->newcomer_of[node] == FC_NUMBERS_NONE))
         fc_light_learn(run->fleet.light, node, FC_KNOWS_HEAD);
-    else if (!own && all->newcomer_of[node] != FC_NUMBERS_NONE)
-        full_accepted(run, all->newcomer_of[node], feed, version);
+    else if (!own && state->newcomer_of[node] != FC_NUMBERS_NONE)
+        on_full_node_accepted(run, state->newcomer_of[node], feed, version);
 }
 
 /* -- verdicts --------------------------------------------------------------------------------- */
@@ -163,18 +168,18 @@ enum reason { JUDGED, NO_HEAD, TOO_SHORT, WENT_DOWN, REASONS };
 
 /* A newcomer is judged only if its whole period was observed, even if it got a head early: counting
  * the early successes alone would bias the share. */
-static enum reason judge(struct fc_run *run, uint32_t index, uint64_t *due_us)
+static enum reason set_verdict(struct fc_run *run, uint32_t index, uint64_t *due_us)
 {
-    const struct fc_bootstrap_run *all = run->bootstrap;
-    struct fc_eclipse_row *row = &all->rows[index];
-    uint64_t heads_us = all->first_heads_us[row->node == all->first_publisher];
+    const struct fc_bootstrap_run *state = run->bootstrap;
+    struct fc_eclipse_row *row = &state->rows[index];
+    uint64_t heads_us = state->first_heads_us[row->node == state->first_publisher];
     if (heads_us == FC_ECLIPSE_NEVER)
         return NO_HEAD;
     *due_us = (heads_us > row->joined_us ? heads_us : row->joined_us) +
               run->scenario->bootstrap.eclipsed_after_us;
     if (*due_us > run->scenario->run_us || *due_us > fc_run_now_us(run))
         return TOO_SHORT;
-    if (all->newcomers[index].down_us < *due_us)
+    if (state->newcomers[index].down_us < *due_us)
         return WENT_DOWN;
     row->verdict = row->first_head_us <= *due_us ? FC_ECLIPSE_NO : FC_ECLIPSE_YES;
     return JUDGED;
@@ -182,17 +187,18 @@ static enum reason judge(struct fc_run *run, uint32_t index, uint64_t *due_us)
 
 void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary)
 {
-    const struct fc_bootstrap_run *all = run->bootstrap;
+    const struct fc_bootstrap_run *state = run->bootstrap;
     uint32_t counts[REASONS] = {0};
     uint64_t last_us = 0;
-    if (!all || run->scenario->bootstrap.peers == 0)
+    if (!state || run->scenario->bootstrap.peers == 0)
         return;
-    for (uint32_t i = 0; i < all->count; i++) {
+    for (uint32_t i = 0; i < state->count; i++) {
         uint64_t due_us = 0;
-        counts[judge(run, i, &due_us)]++;
+        counts[set_verdict(run, i, &due_us)]++;
         last_us = due_us > last_us ? due_us : last_us;
     }
-    fc_results_eclipse(run->results, all->rows, all->count, summary);
+    fc_results_eclipse(run->results, state->rows, state->count, summary);
+
     fc_warn(&run->warnings, "eclipse-too-short", counts[TOO_SHORT],
             "the run is too short to judge whether a newcomer is eclipsed; to judge all, it must "
             "last at least %llu s (run.for)",
@@ -204,7 +210,7 @@ void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary)
             "cannot judge whether a newcomer is eclipsed, because it went down before "
             "bootstrap.eclipsed_after had passed");
     fc_warn(
-        &run->warnings, "bootstrap-list", all->irregular_lists,
+        &run->warnings, "bootstrap-list", state->irregular_lists,
         "a bootstrap list has fewer peers, or fewer dishonest ones, than the scenario asks for, "
         "because too few such nodes were reachable; bootstrap.csv has the lists");
 }
