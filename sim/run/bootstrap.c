@@ -36,7 +36,8 @@ enum fc_err fc_bootstrap_begin(struct fc_run *run)
     uint8_t seed[32] = {'b', 'o', 'o', 't'};
     if (!is_needed(run))
         return FC_OK;
-    struct fc_bootstrap_run *state = run->bootstrap = calloc(1, sizeof *state);
+    struct fc_bootstrap_run *state = calloc(1, sizeof *state);
+    run->bootstrap = state;
     if (!state)
         return FC_E_NOMEM;
     fc_put_be64(seed + 8, run->scenario->seed);
@@ -67,7 +68,9 @@ enum fc_err fc_bootstrap_begin(struct fc_run *run)
     state->first_publisher = FC_NUMBERS_NONE;
     if (federation->start == FC_START_JOIN)
         state->first_heads_us[0] = state->first_heads_us[1] = FC_ECLIPSE_NEVER;
-    return run->fleet.light ? allow_light_joining(run) : FC_OK;
+    if (run->fleet.light)
+        return allow_light_joining(run);
+    return FC_OK;
 }
 
 void fc_bootstrap_finish(struct fc_run *run)
@@ -134,13 +137,15 @@ static void draw_peers(struct fc_run *run, uint32_t undrawn[2], uint32_t count,
     while (row->peer_count < count && undrawn[DISHONEST] + undrawn[HONEST] != 0) {
         uint32_t at = (uint32_t)fc_rng_below(&state->rng, undrawn[DISHONEST] + undrawn[HONEST]);
         int side = at < undrawn[DISHONEST] ? DISHONEST : HONEST;
-        at -= side == HONEST ? undrawn[DISHONEST] : 0;
+        if (side == HONEST)
+            at -= undrawn[DISHONEST];
         uint32_t peer = state->pools[side].nodes[at];
         swap_in_pool(state, &state->pools[side], at, --undrawn[side]);
         if (run->left[peer])
             continue; /* its operator was revoked */
         row->peers[row->peer_count++] = peer;
-        row->dishonest_peers += side == DISHONEST;
+        if (side == DISHONEST)
+            row->dishonest_peers++;
     }
 }
 
@@ -186,7 +191,8 @@ void fc_bootstrap_assign(struct fc_run *run, uint32_t node)
     *row = (struct fc_eclipse_row){.node = node, .peers = calloc(count, sizeof *row->peers)};
     if (!row->peers)
         abort();
-    state->irregular_lists += !draw_list(run, count, row);
+    if (!draw_list(run, count, row))
+        state->irregular_lists++;
     if (row->peer_count == 0) /* nobody is up: it waits for the founder */
         row->peers[row->peer_count++] = 0;
     state->newcomer_of[node] = state->count++;

@@ -70,8 +70,10 @@ static void schedule_transition(struct fc_run *run, uint32_t index)
     struct fc_churner *churner = &run->churners[index];
     const struct fc_fault_spec *spec = &run->faults[churner->fault]->spec;
     uint64_t at_us = fc_run_now_us(run);
-    at_us += churner->down ? fc_churn_draw_us(&churner->rng, &spec->down, spec->down_us)
-                           : fc_churn_draw_us(&churner->rng, &spec->session, spec->session_us);
+    if (churner->down)
+        at_us += fc_churn_draw_us(&churner->rng, &spec->down, spec->down_us);
+    else
+        at_us += fc_churn_draw_us(&churner->rng, &spec->session, spec->session_us);
     if (at_us <= run->scenario->run_us)
         fc_run_alarm(run, at_us, FC_ACTION_SESSION, index);
 }

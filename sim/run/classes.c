@@ -52,7 +52,9 @@ static void assign_below(struct fc_classes *classes, uint32_t *vacancies, uint32
 {
     uint32_t places = 0;
     for (uint32_t i = 0; i < classes->count; i++)
-        places += !only_publishers || classes->list[i].spec.publishes ? vacancies[i] : 0;
+        if (!only_publishers || classes->list[i].spec.publishes)
+            places += vacancies[i];
+
     for (uint32_t node = 0; node < end && places > 0; node++) {
         if (classes->of[node] != FC_CLASS_NONE)
             continue;

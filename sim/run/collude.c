@@ -141,8 +141,9 @@ bool fc_collude_tamper(struct fc_run *run, uint32_t from, uint32_t to, struct fc
     bool to_victim = fc_collude_is_victim(run, from, to);
     struct fc_wire message;
     struct fc_buf rows = {0};
-    if ((!to_victim && !fc_collude_is_victim(run, to, from)) ||
-        fc_wire_decode(fc_buf_span(bytes), &message) != FC_OK)
+    if (!to_victim && !fc_collude_is_victim(run, to, from))
+        return true;
+    if (fc_wire_decode(fc_buf_span(bytes), &message) != FC_OK)
         return true;
 
     if (to_victim && message.kind == FC_WIRE_PAGE)

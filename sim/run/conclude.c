@@ -171,9 +171,12 @@ static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summ
         return;
     for (uint32_t i = 0; i < summary->expect_count; i++) {
         struct fc_summary_expect *expectation = &summary->expects[i];
-        if (fc_is_one_of(expectation->name, about_faults) &&
-            !(joins && strcmp(expectation->name, "eclipsed") == 0))
-            affected = expectation->met = true;
+        if (!fc_is_one_of(expectation->name, about_faults))
+            continue;
+        if (joins && strcmp(expectation->name, "eclipsed") == 0)
+            continue; /* the initial nodes are newcomers */
+        expectation->met = true;
+        affected = true;
     }
     fc_warn(&run->warnings, "no-faults", affected,
             "the run has no faults, so the measures of convergence, recovery and newcomers are "
@@ -225,7 +228,9 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     fc_run_network_limits(run);
     fc_run_warn_if_idle(run, summary);
     fc_warnings_merge(&summary->warnings, &run->warnings);
-    return run->config.out_dir ? fc_run_write(run, summary) : FC_OK;
+    if (run->config.out_dir)
+        return fc_run_write(run, summary);
+    return FC_OK;
 }
 
 bool fc_run_passed(const struct fc_summary *summary)

@@ -107,10 +107,12 @@ void fc_countries_warn_of_hubs(struct fc_run *run)
         if (fc_classes_spec(&run->classes, node)->hubs_by != FC_HUBS_BY_COUNTRY)
             continue;
         const uint32_t count = fc_fleet_named_hubs(&run->fleet, node, hubs);
-        unserved += count == 0;
-        overfull += count > FC_VIEW_NAMED_MAX;
-        if (count == 0)
+        if (count == 0) {
+            unserved++;
             list_add(&without, fc_fleet_country(&run->fleet, node));
+        } else if (count > FC_VIEW_NAMED_MAX) {
+            overfull++;
+        }
     }
 
     fc_warn(&run->warnings, "no-national-hub", unserved,

@@ -12,8 +12,11 @@ bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node)
     if (!state || node >= run->total || state->newcomer_of[node] == FC_NUMBERS_NONE)
         return false;
     struct fc_newcomer *newcomer = &state->newcomers[state->newcomer_of[node]];
-    if (newcomer->captured || !newcomer->exposed || newcomer->informed)
-        return newcomer->captured;
+    if (newcomer->captured)
+        return true;
+    if (!newcomer->exposed || newcomer->informed)
+        return false;
+
     if (run->fleet.light) {
         newcomer->informed = fc_light_knowledge(run->fleet.light, node) & FC_KNOWS_REGISTRY;
     } else if (fc_fleet_is_up(&run->fleet, node)) { /* node 0 is honest, and in every registry */
@@ -95,7 +98,8 @@ static void list_wanted_heads(struct fc_run *run, uint32_t node, struct fc_newco
             !is_honest_feed(run, feed))
             continue;
         newcomer->wanted[feed] = version == 0 && seeded ? fc_version_make(1, 1) : version;
-        newcomer->wanted_count += newcomer->wanted[feed] != 0;
+        if (newcomer->wanted[feed] != 0)
+            newcomer->wanted_count++;
     }
 }
 
@@ -156,9 +160,12 @@ void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_ve
     bool own = fc_fleet_host(&run->fleet, feed) == node;
     if (own)
         record_publication(state, node, fc_run_now_us(run));
-    if (run->fleet.light && (!own || state->newcomer_of[node] == FC_NUMBERS_NONE))
+    bool is_newcomer = state->newcomer_of[node] != FC_NUMBERS_NONE;
+    if (own && is_newcomer)
+        return; /* its own head does not count */
+    if (run->fleet.light)
         fc_light_learn(run->fleet.light, node, FC_KNOWS_HEAD);
-    else if (!own && state->newcomer_of[node] != FC_NUMBERS_NONE)
+    else if (is_newcomer)
         on_full_node_accepted(run, state->newcomer_of[node], feed, version);
 }
 
@@ -172,7 +179,8 @@ static enum reason set_verdict(struct fc_run *run, uint32_t index, uint64_t *due
 {
     const struct fc_bootstrap_run *state = run->bootstrap;
     struct fc_eclipse_row *row = &state->rows[index];
-    uint64_t heads_us = state->first_heads_us[row->node == state->first_publisher];
+    /* The period starts once the newcomer has joined and another node has an honest head. */
+    uint64_t heads_us = state->first_heads_us[row->node == state->first_publisher ? 1 : 0];
     if (heads_us == FC_ECLIPSE_NEVER)
         return NO_HEAD;
     *due_us = (heads_us > row->joined_us ? heads_us : row->joined_us) +
