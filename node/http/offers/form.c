@@ -12,7 +12,7 @@ struct fields {
     size_t count;
 };
 
-static const struct fc_shacl_field *find(const struct fields *fields, const char *predicate)
+static const struct fc_shacl_field *find_field(const struct fields *fields, const char *predicate)
 {
     for (size_t i = 0; i < fields->count; i++)
         if (strcmp(fields->items[i].predicate, predicate) == 0)
@@ -20,6 +20,8 @@ static const struct fc_shacl_field *find(const struct fields *fields, const char
     return NULL;
 }
 
+/* Gets the fields that `shapes` define for a class; there are none if either is NULL. The caller
+ * frees `out->items`. */
 static enum fc_err class_fields(const struct fc_shacl_shapes *shapes, const char *class_iri,
                                 struct fields *out)
 {
@@ -31,9 +33,9 @@ static enum fc_err class_fields(const struct fc_shacl_shapes *shapes, const char
 static bool has_fields(const struct fc_shacl_shapes *shapes, const char *class_iri)
 {
     struct fields fields;
-    const bool has = class_fields(shapes, class_iri, &fields) == FC_OK && fields.count > 0;
+    const bool found = class_fields(shapes, class_iri, &fields) == FC_OK && fields.count > 0;
     free(fields.items);
-    return has;
+    return found;
 }
 
 /* The first datatype that a node shape allows, as in DCAT-AP's "date or date and time". */
@@ -54,22 +56,26 @@ static const char *datatype_of(const struct fc_shacl_shape *shape)
 }
 
 /* Completes a field of the rules with the built-in one, unless they contradict each other. */
-static struct fc_shacl_field merge(struct fc_shacl_field field, const struct fc_shacl_field *usual)
+static struct fc_shacl_field merge_fields(struct fc_shacl_field field,
+                                          const struct fc_shacl_field *built_in)
 {
     if (!field.datatype)
         field.datatype = datatype_of(field.node);
-    if (!usual)
+    if (!built_in)
         return field;
-    field.recommended |= usual->recommended;
-    field.unique_language |= usual->unique_language;
-    if (field.min_count < usual->min_count && field.max_count > 0)
-        field.min_count = usual->min_count;
+
+    field.recommended |= built_in->recommended;
+    field.unique_language |= built_in->unique_language;
+    if (field.min_count < built_in->min_count && field.max_count > 0)
+        field.min_count = built_in->min_count;
+
+    /* The built-in value type applies only if the rules name none, and allow its node kind. */
     if (field.datatype || field.class_iri)
         return field;
-    if (usual->datatype && (field.node_kinds & FC_SHACL_KIND_LITERAL) && !field.node) {
-        field.datatype = usual->datatype;
-    } else if (!usual->datatype && field.node_kinds != FC_SHACL_KIND_LITERAL) {
-        field.class_iri = usual->class_iri;
+    if (built_in->datatype && (field.node_kinds & FC_SHACL_KIND_LITERAL) && !field.node) {
+        field.datatype = built_in->datatype;
+    } else if (!built_in->datatype && field.node_kinds != FC_SHACL_KIND_LITERAL) {
+        field.class_iri = built_in->class_iri;
         field.node_kinds &= ~(unsigned)FC_SHACL_KIND_LITERAL;
     }
     return field;
@@ -92,6 +98,7 @@ static void label_property_json(struct fc_json *json, const struct fc_form_sourc
     free(fields.items);
 }
 
+/* Writes "input", the kind of control that the field gets, and that control's settings. */
 static void input_json(struct fc_json *json, const struct fc_form_source *source,
                        const struct fc_shacl_field *field)
 {
@@ -143,23 +150,24 @@ static void field_json(struct fc_json *json, const struct fc_form_source *source
 
 /* Built-in fields come first, in their order, then those that only the rules have. */
 static void fields_json(struct fc_json *json, const struct fc_form_source *source,
-                        const char *class_iri, const struct fields *usual,
+                        const char *class_iri, const struct fields *built_in,
                         const struct fields *of_class, const struct fields *of_shape)
 {
     fc_json_array(json, "fields");
-    for (size_t i = 0; i < usual->count; i++) {
-        const struct fc_shacl_field *field = &usual->items[i];
-        const struct fc_shacl_field *ruled = find(of_shape, field->predicate);
-        ruled = ruled ? ruled : find(of_class, field->predicate);
-        const struct fc_shacl_field merged = ruled ? merge(*ruled, field) : *field;
-        field_json(json, source, &merged, ruled ? NULL : class_iri);
+    for (size_t i = 0; i < built_in->count; i++) {
+        const struct fc_shacl_field *field = &built_in->items[i];
+        const struct fc_shacl_field *from_rules = find_field(of_shape, field->predicate);
+        from_rules = from_rules ? from_rules : find_field(of_class, field->predicate);
+        const struct fc_shacl_field merged = from_rules ? merge_fields(*from_rules, field) : *field;
+        field_json(json, source, &merged, from_rules ? NULL : class_iri);
     }
     for (size_t i = 0; i < of_shape->count + of_class->count; i++) {
         const bool first = i < of_shape->count;
         const struct fc_shacl_field *field =
             first ? &of_shape->items[i] : &of_class->items[i - of_shape->count];
-        if (!find(usual, field->predicate) && (first || !find(of_shape, field->predicate))) {
-            const struct fc_shacl_field merged = merge(*field, NULL);
+        if (!find_field(built_in, field->predicate) &&
+            (first || !find_field(of_shape, field->predicate))) {
+            const struct fc_shacl_field merged = merge_fields(*field, NULL);
             field_json(json, source, &merged, NULL);
         }
     }
@@ -169,30 +177,32 @@ static void fields_json(struct fc_json *json, const struct fc_form_source *sourc
 enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *source,
                          const char *class_iri, const struct fc_shacl_shape *shape)
 {
-    struct fields usual, of_class = {NULL, 0}, of_shape = {NULL, 0};
-    enum fc_err err = class_fields(source->built_in, class_iri, &usual);
+    struct fields built_in, of_class = {NULL, 0}, of_shape = {NULL, 0};
+    enum fc_err err = class_fields(source->built_in, class_iri, &built_in);
     if (err == FC_OK)
         err = class_fields(source->rules.shapes, class_iri, &of_class);
     if (err == FC_OK && shape)
         err = fc_shacl_shape_fields(source->rules.shapes, shape, &of_shape.items, &of_shape.count);
-    if (err == FC_OK && usual.count > 0 && of_class.count + of_shape.count > 0 &&
+    if (err == FC_OK && built_in.count > 0 && of_class.count + of_shape.count > 0 &&
         fc_built_in_yields(class_iri))
-        usual.count = 0;
+        built_in.count = 0;
+
     if (err == FC_OK) {
         fc_json_object(json, NULL);
         fc_json_text(json, "class", class_iri);
-        fc_json_bool(json, "built_in", usual.count > 0);
-        fields_json(json, source, class_iri, &usual, &of_class, &of_shape);
+        fc_json_bool(json, "built_in", built_in.count > 0);
+        fields_json(json, source, class_iri, &built_in, &of_class, &of_shape);
         fc_json_end(json);
     }
-    free(usual.items);
+    free(built_in.items);
     free(of_class.items);
     free(of_shape.items);
     return err;
 }
 
-/* Asks the document reader, which is what decides the kind of the published entry. */
-static enum fc_err is_of_kind(const char *class_iri, const char *kind, bool *is)
+/* Sets `*matches` if an offer of this class would be an entry of this kind. The document reader
+ * decides that, so it is given a minimal document. */
+static enum fc_err check_kind(const char *class_iri, const char *kind, bool *matches)
 {
     struct fc_buf text = {0};
     struct fc_document document;
@@ -203,9 +213,9 @@ static enum fc_err is_of_kind(const char *class_iri, const char *kind, bool *is)
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &text);
     fc_json_destroy(json);
-    *is = false;
+    *matches = false;
     if (err == FC_OK && fc_document_read(fc_buf_span(&text), &document, NULL) == FC_OK) {
-        *is = document.kind && strcmp(document.kind, kind) == 0;
+        *matches = document.kind && strcmp(document.kind, kind) == 0;
         fc_document_finish(&document);
     }
     fc_buf_finish(&text);
@@ -222,11 +232,11 @@ static void class_json(struct fc_json *json, const char *class_iri, const char *
 }
 
 /* Whether a class of the rules has a built-in form, which they complete. */
-static bool is_completed(const char *class_iri, const char *kind)
+static bool has_built_in_form(const char *class_iri, const char *kind)
 {
-    const char *usual =
+    const char *built_in_class =
         strcmp(kind, "service") == 0 ? "https://schema.org/Service" : fc_built_in_class(kind);
-    return usual && strcmp(usual, class_iri) == 0;
+    return built_in_class && strcmp(built_in_class, class_iri) == 0;
 }
 
 enum fc_err fc_form_classes_json(struct fc_json *json, const struct fc_form_source *source,
@@ -236,12 +246,12 @@ enum fc_err fc_form_classes_json(struct fc_json *json, const struct fc_form_sour
     const char *const *classes =
         source->rules.shapes ? fc_shacl_target_classes(source->rules.shapes, &count) : NULL;
     for (size_t i = 0; i < count; i++) {
-        bool is = false;
-        enum fc_err err = is_of_kind(classes[i], kind, &is);
+        bool matches = false;
+        enum fc_err err = check_kind(classes[i], kind, &matches);
         if (err != FC_OK)
             return err;
-        if (is && strcmp(classes[i], "http://www.w3.org/ns/dcat#Catalog") != 0) {
-            class_json(json, classes[i], kind, is_completed(classes[i], kind));
+        if (matches && strcmp(classes[i], "http://www.w3.org/ns/dcat#Catalog") != 0) {
+            class_json(json, classes[i], kind, has_built_in_form(classes[i], kind));
             found++;
         }
     }

@@ -13,7 +13,7 @@
 #define DCAT_AP "http://data.europa.eu/r5r/"
 #define SKOS    "http://www.w3.org/2004/02/skos/core#"
 
-/* A longer vocabulary is cut, and the field then also takes a typed address. */
+/* A longer vocabulary is truncated, and the user may then also type an IRI. */
 enum { CHOICES_LISTED = 2000 };
 
 static bool is_in_language(const struct fc_rdf_term *term, const char *language)
@@ -66,6 +66,7 @@ static void term_json(struct fc_json *json, const struct fc_choice_source *sourc
     fc_json_end(json);
 }
 
+/* Lists the values of sh:in or sh:hasValue. Returns false if the field has neither. */
 static bool enumerated_json(struct fc_json *json, const struct fc_choice_source *source,
                             const struct fc_shacl_field *field)
 {
@@ -79,18 +80,20 @@ static bool enumerated_json(struct fc_json *json, const struct fc_choice_source 
     return true;
 }
 
-/* Lists the vocabulary's subjects that have this predicate and object. */
+/* Lists the vocabulary's subjects that have this predicate and object. Returns false if there are
+ * none. */
 static bool subjects_json(struct fc_json *json, const struct fc_choice_source *source,
                           const char *predicate, const char *object)
 {
     const struct fc_rdf *graph = source->vocabulary;
     if (!graph || !object)
         return false;
-    const fc_rdf_id p = fc_rdf_find_iri(graph, predicate), o = fc_rdf_find_iri(graph, object);
+    const fc_rdf_id predicate_id = fc_rdf_find_iri(graph, predicate),
+                    object_id = fc_rdf_find_iri(graph, object);
     size_t count = 0, found = 0;
     const struct fc_rdf_triple *triples = fc_rdf_all(graph, &count);
-    for (size_t i = 0; i < count && o != FC_RDF_NONE && found <= CHOICES_LISTED; i++) {
-        if (triples[i].p != p || triples[i].o != o)
+    for (size_t i = 0; i < count && object_id != FC_RDF_NONE && found <= CHOICES_LISTED; i++) {
+        if (triples[i].p != predicate_id || triples[i].o != object_id)
             continue;
         const struct fc_rdf_term term = fc_rdf_term(graph, triples[i].s);
         if (found++ == 0)
@@ -142,7 +145,7 @@ static void themes_json(struct fc_json *json)
     }
 }
 
-/* With these, the form can take a place by name. */
+/* Maps two-letter to three-letter country codes, so that the form can take a place by name. */
 static void countries_json(struct fc_json *json)
 {
     fc_json_object(json, "countries");
@@ -153,12 +156,13 @@ static void countries_json(struct fc_json *json)
     fc_json_end(json);
 }
 
+/* Lists the built-in code list for the field's property. Returns false if it has none. */
 static bool code_list_json(struct fc_json *json, const struct fc_shacl_field *field)
 {
     enum { THEMES = -1 };
     static const struct {
         const char *predicate, *name;
-        int list;
+        int list; /* an enum fc_code_list, or THEMES */
     } lists[] = {
         {DCT "license", "license", FC_CODES_LICENSE},
         {"https://schema.org/license", "license", FC_CODES_LICENSE},

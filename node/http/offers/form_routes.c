@@ -10,14 +10,14 @@
 struct job {
     struct fc_ruleset *rules; /* NULL: none are in force */
     char kind[24], language[16], class_iri[1024];
-    uint64_t shape; /* UINT64_MAX: none */
+    uint64_t shape; /* the index of a shape of the rules, or UINT64_MAX */
     struct fc_json *json;
     enum fc_err err;
 };
 
-static void destroy(void *kept)
+static void destroy_job(void *arg)
 {
-    struct job *job = kept;
+    struct job *job = arg;
     fc_ruleset_release(job->rules);
     fc_json_destroy(job->json);
     free(job);
@@ -34,10 +34,10 @@ static struct fc_form_source source_of(const struct job *job, const char *kind)
     return source;
 }
 
-static void list_forms(void *kept)
+static void list_forms(void *arg)
 {
     static const char *const kinds[] = {"dataset", "data service", "service", "resource"};
-    struct job *job = kept;
+    struct job *job = arg;
     fc_json_object(job->json, NULL);
     fc_json_array(job->json, "forms");
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0] && job->err == FC_OK; i++) {
@@ -48,9 +48,9 @@ static void list_forms(void *kept)
     fc_json_end(job->json);
 }
 
-static void describe_form(void *kept)
+static void describe_form(void *arg)
 {
-    struct job *job = kept;
+    struct job *job = arg;
     struct fc_built_in_shapes built_in;
     struct fc_form_source source = source_of(job, job->kind);
     const struct fc_shacl_shapes *shapes = source.rules.shapes;
@@ -71,16 +71,16 @@ static void describe_form(void *kept)
     fc_built_in_shapes_finish(&built_in);
 }
 
-static void reply(struct fc_http_call *call)
+static void reply_with_result(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
     fc_api_reply_json(call, job->json, job->err, "the form cannot be described");
     job->json = NULL;
 }
 
-static void start(struct fc_http_call *call, void (*work)(void *kept))
+static void start_job(struct fc_http_call *call, void (*work)(void *arg))
 {
-    struct job *job = fc_http_keep_new(call, sizeof *job, destroy);
+    struct job *job = fc_http_keep_new(call, sizeof *job, destroy_job);
     if (!job)
         return;
     job->shape = UINT64_MAX;
@@ -90,16 +90,16 @@ static void start(struct fc_http_call *call, void (*work)(void *kept))
         fc_offers_query(call, "class", job->class_iri, sizeof job->class_iri) &&
         fc_http_query_uint(call, "shape", UINT32_MAX, &job->shape) &&
         fc_http_ruleset(call, &job->rules)) {
-        fc_http_work(call, work, reply);
+        fc_http_work(call, work, reply_with_result);
     }
 }
 
 void fc_offers_get_forms(struct fc_http_call *call)
 {
-    start(call, list_forms);
+    start_job(call, list_forms);
 }
 
 void fc_offers_get_form(struct fc_http_call *call)
 {
-    start(call, describe_form);
+    start_job(call, describe_form);
 }

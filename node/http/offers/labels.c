@@ -14,10 +14,12 @@ void fc_offers_get_labels(struct fc_http_call *call)
     struct fc_label_alerts *alerts = fc_http_keep_new(call, sizeof *alerts, free);
     if (!alerts)
         return;
+
     struct fc_attested_scan scan = {.participants = &certificate->participant, .count = 1};
     enum fc_err err = FC_OK;
     while (err == FC_OK && scan.count > 0)
         err = fc_label_alerts_collect(alerts, &scan, replica, fc_http_now_ms(call));
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_label_alerts_json(json, alerts);

@@ -8,7 +8,7 @@
 
 enum {
     FC_OFFERS_SHEET_BYTES_MAX = 8 * 1024 * 1024,
-    FC_OFFERS_SOURCES_MAX = 10, /* that one participant adds in the browser */
+    FC_OFFERS_SOURCES_MAX = 10, /* sources that one participant may add in the browser */
 };
 
 fc_http_handler fc_offers_get_forms, fc_offers_get_form;
@@ -19,11 +19,14 @@ fc_http_handler fc_offers_preview_sheet, fc_offers_publish_sheet;
 fc_http_handler fc_offers_get_sources, fc_offers_get_source, fc_offers_add_source,
     fc_offers_run_source, fc_offers_remove_source, fc_offers_get_source_violations;
 
-/* The certificate of the participant in the path, valid during this handler. NULL: answered. */
+/* Returns the certificate of the participant in the path, valid during this handler. Returns NULL
+ * if it has answered the call with an error. */
 const struct fc_certificate *fc_offers_certificate(struct fc_http_call *call);
-/* Copies a field of the query; "" if it is absent. False: it is too long, and was answered. */
+/* Copies a query parameter into `out`, or "" if it is absent. If it is too long or contains a NUL,
+ * answers the call with 400 and returns false. */
 bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, size_t size);
-/* The page's names for values, in the first of these languages that it has; NULL: English. */
+/* Returns a spreadsheet locale that names values as the web page does, in the first supported
+ * language of the list. NULL selects English. */
 struct fc_sheet_locale fc_offers_locale(const char *languages);
 
 #endif

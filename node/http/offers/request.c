@@ -37,6 +37,8 @@ bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, siz
     return true;
 }
 
+/* Translates a code. Countries and languages are in the locale data, the other groups in the
+ * messages. */
 static const char *local_name(const char *language, const char *group, const char *code)
 {
     const struct fc_words *words = fc_words_choose(language);

@@ -6,24 +6,26 @@
 #include "node/http/v1/v1.h"
 
 struct download {
-    struct fc_own_export export; /* its lines have not been sent yet */
-    struct fc_buf hold;
+    struct fc_own_export export; /* `export.lines` is the page that has not been sent yet */
+    struct fc_buf lines_buf;
 };
 
-static void destroy(void *kept)
+static void destroy_download(void *arg)
 {
-    struct download *download = kept;
-    fc_buf_finish(&download->hold);
+    struct download *download = arg;
+    fc_buf_finish(&download->lines_buf);
     free(download);
 }
 
-static void produce(struct fc_http_call *call, struct fc_buf *out)
+/* Sends the next page. On an error it appends nothing, which aborts the download. */
+static void produce_chunk(struct fc_http_call *call, struct fc_buf *out)
 {
     struct download *download = fc_http_kept(call);
     struct fc_own_export *export = &download->export;
     struct fc_own_feed feed;
-    if (export->lines.len == 0 && (!fc_own_feed_open(call, &export->participant, &feed) ||
-                                   fc_own_feed_export(&feed, export, &download->hold) != FC_OK)) {
+    if (export->lines.len == 0 &&
+        (!fc_own_feed_open(call, &export->participant, &feed) ||
+         fc_own_feed_export(&feed, export, &download->lines_buf) != FC_OK)) {
         return;
     }
     fc_buf_append(out, export->lines.data, export->lines.len);
@@ -44,11 +46,13 @@ void fc_offers_get_restricted(struct fc_http_call *call)
                      "node's operator for it.");
         return;
     }
-    struct download *download = fc_http_keep_new(call, sizeof *download, destroy);
+
+    /* The first page is read here, while an error can still be sent as a status. */
+    struct download *download = fc_http_keep_new(call, sizeof *download, destroy_download);
     if (!download)
         return;
     download->export.participant = feed.participant;
-    enum fc_err err = fc_own_feed_export(&feed, &download->export, &download->hold);
+    enum fc_err err = fc_own_feed_export(&feed, &download->export, &download->lines_buf);
     if (err == FC_E_MISSING) {
         fc_http_fail(call, 404, "MISSING",
                      "This node lacks the participant's reading key. Its operator can add it with "
@@ -60,6 +64,6 @@ void fc_offers_get_restricted(struct fc_http_call *call)
     } else {
         fc_http_set(call, "Content-Disposition",
                     "attachment; filename=\"restricted-offers.ndjson\"");
-        fc_http_stream_download(call, "application/x-ndjson", produce);
+        fc_http_stream_download(call, "application/x-ndjson", produce_chunk);
     }
 }

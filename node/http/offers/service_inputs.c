@@ -1,5 +1,5 @@
-/* The inputs of the built-in form for a service that its shapes cannot describe. They write what a
- * sheet's columns do (node/formats/sheet/fields.c). */
+/* Input controls of the built-in service form that SHACL shapes cannot describe. They produce the
+ * same statements as the spreadsheet columns do (node/formats/sheet/fields.c). */
 #include <stdio.h>
 
 #include "node/formats/sheet/service_terms.h"
@@ -89,11 +89,11 @@ static void rules_json(struct fc_json *json)
 }
 
 static const struct input {
-    const char *predicate, *list;
+    const char *predicate, *list; /* the property, and the name of its list of choices */
     void (*choices)(struct fc_json *json);
-    const char *inner;    /* the value is this property of a new node */
-    const char *datatype; /* not NULL: the value is typed, and choices are only suggestions */
-    const char *owner;    /* the only class whose property is meant; or NULL */
+    const char *inner;    /* if set, the value goes into this property of a nested node */
+    const char *datatype; /* if set, the user types the value; choices are suggestions */
+    const char *owner;    /* if set, the input applies only to this class */
 } inputs[] = {
     {SCHEMA "additionalType", "category", categories_json},
     {SCHEMA "creativeWorkStatus", "state", statuses_json},
@@ -111,7 +111,8 @@ static const struct input {
     {GX "legalDocuments", "country", countries_json, GX "governingLawCountries"},
 };
 
-static const char *word_for(const char *predicate)
+/* Returns the word that may be given instead of a value, "none" or "on request", or NULL. */
+static const char *alternative_word(const char *predicate)
 {
     static const char *const takes_none[] = {GX "subOrganisationOf", GX "subContractors",
                                              GX "possiblePersonalDataTransfers", NULL};
@@ -147,8 +148,8 @@ static void input_json(struct fc_json *json, const struct input *input)
 
 bool fc_service_input_json(struct fc_json *json, const char *class_iri, const char *predicate)
 {
-    if (word_for(predicate))
-        fc_json_text(json, "instead", word_for(predicate));
+    if (alternative_word(predicate))
+        fc_json_text(json, "instead", alternative_word(predicate));
     for (size_t i = 0; i < sizeof inputs / sizeof inputs[0]; i++) {
         if (strcmp(inputs[i].predicate, predicate) == 0 &&
             (!inputs[i].owner || strcmp(inputs[i].owner, class_iri) == 0)) {

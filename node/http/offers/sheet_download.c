@@ -1,4 +1,5 @@
-/* Downloading the template, and a participant's offers as a sheet. */
+/* Downloads of the empty spreadsheet template, and of a participant's offers as a spreadsheet. The
+ * offers are collected in time slices, and the file is then written on a job thread. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -11,25 +12,25 @@ struct download {
     enum fc_sheet_format format;
     char language[16];
     struct fc_sheet_export *export; /* NULL: the template */
-    struct fc_hash participant, last;
+    struct fc_hash participant, last_key_hash;
     size_t count, bytes;
     struct fc_replica *replica; /* during one slice */
-    uint64_t until_us;
+    uint64_t slice_end_us;
     struct fc_buf file;
     enum fc_err err;
 };
 
-static void destroy(void *kept)
+static void destroy_download(void *arg)
 {
-    struct download *download = kept;
+    struct download *download = arg;
     fc_sheet_export_destroy(download->export);
     fc_buf_finish(&download->file);
     free(download);
 }
 
-static void write_file(void *kept)
+static void write_file(void *arg)
 {
-    struct download *download = kept;
+    struct download *download = arg;
     const char *language = download->language[0] ? download->language : NULL;
     download->err =
         download->export
@@ -37,10 +38,10 @@ static void write_file(void *kept)
             : fc_sheet_template(download->format, language, &download->file);
 }
 
-static void reply(struct fc_http_call *call)
+static void reply_with_file(struct fc_http_call *call)
 {
     struct download *download = fc_http_kept(call);
-    const bool csv = download->format == FC_SHEET_CSV;
+    const bool is_csv = download->format == FC_SHEET_CSV;
     if (download->err == FC_E_ARG) {
         fc_http_fail(call, 400, "QUERY", "\"language\" must be one of the EU's, such as pl.");
     } else if (download->err == FC_E_BOUND) {
@@ -53,22 +54,25 @@ static void reply(struct fc_http_call *call)
     } else {
         char disposition[64];
         (void)snprintf(disposition, sizeof disposition, "attachment; filename=\"%s.%s\"",
-                       download->export ? "offers" : "template", csv ? "csv" : "xlsx");
+                       download->export ? "offers" : "template", is_csv ? "csv" : "xlsx");
         fc_http_set(call, "Content-Disposition", disposition);
         fc_http_reply(call, 200,
-                      csv ? "text/csv; charset=utf-8"
-                          : "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+                      is_csv ? "text/csv; charset=utf-8"
+                             : "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
                       &download->file);
     }
 }
 
+/* Adds an entry to the export, unless its content is unavailable. Stops the listing with FC_E_AGAIN
+ * when the time slice is over. */
 static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
 {
     struct download *download = ctx;
     struct fc_buf content = {0};
     if (++download->count > FC_PLAN_OFFERS_MAX || download->bytes > FC_PLAN_BYTES_MAX)
         return FC_E_BOUND;
-    download->last = entry->key_hash;
+    download->last_key_hash = entry->key_hash;
+
     char *key = strndup((const char *)entry->key.data, entry->key.len);
     enum fc_err err = FC_E_NOMEM;
     if (key) {
@@ -84,34 +88,36 @@ static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
     }
     free(key);
     fc_buf_finish(&content);
+
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         return err;
-    return fc_clock_mono_us() > download->until_us ? FC_E_AGAIN : FC_OK;
+    return fc_clock_mono_us() > download->slice_end_us ? FC_E_AGAIN : FC_OK;
 }
 
-static void collect(struct fc_http_call *call)
+static void collect_entries(struct fc_http_call *call)
 {
     struct download *download = fc_http_kept(call);
-    const struct fc_hash after = download->last;
+    const struct fc_hash after = download->last_key_hash;
     download->replica = fc_http_replica(call);
     if (!download->replica)
         return;
-    download->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
+    download->slice_end_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
     download->err = fc_replica_entries(download->replica, &download->participant,
                                        download->count > 0 ? &after : NULL, add_entry, download);
     if (download->err == FC_E_AGAIN)
-        fc_http_pause(call, collect);
+        fc_http_pause(call, collect_entries);
     else if (download->err == FC_OK || download->err == FC_E_MISSING)
-        fc_http_work(call, write_file, reply);
+        fc_http_work(call, write_file, reply_with_file);
     else
-        reply(call);
+        reply_with_file(call);
 }
 
-/* NULL: answered. */
-static struct download *start(struct fc_http_call *call)
+/* Creates the call's state from the query. Returns NULL if it has answered the call with an
+ * error. */
+static struct download *create_download(struct fc_http_call *call)
 {
     char format[8];
-    struct download *download = fc_http_keep_new(call, sizeof *download, destroy);
+    struct download *download = fc_http_keep_new(call, sizeof *download, destroy_download);
     if (!download)
         return NULL;
     if (!fc_offers_query(call, "format", format, sizeof format) ||
@@ -128,20 +134,20 @@ static struct download *start(struct fc_http_call *call)
 
 void fc_offers_get_template(struct fc_http_call *call)
 {
-    if (start(call))
-        fc_http_work(call, write_file, reply);
+    if (create_download(call))
+        fc_http_work(call, write_file, reply_with_file);
 }
 
 void fc_offers_get_sheet(struct fc_http_call *call)
 {
-    struct download *download = start(call);
+    struct download *download = create_download(call);
     if (!download || !fc_http_param_hash(call, "participant", &download->participant))
         return;
     download->err = fc_sheet_export_create(&download->export);
     if (download->err != FC_OK) {
-        reply(call);
+        reply_with_file(call);
         return;
     }
     fc_sheet_export_set_locale(download->export, fc_offers_locale(download->language));
-    collect(call);
+    collect_entries(call);
 }

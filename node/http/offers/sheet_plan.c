@@ -7,13 +7,13 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-/* All are counted, but only the first are described. */
-enum { PROBLEMS_LISTED = 200, JUDGEMENTS_LISTED = 50 };
+/* All problems and validation results are counted, but only this many are described. */
+enum { PROBLEMS_LISTED = 200, RESULTS_LISTED = 50 };
 
 static const char *const change_names[] = {"added", "changed", "unchanged", "failed", "skipped"};
 
 /* The copy ends with a NUL. Its data is NULL if the arena is full. */
-static struct fc_span copy(struct fc_arena *arena, struct fc_span bytes)
+static struct fc_span copy_span(struct fc_arena *arena, struct fc_span bytes)
 {
     const char *data = fc_arena_copy(arena, bytes);
     return (struct fc_span){(const uint8_t *)data, data ? bytes.len : 0};
@@ -30,7 +30,7 @@ static int by_key_hash(const void *a, const void *b)
                        &((const struct fc_plan_entry *)b)->key_hash);
 }
 
-static const struct fc_plan_entry *find(const struct fc_sheet_plan *plan, const char *key)
+static const struct fc_plan_entry *find_entry(const struct fc_sheet_plan *plan, const char *key)
 {
     const struct fc_plan_entry wanted = {.key_hash = fc_key_hash(fc_span_str(key))};
     return plan->sorted > 0
@@ -38,10 +38,12 @@ static const struct fc_plan_entry *find(const struct fc_sheet_plan *plan, const 
                : NULL;
 }
 
-static enum fc_err current(void *ctx, const char *key, struct fc_buf *document)
+/* The sheet reader's callback for a published document. A key that has not been loaded yet is
+ * recorded for fc_sheet_plan_fetch, and counts as missing in this round. */
+static enum fc_err get_current_document(void *ctx, const char *key, struct fc_buf *document)
 {
     struct fc_sheet_plan *plan = ctx;
-    const struct fc_plan_entry *entry = find(plan, key);
+    const struct fc_plan_entry *entry = find_entry(plan, key);
     if (entry && entry->document.len > 0 && document) {
         fc_buf_put(document, entry->document);
         return fc_buf_check(document);
@@ -58,7 +60,7 @@ static enum fc_err current(void *ctx, const char *key, struct fc_buf *document)
 static bool would_expose(void *ctx, const char *key)
 {
     const struct fc_sheet_plan *plan = ctx;
-    const struct fc_plan_entry *entry = find(plan, key);
+    const struct fc_plan_entry *entry = find_entry(plan, key);
     return entry && entry->restricted && !plan->audience.group[0];
 }
 
@@ -87,29 +89,32 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
     fc_json_end(json);
 }
 
-/* Leaves out what would stay withheld, and what the next harvest would undo. */
-static enum fc_sheet_change change_of(struct fc_sheet_plan *plan,
-                                      const struct fc_sheet_offer *offer)
+/* Returns the offer's change. If the offer is blocked, or the next harvest would undo the change,
+ * reports a problem and returns FC_SHEET_FAILED instead. */
+static enum fc_sheet_change permitted_change(struct fc_sheet_plan *plan,
+                                             const struct fc_sheet_offer *offer)
 {
     const bool publishes = offer->change == FC_SHEET_ADDED || offer->change == FC_SHEET_CHANGED;
-    const struct fc_plan_entry *before = publishes ? find(plan, offer->key) : NULL;
-    if (!before || !(offer->change == FC_SHEET_CHANGED || before->ruling || before->taken_down))
+    const struct fc_plan_entry *existing = publishes ? find_entry(plan, offer->key) : NULL;
+    if (!existing ||
+        !(offer->change == FC_SHEET_CHANGED || existing->ruling || existing->taken_down))
         return offer->change;
-    const struct fc_source *source = fc_feed_sources_owner(plan->sources, &before->key_hash);
+
+    const struct fc_source *source = fc_feed_sources_owner(plan->sources, &existing->key_hash);
     struct fc_sheet_problem problem = {.worksheet = offer->worksheet,
                                        .row = offer->row,
                                        .column = "",
                                        .heading = "",
                                        .value = offer->title,
                                        .published = ""};
-    if (before->ruling == FC_RULE_BLOCK) {
+    if (existing->ruling == FC_RULE_BLOCK) {
         problem.code = "blocked";
         problem.message = "this offer is blocked: it cannot be published until the block is lifted";
     } else if (source) {
         problem.code = "from_source";
         problem.value = source->name;
         problem.message = "this offer is harvested from a source: change it there";
-    } else if (before->taken_down && !before->ruling) {
+    } else if (existing->taken_down && !existing->ruling) {
         problem.code = "taken_down";
         problem.warning = true;
         problem.message = "this offer was taken down: only a corrected version will be shown";
@@ -134,10 +139,10 @@ static const char *join_fields(struct fc_arena *arena, const struct fc_sheet_off
 
 static void hash_change(struct fc_sheet_plan *plan, const struct fc_planned_offer *offer)
 {
-    const struct fc_plan_entry *before = find(plan, offer->key);
+    const struct fc_plan_entry *existing = find_entry(plan, offer->key);
     const struct fc_hash parts[] = {
         fc_key_hash(fc_span_str(offer->key)),
-        fc_sha256(before && before->document.len > 0 ? before->document : fc_span_str("")),
+        fc_sha256(existing && existing->document.len > 0 ? existing->document : fc_span_str("")),
         fc_sha256(offer->document),
     };
     fc_hasher_add(&plan->hasher, fc_span(parts, sizeof parts));
@@ -149,7 +154,8 @@ static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_
         return FC_E_BOUND;
     if (!fc_list_room(plan->offers, plan->offer_count, plan->offer_cap))
         return FC_E_NOMEM;
-    const enum fc_sheet_change change = change_of(plan, offer);
+
+    const enum fc_sheet_change change = permitted_change(plan, offer);
     const bool publishes = change == FC_SHEET_ADDED || change == FC_SHEET_CHANGED;
     const struct fc_planned_offer planned = {
         .change = change,
@@ -157,7 +163,7 @@ static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_
         .title = copy_text(&plan->arena, offer->title),
         .worksheet = copy_text(&plan->arena, offer->worksheet),
         .row = offer->row,
-        .document = copy(&plan->arena, publishes ? offer->document : fc_span_str("")),
+        .document = copy_span(&plan->arena, publishes ? offer->document : fc_span_str("")),
         .fields = join_fields(&plan->arena, offer),
     };
     plan->offers[plan->offer_count++] = planned;
@@ -171,23 +177,24 @@ static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_
     return FC_OK;
 }
 
-/* If the group was forgotten, the sheet's new offers must not become public either. */
+/* Refuses the whole sheet if it has a restricted offer but no audience: the user may have forgotten
+ * the group, and the sheet's new offers must not become public either. */
 static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
     struct fc_sheet_plan *plan = ctx;
-    const struct fc_plan_entry *before = offer->key ? find(plan, offer->key) : NULL;
-    const bool specified = plan->audience.group[0] || plan->audience.is_public;
+    const struct fc_plan_entry *existing = offer->key ? find_entry(plan, offer->key) : NULL;
+    const bool has_audience = plan->audience.group[0] || plan->audience.is_public;
     struct fc_sheet_offer moved = *offer;
-    if (before && before->restricted && (before->unreadable || !specified))
+    if (existing && existing->restricted && (existing->unreadable || !has_audience))
         return FC_E_DENIED;
-    if (before && before->moves && offer->change == FC_SHEET_UNCHANGED) {
+    if (existing && existing->moves && offer->change == FC_SHEET_UNCHANGED) {
         moved.change = FC_SHEET_CHANGED;
-        moved.document = before->document;
+        moved.document = existing->document;
     }
     return plan_offer(plan, &moved);
 }
 
-/* A reading asks for a key several times, but it is fetched once. */
+/* The sheet reader asks for a key several times, but it is fetched once. */
 static void drop_repeated_keys(struct fc_sheet_plan *plan)
 {
     size_t count = plan->entry_count - plan->sorted;
@@ -200,7 +207,7 @@ static void drop_repeated_keys(struct fc_sheet_plan *plan)
 enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
 {
     const struct fc_sheet_sink sink = {.ctx = plan,
-                                       .current = current,
+                                       .current = get_current_document,
                                        .entries = each_listed,
                                        .would_expose = would_expose,
                                        .offer = add_offer,
@@ -208,6 +215,8 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     if (plan->entry_count > 1)
         qsort(plan->entries, plan->entry_count, sizeof *plan->entries, by_key_hash);
     plan->sorted = plan->entry_count;
+
+    /* Discard the results of the previous round. */
     plan->stale = false;
     plan->offer_count = plan->problem_count = 0;
     memset(plan->counts, 0, sizeof plan->counts);
@@ -216,6 +225,7 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     fc_json_destroy(plan->problems);
     plan->problems = fc_json_create();
     fc_json_array(plan->problems, NULL);
+
     fc_hasher_init(&plan->hasher, "fedcat sheet");
     if (plan->audience.group[0] || plan->audience.is_public)
         fc_hasher_add(&plan->hasher, fc_span(&plan->audience, sizeof plan->audience));
@@ -227,28 +237,30 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     return plan->refused ? FC_OK : err;
 }
 
-/* Appends the document of a public entry or a restricted offer, and sets the entry's flags.
- * FC_E_WITHHELD also if a freeze hides it, because the preview shows its values. */
+/* Appends the document of a public entry or a restricted offer, and sets the entry's flags. Also
+ * returns FC_E_WITHHELD if a freeze hides the entry, because the preview would show its values. */
 static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct fc_own_feed *feed,
                                  struct fc_plan_entry *entry, struct fc_buf *content)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_own_offer offer;
     struct fc_withheld withheld = {0};
-    enum fc_err err = fc_replica_entry(feed->replica, &feed->participant, &entry->key_hash, &hold,
-                                       &offer.entry.entry);
+    enum fc_err err = fc_replica_entry(feed->replica, &feed->participant, &entry->key_hash,
+                                       &entry_buf, &offer.entry.entry);
     const bool restricted = err == FC_E_MISSING;
     if (restricted)
-        err = fc_own_feed_offer(feed, &entry->key_hash, &hold, &offer);
+        err = fc_own_feed_offer(feed, &entry->key_hash, &entry_buf, &offer);
     if (err == FC_OK &&
         fc_replica_hidden(feed->replica, &feed->participant, offer.entry.entry.version))
         err = FC_E_WITHHELD;
+
     if (err == FC_OK && !restricted) {
         err = fc_replica_content(feed->replica, &feed->participant, &entry->key_hash, content);
         entry->moves = err == FC_OK && plan->audience.group[0];
         entry->taken_down = err == FC_E_WITHHELD;
         if (entry->taken_down)
             fc_withheld_read(feed->replica, &feed->participant, &offer.entry.entry, &withheld);
+        /* A takedown without a record is the operator's own. */
         if (withheld.known && fc_hash_is_zero(&withheld.record))
             entry->ruling = FC_RULE_BLOCK;
     } else if (err == FC_OK) {
@@ -258,7 +270,7 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
         fc_buf_put(content, feed->readable ? offer.document : fc_span_str(""));
         err = fc_buf_check(content);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err;
 }
 
@@ -270,7 +282,7 @@ enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_
     enum fc_err err = read_document(plan, feed, entry, &content);
     plan->stale |= err == FC_OK || entry->ruling || entry->taken_down;
     if (err == FC_OK) {
-        entry->document = copy(&plan->entry_arena, fc_buf_span(&content));
+        entry->document = copy_span(&plan->entry_arena, fc_buf_span(&content));
         err = entry->document.data ? FC_OK : fc_arena_fault(&plan->entry_arena);
     }
     fc_buf_finish(&content);
@@ -289,7 +301,7 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
     struct fc_plan_listed listed = {.key = fc_arena_copy(&plan->list_arena, entry->key)};
     enum fc_err err = read_document(plan, feed, &found, &content);
     if (err == FC_OK) {
-        listed.document = copy(&plan->list_arena, fc_buf_span(&content));
+        listed.document = copy_span(&plan->list_arena, fc_buf_span(&content));
         err = listed.key && listed.document.data ? FC_OK : fc_arena_fault(&plan->list_arena);
         plan->stale = true;
     }
@@ -299,28 +311,28 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
     return err == FC_E_MISSING || err == FC_E_WITHHELD || plan->list_arena.full ? FC_OK : err;
 }
 
-static enum fc_err verdict_json(struct fc_json *json, struct fc_judge *judge,
+static enum fc_err verdict_json(struct fc_json *json, struct fc_judge *validator,
                                 const struct fc_planned_offer *offer, size_t counts[2])
 {
-    struct fc_judgement judgement;
+    struct fc_judgement result;
     const struct fc_judge_input input = {.content = offer->document};
-    enum fc_err err = fc_judge_document(judge, &input, &judgement);
+    enum fc_err err = fc_judge_document(validator, &input, &result);
     if (err != FC_OK)
         return err;
-    const bool violates = judgement.outcome == FC_JUDGED_VIOLATES;
-    if ((violates || judgement.warnings > 0) && counts[violates]++ < JUDGEMENTS_LISTED)
-        fc_judgement_json(json, &judgement);
+    const bool violates = result.outcome == FC_JUDGED_VIOLATES;
+    if ((violates || result.warnings > 0) && counts[violates]++ < RESULTS_LISTED)
+        fc_judgement_json(json, &result);
     else
-        fc_json_text(json, "verdict", fc_judged_name(judgement.outcome));
+        fc_json_text(json, "verdict", fc_judged_name(result.outcome));
     return FC_OK;
 }
 
 static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan *plan,
                                struct fc_ruleset *rules)
 {
-    struct fc_judge *judge = NULL;
+    struct fc_judge *validator = NULL;
     size_t counts[2] = {0}; /* of offers with warnings only, and with violations */
-    enum fc_err err = rules ? fc_judge_create(rules, &judge) : FC_OK;
+    enum fc_err err = rules ? fc_judge_create(rules, &validator) : FC_OK;
     fc_json_array(json, "offers");
     for (size_t i = 0; i < plan->offer_count && err == FC_OK; i++) {
         const struct fc_planned_offer *offer = &plan->offers[i];
@@ -334,21 +346,21 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
         fc_json_uint(json, "row", offer->row);
         fc_json_text(json, "fields", offer->fields);
         /* add_offer has refused the sheet if the caller may not read this entry. */
-        const struct fc_plan_entry *before = find(plan, offer->key);
+        const struct fc_plan_entry *existing = find_entry(plan, offer->key);
         if (offer->change == FC_SHEET_CHANGED) {
-            if (before->moves)
-                fc_json_text(json, "moves_from", before->restricted ? "restricted" : "public");
+            if (existing->moves)
+                fc_json_text(json, "moves_from", existing->restricted ? "restricted" : "public");
             err = fc_sheet_differences_json(json, offer->key,
-                                            (struct fc_span[]){before->document, offer->document},
+                                            (struct fc_span[]){existing->document, offer->document},
                                             &plan->options.locale);
         }
-        if (err == FC_OK && judge)
-            err = verdict_json(json, judge, offer, counts);
+        if (err == FC_OK && validator)
+            err = verdict_json(json, validator, offer, counts);
         fc_json_end(json);
     }
     fc_json_end(json);
     fc_json_uint(json, "violating", counts[1]);
-    fc_judge_destroy(judge);
+    fc_judge_destroy(validator);
     return err;
 }
 

@@ -1,5 +1,8 @@
-/* What an uploaded sheet would change in a feed. The sheet is read on a job thread, which has no
- * replica: a reading notes the keys that it needs, the caller fetches them, and it reads again. */
+/* The plan of what an uploaded spreadsheet would change in a feed.
+ *
+ * The sheet is parsed on a job thread, which cannot read the replica, so planning takes rounds.
+ * fc_sheet_plan_read records the keys that it needs. The caller loads them on a handler thread with
+ * fc_sheet_plan_fetch, and reads the sheet again if that made the plan `stale`. */
 #ifndef FC_NODE_HTTP_OFFERS_SHEET_PLAN_H
 #define FC_NODE_HTTP_OFFERS_SHEET_PLAN_H
 
@@ -16,20 +19,22 @@ enum {
     FC_PLAN_BYTES_MAX = 32 * 1024 * 1024, /* of the documents, old and new */
 };
 
-struct fc_planned_offer { /* in the plan's arena */
+/* One offer of the sheet. Its strings and document are in the plan's `arena`. */
+struct fc_planned_offer {
     enum fc_sheet_change change;
     const char *key, *title, *worksheet;
     uint32_t row;
-    struct fc_span document;
-    const char *fields; /* the headings of the columns that differ, separated by ", " */
+    struct fc_span document; /* empty unless the offer is added or changed */
+    const char *fields;      /* the headings of the columns that differ, separated by ", " */
 };
+/* What the feed currently has under a key that the sheet uses. */
 struct fc_plan_entry {
     struct fc_hash key_hash;
     struct fc_span document;  /* empty: the feed has none */
     enum fc_rule_kind ruling; /* see fc_api_block_of; this node's takedown counts as a block */
     bool taken_down;
     bool restricted;
-    bool moves;      /* to another audience, if it is published */
+    bool moves;      /* publishing would move it to another audience */
     bool unreadable; /* it is restricted, and the caller may not read it */
 };
 
@@ -38,42 +43,49 @@ struct fc_plan_listed {
     struct fc_span document;
 };
 
-struct fc_sheet_plan { /* start with the inputs set and the rest zero */
-    struct fc_span bytes;
+/* Set the first four members, which are borrowed inputs, and zero the rest. */
+struct fc_sheet_plan {
+    struct fc_span bytes; /* the uploaded file */
     struct fc_sheet_options options;
-    const struct fc_feed_sources *sources; /* their entries are not changed */
+    const struct fc_feed_sources *sources; /* entries harvested from these are not changed */
     struct fc_api_audience audience;
 
     struct fc_planned_offer *offers;
     size_t offer_count, offer_cap;
     size_t counts[FC_SHEET_CHANGES];
-    struct fc_json *problems; /* an open array with the first ones */
+    struct fc_json *problems; /* an open JSON array with the first problems */
     size_t problem_count;
-    bool refused;        /* the file as a whole; a problem says why */
+    bool refused;        /* the whole file was refused; a problem says why */
     struct fc_hash hash; /* of the changes, with the documents that they replace */
 
-    struct fc_plan_entry *entries; /* the first `sorted` are searched; `fetched` were looked up */
+    /* The keys that the sheet needs. The first `sorted` are ordered by key hash, for searching, and
+     * the first `fetched` have been loaded. */
+    struct fc_plan_entry *entries;
     size_t entry_count, entry_cap, sorted, fetched;
     struct fc_plan_listed *listed; /* entries whose keys begin with `options.base` */
     size_t listed_count, listed_cap;
-    bool wants_list, has_list; /* a reading asked for them; the caller has added them all */
-    bool stale;                /* a fetch found an entry that the last reading did not know */
+    /* Whether reading the sheet has asked for `listed`, and whether the caller has filled it. */
+    bool wants_list, has_list;
+    bool stale; /* something was loaded that the last read did not know */
     struct fc_hasher hasher;
-    struct fc_arena arena, entry_arena, list_arena;
+    struct fc_arena arena, entry_arena, list_arena; /* for `offers`, `entries` and `listed` */
 };
 
-/* Reads the sheet. The result is final if no key is left to fetch. FC_E_BOUND: it exceeds the
- * limits above. FC_E_DENIED: it has a restricted offer, and the audience is not specified or the
- * caller may not read it. FC_E_NOMEM. */
+/* Reads the sheet. The result is final if no key is left to fetch. Returns FC_E_BOUND if the sheet
+ * exceeds the limits above, FC_E_NOMEM, or FC_E_DENIED if it has a restricted offer and either no
+ * audience is specified or the caller may not read the offer. */
 FC_MUST_USE enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan);
-/* Fetches one of the entries from `fetched` to `entry_count`. Errors as above, and of the store. */
+/* Loads the next entry; call it while `fetched` is less than `entry_count`. Returns FC_E_BOUND,
+ * FC_E_NOMEM or the store's errors. */
 FC_MUST_USE enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan,
                                             const struct fc_own_feed *feed);
-/* Adds an entry of the feed to `listed`, if it belongs there and fits. The same errors. */
+/* Adds an entry of the feed to `listed`, if its key has the prefix and there is space. Returns
+ * FC_E_NOMEM or the store's errors. */
 FC_MUST_USE enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan,
                                            const struct fc_own_feed *feed,
                                            const struct fc_entry *entry);
-/* Writes the preview, once, with verdicts unless `rules` is NULL. FC_E_NOMEM. */
+/* Writes the preview, with verdicts unless `rules` is NULL. May be called only once. Fails with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,
                                            struct fc_ruleset *rules);
 void fc_sheet_plan_finish(struct fc_sheet_plan *plan);
