@@ -26,8 +26,9 @@ static enum fc_err class_fields(const struct fc_shacl_shapes *shapes, const char
                                 struct fields *out)
 {
     *out = (struct fields){NULL, 0};
-    return shapes && class_iri ? fc_shacl_class_fields(shapes, class_iri, &out->items, &out->count)
-                               : FC_OK;
+    if (!shapes || !class_iri)
+        return FC_OK;
+    return fc_shacl_class_fields(shapes, class_iri, &out->items, &out->count);
 }
 
 static bool has_fields(const struct fc_shacl_shapes *shapes, const char *class_iri)
@@ -41,7 +42,8 @@ static bool has_fields(const struct fc_shacl_shapes *shapes, const char *class_i
 /* The first datatype that a node shape allows, as in DCAT-AP's "date or date and time". */
 static const char *datatype_of(const struct fc_shacl_shape *shape)
 {
-    for (int depth = 0; shape && depth < 3; depth++) {
+    enum { OR_LEVELS_FOLLOWED = 3 };
+    for (int depth = 0; shape && depth < OR_LEVELS_FOLLOWED; depth++) {
         const struct fc_shacl_shape *next = NULL;
         for (size_t i = 0; i < shape->constraint_count; i++) {
             const struct fc_shacl_constraint *constraint = &shape->constraints[i];
@@ -125,6 +127,13 @@ static void input_json(struct fc_json *json, const struct fc_form_source *source
     }
 }
 
+static const char *requirement_level(const struct fc_shacl_field *field)
+{
+    if (field->min_count > 0)
+        return "required";
+    return field->recommended ? "recommended" : "optional";
+}
+
 /* `owner` is the form's class if only the built-in shapes have the field, and otherwise NULL. */
 static void field_json(struct fc_json *json, const struct fc_form_source *source,
                        const struct fc_shacl_field *field, const char *owner)
@@ -135,10 +144,7 @@ static void field_json(struct fc_json *json, const struct fc_form_source *source
     fc_json_text(json, "property", field->predicate);
     fc_json_text(json, "name", fc_shacl_text(field->names, source->rules.language));
     fc_json_text(json, "description", fc_shacl_text(field->descriptions, source->rules.language));
-    fc_json_text(json, "level",
-                 field->min_count > 0 ? "required"
-                 : field->recommended ? "recommended"
-                                      : "optional");
+    fc_json_text(json, "level", requirement_level(field));
     if (field->max_count != UINT64_MAX)
         fc_json_uint(json, "max", field->max_count);
     if (field->class_iri)
@@ -161,12 +167,16 @@ static void fields_json(struct fc_json *json, const struct fc_form_source *sourc
         const struct fc_shacl_field merged = from_rules ? merge_fields(*from_rules, field) : *field;
         field_json(json, source, &merged, from_rules ? NULL : class_iri);
     }
-    for (size_t i = 0; i < of_shape->count + of_class->count; i++) {
-        const bool first = i < of_shape->count;
-        const struct fc_shacl_field *field =
-            first ? &of_shape->items[i] : &of_class->items[i - of_shape->count];
-        if (!find_field(built_in, field->predicate) &&
-            (first || !find_field(of_shape, field->predicate))) {
+    for (size_t i = 0; i < of_shape->count; i++) {
+        const struct fc_shacl_field *field = &of_shape->items[i];
+        if (!find_field(built_in, field->predicate)) {
+            const struct fc_shacl_field merged = merge_fields(*field, NULL);
+            field_json(json, source, &merged, NULL);
+        }
+    }
+    for (size_t i = 0; i < of_class->count; i++) {
+        const struct fc_shacl_field *field = &of_class->items[i];
+        if (!find_field(built_in, field->predicate) && !find_field(of_shape, field->predicate)) {
             const struct fc_shacl_field merged = merge_fields(*field, NULL);
             field_json(json, source, &merged, NULL);
         }

@@ -37,8 +37,11 @@ static void label_json(struct fc_json *json, const struct fc_choice_source *sour
             continue;
         }
         const struct fc_rdf_term label = fc_rdf_term(graph, triples[i].o);
-        const int rank =
-            1 + is_in_language(&label, "en") + 2 * is_in_language(&label, source->language);
+        int rank = 1;
+        if (is_in_language(&label, source->language))
+            rank = 3;
+        else if (is_in_language(&label, "en"))
+            rank = 2;
         if (label.kind == FC_RDF_LITERAL && rank > best_rank) {
             best = label;
             best_rank = rank;
@@ -73,8 +76,11 @@ static bool enumerated_json(struct fc_json *json, const struct fc_choice_source 
     if (!field->in && !field->has_value)
         return false;
     fc_json_array(json, "choices");
-    for (size_t i = 0; i < (field->in ? field->in->value_count : 1); i++)
-        term_json(json, source, field->in ? &field->in->values[i] : &field->has_value->parameter);
+    if (field->in)
+        for (size_t i = 0; i < field->in->value_count; i++)
+            term_json(json, source, &field->in->values[i]);
+    else
+        term_json(json, source, &field->has_value->parameter);
     fc_json_end(json);
     fc_json_bool(json, "closed", field->in != NULL);
     return true;
@@ -96,8 +102,9 @@ static bool subjects_json(struct fc_json *json, const struct fc_choice_source *s
         if (triples[i].p != predicate_id || triples[i].o != object_id)
             continue;
         const struct fc_rdf_term term = fc_rdf_term(graph, triples[i].s);
-        if (found++ == 0)
+        if (found == 0)
             fc_json_array(json, "choices");
+        found++;
         term_json(json, source, &term);
     }
     if (found > 0) {
@@ -130,6 +137,14 @@ static void code_json(struct fc_json *json, const char *iri, const char *code, c
     fc_json_text(json, "code", code);
     fc_json_text(json, "label", label);
     fc_json_end(json);
+}
+
+static void codes_json(struct fc_json *json, enum fc_code_list list)
+{
+    size_t position = 0;
+    for (const struct fc_code *code = fc_code_next(list, &position); code;
+         code = fc_code_next(list, &position))
+        code_json(json, code->iri, code->code, code->name);
 }
 
 static void themes_json(struct fc_json *json)
@@ -179,13 +194,10 @@ static bool code_list_json(struct fc_json *json, const struct fc_shacl_field *fi
             continue;
         fc_json_text(json, "list", lists[i].name);
         fc_json_array(json, "choices");
-        if (lists[i].list == THEMES) {
+        if (lists[i].list == THEMES)
             themes_json(json);
-        } else {
-            const struct fc_code *code;
-            for (size_t at = 0; (code = fc_code_next((enum fc_code_list)lists[i].list, &at));)
-                code_json(json, code->iri, code->code, code->name);
-        }
+        else
+            codes_json(json, (enum fc_code_list)lists[i].list);
         fc_json_end(json);
         fc_json_bool(json, "closed", false);
         return true;

@@ -8,7 +8,9 @@
 void fc_offers_get_labels(struct fc_http_call *call)
 {
     const struct fc_certificate *certificate = fc_offers_certificate(call);
-    struct fc_replica *replica = certificate ? fc_http_replica(call) : NULL;
+    if (!certificate)
+        return;
+    struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
     struct fc_label_alerts *alerts = fc_http_keep_new(call, sizeof *alerts, free);

@@ -23,10 +23,11 @@ static void produce_chunk(struct fc_http_call *call, struct fc_buf *out)
     struct download *download = fc_http_kept(call);
     struct fc_own_export *export = &download->export;
     struct fc_own_feed feed;
-    if (export->lines.len == 0 &&
-        (!fc_own_feed_open(call, &export->participant, &feed) ||
-         fc_own_feed_export(&feed, export, &download->lines_buf) != FC_OK)) {
-        return;
+    if (export->lines.len == 0) {
+        if (!fc_own_feed_open(call, &export->participant, &feed))
+            return;
+        if (fc_own_feed_export(&feed, export, &download->lines_buf) != FC_OK)
+            return;
     }
     fc_buf_append(out, export->lines.data, export->lines.len);
     export->lines.len = 0;

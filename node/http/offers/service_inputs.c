@@ -37,15 +37,17 @@ static void areas_json(struct fc_json *json)
 
 static void statuses_json(struct fc_json *json)
 {
-    const struct fc_code *code;
-    for (size_t at = 0; (code = fc_code_each(FC_CODES_LIFECYCLE, &at));)
+    size_t position = 0;
+    for (const struct fc_code *code = fc_code_each(FC_CODES_LIFECYCLE, &position); code;
+         code = fc_code_each(FC_CODES_LIFECYCLE, &position))
         literal_json(json, code->code, code->name);
 }
 
 static void schemes_json(struct fc_json *json)
 {
-    const struct fc_code *code;
-    for (size_t at = 0; (code = fc_code_each(FC_CODES_SCHEME, &at));)
+    size_t position = 0;
+    for (const struct fc_code *code = fc_code_each(FC_CODES_SCHEME, &position); code;
+         code = fc_code_each(FC_CODES_SCHEME, &position))
         literal_json(json, code->name, code->name);
 }
 
@@ -59,8 +61,9 @@ static void units_json(struct fc_json *json)
 
 static void categories_json(struct fc_json *json)
 {
-    const struct fc_code *code;
-    for (size_t at = 0; (code = fc_code_next(FC_CODES_CATEGORY, &at));) {
+    size_t position = 0;
+    for (const struct fc_code *code = fc_code_next(FC_CODES_CATEGORY, &position); code;
+         code = fc_code_next(FC_CODES_CATEGORY, &position)) {
         fc_json_object(json, NULL);
         fc_json_text(json, "value", code->iri);
         fc_json_text(json, "code", code->code);
@@ -71,9 +74,9 @@ static void categories_json(struct fc_json *json)
 
 static void rules_json(struct fc_json *json)
 {
-    const struct fc_service_rule *rule;
     char text[FC_RDF_NAME_BYTES];
-    for (size_t i = 0; (rule = fc_service_rule_at(i)); i++) {
+    for (size_t i = 0; fc_service_rule_at(i); i++) {
+        const struct fc_service_rule *rule = fc_service_rule_at(i);
         fc_json_object(json, NULL);
         (void)snprintf(text, sizeof text, FC_SERVICE_ODRL "%s", rule->action);
         fc_json_text(json, "value", text);

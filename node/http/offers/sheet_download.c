@@ -32,10 +32,11 @@ static void write_file(void *arg)
 {
     struct download *download = arg;
     const char *language = download->language[0] ? download->language : NULL;
-    download->err =
-        download->export
-            ? fc_sheet_export_write(download->export, download->format, language, &download->file)
-            : fc_sheet_template(download->format, language, &download->file);
+    if (download->export)
+        download->err =
+            fc_sheet_export_write(download->export, download->format, language, &download->file);
+    else
+        download->err = fc_sheet_template(download->format, language, &download->file);
 }
 
 static void reply_with_file(struct fc_http_call *call)
@@ -69,18 +70,20 @@ static enum fc_err add_entry(void *ctx, const struct fc_entry *entry)
 {
     struct download *download = ctx;
     struct fc_buf content = {0};
-    if (++download->count > FC_PLAN_OFFERS_MAX || download->bytes > FC_PLAN_BYTES_MAX)
+    download->count++;
+    if (download->count > FC_PLAN_OFFERS_MAX || download->bytes > FC_PLAN_BYTES_MAX)
         return FC_E_BOUND;
     download->last_key_hash = entry->key_hash;
 
     char *key = strndup((const char *)entry->key.data, entry->key.len);
-    enum fc_err err = FC_E_NOMEM;
-    if (key) {
-        err = fc_replica_hidden(download->replica, &download->participant, entry->version)
-                  ? FC_E_WITHHELD
-                  : fc_replica_content(download->replica, &download->participant, &entry->key_hash,
-                                       &content);
-    }
+    enum fc_err err;
+    if (!key)
+        err = FC_E_NOMEM;
+    else if (fc_replica_hidden(download->replica, &download->participant, entry->version))
+        err = FC_E_WITHHELD;
+    else
+        err = fc_replica_content(download->replica, &download->participant, &entry->key_hash,
+                                 &content);
     if (err == FC_OK) {
         download->bytes += content.len;
         err = fc_sheet_export_add(download->export, &download->participant, key, entry->version,

@@ -33,9 +33,9 @@ static int by_key_hash(const void *a, const void *b)
 static const struct fc_plan_entry *find_entry(const struct fc_sheet_plan *plan, const char *key)
 {
     const struct fc_plan_entry wanted = {.key_hash = fc_key_hash(fc_span_str(key))};
-    return plan->sorted > 0
-               ? bsearch(&wanted, plan->entries, plan->sorted, sizeof wanted, by_key_hash)
-               : NULL;
+    if (plan->sorted == 0)
+        return NULL;
+    return bsearch(&wanted, plan->entries, plan->sorted, sizeof wanted, by_key_hash);
 }
 
 /* The sheet reader's callback for a published document. A key that has not been loaded yet is
@@ -44,12 +44,15 @@ static enum fc_err get_current_document(void *ctx, const char *key, struct fc_bu
 {
     struct fc_sheet_plan *plan = ctx;
     const struct fc_plan_entry *entry = find_entry(plan, key);
-    if (entry && entry->document.len > 0 && document) {
+    if (entry) {
+        if (entry->document.len == 0)
+            return entry->ruling ? FC_E_WITHHELD : FC_E_MISSING;
+        if (!document)
+            return FC_OK;
         fc_buf_put(document, entry->document);
         return fc_buf_check(document);
     }
-    if (entry)
-        return entry->document.len > 0 ? FC_OK : entry->ruling ? FC_E_WITHHELD : FC_E_MISSING;
+
     if (!fc_list_room(plan->entries, plan->entry_count, plan->entry_cap))
         return FC_E_NOMEM;
     plan->entries[plan->entry_count++] =
@@ -82,7 +85,8 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
     struct fc_sheet_plan *plan = ctx;
     struct fc_json *json = plan->problems;
-    if (plan->problem_count++ >= PROBLEMS_LISTED)
+    plan->problem_count++;
+    if (plan->problem_count > PROBLEMS_LISTED)
         return;
     fc_json_object(json, NULL);
     fc_sheet_problem_json(json, problem);
@@ -280,10 +284,12 @@ enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_
     struct fc_buf content = {0};
     entry->ruling = fc_api_block_of(feed->replica, &feed->participant, &entry->key_hash);
     enum fc_err err = read_document(plan, feed, entry, &content);
-    plan->stale |= err == FC_OK || entry->ruling || entry->taken_down;
+    if (err == FC_OK || entry->ruling || entry->taken_down)
+        plan->stale = true;
     if (err == FC_OK) {
         entry->document = copy_span(&plan->entry_arena, fc_buf_span(&content));
-        err = entry->document.data ? FC_OK : fc_arena_fault(&plan->entry_arena);
+        if (!entry->document.data)
+            err = fc_arena_fault(&plan->entry_arena);
     }
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
@@ -302,25 +308,40 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
     enum fc_err err = read_document(plan, feed, &found, &content);
     if (err == FC_OK) {
         listed.document = copy_span(&plan->list_arena, fc_buf_span(&content));
-        err = listed.key && listed.document.data ? FC_OK : fc_arena_fault(&plan->list_arena);
+        if (!listed.key || !listed.document.data)
+            err = fc_arena_fault(&plan->list_arena);
         plan->stale = true;
     }
     if (err == FC_OK)
         plan->listed[plan->listed_count++] = listed;
     fc_buf_finish(&content);
-    return err == FC_E_MISSING || err == FC_E_WITHHELD || plan->list_arena.full ? FC_OK : err;
+    if (err == FC_E_MISSING || err == FC_E_WITHHELD || plan->list_arena.full)
+        return FC_OK;
+    return err;
 }
 
+struct verdict_counts {
+    size_t violating, with_warnings_only;
+};
+
 static enum fc_err verdict_json(struct fc_json *json, struct fc_judge *validator,
-                                const struct fc_planned_offer *offer, size_t counts[2])
+                                const struct fc_planned_offer *offer, struct verdict_counts *counts)
 {
     struct fc_judgement result;
     const struct fc_judge_input input = {.content = offer->document};
     enum fc_err err = fc_judge_document(validator, &input, &result);
     if (err != FC_OK)
         return err;
-    const bool violates = result.outcome == FC_JUDGED_VIOLATES;
-    if ((violates || result.warnings > 0) && counts[violates]++ < RESULTS_LISTED)
+
+    bool with_details = false;
+    if (result.outcome == FC_JUDGED_VIOLATES) {
+        counts->violating++;
+        with_details = counts->violating <= RESULTS_LISTED;
+    } else if (result.warnings > 0) {
+        counts->with_warnings_only++;
+        with_details = counts->with_warnings_only <= RESULTS_LISTED;
+    }
+    if (with_details)
         fc_judgement_json(json, &result);
     else
         fc_json_text(json, "verdict", fc_judged_name(result.outcome));
@@ -331,8 +352,11 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
                                struct fc_ruleset *rules)
 {
     struct fc_judge *validator = NULL;
-    size_t counts[2] = {0}; /* of offers with warnings only, and with violations */
-    enum fc_err err = rules ? fc_judge_create(rules, &validator) : FC_OK;
+    struct verdict_counts counts = {0};
+    enum fc_err err = FC_OK;
+    if (rules)
+        err = fc_judge_create(rules, &validator);
+
     fc_json_array(json, "offers");
     for (size_t i = 0; i < plan->offer_count && err == FC_OK; i++) {
         const struct fc_planned_offer *offer = &plan->offers[i];
@@ -355,11 +379,11 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
                                             &plan->options.locale);
         }
         if (err == FC_OK && validator)
-            err = verdict_json(json, validator, offer, counts);
+            err = verdict_json(json, validator, offer, &counts);
         fc_json_end(json);
     }
     fc_json_end(json);
-    fc_json_uint(json, "violating", counts[1]);
+    fc_json_uint(json, "violating", counts.violating);
     fc_judge_destroy(validator);
     return err;
 }
