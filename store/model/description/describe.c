@@ -1,11 +1,12 @@
-/* Makes the description from the statements: its texts and coded values, and the other parts. */
+/* Builds the description from the statements. fc_describe runs all the steps; those for titles,
+ * keywords, coded values and the language are in this file. */
 #include <stdlib.h>
 
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
-/* "water, rivers" as two keywords. */
+/* Adds "water, rivers" as two keywords. */
 static void split_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
                            struct fc_desc_object *object)
 {
@@ -37,14 +38,14 @@ static void add_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
     }
 }
 
-/* An offer's legal name is that of its provider, with whom it shares its id. */
+/* An offer prefers its title to a legal name, which belongs to a provider that shares its id. */
 static struct fc_desc_texts titles_of(struct fc_describer *d)
 {
-    struct fc_desc_objects legal = fc_desc_all(d, d->main, FC_PROP_LEGAL_NAME);
+    struct fc_desc_objects legal_names = fc_desc_all(d, d->main, FC_PROP_LEGAL_NAME);
     struct fc_desc_list titles = {0};
-    if (legal.count > 0 && fc_document_is_offer(fc_span_str(d->about->kind))) {
+    if (legal_names.count > 0 && fc_document_is_offer(fc_span_str(d->about->kind))) {
         fc_desc_add_texts(d, &titles, fc_desc_best(d, d->main, FC_PROP_TITLE));
-        if (titles.count > 0 || legal.items[0].taken)
+        if (titles.count > 0 || legal_names.items[0].taken)
             return fc_desc_texts_of(d, &titles);
     }
     return fc_desc_names(d, d->main);
@@ -61,13 +62,14 @@ static void describe_texts(struct fc_describer *d)
     about->descriptions = fc_desc_descriptions(d, d->main);
     if (about->descriptions.count == 0)
         about->descriptions = fc_desc_descriptions(d, d->credential);
+
     /* The titles come first, so that removing duplicates leaves the other names after them. */
     for (uint32_t i = 0; i < about->titles.count; i++)
         fc_desc_append(d, &names, &about->titles.items[i], sizeof(struct fc_desc_text));
-    for (const enum fc_property *p =
+    for (const enum fc_property *property =
              FC_PROPS(FC_PROP_ALTERNATIVE_TITLE, FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL);
-         *p; p++) {
-        struct fc_desc_objects objects = fc_desc_all(d, d->main, *p);
+         *property; property++) {
+        struct fc_desc_objects objects = fc_desc_all(d, d->main, *property);
         for (uint32_t i = 0; i < objects.count; i++) {
             fc_desc_add_texts(d, &names,
                               (struct fc_desc_objects){&objects.items[i], !objects.items[i].taken});
@@ -78,12 +80,13 @@ static void describe_texts(struct fc_describer *d)
         about->alternative_titles = (struct fc_desc_texts){all.items + about->titles.count,
                                                            all.count - about->titles.count};
     }
+
     add_keywords(d, &keywords, FC_PROP_KEYWORD);
     add_keywords(d, &keywords, FC_PROP_KEYWORD_LIST);
     about->keywords = fc_desc_texts_of(d, &keywords);
 }
 
-static struct fc_desc_strings scalars(struct fc_describer *d, enum fc_property property)
+static struct fc_desc_strings read_scalars(struct fc_describer *d, enum fc_property property)
 {
     struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
     struct fc_desc_list list = {0};
@@ -96,7 +99,8 @@ static struct fc_desc_strings scalars(struct fc_describer *d, enum fc_property p
     return fc_desc_strings_of(d, &list);
 }
 
-/* Personal data in any resource is personal data in the whole. */
+/* An offer contains personal data if any of its resources does: yes overrides no, and no overrides
+ * unknown. */
 static bool find_personal_data(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
 {
     enum fc_desc_flag *result = ctx;
@@ -105,15 +109,15 @@ static bool find_personal_data(struct fc_describer *d, struct fc_desc_node *node
     return flag != FC_DESC_UNKNOWN;
 }
 
-/* The subject's values, else those of its distributions. An act that applies to a file always
- * applies to the dataset. */
+/* Returns the subject's values, else those of its distributions. Legislation is taken from both,
+ * because an act that applies to a file also applies to the dataset. */
 static struct fc_desc_values inherited_values(struct fc_describer *d, enum fc_property property,
                                               int list)
 {
     struct fc_desc_list values = {0};
     fc_desc_add_values(d, &values, fc_desc_all(d, d->main, property), list);
-    bool own = values.count > 0 && property != FC_PROP_LEGISLATION;
-    for (uint32_t i = 0; !own && i < d->about->distribution_count; i++) {
+    bool own_values_suffice = values.count > 0 && property != FC_PROP_LEGISLATION;
+    for (uint32_t i = 0; !own_values_suffice && i < d->about->distribution_count; i++) {
         const struct fc_stmt_node *node = d->about->distributions[i].node;
         if (node)
             fc_desc_add_values(d, &values, fc_desc_all(d, &d->nodes[node->number], property), list);
@@ -142,13 +146,15 @@ static void describe_rights(struct fc_describer *d)
         else if (!license || about->licenses.count != 1 || about->licenses.items[0].code != license)
             fc_desc_append(d, &others, &value, sizeof value);
     }
+
     about->rights = fc_desc_values_of(d, &others);
     about->access_rights = inherited_values(d, FC_PROP_ACCESS_RIGHTS, FC_CODES_ACCESS);
     if (about->access_rights.count == 0)
         about->access_rights = fc_desc_values_of(d, &access);
 }
 
-/* Germany's access point wraps the standard in a node, and "other" names none. */
+/* Germany's access point for mobility data wraps the standard in a node. The value "other" names no
+ * standard. */
 static void add_data_standards(struct fc_describer *d, struct fc_desc_list *standards,
                                const struct fc_desc_node *node)
 {
@@ -163,7 +169,8 @@ static void add_data_standards(struct fc_describer *d, struct fc_desc_list *stan
     }
 }
 
-/* Its own, and the data standards of mobilityDCAT-AP's distributions. */
+/* Returns the subject's standards, and the data standards of its distributions
+ * (mobilityDCAT-AP). */
 static struct fc_desc_values standards_of(struct fc_describer *d)
 {
     struct fc_desc_list standards = {0};
@@ -181,8 +188,8 @@ static void describe_values(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
     const struct fc_desc_node *node = d->main;
-    about->identifiers = scalars(d, FC_PROP_IDENTIFIER);
-    about->sources = scalars(d, FC_PROP_SOURCE);
+    about->identifiers = read_scalars(d, FC_PROP_IDENTIFIER);
+    about->sources = read_scalars(d, FC_PROP_SOURCE);
     about->version = fc_desc_first(d, node, FC_PROP_VERSION);
     describe_rights(d);
     about->languages = inherited_values(d, FC_PROP_LANGUAGE, FC_CODES_LANGUAGE);
@@ -191,7 +198,7 @@ static void describe_values(struct fc_describer *d)
     about->hvd_categories =
         fc_desc_read_values(d, node, FC_PROP_HVD_CATEGORY, FC_CODES_HVD_CATEGORY);
     about->frequencies = fc_desc_read_values(d, node, FC_PROP_FREQUENCY, FC_CODES_FREQUENCY);
-    if (!about->lifecycle) /* a certificate has its own terms */
+    if (!about->lifecycle) /* fc_describe_certificates may have set it */
         about->lifecycle = fc_desc_lifecycle(d, node);
     about->standards = standards_of(d);
     about->audiences = fc_desc_read_values(d, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
@@ -226,9 +233,9 @@ static const char *translated_from(struct fc_describer *d)
     return NULL;
 }
 
-/* Of several languages in no order, which is the original: English is usually the translation, and
+/* How likely a language is to be the original, from 1 to 3. English is usually the translation, and
  * a regional language usually accompanies an official language of the EU. */
-static unsigned likelihood(const char *code)
+static unsigned original_language_score(const char *code)
 {
     static const char official[] =
         "bg cs da de el es et fi fr ga hr hu it lt lv mt nl pl pt ro sk sl sv";
@@ -237,7 +244,9 @@ static unsigned likelihood(const char *code)
     return strlen(code) == 2 && strstr(official, code) ? 3 : 2;
 }
 
-/* A declared language, preferably one of the title. Without one, the language of the texts. */
+/* Guesses the document's language. Among the declared languages, one that a title has wins; then
+ * the first, if they are ordered, or else the likeliest. If none is declared, it is the language of
+ * the texts. */
 static const char *own_language(struct fc_describer *d)
 {
     const struct fc_description *about = d->about;
@@ -250,24 +259,23 @@ static const char *own_language(struct fc_describer *d)
     unsigned best_score = 0;
     for (uint32_t i = 0; stated.count > 0 && i < about->languages.count; i++) {
         const struct fc_code *code = about->languages.items[i].code;
-        unsigned score =
-            code ? (4U * has_language(texts, code->code)) + (ordered ? 1 : likelihood(code->code))
-                 : 0;
+        unsigned score = code ? (4U * has_language(texts, code->code)) +
+                                    (ordered ? 1 : original_language_score(code->code))
+                              : 0;
         if (score > best_score) {
             best = code->code;
             best_score = score;
         }
     }
+
     const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, "en");
     if (text && !text->language)
         text = texts.items;
     return best || !text ? best : text->language;
 }
 
-/* The texts that no field of the description has taken, which are searched too. */
-
 /* Whether it is a number, a date, a hash or a signature: all digits, or long and without blanks. */
-static bool is_code(const char *text)
+static bool is_opaque_token(const char *text)
 {
     enum { SHORTEST_HASH = 32, SHORTEST_HEX = 24 /* 96 bits, as in generated ids */ };
     size_t len = 0;
@@ -286,22 +294,22 @@ static bool is_code(const char *text)
 
 static bool is_prose(const char *text)
 {
-    bool json = text[0] == '{' || (text[0] == '[' && text[1] && strchr("{[\"", text[1]));
-    bool geometry = strncmp(text, "POLYGON", 7) == 0 || strncmp(text, "MULTIPOLYGON", 12) == 0;
-    return !json && !geometry && !fc_iri_ok(text) && !is_code(text) && strcmp(text, "true") != 0 &&
-           strcmp(text, "false") != 0;
+    bool is_json = text[0] == '{' || (text[0] == '[' && text[1] && strchr("{[\"", text[1]));
+    bool is_geometry = strncmp(text, "POLYGON", 7) == 0 || strncmp(text, "MULTIPOLYGON", 12) == 0;
+    return !is_json && !is_geometry && !fc_iri_ok(text) && !is_opaque_token(text) &&
+           strcmp(text, "true") != 0 && strcmp(text, "false") != 0;
 }
 
 /* Hides what is stated about a proof, a checksum or a key. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void hide(struct fc_desc_node *node, unsigned levels)
+static void hide_from_search(struct fc_desc_node *node, unsigned levels)
 {
     if (!node || node->subject || node->hidden)
         return;
     node->hidden = true;
     for (uint32_t i = 0; levels > 0 && i < node->objects.count; i++) {
         struct fc_desc_node *inner = node->objects.items[i].node;
-        hide(inner && !inner->source->id ? inner : NULL, levels - 1);
+        hide_from_search(inner && !inner->source->id ? inner : NULL, levels - 1);
     }
 }
 
@@ -347,12 +355,14 @@ static void describe_other_texts(struct fc_describer *d)
     enum { HIDDEN_LEVELS = 4 };
     struct fc_desc_list texts = {0};
     for (uint32_t i = 0; i < d->statements->node_count; i++) {
-        for (const enum fc_property *p = FC_PROPS(FC_PROP_IGNORED, FC_PROP_STATUS); *p; p++) {
-            struct fc_desc_objects ignored = fc_desc_all(d, &d->nodes[i], *p);
+        for (const enum fc_property *property = FC_PROPS(FC_PROP_IGNORED, FC_PROP_STATUS);
+             *property; property++) {
+            struct fc_desc_objects ignored = fc_desc_all(d, &d->nodes[i], *property);
             for (uint32_t k = 0; k < ignored.count; k++)
-                hide(ignored.items[k].node, HIDDEN_LEVELS);
+                hide_from_search(ignored.items[k].node, HIDDEN_LEVELS);
         }
     }
+
     for (uint32_t i = 0; i < d->statements->node_count; i++) {
         const struct fc_desc_node *node = &d->nodes[i];
         for (uint32_t k = 0; !node->hidden && !node->owner && k < node->objects.count; k++) {
@@ -363,6 +373,7 @@ static void describe_other_texts(struct fc_describer *d)
             }
         }
     }
+
     add_free_texts(d, &texts);
     if (texts.count > 1)
         qsort(texts.items, texts.count, sizeof(struct fc_desc_text), fc_desc_compare_texts);
@@ -377,9 +388,9 @@ void fc_describe(struct fc_describer *d)
     fc_describe_subject(d);
     if (d->main)
         fc_describe_links(d);
-    if (d->main) {
+    if (d->main) { /* following links clears it if memory runs out */
         fc_desc_merge_sections(d, d->main);
-        const char *source = translated_from(d);
+        const char *source_language = translated_from(d);
         fc_describe_agents(d);
         describe_texts(d);
         fc_describe_dates(d);
@@ -395,7 +406,7 @@ void fc_describe(struct fc_describer *d)
         describe_values(d);
         fc_describe_categories(d);
         fc_describe_supporting(d);
-        d->about->language = source ? source : own_language(d);
+        d->about->language = source_language ? source_language : own_language(d);
     }
     describe_other_texts(d);
     fc_describe_warnings(d);

@@ -1,5 +1,12 @@
-/* What the sources of the description share: the statements with their properties mapped to
- * meanings, and readers for the kinds of values. */
+/* The interface between the files that build a description (description.h).
+ *
+ * First each node of the document's statements is mapped to a struct fc_desc_node, in which
+ * synonyms such as dct:title and schema:name have one meaning (enum fc_property). Then the
+ * fc_describe_* steps each fill in a part of the description, using the readers below.
+ *
+ * All results live in the document's arena. Nothing returns an error: running out of memory sets
+ * `failed` and gives NULL or a shorter list. Readers accept a NULL node, and return NULL or an
+ * empty list for what the document does not say. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_DESCRIBER_H
 #define FC_STORE_MODEL_DESCRIPTION_DESCRIBER_H
 
@@ -14,12 +21,12 @@ struct fc_desc_object {
     const char *text; /* of a literal, else NULL */
     const char *language;
     struct fc_desc_node *node; /* NULL for a literal */
-    uint32_t position;         /* in a list or a plain JSON array; 0: the order has no meaning */
+    uint32_t position;         /* from 1 in a list or plain JSON array; 0 if unordered */
     uint32_t len;              /* of the text or the node's id, as written */
-    uint16_t rank;
-    uint8_t property; /* enum fc_property */
-    bool taken;       /* a field has it, so it is not among the other texts */
-    bool plain;       /* `text` has been converted to plain text */
+    uint16_t rank;             /* among synonyms of the property, the lowest is preferred */
+    uint8_t property;          /* enum fc_property */
+    bool taken;                /* a field has used it, so it is left out of `other_texts` */
+    bool plain;                /* `text` has been converted to plain text */
 };
 struct fc_desc_objects {
     struct fc_desc_object *items;
@@ -31,16 +38,19 @@ struct fc_desc_node {
     const struct fc_stmt_node *source;
     struct fc_desc_objects objects; /* by property, then by rank, then in canonical order */
     uint64_t properties[FC_DESC_PROPERTY_WORDS]; /* a bit for each enum fc_property that it has */
-    uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS]; /* 0: not computed yet */
+    /* Hashes of its statements to each depth, by which blank nodes are sorted; 0 until computed. */
+    uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS];
     enum fc_term_class class;
-    uint32_t visit;               /* the last search that reached it */
+    uint32_t visit; /* equals the describer's once the current traversal has reached it */
     bool subject, hidden, listed; /* hidden: not searched; listed: among the distributions */
     bool language_map;
-    const struct fc_stmt_value *wrapped; /* the values that it only wraps, if any */
-    const struct fc_stmt_value *owner;   /* that has a map's or wrapper's values in its place */
-    const struct fc_desc_value *value;   /* what it was last read as, with its code list */
+    const struct fc_stmt_value *wrapped; /* a wrapper's values; else NULL */
+    const struct fc_stmt_value *owner;   /* the reference that was replaced; else NULL */
+
+    /* The last results of reading it as a value (with that code list) and as a policy, or NULL. */
+    const struct fc_desc_value *value;
     int value_list;
-    const struct fc_desc_policy *policy; /* if it has been read as one */
+    const struct fc_desc_policy *policy;
 };
 
 struct fc_describer {
@@ -48,65 +58,70 @@ struct fc_describer {
     struct fc_desc_cache *cache; /* may be NULL */
     const struct fc_statements *statements;
     const struct fc_document_extras *extras; /* may be NULL */
-    struct fc_description *about;
-    struct fc_desc_node *nodes;             /* by their numbers */
-    struct fc_desc_node *main, *credential; /* either may be NULL */
-    enum fc_term_class class;               /* of the main subject */
-    const struct fc_vocabulary *dialect;    /* of the document; NULL: none */
+    struct fc_description *about;            /* the result */
+    struct fc_desc_node *nodes;              /* by their numbers */
+    /* The subject that the entry is about, and the credential that states it. Either may be
+     * NULL. */
+    struct fc_desc_node *main, *credential;
+    enum fc_term_class class;            /* of the main subject */
+    const struct fc_vocabulary *dialect; /* the document's dialect; may be NULL */
     struct fc_desc_list {
         void *items;
         uint32_t count, room;
     } warnings;
-    /* Nodes can be shared in ways that make the description far larger than the document. Reading
-     * an object spends budget, which is proportional to the document's size. */
+    /* Nodes can be shared in ways that make the description far larger than the document. So
+     * reading an object spends budget, which starts in proportion to the document's size. Once it
+     * is used up, readers find no more objects. */
     int64_t budget;
-    uint32_t visit;
-    const struct fc_code *restriction; /* that a statement of rights makes in words */
-    bool failed;                       /* out of memory */
+    uint32_t visit; /* increment it to start a traversal with no node visited */
+    /* found in the wording of a licence or of rights; else NULL */
+    const struct fc_code *restriction;
+    bool failed; /* out of memory */
 };
 
-/* lists.c. Everything is allocated in the document's arena. On failure these set `failed`. */
 void *fc_desc_take(struct fc_describer *d, size_t bytes);
 char *fc_desc_copy(struct fc_describer *d, const char *text, size_t len);
 char *fc_desc_printf(struct fc_describer *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* `bytes` is the size of one item. */
 void fc_desc_append(struct fc_describer *d, struct fc_desc_list *list, const void *item,
                     size_t bytes);
-void fc_desc_add_string(struct fc_describer *d, struct fc_desc_list *list,
-                        const char *text); /* skips NULL */
+/* Appends the pointer, not a copy. Skips NULL. */
+void fc_desc_add_string(struct fc_describer *d, struct fc_desc_list *list, const char *text);
 /* Removes duplicates; the first of each keeps its place. */
 void fc_desc_unique(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
                     int (*compare)(const void *, const void *));
 int fc_desc_compare(const char *a, const char *b); /* strcmp, with NULL last */
+/* Compares two struct fc_desc_text. */
 int fc_desc_compare_texts(const void *a, const void *b);
-/* NULL if there are no strings. */
+/* Returns NULL if there are no strings. */
 const char *fc_desc_join(struct fc_describer *d, struct fc_desc_strings strings,
                          const char *separator);
-/* The finished lists, without duplicates. */
+/* These remove duplicates from a list, and return its items with their type. */
 struct fc_desc_strings fc_desc_strings_of(struct fc_describer *d, struct fc_desc_list *list);
 struct fc_desc_texts fc_desc_texts_of(struct fc_describer *d, struct fc_desc_list *list);
 struct fc_desc_values fc_desc_values_of(struct fc_describer *d, struct fc_desc_list *list);
 
-/* nodes.c */
+/* Builds `nodes` from the statements, and sets the budget. */
 void fc_desc_map_nodes(struct fc_describer *d);
 /* The same after the statements have changed. On failure there is no main subject. */
 void fc_desc_map_again(struct fc_describer *d);
-/* Gives the node the objects of its sections too. */
+/* Adds to a node the objects of its sections: nested nodes whose members count as its own. */
 void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node);
 static inline bool fc_desc_has(const struct fc_desc_node *node, enum fc_property property)
 {
     return node && (node->properties[property / 64] >> (property % 64) & 1);
 }
-/* All objects with this meaning, the preferred first. `node` may be NULL. */
+/* Returns the node's objects with this meaning, those of the preferred synonym first. */
 struct fc_desc_objects fc_desc_all(struct fc_describer *d, const struct fc_desc_node *node,
                                    enum fc_property property);
-/* Only those of the preferred property. */
+/* Returns only the objects of the most preferred synonym that is not empty. */
 struct fc_desc_objects fc_desc_best(struct fc_describer *d, const struct fc_desc_node *node,
                                     enum fc_property property);
 /* The node that an object is, or that its text is the id of. NULL if nothing is stated about it. */
 struct fc_desc_node *fc_desc_node_of(struct fc_describer *d, struct fc_desc_object *object);
 
-/* A list of properties, as an argument. */
+/* An array of properties that ends with FC_PROP_OTHER, which is 0. */
 #define FC_PROPS(...) ((const enum fc_property[]){__VA_ARGS__, FC_PROP_OTHER})
 
 /* Calls `read` for the node and, unless that returns true, for the nodes that it refers to by the
@@ -118,41 +133,50 @@ struct fc_desc_search {
     unsigned hops;
     bool all;
 };
+/* Returns whether `read` returned true for any node. */
 bool fc_desc_search(struct fc_describer *d, struct fc_desc_node *node,
                     const struct fc_desc_search *search);
 /* Searches from the main subject, else from the resources that its issuer states beside it: before
  * 2024, a Gaia-X offering did not refer to its resources. */
 void fc_desc_search_resources(struct fc_describer *d, const struct fc_desc_search *search);
 
-/* texts.c. The readers return NULL or nothing for what the document does not say. */
-const char *fc_desc_text(struct fc_describer *d, struct fc_desc_object *object); /* of a literal */
-/* A literal, a node's value or a node's id. */
+/* Returns a literal as trimmed plain text, or NULL if it is empty or the object is a node. */
+const char *fc_desc_text(struct fc_describer *d, struct fc_desc_object *object);
+/* Returns a literal's text, else a node's value (such as rdf:value), else its id. */
 const char *fc_desc_scalar(struct fc_describer *d, struct fc_desc_object *object);
+/* Returns the first scalar that the property has. */
 const char *fc_desc_first(struct fc_describer *d, const struct fc_desc_node *node,
-                          enum fc_property property);    /* scalar */
+                          enum fc_property property);
 const char *fc_desc_id(const struct fc_desc_node *node); /* NULL for a blank node */
+/* Returns the object as an IRI, with any prefix expanded, or NULL if it is not one. */
 const char *fc_desc_iri(struct fc_describer *d, struct fc_desc_object *object);
 bool fc_desc_is_web(const char *text);
+/* Normalises a language tag: "DEU" becomes "de", and "PT-br" becomes "pt-BR". At most one subtag is
+ * kept. Returns NULL for NULL, "und" or an invalid tag. */
 const char *fc_desc_language_tag(struct fc_describer *d, const char *tag);
+/* Appends a struct fc_desc_text for each text in the objects. */
 void fc_desc_add_texts(struct fc_describer *d, struct fc_desc_list *texts,
                        struct fc_desc_objects objects);
+/* Returns the node's legal names, else its titles, else its labels. */
 struct fc_desc_texts fc_desc_names(struct fc_describer *d, const struct fc_desc_node *node);
 struct fc_desc_texts fc_desc_descriptions(struct fc_describer *d, const struct fc_desc_node *node);
-/* URLs or other addresses, from the objects themselves or from inside them. */
+/* Appends the URL or other address that each object of the properties is or contains. */
 void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
                            const struct fc_desc_node *node, const enum fc_property *properties,
                            bool web_only);
 /* Whether the URL of one of the document's contexts or namespaces contains `part`. */
 bool fc_desc_names_context(const struct fc_statements *statements, const char *part);
+/* Parses "true", "yes", "1" and their opposites. `text` may be NULL. */
 enum fc_desc_flag fc_desc_flag(const char *text);
 
-/* coded_values.c. `list` is an enum fc_code_list, or FC_DESC_NO_CODES. */
+/* Below, `list` is an enum fc_code_list or this. */
 enum { FC_DESC_NO_CODES = -1 };
+/* Reads an object's code, IRI and labels. Returns false if it has none of them. */
 bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int list,
                    struct fc_desc_value *out);
 void fc_desc_add_values(struct fc_describer *d, struct fc_desc_list *values,
                         struct fc_desc_objects objects, int list);
-/* Only the values that are in the code list. */
+/* Appends only the values that are in the code list. */
 void fc_desc_add_coded(struct fc_describer *d, struct fc_desc_list *values,
                        struct fc_desc_objects objects, int list);
 struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct fc_desc_node *node,
@@ -160,31 +184,31 @@ struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct f
 struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_desc_node *node);
 struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_desc_node *node);
 
-/* dates.c. The earliest or the latest date of the preferred property. Warns of what is not a date.
- */
+/* Returns the earliest or the latest date of the preferred synonym. Warns of values that are not
+ * dates. */
 const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node *node,
                               enum fc_property property, bool latest);
 
-/* As ISO 8601; NULL if the text is not a date. */
+/* Converts a date to ISO 8601. Returns NULL if the text is not a date. */
 const char *fc_desc_iso_date(struct fc_describer *d, const char *text);
 
-/* policy.c */
 struct fc_desc_policies fc_desc_read_policies(struct fc_describer *d,
                                               const struct fc_desc_node *node);
 /* The rules of all the policies, as one list of short texts. */
 struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, struct fc_desc_policies policies);
 
-/* agents.c: the country of the node's address, and that of an address or a country's name. */
+/* Returns the country code of the node's address. */
 const char *fc_desc_country(struct fc_describer *d, const struct fc_desc_node *node);
+/* Returns the country code of an object that is an address or a country's name. */
 const char *fc_desc_country_of(struct fc_describer *d, struct fc_desc_object *object);
 
-/* categories.c: what the node says about being no longer current; NULL: nothing. */
+/* Returns the node's lifecycle status if it is no longer current, else NULL. */
 const struct fc_code *fc_desc_lifecycle(struct fc_describer *d, const struct fc_desc_node *node);
 
-/* supporting.c: whether the main subject is an address, a price or the like. */
+/* Whether the main subject is an address, a price or the like. */
 bool fc_desc_is_part_of_offer(const struct fc_describer *d);
 
-/* charge.c. The price that the node itself states. Its amount may be missing. */
+/* Reads the price that the node itself states. Its amount may be missing. */
 struct fc_desc_charge fc_desc_read_charge(struct fc_describer *d, const struct fc_desc_node *node);
 /* Gives a charge the currency, unit and type of another, where it has none. */
 void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_charge *from);
@@ -213,20 +237,22 @@ void fc_describe_supporting(struct fc_describer *d); /* after the titles and cer
 void fc_describe_warnings(struct fc_describer *d);   /* last */
 void fc_describe(struct fc_describer *d);            /* all of them */
 
-/* The summary in struct fc_document. */
 enum {
     FC_SUMMARY_WORD_BYTES_MAX = 256,
     FC_SUMMARY_FIELD_BYTES_MAX = 2048,
     FC_SUMMARY_DESCRIPTION_BYTES_MAX = 16 * 1024,
 };
-char *fc_summary_text(struct fc_describer *d, const char *text, size_t bytes_max); /* truncates */
-/* A label, preferably in English; else the IRI. */
+/* Returns the text itself, or a truncated copy if it is too long. Accepts NULL. */
+char *fc_summary_text(struct fc_describer *d, const char *text, size_t bytes_max);
+/* Returns a value's label, preferably in English, else its IRI, else its code. */
 const char *fc_summary_label(const struct fc_describer *d, const struct fc_desc_value *value);
-void fc_summary_fill_indexed(struct fc_describer *d,
-                             struct fc_document *out); /* what the index needs */
+/* These fill in the members that the index needs, and the remaining ones. */
+void fc_summary_fill_indexed(struct fc_describer *d, struct fc_document *out);
 void fc_summary_fill_rest(struct fc_describer *d, struct fc_document *out);
-/* `stored`: also the facts that only search results and status checks use. */
+/* Sets `out->facts`. For a `stored` entry, they include those that only search results and status
+ * checks use. */
 void fc_summary_facts(struct fc_describer *d, struct fc_document *out, bool stored);
+/* Returns the texts of the FC_FIELD_STATUS facts (credential_status.c). */
 struct fc_desc_strings fc_summary_statuses(struct fc_describer *d);
 
 #endif

@@ -2,6 +2,7 @@
  * their vocabulary and order, and from those of the entries that it links. It is what the index,
  * the pages, the API and the exports show.
  *
+ * Everything belongs to the struct fc_document (document.h), and is valid until that is finished.
  * Strings are NUL-terminated plain text (HTML is converted); NULL or a count of 0 means that the
  * document does not say. Lists have no duplicates and are never truncated. A blank node's label
  * never appears. */
@@ -17,7 +18,7 @@ struct fc_desc_agent { /* an organisation, a person or a contact point */
     struct fc_desc_texts names;
     const char *country;             /* ISO 3166-1 alpha-2 */
     const char *email, *phone, *url; /* safe to link to (store/model/document/contact.h) */
-    const struct fc_stmt_node *node; /* its statements; NULL: it is only named */
+    const struct fc_stmt_node *node; /* its statements, or NULL if it is only named */
 };
 struct fc_desc_agents {
     const struct fc_desc_agent *items;
@@ -26,7 +27,8 @@ struct fc_desc_agents {
 
 struct fc_desc_distribution { /* a file, or a service that gives access to the data */
     bool service;
-    uint32_t number; /* its place before they were ranked; ids are made of it, so it must stay */
+    /* Its index before sorting by rank. Ids are derived from it, so it must not change. */
+    uint32_t number;
     const char *iri;
     struct fc_desc_texts titles, descriptions;
     struct fc_desc_strings download_urls;
@@ -35,9 +37,9 @@ struct fc_desc_distribution { /* a file, or a service that gives access to the d
     struct fc_desc_values formats;
     struct fc_desc_values licenses;    /* its own, without those of the dataset */
     struct fc_desc_policies policies;  /* its own */
-    struct fc_desc_strings conditions; /* their rules, as in the description */
-    const struct fc_code *lifecycle;   /* as in the description */
-    uint64_t bytes;                    /* 0: unknown */
+    struct fc_desc_strings conditions; /* the rules of those policies, as short texts */
+    const struct fc_code *lifecycle;   /* NULL unless it is withdrawn or the like */
+    uint64_t bytes;                    /* 0 if unknown */
     const char *modified;
     const struct fc_stmt_node *node; /* its statements */
 };
@@ -59,10 +61,10 @@ enum fc_desc_flag { FC_DESC_UNKNOWN, FC_DESC_NO, FC_DESC_YES };
 struct fc_description {
     const char *kind; /* service, data service, dataset, resource, participant, compliance,
                          credential, did or other */
-    const struct fc_stmt_node *node; /* what it describes; NULL: the document has no subject */
-    const struct fc_stmt_node *credential; /* that states it; may be NULL */
+    const struct fc_stmt_node *node;       /* the main subject, or NULL if there is none */
+    const struct fc_stmt_node *credential; /* the one that states `node`; may be NULL */
     bool is_supporting;   /* an address, a price, a label or the like, which belongs to an offer */
-    bool has_evidence;    /* it may have a label or a status list */
+    bool has_evidence;    /* it may contain a signed label or a status list */
     const char *language; /* the document's own, which untagged texts are taken to have */
 
     struct fc_desc_texts titles, alternative_titles, descriptions, keywords;
@@ -70,9 +72,9 @@ struct fc_description {
     struct fc_desc_strings sources; /* IRIs of what it was derived from */
 
     struct fc_desc_agents providers; /* who offers it; the publishers unless it names others */
-    struct fc_desc_agent provider;   /* the same, if they are a single party */
-    bool several_providers;          /* they are not, so `provider` has no name */
-    struct fc_desc_agent publisher;  /* the first */
+    struct fc_desc_agent provider;   /* `providers` merged, if they are a single party */
+    bool several_providers;          /* if true, `provider` has no name */
+    struct fc_desc_agent publisher;  /* the first, if there are several */
     struct fc_desc_agents creators, contacts;
 
     const struct fc_desc_distribution *distributions; /* files first, then services */
@@ -81,13 +83,13 @@ struct fc_description {
     const char *connector; /* the URL of a Dataspace Protocol connector */
 
     struct fc_desc_values licenses;     /* its own and those of all its distributions */
-    struct fc_desc_values formats;      /* likewise */
+    struct fc_desc_values formats;      /* its own and those of all its distributions */
     struct fc_desc_values own_licenses; /* without those of its distributions */
     struct fc_desc_values access_rights;
     struct fc_desc_values rights; /* other statements about rights */
     struct fc_desc_strings terms; /* terms and conditions: URLs or text */
     struct fc_desc_policies policies;
-    struct fc_desc_strings conditions; /* the rules of all of them: "prohibition sell" */
+    struct fc_desc_strings conditions; /* the rules of all policies: "prohibition sell" */
     const char *offer_id;              /* of the first policy */
     struct fc_desc_plans plans;
     const struct fc_desc_charge *main_charge; /* the one in `price`; may be NULL */
@@ -103,12 +105,13 @@ struct fc_description {
     struct fc_desc_strings exit_terms[FC_EXIT_TERMS];
     const struct fc_code *lifecycle; /* NULL unless it calls itself withdrawn or the like */
 
-    struct fc_desc_values places; /* that it covers; a country has its code as the first label */
-    const struct fc_bbox *areas;  /* a box for each polygon, line or point that it covers */
+    /* The places that it covers. A country has its code as the first label. */
+    struct fc_desc_values places;
+    const struct fc_bbox *areas; /* a box for each polygon, line or point that it covers */
     uint32_t area_count;
     const struct fc_bbox *bbox; /* around all of them */
-    struct fc_desc_strings
-        hosting; /* where the data is stored: country codes, EEA or place names */
+    /* Where the data is stored: country codes, EEA or place names. */
+    struct fc_desc_strings hosting;
     struct fc_desc_strings site_codes;    /* of sites whose place is not stated: "fsn1" */
     bool hosting_incomplete;              /* the country of one of its sites is unknown */
     const struct fc_desc_period *periods; /* the time that it covers */
@@ -121,16 +124,17 @@ struct fc_description {
 
     /* Links to other entries (store/model/description/supplement.h). */
     bool has_links;
-    struct fc_desc_strings links;           /* all IRIs that were looked up */
-    struct fc_desc_strings assembled_from;  /* the keys of those whose statements it has */
-    struct fc_desc_strings unresolved;      /* the IRIs that gave none */
-    bool links_cut;                         /* because of a limit */
-    bool law_unresolved;                    /* one of them may name a governing law */
-    bool name_is_linked, country_is_linked; /* its provider's are from the provider's entry */
+    struct fc_desc_strings links;          /* all IRIs that were looked up */
+    struct fc_desc_strings assembled_from; /* the keys of the entries that added statements */
+    struct fc_desc_strings unresolved;     /* the IRIs that added no statements */
+    bool links_cut;                        /* a limit kept some links from being followed */
+    bool law_unresolved;                   /* an unresolved link may name a governing law */
+    /* Whether the provider's name and country come from the provider's own entry. */
+    bool name_is_linked, country_is_linked;
 
     struct fc_attestations attestations;
 
-    /* Of a participant. */
+    /* A participant's address and registration. */
     const char *country, *street, *postcode, *locality;
     struct fc_desc_strings registration_numbers;
 
@@ -151,7 +155,7 @@ const char *fc_desc_value_name(const struct fc_desc_value *value, const char *re
 /* The EU data theme that a theme's IRI or label names, as "envi" for ".../sector/medio-ambiente";
  * else NULL. */
 const char *fc_desc_data_theme(const struct fc_desc_value *theme);
-/* Whether a warning is one that does not apply to an entry that an offer links. */
+/* Whether a warning should be dropped if an offer links to the entry. */
 bool fc_desc_warning_is_void_if_linked(const char *warning);
 /* Whether it states any of the terms for leaving. */
 bool fc_desc_has_exit_terms(const struct fc_description *about);

@@ -6,7 +6,8 @@
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
-/* "1048576", "1.5 MB", "12,5 KiB" or "1.0E6". 0: not a size. */
+/* Parses "1048576", "1.5 MB", "12,5 KiB" or "1.0E6" as bytes. Returns 0 if the text is not a
+ * size. */
 static uint64_t parse_size(const char *text)
 {
     static const char prefixes[] = "kmgtp";
@@ -36,8 +37,9 @@ static uint64_t parse_size(const char *text)
     return known && size < 9e18 ? (uint64_t)((2 * size) + 1) / 2 : 0;
 }
 
-static struct fc_desc_strings addresses(struct fc_describer *d, const struct fc_desc_node *node,
-                                        const enum fc_property *properties, bool web_only)
+static struct fc_desc_strings read_addresses(struct fc_describer *d,
+                                             const struct fc_desc_node *node,
+                                             const enum fc_property *properties, bool web_only)
 {
     struct fc_desc_list list = {0};
     fc_desc_add_addresses(d, &list, node, properties, web_only);
@@ -52,11 +54,12 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *d,
         .service = service, .iri = iri, .node = node ? node->source : NULL};
     out.titles = fc_desc_names(d, node);
     out.descriptions = fc_desc_descriptions(d, node);
-    out.download_urls = addresses(d, node, FC_PROPS(FC_PROP_DOWNLOAD_URL), false);
-    out.access_urls = addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
+    out.download_urls = read_addresses(d, node, FC_PROPS(FC_PROP_DOWNLOAD_URL), false);
+    out.access_urls =
+        read_addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
     if (out.access_urls.count == 0)
-        out.access_urls = addresses(d, node, FC_PROPS(FC_PROP_URL), false);
-    out.documentation = addresses(
+        out.access_urls = read_addresses(d, node, FC_PROPS(FC_PROP_URL), false);
+    out.documentation = read_addresses(
         d, node, FC_PROPS(FC_PROP_DOCUMENTATION, FC_PROP_API_DESCRIPTION, FC_PROP_PAGE), true);
     out.formats = fc_desc_formats(d, node);
     if (out.formats.count == 0) { /* a service names its protocol, such as WMS, as a standard */
@@ -73,8 +76,8 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *d,
     return out;
 }
 
-static void add_all(struct fc_describer *d, struct fc_desc_list *list,
-                    struct fc_desc_objects objects, bool service)
+static void add_distributions(struct fc_describer *d, struct fc_desc_list *list,
+                              struct fc_desc_objects objects, bool service)
 {
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_node *node = fc_desc_node_of(d, &objects.items[i]);
@@ -85,15 +88,14 @@ static void add_all(struct fc_describer *d, struct fc_desc_list *list,
             continue;
         if (marked)
             marked->listed = true;
-        struct fc_desc_distribution one = read_distribution(d, node, iri, service);
-        fc_desc_append(d, list, &one, sizeof one);
+        struct fc_desc_distribution distribution = read_distribution(d, node, iri, service);
+        fc_desc_append(d, list, &distribution, sizeof distribution);
     }
 }
 
-/* How directly it leads to the data: downloads, other links, data services, viewers, documents and
- * media, and last what has no address. */
 static uint32_t rank_of(struct fc_describer *d, const struct fc_desc_distribution *file)
 {
+    /* The formats of RANK_DATA_SERVICE, RANK_VIEWER and RANK_DOCUMENT, which includes media. */
     static const char *const formats[] = {
         " WFS_SRVC WCS_SRVC ATOM REST API SPARQLQ ODATA ",
         " WMS_SRVC WMTS_SRVC MAP_SRVC MAP_PRVW HTML XHTML ",
@@ -111,53 +113,57 @@ static uint32_t rank_of(struct fc_describer *d, const struct fc_desc_distributio
     return file->download_urls.count == 0;
 }
 
-struct place {
+struct sort_key {
     uint32_t rank, index;
     const char *title, *url;
 };
 
-static int compare_places(const void *a, const void *b)
+static int compare_sort_keys(const void *a, const void *b)
 {
-    const struct place *left = a, *right = b;
+    const struct sort_key *left = a, *right = b;
     int order = (int)left->rank - (int)right->rank;
     order = order ? order : fc_desc_compare(left->title, right->title);
     order = order ? order : fc_desc_compare(left->url, right->url);
     return order ? order : (left->index > right->index) - (left->index < right->index);
 }
 
-/* Sorts by rank, or else by title and address, so that blank nodes too have a fixed order. */
+/* Sorts stably by rank. Without `by_rank`, sorts by title and address, those without an address
+ * last, so that blank nodes too have a fixed order. */
 static void sort_distributions(struct fc_describer *d, struct fc_desc_distribution *items,
                                uint32_t count, bool by_rank)
 {
-    struct place *order = count > 1 ? fc_desc_take(d, count * sizeof *order) : NULL;
+    struct sort_key *order = count > 1 ? fc_desc_take(d, count * sizeof *order) : NULL;
     struct fc_desc_distribution *sorted = order ? fc_desc_take(d, count * sizeof *sorted) : NULL;
     if (!sorted)
         return;
     for (uint32_t i = 0; i < count; i++) {
         const char *url = fc_desc_distribution_url(&items[i]);
         const char *title = items[i].titles.count > 0 ? items[i].titles.items[0].text : NULL;
-        order[i] = by_rank ? (struct place){.rank = rank_of(d, &items[i]), .index = i}
-                           : (struct place){!url, i, title, url};
+        order[i] = by_rank ? (struct sort_key){.rank = rank_of(d, &items[i]), .index = i}
+                           : (struct sort_key){!url, i, title, url};
     }
-    qsort(order, count, sizeof *order, compare_places);
+    qsort(order, count, sizeof *order, compare_sort_keys);
     for (uint32_t i = 0; i < count; i++)
         sorted[i] = items[order[i].index];
     memcpy(items, sorted, count * sizeof *sorted);
 }
 
-/* A part of a large entry states distributions of the whole dataset (store/core/record/part.h). */
+/* Returns the node that has the distributions. That is the main subject, except in a part of a
+ * large dataset, which states them of the whole dataset (store/core/record/part.h). */
 static const struct fc_desc_node *dataset_of(struct fc_describer *d)
 {
     const char *key = d->statements->key;
-    struct fc_span whole = key ? fc_part_whole(fc_span_str(key)) : (struct fc_span){0};
-    const char *id = whole.len > 0 ? fc_desc_copy(d, (const char *)whole.data, whole.len) : NULL;
+    struct fc_span dataset_key = key ? fc_part_whole(fc_span_str(key)) : (struct fc_span){0};
+    const char *id = dataset_key.len > 0
+                         ? fc_desc_copy(d, (const char *)dataset_key.data, dataset_key.len)
+                         : NULL;
     const struct fc_stmt_node *node = id ? fc_statements_find(d->statements, id) : NULL;
     return node ? &d->nodes[node->number] : d->main;
 }
 
 /* The services that name the dataset, instead of being named by it. */
-static void add_serving(struct fc_describer *d, struct fc_desc_list *list,
-                        const struct fc_desc_node *dataset)
+static void add_services_serving(struct fc_describer *d, struct fc_desc_list *list,
+                                 const struct fc_desc_node *dataset)
 {
     struct fc_desc_list services = {0};
     for (uint32_t i = 0; i < d->statements->node_count; i++) {
@@ -165,7 +171,7 @@ static void add_serving(struct fc_describer *d, struct fc_desc_list *list,
         for (uint32_t k = 0; k < served.count; k++) {
             struct fc_desc_object service = {.node = &d->nodes[i]};
             if (served.items[k].node == dataset)
-                add_all(d, &services, (struct fc_desc_objects){&service, 1}, true);
+                add_distributions(d, &services, (struct fc_desc_objects){&service, 1}, true);
         }
     }
     sort_distributions(d, services.items, services.count, false);
@@ -182,8 +188,8 @@ static void add_values(struct fc_describer *d, struct fc_desc_list *list,
         fc_desc_append(d, list, &values.items[i], sizeof values.items[i]);
 }
 
-static bool repeats(const struct fc_desc_distribution *service,
-                    const struct fc_desc_distribution *file)
+static bool service_repeats_file(const struct fc_desc_distribution *service,
+                                 const struct fc_desc_distribution *file)
 {
     const char *url = fc_desc_distribution_url(service);
     return url && service->access_urls.count == 1 && service->titles.count > 0 &&
@@ -194,15 +200,16 @@ static bool repeats(const struct fc_desc_distribution *service,
            strcmp(service->titles.items[0].text, file->titles.items[0].text) == 0;
 }
 
-/* GeoNetwork wraps each service in a distribution with the same title and URL: that is one item. */
+/* Adds the services of the file at index `number`. GeoNetwork wraps each service in a distribution
+ * with the same title and URL; such a pair becomes one item. */
 static void add_services_of(struct fc_describer *d, struct fc_desc_list *list, uint32_t number)
 {
     const struct fc_stmt_node *node = ((struct fc_desc_distribution *)list->items)[number].node;
     uint32_t before = list->count;
     if (node)
-        add_all(d, list, fc_desc_all(d, &d->nodes[node->number], FC_PROP_SERVICE), true);
+        add_distributions(d, list, fc_desc_all(d, &d->nodes[node->number], FC_PROP_SERVICE), true);
     struct fc_desc_distribution *items = list->items;
-    if (list->count == before + 1 && repeats(&items[before], &items[number])) {
+    if (list->count == before + 1 && service_repeats_file(&items[before], &items[number])) {
         struct fc_desc_list formats = {0};
         add_values(d, &formats, items[number].formats);
         add_values(d, &formats, items[before].formats);
@@ -233,7 +240,7 @@ static void list_distributions(struct fc_describer *d)
     const struct fc_desc_node *dataset = dataset_of(d);
     struct fc_desc_objects files = fc_desc_all(d, dataset, FC_PROP_DISTRIBUTION);
     struct fc_desc_list list = {0};
-    add_all(d, &list, files, false);
+    add_distributions(d, &list, files, false);
     if (list.count > 1 && files.items[0].position == 0)
         sort_distributions(d, list.items, list.count, false);
     if (list.count == 0 && fc_desc_has(dataset, FC_PROP_DOWNLOAD_URL)) { /* it is its own file */
@@ -241,12 +248,14 @@ static void list_distributions(struct fc_describer *d)
         own.titles = own.descriptions = (struct fc_desc_texts){0};
         fc_desc_append(d, &list, &own, sizeof own);
     }
+
     uint32_t file_count = list.count;
     if (!d->statements->did || d->dialect)
-        add_all(d, &list, fc_desc_all(d, dataset, FC_PROP_SERVICE), true);
+        add_distributions(d, &list, fc_desc_all(d, dataset, FC_PROP_SERVICE), true);
     for (uint32_t i = 0; i < file_count; i++)
         add_services_of(d, &list, i);
-    add_serving(d, &list, dataset);
+    add_services_serving(d, &list, dataset);
+
     struct fc_desc_distribution *items = list.items;
     for (uint32_t i = 0; i < list.count; i++)
         items[i].number = i;
@@ -290,15 +299,14 @@ static bool claims_dataspace(struct fc_describer *d, const struct fc_desc_node *
     return claims;
 }
 
-/* `ctx`: whether the whole document is one of the Dataspace Protocol. */
 static bool find_connector(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
 {
-    const bool *dataspace = ctx;
-    if (*dataspace || claims_dataspace(d, node)) {
-        struct fc_desc_strings urls = addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT), false);
-        urls = urls.count > 0 || *dataspace
+    const bool *is_dataspace_document = ctx;
+    if (*is_dataspace_document || claims_dataspace(d, node)) {
+        struct fc_desc_strings urls = read_addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT), false);
+        urls = urls.count > 0 || *is_dataspace_document
                    ? urls
-                   : addresses(d, node, FC_PROPS(FC_PROP_ACCESS_URL), false);
+                   : read_addresses(d, node, FC_PROPS(FC_PROP_ACCESS_URL), false);
         d->about->connector = urls.count > 0 ? urls.items[0] : NULL;
     }
     return d->about->connector != NULL;
@@ -309,18 +317,21 @@ static void describe_addresses(struct fc_describer *d)
     struct fc_description *about = d->about;
     const enum fc_property *via = FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_SERVICE, FC_PROP_DISTRIBUTION);
     struct fc_desc_list documentation = {0};
-    bool dataspace = fc_desc_names_context(d->statements, "w3id.org/dspace");
-    about->endpoints = addresses(d, d->main, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
-    about->homepages = addresses(
+    bool is_dataspace_document = fc_desc_names_context(d->statements, "w3id.org/dspace");
+    about->endpoints =
+        read_addresses(d, d->main, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
+    about->homepages = read_addresses(
         d, d->main, FC_PROPS(FC_PROP_LANDING_PAGE, FC_PROP_HOMEPAGE, FC_PROP_URL, FC_PROP_PAGE),
         true);
     fc_desc_search(d, d->main,
                    &(struct fc_desc_search){via, add_documentation, &documentation, 3, true});
     about->documentation = fc_desc_strings_of(d, &documentation);
-    fc_desc_search(d, d->main, &(struct fc_desc_search){via, find_connector, &dataspace, 3, false});
+    fc_desc_search(d, d->main,
+                   &(struct fc_desc_search){via, find_connector, &is_dataspace_document, 3, false});
 }
 
-static bool add_closed(struct fc_describer *d, struct fc_desc_node *node, void *list)
+/* Always returns false, so that a search continues below the node. */
+static bool add_closed_licenses(struct fc_describer *d, struct fc_desc_node *node, void *list)
 {
     struct fc_desc_values licenses =
         node == d->main ? (struct fc_desc_values){0} : fc_desc_licenses(d, node);
@@ -330,9 +341,9 @@ static bool add_closed(struct fc_describer *d, struct fc_desc_node *node, void *
     return false;
 }
 
-/* An entry whose licences are all open gets those of its parts that are not, or else the one that
- * stands for a restriction in words. */
-static void qualify_open(struct fc_describer *d, struct fc_desc_list *licenses)
+/* Keeps an entry from looking more open than it is. If all its licences are open, adds the closed
+ * licences of its parts, or else the code of a restriction that was stated in words. */
+static void add_restrictions_if_all_open(struct fc_describer *d, struct fc_desc_list *licenses)
 {
     const struct fc_desc_value *items = licenses->items;
     const uint32_t count = licenses->count;
@@ -342,13 +353,13 @@ static void qualify_open(struct fc_describer *d, struct fc_desc_list *licenses)
     if (count > 0 && d->class != FC_CLASS_CATALOG) {
         fc_desc_search(d, d->main,
                        &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),
-                                                add_closed, licenses, 2, true});
+                                                add_closed_licenses, licenses, 2, true});
     }
     for (uint32_t i = 0; count > 0 && i < d->statements->node_count; i++) {
         const char *id =
             fc_desc_has(&d->nodes[i], FC_PROP_LICENSE) ? fc_desc_id(&d->nodes[i]) : NULL;
         if (id && fc_part_is(fc_span_str(id)))
-            add_closed(d, &d->nodes[i], licenses);
+            add_closed_licenses(d, &d->nodes[i], licenses);
     }
     if (count > 0 && licenses->count == count && d->restriction)
         fc_desc_append(d, licenses, &(struct fc_desc_value){.code = d->restriction}, sizeof *items);
@@ -361,6 +372,7 @@ void fc_describe_distributions(struct fc_describer *d)
     struct fc_desc_list formats = {0};
     list_distributions(d);
     warn_of_relative_urls(d);
+
     /* A catalogue only lists its services, so their licences are not its own. */
     uint32_t count = d->class == FC_CLASS_CATALOG ? 0 : about->distribution_count;
     about->own_licenses = fc_desc_licenses(d, d->main);
@@ -377,7 +389,8 @@ void fc_describe_distributions(struct fc_describer *d)
                                      add_licenses, &licenses, 2, true})) {
         add_licenses(d, d->credential, &licenses);
     }
-    qualify_open(d, &licenses);
+    add_restrictions_if_all_open(d, &licenses);
+
     about->licenses = fc_desc_values_of(d, &licenses);
     about->formats = fc_desc_values_of(d, &formats);
     describe_addresses(d);

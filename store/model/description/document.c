@@ -9,13 +9,15 @@
 #include "store/util/text.h"
 #include "store/util/url.h"
 
+/* How a document is to be read. The public functions differ only in these options. */
 struct request {
     bool stored; /* it was published already, so duplicate names and a missing key do not matter */
-    bool facts;
+    bool with_facts;
+    /* Receives the texts for the search index; may be NULL. */
     void (*each)(void *ctx, const struct fc_document_text *text);
     void *ctx;
     struct fc_desc_cache *cache;
-    enum { WHOLE, INDEXED, IDENTITY } summary; /* the part of it that is needed */
+    enum { FULL_SUMMARY, INDEX_SUMMARY, IDENTITY_ONLY } summary;
     const struct fc_document_extras *extras;
 };
 
@@ -41,10 +43,10 @@ static const char *wrapping_member(const struct fc_stmt_node *root)
     return NULL;
 }
 
-static enum fc_err check_key(const struct fc_statements *found, struct fc_error *fault)
+static enum fc_err check_key(const struct fc_statements *statements, struct fc_error *fault)
 {
-    const char *key = found->key;
-    const char *member = key ? NULL : wrapping_member(found->root);
+    const char *key = statements->key;
+    const char *member = key ? NULL : wrapping_member(statements->root);
     if (member) {
         return fc_error_set(fault, FC_E_SUBJECT,
                             "no identifier: the description is inside the member \"%.*s\"; publish "
@@ -52,11 +54,13 @@ static enum fc_err check_key(const struct fc_statements *found, struct fc_error 
                             (int)fc_utf8_fit(fc_span_str(member), 60), member);
     }
     if (!key) {
-        bool credential = strncmp(found->media_type, "application/v", strlen("application/v")) == 0;
+        bool is_credential =
+            strncmp(statements->media_type, "application/v", strlen("application/v")) == 0;
         return fc_error_set(fault, FC_E_SUBJECT,
                             "no identifier: give %s, that is an IRI such as https://... or did:...",
-                            credential ? "the credential an \"id\", or its subject an \"id\""
-                                       : "the document an \"@id\", or a \"url\" or \"identifier\"");
+                            is_credential
+                                ? "the credential an \"id\", or its subject an \"id\""
+                                : "the document an \"@id\", or a \"url\" or \"identifier\"");
     }
     if (strlen(key) > FC_KEY_BYTES_MAX) {
         return fc_error_set(fault, FC_E_BOUND, "the identifier has %zu bytes; the limit is %d",
@@ -65,37 +69,35 @@ static enum fc_err check_key(const struct fc_statements *found, struct fc_error 
     return FC_OK;
 }
 
-/* The texts of a description that the search index reads. */
-
 struct sink {
     void (*each)(void *ctx, const struct fc_document_text *text);
     void *ctx;
-    size_t left; /* bytes */
+    size_t bytes_left;
 };
 
 static void emit(struct sink *sink, enum fc_document_tier tier, const char *text,
                  const char *language)
 {
-    if (!text || sink->left == 0)
+    if (!text || sink->bytes_left == 0)
         return;
     struct fc_span span = fc_span_str(text);
-    if (span.len > sink->left) {
-        span.len = fc_utf8_fit(span, sink->left);
-        sink->left = span.len;
+    if (span.len > sink->bytes_left) {
+        span.len = fc_utf8_fit(span, sink->bytes_left);
+        sink->bytes_left = span.len; /* so that nothing follows a truncated text */
     }
-    sink->left -= span.len;
+    sink->bytes_left -= span.len;
     if (span.len > 0)
         sink->each(sink->ctx, &(struct fc_document_text){tier, language, span});
 }
 
 static void emit_texts(struct sink *sink, enum fc_document_tier tier, struct fc_desc_texts texts)
 {
-    for (uint32_t i = 0; i < texts.count && sink->left > 0; i++)
+    for (uint32_t i = 0; i < texts.count && sink->bytes_left > 0; i++)
         if (!fc_iri_ok(texts.items[i].text))
             emit(sink, tier, texts.items[i].text, texts.items[i].language);
 }
 
-/* A web URL is found by its last part, and any other identifier ("doi:10.1/2") by all of them. */
+/* Emits only the last segment of a web URL, but all of any other identifier ("doi:10.1/2"). */
 static void emit_strings(struct sink *sink, enum fc_document_tier tier,
                          struct fc_desc_strings strings)
 {
@@ -117,7 +119,7 @@ static void emit_values(struct sink *sink, enum fc_document_tier tier, struct fc
 }
 
 /* Acts are cited by their addresses and by their numbers. */
-static void emit_acts(struct sink *sink, struct fc_desc_values values)
+static void emit_legislation(struct sink *sink, struct fc_desc_values values)
 {
     for (uint32_t i = 0; i < values.count; i++) {
         const struct fc_desc_value *value = &values.items[i];
@@ -138,6 +140,7 @@ static void emit_agents(struct sink *sink, const struct fc_description *about)
     struct fc_desc_agents providers = about->providers;
     for (uint32_t i = 0; i < providers.count; i++)
         emit_agent(sink, &providers.items[i]);
+    /* Skip the publisher if it is the same agent as the first provider. */
     if (providers.count > 0 && (about->publisher.names.items != providers.items[0].names.items ||
                                 about->publisher.iri != providers.items[0].iri)) {
         emit_agent(sink, &about->publisher);
@@ -180,7 +183,7 @@ static void emit_details(struct sink *sink, const struct fc_description *about)
     emit_strings(sink, FC_TIER_DETAIL, about->registration_numbers);
     for (size_t i = 0; i < sizeof values / sizeof values[0]; i++)
         emit_values(sink, FC_TIER_DETAIL, values[i]);
-    emit_acts(sink, about->legislation);
+    emit_legislation(sink, about->legislation);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         emit_prose(sink, texts[i]);
     for (uint32_t i = 0; i < about->terms.count; i++)
@@ -228,17 +231,19 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
     if (request->extras && fc_attestations_unpack(request->extras->attestations, &out->arena,
                                                   &out->about.attestations) == FC_E_NOMEM)
         d.failed = true;
-    if (request->summary == IDENTITY) {
+
+    if (request->summary == IDENTITY_ONLY) {
         out->media_type =
             fc_summary_text(&d, out->statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
         out->proof = out->statements.proof;
     } else if (!d.failed) {
         fc_summary_fill_indexed(&d, out);
     }
-    if (!d.failed && request->summary == WHOLE)
+    if (!d.failed && request->summary == FULL_SUMMARY)
         fc_summary_fill_rest(&d, out);
-    if (!d.failed && request->facts)
+    if (!d.failed && request->with_facts)
         fc_summary_facts(&d, out, request->stored);
+
     if (d.failed)
         return fc_error_set(fault, fc_arena_fault(&out->arena), "out of memory");
     if (request->each)
@@ -271,38 +276,39 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
                                  struct fc_error *fault)
 {
     struct fc_envelope envelope;
-    struct fc_statements found = {0};
+    struct fc_statements statements = {0};
     fc_error_clear(fault);
     *out = (struct fc_document){.proof = "none"};
     enum fc_err err = fc_envelope_open(bytes, true, &out->arena, &envelope, fault);
     if (err == FC_OK)
-        err = fc_envelope_identify(&envelope, &out->arena, &found);
+        err = fc_envelope_identify(&envelope, &out->arena, &statements);
     if (err == FC_OK)
-        err = check_key(&found, fault);
+        err = check_key(&statements, fault);
     if (err == FC_E_NOMEM && fault)
         *fault = (struct fc_error){.text = "out of memory"};
     if (err != FC_OK) {
         fc_document_finish(out);
         return err;
     }
+
     struct fc_describer d = {.arena = &out->arena};
-    out->key = fc_summary_text(&d, found.key, FC_KEY_BYTES_MAX);
-    out->id_bytes = found.id_bytes;
-    out->media_type = fc_summary_text(&d, found.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
-    out->proof = found.proof;
+    out->key = fc_summary_text(&d, statements.key, FC_KEY_BYTES_MAX);
+    out->id_bytes = statements.id_bytes;
+    out->media_type = fc_summary_text(&d, statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
+    out->proof = statements.proof;
     return FC_OK;
 }
 
 enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
                                  struct fc_error *fault)
 {
-    return read_document(&(struct request){.facts = true}, bytes, out, fault);
+    return read_document(&(struct request){.with_facts = true}, bytes, out, fault);
 }
 
 enum fc_err fc_document_describe_with(struct fc_span bytes, const struct fc_document_extras *extras,
                                       struct fc_document *out)
 {
-    return read_document(&(struct request){.facts = true, .extras = extras}, bytes, out, NULL);
+    return read_document(&(struct request){.with_facts = true, .extras = extras}, bytes, out, NULL);
 }
 
 enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
@@ -325,8 +331,8 @@ enum fc_err fc_document_index_cached(struct fc_desc_cache *cache, struct fc_span
                                      void (*each)(void *ctx, const struct fc_document_text *text),
                                      void *ctx)
 {
-    return read_document(&(struct request){true, false, each, ctx, cache, INDEXED, extras}, bytes,
-                         out, NULL);
+    return read_document(&(struct request){true, false, each, ctx, cache, INDEX_SUMMARY, extras},
+                         bytes, out, NULL);
 }
 
 enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span bytes,
@@ -335,14 +341,15 @@ enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span 
                                     void (*each)(void *ctx, const struct fc_document_text *text),
                                     void *ctx)
 {
-    return read_document(&(struct request){true, true, each, ctx, cache, WHOLE, extras}, bytes, out,
-                         NULL);
+    return read_document(&(struct request){true, true, each, ctx, cache, FULL_SUMMARY, extras},
+                         bytes, out, NULL);
 }
 
 enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
                               struct fc_document *out, struct fc_error *fault)
 {
-    return read_document(&(struct request){.cache = cache, .summary = IDENTITY}, bytes, out, fault);
+    return read_document(&(struct request){.cache = cache, .summary = IDENTITY_ONLY}, bytes, out,
+                         fault);
 }
 
 void fc_document_finish(struct fc_document *document)
