@@ -10,7 +10,8 @@
 static void split_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
                            struct fc_desc_object *object)
 {
-    for (const char *text = fc_desc_text(d, object); text && *text; text += *text == ',') {
+    const char *text = fc_desc_text(d, object);
+    while (text && *text) {
         size_t len = strcspn(text, ",");
         struct fc_span word = fc_ascii_trim(fc_span(text, len));
         struct fc_desc_text keyword = {fc_desc_copy(d, (const char *)word.data, word.len),
@@ -18,6 +19,8 @@ static void split_keywords(struct fc_describer *d, struct fc_desc_list *keywords
         if (keyword.text && word.len > 0)
             fc_desc_append(d, keywords, &keyword, sizeof keyword);
         text += len;
+        if (*text == ',')
+            text++;
     }
 }
 
@@ -70,10 +73,9 @@ static void describe_texts(struct fc_describer *d)
              FC_PROPS(FC_PROP_ALTERNATIVE_TITLE, FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL);
          *property; property++) {
         struct fc_desc_objects objects = fc_desc_all(d, d->main, *property);
-        for (uint32_t i = 0; i < objects.count; i++) {
-            fc_desc_add_texts(d, &names,
-                              (struct fc_desc_objects){&objects.items[i], !objects.items[i].taken});
-        }
+        for (uint32_t i = 0; i < objects.count; i++)
+            if (!objects.items[i].taken)
+                fc_desc_add_texts(d, &names, (struct fc_desc_objects){&objects.items[i], 1});
     }
     struct fc_desc_texts all = fc_desc_texts_of(d, &names);
     if (all.count > about->titles.count) {
@@ -141,9 +143,11 @@ static void describe_rights(struct fc_describer *d)
         value.code = value.iri ? fc_desc_cache_code(d->cache, FC_CODES_ACCESS, iri) : NULL;
         const struct fc_code *license =
             value.iri ? fc_desc_cache_code(d->cache, FC_CODES_LICENSE, iri) : NULL;
+        const bool repeats_license =
+            license && about->licenses.count == 1 && about->licenses.items[0].code == license;
         if (value.code)
             fc_desc_append(d, &access, &value, sizeof value);
-        else if (!license || about->licenses.count != 1 || about->licenses.items[0].code != license)
+        else if (!repeats_license)
             fc_desc_append(d, &others, &value, sizeof value);
     }
 
@@ -161,10 +165,11 @@ static void add_data_standards(struct fc_describer *d, struct fc_desc_list *stan
     const struct fc_desc_objects stated = fc_desc_all(d, node, FC_PROP_DATA_STANDARD);
     for (uint32_t i = 0; i < stated.count; i++) {
         const struct fc_desc_objects inner = fc_desc_all(d, stated.items[i].node, FC_PROP_STANDARD);
+        struct fc_desc_object *standard = inner.count > 0 ? inner.items : &stated.items[i];
         struct fc_desc_value value;
-        if (fc_desc_value(d, inner.count > 0 ? inner.items : &stated.items[i], FC_CODES_FORMAT,
-                          &value) &&
-            !(value.iri && strcmp(fc_iri_local(value.iri), "other") == 0))
+        if (!fc_desc_value(d, standard, FC_CODES_FORMAT, &value))
+            continue;
+        if (!value.iri || strcmp(fc_iri_local(value.iri), "other") != 0)
             fc_desc_append(d, standards, &value, sizeof value);
     }
 }
@@ -204,8 +209,12 @@ static void describe_values(struct fc_describer *d)
     about->audiences = fc_desc_read_values(d, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
     about->data_protection =
         fc_desc_read_values(d, node, FC_PROP_DATA_PROTECTION, FC_DESC_NO_CODES);
-    fc_desc_search_resources(d, &(struct fc_desc_search){FC_PROPS(FC_PROP_PART), find_personal_data,
-                                                         &about->personal_data, 3, true});
+    const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_PART),
+                                          .read = find_personal_data,
+                                          .ctx = &about->personal_data,
+                                          .hops = 3,
+                                          .all = true};
+    fc_desc_search_resources(d, &search);
 }
 
 static bool has_language(struct fc_desc_texts texts, const char *code)
@@ -259,19 +268,23 @@ static const char *own_language(struct fc_describer *d)
     unsigned best_score = 0;
     for (uint32_t i = 0; stated.count > 0 && i < about->languages.count; i++) {
         const struct fc_code *code = about->languages.items[i].code;
-        unsigned score = code ? (4U * has_language(texts, code->code)) +
-                                    (ordered ? 1 : original_language_score(code->code))
-                              : 0;
+        if (!code)
+            continue;
+        unsigned score = ordered ? 1 : original_language_score(code->code);
+        if (has_language(texts, code->code))
+            score += 4; /* outweighs any score above */
         if (score > best_score) {
             best = code->code;
             best_score = score;
         }
     }
 
+    if (best)
+        return best;
     const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, "en");
-    if (text && !text->language)
-        text = texts.items;
-    return best || !text ? best : text->language;
+    if (!text)
+        return NULL;
+    return text->language ? text->language : texts.items[0].language;
 }
 
 /* Whether it is a number, a date, a hash or a signature: all digits, or long and without blanks. */
@@ -285,8 +298,11 @@ static bool is_opaque_token(const char *text)
         uint8_t c = (uint8_t)text[len];
         if (c >= 0x80 || (c == ' ' && letters > 0))
             return false;
-        digits += fc_ascii_digit(c);
-        letters += fc_ascii_letter(c) && !(digits > 0 && (c == 'T' || c == 'Z'));
+        const bool is_timestamp_letter = digits > 0 && (c == 'T' || c == 'Z');
+        if (fc_ascii_digit(c))
+            digits++;
+        else if (fc_ascii_letter(c) && !is_timestamp_letter)
+            letters++;
     }
     bool hex = len >= SHORTEST_HEX && strspn(text, "0123456789abcdefABCDEF") == len;
     return letters == 0 || hex || (len >= SHORTEST_HASH && digits > 0);
@@ -309,7 +325,8 @@ static void hide_from_search(struct fc_desc_node *node, unsigned levels)
     node->hidden = true;
     for (uint32_t i = 0; levels > 0 && i < node->objects.count; i++) {
         struct fc_desc_node *inner = node->objects.items[i].node;
-        hide_from_search(inner && !inner->source->id ? inner : NULL, levels - 1);
+        if (inner && !inner->source->id)
+            hide_from_search(inner, levels - 1);
     }
 }
 
@@ -337,15 +354,16 @@ static void add_free_texts(struct fc_describer *d, struct fc_desc_list *texts)
     add_prose(d, texts, about->price.amount);
     for (uint32_t i = 0; i < about->hosting.count; i++) {
         const char *place = about->hosting.items[i];
-        add_prose(d, texts, strlen(place) > 2 ? place : NULL);
+        if (strlen(place) > 2) /* not a country code */
+            add_prose(d, texts, place);
     }
     for (uint32_t i = 0; i < about->site_codes.count; i++)
         add_prose(d, texts, about->site_codes.items[i]);
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         for (uint32_t k = 0; k < lists[i].count; k++) {
             const struct fc_desc_value *value = &lists[i].items[k];
-            add_prose(d, texts,
-                      value->code ? NULL : fc_desc_value_name(value, NULL, about->language));
+            if (!value->code)
+                add_prose(d, texts, fc_desc_value_name(value, NULL, about->language));
         }
     }
 }

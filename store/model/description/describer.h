@@ -42,7 +42,11 @@ struct fc_desc_node {
     uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS];
     enum fc_term_class class;
     uint32_t visit; /* equals the describer's once the current traversal has reached it */
-    bool subject, hidden, listed; /* hidden: not searched; listed: among the distributions */
+    bool subject;   /* it is among the document's subjects */
+    bool hidden;    /* its texts are not searched */
+    bool listed;    /* it has been added to the distributions */
+
+    /* A language map or an NGSI-LD wrapper is replaced by its values where it is first used. */
     bool language_map;
     const struct fc_stmt_value *wrapped; /* a wrapper's values; else NULL */
     const struct fc_stmt_value *owner;   /* the reference that was replaced; else NULL */
@@ -51,6 +55,12 @@ struct fc_desc_node {
     const struct fc_desc_value *value;
     int value_list;
     const struct fc_desc_policy *policy;
+};
+
+/* A growing array of items of any one type. Initialise it with zeros. */
+struct fc_desc_list {
+    void *items;
+    uint32_t count, room;
 };
 
 struct fc_describer {
@@ -65,10 +75,7 @@ struct fc_describer {
     struct fc_desc_node *main, *credential;
     enum fc_term_class class;            /* of the main subject */
     const struct fc_vocabulary *dialect; /* the document's dialect; may be NULL */
-    struct fc_desc_list {
-        void *items;
-        uint32_t count, room;
-    } warnings;
+    struct fc_desc_list warnings;        /* strings */
     /* Nodes can be shared in ways that make the description far larger than the document. So
      * reading an object spends budget, which starts in proportion to the document's size. Once it
      * is used up, readers find no more objects. */
@@ -78,6 +85,14 @@ struct fc_describer {
     const struct fc_code *restriction;
     bool failed; /* out of memory */
 };
+
+/* Spends one unit of the budget. Returns false if none was left. */
+static inline bool fc_desc_spend_budget(struct fc_describer *d)
+{
+    return d->budget-- > 0;
+}
+
+/* -- memory and lists (lists.c) -- */
 
 void *fc_desc_take(struct fc_describer *d, size_t bytes);
 char *fc_desc_copy(struct fc_describer *d, const char *text, size_t len);
@@ -101,6 +116,8 @@ const char *fc_desc_join(struct fc_describer *d, struct fc_desc_strings strings,
 struct fc_desc_strings fc_desc_strings_of(struct fc_describer *d, struct fc_desc_list *list);
 struct fc_desc_texts fc_desc_texts_of(struct fc_describer *d, struct fc_desc_list *list);
 struct fc_desc_values fc_desc_values_of(struct fc_describer *d, struct fc_desc_list *list);
+
+/* -- nodes (nodes.c, node_lookup.c) -- */
 
 /* Builds `nodes` from the statements, and sets the budget. */
 void fc_desc_map_nodes(struct fc_describer *d);
@@ -140,6 +157,8 @@ bool fc_desc_search(struct fc_describer *d, struct fc_desc_node *node,
  * 2024, a Gaia-X offering did not refer to its resources. */
 void fc_desc_search_resources(struct fc_describer *d, const struct fc_desc_search *search);
 
+/* -- texts (texts.c). Reading a literal marks it as used. -- */
+
 /* Returns a literal as trimmed plain text, or NULL if it is empty or the object is a node. */
 const char *fc_desc_text(struct fc_describer *d, struct fc_desc_object *object);
 /* Returns a literal's text, else a node's value (such as rdf:value), else its id. */
@@ -169,6 +188,8 @@ bool fc_desc_names_context(const struct fc_statements *statements, const char *p
 /* Parses "true", "yes", "1" and their opposites. `text` may be NULL. */
 enum fc_desc_flag fc_desc_flag(const char *text);
 
+/* -- coded values (coded_values.c) -- */
+
 /* Below, `list` is an enum fc_code_list or this. */
 enum { FC_DESC_NO_CODES = -1 };
 /* Reads an object's code, IRI and labels. Returns false if it has none of them. */
@@ -183,6 +204,8 @@ struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct f
                                           enum fc_property property, int list);
 struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_desc_node *node);
 struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_desc_node *node);
+
+/* -- readers that several steps share -- */
 
 /* Returns the earliest or the latest date of the preferred synonym. Warns of values that are not
  * dates. */
@@ -215,7 +238,8 @@ void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_
 /* Reads the amount as a number, and derives what the document leaves implicit. */
 void fc_desc_charge_complete(struct fc_describer *d, struct fc_desc_charge *charge);
 
-/* The parts of the description, each in the file of its name. */
+/* -- the steps, mostly in files of the same names -- */
+
 /* The kind by which signed rules validate an entry, with the subject that has it (subject.c). All
  * releases must agree on it, so corrections go into fc_describe_subject. */
 void fc_describe_kind(struct fc_describer *d);
@@ -232,10 +256,14 @@ void fc_describe_categories(struct fc_describer *d); /* after the themes */
 void fc_describe_dates(struct fc_describer *d);
 void fc_describe_policy(struct fc_describer *d);
 void fc_describe_price(struct fc_describer *d);
-void fc_describe_fees(struct fc_describer *d);       /* in price.c; after the distributions */
+void fc_describe_fees(struct fc_describer *d);       /* after the price and the distributions */
 void fc_describe_supporting(struct fc_describer *d); /* after the titles and certificates */
 void fc_describe_warnings(struct fc_describer *d);   /* last */
-void fc_describe(struct fc_describer *d);            /* all of them */
+
+/* Maps the nodes and runs all the steps. */
+void fc_describe(struct fc_describer *d);
+
+/* -- the flat summary in struct fc_document (summary.c, facts.c) -- */
 
 enum {
     FC_SUMMARY_WORD_BYTES_MAX = 256,

@@ -19,17 +19,25 @@ unsigned fc_desc_language_rank(const char *language, const char *reader, const c
 {
     const char *effective = language ? language : own;
     unsigned rank = 0;
+    /* Each of the reader's tags has two ranks: for the exact tag, and for its language. */
     for (const char *tag = reader; tag && *tag; rank += 2) {
         size_t len = strcspn(tag, ",");
-        if (same_language(effective, tag))
-            return rank + (strncasecmp(effective, tag, len) != 0 || effective[len] != '\0');
-        tag += len + (tag[len] == ',');
+        if (same_language(effective, tag)) {
+            const bool is_exact = strncasecmp(effective, tag, len) == 0 && effective[len] == '\0';
+            return is_exact ? rank : rank + 1;
+        }
+        tag += len;
+        if (*tag == ',')
+            tag++;
     }
+
     if (rank > 0 && same_language(effective, "en"))
         return rank;
     if (same_language(language, own))
         return rank + 1;
-    return rank + (!language ? 2 : same_language(language, "en") ? 3 : 4);
+    if (!language)
+        return rank + 2;
+    return same_language(language, "en") ? rank + 3 : rank + 4;
 }
 
 const struct fc_desc_text *fc_desc_text_for(struct fc_desc_texts texts, const char *reader,
@@ -60,7 +68,9 @@ const char *fc_desc_data_theme(const struct fc_desc_value *theme)
 {
     const char *code = theme->iri ? fc_theme_find(fc_span_str(fc_iri_local(theme->iri))) : NULL;
     const struct fc_desc_text *label = fc_desc_text_for(theme->labels, "en", NULL);
-    return code || !label ? code : fc_theme_find(fc_span_str(label->text));
+    if (!code && label)
+        code = fc_theme_find(fc_span_str(label->text));
+    return code;
 }
 
 bool fc_desc_has_exit_terms(const struct fc_description *about)

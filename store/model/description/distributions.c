@@ -12,10 +12,10 @@ static uint64_t parse_size(const char *text)
 {
     static const char prefixes[] = "kmgtp";
     double size = 0;
-    for (; text && fc_ascii_digit(*text); text++)
-        size = (size * 10) + (*text - '0');
     if (!text)
         return 0;
+    for (; fc_ascii_digit(*text); text++)
+        size = (size * 10) + (*text - '0');
     if (*text == '.' || *text == ',') {
         double place = 1;
         for (text++; fc_ascii_digit(*text); text++) {
@@ -23,18 +23,25 @@ static uint64_t parse_size(const char *text)
             size += place * (*text - '0');
         }
     }
-    if ((*text | 0x20) == 'e' && (fc_ascii_digit(text[1]) || text[1] == '+')) {
+    if ((*text == 'e' || *text == 'E') && (fc_ascii_digit(text[1]) || text[1] == '+')) {
         char *end;
         for (unsigned long power = strtoul(text + 1, &end, 10) % 64; power > 0; power--)
             size *= 10;
         text = end;
     }
+
     text += strspn(text, " ");
-    const char *prefix = fc_ascii_letter(*text) ? strchr(prefixes, *text | 0x20) : NULL;
-    for (const char *p = prefixes; prefix && p <= prefix; p++)
-        size *= text[1] == 'i' ? 1024 : 1000;
-    bool known = prefix || *text == '\0' || (*text | 0x20) == 'b';
-    return known && size < 9e18 ? (uint64_t)((2 * size) + 1) / 2 : 0;
+    const int unit = *text | 0x20; /* in lower case */
+    const char *prefix = fc_ascii_letter(*text) ? strchr(prefixes, unit) : NULL;
+    if (prefix) {
+        const int factor = text[1] == 'i' ? 1024 : 1000;
+        for (ptrdiff_t power = prefix - prefixes + 1; power > 0; power--)
+            size *= factor;
+    } else if (*text != '\0' && unit != 'b') {
+        return 0;
+    }
+    /* Round to the nearest byte. Twice the size must fit into 64 bits. */
+    return size < 9e18 ? (uint64_t)((2 * size) + 1) / 2 : 0;
 }
 
 static struct fc_desc_strings read_addresses(struct fc_describer *d,
@@ -84,7 +91,8 @@ static void add_distributions(struct fc_describer *d, struct fc_desc_list *list,
         struct fc_desc_node *marked = node ? node : objects.items[i].node;
         const char *iri = fc_desc_iri(d, &objects.items[i]);
         objects.items[i].taken = iri != NULL;
-        if (node ? node->listed || node == d->main : !iri || (marked && marked->listed))
+        const bool is_usable = node ? node != d->main : iri != NULL;
+        if (!is_usable || (marked && marked->listed))
             continue;
         if (marked)
             marked->listed = true;
@@ -92,6 +100,9 @@ static void add_distributions(struct fc_describer *d, struct fc_desc_list *list,
         fc_desc_append(d, list, &distribution, sizeof distribution);
     }
 }
+
+/* How directly a distribution leads to the data; the most direct is listed first. */
+enum { RANK_DOWNLOAD, RANK_LINK, RANK_DATA_SERVICE, RANK_VIEWER, RANK_DOCUMENT, RANK_NO_ADDRESS };
 
 static uint32_t rank_of(struct fc_describer *d, const struct fc_desc_distribution *file)
 {
@@ -102,15 +113,18 @@ static uint32_t rank_of(struct fc_describer *d, const struct fc_desc_distributio
         " PDF DOC DOCX ODT RTF PPT PPTX ODP EPUB JPEG PNG GIF SVG MP3 MPEG4 WMV AVI MOV WEBM "};
     const char *url = fc_desc_distribution_url(file), *dot = url ? strrchr(url, '.') : NULL;
     const struct fc_code *code = file->formats.count > 0 ? file->formats.items[0].code : NULL;
-    if (!url || strstr(url, "/documentation/"))
-        return url ? 4 : 5;
+    if (!url)
+        return RANK_NO_ADDRESS;
+    if (strstr(url, "/documentation/"))
+        return RANK_DOCUMENT;
+
     if (!code && dot && !strchr(dot, '/'))
         code = fc_desc_cache_code(d->cache, FC_CODES_FORMAT, fc_span_str(dot + 1));
     const char *word = code ? fc_desc_printf(d, " %s ", code->code) : NULL;
     for (uint32_t i = 0; word && i < sizeof formats / sizeof formats[0]; i++)
         if (strstr(formats[i], word))
-            return 2 + i;
-    return file->download_urls.count == 0;
+            return RANK_DATA_SERVICE + i;
+    return file->download_urls.count > 0 ? RANK_DOWNLOAD : RANK_LINK;
 }
 
 struct sort_key {
@@ -139,8 +153,11 @@ static void sort_distributions(struct fc_describer *d, struct fc_desc_distributi
     for (uint32_t i = 0; i < count; i++) {
         const char *url = fc_desc_distribution_url(&items[i]);
         const char *title = items[i].titles.count > 0 ? items[i].titles.items[0].text : NULL;
-        order[i] = by_rank ? (struct sort_key){.rank = rank_of(d, &items[i]), .index = i}
-                           : (struct sort_key){!url, i, title, url};
+        if (by_rank)
+            order[i] = (struct sort_key){.rank = rank_of(d, &items[i]), .index = i};
+        else
+            order[i] =
+                (struct sort_key){.rank = url ? 0 : 1, .index = i, .title = title, .url = url};
     }
     qsort(order, count, sizeof *order, compare_sort_keys);
     for (uint32_t i = 0; i < count; i++)
@@ -192,11 +209,13 @@ static bool service_repeats_file(const struct fc_desc_distribution *service,
                                  const struct fc_desc_distribution *file)
 {
     const char *url = fc_desc_distribution_url(service);
-    return url && service->access_urls.count == 1 && service->titles.count > 0 &&
-           file->titles.count > 0 && service->documentation.count == 0 &&
-           service->licenses.count == 0 && service->conditions.count == 0 &&
-           service->descriptions.count == 0 &&
-           fc_desc_compare(url, fc_desc_distribution_url(file)) == 0 &&
+    const bool has_details = service->documentation.count > 0 || service->licenses.count > 0 ||
+                             service->conditions.count > 0 || service->descriptions.count > 0;
+    if (!url || service->access_urls.count != 1 || has_details)
+        return false;
+    if (service->titles.count == 0 || file->titles.count == 0)
+        return false;
+    return fc_desc_compare(url, fc_desc_distribution_url(file)) == 0 &&
            strcmp(service->titles.items[0].text, file->titles.items[0].text) == 0;
 }
 
@@ -304,9 +323,8 @@ static bool find_connector(struct fc_describer *d, struct fc_desc_node *node, vo
     const bool *is_dataspace_document = ctx;
     if (*is_dataspace_document || claims_dataspace(d, node)) {
         struct fc_desc_strings urls = read_addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT), false);
-        urls = urls.count > 0 || *is_dataspace_document
-                   ? urls
-                   : read_addresses(d, node, FC_PROPS(FC_PROP_ACCESS_URL), false);
+        if (urls.count == 0 && !*is_dataspace_document)
+            urls = read_addresses(d, node, FC_PROPS(FC_PROP_ACCESS_URL), false);
         d->about->connector = urls.count > 0 ? urls.items[0] : NULL;
     }
     return d->about->connector != NULL;
@@ -323,18 +341,23 @@ static void describe_addresses(struct fc_describer *d)
     about->homepages = read_addresses(
         d, d->main, FC_PROPS(FC_PROP_LANDING_PAGE, FC_PROP_HOMEPAGE, FC_PROP_URL, FC_PROP_PAGE),
         true);
-    fc_desc_search(d, d->main,
-                   &(struct fc_desc_search){via, add_documentation, &documentation, 3, true});
+
+    const struct fc_desc_search for_documentation = {
+        .via = via, .read = add_documentation, .ctx = &documentation, .hops = 3, .all = true};
+    fc_desc_search(d, d->main, &for_documentation);
     about->documentation = fc_desc_strings_of(d, &documentation);
-    fc_desc_search(d, d->main,
-                   &(struct fc_desc_search){via, find_connector, &is_dataspace_document, 3, false});
+
+    const struct fc_desc_search for_connector = {
+        .via = via, .read = find_connector, .ctx = &is_dataspace_document, .hops = 3};
+    fc_desc_search(d, d->main, &for_connector);
 }
 
 /* Always returns false, so that a search continues below the node. */
 static bool add_closed_licenses(struct fc_describer *d, struct fc_desc_node *node, void *list)
 {
-    struct fc_desc_values licenses =
-        node == d->main ? (struct fc_desc_values){0} : fc_desc_licenses(d, node);
+    if (node == d->main)
+        return false;
+    struct fc_desc_values licenses = fc_desc_licenses(d, node);
     for (uint32_t i = 0; i < licenses.count; i++)
         if (!licenses.items[i].code || !licenses.items[i].code->open)
             fc_desc_append(d, list, &licenses.items[i], sizeof licenses.items[i]);
@@ -347,21 +370,28 @@ static void add_restrictions_if_all_open(struct fc_describer *d, struct fc_desc_
 {
     const struct fc_desc_value *items = licenses->items;
     const uint32_t count = licenses->count;
+    if (count == 0)
+        return;
     for (uint32_t i = 0; i < count; i++)
         if (!items[i].code || !items[i].code->open)
             return;
-    if (count > 0 && d->class != FC_CLASS_CATALOG) {
-        fc_desc_search(d, d->main,
-                       &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),
-                                                add_closed_licenses, licenses, 2, true});
+
+    if (d->class != FC_CLASS_CATALOG) {
+        const struct fc_desc_search search = {
+            .via = FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),
+            .read = add_closed_licenses,
+            .ctx = licenses,
+            .hops = 2,
+            .all = true};
+        fc_desc_search(d, d->main, &search);
     }
-    for (uint32_t i = 0; count > 0 && i < d->statements->node_count; i++) {
+    for (uint32_t i = 0; i < d->statements->node_count; i++) {
         const char *id =
             fc_desc_has(&d->nodes[i], FC_PROP_LICENSE) ? fc_desc_id(&d->nodes[i]) : NULL;
         if (id && fc_part_is(fc_span_str(id)))
             add_closed_licenses(d, &d->nodes[i], licenses);
     }
-    if (count > 0 && licenses->count == count && d->restriction)
+    if (licenses->count == count && d->restriction)
         fc_desc_append(d, licenses, &(struct fc_desc_value){.code = d->restriction}, sizeof *items);
 }
 
@@ -382,12 +412,15 @@ void fc_describe_distributions(struct fc_describer *d)
         add_values(d, &licenses, about->distributions[i].licenses);
         add_values(d, &formats, about->distributions[i].formats);
     }
-    if (licenses.count == 0 &&
-        !fc_desc_search(
-            d, d->main,
-            &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),
-                                     add_licenses, &licenses, 2, true})) {
-        add_licenses(d, d->credential, &licenses);
+    if (licenses.count == 0) {
+        const struct fc_desc_search search = {
+            .via = FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),
+            .read = add_licenses,
+            .ctx = &licenses,
+            .hops = 2,
+            .all = true};
+        if (!fc_desc_search(d, d->main, &search))
+            add_licenses(d, d->credential, &licenses);
     }
     add_restrictions_if_all_open(d, &licenses);
 

@@ -315,7 +315,8 @@ enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
                               void (*each)(void *ctx, const struct fc_document_text *text),
                               void *ctx)
 {
-    return read_document(&(struct request){true, false, each, ctx}, bytes, out, NULL);
+    const struct request request = {.stored = true, .each = each, .ctx = ctx};
+    return read_document(&request, bytes, out, NULL);
 }
 
 enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
@@ -331,8 +332,13 @@ enum fc_err fc_document_index_cached(struct fc_desc_cache *cache, struct fc_span
                                      void (*each)(void *ctx, const struct fc_document_text *text),
                                      void *ctx)
 {
-    return read_document(&(struct request){true, false, each, ctx, cache, INDEX_SUMMARY, extras},
-                         bytes, out, NULL);
+    const struct request request = {.stored = true,
+                                    .each = each,
+                                    .ctx = ctx,
+                                    .cache = cache,
+                                    .summary = INDEX_SUMMARY,
+                                    .extras = extras};
+    return read_document(&request, bytes, out, NULL);
 }
 
 enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span bytes,
@@ -341,8 +347,14 @@ enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span 
                                     void (*each)(void *ctx, const struct fc_document_text *text),
                                     void *ctx)
 {
-    return read_document(&(struct request){true, true, each, ctx, cache, FULL_SUMMARY, extras},
-                         bytes, out, NULL);
+    const struct request request = {.stored = true,
+                                    .with_facts = true,
+                                    .each = each,
+                                    .ctx = ctx,
+                                    .cache = cache,
+                                    .summary = FULL_SUMMARY,
+                                    .extras = extras};
+    return read_document(&request, bytes, out, NULL);
 }
 
 enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
