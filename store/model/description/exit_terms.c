@@ -2,10 +2,11 @@
  */
 #include "store/model/description/describer.h"
 
+/* The properties from which each term is read, on the offer or on a node that groups its terms. */
 static const struct {
     enum fc_property property;
     enum fc_exit_term term;
-    bool only_inside; /* on the offer itself, the property means something else */
+    bool only_in_terms_node; /* on the offer itself, the property means something else */
 } sources[] = {
     {FC_PROP_EXPORT_MEANS, FC_EXIT_TERM_MEANS, false},
     {FC_PROP_DESCRIPTION, FC_EXIT_TERM_MEANS, true},
@@ -26,12 +27,13 @@ static void add_terms(struct fc_describer *d, const struct fc_desc_node *node,
                       struct fc_desc_list terms[FC_EXIT_TERMS])
 {
     for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++)
-        if (fc_desc_has(node, sources[i].property) && !(node == d->main && sources[i].only_inside))
+        if (fc_desc_has(node, sources[i].property) &&
+            !(node == d->main && sources[i].only_in_terms_node))
             fc_desc_add_addresses(d, &terms[sources[i].term], node, FC_PROPS(sources[i].property),
                                   false);
 }
 
-/* The terms may also be one text, or a link to them. "No" states none. */
+/* The terms may also be one text, or a link to them. A bare "yes" or "no" is ignored. */
 static void add_text(struct fc_describer *d, struct fc_desc_object *object,
                      struct fc_desc_list terms[FC_EXIT_TERMS])
 {

@@ -9,8 +9,8 @@ struct facts {
     struct fc_desc_list list;
 };
 
-static void add_tagged(struct facts *facts, enum fc_document_field field, const char *language,
-                       const char *text)
+static void add_tagged_fact(struct facts *facts, enum fc_document_field field, const char *language,
+                            const char *text)
 {
     size_t bytes_max = field == FC_FACT_DESCRIPTIONS ? FC_SUMMARY_DESCRIPTION_BYTES_MAX
                                                      : FC_SUMMARY_FIELD_BYTES_MAX;
@@ -22,16 +22,16 @@ static void add_tagged(struct facts *facts, enum fc_document_field field, const 
     }
 }
 
-static void add(struct facts *facts, enum fc_document_field field, const char *text)
+static void add_fact(struct facts *facts, enum fc_document_field field, const char *text)
 {
-    add_tagged(facts, field, "", text);
+    add_tagged_fact(facts, field, "", text);
 }
 
 static void add_strings(struct facts *facts, enum fc_document_field field,
                         struct fc_desc_strings strings)
 {
     for (uint32_t i = 0; i < strings.count; i++)
-        add(facts, field, strings.items[i]);
+        add_fact(facts, field, strings.items[i]);
 }
 
 static struct fc_desc_strings first_of(struct fc_desc_strings strings)
@@ -45,7 +45,7 @@ static int compare_languages(const void *a, const void *b)
                   ((const struct fc_desc_text *)b)->language);
 }
 
-/* The first text in each language. */
+/* Adds the first text in each language. */
 static void add_texts(struct facts *facts, enum fc_document_field field, struct fc_desc_texts texts)
 {
     struct fc_desc_list tagged = {0};
@@ -55,7 +55,7 @@ static void add_texts(struct facts *facts, enum fc_document_field field, struct 
     fc_desc_unique(facts->d, &tagged, sizeof *texts.items, compare_languages);
     const struct fc_desc_text *items = tagged.items;
     for (uint32_t i = 0; i < tagged.count; i++)
-        add_tagged(facts, field, items[i].language, items[i].text);
+        add_tagged_fact(facts, field, items[i].language, items[i].text);
 }
 
 static const char *local_name(const char *text)
@@ -63,8 +63,9 @@ static const char *local_name(const char *text)
     return fc_iri_ok(text) ? fc_iri_local(text) : text;
 }
 
-static const char *name_for(const struct fc_describer *d, enum fc_document_field field,
-                            const struct fc_desc_value *value)
+/* Returns how a value is written in a fact of this field, or NULL to leave it out. */
+static const char *fact_text_of(const struct fc_describer *d, enum fc_document_field field,
+                                const struct fc_desc_value *value)
 {
     const char *label = fc_summary_label(d, value);
     if (value->code)
@@ -84,7 +85,7 @@ static void add_values(struct facts *facts, enum fc_document_field field,
 {
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < values.count; i++)
-        fc_desc_add_string(facts->d, &names, name_for(facts->d, field, &values.items[i]));
+        fc_desc_add_string(facts->d, &names, fact_text_of(facts->d, field, &values.items[i]));
     struct fc_desc_strings strings = fc_desc_strings_of(facts->d, &names);
     add_strings(facts, field,
                 field == FC_FACT_ACCESS || field == FC_FACT_FREQUENCY ? first_of(strings)
@@ -94,14 +95,14 @@ static void add_values(struct facts *facts, enum fc_document_field field,
 static void add_flag(struct facts *facts, enum fc_document_field field, enum fc_desc_flag flag)
 {
     if (flag != FC_DESC_UNKNOWN)
-        add(facts, field, flag == FC_DESC_YES ? "true" : "false");
+        add_fact(facts, field, flag == FC_DESC_YES ? "true" : "false");
 }
 
 /* A date that cannot be read is shown as it is written. */
 static void add_date(struct facts *facts, enum fc_document_field field, const char *date,
                      enum fc_property property)
 {
-    add(facts, field, date ? date : fc_desc_first(facts->d, facts->d->main, property));
+    add_fact(facts, field, date ? date : fc_desc_first(facts->d, facts->d->main, property));
 }
 
 static void add_contact(struct facts *facts)
@@ -110,6 +111,7 @@ static void add_contact(struct facts *facts)
     struct fc_desc_agent first = {0};
     const char *name = NULL;
     const char *page = NULL;
+    /* Going backwards leaves each detail from the first contact that has it. */
     for (uint32_t i = about->contacts.count; i-- > 0;) {
         const struct fc_desc_agent *contact = &about->contacts.items[i];
         const struct fc_desc_text *text = fc_desc_text_for(contact->names, NULL, about->language);
@@ -119,10 +121,10 @@ static void add_contact(struct facts *facts)
         first.url = contact->url ? contact->url : first.url;
         page = fc_desc_is_web(contact->iri) ? contact->iri : page;
     }
-    add(facts, FC_FACT_CONTACT, name);
-    add(facts, FC_FACT_EMAIL, first.email);
-    add(facts, FC_FACT_PHONE, first.phone);
-    add(facts, FC_FACT_CONTACT_URL, first.url ? first.url : page);
+    add_fact(facts, FC_FACT_CONTACT, name);
+    add_fact(facts, FC_FACT_EMAIL, first.email);
+    add_fact(facts, FC_FACT_PHONE, first.phone);
+    add_fact(facts, FC_FACT_CONTACT_URL, first.url ? first.url : page);
 }
 
 static void add_jurisdictions(struct facts *facts, struct fc_desc_jurisdictions all)
@@ -134,15 +136,15 @@ static void add_jurisdictions(struct facts *facts, struct fc_desc_jurisdictions 
 }
 
 /* In the order of FC_FACT_TABLE. */
-static void add_table(struct facts *facts, const struct fc_description *about)
+static void add_table_facts(struct facts *facts, const struct fc_description *about)
 {
     add_texts(facts, FC_FACT_NAMES, about->titles);
     add_texts(facts, FC_FACT_DESCRIPTIONS, about->descriptions);
     add_values(facts, FC_FACT_AUDIENCE, about->audiences);
-    add(facts, FC_FACT_PRICE, about->price.amount);
-    add(facts, FC_FACT_CURRENCY, about->price.currency);
-    add(facts, FC_FACT_PRICE_UNIT, about->price.unit);
-    add(facts, FC_FACT_PRICING, about->price.details);
+    add_fact(facts, FC_FACT_PRICE, about->price.amount);
+    add_fact(facts, FC_FACT_CURRENCY, about->price.currency);
+    add_fact(facts, FC_FACT_PRICE_UNIT, about->price.unit);
+    add_fact(facts, FC_FACT_PRICING, about->price.details);
     add_flag(facts, FC_FACT_FREE, about->free);
     add_values(facts, FC_FACT_CERTIFIED, about->certifications);
     add_values(facts, FC_FACT_CATEGORIES, about->categories);
@@ -162,16 +164,16 @@ static void add_table(struct facts *facts, const struct fc_description *about)
     add_date(facts, FC_FACT_MODIFIED, about->modified, FC_PROP_MODIFIED);
     add_strings(facts, FC_FACT_HOMEPAGE, first_of(about->homepages));
     add_strings(facts, FC_FACT_DOCUMENTATION, first_of(about->documentation));
-    add(facts, FC_FACT_CONNECTOR, about->connector);
-    add(facts, FC_FACT_OFFER_ID, about->offer_id);
+    add_fact(facts, FC_FACT_CONNECTOR, about->connector);
+    add_fact(facts, FC_FACT_OFFER_ID, about->offer_id);
     add_contact(facts);
     add_strings(facts, FC_FACT_REGISTRATION, about->registration_numbers);
-    add(facts, FC_FACT_STREET, about->street);
-    add(facts, FC_FACT_POSTCODE, about->postcode);
-    add(facts, FC_FACT_LOCALITY, about->locality);
+    add_fact(facts, FC_FACT_STREET, about->street);
+    add_fact(facts, FC_FACT_POSTCODE, about->postcode);
+    add_fact(facts, FC_FACT_LOCALITY, about->locality);
 }
 
-/* Themes by the names that they have in facets. */
+/* Adds the themes under the names that they have in facets. */
 static void add_themes(struct facts *facts, const struct fc_document *document)
 {
     struct fc_desc_list names = {0};
@@ -188,13 +190,13 @@ void fc_summary_facts(struct fc_describer *d, struct fc_document *out, bool stor
     struct facts facts = {.d = d};
     if (stored)
         add_strings(&facts, FC_FIELD_STATUS, fc_summary_statuses(d));
-    add_table(&facts, d->about);
+    add_table_facts(&facts, d->about);
     if (stored) {
-        add(&facts, FC_FIELD_LICENSE, out->license);
+        add_fact(&facts, FC_FIELD_LICENSE, out->license);
         add_strings(&facts, FC_FIELD_IDENTIFIER, first_of(d->about->identifiers));
         add_strings(&facts, FC_FIELD_SOURCE, d->about->sources);
         add_themes(&facts, out);
-        add(&facts, FC_FIELD_ENDPOINT, out->endpoint);
+        add_fact(&facts, FC_FIELD_ENDPOINT, out->endpoint);
     }
     out->facts = facts.list.items;
     out->fact_count = facts.list.count;

@@ -4,7 +4,8 @@
 #ifndef FC_STORE_MODEL_DESCRIPTION_FACTS_H
 #define FC_STORE_MODEL_DESCRIPTION_FACTS_H
 
-/* X(id, name in the API, value type, whether search results include it, description). */
+/* X(id, name in the API, enum fc_fact_form without its prefix, whether search results include it,
+ * description). */
 #define FC_FACT_TABLE(X)                                                                           \
     X(NAMES, "names", SAID, true, "The name in each available language, by language tag.")         \
     X(DESCRIPTIONS, "descriptions", SAID, false,                                                   \
@@ -57,8 +58,8 @@ enum fc_document_field {
     FC_FIELD_ENDPOINT,
     FC_FIELD_LICENSE,
     FC_FIELD_THEMES,
-    FC_FIELD_STATUS,     /* where its credentials may be revoked:
-                            store/model/description/credential_status.c */
+    /* Where its credentials may be revoked (credential_status.c). */
+    FC_FIELD_STATUS,
     FC_FIELD_IDENTIFIER, /* by which it is recognised under another key */
     FC_FIELD_SOURCE,     /* IRIs of what it was derived from */
 #define FC_FACT_FIELD(id, ...) FC_FACT_##id,

@@ -9,11 +9,13 @@
 enum { SITE_HOPS_MAX = 6, PLACE_NAME_WORDS = 5 };
 
 struct sites {
+    /* strings: countries or place names, and providers' site codes */
     struct fc_desc_list places, codes;
-    bool incomplete;
+    bool incomplete; /* the country of some site is unknown */
 };
 
-/* "fsn1", "bhs", "GRA", "eu-west-2", "other". */
+/* Whether a text looks like a provider's code rather than a place name: "fsn1", "bhs", "GRA",
+ * "eu-west-2", "other". */
 static bool is_site_code(const char *text)
 {
     if (strchr(text, ' '))
@@ -40,7 +42,8 @@ static const char *country_of_text(const char *text, bool is_country_field)
     return code || !fc_iri_ok(text) ? code : fc_gazetteer_find(text).country;
 }
 
-/* Adds each country of "Germany, France". False, with nothing added, unless all are countries. */
+/* Adds each country of "Germany, France". Adds nothing and returns false unless all are
+ * countries. */
 static bool add_countries(struct fc_describer *d, struct sites *sites, const char *text)
 {
     const uint32_t before = sites->places.count;
@@ -61,9 +64,10 @@ static const char *text_of(struct fc_describer *d, struct fc_desc_object *object
                            const struct fc_desc_node *node)
 {
     const char *text = node ? NULL : fc_desc_scalar(d, object);
-    for (const enum fc_property *p = FC_PROPS(FC_PROP_COUNTRY, FC_PROP_LOCALITY, FC_PROP_TITLE);
-         !text && *p; p++)
-        text = fc_desc_first(d, node, *p);
+    for (const enum fc_property *property =
+             FC_PROPS(FC_PROP_COUNTRY, FC_PROP_LOCALITY, FC_PROP_TITLE);
+         !text && *property; property++)
+        text = fc_desc_first(d, node, *property);
     return text ? text : fc_desc_id(node);
 }
 
@@ -72,8 +76,10 @@ static void add_site(struct fc_describer *d, struct sites *sites, struct fc_desc
     const struct fc_desc_node *node = fc_desc_node_of(d, object);
     const char *text = text_of(d, object, node);
     const char *code = text ? country_of_text(text, object->property == FC_PROP_COUNTRY) : NULL;
+    /* fc_country_named takes "Europe" for the EU, which country_of_text refuses to do. */
     const bool is_continent = text && !code && fc_country_named(fc_span_str(fc_iri_local(text)));
     const char *stated = node && !is_continent ? fc_desc_country(d, node) : NULL;
+
     if (stated || code) {
         fc_desc_add_string(d, &sites->places, stated ? stated : code);
     } else if (!text || fc_iri_ok(text)) {
@@ -81,22 +87,23 @@ static void add_site(struct fc_describer *d, struct sites *sites, struct fc_desc
     } else if (!add_countries(d, sites, text)) {
         sites->incomplete = true;
         if (is_sentence(text))
-            object->taken = false;
+            object->taken = false; /* leave it to the full-text search */
         else
             fc_desc_add_string(d, is_site_code(text) ? &sites->codes : &sites->places, text);
     }
 }
 
-/* False: the node does not say where it is. An offer's own address is its provider's. */
+/* Returns false if the node does not say where it is. A postal address counts only for a resource,
+ * because an offer's is that of its provider. */
 static bool add_sites_of(struct fc_describer *d, struct sites *sites,
                          const struct fc_desc_node *node)
 {
     const bool is_resource = node != d->main && node->class != FC_CLASS_PARTICIPANT;
-    for (const enum fc_property *p =
+    for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTING, FC_PROP_LOCATION, FC_PROP_COUNTRY, FC_PROP_ADDRESS);
-         *p; p++) {
-        struct fc_desc_objects objects = fc_desc_all(d, node, *p);
-        if (objects.count == 0 || (*p == FC_PROP_ADDRESS && !is_resource))
+         *property; property++) {
+        struct fc_desc_objects objects = fc_desc_all(d, node, *property);
+        if (objects.count == 0 || (*property == FC_PROP_ADDRESS && !is_resource))
             continue;
         for (uint32_t i = 0; i < objects.count; i++)
             add_site(d, sites, &objects.items[i]);
@@ -115,12 +122,12 @@ static bool is_physical(const struct fc_desc_node *node)
     return false;
 }
 
-static bool visit(struct fc_describer *d, struct sites *sites, struct fc_desc_node *node,
-                  unsigned hops);
+static bool visit_node(struct fc_describer *d, struct sites *sites, struct fc_desc_node *node,
+                       unsigned hops);
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
-static bool follow(struct fc_describer *d, struct sites *sites, struct fc_desc_object *link,
-                   unsigned hops)
+static bool follow_link(struct fc_describer *d, struct sites *sites, struct fc_desc_object *link,
+                        unsigned hops)
 {
     struct fc_desc_node *node = fc_desc_node_of(d, link);
     const bool is_host = link->property == FC_PROP_HOSTED_ON;
@@ -134,7 +141,7 @@ static bool follow(struct fc_describer *d, struct sites *sites, struct fc_desc_o
     }
     if (node->visit == d->visit) /* counted already */
         return node != d->main;
-    const bool located = visit(d, sites, node, hops - 1);
+    const bool located = visit_node(d, sites, node, hops - 1);
     sites->incomplete |= !located && (is_host || is_physical(node));
     return located;
 }
@@ -142,18 +149,19 @@ static bool follow(struct fc_describer *d, struct sites *sites, struct fc_desc_o
 /* Returns whether the node, or something that it links, has a location. What lies inside a located
  * resource is at the same place. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
-static bool visit(struct fc_describer *d, struct sites *sites, struct fc_desc_node *node,
-                  unsigned hops)
+static bool visit_node(struct fc_describer *d, struct sites *sites, struct fc_desc_node *node,
+                       unsigned hops)
 {
     node->visit = d->visit;
     bool located = add_sites_of(d, sites, node);
     if (located && node != d->main)
         return true;
-    for (const enum fc_property *p = FC_PROPS(FC_PROP_HOSTED_ON, FC_PROP_PART, FC_PROP_SERVICE); *p;
-         p++) {
-        struct fc_desc_objects links = fc_desc_all(d, node, *p);
+    for (const enum fc_property *property =
+             FC_PROPS(FC_PROP_HOSTED_ON, FC_PROP_PART, FC_PROP_SERVICE);
+         *property; property++) {
+        struct fc_desc_objects links = fc_desc_all(d, node, *property);
         for (uint32_t i = 0; i < links.count; i++)
-            located |= follow(d, sites, &links.items[i], hops);
+            located |= follow_link(d, sites, &links.items[i], hops);
     }
     return located;
 }
@@ -170,7 +178,7 @@ static void visit_unlinked(struct fc_describer *d, struct sites *sites)
             node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT;
         if (is_resource && node->visit != d->visit &&
             fc_stmt_issuer_bit(subject->credential) == issuer)
-            sites->incomplete |= !visit(d, sites, node, SITE_HOPS_MAX) && is_physical(node);
+            sites->incomplete |= !visit_node(d, sites, node, SITE_HOPS_MAX) && is_physical(node);
     }
 }
 
@@ -180,7 +188,7 @@ void fc_describe_hosting(struct fc_describer *d)
     if (!fc_document_is_offer(fc_span_str(d->about->kind)))
         return;
     d->visit++;
-    if (!visit(d, &sites, d->main, SITE_HOPS_MAX))
+    if (!visit_node(d, &sites, d->main, SITE_HOPS_MAX))
         visit_unlinked(d, &sites);
     d->about->hosting = fc_desc_strings_of(d, &sites.places);
     d->about->site_codes = fc_desc_strings_of(d, &sites.codes);

@@ -8,18 +8,18 @@
 
 enum { CHAIN_HOPS_MAX = 6 }; /* of parents' parents and subcontractors' subcontractors */
 
-struct survey {
+struct collector {
     struct fc_describer *d;
-    struct fc_desc_list list;
-    uint8_t none;
+    struct fc_desc_list list; /* struct fc_desc_jurisdiction */
+    uint8_t none;             /* a bit for each role that the document explicitly denies */
 };
 
-static void add(struct survey *survey, struct fc_desc_jurisdiction one)
+static void add_jurisdiction(struct collector *collector, struct fc_desc_jurisdiction jurisdiction)
 {
-    fc_desc_append(survey->d, &survey->list, &one, sizeof one);
+    fc_desc_append(collector->d, &collector->list, &jurisdiction, sizeof jurisdiction);
 }
 
-/* "none", or the empty list. */
+/* Whether the object is the word "none" or an empty RDF list. */
 static bool is_none(const struct fc_desc_object *object)
 {
     const char *text = object->node ? fc_desc_id(object->node) : object->text;
@@ -38,21 +38,23 @@ static const char *country_of(struct fc_describer *d, struct fc_desc_object *obj
     return fc_desc_country_of(d, object);
 }
 
-/* Adds `one` with each country that the properties give. Returns whether the node has any. */
-static bool add_countries(struct survey *survey, const struct fc_desc_node *node,
-                          const enum fc_property *properties, struct fc_desc_jurisdiction one)
+/* Adds a copy of `jurisdiction` for each country that the properties give. Returns whether the node
+ * has any of the properties. */
+static bool add_countries(struct collector *collector, const struct fc_desc_node *node,
+                          const enum fc_property *properties,
+                          struct fc_desc_jurisdiction jurisdiction)
 {
     bool stated = false;
     for (; *properties; properties++) {
-        struct fc_desc_objects objects = fc_desc_all(survey->d, node, *properties);
+        struct fc_desc_objects objects = fc_desc_all(collector->d, node, *properties);
         for (uint32_t i = 0; i < objects.count; i++) {
             stated = true;
-            if (is_none(&objects.items[i]) && !one.party) {
-                survey->none |= 1U << one.role;
+            if (is_none(&objects.items[i]) && !jurisdiction.party) {
+                collector->none |= 1U << jurisdiction.role;
                 objects.items[i].taken = true;
             } else {
-                one.country = country_of(survey->d, &objects.items[i]);
-                add(survey, one);
+                jurisdiction.country = country_of(collector->d, &objects.items[i]);
+                add_jurisdiction(collector, jurisdiction);
             }
         }
     }
@@ -70,62 +72,67 @@ static const char *name_of(struct fc_describer *d, struct fc_desc_object *link,
 
 /* Adds the parties that `property` leads to, and those behind them. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
-static void add_parties(struct survey *survey, const struct fc_desc_node *from,
+static void add_parties(struct collector *collector, const struct fc_desc_node *from,
                         enum fc_property property, enum fc_jurisdiction_role role, unsigned hops)
 {
-    struct fc_describer *d = survey->d;
+    struct fc_describer *d = collector->d;
     struct fc_desc_objects links = fc_desc_all(d, from, property);
     for (uint32_t i = 0; i < links.count; i++) {
         struct fc_desc_node *node = fc_desc_node_of(d, &links.items[i]);
         if (is_none(&links.items[i])) {
-            survey->none |= 1U << role;
+            collector->none |= 1U << role;
             links.items[i].taken = true;
             continue;
         }
         if (node && node->visit == d->visit)
             continue;
-        const struct fc_desc_jurisdiction one = {.role = role,
-                                                 .party = name_of(d, &links.items[i], node)};
+
+        const struct fc_desc_jurisdiction jurisdiction = {
+            .role = role, .party = name_of(d, &links.items[i], node)};
         if (!node || hops == 0) {
-            add(survey, one);
+            add_jurisdiction(collector, jurisdiction);
             continue;
         }
+
         node->visit = d->visit;
         const bool located = add_countries(
-            survey, node,
+            collector, node,
             FC_PROPS(FC_PROP_JURISDICTION, FC_PROP_ADDRESS, FC_PROP_HEADQUARTERS, FC_PROP_COUNTRY),
-            one);
+            jurisdiction);
+        /* A transfer to a subcontractor takes its country from that subcontractor. */
         const bool delegates =
             role == FC_JURISDICTION_TRANSFER && fc_desc_has(node, FC_PROP_SUBCONTRACTOR);
         if (!located && !delegates)
-            add(survey, one);
-        add_parties(survey, node, FC_PROP_PARENT, role, hops - 1);
-        add_parties(survey, node, FC_PROP_SUBCONTRACTOR, role, hops - 1);
+            add_jurisdiction(collector, jurisdiction);
+        add_parties(collector, node, FC_PROP_PARENT, role, hops - 1);
+        add_parties(collector, node, FC_PROP_SUBCONTRACTOR, role, hops - 1);
     }
 }
 
-static void add_chain(struct survey *survey, const struct fc_desc_node *from,
+static void add_chain(struct collector *collector, const struct fc_desc_node *from,
                       enum fc_property property, enum fc_jurisdiction_role role)
 {
-    survey->d->visit++;
-    add_parties(survey, from, property, role, CHAIN_HOPS_MAX);
+    collector->d->visit++;
+    add_parties(collector, from, property, role, CHAIN_HOPS_MAX);
 }
 
-static void add_provider(struct survey *survey, const struct fc_desc_node *node)
+/* Adds a provider's seat, headquarters, parents and subcontractors. If `node` is NULL or silent,
+ * the first two are added with an unknown country. */
+static void add_provider(struct collector *collector, const struct fc_desc_node *node)
 {
     const struct fc_desc_jurisdiction seat = {.role = FC_JURISDICTION_SEAT};
     const struct fc_desc_jurisdiction headquarters = {.role = FC_JURISDICTION_HEADQUARTERS};
-    if (!add_countries(survey, node, FC_PROPS(FC_PROP_ADDRESS), seat) &&
-        !add_countries(survey, node, FC_PROPS(FC_PROP_COUNTRY), seat))
-        add(survey, seat);
-    if (!add_countries(survey, node, FC_PROPS(FC_PROP_HEADQUARTERS), headquarters))
-        add(survey, headquarters);
-    add_chain(survey, node, FC_PROP_PARENT, FC_JURISDICTION_PARENT);
-    if (node != survey->d->main)
-        add_chain(survey, node, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
+    if (!add_countries(collector, node, FC_PROPS(FC_PROP_ADDRESS), seat) &&
+        !add_countries(collector, node, FC_PROPS(FC_PROP_COUNTRY), seat))
+        add_jurisdiction(collector, seat);
+    if (!add_countries(collector, node, FC_PROPS(FC_PROP_HEADQUARTERS), headquarters))
+        add_jurisdiction(collector, headquarters);
+    add_chain(collector, node, FC_PROP_PARENT, FC_JURISDICTION_PARENT);
+    if (node != collector->d->main)
+        add_chain(collector, node, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
 }
 
-static bool has_control_facts(const struct fc_desc_node *node)
+static bool has_headquarters_or_parent(const struct fc_desc_node *node)
 {
     return fc_desc_has(node, FC_PROP_HEADQUARTERS) || fc_desc_has(node, FC_PROP_PARENT);
 }
@@ -136,28 +143,29 @@ static const struct fc_desc_node *provider_node(const struct fc_describer *d, ui
     return source ? &d->nodes[source->number] : NULL;
 }
 
-static void add_providers(struct survey *survey)
+static void add_providers(struct collector *collector)
 {
-    const struct fc_describer *d = survey->d;
+    const struct fc_describer *d = collector->d;
     const bool is_participant = d->class == FC_CLASS_PARTICIPANT;
-    if (is_participant || has_control_facts(d->main))
-        add_provider(survey, d->main);
+    if (is_participant || has_headquarters_or_parent(d->main))
+        add_provider(collector, d->main);
     for (uint32_t i = 0; !is_participant && i < d->about->providers.count; i++) {
         const struct fc_desc_node *node = provider_node(d, i);
-        if (node || !has_control_facts(d->main))
-            add_provider(survey, node);
+        if (node || !has_headquarters_or_parent(d->main))
+            add_provider(collector, node);
     }
 }
 
-static void add_governing_law(struct survey *survey)
+static void add_governing_law(struct collector *collector)
 {
-    struct fc_describer *d = survey->d;
+    struct fc_describer *d = collector->d;
     const struct fc_desc_jurisdiction law = {.role = FC_JURISDICTION_LAW};
-    add_countries(survey, d->main, FC_PROPS(FC_PROP_JURISDICTION), law);
-    for (const enum fc_property *p = FC_PROPS(FC_PROP_LEGAL_DOCUMENT, FC_PROP_TERMS); *p; p++) {
-        struct fc_desc_objects documents = fc_desc_all(d, d->main, *p);
+    add_countries(collector, d->main, FC_PROPS(FC_PROP_JURISDICTION), law);
+    for (const enum fc_property *property = FC_PROPS(FC_PROP_LEGAL_DOCUMENT, FC_PROP_TERMS);
+         *property; property++) {
+        struct fc_desc_objects documents = fc_desc_all(d, d->main, *property);
         for (uint32_t i = 0; i < documents.count; i++)
-            add_countries(survey, fc_desc_node_of(d, &documents.items[i]),
+            add_countries(collector, fc_desc_node_of(d, &documents.items[i]),
                           FC_PROPS(FC_PROP_JURISDICTION), law);
     }
 }
@@ -168,7 +176,7 @@ static bool is_relevant(const struct fc_describer *d)
     if (strcmp(d->about->kind, "service") == 0 || d->class == FC_CLASS_PARTICIPANT)
         return true;
     for (uint32_t i = 0; i < d->about->providers.count; i++)
-        if (has_control_facts(provider_node(d, i)))
+        if (has_headquarters_or_parent(provider_node(d, i)))
             return true;
     return fc_desc_has(d->main, FC_PROP_SUBCONTRACTOR) || fc_desc_has(d->main, FC_PROP_TRANSFER);
 }
@@ -182,47 +190,50 @@ static int compare_jurisdictions(const void *a, const void *b)
     return order != 0 ? order : fc_desc_compare(left->party, right->party);
 }
 
-/* A seat or headquarters of which no country is known is not stated at all. */
-static struct fc_desc_jurisdictions conclude(struct survey *survey)
+/* Builds the result from the sorted list. If no seat has a known country, the seat counts as
+ * unstated and its items are dropped. The same goes for the headquarters. */
+static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *collector)
 {
     const unsigned required = (1U << FC_JURISDICTION_SEAT) | (1U << FC_JURISDICTION_HEADQUARTERS);
-    struct fc_desc_jurisdiction *items = survey->list.items;
-    unsigned known = 0, stated = 0;
+    struct fc_desc_jurisdiction *items = collector->list.items;
+    unsigned roles_with_country = 0, stated_roles = 0;
     uint32_t count = 0;
-    bool complete = survey->d->budget > 0 && !survey->d->about->law_unresolved;
-    for (uint32_t i = 0; i < survey->list.count; i++)
-        known |= items[i].country ? 1U << items[i].role : 0;
-    for (uint32_t i = 0; i < survey->list.count; i++) {
+    bool complete = collector->d->budget > 0 && !collector->d->about->law_unresolved;
+    for (uint32_t i = 0; i < collector->list.count; i++)
+        roles_with_country |= items[i].country ? 1U << items[i].role : 0;
+    for (uint32_t i = 0; i < collector->list.count; i++) {
         const unsigned role = 1U << items[i].role;
-        if ((role & required) && !(role & known))
+        if ((role & required) && !(role & roles_with_country))
             continue;
-        stated |= role;
+        stated_roles |= role;
         complete = complete && items[i].country;
         items[count++] = items[i];
     }
-    const unsigned none = survey->none & ~stated & ~required;
+
+    const unsigned none = collector->none & ~stated_roles & ~required;
     const unsigned all = (1U << FC_JURISDICTION_ROLES) - 1;
-    const bool is_offer = fc_document_is_offer(fc_span_str(survey->d->about->kind));
-    return (struct fc_desc_jurisdictions){.items = items,
-                                          .count = count,
-                                          .none = (uint8_t)none,
-                                          .unstated =
-                                              (uint8_t)(is_offer ? all & ~stated & ~none : 0),
-                                          .complete = complete && (stated & required) == required};
+    const bool is_offer = fc_document_is_offer(fc_span_str(collector->d->about->kind));
+    return (struct fc_desc_jurisdictions){
+        .items = items,
+        .count = count,
+        .none = (uint8_t)none,
+        .unstated = (uint8_t)(is_offer ? all & ~stated_roles & ~none : 0),
+        .complete = complete && (stated_roles & required) == required};
 }
 
 void fc_describe_jurisdictions(struct fc_describer *d)
 {
-    struct survey survey = {.d = d};
+    struct collector collector = {.d = d};
     if (!is_relevant(d))
         return;
-    add_providers(&survey);
-    add_chain(&survey, d->main, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
-    add_chain(&survey, d->main, FC_PROP_TRANSFER, FC_JURISDICTION_TRANSFER);
-    add_governing_law(&survey);
-    if (survey.list.count > 1)
-        qsort(survey.list.items, survey.list.count, sizeof(struct fc_desc_jurisdiction),
+    add_providers(&collector);
+    add_chain(&collector, d->main, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
+    add_chain(&collector, d->main, FC_PROP_TRANSFER, FC_JURISDICTION_TRANSFER);
+    add_governing_law(&collector);
+
+    if (collector.list.count > 1)
+        qsort(collector.list.items, collector.list.count, sizeof(struct fc_desc_jurisdiction),
               compare_jurisdictions);
-    fc_desc_unique(d, &survey.list, sizeof(struct fc_desc_jurisdiction), compare_jurisdictions);
-    d->about->jurisdictions = conclude(&survey);
+    fc_desc_unique(d, &collector.list, sizeof(struct fc_desc_jurisdiction), compare_jurisdictions);
+    d->about->jurisdictions = finish_jurisdictions(&collector);
 }

@@ -1,6 +1,6 @@
-/* Follows an offer's links to other entries, and adds what these state to its statements before it
- * is described. Links are taken in sorted order, step by step, so every node stops at the same
- * place. */
+/* Follows an offer's links to other entries, and adds (grafts) what these state to its statements
+ * before it is described. Each step follows the links that the previous one brought in. They are
+ * taken in sorted order, so that every replica stops at the same link when a limit is reached. */
 #include <stdlib.h>
 
 #include "store/model/codes/gazetteer.h"
@@ -12,46 +12,60 @@
 
 enum link_rule {
     NOT_FOLLOWED,
-    PASSED,   /* the link is not looked up, but those of its node are */
-    OPTIONAL, /* often a mere web address or name, so a miss is not reported */
-    REQUIRED,
+    PASS_THROUGH, /* the link is not looked up, but those of its node are */
+    OPTIONAL,     /* often a mere web address or name, so a miss is not reported */
+    REQUIRED,     /* a miss is reported as unresolved */
 };
 static const uint8_t rules[FC_PROP_COUNT] = {
-    [FC_PROP_DISTRIBUTION] = PASSED,     [FC_PROP_CREDENTIAL_SUBJECT] = PASSED,
-    [FC_PROP_OWNER] = OPTIONAL,          [FC_PROP_PARTY] = OPTIONAL,
-    [FC_PROP_CONTACT] = OPTIONAL,        [FC_PROP_REGISTRATION] = OPTIONAL,
-    [FC_PROP_TERMS] = OPTIONAL,          [FC_PROP_CERTIFICATION] = OPTIONAL,
-    [FC_PROP_PLAN] = OPTIONAL,           [FC_PROP_PORTABILITY] = REQUIRED,
-    [FC_PROP_LEGAL_DOCUMENT] = REQUIRED, [FC_PROP_PROVIDER] = REQUIRED,
-    [FC_PROP_ADDRESS] = REQUIRED,        [FC_PROP_HEADQUARTERS] = REQUIRED,
-    [FC_PROP_PARENT] = REQUIRED,         [FC_PROP_HOSTING] = REQUIRED,
-    [FC_PROP_LOCATION] = REQUIRED,       [FC_PROP_HOSTED_ON] = REQUIRED,
-    [FC_PROP_PART] = REQUIRED,           [FC_PROP_SUBCONTRACTOR] = REQUIRED,
-    [FC_PROP_TRANSFER] = REQUIRED,       [FC_PROP_SECTION] = REQUIRED,
-    [FC_PROP_OFFER] = REQUIRED,          [FC_PROP_PRICE_COMPONENT] = REQUIRED,
+    [FC_PROP_DISTRIBUTION] = PASS_THROUGH,
+    [FC_PROP_CREDENTIAL_SUBJECT] = PASS_THROUGH,
+    [FC_PROP_OWNER] = OPTIONAL,
+    [FC_PROP_PARTY] = OPTIONAL,
+    [FC_PROP_CONTACT] = OPTIONAL,
+    [FC_PROP_REGISTRATION] = OPTIONAL,
+    [FC_PROP_TERMS] = OPTIONAL,
+    [FC_PROP_CERTIFICATION] = OPTIONAL,
+    [FC_PROP_PLAN] = OPTIONAL,
+    [FC_PROP_PORTABILITY] = REQUIRED,
+    [FC_PROP_LEGAL_DOCUMENT] = REQUIRED,
+    [FC_PROP_PROVIDER] = REQUIRED,
+    [FC_PROP_ADDRESS] = REQUIRED,
+    [FC_PROP_HEADQUARTERS] = REQUIRED,
+    [FC_PROP_PARENT] = REQUIRED,
+    [FC_PROP_HOSTING] = REQUIRED,
+    [FC_PROP_LOCATION] = REQUIRED,
+    [FC_PROP_HOSTED_ON] = REQUIRED,
+    [FC_PROP_PART] = REQUIRED,
+    [FC_PROP_SUBCONTRACTOR] = REQUIRED,
+    [FC_PROP_TRANSFER] = REQUIRED,
+    [FC_PROP_SECTION] = REQUIRED,
+    [FC_PROP_OFFER] = REQUIRED,
+    [FC_PROP_PRICE_COMPONENT] = REQUIRED,
     [FC_PROP_SERVICE] = REQUIRED,
 };
 
 struct link {
     const char *iri;
-    const struct fc_stmt_node *node; /* NULL: the link is a text */
+    const struct fc_stmt_node *node; /* NULL if the link is written as a string */
     enum fc_property property;
-    bool reported;
+    bool report_if_missing;
 };
 
+/* The state while one offer is assembled from its linked entries. */
 struct assembly {
     struct fc_describer *d;
-    bool services_only;
-    struct fc_desc_list open;  /* struct link, of this step */
-    struct fc_desc_list tried; /* IRIs */
+    bool services_only;          /* follow only distributions and services */
+    struct fc_desc_list pending; /* the struct link items of the current step */
+    struct fc_desc_list tried;   /* the IRIs looked up so far */
+    /* Strings: the keys of grafted entries, the unresolved IRIs, and the issuers of grafted
+     * entries. */
     struct fc_desc_list keys, unresolved, issuers;
-    uint32_t grafts;
-    size_t bytes;
+    uint32_t graft_count;
+    size_t grafted_bytes;
 };
 
-/* -- finding the links ------------------------------------------------------------------------- */
-
-/* TM Forum's references repeat the name and the like of what they refer to. */
+/* Whether a node only refers to something that is described elsewhere. TM Forum's references repeat
+ * the name and the like of what they refer to. */
 static bool is_reference(const struct fc_desc_node *node)
 {
     if (node->subject)
@@ -69,7 +83,7 @@ static bool is_reference(const struct fc_desc_node *node)
     return true;
 }
 
-static bool is_global(const char *text)
+static bool is_linkable_iri(const char *text)
 {
     return text && strnlen(text, FC_KEY_BYTES_MAX + 1) <= FC_KEY_BYTES_MAX &&
            (strstr(text, "://") || strncmp(text, "urn:", 4) == 0 ||
@@ -80,17 +94,18 @@ static bool is_global(const char *text)
 /* The key that the linked entry would have (store/model/document/identity.c). */
 static const char *target_of(struct fc_describer *d, const struct fc_stmt_node *node)
 {
-    if (is_global(node->id))
+    if (is_linkable_iri(node->id))
         return node->id;
     if (node->id && fc_ascii_is_uuid(node->id))
         return fc_desc_printf(d, "urn:uuid:%s", node->id);
     const char *address = fc_stmt_text(fc_stmt_values_named(node, "href"));
     if (!address)
         address = fc_stmt_text(fc_stmt_values_named(node, "object"));
-    return is_global(address) ? address : NULL;
+    return is_linkable_iri(address) ? address : NULL;
 }
 
-static bool is_reported(const struct fc_desc_object *object, const struct fc_desc_node *node)
+static bool should_report_missing(const struct fc_desc_object *object,
+                                  const struct fc_desc_node *node)
 {
     const enum fc_property property = object->property;
     if (property == FC_PROP_PROVIDER)
@@ -102,26 +117,27 @@ static bool is_reported(const struct fc_desc_object *object, const struct fc_des
 
 static bool is_place(const struct link *link)
 {
-    const bool may_be = link->property == FC_PROP_LOCATION || link->property == FC_PROP_HOSTING;
-    return may_be &&
+    const bool may_be_place =
+        link->property == FC_PROP_LOCATION || link->property == FC_PROP_HOSTING;
+    return may_be_place &&
            (fc_country_of_site(fc_span_str(link->iri)) || fc_gazetteer_find(link->iri).country);
 }
 
-static void note_link(struct assembly *assembly, const struct fc_desc_object *object,
-                      const struct fc_desc_node *node)
+static void queue_link(struct assembly *assembly, const struct fc_desc_object *object,
+                       const struct fc_desc_node *node)
 {
     struct link link = {.node = node ? node->source : NULL,
                         .property = object->property,
-                        .reported = is_reported(object, node)};
+                        .report_if_missing = should_report_missing(object, node)};
     if (node && is_reference(node))
         link.iri = target_of(assembly->d, node->source);
-    else if (!node && is_global(object->text))
+    else if (!node && is_linkable_iri(object->text))
         link.iri = object->text;
     if (link.iri && !is_place(&link))
-        fc_desc_append(assembly->d, &assembly->open, &link, sizeof link);
+        fc_desc_append(assembly->d, &assembly->pending, &link, sizeof link);
 }
 
-static bool follows(const struct assembly *assembly, enum fc_property property)
+static bool should_follow(const struct assembly *assembly, enum fc_property property)
 {
     if (assembly->services_only)
         return property == FC_PROP_DISTRIBUTION || property == FC_PROP_SERVICE;
@@ -136,19 +152,17 @@ static void find_links(struct assembly *assembly, struct fc_desc_node *from, uns
     from->visit = d->visit;
     for (uint32_t i = 0; i < from->objects.count && depth < DEPTH_MAX; i++) {
         struct fc_desc_object *object = &from->objects.items[i];
-        if (!follows(assembly, object->property))
+        if (!should_follow(assembly, object->property))
             continue;
         struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(d, object);
         if (node && node->visit == d->visit)
             continue;
-        if (rules[object->property] != PASSED)
-            note_link(assembly, object, node);
+        if (rules[object->property] != PASS_THROUGH)
+            queue_link(assembly, object, node);
         if (node)
             find_links(assembly, node, depth + 1);
     }
 }
-
-/* -- following them ---------------------------------------------------------------------------- */
 
 static bool find_in_supplement(struct fc_span supplement, const char *iri,
                                struct fc_linked_entry *out)
@@ -174,25 +188,27 @@ static void add_copy(struct fc_describer *d, struct fc_desc_list *list, struct f
         fc_desc_add_string(d, list, fc_desc_copy(d, (const char *)text.data, text.len));
 }
 
-static void leave_unresolved(struct assembly *assembly, const struct link *link, bool cut)
+static void leave_unresolved(struct assembly *assembly, const struct link *link, bool hit_limit)
 {
     struct fc_description *about = assembly->d->about;
-    if (link->reported || cut)
+    if (link->report_if_missing || hit_limit)
         fc_desc_add_string(assembly->d, &assembly->unresolved, link->iri);
-    about->links_cut |= cut;
-    about->law_unresolved |= cut || (link->reported && link->property == FC_PROP_LEGAL_DOCUMENT);
+    about->links_cut |= hit_limit;
+    about->law_unresolved |=
+        hit_limit || (link->report_if_missing && link->property == FC_PROP_LEGAL_DOCUMENT);
 }
 
-static void graft(struct assembly *assembly, const struct link *link,
-                  const struct fc_linked_entry *entry)
+static void graft_entry(struct assembly *assembly, const struct link *link,
+                        const struct fc_linked_entry *entry)
 {
     struct fc_describer *d = assembly->d;
+    /* The describer only reads the statements elsewhere, so const is cast away here. */
     struct fc_statements *statements = (struct fc_statements *)(uintptr_t)d->statements;
     const enum fc_err err =
         fc_graft(statements, d->arena, link->node, link->iri, entry->statements);
     d->failed |= err == FC_E_NOMEM;
-    assembly->grafts++;
-    assembly->bytes += entry->statements.len;
+    assembly->graft_count++;
+    assembly->grafted_bytes += entry->statements.len;
     if (err != FC_OK) {
         leave_unresolved(assembly, link, true);
         return;
@@ -201,7 +217,7 @@ static void graft(struct assembly *assembly, const struct link *link,
     add_copy(d, &assembly->issuers, entry->issuer);
 }
 
-static void follow(struct assembly *assembly, const struct link *link, unsigned step)
+static void follow_link(struct assembly *assembly, const struct link *link, unsigned step)
 {
     const struct fc_document_extras *extras = assembly->d->extras;
     struct fc_linked_entry entry;
@@ -209,17 +225,20 @@ static void follow(struct assembly *assembly, const struct link *link, unsigned 
         leave_unresolved(assembly, link, false);
         return;
     }
-    if (step > FC_LINK_STEPS_MAX || assembly->grafts == FC_LINKED_ENTRIES_MAX ||
-        entry.statements.len > FC_SUPPLEMENT_BYTES_MAX - assembly->bytes)
+
+    /* An entry beyond a limit is recorded in the supplement without its statements. */
+    if (step > FC_LINK_STEPS_MAX || assembly->graft_count == FC_LINKED_ENTRIES_MAX ||
+        entry.statements.len > FC_SUPPLEMENT_BYTES_MAX - assembly->grafted_bytes)
         entry.statements.len = 0;
     if (extras->made)
         fc_supplement_append(extras->made, &entry);
     if (entry.statements.len > 0)
-        graft(assembly, link, &entry);
+        graft_entry(assembly, link, &entry);
     else
         leave_unresolved(assembly, link, true);
 }
 
+/* Orders links by IRI, and those of one IRI by node, with strings last. */
 static int compare_links(const void *a, const void *b)
 {
     const struct link *left = a, *right = b;
@@ -240,35 +259,38 @@ static bool was_tried(const struct assembly *assembly, uint32_t count, const cha
     return false;
 }
 
-/* False: no further step is needed. */
+/* Follows all links that have not been tried yet. Returns whether that added statements, which may
+ * have further links. */
 static bool take_step(struct assembly *assembly, unsigned step)
 {
     struct fc_describer *d = assembly->d;
-    const uint32_t grafts = assembly->grafts, earlier = assembly->tried.count;
-    assembly->open.count = 0;
+    const uint32_t grafts_before = assembly->graft_count, tried_before = assembly->tried.count;
+    assembly->pending.count = 0;
     d->visit++;
     find_links(assembly, d->main, 0);
-    struct link *links = assembly->open.items;
-    if (assembly->open.count > 1)
-        qsort(links, assembly->open.count, sizeof *links, compare_links);
-    for (uint32_t i = 0; i < assembly->open.count && !d->failed; i++) {
+    struct link *links = assembly->pending.items;
+    if (assembly->pending.count > 1)
+        qsort(links, assembly->pending.count, sizeof *links, compare_links);
+
+    for (uint32_t i = 0; i < assembly->pending.count && !d->failed; i++) {
         const struct link *link = &links[i];
         const bool repeated = i > 0 && !link->node && strcmp(link[-1].iri, link->iri) == 0;
-        if (repeated || was_tried(assembly, earlier, link->iri))
+        if (repeated || was_tried(assembly, tried_before, link->iri))
             continue;
         if (assembly->tried.count == FC_LINK_LOOKUPS_MAX) {
             leave_unresolved(assembly, link, true);
             break;
         }
         fc_desc_add_string(d, &assembly->tried, link->iri);
-        follow(assembly, link, step);
+        follow_link(assembly, link, step);
     }
-    if (assembly->grafts > grafts)
+
+    if (assembly->graft_count > grafts_before)
         fc_desc_map_again(d);
-    return assembly->grafts > grafts && d->main;
+    return assembly->graft_count > grafts_before && d->main;
 }
 
-static void name_other_issuers(struct assembly *assembly)
+static void add_linked_issuers(struct assembly *assembly)
 {
     struct fc_describer *d = assembly->d;
     const char *own = fc_desc_first(d, d->credential, FC_PROP_ISSUER);
@@ -299,5 +321,5 @@ void fc_describe_links(struct fc_describer *d)
     about->assembled_from = fc_desc_strings_of(d, &assembly.keys);
     about->unresolved = fc_desc_strings_of(d, &assembly.unresolved);
     if (assembly.issuers.count > 0)
-        name_other_issuers(&assembly);
+        add_linked_issuers(&assembly);
 }

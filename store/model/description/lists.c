@@ -22,14 +22,14 @@ char *fc_desc_copy(struct fc_describer *d, const char *text, size_t len)
 
 char *fc_desc_printf(struct fc_describer *d, const char *format, ...)
 {
-    char start[256];
+    char short_text[256];
     va_list args;
     va_start(args, format);
-    int len = vsnprintf(start, sizeof start, format, args);
+    int len = vsnprintf(short_text, sizeof short_text, format, args);
     va_end(args);
-    if (len >= 0 && (size_t)len < sizeof start) {
+    if (len >= 0 && (size_t)len < sizeof short_text) {
         d->budget -= len / 16;
-        return fc_desc_copy(d, start, (size_t)len);
+        return fc_desc_copy(d, short_text, (size_t)len);
     }
     char *text = len < 0 ? NULL : fc_desc_take(d, (size_t)len + 1);
     if (text) {
@@ -45,14 +45,14 @@ void fc_desc_append(struct fc_describer *d, struct fc_desc_list *list, const voi
                     size_t bytes)
 {
     if (list->count == list->room) {
-        uint32_t room = list->room ? list->room * 2 : 2;
-        void *items = fc_desc_take(d, room * bytes);
+        uint32_t capacity = list->room ? list->room * 2 : 2;
+        void *items = fc_desc_take(d, capacity * bytes);
         if (!items)
             return;
         if (list->count > 0)
             memcpy(items, list->items, list->count * bytes);
         list->items = items;
-        list->room = room;
+        list->room = capacity;
     }
     memcpy((char *)list->items + (list->count * bytes), item, bytes);
     list->count++;
@@ -70,9 +70,10 @@ struct comparison {
     int (*compare)(const void *, const void *);
 };
 
-static int compare_at(const struct comparison *by, uint32_t a, uint32_t b)
+static int compare_at(const struct comparison *comparison, uint32_t a, uint32_t b)
 {
-    return by->compare(by->items + (a * by->bytes), by->items + (b * by->bytes));
+    return comparison->compare(comparison->items + (a * comparison->bytes),
+                               comparison->items + (b * comparison->bytes));
 }
 
 static int compare_positions(const void *a, const void *b, void *ctx)
@@ -83,8 +84,9 @@ static int compare_positions(const void *a, const void *b, void *ctx)
     return order ? order : (left > right) - (left < right);
 }
 
-/* For each item, whether an equal one precedes it. Sorting has no worst case, unlike hashing. */
-static bool *find_repeats(struct fc_describer *d, struct comparison *by, uint32_t count)
+/* Returns a flag for each item: whether an equal one precedes it. It sorts, because crafted input
+ * could make a hash table slow. */
+static bool *find_repeats(struct fc_describer *d, struct comparison *comparison, uint32_t count)
 {
     uint32_t *order = fc_desc_take(d, count * sizeof *order);
     bool *repeats = fc_desc_take(d, count * sizeof *repeats);
@@ -92,26 +94,27 @@ static bool *find_repeats(struct fc_describer *d, struct comparison *by, uint32_
         return NULL;
     for (uint32_t i = 0; i < count; i++)
         order[i] = i;
-    qsort_r(order, count, sizeof *order, compare_positions, by);
+    qsort_r(order, count, sizeof *order, compare_positions, comparison);
     for (uint32_t i = 0; i < count; i++)
-        repeats[order[i]] = i > 0 && compare_at(by, order[i - 1], order[i]) == 0;
+        repeats[order[i]] = i > 0 && compare_at(comparison, order[i - 1], order[i]) == 0;
     return repeats;
 }
 
 static void remove_repeats(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
                            int (*compare)(const void *, const void *))
 {
-    enum { SHORT_LIST = 16 };
+    enum { SHORT_LIST = 16 }; /* up to this length, items are compared in pairs */
     char *items = list->items;
-    struct comparison by = {items, bytes, compare};
-    const bool *repeats = list->count > SHORT_LIST ? find_repeats(d, &by, list->count) : NULL;
+    struct comparison comparison = {items, bytes, compare};
+    const bool *repeats =
+        list->count > SHORT_LIST ? find_repeats(d, &comparison, list->count) : NULL;
     if (d->failed)
         return;
     uint32_t kept = 1;
     for (uint32_t i = 1; i < list->count; i++) {
         bool repeat = repeats && repeats[i];
         for (uint32_t k = 0; !repeats && !repeat && k < kept; k++)
-            repeat = compare_at(&by, k, i) == 0;
+            repeat = compare_at(&comparison, k, i) == 0;
         if (!repeat && kept != i)
             memcpy(items + (kept * bytes), items + (i * bytes), bytes);
         kept += !repeat;

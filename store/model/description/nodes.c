@@ -21,8 +21,6 @@ static int64_t cost_of(const struct fc_desc_object *object)
     return 1 + (object->len / BYTES_PER_COST);
 }
 
-/* -- canonical order --------------------------------------------------------------------------- */
-
 static uint64_t hash_text(uint64_t hash, const char *text)
 {
     return fc_fnv_byte(text ? fc_fnv(hash, fc_span_str(text)) : hash, 0);
@@ -32,14 +30,14 @@ static uint64_t fingerprint(struct fc_describer *d, const struct fc_stmt_node *s
                             unsigned level);
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the level and by the nesting of JSON */
-static uint64_t hash_values(struct fc_describer *d, uint64_t name,
+static uint64_t hash_values(struct fc_describer *d, uint64_t name_hash,
                             const struct fc_stmt_value *value, unsigned level)
 {
-    uint64_t sum = 0;
+    uint64_t sum = 0; /* a sum does not depend on the order */
     for (; value; value = value->next) {
-        uint64_t hash = hash_text(hash_text(name, value->text), value->language);
+        uint64_t hash = hash_text(hash_text(name_hash, value->text), value->language);
         if (value->kind == FC_STMT_LIST)
-            hash += hash_values(d, name, value->items, level);
+            hash += hash_values(d, name_hash, value->items, level);
         else if (value->kind == FC_STMT_NODE && (level > 0 || value->node->id))
             hash += fingerprint(d, value->node, value->node->id ? 0 : level - 1);
         sum += fc_quick_hash_fold(hash, FC_FNV_BASIS);
@@ -52,14 +50,14 @@ static uint64_t hash_values(struct fc_describer *d, uint64_t name,
 static uint64_t fingerprint(struct fc_describer *d, const struct fc_stmt_node *source,
                             unsigned level)
 {
-    uint64_t *known = &d->nodes[source->number].fingerprints[level];
-    if (*known == 0) {
+    uint64_t *cached = &d->nodes[source->number].fingerprints[level];
+    if (*cached == 0) {
         uint64_t sum = hash_text(FC_FNV_BASIS, source->id);
         for (const struct fc_stmt_property *p = source->properties; p && !source->id; p = p->next)
             sum += hash_values(d, hash_text(FC_FNV_BASIS, p->name.local), p->values, level);
-        *known = sum | 1;
+        *cached = sum | 1; /* never 0, which means "not computed" */
     }
-    return *known;
+    return *cached;
 }
 
 static int compare_objects(const void *a, const void *b, void *ctx)
@@ -68,6 +66,7 @@ static int compare_objects(const void *a, const void *b, void *ctx)
     const struct fc_desc_object *right = b;
     if (left->property != right->property)
         return left->property - right->property;
+    /* Objects of FC_PROP_OTHER and FC_PROP_IGNORED are never shown, so they need no finer order. */
     if (left->rank != right->rank || left->property <= FC_PROP_IGNORED)
         return left->rank - right->rank;
     if (left->position != right->position)
@@ -90,6 +89,8 @@ static void sort_objects(struct fc_describer *d, struct fc_desc_objects objects)
         qsort_r(objects.items, objects.count, sizeof *objects.items, compare_objects, d);
         return;
     }
+
+    /* An insertion sort that needs the full comparison only within one property. */
     for (uint32_t i = 1; i < objects.count; i++) {
         struct fc_desc_object object = objects.items[i];
         uint32_t at = i;
@@ -103,8 +104,6 @@ static void sort_objects(struct fc_describer *d, struct fc_desc_objects objects)
         objects.items[at] = object;
     }
 }
-
-/* -- mapping ----------------------------------------------------------------------------------- */
 
 /* "or" is the language Odia, but also ODRL's operator, whose values are constraints. */
 static bool is_logical_or(const struct fc_stmt_property *property)
@@ -141,47 +140,49 @@ static const struct fc_stmt_value *wrapped_values(const struct fc_stmt_node *nod
     return values ? values : fc_stmt_values_named(node, "hasValue");
 }
 
+/* A node is mapped in two passes: the first counts its objects, and the second stores them. */
 struct mapping {
     struct fc_describer *d;
-    struct fc_desc_node *node; /* NULL: only count the objects */
-    struct fc_property_meaning meaning;
+    struct fc_desc_node *node;          /* NULL in the first pass */
+    struct fc_property_meaning meaning; /* of the current property */
     uint32_t count, position;
 };
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the nesting of JSON */
-static void add_objects(struct mapping *m, const struct fc_stmt_value *value, const char *language,
-                        bool ordered)
+static void add_objects(struct mapping *mapping, const struct fc_stmt_value *value,
+                        const char *language, bool ordered)
 {
     for (; value; value = value->next) {
         struct fc_desc_node *node =
-            value->kind == FC_STMT_NODE ? &m->d->nodes[value->node->number] : NULL;
+            value->kind == FC_STMT_NODE ? &mapping->d->nodes[value->node->number] : NULL;
         if (value->kind == FC_STMT_LIST) {
-            add_objects(m, value->items, language, true);
+            add_objects(mapping, value->items, language, true);
         } else if (node && node->language_map && !language &&
                    (!node->owner || node->owner == value)) {
             node->owner = value; /* so that a shared map is copied only once */
             for (const struct fc_stmt_property *p = value->node->properties; p; p = p->next) {
                 bool tagged = p->name.local[0] != '@' && strcmp(p->name.local, "und") != 0;
-                add_objects(m, p->values, tagged ? p->name.local : "", ordered);
+                add_objects(mapping, p->values, tagged ? p->name.local : "", ordered);
             }
         } else if (node && node->wrapped && !language && (!node->owner || node->owner == value)) {
             node->owner = value;
-            add_objects(m, node->wrapped, "", ordered);
-        } else if (!m->node) {
-            m->count++;
+            add_objects(mapping, node->wrapped, "", ordered);
+        } else if (!mapping->node) {
+            mapping->count++;
         } else {
             const char *text = node ? value->node->id : value->text;
             const char *tag = language && language[0] ? language : value->language;
-            struct fc_desc_object *object = &m->node->objects.items[m->count++];
+            struct fc_desc_object *object = &mapping->node->objects.items[mapping->count++];
             *object = (struct fc_desc_object){.text = node ? NULL : text,
                                               .language = node ? NULL : tag,
                                               .node = node,
-                                              .position = ordered ? ++m->position : 0,
+                                              .position = ordered ? ++mapping->position : 0,
                                               .len = text ? (uint32_t)strlen(text) : 0,
-                                              .rank = m->meaning.rank,
-                                              .property = (uint8_t)m->meaning.property};
-            m->d->budget += BUDGET_FACTOR * cost_of(object);
-            m->node->properties[object->property / 64] |= (uint64_t)1 << (object->property % 64);
+                                              .rank = mapping->meaning.rank,
+                                              .property = (uint8_t)mapping->meaning.property};
+            mapping->d->budget += BUDGET_FACTOR * cost_of(object);
+            mapping->node->properties[object->property / 64] |= (uint64_t)1
+                                                                << (object->property % 64);
         }
     }
 }
@@ -201,28 +202,31 @@ static void warn_misspelt(struct fc_describer *d, const char *iri, enum fc_prope
 
 static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
 {
-    struct mapping m = {.d = d};
+    struct mapping mapping = {.d = d};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next)
         if (p->values->text && !p->values->next)
-            m.count++;
+            mapping.count++;
         else
-            add_objects(&m, p->values, NULL, false);
-    node->objects.items = m.count ? fc_desc_take(d, m.count * sizeof *node->objects.items) : NULL;
+            add_objects(&mapping, p->values, NULL, false);
+    node->objects.items =
+        mapping.count ? fc_desc_take(d, mapping.count * sizeof *node->objects.items) : NULL;
     if (!node->objects.items)
         return;
-    m = (struct mapping){.d = d, .node = node};
+
+    mapping = (struct mapping){.d = d, .node = node};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
-        m.meaning = d->dialect ? fc_vocabulary_dialect_property(d->dialect, &p->name)
-                               : fc_desc_cache_property(d->cache, &p->name);
-        m.position = 0;
-        if (m.meaning.misspelt)
-            warn_misspelt(d, p->name.iri, m.meaning.property);
-        add_objects(&m, p->values, NULL, !p->name.iri);
+        mapping.meaning = d->dialect ? fc_vocabulary_dialect_property(d->dialect, &p->name)
+                                     : fc_desc_cache_property(d->cache, &p->name);
+        mapping.position = 0;
+        if (mapping.meaning.misspelt)
+            warn_misspelt(d, p->name.iri, mapping.meaning.property);
+        add_objects(&mapping, p->values, NULL, !p->name.iri);
     }
-    node->objects.count = m.count;
+    node->objects.count = mapping.count;
     sort_objects(d, node->objects);
 }
 
+/* Of several classes, a node keeps the one that comes first in FC_CLASS_TABLE. */
 static void add_class(struct fc_describer *d, struct fc_desc_node *node,
                       const struct fc_stmt_name *name)
 {
@@ -260,6 +264,7 @@ void fc_desc_map_nodes(struct fc_describer *d)
         node->language_map = is_language_map(node->source);
         node->wrapped = wrapped_values(node->source);
     }
+
     for (uint32_t i = 0; i < d->statements->subject_count; i++)
         d->nodes[d->statements->subjects[i].node->number].subject = true;
     for (uint32_t i = 0; !d->failed && i < count; i++)
@@ -280,13 +285,14 @@ void fc_desc_map_again(struct fc_describer *d)
     d->credential = d->failed || !credential ? NULL : &d->nodes[credential->number];
 }
 
-/* Moves the objects of `from` to `list`. */
+/* Appends the objects of `from` to `list`, which will become the objects of `to`. The originals are
+ * marked as used. */
 static void move_objects(struct fc_describer *d, struct fc_desc_list *list, struct fc_desc_node *to,
-                         struct fc_desc_node *from, uint16_t rank)
+                         struct fc_desc_node *from, uint16_t rank_offset)
 {
     for (uint32_t i = 0; i < from->objects.count; i++) {
         struct fc_desc_object object = from->objects.items[i];
-        object.rank = (uint16_t)(object.rank + rank);
+        object.rank = (uint16_t)(object.rank + rank_offset);
         fc_desc_append(d, list, &object, sizeof object);
         from->objects.items[i].taken = true;
     }
@@ -323,8 +329,6 @@ void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node)
     node->objects = (struct fc_desc_objects){list.items, list.count};
     sort_objects(d, node->objects);
 }
-
-/* -- access ------------------------------------------------------------------------------------ */
 
 struct fc_desc_objects fc_desc_all(struct fc_describer *d, const struct fc_desc_node *node,
                                    enum fc_property property)
