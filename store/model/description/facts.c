@@ -36,7 +36,9 @@ static void add_strings(struct facts *facts, enum fc_document_field field,
 
 static struct fc_desc_strings first_of(struct fc_desc_strings strings)
 {
-    return (struct fc_desc_strings){strings.items, strings.count > 0};
+    if (strings.count > 1)
+        strings.count = 1;
+    return strings;
 }
 
 static int compare_languages(const void *a, const void *b)
@@ -87,9 +89,8 @@ static void add_values(struct facts *facts, enum fc_document_field field,
     for (uint32_t i = 0; i < values.count; i++)
         fc_desc_add_string(facts->d, &names, fact_text_of(facts->d, field, &values.items[i]));
     struct fc_desc_strings strings = fc_desc_strings_of(facts->d, &names);
-    add_strings(facts, field,
-                field == FC_FACT_ACCESS || field == FC_FACT_FREQUENCY ? first_of(strings)
-                                                                      : strings);
+    const bool is_single_valued = field == FC_FACT_ACCESS || field == FC_FACT_FREQUENCY;
+    add_strings(facts, field, is_single_valued ? first_of(strings) : strings);
 }
 
 static void add_flag(struct facts *facts, enum fc_document_field field, enum fc_desc_flag flag)

@@ -29,8 +29,9 @@ static bool is_site_code(const char *text)
 static bool is_sentence(const char *text)
 {
     unsigned words = 1;
-    for (const char *blank = text; (blank = strchr(blank, ' ')); blank++)
-        words++;
+    for (; *text; text++)
+        if (*text == ' ')
+            words++;
     return words > PLACE_NAME_WORDS;
 }
 
@@ -39,7 +40,9 @@ static const char *country_of_text(const char *text, bool is_country_field)
     const char *code = fc_country_of_site(fc_span_str(text));
     if (!code && is_country_field && strlen(text) == 3)
         code = fc_country_find(fc_span_str(text));
-    return code || !fc_iri_ok(text) ? code : fc_gazetteer_find(text).country;
+    if (!code && fc_iri_ok(text))
+        code = fc_gazetteer_find(text).country;
+    return code;
 }
 
 /* Adds each country of "Germany, France". Adds nothing and returns false unless all are
@@ -47,7 +50,7 @@ static const char *country_of_text(const char *text, bool is_country_field)
 static bool add_countries(struct fc_describer *d, struct sites *sites, const char *text)
 {
     const uint32_t before = sites->places.count;
-    while (*(text += strspn(text, ",; "))) {
+    for (text += strspn(text, ",; "); *text; text += strspn(text, ",; ")) {
         const size_t len = strcspn(text, ",;");
         const char *code = fc_country_of_site(fc_span(text, len));
         if (!code) {
@@ -125,6 +128,7 @@ static bool is_physical(const struct fc_desc_node *node)
 static bool visit_node(struct fc_describer *d, struct sites *sites, struct fc_desc_node *node,
                        unsigned hops);
 
+/* Adds the sites behind a link, and returns whether it leads to a location. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
 static bool follow_link(struct fc_describer *d, struct sites *sites, struct fc_desc_object *link,
                         unsigned hops)
@@ -136,13 +140,15 @@ static bool follow_link(struct fc_describer *d, struct sites *sites, struct fc_d
         return true;
     }
     if (!node || hops == 0) { /* what it links may be anywhere */
-        sites->incomplete |= link->property != FC_PROP_SERVICE;
+        if (link->property != FC_PROP_SERVICE)
+            sites->incomplete = true;
         return false;
     }
     if (node->visit == d->visit) /* counted already */
         return node != d->main;
     const bool located = visit_node(d, sites, node, hops - 1);
-    sites->incomplete |= !located && (is_host || is_physical(node));
+    if (!located && (is_host || is_physical(node)))
+        sites->incomplete = true;
     return located;
 }
 
@@ -176,9 +182,11 @@ static void visit_unlinked(struct fc_describer *d, struct sites *sites)
         struct fc_desc_node *node = &d->nodes[subject->node->number];
         const bool is_resource =
             node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT;
-        if (is_resource && node->visit != d->visit &&
-            fc_stmt_issuer_bit(subject->credential) == issuer)
-            sites->incomplete |= !visit_node(d, sites, node, SITE_HOPS_MAX) && is_physical(node);
+        if (!is_resource || node->visit == d->visit ||
+            fc_stmt_issuer_bit(subject->credential) != issuer)
+            continue;
+        if (!visit_node(d, sites, node, SITE_HOPS_MAX) && is_physical(node))
+            sites->incomplete = true;
     }
 }
 

@@ -200,7 +200,9 @@ static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *colle
     uint32_t count = 0;
     bool complete = collector->d->budget > 0 && !collector->d->about->law_unresolved;
     for (uint32_t i = 0; i < collector->list.count; i++)
-        roles_with_country |= items[i].country ? 1U << items[i].role : 0;
+        if (items[i].country)
+            roles_with_country |= 1U << items[i].role;
+
     for (uint32_t i = 0; i < collector->list.count; i++) {
         const unsigned role = 1U << items[i].role;
         if ((role & required) && !(role & roles_with_country))

@@ -85,10 +85,11 @@ static bool is_reference(const struct fc_desc_node *node)
 
 static bool is_linkable_iri(const char *text)
 {
-    return text && strnlen(text, FC_KEY_BYTES_MAX + 1) <= FC_KEY_BYTES_MAX &&
-           (strstr(text, "://") || strncmp(text, "urn:", 4) == 0 ||
-            strncmp(text, "did:", 4) == 0) &&
-           fc_iri_ok(text);
+    if (!text || strnlen(text, FC_KEY_BYTES_MAX + 1) > FC_KEY_BYTES_MAX)
+        return false;
+    const bool is_global =
+        strstr(text, "://") || strncmp(text, "urn:", 4) == 0 || strncmp(text, "did:", 4) == 0;
+    return is_global && fc_iri_ok(text);
 }
 
 /* The key that the linked entry would have (store/model/document/identity.c). */
@@ -178,8 +179,9 @@ static bool find_entry(const struct fc_document_extras *extras, const char *iri,
 {
     if (!extras)
         return false;
-    return extras->find ? extras->find(extras->ctx, iri, out)
-                        : find_in_supplement(extras->supplement, iri, out);
+    if (extras->find)
+        return extras->find(extras->ctx, iri, out);
+    return find_in_supplement(extras->supplement, iri, out);
 }
 
 static void add_copy(struct fc_describer *d, struct fc_desc_list *list, struct fc_span text)
@@ -312,8 +314,11 @@ void fc_describe_links(struct fc_describer *d)
     struct assembly assembly = {.d = d, .services_only = is_catalogued && !d->credential};
     if (!fc_document_is_offer(fc_span_str(about->kind)) && d->class != FC_CLASS_PARTICIPANT)
         return;
-    for (unsigned step = 1; take_step(&assembly, step);)
+
+    unsigned step = 1;
+    while (take_step(&assembly, step))
         step++;
+
     about->has_links = assembly.tried.count > 0;
     if (!about->has_links)
         return;

@@ -6,6 +6,8 @@
 #include "store/model/description/describer.h"
 #include "store/util/sorted.h"
 
+enum { BYTES_PER_COST = 16 }; /* composing this much text spends one unit of the budget */
+
 void *fc_desc_take(struct fc_describer *d, size_t bytes)
 {
     void *memory = fc_arena_take(d->arena, bytes);
@@ -28,12 +30,12 @@ char *fc_desc_printf(struct fc_describer *d, const char *format, ...)
     int len = vsnprintf(short_text, sizeof short_text, format, args);
     va_end(args);
     if (len >= 0 && (size_t)len < sizeof short_text) {
-        d->budget -= len / 16;
+        d->budget -= len / BYTES_PER_COST;
         return fc_desc_copy(d, short_text, (size_t)len);
     }
     char *text = len < 0 ? NULL : fc_desc_take(d, (size_t)len + 1);
     if (text) {
-        d->budget -= len / 16;
+        d->budget -= len / BYTES_PER_COST;
         va_start(args, format);
         vsnprintf(text, (size_t)len + 1, format, args);
         va_end(args);
@@ -115,9 +117,11 @@ static void remove_repeats(struct fc_describer *d, struct fc_desc_list *list, si
         bool repeat = repeats && repeats[i];
         for (uint32_t k = 0; !repeats && !repeat && k < kept; k++)
             repeat = compare_at(&comparison, k, i) == 0;
-        if (!repeat && kept != i)
+        if (repeat)
+            continue;
+        if (kept != i)
             memcpy(items + (kept * bytes), items + (i * bytes), bytes);
-        kept += !repeat;
+        kept++;
     }
     list->count = kept;
 }
@@ -133,7 +137,9 @@ int fc_desc_compare(const char *a, const char *b)
 {
     if (a == b)
         return 0;
-    return a && b ? strcmp(a, b) : (a == NULL) - (b == NULL);
+    if (!a || !b)
+        return a ? -1 : 1;
+    return strcmp(a, b);
 }
 
 int fc_desc_compare_texts(const void *a, const void *b)
@@ -185,8 +191,11 @@ const char *fc_desc_join(struct fc_describer *d, struct fc_desc_strings strings,
         bytes += strlen(strings.items[i]) + strlen(separator);
     char *text = fc_desc_take(d, bytes);
     char *end = text;
-    for (uint32_t i = 0; text && i < strings.count; i++)
-        end = stpcpy(stpcpy(end, i > 0 ? separator : ""), strings.items[i]);
-    d->budget -= (int64_t)bytes / 16;
+    for (uint32_t i = 0; text && i < strings.count; i++) {
+        if (i > 0)
+            end = stpcpy(end, separator);
+        end = stpcpy(end, strings.items[i]);
+    }
+    d->budget -= (int64_t)bytes / BYTES_PER_COST;
     return text;
 }

@@ -60,6 +60,11 @@ static uint64_t fingerprint(struct fc_describer *d, const struct fc_stmt_node *s
     return *cached;
 }
 
+static const char *id_or_text(const struct fc_desc_object *object)
+{
+    return object->node ? object->node->source->id : object->text;
+}
+
 static int compare_objects(const void *a, const void *b, void *ctx)
 {
     const struct fc_desc_object *left = a;
@@ -71,12 +76,15 @@ static int compare_objects(const void *a, const void *b, void *ctx)
         return left->rank - right->rank;
     if (left->position != right->position)
         return left->position < right->position ? -1 : 1;
+
     int order = fc_desc_compare(left->language, right->language);
-    order = order ? order
-                  : fc_desc_compare(left->node ? left->node->source->id : left->text,
-                                    right->node ? right->node->source->id : right->text);
-    if (order != 0 || !left->node || !right->node)
-        return order ? order : (left->node != NULL) - (right->node != NULL);
+    if (order == 0)
+        order = fc_desc_compare(id_or_text(left), id_or_text(right));
+    if (order != 0)
+        return order;
+    if (!left->node || !right->node)
+        return (left->node != NULL) - (right->node != NULL); /* literals first */
+
     uint64_t first = fingerprint(ctx, left->node->source, FC_DESC_FINGERPRINT_LEVELS - 1);
     uint64_t second = fingerprint(ctx, right->node->source, FC_DESC_FINGERPRINT_LEVELS - 1);
     return (first > second) - (first < second);
@@ -114,21 +122,30 @@ static bool is_logical_or(const struct fc_stmt_property *property)
     return strcmp(property->name.local, "or") == 0 && value && value->kind == FC_STMT_NODE;
 }
 
+static bool is_language_key(const char *name)
+{
+    if (strcmp(name, "@none") == 0)
+        return true;
+    if (!fc_language_ok(name))
+        return false;
+    const bool is_language =
+        name[2] == '\0' || name[2] == '-' || fc_iso639_alpha2(name) || strcmp(name, "und") == 0;
+    /* These are more likely vCard's name and phone number, and a latitude. */
+    return is_language && strcmp(name, "fn") != 0 && strcmp(name, "tel") != 0 &&
+           strcmp(name, "lat") != 0;
+}
+
 /* Whether a blank node is plain JSON such as {"en": "Rivers", "de": "Flüsse"}. */
 static bool is_language_map(const struct fc_stmt_node *node)
 {
-    /* The Indonesian text, "id", is taken for an identifier. */
-    bool is_map = node->type_count == 0 && node->properties && !(node->id && strchr(node->id, ':'));
-    for (const struct fc_stmt_property *p = node->properties; is_map && p; p = p->next) {
-        const char *name = p->name.local;
-        is_map =
-            strcmp(name, "@none") == 0 || (fc_language_ok(name) && strcmp(name, "fn") != 0 &&
-                                           (name[2] == '\0' || name[2] == '-' ||
-                                            fc_iso639_alpha2(name) || strcmp(name, "und") == 0) &&
-                                           strcmp(name, "tel") != 0 && strcmp(name, "lat") != 0);
-        is_map = is_map && !is_logical_or(p);
-    }
-    return is_map;
+    /* An Indonesian text, under the key "id", has become the node's id. So only an id that looks
+     * like an IRI rules out a map. */
+    if (node->type_count > 0 || !node->properties || (node->id && strchr(node->id, ':')))
+        return false;
+    for (const struct fc_stmt_property *p = node->properties; p; p = p->next)
+        if (!is_language_key(p->name.local) || is_logical_or(p))
+            return false;
+    return true;
 }
 
 /* The values that an attribute of NGSI-LD wraps: {"type": "Property", "value": ...}. */
@@ -148,6 +165,8 @@ struct mapping {
     uint32_t count, position;
 };
 
+/* Adds an object for each value, flattening lists, language maps and wrappers. `language` is NULL
+ * outside a map or wrapper. Inside one, it is the map's key, or "" if there is no tag. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the nesting of JSON */
 static void add_objects(struct mapping *mapping, const struct fc_stmt_value *value,
                         const char *language, bool ordered)
@@ -173,10 +192,12 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
             const char *text = node ? value->node->id : value->text;
             const char *tag = language && language[0] ? language : value->language;
             struct fc_desc_object *object = &mapping->node->objects.items[mapping->count++];
+            if (ordered)
+                mapping->position++;
             *object = (struct fc_desc_object){.text = node ? NULL : text,
                                               .language = node ? NULL : tag,
                                               .node = node,
-                                              .position = ordered ? ++mapping->position : 0,
+                                              .position = ordered ? mapping->position : 0,
                                               .len = text ? (uint32_t)strlen(text) : 0,
                                               .rank = mapping->meaning.rank,
                                               .property = (uint8_t)mapping->meaning.property};
@@ -220,7 +241,8 @@ static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
         mapping.position = 0;
         if (mapping.meaning.misspelt)
             warn_misspelt(d, p->name.iri, mapping.meaning.property);
-        add_objects(&mapping, p->values, NULL, !p->name.iri);
+        const bool is_plain_json = !p->name.iri; /* its arrays are ordered */
+        add_objects(&mapping, p->values, NULL, is_plain_json);
     }
     node->objects.count = mapping.count;
     sort_objects(d, node->objects);
@@ -241,8 +263,7 @@ static void map_classes(struct fc_describer *d, struct fc_desc_node *node)
         add_class(d, node, &source->types[i]);
     struct fc_desc_objects types = fc_desc_all(d, node, FC_PROP_TYPE);
     for (uint32_t i = 0; i < types.count; i++) {
-        const char *iri =
-            types.items[i].node ? types.items[i].node->source->id : types.items[i].text;
+        const char *iri = id_or_text(&types.items[i]);
         types.items[i].taken = true;
         if (iri)
             add_class(d, node, &(struct fc_stmt_name){iri, fc_iri_local(iri)});
@@ -376,10 +397,9 @@ static bool search_from(struct fc_describer *d, struct fc_desc_node *node,
     bool found = false;
     for (const enum fc_property *via = search->via; hops > 0 && *via; via++) {
         struct fc_desc_objects objects = fc_desc_all(d, node, *via);
-        for (uint32_t i = 0; i < objects.count && (search->all || !found); i++) {
-            found =
-                search_from(d, fc_desc_node_of(d, &objects.items[i]), search, hops - 1) || found;
-        }
+        for (uint32_t i = 0; i < objects.count && (search->all || !found); i++)
+            if (search_from(d, fc_desc_node_of(d, &objects.items[i]), search, hops - 1))
+                found = true;
     }
     return found;
 }
