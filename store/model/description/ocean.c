@@ -54,12 +54,14 @@ static struct base_token base_token_of(const struct fc_stmt_node *asset)
 static const char *currency_of(const struct fc_stmt_node *price, struct base_token base)
 {
     const char *address = text_named(price, "token");
-    const bool is_other = address && (!base.address || strcasecmp(address, base.address) != 0);
-    return base.symbol && !is_other ? base.symbol : "tokens";
+    const bool is_other_token =
+        address && (!base.address || strcasecmp(address, base.address) != 0);
+    return base.symbol && !is_other_token ? base.symbol : "tokens";
 }
 
-/* Looking up a name reads all of a node's properties, and many values may share one node. */
-static bool spend_on(struct fc_describer *d, const struct fc_stmt_node *node)
+/* Charges the budget for a lookup in the node, and returns whether any is left. Looking up a name
+ * reads all of a node's properties, and many values may share one node. */
+static bool spend_budget_on(struct fc_describer *d, const struct fc_stmt_node *node)
 {
     d->budget -= 1 + (node ? (int64_t)d->nodes[node->number].objects.count : 0);
     return d->budget > 0;
@@ -70,9 +72,9 @@ struct fc_desc_list fc_ocean_service_prices(struct fc_describer *d)
     const struct base_token base = base_token_of(d->main->source);
     struct fc_desc_list charges = {0};
     for (const struct fc_stmt_value *service = indexed_values(d->main->source, "stats");
-         service && spend_on(d, service->node); service = service->next) {
+         service && spend_budget_on(d, service->node); service = service->next) {
         for (const struct fc_stmt_value *price = fc_stmt_values_named(service->node, "prices");
-             price && spend_on(d, price->node); price = price->next) {
+             price && spend_budget_on(d, price->node); price = price->next) {
             const struct fc_desc_charge charge = {.amount = text_named(price->node, "price"),
                                                   .currency = currency_of(price->node, base)};
             if (charge.amount && charge.amount[0]) {

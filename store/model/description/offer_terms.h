@@ -1,6 +1,6 @@
 /* The parts of a description (description.h) by which a buyer chooses between offers: certificates,
- * foreign law, terms for leaving, prices and usage policies. All of it is the provider's own word.
- */
+ * foreign law, terms for leaving, prices and usage policies. All of it is claimed by the provider,
+ * and not verified. The *_name functions return the static names that the API uses. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_OFFER_TERMS_H
 #define FC_STORE_MODEL_DESCRIPTION_OFFER_TERMS_H
 
@@ -10,7 +10,7 @@
 
 struct fc_desc_certificate {
     struct fc_desc_value name;    /* as the document gives it, without a code */
-    const struct fc_code *scheme; /* or its edition; NULL: it is not in the code list */
+    const struct fc_code *scheme; /* a scheme or an edition; NULL if not in the code list */
     const char *auditor, *url;
     const char *valid_from, *valid_until;
     int32_t first_day, last_day; /* since 1970, both included; INT32_MIN and INT32_MAX if open */
@@ -29,11 +29,12 @@ enum fc_desc_validity {
 };
 enum fc_desc_validity fc_desc_certificate_state(const struct fc_desc_certificate *certificate,
                                                 uint64_t now_ms);
-const char *fc_desc_validity_name(enum fc_desc_validity state); /* in the API */
-/* The same for the dates of a description, either of which may be NULL. An end without a time
- * includes its whole day, month or year. */
+const char *fc_desc_validity_name(enum fc_desc_validity state);
+/* Returns the state of a period between two ISO 8601 dates, either of which may be NULL. An end
+ * without a time includes its whole day, month or year. */
 enum fc_desc_validity fc_desc_period_state(const char *from, const char *until, uint64_t now_ms);
-/* The first or last day of such a date, since 1970. False: it is NULL or no date. */
+/* Gives the first or last day that a date such as "2026-03" covers, in days since 1970. Returns
+ * false if it is NULL or not a date. */
 bool fc_desc_day(const char *date, bool last, int32_t *day);
 /* The same for its first or last millisecond. */
 bool fc_desc_moment(const char *date, bool last, int64_t *ms);
@@ -58,13 +59,13 @@ const char *fc_jurisdiction_role_name(enum fc_jurisdiction_role role);
 
 struct fc_desc_jurisdiction {
     enum fc_jurisdiction_role role;
-    const char *country; /* a code, "EU" or "EEA"; NULL: unknown */
+    const char *country; /* a code, "EU" or "EEA"; NULL if unknown */
     const char *party;   /* the name of the parent or subcontractor; may be NULL */
 };
 struct fc_desc_jurisdictions {
-    const struct fc_desc_jurisdiction *items; /* by role */
+    const struct fc_desc_jurisdiction *items; /* sorted by role */
     uint32_t count;
-    uint8_t none;     /* a bit for each role of which the document says that there is none */
+    uint8_t none;     /* a bit for each role that the document explicitly denies */
     uint8_t unstated; /* a bit for each role that an offer is silent about */
     bool complete;    /* seat and headquarters are stated, and no stated country is unknown */
 };
@@ -94,7 +95,7 @@ const char *fc_exit_term_name(enum fc_exit_term term);
 /* -- prices ------------------------------------------------------------------------------------ */
 
 enum fc_charge_type { FC_CHARGE_UNSTATED, FC_CHARGE_ONCE, FC_CHARGE_RECURRING, FC_CHARGE_USAGE };
-const char *fc_charge_type_name(enum fc_charge_type type); /* NULL: unstated */
+const char *fc_charge_type_name(enum fc_charge_type type); /* NULL if unstated */
 
 /* The units in which prices can be compared, in the order in which they are sorted. */
 enum fc_price_unit {
@@ -106,23 +107,24 @@ enum fc_price_unit {
     FC_PER_OTHER,
 };
 enum { FC_PRICE_UNITS = FC_PER_NOTHING }; /* those that a filter can name */
-/* Of a text such as "month", "GB-month" or "pro Stunde". */
+/* Parses a unit such as "month", "GB-month" or "pro Stunde". */
 enum fc_price_unit fc_price_unit_find(struct fc_span text);
 
 struct fc_desc_charge { /* a component of a plan */
     const char *name;
     enum fc_charge_type type;
-    const char *amount; /* as written; NULL: it is in another document */
+    const char *amount; /* as written; NULL if it is in another document */
     const char *currency;
     const char *written_unit; /* its unit and period as written */
     const char *unit;         /* what is counted: "GB", "use", "user", or as written */
     const char *period;       /* "hour", "day", "week", "month", "quarter" or "year" */
     uint32_t periods;         /* how many of them the amount is for */
-    enum fc_price_unit per;
-    double value; /* of the amount, if it `is_number` */
+    enum fc_price_unit per;   /* `unit` and `period` combined, for comparing prices */
+    double value;             /* of the amount, if it `is_number` */
     bool is_number, on_request;
 };
-struct fc_desc_plan { /* all of its charges are due */
+/* A buyer who chooses a plan pays all of its charges. */
+struct fc_desc_plan {
     const char *name;
     const struct fc_desc_charge *charges;
     uint32_t count;
@@ -131,9 +133,12 @@ struct fc_desc_plans { /* alternatives */
     const struct fc_desc_plan *items;
     uint32_t count;
 };
+/* Whether `charge` points to one of the plan's charges. */
 bool fc_desc_plan_has(const struct fc_desc_plan *plan, const struct fc_desc_charge *charge);
-bool fc_desc_plan_is_known(const struct fc_desc_plan *plan); /* all its amounts are numbers */
-bool fc_desc_plan_is_free(const struct fc_desc_plan *plan);  /* and all of them are zero */
+/* Whether the plan has charges, and all their amounts are numbers. */
+bool fc_desc_plan_is_known(const struct fc_desc_plan *plan);
+/* Whether the plan is known, and all its amounts are zero. */
+bool fc_desc_plan_is_free(const struct fc_desc_plan *plan);
 
 /* -- usage policies (ODRL) --------------------------------------------------------------------- */
 
@@ -141,13 +146,14 @@ enum fc_constraint_logic {
     FC_CONSTRAINT_SIMPLE,
     FC_CONSTRAINT_AND,
     FC_CONSTRAINT_OR,
-    FC_CONSTRAINT_XONE
+    FC_CONSTRAINT_XONE /* exactly one operand must hold */
 };
+/* A simple constraint compares `left` with `right`. The others combine `count` operands. */
 struct fc_desc_constraint {
     enum fc_constraint_logic logic;
-    const char *left, *relation; /* of a simple one, as local names: "spatial", "isPartOf" */
+    const char *left, *relation; /* local names: "spatial", "isPartOf" */
     struct fc_desc_strings right;
-    const struct fc_desc_constraint *operands; /* of the others */
+    const struct fc_desc_constraint *operands;
     uint32_t count;
 };
 const char *fc_constraint_logic_name(enum fc_constraint_logic logic); /* "and", "or", "xone" */

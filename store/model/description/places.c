@@ -5,12 +5,13 @@
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
-/* Adds a box for each part of a geometry. False: the text is not a geometry. */
-static bool extend(struct fc_describer *d, struct fc_desc_list *areas, const char *text)
+/* Adds a box for each part of a geometry. Like the three functions below, it returns false if the
+ * input is not a geometry. */
+static bool add_geometry(struct fc_describer *d, struct fc_desc_list *areas, const char *text)
 {
-    struct fc_bbox one;
-    const size_t count = text ? fc_bbox_parts(fc_span_str(text), &one, 1) : 0;
-    struct fc_bbox *parts = count > 1 ? fc_desc_take(d, count * sizeof *parts) : &one;
+    struct fc_bbox single;
+    const size_t count = text ? fc_bbox_parts(fc_span_str(text), &single, 1) : 0;
+    struct fc_bbox *parts = count > 1 ? fc_desc_take(d, count * sizeof *parts) : &single;
     if (count > 1 && parts)
         (void)fc_bbox_parts(fc_span_str(text), parts, count);
     for (size_t i = 0; parts && i < count; i++)
@@ -19,15 +20,15 @@ static bool extend(struct fc_describer *d, struct fc_desc_list *areas, const cha
     return count > 0;
 }
 
-static bool extend_by_point(struct fc_describer *d, struct fc_desc_list *areas,
-                            const char *longitude, const char *latitude)
+static bool add_point(struct fc_describer *d, struct fc_desc_list *areas, const char *longitude,
+                      const char *latitude)
 {
     return longitude && latitude &&
-           extend(d, areas, fc_desc_printf(d, "POINT(%s %s)", longitude, latitude));
+           add_geometry(d, areas, fc_desc_printf(d, "POINT(%s %s)", longitude, latitude));
 }
 
-/* DCAT-US, as ArcGIS writes it: "west,south,east,north". */
-static bool extend_by_corners(struct fc_describer *d, struct fc_desc_list *areas, const char *text)
+/* Adds a DCAT-US box as ArcGIS writes it: "west,south,east,north". */
+static bool add_corners(struct fc_describer *d, struct fc_desc_list *areas, const char *text)
 {
     const char *parts[4];
     if (!text || text[strspn(text, "-.0123456789, ")] != '\0')
@@ -39,8 +40,9 @@ static bool extend_by_corners(struct fc_describer *d, struct fc_desc_list *areas
             return false;
         text += len + 1;
     }
-    return extend(d, areas,
-                  fc_desc_printf(d, "%s %s %s %s", parts[1], parts[0], parts[3], parts[2]));
+    /* Rewrite it as a schema.org box: "south west north east". */
+    return add_geometry(d, areas,
+                        fc_desc_printf(d, "%s %s %s %s", parts[1], parts[0], parts[3], parts[2]));
 }
 
 static bool is_number(const struct fc_desc_object *object)
@@ -50,18 +52,19 @@ static bool is_number(const struct fc_desc_object *object)
 }
 
 /* GeoJSON's arrays arrive as one list of numbers, in which only a closed ring ends a part. */
-static bool extend_by_numbers(struct fc_describer *d, struct fc_desc_list *areas,
-                              struct fc_desc_objects numbers)
+static bool add_coordinates(struct fc_describer *d, struct fc_desc_list *areas,
+                            struct fc_desc_objects numbers)
 {
     struct fc_desc_list positions = {0};
     for (uint32_t i = 0; numbers.count % 2 == 0 && i < numbers.count; i += 2) {
-        const struct fc_desc_object *x = &numbers.items[i];
-        if (x->position > 0)
-            fc_desc_add_string(d, &positions, fc_desc_printf(d, "%s %s", x[0].text, x[1].text));
+        const struct fc_desc_object *pair = &numbers.items[i];
+        if (pair->position > 0) /* only ordered numbers can be paired */
+            fc_desc_add_string(d, &positions,
+                               fc_desc_printf(d, "%s %s", pair[0].text, pair[1].text));
     }
     const char *list =
         fc_desc_join(d, (struct fc_desc_strings){positions.items, positions.count}, ",");
-    return list && extend(d, areas, fc_desc_printf(d, "BOX(%s)", list));
+    return list && add_geometry(d, areas, fc_desc_printf(d, "BOX(%s)", list));
 }
 
 /* A place often has both a geometry of several parts and the box around them. */
@@ -84,11 +87,11 @@ static void add_areas(struct fc_describer *d, struct fc_desc_list *areas,
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static bool extend_by_node(struct fc_describer *d, struct fc_desc_list *areas,
-                           const struct fc_desc_node *node, unsigned levels)
+static bool add_node_geometry(struct fc_describer *d, struct fc_desc_list *areas,
+                              const struct fc_desc_node *node, unsigned levels)
 {
     struct fc_desc_objects objects = fc_desc_all(d, node, FC_PROP_GEOMETRY);
-    struct fc_desc_list best = {0};
+    struct fc_desc_list kept = {0};
     for (uint32_t i = 0, end; i < objects.count && d->budget > 0; i = end) {
         struct fc_desc_list found = {0};
         uint32_t numbers = 0;
@@ -99,22 +102,24 @@ static bool extend_by_node(struct fc_describer *d, struct fc_desc_list *areas,
             if (is_number(object))
                 numbers++;
             else if (!object->node)
-                extend(d, &found, object->text);
+                add_geometry(d, &found, object->text);
             else if (levels > 0)
-                extend_by_node(d, &found, object->node, levels - 1);
+                add_node_geometry(d, &found, object->node, levels - 1);
         }
         if (numbers == end - i)
-            extend_by_numbers(d, &found, (struct fc_desc_objects){objects.items + i, numbers});
-        if (is_box_around(&best, &found))
-            best.count = 0;
-        if (!is_box_around(&found, &best))
-            add_areas(d, &best, &found);
+            add_coordinates(d, &found, (struct fc_desc_objects){objects.items + i, numbers});
+
+        if (is_box_around(&kept, &found))
+            kept.count = 0;
+        if (!is_box_around(&found, &kept))
+            add_areas(d, &kept, &found);
     }
-    add_areas(d, areas, &best);
-    const bool point = extend_by_point(d, areas, fc_desc_first(d, node, FC_PROP_LONGITUDE),
-                                       fc_desc_first(d, node, FC_PROP_LATITUDE));
+    add_areas(d, areas, &kept);
+
+    const bool has_point = add_point(d, areas, fc_desc_first(d, node, FC_PROP_LONGITUDE),
+                                     fc_desc_first(d, node, FC_PROP_LATITUDE));
     const char *centroid = fc_desc_first(d, node, FC_PROP_CENTROID);
-    return best.count > 0 || point || extend(d, areas, centroid);
+    return kept.count > 0 || has_point || add_geometry(d, areas, centroid);
 }
 
 static int compare_areas(const void *a, const void *b)
@@ -123,7 +128,7 @@ static int compare_areas(const void *a, const void *b)
 }
 
 /* Puts the code of a country before its labels, and names a known city that has no label. */
-static void add_country(struct fc_describer *d, struct fc_desc_value *place)
+static void complete_labels(struct fc_describer *d, struct fc_desc_value *place)
 {
     struct fc_gazetteer_place known =
         place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){0};
@@ -135,14 +140,17 @@ static void add_country(struct fc_describer *d, struct fc_desc_value *place)
         }
         return;
     }
+
     const char *code = known.is_country ? known.country : NULL;
     if (!code && place->iri)
         code = fc_country_find(fc_span_str(place->iri));
-    /* With an IRI of another kind, Luxembourg may be the city. */
+    /* Trust the label only without an IRI, or with one from GeoNames or a list of countries
+     * ("Country", "countries"). With any other, Luxembourg may be the city. */
     bool by_label =
         !place->iri || strstr(place->iri, "geonames.org") || strstr(place->iri, "ountr");
     if (!code && by_label && place->labels.count > 0)
         code = fc_country_find(fc_span_str(place->labels.items[0].text));
+
     struct fc_desc_list labels = {0};
     if (code) {
         fc_desc_append(d, &labels, &(struct fc_desc_text){code, NULL}, sizeof(struct fc_desc_text));
@@ -158,16 +166,16 @@ static void add_place(struct fc_describer *d, struct fc_desc_object *object,
 {
     const struct fc_desc_node *node = fc_desc_node_of(d, object);
     struct fc_desc_value place;
-    if (!node && (extend_by_corners(d, areas, object->text) || extend(d, areas, object->text))) {
+    if (!node && (add_corners(d, areas, object->text) || add_geometry(d, areas, object->text))) {
         object->taken = true;
         return;
     }
-    bool drawn = node && extend_by_node(d, areas, node, 2);
+    bool has_geometry = node && add_node_geometry(d, areas, node, 2);
     if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &place))
         return;
-    add_country(d, &place);
+    complete_labels(d, &place);
     /* The IRI that a portal gives to a mere geometry names no place. */
-    if (place.labels.count > 0 || !drawn)
+    if (place.labels.count > 0 || !has_geometry)
         fc_desc_append(d, places, &place, sizeof place);
 }
 
@@ -189,7 +197,8 @@ void fc_describe_places(struct fc_describer *d)
         if (scope_is_place(&scopes.items[i]))
             add_place(d, &scopes.items[i], &places, &areas);
     if (areas.count == 0)
-        extend_by_node(d, &areas, d->main, 2);
+        add_node_geometry(d, &areas, d->main, 2);
+
     fc_desc_unique(d, &areas, sizeof(struct fc_bbox), compare_areas);
     struct fc_bbox *box = areas.count > 0 ? fc_desc_take(d, sizeof *box) : NULL;
     if (box)

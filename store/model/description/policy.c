@@ -5,8 +5,8 @@
 
 enum { NESTED_LEVELS_MAX = 4 }; /* of duties within duties, and of logical constraints */
 
-/* The Dataspace Protocol's examples write the operand "EU" as "_:EU". Generated labels of blank
- * nodes have digits. */
+/* Returns a blank node's label if it is meaningful, else NULL. The Dataspace Protocol's examples
+ * write the operand "EU" as "_:EU". Generated labels have digits. */
 static const char *blank_name(const struct fc_desc_object *object)
 {
     const char *label = NULL;
@@ -48,16 +48,18 @@ static struct fc_desc_strings right_operand(struct fc_describer *d,
     return fc_desc_strings_of(d, &names);
 }
 
-/* A group inside one of the same logic, and a group of one, add only their operands. */
+/* Adds a constraint to a group with the given logic, flattening it where that keeps the meaning: "a
+ * and (b and c)" becomes "a and b and c". */
 static void add_operand(struct fc_describer *d, struct fc_desc_list *operands,
-                        enum fc_constraint_logic logic, const struct fc_desc_constraint *one)
+                        enum fc_constraint_logic logic, const struct fc_desc_constraint *constraint)
 {
-    const bool is_group = one->logic != FC_CONSTRAINT_SIMPLE;
-    if (is_group && (one->count <= 1 || (one->logic == logic && logic != FC_CONSTRAINT_XONE)))
-        for (uint32_t i = 0; i < one->count; i++)
-            fc_desc_append(d, operands, &one->operands[i], sizeof *one);
+    const bool is_group = constraint->logic != FC_CONSTRAINT_SIMPLE;
+    if (is_group &&
+        (constraint->count <= 1 || (constraint->logic == logic && logic != FC_CONSTRAINT_XONE)))
+        for (uint32_t i = 0; i < constraint->count; i++)
+            fc_desc_append(d, operands, &constraint->operands[i], sizeof *constraint);
     else
-        fc_desc_append(d, operands, one, sizeof *one);
+        fc_desc_append(d, operands, constraint, sizeof *constraint);
 }
 
 static struct fc_desc_constraint read_constraint(struct fc_describer *d,
@@ -69,9 +71,9 @@ static struct fc_desc_constraint read_group(struct fc_describer *d, struct fc_de
 {
     struct fc_desc_list operands = {0};
     for (uint32_t i = 0; i < members.count && d->budget > 0; i++) {
-        const struct fc_desc_constraint one =
+        const struct fc_desc_constraint constraint =
             read_constraint(d, fc_desc_node_of(d, &members.items[i]), levels);
-        add_operand(d, &operands, logic, &one);
+        add_operand(d, &operands, logic, &constraint);
     }
     return (struct fc_desc_constraint){
         .logic = logic, .operands = operands.items, .count = operands.count};
@@ -116,23 +118,23 @@ static struct fc_desc_constraint read_constraint(struct fc_describer *d,
 
 /* "purpose eq research", or "purpose eq research or (a eq b and c eq d)". */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels of reading */
-static const char *constraint_text(struct fc_describer *d, const struct fc_desc_constraint *one,
-                                   bool nested)
+static const char *constraint_text(struct fc_describer *d,
+                                   const struct fc_desc_constraint *constraint, bool nested)
 {
     static const char *const separators[] = {[FC_CONSTRAINT_AND] = " and ",
                                              [FC_CONSTRAINT_OR] = " or ",
                                              [FC_CONSTRAINT_XONE] = " xone "};
-    if (one->logic == FC_CONSTRAINT_SIMPLE) {
+    if (constraint->logic == FC_CONSTRAINT_SIMPLE) {
         /* A rule must not look unconditional because its operand cannot be named. */
-        const char *right = fc_desc_join(d, one->right, ",");
-        const char *const words[] = {one->left, one->relation, right ? right : "?"};
+        const char *right = fc_desc_join(d, constraint->right, ",");
+        const char *const words[] = {constraint->left, constraint->relation, right ? right : "?"};
         return fc_desc_join(d, (struct fc_desc_strings){words, 3}, " ");
     }
     struct fc_desc_list parts = {0};
-    for (uint32_t i = 0; i < one->count; i++)
-        fc_desc_add_string(d, &parts, constraint_text(d, &one->operands[i], true));
-    const char *text =
-        fc_desc_join(d, (struct fc_desc_strings){parts.items, parts.count}, separators[one->logic]);
+    for (uint32_t i = 0; i < constraint->count; i++)
+        fc_desc_add_string(d, &parts, constraint_text(d, &constraint->operands[i], true));
+    const char *text = fc_desc_join(d, (struct fc_desc_strings){parts.items, parts.count},
+                                    separators[constraint->logic]);
     return text && nested ? fc_desc_printf(d, "(%s)", text) : text;
 }
 
@@ -186,15 +188,16 @@ static struct fc_desc_policy policy_of(struct fc_describer *d, struct fc_desc_no
               NESTED_LEVELS_MAX);
     add_rules(d, &rules, "obligation", fc_desc_all(d, node, FC_PROP_OBLIGATION), NESTED_LEVELS_MAX);
     const struct fc_desc_policy policy = {.rules = rules.items, .count = rules.count};
-    struct fc_desc_policy *kept = fc_desc_take(d, sizeof *kept);
-    if (kept) {
-        *kept = policy;
-        node->policy = kept;
+    struct fc_desc_policy *cached = fc_desc_take(d, sizeof *cached);
+    if (cached) {
+        *cached = policy;
+        node->policy = cached;
     }
     return policy;
 }
 
-/* Gaia-X and Simpl also write a policy as JSON within a string. */
+/* Gaia-X and Simpl also write a policy as JSON within a string. That is read as a document of its
+ * own, whose cost is charged to the outer budget. */
 static struct fc_desc_policy policy_in_text(struct fc_describer *d, const char *text)
 {
     struct fc_statements statements;
@@ -202,6 +205,7 @@ static struct fc_desc_policy policy_in_text(struct fc_describer *d, const char *
     struct fc_desc_list rules = {0};
     if (!text || (text[0] != '{' && text[0] != '['))
         return (struct fc_desc_policy){0};
+
     d->budget -= (int64_t)strlen(text) / 4;
     enum fc_err err = fc_statements_read(fc_span_str(text), &(struct fc_statements_options){0},
                                          d->arena, &statements, NULL);
@@ -209,14 +213,15 @@ static struct fc_desc_policy policy_in_text(struct fc_describer *d, const char *
         fc_desc_map_nodes(&inner);
         inner.budget = inner.budget < d->budget ? inner.budget : d->budget;
     }
-    int64_t budget = inner.budget;
+
+    int64_t initial_budget = inner.budget;
     for (uint32_t i = 0; err == FC_OK && !inner.failed && i < statements.subject_count; i++) {
         const struct fc_desc_policy part =
             policy_of(&inner, &inner.nodes[statements.subjects[i].node->number]);
         for (uint32_t k = 0; k < part.count && inner.budget-- > 0; k++)
             fc_desc_append(d, &rules, &part.rules[k], sizeof *part.rules);
     }
-    d->budget -= budget - inner.budget;
+    d->budget -= initial_budget - inner.budget;
     d->failed = d->failed || inner.failed || err == FC_E_NOMEM;
     return (struct fc_desc_policy){.rules = rules.items, .count = rules.count};
 }
@@ -235,18 +240,20 @@ struct fc_desc_policies fc_desc_read_policies(struct fc_describer *d,
 {
     struct fc_desc_objects objects = fc_desc_all(d, node, FC_PROP_POLICY);
     struct fc_desc_list list = {0};
-    uint32_t offers = 0;
+    uint32_t offer_count = 0;
     for (uint32_t i = 0; i < objects.count && d->budget > 0; i++) {
         struct fc_desc_node *inner = fc_desc_node_of(d, &objects.items[i]);
         struct fc_desc_policy policy =
             inner ? policy_of(d, inner) : policy_in_text(d, objects.items[i].text);
         policy.alternative = is_offer(node, inner);
-        offers += policy.alternative;
+        offer_count += policy.alternative;
         if (policy.count > 0 || policy.alternative)
             fc_desc_append(d, &list, &policy, sizeof policy);
     }
+
+    /* A single offer leaves no choice. */
     struct fc_desc_policy *items = list.items;
-    for (uint32_t i = 0; offers == 1 && i < list.count; i++)
+    for (uint32_t i = 0; offer_count == 1 && i < list.count; i++)
         items[i].alternative = false;
     return (struct fc_desc_policies){items, list.count};
 }
@@ -256,10 +263,10 @@ struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, struct fc_desc
     struct fc_desc_list texts = {0};
     for (uint32_t i = 0; i < policies.count; i++) {
         for (uint32_t k = 0; k < policies.items[i].count && d->budget > 0; k++) {
-            const struct fc_desc_strings more = policies.items[i].rules[k].texts;
-            for (uint32_t n = 0; n < more.count; n++) {
-                fc_desc_add_string(d, &texts, more.items[n]);
-                d->budget -= 1 + ((int64_t)strlen(more.items[n]) / 32);
+            const struct fc_desc_strings conditions = policies.items[i].rules[k].texts;
+            for (uint32_t n = 0; n < conditions.count; n++) {
+                fc_desc_add_string(d, &texts, conditions.items[n]);
+                d->budget -= 1 + ((int64_t)strlen(conditions.items[n]) / 32);
             }
         }
     }

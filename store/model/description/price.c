@@ -15,6 +15,7 @@ struct prices {
     struct fc_desc_list loose; /* charges that are not part of a plan yet */
 };
 
+/* Adds a plan, unless none of its charges has an amount. */
 static void add_plan(struct fc_describer *d, struct fc_desc_list *plans, const char *name,
                      struct fc_desc_list charges)
 {
@@ -30,7 +31,8 @@ static void add_plan(struct fc_describer *d, struct fc_desc_list *plans, const c
 
 /* -- plans from loose charges ------------------------------------------------------------------ */
 
-/* Charges of one type for the same thing are alternatives. */
+/* Charges are of one kind, and so alternatives, if they have the same type and unit. Those without
+ * an amount come last. */
 static int compare_kinds(const struct fc_desc_charge *a, const struct fc_desc_charge *b)
 {
     if (!a->amount != !b->amount)
@@ -40,7 +42,7 @@ static int compare_kinds(const struct fc_desc_charge *a, const struct fc_desc_ch
     return fc_desc_compare(a->unit, b->unit);
 }
 
-/* By kind, and the cheapest first. */
+/* Orders charges by kind, and the cheapest first. */
 static int compare_charges(const void *a, const void *b)
 {
     const struct fc_desc_charge *left = a, *right = b;
@@ -67,11 +69,13 @@ static void plan_loose_charges(struct fc_describer *d, struct fc_desc_list *loos
     if (loose->count > 1)
         qsort(loose->items, loose->count, sizeof(struct fc_desc_charge), compare_charges);
     fc_desc_unique(d, loose, sizeof(struct fc_desc_charge), compare_charges);
+
     const struct fc_desc_charge *all = loose->items;
     for (uint32_t i = 0; i < loose->count; i++)
         if (i == 0 || compare_kinds(&all[i - 1], &all[i]) != 0)
             fc_desc_append(d, &cheapest, &all[i], sizeof *all);
     add_plan(d, plans, name, cheapest);
+
     for (uint32_t i = 1, kind = 0; i < loose->count && d->budget > 0 && !d->failed; i++) {
         if (compare_kinds(&all[i - 1], &all[i]) != 0) {
             kind++;
@@ -99,7 +103,8 @@ static void add_charge(struct fc_describer *d, struct fc_desc_list *charges,
     d->budget -= 4;
 }
 
-/* A monthly price is no repetition of a set-up fee of the same amount. */
+/* Whether one of the charges has the wanted amount, and also its type and unit if it has a type: a
+ * monthly price does not repeat a set-up fee of the same amount. */
 static bool has_amount(const struct fc_desc_charge *charges, uint32_t count,
                        const struct fc_desc_charge *wanted)
 {
@@ -113,7 +118,7 @@ static bool has_amount(const struct fc_desc_charge *charges, uint32_t count,
     return false;
 }
 
-/* An offer's own price often repeats one of its detailed prices. */
+/* Whether an offer's own price only repeats one of its detailed prices, as it often does. */
 static bool is_repeated(struct fc_describer *d, const struct prices *inner,
                         struct fc_desc_charge own)
 {
@@ -137,9 +142,10 @@ static void read_linked(struct fc_describer *d, struct fc_desc_objects links,
     for (uint32_t i = 0; i < links.count && d->budget > 0; i++) {
         const enum fc_property property = links.items[i].property;
         const struct fc_desc_node *node = fc_desc_node_of(d, &links.items[i]);
-        const uint32_t before = out->plans.count + out->loose.count;
+        const uint32_t count_before = out->plans.count + out->loose.count;
         if (node == d->main || fc_desc_lifecycle(d, node))
             continue;
+
         if (node && levels > 0 && property == FC_PROP_PLAN) {
             struct prices offer = {.plans = out->plans};
             read_prices(d, node, own, levels - 1, &offer);
@@ -150,8 +156,10 @@ static void read_linked(struct fc_describer *d, struct fc_desc_objects links,
         } else if (node && levels > 0) {
             read_prices(d, node, own, levels - 1, out);
         }
-        if (out->plans.count + out->loose.count > before)
+        if (out->plans.count + out->loose.count > count_before)
             continue;
+
+        /* The link gave no price. */
         if (own->amount && node) {
             const struct fc_desc_charge details = fc_desc_read_charge(d, node);
             fc_desc_charge_inherit(own, &details);
@@ -175,9 +183,11 @@ static void read_prices(struct fc_describer *d, const struct fc_desc_node *node,
 {
     struct fc_desc_charge own = fc_desc_read_charge(d, node);
     struct prices inner = {0}, bundle = {0};
-    const struct fc_desc_charge currency = {.currency = outer->currency};
+    const struct fc_desc_charge currency_only = {.currency = outer->currency};
     const bool repeats_outer = !outer->amount || fc_desc_compare(outer->amount, own.amount) == 0;
-    fc_desc_charge_inherit(&own, repeats_outer ? outer : &currency);
+    fc_desc_charge_inherit(&own, repeats_outer ? outer : &currency_only);
+
+    /* The components of a bundle are all due, so they form one plan. */
     read_linked(d, fc_desc_all(d, node, FC_PROP_PRICE_COMPONENT), &own, levels, &bundle);
     const struct fc_desc_plan *nested = bundle.plans.items;
     for (uint32_t i = 0; i < bundle.plans.count; i++)
@@ -185,11 +195,13 @@ static void read_prices(struct fc_describer *d, const struct fc_desc_node *node,
     if (bundle.loose.count > 0)
         add_plan(d, &inner.plans, fc_desc_first(d, node, FC_PROP_TITLE), bundle.loose);
     const bool is_bundle = inner.plans.count > 0; /* its own price is a total at best */
-    for (const enum fc_property *p = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER, FC_PROP_PRICING); *p;
-         p++)
-        read_linked(d, fc_desc_all(d, node, *p), &own, levels, &inner);
+
+    for (const enum fc_property *property = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER, FC_PROP_PRICING);
+         *property; property++)
+        read_linked(d, fc_desc_all(d, node, *property), &own, levels, &inner);
     if (own.amount && !is_bundle && !is_repeated(d, &inner, own))
         add_charge(d, &inner.loose, own);
+
     append_all(d, &out->plans, inner.plans.items, inner.plans.count, sizeof *nested);
     append_all(d, &out->loose, inner.loose.items, inner.loose.count, sizeof own);
 }
@@ -233,7 +245,9 @@ static struct fc_desc_list read_plans(struct fc_describer *d)
 
 /* -- the price that stands for all ------------------------------------------------------------- */
 
-/* Lower is better: what has to be paid before what is unknown, and that before what is free. */
+/* Ranks a charge as the one to show for the offer; lower is better. Amounts in fully known plans
+ * come first, then those in other plans, then texts, then zeros. Within each band, monthly prices
+ * lead, followed by the types below, and euros break a tie. */
 static unsigned rank_of(const struct fc_desc_charge *charge, bool in_known_plan)
 {
     static const unsigned by_type[] = {[FC_CHARGE_RECURRING] = 1,
@@ -259,6 +273,7 @@ static const struct fc_desc_charge *main_charge_of(struct fc_desc_plans plans)
         for (uint32_t k = 0; k < plans.items[i].count; k++) {
             const struct fc_desc_charge *charge = &plans.items[i].charges[k];
             const unsigned rank = rank_of(charge, is_known);
+            /* A zero would mislead if the plan's other amounts are unknown. */
             if (!charge->amount || (charge->is_number && charge->value == 0 && !is_known))
                 continue;
             if (!best || rank < best_rank || (rank == best_rank && charge->value < best->value)) {
@@ -285,33 +300,36 @@ static int compare_plans(const void *a, const void *b)
     return order != 0 ? order : fc_desc_compare(left->name, right->name);
 }
 
-static struct fc_desc_plans in_order(struct fc_desc_list plans)
+static struct fc_desc_plans sort_plans(struct fc_desc_list plans)
 {
     if (plans.count > 1)
         qsort(plans.items, plans.count, sizeof(struct fc_desc_plan), compare_plans);
     return (struct fc_desc_plans){plans.items, plans.count};
 }
 
-static bool find_free(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+/* Sets the flag at `ctx`, and returns whether the node states it. If the main subject's price type
+ * is "free", its prices are dropped with a warning. */
+static bool read_free_flag(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
 {
     struct fc_description *about = d->about;
     enum fc_desc_flag *flag = ctx;
     const char *type = fc_desc_first(d, node, FC_PROP_PRICE_TYPE);
     const char *amount = about->main_charge ? about->main_charge->amount : NULL;
-    bool costs = amount && strpbrk(amount, "123456789");
+    bool has_cost = amount && strpbrk(amount, "123456789");
     bool is_free = type && strcasecmp(type, "free") == 0;
-    if (is_free && costs && node == d->main) { /* Simpl's form requires an amount in any case */
+    if (is_free && has_cost && node == d->main) { /* Simpl's form requires an amount in any case */
         fc_desc_add_string(
             d, &d->warnings,
             fc_desc_printf(d, "the price type is \"free\", so the price %s is ignored", amount));
         about->plans = (struct fc_desc_plans){0};
         about->main_charge = NULL;
-        costs = false;
+        has_cost = false;
     }
-    *flag = is_free && !costs ? FC_DESC_YES : fc_desc_flag(fc_desc_first(d, node, FC_PROP_FREE));
+    *flag = is_free && !has_cost ? FC_DESC_YES : fc_desc_flag(fc_desc_first(d, node, FC_PROP_FREE));
     return *flag != FC_DESC_UNKNOWN;
 }
 
+/* Returns the URL or text of the pricing information, or NULL. */
 static const char *details_of(struct fc_describer *d)
 {
     struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PRICING);
@@ -327,11 +345,11 @@ static const char *details_of(struct fc_describer *d)
 
 static bool mentions_price(const struct fc_desc_node *node)
 {
-    for (const enum fc_property *p =
+    for (const enum fc_property *property =
              FC_PROPS(FC_PROP_PRICE, FC_PROP_PRICE_TYPE, FC_PROP_PRICE_COMPONENT, FC_PROP_PLAN,
                       FC_PROP_OFFER, FC_PROP_PRICING, FC_PROP_FREE, FC_PROP_POLICY);
-         *p; p++)
-        if (fc_desc_has(node, *p))
+         *property; property++)
+        if (fc_desc_has(node, *property))
             return true;
     return false;
 }
@@ -341,10 +359,10 @@ void fc_describe_price(struct fc_describer *d)
     struct fc_description *about = d->about;
     if (!mentions_price(d->main) && d->dialect != &fc_vocabulary_ocean)
         return;
-    about->plans = in_order(read_plans(d));
+    about->plans = sort_plans(read_plans(d));
     about->main_charge = main_charge_of(about->plans);
     fc_desc_search(d, d->main,
-                   &(struct fc_desc_search){FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER), find_free,
+                   &(struct fc_desc_search){FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER), read_free_flag,
                                             &about->free, 2, false});
     const struct fc_desc_charge *charge = about->main_charge;
     if (charge)
@@ -353,13 +371,11 @@ void fc_describe_price(struct fc_describer *d)
     about->price.details = details_of(d);
 }
 
-/* -- the fees of mobilityDCAT-AP --------------------------------------------------------------- */
-
 struct fees {
     bool is_free, is_paid;
 };
 
-/* Its conditions of access are types of a statement of rights. Older terms of its list combine two
+/* The conditions of access are given as types of a statement of rights. Older terms combine two
  * conditions, as in "licence-provided-free-of-charge". */
 static void read_fees(struct fc_describer *d, const struct fc_desc_node *node, struct fees *fees)
 {

@@ -16,15 +16,15 @@ static enum fc_term_class class_of(const struct fc_desc_node *node,
                                    const struct fc_desc_node *credential)
 {
     const char *id = fc_desc_id(node);
-    /* Compliance credentials make statements about other credentials, whose classes these are not.
-     */
-    enum fc_term_class stated =
+    /* If the credential is itself a subject, as under a compliance credential, its class may have
+     * been stated by that other credential, and is ignored. */
+    enum fc_term_class credential_class =
         credential && !credential->subject ? credential->class : FC_CLASS_UNKNOWN;
     /* A compliance credential is not the service that it names. Until October 2022, Gaia-X put the
      * subject's class on the credential. */
-    if (stated == FC_CLASS_COMPLIANCE ||
-        (node->class == FC_CLASS_UNKNOWN && stated != FC_CLASS_UNKNOWN)) {
-        return stated;
+    if (credential_class == FC_CLASS_COMPLIANCE ||
+        (node->class == FC_CLASS_UNKNOWN && credential_class != FC_CLASS_UNKNOWN)) {
+        return credential_class;
     }
     /* TM Forum's APIs may leave the class out. */
     if (node->class == FC_CLASS_UNKNOWN && id &&
@@ -34,19 +34,20 @@ static enum fc_term_class class_of(const struct fc_desc_node *node,
     return node->class;
 }
 
-static bool has_key(const struct fc_describer *d, const struct fc_desc_node *node)
+static bool has_entry_key(const struct fc_describer *d, const struct fc_desc_node *node)
 {
     return node && d->statements->key && fc_desc_compare(fc_desc_id(node), d->statements->key) == 0;
 }
 
-/* Lower is better. The key decides between equals, and for any subject that is not an offer. */
+/* Ranks a candidate for the main subject; lower is better. Having the entry's key breaks a tie.
+ * Outside credentials, it also lifts a node of unknown class to the rank of a participant. */
 static unsigned rank_of(const struct fc_describer *d, const struct fc_desc_node *node,
                         const struct fc_desc_node *credential, enum fc_term_class class)
 {
     unsigned rank = classes[class].rank;
-    if (!credential && has_key(d, node) && class == FC_CLASS_UNKNOWN)
+    if (!credential && has_entry_key(d, node) && class == FC_CLASS_UNKNOWN)
         rank = classes[FC_CLASS_PARTICIPANT].rank;
-    return (2 * rank) + !(has_key(d, node) || has_key(d, credential));
+    return (2 * rank) + !(has_entry_key(d, node) || has_entry_key(d, credential));
 }
 
 void fc_describe_kind(struct fc_describer *d)
@@ -69,11 +70,13 @@ void fc_describe_kind(struct fc_describer *d)
             d->class = class;
         }
     }
+
     /* Plain JSON, as from the API of a portal, has files but no class. */
     if (d->class == FC_CLASS_UNKNOWN && !d->credential &&
         fc_desc_has(d->main, FC_PROP_DISTRIBUTION) && d->main->source->type_count == 0) {
         d->class = FC_CLASS_DATA_PRODUCT;
     }
+
     d->about->kind = classes[d->class].kind;
     if (statements->did) {
         d->about->kind = "did";
@@ -83,15 +86,15 @@ void fc_describe_kind(struct fc_describer *d)
     }
 }
 
-/* The entry of an offer also has what that refers to, such as its catalogue or a dataset that it
- * serves. The offer that has the entry's key is the subject. */
+/* An offer's document may also describe what the offer refers to, such as its catalogue or a
+ * dataset that it serves. The offer that has the entry's key is then the main subject. */
 static void prefer_own_subject(struct fc_describer *d)
 {
     const struct fc_statements *statements = d->statements;
     for (uint32_t i = 0; !d->credential && i < statements->subject_count; i++) {
         struct fc_desc_node *node = &d->nodes[statements->subjects[i].node->number];
         const char *kind = classes[node->class].kind;
-        if (has_key(d, node) && !statements->subjects[i].credential && !statements->did &&
+        if (has_entry_key(d, node) && !statements->subjects[i].credential && !statements->did &&
             fc_document_is_offer(fc_span_str(kind))) {
             d->main = node;
             d->class = node->class;
@@ -101,21 +104,22 @@ static void prefer_own_subject(struct fc_describer *d)
     }
 }
 
-/* Higher is better: the credential that gives the subject a title, and then the holder's. */
-static unsigned claim_of(struct fc_describer *d, const struct fc_stmt_node *credential)
+/* Scores a credential by what its issuer states about the main subject; higher is better. */
+static unsigned credential_score(struct fc_describer *d, const struct fc_stmt_node *credential)
 {
     const uint32_t bit = fc_stmt_issuer_bit(credential);
     const char *holder = fc_stmt_text(fc_stmt_values_named(d->statements->presentation, "holder"));
     const char *issuer = fc_stmt_text(fc_stmt_values_named(credential, "issuer"));
-    unsigned claim = 0;
-    for (const struct fc_stmt_property *p = d->main->source->properties; p; p = p->next) {
-        const enum fc_property meaning = fc_desc_cache_property(d->cache, &p->name).property;
+    unsigned score = 0;
+    for (const struct fc_stmt_property *property = d->main->source->properties; property;
+         property = property->next) {
+        const enum fc_property meaning = fc_desc_cache_property(d->cache, &property->name).property;
         const bool names = meaning == FC_PROP_TITLE || meaning == FC_PROP_LEGAL_NAME;
         const bool offers = meaning == FC_PROP_PROVIDER;
-        for (const struct fc_stmt_value *v = p->values; v; v = v->next)
-            claim |= v->issuers & bit ? 1U | (offers ? 4U : 0) | (names ? 8U : 0) : 0;
+        for (const struct fc_stmt_value *value = property->values; value; value = value->next)
+            score |= value->issuers & bit ? 1U | (offers ? 4U : 0) | (names ? 8U : 0) : 0;
     }
-    return claim | (claim && holder && fc_desc_compare(holder, issuer) == 0 ? 2U : 0);
+    return score | (score && holder && fc_desc_compare(holder, issuer) == 0 ? 2U : 0);
 }
 
 /* Several credentials may be about one node. Each node keeps what the subject's issuer states about
@@ -124,32 +128,33 @@ static void keep_to_one_issuer(struct fc_describer *d)
 {
     enum { CREDENTIALS_TRIED = 64 };
     const struct fc_statements *statements = d->statements;
-    unsigned best = claim_of(d, d->credential->source);
+    unsigned best = credential_score(d, d->credential->source);
     for (uint32_t i = 0, tried = 0; i < statements->subject_count && tried < CREDENTIALS_TRIED;
          i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
         const bool same = subject->node == d->main->source && subject->credential &&
                           class_of(&d->nodes[subject->node->number],
                                    &d->nodes[subject->credential->number]) == d->class;
-        const unsigned claim = same ? claim_of(d, subject->credential) : 0;
+        const unsigned score = same ? credential_score(d, subject->credential) : 0;
         tried += same;
-        if (claim > best) {
-            best = claim;
+        if (score > best) {
+            best = score;
             d->credential = &d->nodes[subject->credential->number];
         }
     }
-    const uint32_t own = fc_stmt_issuer_bit(d->credential->source);
-    uint32_t others = 0;
+    const uint32_t own_issuer = fc_stmt_issuer_bit(d->credential->source);
+    uint32_t other_issuers = 0;
     for (uint32_t i = 0; i < statements->node_count; i++) {
         const uint32_t issuers = fc_stmt_issuers_of(statements->nodes[i]);
-        if (issuers & own)
-            fc_stmt_keep_issuer(statements->nodes[i], own);
+        if (issuers & own_issuer)
+            fc_stmt_keep_issuer(statements->nodes[i], own_issuer);
         else if (!fc_stmt_issuer_bit(statements->nodes[i]))
-            others |= issuers;
+            other_issuers |= issuers;
     }
+
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < statements->issuer_count; i++)
-        if (others >> i & 1 && statements->issuers[i][0])
+        if (other_issuers >> i & 1 && statements->issuers[i][0])
             fc_desc_add_string(d, &names, statements->issuers[i]);
     d->about->other_issuers = fc_desc_strings_of(d, &names);
     fc_desc_map_again(d);
@@ -208,7 +213,8 @@ static enum fc_term_class recognise_dialect(struct fc_describer *d)
     return class;
 }
 
-/* For a subject of no known class: by the name of its class in any namespace, or by its members. */
+/* Guesses the class of a subject that has no known one, from the name of its class in any
+ * namespace, or from its members. */
 static enum fc_term_class guess_class(const struct fc_describer *d)
 {
     static const struct {
@@ -235,6 +241,7 @@ static enum fc_term_class guess_class(const struct fc_describer *d)
     return fc_stmt_values_named(subject, "apis") ? FC_CLASS_API : FC_CLASS_UNKNOWN; /* APIs.json */
 }
 
+/* Refines the result of fc_describe_kind, which must stay the same in all releases. */
 static void correct_kind(struct fc_describer *d)
 {
     const bool is_unknown = d->class == FC_CLASS_UNKNOWN;
