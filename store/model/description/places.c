@@ -5,6 +5,8 @@
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
+enum { GEOMETRY_LEVELS = 2 }; /* how deeply a geometry may be nested within a place */
+
 /* Adds a box for each part of a geometry. Like the three functions below, it returns false if the
  * input is not a geometry. */
 static bool add_geometry(struct fc_describer *d, struct fc_desc_list *areas, const char *text)
@@ -36,7 +38,8 @@ static bool add_corners(struct fc_describer *d, struct fc_desc_list *areas, cons
     for (size_t i = 0; i < 4; i++) {
         size_t len = strcspn(text, ",");
         parts[i] = fc_desc_copy(d, text, len);
-        if (!parts[i] || (text[len] == '\0') != (i == 3))
+        const char terminator = i < 3 ? ',' : '\0';
+        if (!parts[i] || text[len] != terminator)
             return false;
         text += len + 1;
     }
@@ -86,6 +89,9 @@ static void add_areas(struct fc_describer *d, struct fc_desc_list *areas,
         fc_desc_append(d, areas, &boxes[i], sizeof *boxes);
 }
 
+/* Adds the areas of a node, and returns whether it has any. Its geometries are read one synonym
+ * (rank) at a time, so that a box that only encloses the parts of another can be dropped. The
+ * centroid is the last resort. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static bool add_node_geometry(struct fc_describer *d, struct fc_desc_list *areas,
                               const struct fc_desc_node *node, unsigned levels)
@@ -170,7 +176,7 @@ static void add_place(struct fc_describer *d, struct fc_desc_object *object,
         object->taken = true;
         return;
     }
-    bool has_geometry = node && add_node_geometry(d, areas, node, 2);
+    bool has_geometry = node && add_node_geometry(d, areas, node, GEOMETRY_LEVELS);
     if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &place))
         return;
     complete_labels(d, &place);
@@ -197,7 +203,7 @@ void fc_describe_places(struct fc_describer *d)
         if (scope_is_place(&scopes.items[i]))
             add_place(d, &scopes.items[i], &places, &areas);
     if (areas.count == 0)
-        add_node_geometry(d, &areas, d->main, 2);
+        add_node_geometry(d, &areas, d->main, GEOMETRY_LEVELS);
 
     fc_desc_unique(d, &areas, sizeof(struct fc_bbox), compare_areas);
     struct fc_bbox *box = areas.count > 0 ? fc_desc_take(d, sizeof *box) : NULL;

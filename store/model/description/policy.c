@@ -54,8 +54,8 @@ static void add_operand(struct fc_describer *d, struct fc_desc_list *operands,
                         enum fc_constraint_logic logic, const struct fc_desc_constraint *constraint)
 {
     const bool is_group = constraint->logic != FC_CONSTRAINT_SIMPLE;
-    if (is_group &&
-        (constraint->count <= 1 || (constraint->logic == logic && logic != FC_CONSTRAINT_XONE)))
+    const bool is_associative = constraint->logic == logic && logic != FC_CONSTRAINT_XONE;
+    if (is_group && (constraint->count <= 1 || is_associative))
         for (uint32_t i = 0; i < constraint->count; i++)
             fc_desc_append(d, operands, &constraint->operands[i], sizeof *constraint);
     else
@@ -246,7 +246,8 @@ struct fc_desc_policies fc_desc_read_policies(struct fc_describer *d,
         struct fc_desc_policy policy =
             inner ? policy_of(d, inner) : policy_in_text(d, objects.items[i].text);
         policy.alternative = is_offer(node, inner);
-        offer_count += policy.alternative;
+        if (policy.alternative)
+            offer_count++;
         if (policy.count > 0 || policy.alternative)
             fc_desc_append(d, &list, &policy, sizeof policy);
     }
@@ -294,7 +295,8 @@ static const char *offer_id(struct fc_describer *d)
 /* Terms from before 2023 are sometimes given only by their hash, which leads a reader nowhere. */
 static bool is_hash(const char *text)
 {
-    return strspn(text, "0123456789abcdefABCDEF") == 64 && text[64] == '\0';
+    enum { SHA256_HEX_LEN = 64 };
+    return strspn(text, "0123456789abcdefABCDEF") == SHA256_HEX_LEN && text[SHA256_HEX_LEN] == '\0';
 }
 
 static struct fc_desc_strings terms_of(struct fc_describer *d, const struct fc_desc_node *node)
@@ -305,7 +307,8 @@ static struct fc_desc_strings terms_of(struct fc_describer *d, const struct fc_d
     fc_desc_add_addresses(d, &stated, node, FC_PROPS(FC_PROP_TERMS), false);
     for (uint32_t i = 0; i < stated.count; i++) {
         const char *text = ((const char **)stated.items)[i];
-        fc_desc_add_string(d, &terms, is_hash(text) ? NULL : text);
+        if (!is_hash(text))
+            fc_desc_add_string(d, &terms, text);
     }
     for (uint32_t i = 0; stated.count == 0 && i < objects.count; i++)
         fc_desc_add_string(d, &terms, fc_desc_first(d, objects.items[i].node, FC_PROP_DESCRIPTION));

@@ -81,9 +81,9 @@ static void plan_loose_charges(struct fc_describer *d, struct fc_desc_list *loos
             kind++;
             continue;
         }
-        struct fc_desc_charge *charges = all[i].amount && cheapest.items
-                                             ? fc_desc_take(d, cheapest.count * sizeof *charges)
-                                             : NULL;
+        if (!all[i].amount || !cheapest.items)
+            continue;
+        struct fc_desc_charge *charges = fc_desc_take(d, cheapest.count * sizeof *charges);
         if (charges) {
             memcpy(charges, cheapest.items, cheapest.count * sizeof *charges);
             charges[kind] = all[i];
@@ -177,6 +177,9 @@ static void append_all(struct fc_describer *d, struct fc_desc_list *to, const vo
         fc_desc_append(d, to, (const char *)items + (i * bytes), bytes);
 }
 
+/* Adds to `out` the node's own price and those of the nodes below it. `outer` is the parent's
+ * price. The node inherits its currency, and also its unit and type unless the parent has a
+ * different amount. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static void read_prices(struct fc_describer *d, const struct fc_desc_node *node,
                         const struct fc_desc_charge *outer, unsigned levels, struct prices *out)
@@ -235,8 +238,9 @@ static struct fc_desc_list read_plans(struct fc_describer *d)
         const enum fc_property *via =
             FC_PROPS(FC_PROP_POLICY, FC_PROP_PERMISSION, FC_PROP_OBLIGATION, FC_PROP_CONSTRAINT,
                      FC_PROP_ACTION);
-        fc_desc_search(d, d->main,
-                       &(struct fc_desc_search){via, find_payment, &prices.loose, 6, true});
+        const struct fc_desc_search search = {
+            .via = via, .read = find_payment, .ctx = &prices.loose, .hops = 6, .all = true};
+        fc_desc_search(d, d->main, &search);
     }
     if (prices.loose.count > 0)
         plan_loose_charges(d, &prices.loose, NULL, &prices.plans);
@@ -258,7 +262,8 @@ static unsigned rank_of(const struct fc_desc_charge *charge, bool in_known_plan)
     if (!charge->is_number)
         return TEXT;
     const unsigned type = charge->per == FC_PER_MONTH ? 0 : by_type[charge->type];
-    const unsigned rank = (2 * type) + (fc_desc_compare(charge->currency, "EUR") != 0);
+    const bool is_euro = fc_desc_compare(charge->currency, "EUR") == 0;
+    const unsigned rank = (2 * type) + (is_euro ? 0 : 1);
     if (charge->value == 0)
         return ZERO + rank;
     return in_known_plan ? rank : INCOMPLETE + rank;
@@ -292,8 +297,10 @@ static int compare_plans(const void *a, const void *b)
     const struct fc_desc_charge *first = main_charge_of((struct fc_desc_plans){left, 1});
     const struct fc_desc_charge *second = main_charge_of((struct fc_desc_plans){right, 1});
     int order = (int)fc_desc_plan_is_free(right) - (int)fc_desc_plan_is_free(left);
-    if (order != 0 || !first || !second)
-        return order != 0 ? order : (first == NULL) - (second == NULL);
+    if (order != 0)
+        return order;
+    if (!first || !second)
+        return (first == NULL) - (second == NULL); /* plans without a main charge last */
     order = (int)rank_of(first, fc_desc_plan_is_known(left)) -
             (int)rank_of(second, fc_desc_plan_is_known(right));
     order = order != 0 ? order : compare_charges(first, second);
@@ -361,9 +368,12 @@ void fc_describe_price(struct fc_describer *d)
         return;
     about->plans = sort_plans(read_plans(d));
     about->main_charge = main_charge_of(about->plans);
-    fc_desc_search(d, d->main,
-                   &(struct fc_desc_search){FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER), read_free_flag,
-                                            &about->free, 2, false});
+    const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER),
+                                          .read = read_free_flag,
+                                          .ctx = &about->free,
+                                          .hops = 2};
+    fc_desc_search(d, d->main, &search);
+
     const struct fc_desc_charge *charge = about->main_charge;
     if (charge)
         about->price =

@@ -47,7 +47,8 @@ static unsigned rank_of(const struct fc_describer *d, const struct fc_desc_node 
     unsigned rank = classes[class].rank;
     if (!credential && has_entry_key(d, node) && class == FC_CLASS_UNKNOWN)
         rank = classes[FC_CLASS_PARTICIPANT].rank;
-    return (2 * rank) + !(has_entry_key(d, node) || has_entry_key(d, credential));
+    const bool matches_key = has_entry_key(d, node) || has_entry_key(d, credential);
+    return (2 * rank) + (matches_key ? 0 : 1);
 }
 
 void fc_describe_kind(struct fc_describer *d)
@@ -78,12 +79,11 @@ void fc_describe_kind(struct fc_describer *d)
     }
 
     d->about->kind = classes[d->class].kind;
-    if (statements->did) {
+    const bool is_credential = d->main ? d->credential != NULL : statements->credential_count > 0;
+    if (statements->did)
         d->about->kind = "did";
-    } else if (d->class == FC_CLASS_UNKNOWN &&
-               (d->main ? d->credential != NULL : statements->credential_count > 0)) {
+    else if (d->class == FC_CLASS_UNKNOWN && is_credential)
         d->about->kind = "credential";
-    }
 }
 
 /* An offer's document may also describe what the offer refers to, such as its catalogue or a
@@ -107,6 +107,7 @@ static void prefer_own_subject(struct fc_describer *d)
 /* Scores a credential by what its issuer states about the main subject; higher is better. */
 static unsigned credential_score(struct fc_describer *d, const struct fc_stmt_node *credential)
 {
+    enum { STATES_ANYTHING = 1, IS_HOLDER = 2, STATES_PROVIDER = 4, STATES_NAME = 8 };
     const uint32_t bit = fc_stmt_issuer_bit(credential);
     const char *holder = fc_stmt_text(fc_stmt_values_named(d->statements->presentation, "holder"));
     const char *issuer = fc_stmt_text(fc_stmt_values_named(credential, "issuer"));
@@ -114,17 +115,23 @@ static unsigned credential_score(struct fc_describer *d, const struct fc_stmt_no
     for (const struct fc_stmt_property *property = d->main->source->properties; property;
          property = property->next) {
         const enum fc_property meaning = fc_desc_cache_property(d->cache, &property->name).property;
-        const bool names = meaning == FC_PROP_TITLE || meaning == FC_PROP_LEGAL_NAME;
-        const bool offers = meaning == FC_PROP_PROVIDER;
-        for (const struct fc_stmt_value *value = property->values; value; value = value->next)
-            score |= value->issuers & bit ? 1U | (offers ? 4U : 0) | (names ? 8U : 0) : 0;
+        for (const struct fc_stmt_value *value = property->values; value; value = value->next) {
+            if (!(value->issuers & bit))
+                continue;
+            score |= STATES_ANYTHING;
+            if (meaning == FC_PROP_PROVIDER)
+                score |= STATES_PROVIDER;
+            if (meaning == FC_PROP_TITLE || meaning == FC_PROP_LEGAL_NAME)
+                score |= STATES_NAME;
+        }
     }
-    return score | (score && holder && fc_desc_compare(holder, issuer) == 0 ? 2U : 0);
+    if (score > 0 && holder && fc_desc_compare(holder, issuer) == 0)
+        score |= IS_HOLDER;
+    return score;
 }
 
-/* Several credentials may be about one node. Each node keeps what the subject's issuer states about
- * it, if that is anything, and the issuers of the remaining statements are named. */
-static void keep_to_one_issuer(struct fc_describer *d)
+/* Several credentials may be about the main subject. Chooses the one with the best score. */
+static void choose_credential(struct fc_describer *d)
 {
     enum { CREDENTIALS_TRIED = 64 };
     const struct fc_statements *statements = d->statements;
@@ -132,16 +139,25 @@ static void keep_to_one_issuer(struct fc_describer *d)
     for (uint32_t i = 0, tried = 0; i < statements->subject_count && tried < CREDENTIALS_TRIED;
          i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
-        const bool same = subject->node == d->main->source && subject->credential &&
-                          class_of(&d->nodes[subject->node->number],
-                                   &d->nodes[subject->credential->number]) == d->class;
-        const unsigned score = same ? credential_score(d, subject->credential) : 0;
-        tried += same;
+        if (subject->node != d->main->source || !subject->credential)
+            continue;
+        if (class_of(&d->nodes[subject->node->number], &d->nodes[subject->credential->number]) !=
+            d->class)
+            continue;
+        const unsigned score = credential_score(d, subject->credential);
+        tried++;
         if (score > best) {
             best = score;
             d->credential = &d->nodes[subject->credential->number];
         }
     }
+}
+
+/* If the chosen credential's issuer states anything about a node, removes what others state about
+ * it. The issuers of the remaining nodes, credentials aside, are listed in `other_issuers`. */
+static void keep_to_one_issuer(struct fc_describer *d)
+{
+    const struct fc_statements *statements = d->statements;
     const uint32_t own_issuer = fc_stmt_issuer_bit(d->credential->source);
     uint32_t other_issuers = 0;
     for (uint32_t i = 0; i < statements->node_count; i++) {
@@ -154,7 +170,7 @@ static void keep_to_one_issuer(struct fc_describer *d)
 
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < statements->issuer_count; i++)
-        if (other_issuers >> i & 1 && statements->issuers[i][0])
+        if ((other_issuers & (1U << i)) && statements->issuers[i][0])
             fc_desc_add_string(d, &names, statements->issuers[i]);
     d->about->other_issuers = fc_desc_strings_of(d, &names);
     fc_desc_map_again(d);
@@ -245,8 +261,9 @@ static enum fc_term_class guess_class(const struct fc_describer *d)
 static void correct_kind(struct fc_describer *d)
 {
     const bool is_unknown = d->class == FC_CLASS_UNKNOWN;
-    enum fc_term_class class =
-        is_unknown || d->class == FC_CLASS_SERVICE ? recognise_dialect(d) : FC_CLASS_UNKNOWN;
+    enum fc_term_class class = FC_CLASS_UNKNOWN;
+    if (is_unknown || d->class == FC_CLASS_SERVICE)
+        class = recognise_dialect(d);
     if (is_unknown && !d->dialect && !d->statements->did)
         class = guess_class(d);
     if (is_unknown && class != FC_CLASS_UNKNOWN) {
@@ -263,8 +280,10 @@ void fc_describe_subject(struct fc_describer *d)
     fc_describe_kind(d);
     if (d->main)
         prefer_own_subject(d);
-    if (d->main && d->credential && (statements->issuer_count > 1 || statements->presentation))
+    if (d->main && d->credential && (statements->issuer_count > 1 || statements->presentation)) {
+        choose_credential(d);
         keep_to_one_issuer(d);
+    }
     if (d->main)
         correct_kind(d);
     d->about->node = d->main ? d->main->source : NULL;
