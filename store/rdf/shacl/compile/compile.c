@@ -7,13 +7,13 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-enum { NAMED_ANCESTORS = 4 }; /* searched for one with an IRI */
+enum { NAMED_ANCESTORS = 4 }; /* how many parents a notice lists in search of one with an IRI */
 
-/* Appends the first value of a property that is an IRI, after `label`. */
-static bool put_iri_value(const struct fc_shacl_reader *reader, fc_rdf_id id, int word,
+/* If the property's first value is an IRI, appends `label` and that IRI, and returns true. */
+static bool put_iri_value(const struct fc_shacl_reader *reader, fc_rdf_id id, int keyword,
                           const char *label, struct fc_buf *out)
 {
-    struct fc_shacl_range values = fc_shacl_read_all(reader, id, word);
+    struct fc_shacl_range values = fc_shacl_read_all(reader, id, keyword);
     if (values.count == 0 || fc_rdf_kind(reader->graph.rdf, values.at[0].o) != FC_RDF_IRI)
         return false;
     struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, values.at[0].o);
@@ -22,8 +22,9 @@ static bool put_iri_value(const struct fc_shacl_reader *reader, fc_rdf_id id, in
     return true;
 }
 
-/* A blank node's label does not help to find it, so it is named by its path and its parents. */
-static void put_name(const struct fc_shacl_reader *reader, fc_rdf_id id, struct fc_buf *out)
+/* Names a shape for a notice. A blank node's label does not help to find it, so it is named by its
+ * path or target class, and by its parents. */
+static void put_shape_name(const struct fc_shacl_reader *reader, fc_rdf_id id, struct fc_buf *out)
 {
     for (unsigned level = 0; id != FC_RDF_NONE && level <= NAMED_ANCESTORS; level++) {
         struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, id);
@@ -47,9 +48,10 @@ static void add_notice(struct fc_shacl_reader *reader, const struct fc_shacl_sha
 {
     struct fc_shacl_shapes *shapes = reader->shapes;
     struct fc_buf line = {0};
-    put_name(reader, shape->id, &line);
+    put_shape_name(reader, shape->id, &line);
     fc_buf_text(&line, lead);
     fc_buf_put(&line, fc_buf_span(&reader->problem));
+
     char *text = fc_shacl_reader_take(reader, line.len + 1, 1);
     if (text && !line.failed && !reader->problem.failed &&
         fc_list_room_of(shapes->notices, shapes->notice_count)) {
@@ -62,20 +64,24 @@ static void add_notice(struct fc_shacl_reader *reader, const struct fc_shacl_sha
     fc_buf_clear(&reader->problem);
 }
 
-static void note_unchecked(struct fc_shacl_reader *reader, const struct fc_shacl_shape *shape)
+/* Adds a notice for each feature of the shape that is outside SHACL Core: sh:target, sh:sparql,
+ * sh:js, sh:expression and custom constraint components. */
+static void add_unchecked_notices(struct fc_shacl_reader *reader,
+                                  const struct fc_shacl_shape *shape)
 {
     static const char lead[] = " is not fully checked: ";
     struct fc_shacl_range about = fc_shacl_graph_about(&reader->graph, shape->id);
     fc_rdf_id last = FC_RDF_NONE;
-    for (int word = FC_SH_TARGET; word <= FC_SH_EXPRESSION; word++) {
-        if (fc_shacl_read_all(reader, shape->id, word).count > 0) {
-            fc_shacl_reader_reject(reader, word, "is not part of SHACL Core and is left unchecked",
-                                   FC_RDF_NONE);
+    for (int keyword = FC_SH_TARGET; keyword <= FC_SH_EXPRESSION; keyword++) {
+        if (fc_shacl_read_all(reader, shape->id, keyword).count > 0) {
+            fc_shacl_reader_reject(reader, keyword,
+                                   "is not part of SHACL Core and is left unchecked", FC_RDF_NONE);
             add_notice(reader, shape, FC_SHACL_NOTICE_UNCHECKED, lead);
-            reader->shapes->unchecked_targets += word == FC_SH_TARGET;
-            reader->shapes->traits[shape->index].noticed |= word != FC_SH_TARGET;
+            reader->shapes->unchecked_targets += keyword == FC_SH_TARGET;
+            reader->shapes->traits[shape->index].noticed |= keyword != FC_SH_TARGET;
         }
     }
+
     for (size_t i = 0; i < about.count; i++) {
         fc_rdf_id component = reader->terms[about.at[i].p].component;
         if (component != FC_RDF_NONE && component != last) {
@@ -90,9 +96,10 @@ static void note_unchecked(struct fc_shacl_reader *reader, const struct fc_shacl
     }
 }
 
-static struct fc_shacl_texts read_texts(struct fc_shacl_reader *reader, fc_rdf_id id, int word)
+/* Reads the values of a property that are literals. */
+static struct fc_shacl_texts read_texts(struct fc_shacl_reader *reader, fc_rdf_id id, int keyword)
 {
-    struct fc_shacl_range values = fc_shacl_read_all(reader, id, word);
+    struct fc_shacl_range values = fc_shacl_read_all(reader, id, keyword);
     struct fc_rdf_term *items = fc_shacl_reader_take(reader, values.count, sizeof *items);
     size_t count = 0;
     for (size_t i = 0; items && i < values.count; i++) {
@@ -102,9 +109,10 @@ static struct fc_shacl_texts read_texts(struct fc_shacl_reader *reader, fc_rdf_i
     return (struct fc_shacl_texts){items, count};
 }
 
-static struct fc_rdf_term read_first(const struct fc_shacl_reader *reader, fc_rdf_id id, int word)
+static struct fc_rdf_term read_first(const struct fc_shacl_reader *reader, fc_rdf_id id,
+                                     int keyword)
 {
-    struct fc_shacl_range values = fc_shacl_read_all(reader, id, word);
+    struct fc_shacl_range values = fc_shacl_read_all(reader, id, keyword);
     return values.count > 0 ? fc_rdf_term(reader->graph.rdf, values.at[0].o)
                             : (struct fc_rdf_term){0};
 }
@@ -119,6 +127,7 @@ static void read_annotations(struct fc_shacl_reader *reader, struct fc_shacl_sha
     shape->descriptions = read_texts(reader, shape->id, FC_SH_DESCRIPTION);
     shape->group = read_first(reader, shape->id, FC_SH_GROUP);
     shape->default_value = read_first(reader, shape->id, FC_SH_DEFAULT_VALUE);
+
     if (order.text.data && fc_xsd_parse(&order, &value) && value.kind >= FC_XSD_INTEGER) {
         double number = strtod((const char *)order.text.data, NULL);
         shape->has_order = __builtin_isfinite(number);
@@ -174,6 +183,7 @@ static void read_properties(struct fc_shacl_reader *reader, struct fc_shacl_shap
         if (!list[i])
             return;
     }
+
     qsort((void *)list, values.count, sizeof *list, by_index);
     shape->properties = list;
     shape->property_count = values.count;
@@ -193,8 +203,8 @@ static bool read_targets(struct fc_shacl_reader *reader, const struct fc_shacl_s
 {
     size_t before = reader->shapes->target_count;
     for (int kind = FC_SHACL_TARGET_NODE; kind <= FC_SHACL_TARGET_OBJECTS; kind++) {
-        int word = FC_SH_TARGET_NODE + kind;
-        struct fc_shacl_range values = fc_shacl_read_all(reader, shape->id, word);
+        int keyword = FC_SH_TARGET_NODE + kind; /* both enums list the targets in the same order */
+        struct fc_shacl_range values = fc_shacl_read_all(reader, shape->id, keyword);
         for (size_t i = 0; i < values.count; i++) {
             fc_rdf_id term = values.at[i].o;
             if (kind == FC_SHACL_TARGET_NODE ||
@@ -202,10 +212,12 @@ static bool read_targets(struct fc_shacl_reader *reader, const struct fc_shacl_s
                 add_target(reader, (struct fc_shacl_target){(enum fc_shacl_target_kind)kind, term,
                                                             shape->index});
             } else {
-                fc_shacl_reader_reject(reader, word, "must be an IRI", term);
+                fc_shacl_reader_reject(reader, keyword, "must be an IRI", term);
             }
         }
     }
+
+    /* A shape that is also a class targets its own instances (SHACL 2.1.3.3). */
     if (reader->terms[shape->id].is_class && shape->node.kind == FC_RDF_IRI) {
         add_target(reader,
                    (struct fc_shacl_target){FC_SHACL_TARGET_CLASS, shape->id, shape->index});
@@ -224,9 +236,11 @@ static void read_shape(struct fc_shacl_reader *reader, struct fc_shacl_shape *sh
     read_shape_path(reader, shape);
     if (shape->deactivated)
         return;
+
     bool targeted = read_targets(reader, shape);
     read_properties(reader, shape);
     fc_shacl_read_constraints(reader, shape);
+
     if (reader->problem.len > 0) {
         shape->malformed = shape->deactivated = true;
         shape->constraint_count = shape->property_count = 0;
@@ -234,7 +248,7 @@ static void read_shape(struct fc_shacl_reader *reader, struct fc_shacl_shape *sh
         add_notice(reader, shape, FC_SHACL_NOTICE_MALFORMED, " is malformed and is ignored: ");
     } else {
         reader->shapes->targeted_count += targeted;
-        note_unchecked(reader, shape);
+        add_unchecked_notices(reader, shape);
     }
 }
 
@@ -248,6 +262,7 @@ static int by_target(const void *a, const void *b)
     return (x->shape > y->shape) - (x->shape < y->shape);
 }
 
+/* Sorts the targets, and lists the classes that well-formed shapes target. */
 static void index_targets(struct fc_shacl_reader *reader)
 {
     struct fc_shacl_shapes *shapes = reader->shapes;
@@ -255,6 +270,7 @@ static void index_targets(struct fc_shacl_reader *reader)
     shapes->classes = fc_shacl_reader_take(reader, shapes->target_count, sizeof *shapes->classes);
     if (!shapes->classes || shapes->target_count == 0)
         return;
+
     qsort(shapes->targets, shapes->target_count, sizeof *shapes->targets, by_target);
     for (size_t i = 0; i < shapes->target_count; i++) {
         const struct fc_shacl_target *target = &shapes->targets[i];
@@ -269,118 +285,116 @@ static void index_targets(struct fc_shacl_reader *reader)
           fc_compare_strings);
 }
 
-/* Finds recursive shapes: the strongly connected components of the references between shapes. */
-
 struct vertex {
-    size_t first, next, end; /* its edges, and the next one to follow */
-    uint32_t order, low;     /* 0: not visited */
-    uint32_t caller, below;  /* the previous vertex on the search path, and on the stack */
-    bool finished;
+    size_t first_edge, next_edge, end_edge; /* its range in `edges`, and the next one to follow */
+    uint32_t order, lowlink;                /* Tarjan's index and lowlink; 0 until it is visited */
+    uint32_t parent, below; /* the previous vertex on the search path, and on the stack */
+    bool finished;          /* its component is complete, and it has left the stack */
 };
 struct search {
     struct fc_shacl_traits *traits;
-    struct vertex *vertices;
-    uint32_t *edges;
+    struct vertex *vertices; /* by shape index */
+    uint32_t *edges;         /* the vertex that each edge leads to */
     size_t edge_count, edge_cap;
-    uint32_t visited, top;
+    uint32_t visited, top; /* the number of visited vertices, and the top of the stack */
 };
 
-static bool add_edges(struct search *s, const struct fc_shacl_shape *const *to, size_t count)
+static bool add_edges(struct search *search, const struct fc_shacl_shape *const *to, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        if (!fc_list_room(s->edges, s->edge_count, s->edge_cap))
+        if (!fc_list_room(search->edges, search->edge_count, search->edge_cap))
             return false;
-        s->edges[s->edge_count++] = to[i]->index;
+        search->edges[search->edge_count++] = to[i]->index;
     }
     return true;
 }
 
-static bool add_shape(struct search *s, const struct fc_shacl_shape *shape)
+static bool add_edges_of_shape(struct search *search, const struct fc_shacl_shape *shape)
 {
-    struct vertex *vertex = &s->vertices[shape->index];
-    vertex->first = vertex->next = s->edge_count;
-    bool added = add_edges(s, shape->properties, shape->property_count);
+    struct vertex *vertex = &search->vertices[shape->index];
+    vertex->first_edge = vertex->next_edge = search->edge_count;
+    bool added = add_edges(search, shape->properties, shape->property_count);
     for (size_t i = 0; added && i < shape->constraint_count; i++) {
-        const struct fc_shacl_constraint *c = &shape->constraints[i];
-        added = add_edges(s, c->shapes, c->shape_count) &&
-                add_edges(s, c->operands->siblings, c->operands->sibling_count);
+        const struct fc_shacl_constraint *constraint = &shape->constraints[i];
+        added =
+            add_edges(search, constraint->shapes, constraint->shape_count) &&
+            add_edges(search, constraint->operands->siblings, constraint->operands->sibling_count);
     }
-    vertex->end = s->edge_count;
+    vertex->end_edge = search->edge_count;
     return added;
 }
 
-static void enter(struct search *s, uint32_t index, uint32_t caller)
+static void push_vertex(struct search *search, uint32_t index, uint32_t parent)
 {
-    struct vertex *vertex = &s->vertices[index];
-    vertex->order = vertex->low = ++s->visited;
-    vertex->caller = caller;
-    vertex->below = s->top;
-    s->top = index;
+    struct vertex *vertex = &search->vertices[index];
+    vertex->order = vertex->lowlink = ++search->visited;
+    vertex->parent = parent;
+    vertex->below = search->top;
+    search->top = index;
 }
 
-/* Pops the component of `root`. All components that it refers to are finished. */
-static void finish_component(struct search *s, uint32_t root)
+/* Pops the component of `root` and sets its shapes' traits. All other components that it refers to
+ * are finished, so an edge to an unfinished vertex stays within this one and proves a cycle. */
+static void finish_component(struct search *search, uint32_t root)
 {
-    uint32_t bottom = s->vertices[root].below;
+    uint32_t bottom = search->vertices[root].below;
     bool recursive = false, partial = false;
-    for (uint32_t at = s->top; at != bottom; at = s->vertices[at].below) {
-        partial |= s->traits[at].noticed;
-        for (size_t i = s->vertices[at].first; i < s->vertices[at].end; i++) {
-            recursive |= !s->vertices[s->edges[i]].finished;
-            partial |= s->traits[s->edges[i]].partial;
+    for (uint32_t at = search->top; at != bottom; at = search->vertices[at].below) {
+        partial |= search->traits[at].noticed;
+        for (size_t i = search->vertices[at].first_edge; i < search->vertices[at].end_edge; i++) {
+            recursive |= !search->vertices[search->edges[i]].finished;
+            partial |= search->traits[search->edges[i]].partial;
         }
     }
-    for (; s->top != bottom; s->top = s->vertices[s->top].below) {
-        s->vertices[s->top].finished = true;
-        s->traits[s->top].cycle = recursive ? root + 1 : 0;
-        s->traits[s->top].partial = partial;
+    for (; search->top != bottom; search->top = search->vertices[search->top].below) {
+        search->vertices[search->top].finished = true;
+        search->traits[search->top].cycle = recursive ? root + 1 : 0;
+        search->traits[search->top].partial = partial;
     }
 }
 
-static void search_from(struct search *s, uint32_t at)
+static void search_from(struct search *search, uint32_t at)
 {
-    enter(s, at, UINT32_MAX);
+    push_vertex(search, at, UINT32_MAX);
     while (at != UINT32_MAX) {
-        struct vertex *vertex = &s->vertices[at];
-        if (vertex->next == vertex->end) {
-            if (vertex->low == vertex->order)
-                finish_component(s, at);
-            at = vertex->caller;
+        struct vertex *vertex = &search->vertices[at];
+        if (vertex->next_edge == vertex->end_edge) {
+            if (vertex->lowlink == vertex->order)
+                finish_component(search, at);
+            at = vertex->parent;
             continue;
         }
-        uint32_t to = s->edges[vertex->next];
-        const struct vertex *target = &s->vertices[to];
+        uint32_t to = search->edges[vertex->next_edge];
+        const struct vertex *target = &search->vertices[to];
         if (target->order == 0) {
-            enter(s, to, at); /* the edge is looked at again on return */
+            push_vertex(search, to, at); /* the edge is looked at again on return */
             at = to;
             continue;
         }
-        if (!target->finished && target->low < vertex->low)
-            vertex->low = target->low;
-        vertex->next++;
+        if (!target->finished && target->lowlink < vertex->lowlink)
+            vertex->lowlink = target->lowlink;
+        vertex->next_edge++;
     }
 }
 
-/* Sets `cycle` and `partial` in the traits of all shapes. FC_E_NOMEM. */
+/* Sets `cycle` and `partial` in the traits of all shapes. Can fail with FC_E_NOMEM. */
 static enum fc_err shacl_find_cycles(struct fc_shacl_shapes *shapes)
 {
-    struct search s = {.traits = shapes->traits,
-                       .vertices = calloc(shapes->count + 1, sizeof *s.vertices),
-                       .edges = calloc(1, sizeof *s.edges),
-                       .edge_cap = 1,
-                       .top = UINT32_MAX};
-    bool built = s.vertices && s.edges;
+    struct search search = {.traits = shapes->traits,
+                            .vertices = calloc(shapes->count + 1, sizeof *search.vertices),
+                            .edges = calloc(1, sizeof *search.edges),
+                            .edge_cap = 1,
+                            .top = UINT32_MAX};
+    bool built = search.vertices && search.edges;
     for (size_t i = 0; built && i < shapes->count; i++)
-        built = add_shape(&s, &shapes->list[i]);
+        built = add_edges_of_shape(&search, &shapes->list[i]);
     for (uint32_t i = 0; built && i < shapes->count; i++)
-        if (s.vertices[i].order == 0)
-            search_from(&s, i);
-    free(s.vertices);
-    free(s.edges);
+        if (search.vertices[i].order == 0)
+            search_from(&search, i);
+    free(search.vertices);
+    free(search.edges);
     return built ? FC_OK : FC_E_NOMEM;
 }
-
-/* Finds the shapes, classes and custom constraint components of a shapes graph (SHACL 2.1). */
 
 static void mark_shape(struct fc_shacl_reader *reader, fc_rdf_id id)
 {
@@ -412,6 +426,7 @@ static void mark_component(struct fc_shacl_reader *reader, fc_rdf_id id)
     }
 }
 
+/* Calls `mark` for each instance of the class or of its subclasses. */
 static void mark_instances(struct fc_shacl_reader *reader, const char *class_iri,
                            void (*mark)(struct fc_shacl_reader *reader, fc_rdf_id id))
 {
@@ -435,6 +450,8 @@ static void mark_child(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_
         reader->terms[child].parent = parent;
 }
 
+/* Marks the members of an RDF list as shapes. Stops at a cell that is malformed or was visited
+ * before. */
 static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id cell)
 {
     while (!reader->terms[cell].is_listed) {
@@ -451,15 +468,16 @@ static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rd
 /* Targets and parameters make their subject a shape, and some make their object one. */
 static void mark_statement(struct fc_shacl_reader *reader, const struct fc_rdf_triple *statement)
 {
-    int word = 0;
-    while (word <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->words[word] != statement->p)
-        word++;
-    if (word <= FC_SH_QUALIFIED_VALUE_SHAPE)
+    int keyword = 0;
+    while (keyword <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->words[keyword] != statement->p)
+        keyword++;
+    if (keyword <= FC_SH_QUALIFIED_VALUE_SHAPE)
         mark_shape(reader, statement->s);
-    if (word == FC_SHACL_AND || word == FC_SHACL_OR || word == FC_SHACL_XONE) {
+
+    if (keyword == FC_SHACL_AND || keyword == FC_SHACL_OR || keyword == FC_SHACL_XONE) {
         mark_members(reader, statement->s, statement->o);
-    } else if (word == FC_SHACL_NOT || word == FC_SHACL_NODE || word == FC_SH_PROPERTY ||
-               word == FC_SH_QUALIFIED_VALUE_SHAPE) {
+    } else if (keyword == FC_SHACL_NOT || keyword == FC_SHACL_NODE || keyword == FC_SH_PROPERTY ||
+               keyword == FC_SH_QUALIFIED_VALUE_SHAPE) {
         mark_child(reader, statement->s, statement->o);
     }
 }
@@ -475,6 +493,7 @@ static void shacl_discover(struct fc_shacl_reader *reader)
     mark_instances(reader, FC_SHACL_NS "ConstraintComponent", mark_component);
     for (size_t i = 0; i < reader->graph.all.count; i++)
         mark_statement(reader, &reader->graph.all.at[i]);
+
     for (fc_rdf_id id = 0; id < reader->graph.terms; id++)
         count += reader->terms[id].is_shape;
     shapes->list = fc_shacl_reader_take(reader, count, sizeof *shapes->list);

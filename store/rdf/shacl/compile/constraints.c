@@ -1,3 +1,5 @@
+/* Compiles the constraints of a shape (SHACL section 4), and checks that their parameters are
+ * well-formed. */
 #include <stdlib.h>
 
 #include "store/rdf/shacl/compile/reader.h"
@@ -6,30 +8,34 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-/* The constraint being read. The functions below return whether the shape gets it. */
+/* The constraint being read. The functions below return whether it is to be added to the shape.
+ * They return false after a problem, but also for a constraint without effect, such as sh:closed
+ * false. */
 struct draft {
     struct fc_shacl_reader *reader;
     const struct fc_shacl_shape *shape;
     struct fc_shacl_constraint *constraint;
     struct fc_shacl_operands *operands;
-    int word;
-    fc_rdf_id value;
+    int keyword;     /* its main parameter */
+    fc_rdf_id value; /* that parameter's value */
 };
 
-static bool require(const struct draft *d, bool condition, const char *problem)
+/* Rejects the shape with `problem` unless the condition holds. Returns the condition. */
+static bool require(const struct draft *draft, bool condition, const char *problem)
 {
-    return condition || fc_shacl_reader_reject(d->reader, d->word, problem, d->value);
+    return condition ||
+           fc_shacl_reader_reject(draft->reader, draft->keyword, problem, draft->value);
 }
 
-static bool require_path(const struct draft *d)
+static bool require_path(const struct draft *draft)
 {
-    return d->shape->path ||
-           fc_shacl_reader_reject(d->reader, d->word, "needs an sh:path", FC_RDF_NONE);
+    return draft->shape->path ||
+           fc_shacl_reader_reject(draft->reader, draft->keyword, "needs an sh:path", FC_RDF_NONE);
 }
 
-static bool require_iri(const struct draft *d)
+static bool require_iri(const struct draft *draft)
 {
-    return require(d, d->constraint->parameter.kind == FC_RDF_IRI, "must be an IRI");
+    return require(draft, draft->constraint->parameter.kind == FC_RDF_IRI, "must be an IRI");
 }
 
 static bool is_string(struct fc_rdf_term term)
@@ -37,21 +43,21 @@ static bool is_string(struct fc_rdf_term term)
     return term.kind == FC_RDF_LITERAL && term.datatype.len == 0 && term.language.len == 0;
 }
 
-static bool read_count(const struct draft *d)
+static bool read_count(const struct draft *draft)
 {
-    const char *text = (const char *)d->constraint->parameter.text.data;
+    const char *text = (const char *)draft->constraint->parameter.text.data;
     struct fc_xsd_value value;
-    if (!require(d,
-                 fc_xsd_parse(&d->constraint->parameter, &value) && value.kind == FC_XSD_INTEGER &&
-                     *text != '-',
+    if (!require(draft,
+                 fc_xsd_parse(&draft->constraint->parameter, &value) &&
+                     value.kind == FC_XSD_INTEGER && *text != '-',
                  "must be a non-negative integer without quotes")) {
         return false;
     }
-    d->constraint->number = strtoull(text, NULL, 10); /* saturates */
+    draft->constraint->number = strtoull(text, NULL, 10); /* saturates */
     return true;
 }
 
-static bool read_node_kind(const struct draft *d)
+static bool read_node_kind(const struct draft *draft)
 {
     static const char *const kinds[] = {
         [FC_SHACL_KIND_IRI] = FC_SHACL_NS "IRI",
@@ -62,45 +68,48 @@ static bool read_node_kind(const struct draft *d)
         [FC_SHACL_KIND_IRI | FC_SHACL_KIND_LITERAL] = FC_SHACL_NS "IRIOrLiteral",
     };
     for (unsigned bits = 1; bits < sizeof kinds / sizeof *kinds; bits++)
-        if (fc_rdf_is(d->reader->graph.rdf, d->value, kinds[bits]))
-            d->operands->node_kinds = bits;
-    return require(d, d->operands->node_kinds != 0,
+        if (fc_rdf_is(draft->reader->graph.rdf, draft->value, kinds[bits]))
+            draft->operands->node_kinds = bits;
+    return require(draft, draft->operands->node_kinds != 0,
                    "must be sh:IRI, sh:BlankNode, sh:Literal or a pair such as sh:BlankNodeOrIRI");
 }
 
-static bool read_bound(const struct draft *d)
+static bool read_bound(const struct draft *draft)
 {
-    return require(d,
-                   d->constraint->parameter.kind == FC_RDF_LITERAL &&
-                       fc_xsd_parse(&d->constraint->parameter, &d->operands->bound),
+    return require(draft,
+                   draft->constraint->parameter.kind == FC_RDF_LITERAL &&
+                       fc_xsd_parse(&draft->constraint->parameter, &draft->operands->bound),
                    "must be a literal that is valid for its datatype");
 }
 
-static bool read_pattern(const struct draft *d)
+static bool read_pattern(const struct draft *draft)
 {
-    struct fc_shacl_reader *reader = d->reader;
+    struct fc_shacl_reader *reader = draft->reader;
     struct fc_shacl_shapes *shapes = reader->shapes;
-    struct fc_rdf_term pattern = d->constraint->parameter;
-    fc_rdf_id flags = fc_shacl_read_one(reader, d->shape->id, FC_SH_FLAGS);
+    struct fc_rdf_term pattern = draft->constraint->parameter;
+    fc_rdf_id flags = fc_shacl_read_one(reader, draft->shape->id, FC_SH_FLAGS);
     const char *problem = NULL;
-    if (!require(d, pattern.kind == FC_RDF_LITERAL, "must be a string"))
+    if (!require(draft, pattern.kind == FC_RDF_LITERAL, "must be a string"))
         return false;
+
     if (flags != FC_RDF_NONE)
-        d->constraint->flags = (const char *)fc_rdf_term(shapes->graph, flags).text.data;
-    uint64_t cost = fc_regex_compile_cost((const char *)pattern.text.data, d->constraint->flags);
-    if (!fc_shacl_reader_spend(reader, d->word, cost))
+        draft->constraint->flags = (const char *)fc_rdf_term(shapes->graph, flags).text.data;
+    uint64_t cost =
+        fc_regex_compile_cost((const char *)pattern.text.data, draft->constraint->flags);
+    if (!fc_shacl_reader_spend(reader, draft->keyword, cost))
         return false;
+
     enum fc_err err = FC_E_NOMEM;
     if (fc_list_room_of(shapes->regexes, shapes->regex_count)) {
-        err = fc_regex_create((const char *)pattern.text.data, d->constraint->flags,
+        err = fc_regex_create((const char *)pattern.text.data, draft->constraint->flags,
                               &shapes->regexes[shapes->regex_count], &problem);
     }
     if (err == FC_OK) {
-        d->operands->regex = shapes->regex_count++;
+        draft->operands->regex = shapes->regex_count++;
     } else if (err == FC_E_NOMEM) {
         reader->failed = true;
     } else if (reader->problem.len == 0) {
-        fc_shacl_reader_reject(reader, d->word, "", FC_RDF_NONE);
+        fc_shacl_reader_reject(reader, draft->keyword, "", FC_RDF_NONE);
         fc_shacl_term_put(&reader->problem, &pattern);
         fc_buf_text(&reader->problem, " is not a valid regular expression: ");
         fc_buf_text(&reader->problem, problem);
@@ -108,57 +117,62 @@ static bool read_pattern(const struct draft *d)
     return err == FC_OK;
 }
 
-static bool set_members(const struct draft *d, struct fc_shacl_list list)
+static bool set_members(const struct draft *draft, struct fc_shacl_list list)
 {
-    struct fc_rdf_term *values = fc_shacl_reader_take(d->reader, list.count, sizeof *values);
-    fc_rdf_id *sorted = fc_shacl_reader_take(d->reader, list.count, sizeof *sorted);
+    struct fc_rdf_term *values = fc_shacl_reader_take(draft->reader, list.count, sizeof *values);
+    fc_rdf_id *sorted = fc_shacl_reader_take(draft->reader, list.count, sizeof *sorted);
     if (!values || !sorted)
         return false;
     for (size_t i = 0; i < list.count; i++) {
-        values[i] = fc_rdf_term(d->reader->graph.rdf, list.ids[i]);
+        values[i] = fc_rdf_term(draft->reader->graph.rdf, list.ids[i]);
         sorted[i] = list.ids[i];
     }
     qsort(sorted, list.count, sizeof *sorted, fc_compare_u32);
-    d->constraint->values = values;
-    d->constraint->value_count = list.count;
-    d->operands->members = sorted;
+    draft->constraint->values = values;
+    draft->constraint->value_count = list.count;
+    draft->operands->members = sorted;
     return true;
 }
 
-static bool read_in(const struct draft *d)
+/* A list that several shapes share is compiled only once. */
+static bool read_in(const struct draft *draft)
 {
-    struct fc_shacl_term_info *head = &d->reader->terms[d->value];
+    struct fc_shacl_term_info *head = &draft->reader->terms[draft->value];
     struct fc_shacl_list list;
     if (head->in) {
-        *d->constraint = *head->in;
+        *draft->constraint = *head->in;
         return true;
     }
-    if (!fc_shacl_read_list(d->reader, d->word, d->value, &list) || !set_members(d, list))
+    if (!fc_shacl_read_list(draft->reader, draft->keyword, draft->value, &list) ||
+        !set_members(draft, list))
         return false;
-    head->in = d->constraint;
+    head->in = draft->constraint;
     return true;
 }
 
-static bool read_languages(const struct draft *d)
+static bool read_languages(const struct draft *draft)
 {
     struct fc_shacl_list list;
-    if (!fc_shacl_read_list(d->reader, d->word, d->value, &list))
+    if (!fc_shacl_read_list(draft->reader, draft->keyword, draft->value, &list))
         return false;
     for (size_t i = 0; i < list.count; i++)
-        if (!is_string(fc_rdf_term(d->reader->graph.rdf, list.ids[i])))
-            return fc_shacl_reader_reject(d->reader, d->word, "must list strings", list.ids[i]);
-    return set_members(d, list);
+        if (!is_string(fc_rdf_term(draft->reader->graph.rdf, list.ids[i])))
+            return fc_shacl_reader_reject(draft->reader, draft->keyword, "must list strings",
+                                          list.ids[i]);
+    return set_members(draft, list);
 }
 
 /* A closed shape allows the predicates of its property shapes, even of deactivated ones. */
-static bool read_closed(const struct draft *d)
+static bool read_closed(const struct draft *draft)
 {
-    struct fc_shacl_reader *reader = d->reader;
-    struct fc_shacl_range properties = fc_shacl_read_all(reader, d->shape->id, FC_SH_PROPERTY);
-    struct fc_shacl_range lists = fc_shacl_read_all(reader, d->shape->id, FC_SH_IGNORED_PROPERTIES);
+    struct fc_shacl_reader *reader = draft->reader;
+    struct fc_shacl_range properties = fc_shacl_read_all(reader, draft->shape->id, FC_SH_PROPERTY);
+    struct fc_shacl_range lists =
+        fc_shacl_read_all(reader, draft->shape->id, FC_SH_IGNORED_PROPERTIES);
     struct fc_buf allowed = {0};
-    if (!fc_shacl_read_flag(reader, d->word, d->value))
+    if (!fc_shacl_read_flag(reader, draft->keyword, draft->value))
         return false;
+
     for (size_t i = 0; i < properties.count; i++) {
         struct fc_shacl_range paths = fc_shacl_read_all(reader, properties.at[i].o, FC_SH_PATH);
         bool affordable = fc_shacl_reader_spend(reader, FC_SH_PROPERTY, paths.count);
@@ -172,138 +186,147 @@ static bool read_closed(const struct draft *d)
             fc_buf_append(&allowed, ignored.ids, ignored.count * sizeof(fc_rdf_id));
     }
     reader->failed |= allowed.failed;
+
     fc_rdf_id *ids = (fc_rdf_id *)(void *)allowed.data;
     size_t distinct = fc_sort_unique(ids, allowed.len / sizeof *ids, sizeof *ids, fc_compare_u32);
-    bool read = set_members(d, (struct fc_shacl_list){ids, distinct});
+    bool ok = set_members(draft, (struct fc_shacl_list){ids, distinct});
     fc_buf_finish(&allowed);
-    return read;
+    return ok;
 }
 
-static bool set_shapes(const struct draft *d, int word, struct fc_shacl_list list)
+static bool set_shapes(const struct draft *draft, int keyword, struct fc_shacl_list list)
 {
     const struct fc_shacl_shape **shapes =
-        fc_shacl_reader_take(d->reader, list.count, sizeof *shapes);
+        fc_shacl_reader_take(draft->reader, list.count, sizeof *shapes);
     for (size_t i = 0; shapes && i < list.count; i++) {
-        shapes[i] = fc_shacl_read_reference(d->reader, word, list.ids[i]);
+        shapes[i] = fc_shacl_read_reference(draft->reader, keyword, list.ids[i]);
         if (!shapes[i])
             return false;
     }
-    d->constraint->shapes = shapes;
-    d->constraint->shape_count = list.count;
+    draft->constraint->shapes = shapes;
+    draft->constraint->shape_count = list.count;
     return shapes != NULL;
 }
 
-static bool read_shape_list(const struct draft *d)
+static bool read_shape_list(const struct draft *draft)
 {
     struct fc_shacl_list list;
-    return fc_shacl_read_list(d->reader, d->word, d->value, &list) && set_shapes(d, d->word, list);
+    return fc_shacl_read_list(draft->reader, draft->keyword, draft->value, &list) &&
+           set_shapes(draft, draft->keyword, list);
 }
 
-/* Section 4.7.3: the other qualified value shapes of the shapes that have this property shape. */
-static bool read_siblings(const struct draft *d, fc_rdf_id own)
+/* Collects the sibling shapes (section 4.7.3): the other qualified value shapes of the shapes that
+ * have this property shape. */
+static bool read_siblings(const struct draft *draft, fc_rdf_id own_shape)
 {
-    struct fc_shacl_reader *reader = d->reader;
+    struct fc_shacl_reader *reader = draft->reader;
     struct fc_shacl_range parents =
-        fc_shacl_graph_to(&reader->graph, d->shape->id, reader->words[FC_SH_PROPERTY]);
-    size_t room = 0;
+        fc_shacl_graph_to(&reader->graph, draft->shape->id, reader->words[FC_SH_PROPERTY]);
+    size_t capacity = 0;
     for (size_t i = 0; i < parents.count; i++)
-        room += fc_shacl_read_all(reader, parents.at[i].s, FC_SH_PROPERTY).count;
-    if (!fc_shacl_reader_spend(reader, FC_SH_QUALIFIED_DISJOINT, room))
+        capacity += fc_shacl_read_all(reader, parents.at[i].s, FC_SH_PROPERTY).count;
+    if (!fc_shacl_reader_spend(reader, FC_SH_QUALIFIED_DISJOINT, capacity))
         return false;
-    const struct fc_shacl_shape **siblings = fc_shacl_reader_take(reader, room, sizeof *siblings);
+
+    const struct fc_shacl_shape **siblings =
+        fc_shacl_reader_take(reader, capacity, sizeof *siblings);
     for (size_t i = 0; siblings && i < parents.count; i++) {
         struct fc_shacl_range others = fc_shacl_read_all(reader, parents.at[i].s, FC_SH_PROPERTY);
         for (size_t k = 0; k < others.count; k++) {
             struct fc_shacl_range shape =
                 fc_shacl_read_all(reader, others.at[k].o, FC_SH_QUALIFIED_VALUE_SHAPE);
-            if (shape.count == 1 && shape.at[0].o != own && reader->terms[shape.at[0].o].is_shape) {
-                siblings[d->operands->sibling_count++] =
+            if (shape.count == 1 && shape.at[0].o != own_shape &&
+                reader->terms[shape.at[0].o].is_shape) {
+                siblings[draft->operands->sibling_count++] =
                     &reader->shapes->list[reader->terms[shape.at[0].o].shape];
             }
         }
     }
-    d->operands->siblings = siblings;
+    draft->operands->siblings = siblings;
     return siblings != NULL;
 }
 
-static bool read_qualified(const struct draft *d)
+static bool read_qualified(const struct draft *draft)
 {
-    fc_rdf_id shape = fc_shacl_read_one(d->reader, d->shape->id, FC_SH_QUALIFIED_VALUE_SHAPE);
-    if (shape == FC_RDF_NONE || !read_count(d) ||
-        !set_shapes(d, FC_SH_QUALIFIED_VALUE_SHAPE, (struct fc_shacl_list){&shape, 1})) {
+    fc_rdf_id shape =
+        fc_shacl_read_one(draft->reader, draft->shape->id, FC_SH_QUALIFIED_VALUE_SHAPE);
+    if (shape == FC_RDF_NONE || !read_count(draft) ||
+        !set_shapes(draft, FC_SH_QUALIFIED_VALUE_SHAPE, (struct fc_shacl_list){&shape, 1})) {
         return false;
     }
-    fc_rdf_id disjoint = fc_shacl_read_one(d->reader, d->shape->id, FC_SH_QUALIFIED_DISJOINT);
-    return !fc_shacl_read_flag(d->reader, FC_SH_QUALIFIED_DISJOINT, disjoint) ||
-           read_siblings(d, shape);
+    fc_rdf_id disjoint =
+        fc_shacl_read_one(draft->reader, draft->shape->id, FC_SH_QUALIFIED_DISJOINT);
+    return !fc_shacl_read_flag(draft->reader, FC_SH_QUALIFIED_DISJOINT, disjoint) ||
+           read_siblings(draft, shape);
 }
 
-static bool read_constraint(const struct draft *d)
+static bool read_constraint(const struct draft *draft)
 {
-    switch (d->constraint->component) {
+    switch (draft->constraint->component) {
     case FC_SHACL_MIN_COUNT:
     case FC_SHACL_MAX_COUNT:
-        return require_path(d) && read_count(d);
+        return require_path(draft) && read_count(draft);
     case FC_SHACL_MIN_LENGTH:
     case FC_SHACL_MAX_LENGTH:
-        return read_count(d);
+        return read_count(draft);
     case FC_SHACL_NODE_KIND:
-        return read_node_kind(d);
+        return read_node_kind(draft);
     case FC_SHACL_DATATYPE:
     case FC_SHACL_CLASS:
     case FC_SHACL_EQUALS:
     case FC_SHACL_DISJOINT:
-        return require_iri(d);
+        return require_iri(draft);
     case FC_SHACL_LESS_THAN:
     case FC_SHACL_LESS_THAN_OR_EQUALS:
-        return require_path(d) && require_iri(d);
+        return require_path(draft) && require_iri(draft);
     case FC_SHACL_MIN_EXCLUSIVE:
     case FC_SHACL_MIN_INCLUSIVE:
     case FC_SHACL_MAX_EXCLUSIVE:
     case FC_SHACL_MAX_INCLUSIVE:
-        return read_bound(d);
+        return read_bound(draft);
     case FC_SHACL_PATTERN:
-        return read_pattern(d);
+        return read_pattern(draft);
     case FC_SHACL_LANGUAGE_IN:
-        return read_languages(d);
+        return read_languages(draft);
     case FC_SHACL_UNIQUE_LANG:
-        return fc_shacl_read_flag(d->reader, d->word, d->value) && require_path(d);
+        return fc_shacl_read_flag(draft->reader, draft->keyword, draft->value) &&
+               require_path(draft);
     case FC_SHACL_IN:
-        return read_in(d);
+        return read_in(draft);
     case FC_SHACL_HAS_VALUE:
         return true;
     case FC_SHACL_CLOSED:
-        return read_closed(d);
+        return read_closed(draft);
     case FC_SHACL_NOT:
     case FC_SHACL_NODE:
-        return set_shapes(d, d->word, (struct fc_shacl_list){&d->value, 1});
+        return set_shapes(draft, draft->keyword, (struct fc_shacl_list){&draft->value, 1});
     case FC_SHACL_AND:
     case FC_SHACL_OR:
     case FC_SHACL_XONE:
-        return read_shape_list(d);
+        return read_shape_list(draft);
     case FC_SHACL_QUALIFIED_MIN_COUNT:
     case FC_SHACL_QUALIFIED_MAX_COUNT:
-        return read_qualified(d);
+        return read_qualified(draft);
     }
     return false;
 }
 
 void fc_shacl_read_constraints(struct fc_shacl_reader *reader, struct fc_shacl_shape *shape)
 {
-    size_t room = 0;
-    for (int word = 0; word <= FC_SH_LAST_COMPONENT; word++)
-        room += fc_shacl_read_all(reader, shape->id, word).count;
-    struct fc_shacl_constraint *list = fc_shacl_reader_take(reader, room, sizeof *list);
-    struct fc_shacl_operands *operands = fc_shacl_reader_take(reader, room, sizeof *operands);
+    size_t capacity = 0;
+    for (int keyword = 0; keyword <= FC_SH_LAST_COMPONENT; keyword++)
+        capacity += fc_shacl_read_all(reader, shape->id, keyword).count;
+    struct fc_shacl_constraint *list = fc_shacl_reader_take(reader, capacity, sizeof *list);
+    struct fc_shacl_operands *operands = fc_shacl_reader_take(reader, capacity, sizeof *operands);
     shape->constraints = list;
-    for (int word = 0; list && operands && word <= FC_SH_LAST_COMPONENT; word++) {
-        struct fc_shacl_range values = fc_shacl_read_all(reader, shape->id, word);
+    for (int keyword = 0; list && operands && keyword <= FC_SH_LAST_COMPONENT; keyword++) {
+        struct fc_shacl_range values = fc_shacl_read_all(reader, shape->id, keyword);
         for (size_t i = 0; i < values.count && reader->problem.len == 0; i++) {
             size_t at = shape->constraint_count;
-            const struct draft draft = {reader,        shape, &list[at],
-                                        &operands[at], word,  values.at[i].o};
+            const struct draft draft = {reader,        shape,   &list[at],
+                                        &operands[at], keyword, values.at[i].o};
             operands[at] = (struct fc_shacl_operands){.parameter = draft.value};
-            list[at] = (struct fc_shacl_constraint){.component = (enum fc_shacl_component)word,
+            list[at] = (struct fc_shacl_constraint){.component = (enum fc_shacl_component)keyword,
                                                     .parameter =
                                                         fc_rdf_term(reader->graph.rdf, draft.value),
                                                     .flags = "",

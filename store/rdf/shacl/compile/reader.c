@@ -5,12 +5,12 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/append.h"
 
-enum { ITEMS = 1000 * 1000, ITEMS_PER_STATEMENT = 8 };
+enum { BASE_WORK = 1000 * 1000, WORK_PER_STATEMENT = 8 };
 
 #define COMPONENT_ROW(name, label, parameter) FC_SHACL_NS parameter,
 #define WORD_ROW(name, text)                  FC_SHACL_NS text,
-static const char *const word_iris[FC_SH_WORDS] = {FC_SHACL_COMPONENT_TABLE(COMPONENT_ROW)
-                                                       FC_SHACL_WORD_TABLE(WORD_ROW)};
+static const char *const keyword_iris[FC_SH_WORDS] = {FC_SHACL_COMPONENT_TABLE(COMPONENT_ROW)
+                                                          FC_SHACL_WORD_TABLE(WORD_ROW)};
 
 enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader, struct fc_shacl_shapes *shapes)
 {
@@ -26,8 +26,8 @@ enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader, struct fc_shacl
     for (size_t i = 0; i < terms; i++)
         reader->terms[i].parent = reader->terms[i].component = FC_RDF_NONE;
     for (size_t i = 0; i < FC_SH_WORDS; i++)
-        reader->words[i] = fc_rdf_find_iri(rdf, word_iris[i]);
-    reader->items_left = ITEMS + ITEMS_PER_STATEMENT * reader->graph.all.count;
+        reader->words[i] = fc_rdf_find_iri(rdf, keyword_iris[i]);
+    reader->items_left = BASE_WORK + WORK_PER_STATEMENT * reader->graph.all.count;
     return fc_shacl_graph_invert(&reader->graph);
 }
 
@@ -45,13 +45,13 @@ void *fc_shacl_reader_take(struct fc_shacl_reader *reader, size_t count, size_t 
     return memory ? memset(memory, 0, count * item_bytes) : NULL;
 }
 
-bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int word, const char *problem,
+bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int keyword, const char *problem,
                             fc_rdf_id value)
 {
     struct fc_buf *out = &reader->problem;
     if (out->len > 0)
         return false;
-    fc_buf_format(out, "sh:%s %s", word_iris[word] + strlen(FC_SHACL_NS), problem);
+    fc_buf_format(out, "sh:%s %s", keyword_iris[keyword] + strlen(FC_SHACL_NS), problem);
     if (value != FC_RDF_NONE) {
         struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, value);
         fc_buf_text(out, term.kind == FC_RDF_BLANK ? ", not a blank node" : ", not ");
@@ -62,43 +62,44 @@ bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int word, const char
     return false;
 }
 
-bool fc_shacl_reader_spend(struct fc_shacl_reader *reader, int word, uint64_t items)
+bool fc_shacl_reader_spend(struct fc_shacl_reader *reader, int keyword, uint64_t items)
 {
     if (items > reader->items_left) {
         return fc_shacl_reader_reject(
-            reader, word, "exceeds the work limit for compiling one set of shapes", FC_RDF_NONE);
+            reader, keyword, "exceeds the work limit for compiling one set of shapes", FC_RDF_NONE);
     }
     reader->items_left -= items;
     return true;
 }
 
 struct fc_shacl_range fc_shacl_read_all(const struct fc_shacl_reader *reader, fc_rdf_id subject,
-                                        int word)
+                                        int keyword)
 {
-    return fc_shacl_graph_from(&reader->graph, subject, reader->words[word]);
+    return fc_shacl_graph_from(&reader->graph, subject, reader->words[keyword]);
 }
 
-fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, int word)
+fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, int keyword)
 {
-    struct fc_shacl_range values = fc_shacl_read_all(reader, subject, word);
+    struct fc_shacl_range values = fc_shacl_read_all(reader, subject, keyword);
     if (values.count > 1)
-        fc_shacl_reader_reject(reader, word, "must not have several values", FC_RDF_NONE);
+        fc_shacl_reader_reject(reader, keyword, "must not have several values", FC_RDF_NONE);
     return values.count == 1 ? values.at[0].o : FC_RDF_NONE;
 }
 
 /* SHACL names only the literal true, and W3C's tests require that "1" does not count. */
-bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int word, fc_rdf_id value)
+bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int keyword, fc_rdf_id value)
 {
     struct fc_xsd_value parsed;
     if (value == FC_RDF_NONE)
         return false;
     struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, value);
     if (!fc_xsd_parse(&term, &parsed) || parsed.kind != FC_XSD_BOOLEAN)
-        return fc_shacl_reader_reject(reader, word, "must be true or false without quotes", value);
+        return fc_shacl_reader_reject(reader, keyword, "must be true or false without quotes",
+                                      value);
     return term.text.data[0] == 't';
 }
 
-/* The rest of a list; FC_RDF_NONE: `cell` is not a list cell. */
+/* Returns the rest of a list, or FC_RDF_NONE if `cell` is not a well-formed list cell. */
 static fc_rdf_id list_rest(const struct fc_shacl_reader *reader, fc_rdf_id cell)
 {
     struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->first);
@@ -106,7 +107,7 @@ static fc_rdf_id list_rest(const struct fc_shacl_reader *reader, fc_rdf_id cell)
     return first.count == 1 && rest.count == 1 ? rest.at[0].o : FC_RDF_NONE;
 }
 
-bool fc_shacl_read_list(struct fc_shacl_reader *reader, int word, fc_rdf_id head,
+bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id head,
                         struct fc_shacl_list *list)
 {
     size_t count = 0;
@@ -117,12 +118,13 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int word, fc_rdf_id head
         cell = list_rest(reader, cell);
         if (cell == FC_RDF_NONE || cell == checkpoint) {
             bool named = count == 0 && fc_rdf_kind(reader->graph.rdf, head) != FC_RDF_BLANK;
-            return fc_shacl_reader_reject(reader, word, "must be a well-formed RDF list",
+            return fc_shacl_reader_reject(reader, keyword, "must be a well-formed RDF list",
                                           named && cell == FC_RDF_NONE ? head : FC_RDF_NONE);
         }
-        if (!fc_shacl_reader_spend(reader, word, 1))
+        if (!fc_shacl_reader_spend(reader, keyword, 1))
             return false;
     }
+
     fc_rdf_id *ids = fc_shacl_reader_take(reader, count, sizeof *ids);
     for (size_t i = 0; ids && i < count; i++, head = list_rest(reader, head))
         ids[i] = fc_shacl_graph_from(&reader->graph, head, reader->first).at[0].o;
@@ -135,7 +137,7 @@ static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
                           enum fc_shacl_path_kind *kind, struct fc_shacl_list *parts)
 {
     static const struct {
-        int word;
+        int keyword;
         enum fc_shacl_path_kind kind;
     } operators[] = {{FC_SH_ALTERNATIVE_PATH, FC_SHACL_PATH_ALTERNATIVE},
                      {FC_SH_INVERSE_PATH, FC_SHACL_PATH_INVERSE},
@@ -147,14 +149,16 @@ static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
         *kind = FC_SHACL_PATH_SEQUENCE;
         return fc_shacl_read_list(reader, FC_SH_PATH, node, parts);
     }
+
     for (size_t i = 0; i < sizeof operators / sizeof *operators; i++) {
-        struct fc_shacl_range values = fc_shacl_read_all(reader, node, operators[i].word);
+        struct fc_shacl_range values = fc_shacl_read_all(reader, node, operators[i].keyword);
         found += values.count;
         if (values.count > 0) {
             *kind = operators[i].kind;
             *parts = (struct fc_shacl_list){&values.at[0].o, 1};
         }
     }
+
     if (found != 1) {
         return fc_shacl_reader_reject(
             reader, FC_SH_PATH, "has a blank node that is not a list or exactly one path operator",
@@ -164,8 +168,8 @@ static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
            fc_shacl_read_list(reader, FC_SH_ALTERNATIVE_PATH, parts->ids[0], parts);
 }
 
-static bool read_part(struct fc_shacl_reader *reader, fc_rdf_id node, unsigned depth, size_t *total,
-                      struct fc_shacl_path *path)
+static bool read_subpath(struct fc_shacl_reader *reader, fc_rdf_id node, unsigned depth,
+                         size_t *total_parts, struct fc_shacl_path *path)
 {
     struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, node);
     struct fc_shacl_list parts = {0};
@@ -176,40 +180,42 @@ static bool read_part(struct fc_shacl_reader *reader, fc_rdf_id node, unsigned d
         path->predicate = term;
         return true;
     }
+
     if (!read_operator(reader, node, &path->kind, &parts) ||
         !fc_shacl_reader_spend(reader, FC_SH_PATH, parts.count)) {
         return false;
     }
-    *total += parts.count;
+    *total_parts += parts.count;
     _Static_assert(FC_SHACL_PATH_DEPTH_MAX == 32 && FC_SHACL_PATH_PARTS_MAX == 1024,
                    "the message states the limits");
-    if (depth >= FC_SHACL_PATH_DEPTH_MAX || *total > FC_SHACL_PATH_PARTS_MAX) {
+    if (depth >= FC_SHACL_PATH_DEPTH_MAX || *total_parts > FC_SHACL_PATH_PARTS_MAX) {
         return fc_shacl_reader_reject(reader, FC_SH_PATH,
                                       "contains itself, or has over 32 levels or 1,024 parts",
                                       FC_RDF_NONE);
     }
     if (parts.count == 0)
         return fc_shacl_reader_reject(reader, FC_SH_PATH, "has an empty list", FC_RDF_NONE);
-    struct fc_shacl_path *read = fc_shacl_reader_take(reader, parts.count, sizeof *read);
-    for (size_t i = 0; read && i < parts.count; i++)
-        if (!read_part(reader, parts.ids[i], depth + 1, total, &read[i]))
+
+    struct fc_shacl_path *children = fc_shacl_reader_take(reader, parts.count, sizeof *children);
+    for (size_t i = 0; children && i < parts.count; i++)
+        if (!read_subpath(reader, parts.ids[i], depth + 1, total_parts, &children[i]))
             return false;
-    path->parts = read;
+    path->parts = children;
     path->part_count = parts.count;
-    return read != NULL;
+    return children != NULL;
 }
 
 bool fc_shacl_read_path(struct fc_shacl_reader *reader, fc_rdf_id node, struct fc_shacl_path *path)
 {
-    size_t total = 0;
-    return read_part(reader, node, 0, &total, path);
+    size_t total_parts = 0;
+    return read_subpath(reader, node, 0, &total_parts, path);
 }
 
-const struct fc_shacl_shape *fc_shacl_read_reference(struct fc_shacl_reader *reader, int word,
+const struct fc_shacl_shape *fc_shacl_read_reference(struct fc_shacl_reader *reader, int keyword,
                                                      fc_rdf_id value)
 {
     if (!reader->terms[value].is_shape) {
-        fc_shacl_reader_reject(reader, word, "must refer to a shape", value);
+        fc_shacl_reader_reject(reader, keyword, "must refer to a shape", value);
         return NULL;
     }
     return &reader->shapes->list[reader->terms[value].shape];

@@ -8,21 +8,22 @@
 
 enum {
     CALLBACK_STEPS = 10000, /* backtracking points between two callbacks */
-    START_STEPS = 16,
-    STEP_BYTES = 16, /* of text that is scanned or compared in one step */
+    START_STEPS = 16,       /* the fixed cost of a search */
+    STEP_BYTES = 16,        /* of text that is scanned or compared in one step */
 };
 
 struct fc_regex {
     URegularExpression *icu;
     size_t pattern_bytes;
     bool has_back_reference;
-    UChar *text;
+    UChar *text; /* a buffer for the UTF-16 that ICU reads */
     size_t text_cap;
+    /* the current search's budget, and the cost of each callback */
     uint64_t steps_left, callback_steps;
 };
 
-/* Returns the length of the UTF-16 in `regex->text`; -1: out of memory. */
-static int32_t convert(struct fc_regex *regex, struct fc_span text)
+/* Converts into `regex->text`, and returns the length, or -1 if memory runs out. */
+static int32_t convert_to_utf16(struct fc_regex *regex, struct fc_span text)
 {
     UErrorCode status = U_ZERO_ERROR;
     int32_t len = 0;
@@ -33,7 +34,7 @@ static int32_t convert(struct fc_regex *regex, struct fc_span text)
     return U_FAILURE(status) ? -1 : len;
 }
 
-static const char *describe(UErrorCode status)
+static const char *describe_status(UErrorCode status)
 {
     static const struct {
         UErrorCode status;
@@ -64,13 +65,13 @@ static enum fc_err open_translated(struct fc_regex *regex, struct fc_span source
                                    const char **problem)
 {
     UErrorCode status = U_ZERO_ERROR;
-    int32_t len = convert(regex, source);
+    int32_t len = convert_to_utf16(regex, source);
     if (len < 0)
         return FC_E_NOMEM;
     regex->icu = uregex_open(regex->text, len, 0, NULL, &status);
     if (U_SUCCESS(status))
         return FC_OK;
-    *problem = describe(status);
+    *problem = describe_status(status);
     return status == U_MEMORY_ALLOCATION_ERROR ? FC_E_NOMEM : FC_E_FORMAT;
 }
 
@@ -83,6 +84,7 @@ enum fc_err fc_regex_create(const char *pattern, const char *flags, struct fc_re
     *problem = strlen(pattern) > FC_REGEX_PATTERN_BYTES_MAX
                    ? "it is longer than 16 KiB"
                    : fc_regex_translate(pattern, flags, &source);
+
     enum fc_err err = *problem ? FC_E_FORMAT : fc_buf_check(&source);
     if (!regex) {
         err = FC_E_NOMEM;
@@ -125,35 +127,38 @@ void fc_regex_destroy(struct fc_regex *regex)
     }
 }
 
-static bool spend(struct fc_regex *regex, uint64_t steps)
+static bool spend_steps(struct fc_regex *regex, uint64_t steps)
 {
     bool enough = steps <= regex->steps_left;
     regex->steps_left = enough ? regex->steps_left - steps : 0;
     return enough;
 }
 
+/* ICU's match callback. Returning 0 stops the search. */
 static UBool on_progress(const void *context, int32_t units)
 {
     struct fc_regex *regex = *(struct fc_regex *const *)context;
     (void)units;
-    return spend(regex, regex->callback_steps) ? 1 : 0;
+    return spend_steps(regex, regex->callback_steps) ? 1 : 0;
 }
 
 enum fc_err fc_regex_find(struct fc_regex *regex, struct fc_span text, uint64_t *steps_left,
                           bool *found)
 {
     UErrorCode status = U_ZERO_ERROR;
-    /* ICU does not count comparing text with a literal or with a captured group. */
-    uint64_t scan = text.len / STEP_BYTES;
-    uint64_t compared = regex->has_back_reference ? text.len : regex->pattern_bytes;
+    /* ICU does not count comparing text with a literal or with a captured group, so long patterns
+     * and back-references are charged extra. */
+    uint64_t scan_steps = text.len / STEP_BYTES;
+    uint64_t compared_bytes = regex->has_back_reference ? text.len : regex->pattern_bytes;
     regex->steps_left = *steps_left;
-    regex->callback_steps = CALLBACK_STEPS * (1 + compared / 1024);
+    regex->callback_steps = CALLBACK_STEPS * (1 + compared_bytes / 1024);
     *found = false;
-    if (!spend(regex, START_STEPS + scan * (1 + regex->pattern_bytes / STEP_BYTES))) {
+    if (!spend_steps(regex, START_STEPS + scan_steps * (1 + regex->pattern_bytes / STEP_BYTES))) {
         *steps_left = 0;
         return FC_E_BOUND;
     }
-    int32_t len = convert(regex, text);
+
+    int32_t len = convert_to_utf16(regex, text);
     if (len < 0)
         return FC_E_NOMEM;
     if (uregex_getStackLimit(regex->icu, &status) != FC_REGEX_STACK_BYTES_MAX)
@@ -161,6 +166,7 @@ enum fc_err fc_regex_find(struct fc_regex *regex, struct fc_span text, uint64_t 
     uregex_setMatchCallback(regex->icu, on_progress, (const void *)&regex, &status);
     uregex_setText(regex->icu, regex->text, len, &status);
     *found = uregex_find(regex->icu, 0, &status) != 0;
+
     *steps_left = regex->steps_left;
     if (status == U_MEMORY_ALLOCATION_ERROR)
         return FC_E_NOMEM;

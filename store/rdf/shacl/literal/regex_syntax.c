@@ -5,21 +5,23 @@
 
 /* Categories are those of Unicode 15.0 (ICU 72), so that a newer ICU gives the same verdicts. */
 #define ASSIGNED "\\p{Age=15.0}"
+/* XML's NameStartChar, which \i matches. */
 #define NAME_START                                                                                 \
     "\\:A-Z_a-z\\u00C0-\\u00D6\\u00D8-\\u00F6\\u00F8-\\u02FF\\u0370-\\u037D\\u037F-\\u1FFF"        \
     "\\u200C\\u200D\\u2070-\\u218F\\u2C00-\\u2FEF\\u3001-\\uD7FF\\uF900-\\uFDCF\\uFDF0-\\uFFFD"    \
     "\\U00010000-\\U000EFFFF"
 
-enum { SUBTRACTIONS = 16 }; /* nested character class subtractions */
+enum { SUBTRACTION_LEVELS = 16 }; /* nested character class subtractions */
 
 struct translation {
-    const char *at;
+    const char *at; /* the rest of the pattern */
     struct fc_buf *out;
-    const char *problem;
-    bool dot_all, multiline, extended, ignore_case;
+    const char *problem;                            /* NULL while the pattern is valid */
+    bool dot_all, multiline, extended, ignore_case; /* the flags s, m, x and i */
 };
 
-/* The members of a multi-character escape; NULL: it is none. */
+/* Returns the class members that an escape such as \d stands for, or NULL for other letters.
+ * Ignores the letter's case: the caller negates \D. */
 static const char *escape_members(char letter)
 {
     switch (letter | 0x20) {
@@ -38,34 +40,37 @@ static const char *escape_members(char letter)
     }
 }
 
+/* Whether the escape with this letter matches a set of characters. */
 static bool is_set_escape(char letter)
 {
     return letter != '\0' && strchr("sSdDwWiIcCpP", letter);
 }
 
-/* At the brace of \p{Lu} or \p{IsGreek}. */
-static void put_property(struct translation *t, bool negated)
+/* Translates \p{Lu} or \p{IsGreek}, starting at the brace. */
+static void put_property(struct translation *state, bool negated)
 {
-    const char *end = *t->at == '{' ? strchr(t->at, '}') : NULL;
+    const char *end = *state->at == '{' ? strchr(state->at, '}') : NULL;
     if (!end) {
-        t->problem = "\\p needs a category in braces";
+        state->problem = "\\p needs a category in braces";
         return;
     }
-    struct fc_span name = fc_span(t->at + 1, (size_t)(end - t->at - 1));
+
+    struct fc_span name = fc_span(state->at + 1, (size_t)(end - state->at - 1));
     bool block = fc_span_begins(name, fc_span_str("Is"));
     bool unassigned = fc_ascii_eq(name, "C") || fc_ascii_eq(name, "Cn");
-    fc_buf_text(t->out, negated ? "[^[\\p{" : "[[\\p{");
+    fc_buf_text(state->out, negated ? "[^[\\p{" : "[[\\p{");
     if (block) {
-        fc_buf_text(t->out, "Block=");
-        fc_buf_append(t->out, name.data + 2, name.len - 2);
-        fc_buf_text(t->out, "}]]");
+        fc_buf_text(state->out, "Block=");
+        fc_buf_append(state->out, name.data + 2, name.len - 2);
+        fc_buf_text(state->out, "}]]");
     } else {
-        fc_buf_put(t->out, name);
-        fc_buf_text(t->out, unassigned ? "}[^" ASSIGNED "]]]" : "}&&" ASSIGNED "]]");
+        fc_buf_put(state->out, name);
+        fc_buf_text(state->out, unassigned ? "}[^" ASSIGNED "]]]" : "}&&" ASSIGNED "]]");
     }
-    t->at = end + 1;
+    state->at = end + 1;
 }
 
+/* Writes a byte so that it matches itself: ASCII other than letters and digits becomes \xHH. */
 static void put_literal(struct fc_buf *out, char c)
 {
     uint8_t byte = (uint8_t)c;
@@ -78,141 +83,148 @@ static void put_literal(struct fc_buf *out, char c)
     }
 }
 
-/* After the backslash. */
-static void put_escape(struct translation *t)
+/* Translates an escape, starting after the backslash. */
+static void put_escape(struct translation *state)
 {
-    char c = *t->at;
+    char c = *state->at;
     bool letter = fc_ascii_letter((uint8_t)c);
     if (c == '\0') {
-        t->problem = "it ends with a backslash";
+        state->problem = "it ends with a backslash";
         return;
     }
-    t->at++;
+    state->at++;
     const char *members = letter ? escape_members(c) : NULL;
     if (members)
-        fc_buf_format(t->out, "[%s%s]", fc_ascii_upper((uint8_t)c) ? "^" : "", members);
+        fc_buf_format(state->out, "[%s%s]", fc_ascii_upper((uint8_t)c) ? "^" : "", members);
     else if (c == 'p' || c == 'P')
-        put_property(t, c == 'P');
-    else if (strchr("nrtfbBAzZux123456789", c))
-        fc_buf_append(t->out, t->at - 2, 2);
+        put_property(state, c == 'P');
+    else if (strchr("nrtfbBAzZux123456789", c)) /* ICU reads these as they are */
+        fc_buf_append(state->out, state->at - 2, 2);
     else if (letter || c == '0')
-        t->problem = "it has an unknown escape";
+        state->problem = "it has an unknown escape";
     else
-        put_literal(t->out, c);
+        put_literal(state->out, c);
 }
 
 /* Translates the members of a class, up to its "]" or the "-[" of a subtraction. */
-static void put_members(struct translation *t)
+static void put_members(struct translation *state)
 {
     bool may_start_range = false, in_range = false;
-    while (!t->problem && *t->at && *t->at != ']' && strncmp(t->at, "-[", 2) != 0) {
-        char c = *t->at++;
-        bool is_set = c == '\\' && is_set_escape(*t->at);
-        bool is_dash = c == '-' && may_start_range && *t->at != ']';
-        if (is_dash)
-            fc_buf_text(t->out, "-");
+    while (!state->problem && *state->at && *state->at != ']' && strncmp(state->at, "-[", 2) != 0) {
+        char c = *state->at++;
+        bool is_set = c == '\\' && is_set_escape(*state->at);
+        bool is_range_dash = c == '-' && may_start_range && *state->at != ']';
+        if (is_range_dash)
+            fc_buf_text(state->out, "-");
         else if (c == '\\')
-            put_escape(t);
+            put_escape(state);
         else
-            put_literal(t->out, c);
+            put_literal(state->out, c);
         if (((uint8_t)c & 0xc0) != 0x80) { /* not a continuation byte */
-            may_start_range = !is_set && !is_dash && !in_range;
-            in_range = is_dash;
+            may_start_range = !is_set && !is_range_dash && !in_range;
+            in_range = is_range_dash;
         }
     }
 }
 
-/* After the "[". [a-z-[aeiou]] becomes [[a-z]--[[aeiou]]]. */
-static void put_class(struct translation *t, unsigned depth)
+/* Translates a character class, starting after the "[". For example, [a-z-[aeiou]] becomes
+ * [[a-z]--[[aeiou]]]. */
+static void put_class(struct translation *state, unsigned depth)
 {
-    bool negated = *t->at == '^';
-    t->at += negated;
-    if (*t->at == ']' || *t->at == '\0' || depth > SUBTRACTIONS) {
-        t->problem = "a character class is empty or nested too deeply";
+    bool negated = *state->at == '^';
+    state->at += negated;
+    if (*state->at == ']' || *state->at == '\0' || depth > SUBTRACTION_LEVELS) {
+        state->problem = "a character class is empty or nested too deeply";
         return;
     }
-    fc_buf_text(t->out, negated ? "[[^" : "[[");
-    put_members(t);
-    fc_buf_text(t->out, "]");
-    if (!t->problem && *t->at == '-') {
-        t->at += 2;
-        fc_buf_text(t->out, "--");
-        put_class(t, depth + 1);
+
+    fc_buf_text(state->out, negated ? "[[^" : "[[");
+    put_members(state);
+    fc_buf_text(state->out, "]");
+    if (!state->problem && *state->at == '-') {
+        state->at += 2;
+        fc_buf_text(state->out, "--");
+        put_class(state, depth + 1);
     }
-    if (*t->at == ']') {
-        t->at++;
-        fc_buf_text(t->out, "]");
-    } else if (!t->problem) {
-        t->problem = "a character class is not closed";
+    if (*state->at == ']') {
+        state->at++;
+        fc_buf_text(state->out, "]");
+    } else if (!state->problem) {
+        state->problem = "a character class is not closed";
     }
 }
 
 /* Inline flags such as (?s) also change how "." and "$" are translated from there on. */
-static void note_inline_flags(struct translation *t)
+static void apply_inline_flags(struct translation *state)
 {
-    size_t len = *t->at == '?' ? strspn(t->at + 1, "ism") : 0;
+    size_t len = *state->at == '?' ? strspn(state->at + 1, "ism") : 0;
     if (len > 0) {
-        t->dot_all |= memchr(t->at + 1, 's', len) != NULL;
-        t->ignore_case |= memchr(t->at + 1, 'i', len) != NULL;
-        t->multiline |= memchr(t->at + 1, 'm', len) != NULL;
+        state->dot_all |= memchr(state->at + 1, 's', len) != NULL;
+        state->ignore_case |= memchr(state->at + 1, 'i', len) != NULL;
+        state->multiline |= memchr(state->at + 1, 'm', len) != NULL;
     }
 }
 
 /* In XPath the flag i does not affect "." or categories; ICU would also take long to fold them. */
-static void put_next(struct translation *t)
+static void put_next_token(struct translation *state)
 {
-    char c = *t->at++;
-    bool exact = t->ignore_case && (c == '.' || (c == '\\' && is_set_escape(*t->at)));
-    fc_buf_text(t->out, exact ? "(?-i:" : "");
+    char c = *state->at++;
+    bool case_sensitive =
+        state->ignore_case && (c == '.' || (c == '\\' && is_set_escape(*state->at)));
+    fc_buf_text(state->out, case_sensitive ? "(?-i:" : "");
     if (c == '\\')
-        put_escape(t);
+        put_escape(state);
     else if (c == '[')
-        put_class(t, 0);
+        put_class(state, 0);
     else if (c == '.')
-        fc_buf_text(t->out, t->dot_all ? "[\\x00-\\U0010FFFF]" : "[^\\n\\r]");
+        fc_buf_text(state->out, state->dot_all ? "[\\x00-\\U0010FFFF]" : "[^\\n\\r]");
     else if (c == '$')
-        fc_buf_text(t->out, t->multiline ? "$" : "\\z");
-    else if (!t->extended || !fc_ascii_space((uint8_t)c))
-        fc_buf_append(t->out, &c, 1);
-    fc_buf_text(t->out, exact ? ")" : "");
+        fc_buf_text(state->out, state->multiline ? "$" : "\\z");
+    else if (!state->extended || !fc_ascii_space((uint8_t)c))
+        fc_buf_append(state->out, &c, 1);
+    fc_buf_text(state->out, case_sensitive ? ")" : "");
     if (c == '(')
-        note_inline_flags(t);
+        apply_inline_flags(state);
 }
 
 const char *fc_regex_translate(const char *pattern, const char *flags, struct fc_buf *out)
 {
-    struct translation t = {.at = pattern,
-                            .out = out,
-                            .dot_all = strchr(flags, 's') != NULL,
-                            .multiline = strchr(flags, 'm') != NULL,
-                            .ignore_case = strchr(flags, 'i') != NULL,
-                            .extended = strchr(flags, 'x') != NULL};
+    struct translation state = {.at = pattern,
+                                .out = out,
+                                .dot_all = strchr(flags, 's') != NULL,
+                                .multiline = strchr(flags, 'm') != NULL,
+                                .ignore_case = strchr(flags, 'i') != NULL,
+                                .extended = strchr(flags, 'x') != NULL};
     bool quoted = strchr(flags, 'q') != NULL;
     if (flags[strspn(flags, "smixq")] != '\0')
         return "sh:flags may only contain s, m, i, x and q";
+
     fc_buf_text(out, "(?d"); /* only \n ends a line */
-    fc_buf_text(out, t.ignore_case ? "i" : "");
-    fc_buf_text(out, t.multiline ? "m)" : ")");
-    while (*t.at && !t.problem)
+    fc_buf_text(out, state.ignore_case ? "i" : "");
+    fc_buf_text(out, state.multiline ? "m)" : ")");
+    while (*state.at && !state.problem)
         if (quoted)
-            put_literal(out, *t.at++);
+            put_literal(out, *state.at++);
         else
-            put_next(&t);
-    return t.problem;
+            put_next_token(&state);
+    return state.problem;
 }
 
 uint64_t fc_regex_compile_cost(const char *pattern, const char *flags)
 {
-    enum { CATEGORY = 100, FOLDED_CLASS = 1000 }; /* ICU builds these from its Unicode tables */
-    struct translation t = {.at = pattern, .ignore_case = strchr(flags, 'i') != NULL};
+    enum {
+        CATEGORY_COST = 100,
+        FOLDED_CLASS_COST = 1000
+    }; /* ICU builds these from its Unicode tables */
+    struct translation state = {.at = pattern, .ignore_case = strchr(flags, 'i') != NULL};
     uint64_t cost = strlen(pattern);
-    while (*t.at) {
-        char c = *t.at++;
-        if (c == '\\' && *t.at)
-            cost += is_set_escape(*t.at++) ? CATEGORY : 0;
+    while (*state.at) {
+        char c = *state.at++;
+        if (c == '\\' && *state.at)
+            cost += is_set_escape(*state.at++) ? CATEGORY_COST : 0;
         else if (c == '(')
-            note_inline_flags(&t);
-        cost += c == '[' && t.ignore_case ? FOLDED_CLASS : 0;
+            apply_inline_flags(&state);
+        cost += c == '[' && state.ignore_case ? FOLDED_CLASS_COST : 0;
     }
     return cost;
 }
