@@ -77,8 +77,10 @@ static void add_unchecked_notices(struct fc_shacl_reader *reader,
             fc_shacl_reader_reject(reader, keyword,
                                    "is not part of SHACL Core and is left unchecked", FC_RDF_NONE);
             add_notice(reader, shape, FC_SHACL_NOTICE_UNCHECKED, lead);
-            reader->shapes->unchecked_targets += keyword == FC_SH_TARGET;
-            reader->shapes->traits[shape->index].noticed |= keyword != FC_SH_TARGET;
+            if (keyword == FC_SH_TARGET)
+                reader->shapes->unchecked_targets++;
+            else
+                reader->shapes->traits[shape->index].noticed = true;
         }
     }
 
@@ -104,7 +106,8 @@ static struct fc_shacl_texts read_texts(struct fc_shacl_reader *reader, fc_rdf_i
     size_t count = 0;
     for (size_t i = 0; items && i < values.count; i++) {
         items[count] = fc_rdf_term(reader->graph.rdf, values.at[i].o);
-        count += items[count].kind == FC_RDF_LITERAL;
+        if (items[count].kind == FC_RDF_LITERAL)
+            count++;
     }
     return (struct fc_shacl_texts){items, count};
 }
@@ -128,7 +131,9 @@ static void read_annotations(struct fc_shacl_reader *reader, struct fc_shacl_sha
     shape->group = read_first(reader, shape->id, FC_SH_GROUP);
     shape->default_value = read_first(reader, shape->id, FC_SH_DEFAULT_VALUE);
 
-    if (order.text.data && fc_xsd_parse(&order, &value) && value.kind >= FC_XSD_INTEGER) {
+    bool is_numeric =
+        order.text.data && fc_xsd_parse(&order, &value) && value.kind >= FC_XSD_INTEGER;
+    if (is_numeric) {
         double number = strtod((const char *)order.text.data, NULL);
         shape->has_order = __builtin_isfinite(number);
         shape->order = shape->has_order ? number : 0;
@@ -158,7 +163,8 @@ static void read_shape_path(struct fc_shacl_reader *reader, struct fc_shacl_shap
     fc_rdf_id node = fc_shacl_read_one(reader, shape->id, FC_SH_PATH);
     if (node != FC_RDF_NONE) {
         struct fc_shacl_path *path = fc_shacl_reader_take(reader, 1, sizeof *path);
-        shape->path = path && fc_shacl_read_path(reader, node, path) ? path : NULL;
+        if (path && fc_shacl_read_path(reader, node, path))
+            shape->path = path;
     } else if (fc_shacl_graph_to(&reader->graph, shape->id, reader->words[FC_SH_PROPERTY]).count) {
         fc_shacl_reader_reject(reader, FC_SH_PATH, "is missing, which a value of sh:property needs",
                                FC_RDF_NONE);
@@ -247,7 +253,8 @@ static void read_shape(struct fc_shacl_reader *reader, struct fc_shacl_shape *sh
         reader->shapes->traits[shape->index].noticed = true;
         add_notice(reader, shape, FC_SHACL_NOTICE_MALFORMED, " is malformed and is ignored: ");
     } else {
-        reader->shapes->targeted_count += targeted;
+        if (targeted)
+            reader->shapes->targeted_count++;
         add_unchecked_notices(reader, shape);
     }
 }
@@ -285,6 +292,7 @@ static void index_targets(struct fc_shacl_reader *reader)
           fc_compare_strings);
 }
 
+#define NO_VERTEX UINT32_MAX
 struct vertex {
     size_t first_edge, next_edge, end_edge; /* its range in `edges`, and the next one to follow */
     uint32_t order, lowlink;                /* Tarjan's index and lowlink; 0 until it is visited */
@@ -355,8 +363,8 @@ static void finish_component(struct search *search, uint32_t root)
 
 static void search_from(struct search *search, uint32_t at)
 {
-    push_vertex(search, at, UINT32_MAX);
-    while (at != UINT32_MAX) {
+    push_vertex(search, at, NO_VERTEX);
+    while (at != NO_VERTEX) {
         struct vertex *vertex = &search->vertices[at];
         if (vertex->next_edge == vertex->end_edge) {
             if (vertex->lowlink == vertex->order)
@@ -384,7 +392,7 @@ static enum fc_err shacl_find_cycles(struct fc_shacl_shapes *shapes)
                             .vertices = calloc(shapes->count + 1, sizeof *search.vertices),
                             .edges = calloc(1, sizeof *search.edges),
                             .edge_cap = 1,
-                            .top = UINT32_MAX};
+                            .top = NO_VERTEX};
     bool built = search.vertices && search.edges;
     for (size_t i = 0; built && i < shapes->count; i++)
         built = add_edges_of_shape(&search, &shapes->list[i]);
@@ -433,8 +441,9 @@ static void mark_instances(struct fc_shacl_reader *reader, const char *class_iri
     const struct fc_shacl_graph *graph = &reader->graph;
     fc_rdf_id *classes;
     size_t count;
-    reader->failed |= fc_shacl_graph_classes(graph, fc_rdf_find_iri(graph->rdf, class_iri), true,
-                                             &classes, &count) != FC_OK;
+    if (fc_shacl_graph_classes(graph, fc_rdf_find_iri(graph->rdf, class_iri), true, &classes,
+                               &count) != FC_OK)
+        reader->failed = true;
     for (size_t i = 0; i < count; i++) {
         struct fc_shacl_range instances = fc_shacl_graph_to(graph, classes[i], graph->type);
         for (size_t k = 0; k < instances.count; k++)
@@ -495,10 +504,14 @@ static void shacl_discover(struct fc_shacl_reader *reader)
         mark_statement(reader, &reader->graph.all.at[i]);
 
     for (fc_rdf_id id = 0; id < reader->graph.terms; id++)
-        count += reader->terms[id].is_shape;
+        if (reader->terms[id].is_shape)
+            count++;
     shapes->list = fc_shacl_reader_take(reader, count, sizeof *shapes->list);
     shapes->traits = fc_shacl_reader_take(reader, count, sizeof *shapes->traits);
-    for (fc_rdf_id id = 0; shapes->list && shapes->traits && id < reader->graph.terms; id++) {
+    if (!shapes->list || !shapes->traits)
+        return;
+
+    for (fc_rdf_id id = 0; id < reader->graph.terms; id++) {
         if (reader->terms[id].is_shape) {
             uint32_t index = (uint32_t)shapes->count++;
             reader->terms[id].shape = index;

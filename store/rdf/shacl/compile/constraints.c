@@ -23,14 +23,17 @@ struct draft {
 /* Rejects the shape with `problem` unless the condition holds. Returns the condition. */
 static bool require(const struct draft *draft, bool condition, const char *problem)
 {
-    return condition ||
-           fc_shacl_reader_reject(draft->reader, draft->keyword, problem, draft->value);
+    if (!condition)
+        fc_shacl_reader_reject(draft->reader, draft->keyword, problem, draft->value);
+    return condition;
 }
 
 static bool require_path(const struct draft *draft)
 {
-    return draft->shape->path ||
-           fc_shacl_reader_reject(draft->reader, draft->keyword, "needs an sh:path", FC_RDF_NONE);
+    if (!draft->shape->path)
+        return fc_shacl_reader_reject(draft->reader, draft->keyword, "needs an sh:path",
+                                      FC_RDF_NONE);
+    return true;
 }
 
 static bool require_iri(const struct draft *draft)
@@ -47,12 +50,11 @@ static bool read_count(const struct draft *draft)
 {
     const char *text = (const char *)draft->constraint->parameter.text.data;
     struct fc_xsd_value value;
-    if (!require(draft,
-                 fc_xsd_parse(&draft->constraint->parameter, &value) &&
-                     value.kind == FC_XSD_INTEGER && *text != '-',
-                 "must be a non-negative integer without quotes")) {
+    bool is_integer =
+        fc_xsd_parse(&draft->constraint->parameter, &value) && value.kind == FC_XSD_INTEGER;
+    if (!require(draft, is_integer && *text != '-',
+                 "must be a non-negative integer without quotes"))
         return false;
-    }
     draft->constraint->number = strtoull(text, NULL, 10); /* saturates */
     return true;
 }
@@ -76,10 +78,9 @@ static bool read_node_kind(const struct draft *draft)
 
 static bool read_bound(const struct draft *draft)
 {
-    return require(draft,
-                   draft->constraint->parameter.kind == FC_RDF_LITERAL &&
-                       fc_xsd_parse(&draft->constraint->parameter, &draft->operands->bound),
-                   "must be a literal that is valid for its datatype");
+    const struct fc_rdf_term *bound = &draft->constraint->parameter;
+    bool valid = bound->kind == FC_RDF_LITERAL && fc_xsd_parse(bound, &draft->operands->bound);
+    return require(draft, valid, "must be a literal that is valid for its datatype");
 }
 
 static bool read_pattern(const struct draft *draft)
@@ -175,8 +176,9 @@ static bool read_closed(const struct draft *draft)
 
     for (size_t i = 0; i < properties.count; i++) {
         struct fc_shacl_range paths = fc_shacl_read_all(reader, properties.at[i].o, FC_SH_PATH);
-        bool affordable = fc_shacl_reader_spend(reader, FC_SH_PROPERTY, paths.count);
-        for (size_t k = 0; affordable && k < paths.count; k++)
+        if (!fc_shacl_reader_spend(reader, FC_SH_PROPERTY, paths.count))
+            continue;
+        for (size_t k = 0; k < paths.count; k++)
             if (fc_rdf_kind(reader->graph.rdf, paths.at[k].o) == FC_RDF_IRI)
                 fc_buf_append(&allowed, &paths.at[k].o, sizeof(fc_rdf_id));
     }
@@ -235,11 +237,11 @@ static bool read_siblings(const struct draft *draft, fc_rdf_id own_shape)
         for (size_t k = 0; k < others.count; k++) {
             struct fc_shacl_range shape =
                 fc_shacl_read_all(reader, others.at[k].o, FC_SH_QUALIFIED_VALUE_SHAPE);
-            if (shape.count == 1 && shape.at[0].o != own_shape &&
-                reader->terms[shape.at[0].o].is_shape) {
-                siblings[draft->operands->sibling_count++] =
-                    &reader->shapes->list[reader->terms[shape.at[0].o].shape];
-            }
+            if (shape.count != 1 || shape.at[0].o == own_shape)
+                continue;
+            const struct fc_shacl_term_info *sibling = &reader->terms[shape.at[0].o];
+            if (sibling->is_shape)
+                siblings[draft->operands->sibling_count++] = &reader->shapes->list[sibling->shape];
         }
     }
     draft->operands->siblings = siblings;
@@ -256,8 +258,9 @@ static bool read_qualified(const struct draft *draft)
     }
     fc_rdf_id disjoint =
         fc_shacl_read_one(draft->reader, draft->shape->id, FC_SH_QUALIFIED_DISJOINT);
-    return !fc_shacl_read_flag(draft->reader, FC_SH_QUALIFIED_DISJOINT, disjoint) ||
-           read_siblings(draft, shape);
+    if (fc_shacl_read_flag(draft->reader, FC_SH_QUALIFIED_DISJOINT, disjoint))
+        return read_siblings(draft, shape);
+    return true;
 }
 
 static bool read_constraint(const struct draft *draft)
@@ -319,7 +322,10 @@ void fc_shacl_read_constraints(struct fc_shacl_reader *reader, struct fc_shacl_s
     struct fc_shacl_constraint *list = fc_shacl_reader_take(reader, capacity, sizeof *list);
     struct fc_shacl_operands *operands = fc_shacl_reader_take(reader, capacity, sizeof *operands);
     shape->constraints = list;
-    for (int keyword = 0; list && operands && keyword <= FC_SH_LAST_COMPONENT; keyword++) {
+    if (!list || !operands)
+        return;
+
+    for (int keyword = 0; keyword <= FC_SH_LAST_COMPONENT; keyword++) {
         struct fc_shacl_range values = fc_shacl_read_all(reader, shape->id, keyword);
         for (size_t i = 0; i < values.count && reader->problem.len == 0; i++) {
             size_t at = shape->constraint_count;
@@ -331,7 +337,8 @@ void fc_shacl_read_constraints(struct fc_shacl_reader *reader, struct fc_shacl_s
                                                         fc_rdf_term(reader->graph.rdf, draft.value),
                                                     .flags = "",
                                                     .operands = &operands[at]};
-            shape->constraint_count += read_constraint(&draft);
+            if (read_constraint(&draft))
+                shape->constraint_count++;
         }
     }
 }

@@ -41,8 +41,11 @@ void fc_shacl_reader_finish(struct fc_shacl_reader *reader)
 void *fc_shacl_reader_take(struct fc_shacl_reader *reader, size_t count, size_t item_bytes)
 {
     void *memory = fc_arena_take(&reader->shapes->arena, count * item_bytes);
-    reader->failed |= !memory;
-    return memory ? memset(memory, 0, count * item_bytes) : NULL;
+    if (!memory) {
+        reader->failed = true;
+        return NULL;
+    }
+    return memset(memory, 0, count * item_bytes);
 }
 
 bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int keyword, const char *problem,
@@ -114,22 +117,29 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id h
     fc_rdf_id checkpoint = head; /* Brent's cycle detection */
     *list = (struct fc_shacl_list){0};
     for (fc_rdf_id cell = head; cell != reader->nil; count++) {
-        checkpoint = (count & (count - 1)) == 0 ? cell : checkpoint;
+        if ((count & (count - 1)) == 0) /* 0 or a power of two */
+            checkpoint = cell;
         cell = list_rest(reader, cell);
         if (cell == FC_RDF_NONE || cell == checkpoint) {
-            bool named = count == 0 && fc_rdf_kind(reader->graph.rdf, head) != FC_RDF_BLANK;
+            /* Quote the value only if it is an IRI or a literal that is no list at all. */
+            bool quote = count == 0 && cell == FC_RDF_NONE &&
+                         fc_rdf_kind(reader->graph.rdf, head) != FC_RDF_BLANK;
             return fc_shacl_reader_reject(reader, keyword, "must be a well-formed RDF list",
-                                          named && cell == FC_RDF_NONE ? head : FC_RDF_NONE);
+                                          quote ? head : FC_RDF_NONE);
         }
         if (!fc_shacl_reader_spend(reader, keyword, 1))
             return false;
     }
 
     fc_rdf_id *ids = fc_shacl_reader_take(reader, count, sizeof *ids);
-    for (size_t i = 0; ids && i < count; i++, head = list_rest(reader, head))
+    if (!ids)
+        return false;
+    for (size_t i = 0; i < count; i++) {
         ids[i] = fc_shacl_graph_from(&reader->graph, head, reader->first).at[0].o;
-    *list = (struct fc_shacl_list){ids, ids ? count : 0};
-    return ids != NULL;
+        head = list_rest(reader, head);
+    }
+    *list = (struct fc_shacl_list){ids, count};
+    return true;
 }
 
 /* Finds the kind of a path that is a blank node, and the nodes of its parts. */
@@ -164,8 +174,9 @@ static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
             reader, FC_SH_PATH, "has a blank node that is not a list or exactly one path operator",
             FC_RDF_NONE);
     }
-    return *kind != FC_SHACL_PATH_ALTERNATIVE ||
-           fc_shacl_read_list(reader, FC_SH_ALTERNATIVE_PATH, parts->ids[0], parts);
+    if (*kind == FC_SHACL_PATH_ALTERNATIVE)
+        return fc_shacl_read_list(reader, FC_SH_ALTERNATIVE_PATH, parts->ids[0], parts);
+    return true;
 }
 
 static bool read_subpath(struct fc_shacl_reader *reader, fc_rdf_id node, unsigned depth,

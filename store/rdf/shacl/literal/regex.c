@@ -81,9 +81,10 @@ enum fc_err fc_regex_create(const char *pattern, const char *flags, struct fc_re
     struct fc_buf source = {0};
     struct fc_regex *regex = calloc(1, sizeof *regex);
     _Static_assert(FC_REGEX_PATTERN_BYTES_MAX == 16 * 1024, "the message states the limit");
-    *problem = strlen(pattern) > FC_REGEX_PATTERN_BYTES_MAX
-                   ? "it is longer than 16 KiB"
-                   : fc_regex_translate(pattern, flags, &source);
+    if (strlen(pattern) > FC_REGEX_PATTERN_BYTES_MAX)
+        *problem = "it is longer than 16 KiB";
+    else
+        *problem = fc_regex_translate(pattern, flags, &source);
 
     enum fc_err err = *problem ? FC_E_FORMAT : fc_buf_check(&source);
     if (!regex) {

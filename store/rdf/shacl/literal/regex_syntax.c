@@ -132,7 +132,8 @@ static void put_members(struct translation *state)
 static void put_class(struct translation *state, unsigned depth)
 {
     bool negated = *state->at == '^';
-    state->at += negated;
+    if (negated)
+        state->at++;
     if (*state->at == ']' || *state->at == '\0' || depth > SUBTRACTION_LEVELS) {
         state->problem = "a character class is empty or nested too deeply";
         return;
@@ -171,7 +172,9 @@ static void put_next_token(struct translation *state)
     char c = *state->at++;
     bool case_sensitive =
         state->ignore_case && (c == '.' || (c == '\\' && is_set_escape(*state->at)));
-    fc_buf_text(state->out, case_sensitive ? "(?-i:" : "");
+    if (case_sensitive)
+        fc_buf_text(state->out, "(?-i:");
+
     if (c == '\\')
         put_escape(state);
     else if (c == '[')
@@ -182,7 +185,9 @@ static void put_next_token(struct translation *state)
         fc_buf_text(state->out, state->multiline ? "$" : "\\z");
     else if (!state->extended || !fc_ascii_space((uint8_t)c))
         fc_buf_append(state->out, &c, 1);
-    fc_buf_text(state->out, case_sensitive ? ")" : "");
+
+    if (case_sensitive)
+        fc_buf_text(state->out, ")");
     if (c == '(')
         apply_inline_flags(state);
 }
@@ -220,11 +225,15 @@ uint64_t fc_regex_compile_cost(const char *pattern, const char *flags)
     uint64_t cost = strlen(pattern);
     while (*state.at) {
         char c = *state.at++;
-        if (c == '\\' && *state.at)
-            cost += is_set_escape(*state.at++) ? CATEGORY_COST : 0;
-        else if (c == '(')
+        if (c == '\\' && *state.at) {
+            if (is_set_escape(*state.at))
+                cost += CATEGORY_COST;
+            state.at++;
+        } else if (c == '(') {
             apply_inline_flags(&state);
-        cost += c == '[' && state.ignore_case ? FOLDED_CLASS_COST : 0;
+        } else if (c == '[' && state.ignore_case) {
+            cost += FOLDED_CLASS_COST;
+        }
     }
     return cost;
 }
