@@ -12,12 +12,12 @@ char *fc_summary_text(struct fc_describer *d, const char *text, size_t bytes_max
     return (char *)(uintptr_t)text;
 }
 
-static char *field(struct fc_describer *d, const char *text)
+static char *field_text(struct fc_describer *d, const char *text)
 {
     return fc_summary_text(d, text, FC_SUMMARY_FIELD_BYTES_MAX);
 }
 
-static const char *own_text(const struct fc_describer *d, struct fc_desc_texts texts)
+static const char *text_in_own_language(const struct fc_describer *d, struct fc_desc_texts texts)
 {
     const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, d->about->language);
     return text ? text->text : NULL;
@@ -33,10 +33,10 @@ const char *fc_summary_label(const struct fc_describer *d, const struct fc_desc_
 
 static void add_word(struct fc_describer *d, struct fc_desc_list *words, const char *text)
 {
-    bool iri = text && fc_iri_ok(text);
+    bool is_iri = text && fc_iri_ok(text);
     fc_desc_add_string(
         d, words,
-        fc_summary_text(d, text, iri ? FC_SUMMARY_FIELD_BYTES_MAX : FC_SUMMARY_WORD_BYTES_MAX));
+        fc_summary_text(d, text, is_iri ? FC_SUMMARY_FIELD_BYTES_MAX : FC_SUMMARY_WORD_BYTES_MAX));
 }
 
 static char **finish_words(struct fc_describer *d, struct fc_desc_list *words, uint32_t *count)
@@ -77,13 +77,14 @@ static const char *license_of(struct fc_describer *d)
 static bool find_address(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
 {
     struct fc_desc_list *list = ctx;
-    const enum fc_property *p =
+    const enum fc_property *property =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_API_DESCRIPTION, FC_PROP_ACCESS_URL,
                  FC_PROP_DOWNLOAD_URL, FC_PROP_LANDING_PAGE);
     if (node != d->main && fc_desc_lifecycle(d, node)) /* a file that is no longer current */
         return false;
-    for (; *p && list->count == 0; p++)
-        fc_desc_add_addresses(d, list, node, FC_PROPS(*p), *p == FC_PROP_API_DESCRIPTION);
+    for (; *property && list->count == 0; property++)
+        fc_desc_add_addresses(d, list, node, FC_PROPS(*property),
+                              *property == FC_PROP_API_DESCRIPTION);
     return list->count > 0;
 }
 
@@ -97,6 +98,7 @@ static const char *endpoint_of(struct fc_describer *d)
     return list.count > 0 ? *(const char **)list.items : NULL;
 }
 
+/* Returns the node's IRI, unless that is a data: URL with an enveloped credential. */
 static const char *iri_of(struct fc_describer *d, struct fc_desc_node *node)
 {
     const char *iri = fc_desc_iri(d, &(struct fc_desc_object){.node = node});
@@ -108,14 +110,15 @@ static void fill_subjects(struct fc_describer *d, struct fc_document *out)
     for (uint32_t i = 0;
          i < d->statements->subject_count && out->subject_count < FC_DOCUMENT_SUBJECTS_MAX; i++) {
         const char *iri = iri_of(d, &d->nodes[d->statements->subjects[i].node->number]);
-        bool known = !iri || strlen(iri) > FC_KEY_BYTES_MAX;
-        for (uint32_t k = 0; !known && k < out->subject_count; k++)
-            known = strcmp(out->subjects[k], iri) == 0;
-        if (!known)
-            out->subjects[out->subject_count++] = field(d, iri);
+        bool skip = !iri || strlen(iri) > FC_KEY_BYTES_MAX;
+        for (uint32_t k = 0; !skip && k < out->subject_count; k++)
+            skip = strcmp(out->subjects[k], iri) == 0;
+        if (!skip)
+            out->subjects[out->subject_count++] = field_text(d, iri);
     }
 }
 
+/* "tagus" and "loire" are the older and the newer release of Gaia-X. */
 static const char *format_of(const struct fc_describer *d)
 {
 #define IS_DCAT(id, kind, rank, dcat) dcat,
@@ -134,12 +137,12 @@ static const char *format_of(const struct fc_describer *d)
         fc_desc_names_context(statements, "registry.gaia-x.eu")) {
         return "tagus";
     }
-    bool gaia_x = fc_desc_names_context(statements, "w3id.org/gaia-x");
+    bool is_gaia_x = fc_desc_names_context(statements, "w3id.org/gaia-x");
     for (uint32_t i = 0; i < d->main->source->type_count; i++) {
         const char *iri = d->main->source->types[i].iri;
-        gaia_x = gaia_x || (iri && strstr(iri, "w3id.org/gaia-x"));
+        is_gaia_x = is_gaia_x || (iri && strstr(iri, "w3id.org/gaia-x"));
     }
-    return gaia_x ? "loire" : "json";
+    return is_gaia_x ? "loire" : "json";
 }
 
 /* A date that cannot be read is shown as it is written. */
@@ -150,24 +153,24 @@ static char *validity_of(struct fc_describer *d, const char *date,
         date = fc_desc_first(d, d->credential, *properties);
         date = date ? date : fc_desc_first(d, d->main, *properties);
     }
-    return field(d, date);
+    return field_text(d, date);
 }
 
 void fc_summary_fill_indexed(struct fc_describer *d, struct fc_document *out)
 {
     const struct fc_description *about = d->about;
     const char *country = about->country ? about->country : about->provider.country;
-    out->kind = field(d, about->kind);
-    out->format = field(d, format_of(d));
+    out->kind = field_text(d, about->kind);
+    out->format = field_text(d, format_of(d));
     if (!d->main)
         return;
     out->subject = fc_summary_text(d, iri_of(d, d->main), FC_CONTENT_BYTES_MAX);
-    out->name = field(d, own_text(d, about->titles));
-    out->language = field(d, about->language);
-    out->issuer = field(d, fc_desc_first(d, d->credential, FC_PROP_ISSUER));
-    out->provider = field(d, about->provider.iri);
-    out->provider_name = field(d, own_text(d, about->provider.names));
-    out->country = field(d, country ? country : about->publisher.country);
+    out->name = field_text(d, text_in_own_language(d, about->titles));
+    out->language = field_text(d, about->language);
+    out->issuer = field_text(d, fc_desc_first(d, d->credential, FC_PROP_ISSUER));
+    out->provider = field_text(d, about->provider.iri);
+    out->provider_name = field_text(d, text_in_own_language(d, about->provider.names));
+    out->country = field_text(d, country ? country : about->publisher.country);
     out->valid_from =
         validity_of(d, about->valid_from, FC_PROPS(FC_PROP_VALID_FROM, FC_PROP_ISSUED));
     out->valid_until = validity_of(d, about->valid_until, FC_PROPS(FC_PROP_VALID_UNTIL));
@@ -178,16 +181,16 @@ void fc_summary_fill_rest(struct fc_describer *d, struct fc_document *out)
 {
     const struct fc_description *about = d->about;
     struct fc_desc_list keywords = {0};
-    out->media_type = field(d, d->statements->media_type);
+    out->media_type = field_text(d, d->statements->media_type);
     out->proof = d->statements->proof;
     fill_subjects(d, out);
     if (!d->main)
         return;
-    out->description =
-        fc_summary_text(d, own_text(d, about->descriptions), FC_SUMMARY_DESCRIPTION_BYTES_MAX);
-    out->terms = field(d, about->terms.count > 0 ? about->terms.items[0] : NULL);
-    out->endpoint = field(d, endpoint_of(d));
-    out->license = field(d, license_of(d));
+    out->description = fc_summary_text(d, text_in_own_language(d, about->descriptions),
+                                       FC_SUMMARY_DESCRIPTION_BYTES_MAX);
+    out->terms = field_text(d, about->terms.count > 0 ? about->terms.items[0] : NULL);
+    out->endpoint = field_text(d, endpoint_of(d));
+    out->license = field_text(d, license_of(d));
     for (uint32_t i = 0; i < about->keywords.count; i++)
         add_word(d, &keywords, about->keywords.items[i].text);
     out->keywords = finish_words(d, &keywords, &out->keyword_count);

@@ -12,25 +12,28 @@ enum {
     FC_SUPPLEMENT_BYTES_MAX = 256 * 1024,
 };
 
+/* One item of a supplement. The spans are borrowed. */
 struct fc_linked_entry {
-    struct fc_span iri; /* by which it is linked */
+    struct fc_span iri; /* the IRI by which the offer links to it */
     struct fc_span key;
     struct fc_hash commitment;
     bool is_restricted;
-    struct fc_span issuer;     /* of its credential; may be empty */
-    struct fc_span statements; /* store/model/document/graft.h; empty: a limit left them out */
+    struct fc_span issuer; /* of its credential; may be empty */
+    /* Packed as in store/model/document/graft.h. Empty if a limit left them out. */
+    struct fc_span statements;
 };
 void fc_supplement_append(struct fc_buf *supplement, const struct fc_linked_entry *entry);
-/* Reads the first entry, which borrows from `*rest`, and moves past it. False at the end, or where
- * it is malformed; then `rest->len` is not 0. */
+/* Reads the first entry, which borrows from `*rest`, and moves past it. Returns false at the end,
+ * or if the entry is malformed, in which case `rest->len` is not 0. */
 bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out);
 
-/* What a stored entry is described with besides its own document. All zero is nothing. */
+/* Input for describing a stored entry, besides its document. All members are optional and
+ * borrowed. */
 struct fc_document_extras {
     struct fc_span supplement;
-    struct fc_span attestations; /* fc_attestation_pack */
-    /* To make a supplement instead: `find` looks a link up, and those that were used are appended
-     * to `made`. */
+    struct fc_span attestations; /* as written by fc_attestation_pack */
+    /* Set these to build a supplement instead of reading one. `find` looks up a link and returns
+     * whether there is such an entry. The entries found are appended to `made`. */
     bool (*find)(void *ctx, const char *iri, struct fc_linked_entry *out);
     void *ctx;
     struct fc_buf *made;

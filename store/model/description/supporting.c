@@ -5,7 +5,7 @@
 #include "store/model/description/describer.h"
 #include "store/util/ascii.h"
 
-/* The first of the node's types that is in the list; NULL: none is. */
+/* Returns the first of the node's types that is in the list, or NULL. */
 static const char *type_among(const struct fc_stmt_node *node, const char *const *names)
 {
     for (uint32_t i = 0; node && i < node->type_count; i++)
@@ -46,17 +46,20 @@ bool fc_desc_is_part_of_offer(const struct fc_describer *d)
 static bool is_supporting(const struct fc_describer *d)
 {
     static const char *const kinds[] = {"credential", "compliance", NULL};
+    /* The classes before FC_CLASS_RESOURCE are services and datasets. */
     if (d->class < FC_CLASS_RESOURCE || d->class == FC_CLASS_PARTICIPANT)
         return false;
     return fc_is_one_of(d->about->kind, kinds) || fc_desc_is_part_of_offer(d);
 }
 
+/* Whether the document has a credential that is a label or a status list. */
 static bool has_evidence(const struct fc_describer *d)
 {
     static const char *const types[] = {
         "LabelCredential", "ComplianceCredential",       "compliance", "BitstringStatusList",
         "StatusList2021",  "ServiceOfferingLabelLevel1", NULL};
     const struct fc_statements *statements = d->statements;
+    /* The classes before FC_CLASS_COMPLIANCE are offers and participants. */
     if (statements->subject_count == 1 && d->class < FC_CLASS_COMPLIANCE)
         return false;
     for (uint32_t i = 0; i < statements->subject_count; i++) {
@@ -78,6 +81,7 @@ static const char *address_text(struct fc_describer *d)
     return fc_desc_join(d, fc_desc_strings_of(d, &parts), ", ");
 }
 
+/* Returns the node's first type other than VerifiableCredential and the like, or NULL. */
 static const char *specific_type(const struct fc_stmt_node *node)
 {
     for (uint32_t i = 0; node && i < node->type_count; i++)
@@ -86,7 +90,8 @@ static const char *specific_type(const struct fc_stmt_node *node)
     return NULL;
 }
 
-/* "Data portability" for gx:DataPortability, and the country if it has one. */
+/* Makes a title from the class and the country, if any: "Data portability, DE" for
+ * gx:DataPortability. */
 static const char *class_text(struct fc_describer *d)
 {
     enum { NAME_BYTES = 80 };
@@ -98,6 +103,7 @@ static const char *class_text(struct fc_describer *d)
         type = specific_type(d->main->source);
     if (!type)
         type = specific_type(d->about->credential);
+
     for (const char *at = type; at && *at && len < NAME_BYTES; at++) {
         const unsigned char c = (unsigned char)*at;
         if (!fc_ascii_letter(c) && !fc_ascii_digit(c))
@@ -107,6 +113,7 @@ static const char *class_text(struct fc_describer *d)
             name[len++] = ' ';
         name[len++] = (char)(begins_word && islower((unsigned char)at[1]) ? tolower(c) : c);
     }
+
     const char *country = d->about->country;
     if (len == 0)
         return NULL;

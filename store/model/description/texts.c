@@ -6,13 +6,14 @@
 #include "store/util/text/iso639.h"
 #include "store/util/url.h"
 
-enum { INSIDE_LEVELS = 3 }; /* of objects that are searched for a value or an address */
+enum { NESTING_LEVELS = 3 }; /* how deeply a value or an address is looked for */
 
 static bool is_blank_label(const char *text)
 {
     return text[0] == '_' && text[1] == ':';
 }
 
+/* Converts HTML and trims white space. Returns "" for a blank node's label, or if out of memory. */
 static const char *plain_text(struct fc_describer *d, const char *text, size_t len)
 {
     struct fc_span span = fc_span(text, len);
@@ -20,9 +21,9 @@ static const char *plain_text(struct fc_describer *d, const char *text, size_t l
         char *copy = fc_desc_copy(d, text, len);
         if (!copy)
             return "";
-        bool escaped = !memchr(text, '<', len) && memmem(text, len, "&lt;/", 5); /* tags too */
+        bool has_escaped_tags = !memchr(text, '<', len) && memmem(text, len, "&lt;/", 5);
         len = fc_html_read(copy, len);
-        span = fc_span(copy, escaped ? fc_html_read(copy, len) : len);
+        span = fc_span(copy, has_escaped_tags ? fc_html_read(copy, len) : len);
         copy[span.len] = '\0';
     }
     span = fc_ascii_strip(span);
@@ -44,13 +45,14 @@ const char *fc_desc_text(struct fc_describer *d, struct fc_desc_object *object)
     return object->text[0] ? object->text : NULL;
 }
 
-/* "DEU" becomes "de" and "PT-br" "pt-BR". Of an extension only "-t" stays, for a translation. */
 const char *fc_desc_language_tag(struct fc_describer *d, const char *tag)
 {
     char out[FC_DOCUMENT_LANGUAGE_BYTES];
     size_t len = 0;
     if (tag && tag[0] >= 'a' && tag[0] <= 'z' && tag[1] >= 'a' && tag[1] <= 'z' && !tag[2])
-        return tag;
+        return tag; /* the common case is already normal */
+
+    /* The language, in lower case, and with two letters if it has such a code. */
     while (tag && len < 4 && fc_ascii_letter(tag[len])) {
         out[len] = (char)(tag[len] | 0x20);
         len++;
@@ -64,15 +66,18 @@ const char *fc_desc_language_tag(struct fc_describer *d, const char *tag)
         memcpy(out, alpha2, 2);
         len = 2;
     }
-    size_t subtag = *rest ? strcspn(rest + 1, "-_") : 0;
-    if (subtag >= 2 && subtag <= 4) {
+
+    /* A region in upper case ("BR"), or a script with an initial capital ("Latn"). */
+    size_t subtag_len = *rest ? strcspn(rest + 1, "-_") : 0;
+    if (subtag_len >= 2 && subtag_len <= 4) {
         out[len++] = '-';
-        for (size_t i = 0; i < subtag; i++) {
+        for (size_t i = 0; i < subtag_len; i++) {
             char c = rest[1 + i];
-            bool upper = subtag == 2 || i == 0;
+            bool upper = subtag_len == 2 || i == 0;
             out[len++] = (char)(fc_ascii_letter(c) && upper ? c & ~0x20 : c | 0x20);
         }
     }
+
     out[len] = '\0';
     if (strcmp(out, "und") == 0)
         return NULL;
@@ -98,7 +103,7 @@ const char *fc_desc_iri(struct fc_describer *d, struct fc_desc_object *object)
 
 const char *fc_desc_scalar(struct fc_describer *d, struct fc_desc_object *object)
 {
-    for (unsigned level = 0; level < INSIDE_LEVELS && fc_desc_has(object->node, FC_PROP_VALUE);
+    for (unsigned level = 0; level < NESTING_LEVELS && fc_desc_has(object->node, FC_PROP_VALUE);
          level++) {
         struct fc_desc_objects values = fc_desc_all(d, object->node, FC_PROP_VALUE);
         object = values.count > 0 ? values.items : object;
@@ -176,13 +181,13 @@ static const char *address_of(struct fc_describer *d, struct fc_desc_object *obj
     const char *address = fc_desc_iri(d, object);
     if (!object->node)
         return address ? address : fc_desc_text(d, object);
-    const enum fc_property *inside =
+    const enum fc_property *property =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_URL, FC_PROP_API_DESCRIPTION, FC_PROP_HOST,
                  FC_PROP_ACCESS_URL, FC_PROP_VALUE);
-    bool enter =
+    bool look_inside =
         levels > 0 && object->node != d->main && (!address || has_address_inside(object->property));
-    for (; enter && *inside; inside++) {
-        struct fc_desc_objects objects = fc_desc_best(d, object->node, *inside);
+    for (; look_inside && *property; property++) {
+        struct fc_desc_objects objects = fc_desc_best(d, object->node, *property);
         const char *found = objects.count > 0 ? address_of(d, objects.items, levels - 1) : NULL;
         if (found)
             return found;
@@ -197,7 +202,7 @@ void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
     for (; *properties; properties++) {
         struct fc_desc_objects objects = fc_desc_all(d, node, *properties);
         for (uint32_t i = 0; i < objects.count; i++) {
-            const char *address = address_of(d, &objects.items[i], INSIDE_LEVELS);
+            const char *address = address_of(d, &objects.items[i], NESTING_LEVELS);
             objects.items[i].taken = !web_only || fc_desc_is_web(address);
             if (objects.items[i].taken)
                 fc_desc_add_string(d, strings, address);
@@ -205,7 +210,8 @@ void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
     }
 }
 
-/* strstr spends more time preparing than searching such short strings. */
+/* Finds the last character of `part`, and compares what precedes it. On such short strings, strstr
+ * spends more time preparing than searching. */
 bool fc_desc_names_context(const struct fc_statements *statements, const char *part)
 {
     const size_t len = strlen(part);

@@ -6,7 +6,7 @@
 
 struct fc_desc_text {
     const char *text;
-    const char *language; /* a normalised tag, such as "de" or "pt-BR"; NULL: untagged */
+    const char *language; /* a normalised tag, such as "de" or "pt-BR"; NULL if untagged */
 };
 struct fc_desc_texts {
     const struct fc_desc_text *items;

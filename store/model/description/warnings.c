@@ -28,7 +28,8 @@ static void warn_of_substitute_key(struct fc_describer *d)
                                           statements->key_substitute, statements->key));
 }
 
-/* A part of a dataset, a DID document or a JSON-LD context, which describes no offer. */
+/* Whether it is a part of a dataset, a DID document or a JSON-LD context. These describe no
+ * offer. */
 static bool is_technical(const struct fc_describer *d)
 {
     const struct fc_statements *statements = d->statements;
@@ -51,7 +52,8 @@ static void warn_of_empty_entry(struct fc_describer *d)
         fc_desc_add_string(d, &d->warnings, no_kind);
 }
 
-static void warn_of_ids(struct fc_describer *d)
+/* IDS is the International Data Spaces information model. */
+static void warn_of_ids_model(struct fc_describer *d)
 {
     const struct fc_stmt_node *subject = d->main->source;
     const char *class = subject->type_count > 0 ? subject->types[0].iri : NULL;
@@ -62,8 +64,6 @@ static void warn_of_ids(struct fc_describer *d)
                            "formats, coverage, endpoints and contracts are not read; add "
                            "dct:license and dcat:endpointURL, or describe it in DCAT");
 }
-
-/* -- several offers in one document ------------------------------------------------------------ */
 
 static bool is_like_main(const struct fc_describer *d, const struct fc_desc_node *node)
 {
@@ -112,8 +112,7 @@ static void warn_of_further_offers(struct fc_describer *d)
                            "datasets");
 }
 
-/* -- licences ---------------------------------------------------------------------------------- */
-
+/* Whether a name contains "license" or "licence", and is not about attribution. */
 static bool is_about_license(const char *name)
 {
     /* Every indexed entry comes here, and strcasestr is slow. */
@@ -134,14 +133,15 @@ static const char *unread_license(const struct fc_stmt_node *node)
     return NULL;
 }
 
-/* A provider's own licence is nothing to warn of, but a standard one should have its code. */
+/* Whether the text seems to name a standard licence, which should have had a code. A provider's own
+ * licence needs no warning. */
 static bool looks_standard(const char *text)
 {
-    static const char *const marks[] = {
+    static const char *const markers[] = {
         "creativecommons", "creative commons",  "opendatacommons", "spdx.org", "opensource.org",
         "rdflicense",      "authority/licence", "cc-by",           "cc by",    "cc_by"};
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
-        if (strcasestr(text, marks[i]))
+    for (size_t i = 0; i < sizeof markers / sizeof markers[0]; i++)
+        if (strcasestr(text, markers[i]))
             return true;
     return false;
 }
@@ -159,6 +159,7 @@ static void warn_of_licenses(struct fc_describer *d)
                                           "no licence was understood in \"%s\"; write dct:license "
                                           "with the licence's URL or name",
                                           fc_summary_text(d, unread, FC_SUMMARY_WORD_BYTES_MAX)));
+
     for (uint32_t i = 0; i < about->licenses.count; i++) {
         const struct fc_desc_value *license = &about->licenses.items[i];
         const char *text = license->iri ? license->iri : fc_desc_value_name(license, NULL, NULL);
@@ -186,7 +187,7 @@ void fc_describe_warnings(struct fc_describer *d)
     warn_of_substitute_key(d);
     warn_of_empty_entry(d);
     if (d->main) {
-        warn_of_ids(d);
+        warn_of_ids_model(d);
         warn_of_further_offers(d);
         warn_of_licenses(d);
     }
@@ -196,6 +197,7 @@ void fc_describe_warnings(struct fc_describer *d)
             fc_desc_printf(d, "the context %s is unknown, so its terms were read by their names",
                            statements->unknown_contexts[i]));
     }
+
     if (warnings->count > 1)
         qsort(warnings->items, warnings->count, sizeof(const char *), fc_compare_strings);
     d->about->warnings = fc_desc_strings_of(d, warnings);

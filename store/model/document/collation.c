@@ -15,14 +15,15 @@ struct fc_collation {
     char order[FC_COLLATION_ORDER_BYTES];
 };
 
-/* Only the primary subtag: others could carry ICU collation options. */
-static void set_language(const char *tag, char out[4])
+/* Copies only the primary subtag, in lower case, because others could carry ICU collation
+ * options. */
+static void primary_language(const char *tag, char out[4])
 {
     char code[4] = "";
     for (size_t i = 0; i < 3 && ((tag[i] | 0x20) >= 'a' && (tag[i] | 0x20) <= 'z'); i++)
         code[i] = (char)(tag[i] | 0x20);
-    const char *two = code[2] ? fc_iso639_alpha2(code) : NULL;
-    memcpy(out, two ? two : code, two ? sizeof "xx" : sizeof code);
+    const char *alpha2 = code[2] ? fc_iso639_alpha2(code) : NULL;
+    memcpy(out, alpha2 ? alpha2 : code, alpha2 ? sizeof "xx" : sizeof code);
 }
 
 enum fc_err fc_collation_create(const char *language, struct fc_collation **out)
@@ -33,7 +34,7 @@ enum fc_err fc_collation_create(const char *language, struct fc_collation **out)
     *out = collation;
     if (!collation)
         return FC_E_NOMEM;
-    set_language(language, code);
+    primary_language(language, code);
     collation->collator = ucol_open(code[0] ? code : "root", &status);
     if (U_SUCCESS(status)) {
         ucol_setStrength(collation->collator, UCOL_SECONDARY);
@@ -62,23 +63,25 @@ const char *fc_collation_order(const struct fc_collation *collation)
 enum fc_err fc_collation_key(const struct fc_collation *collation, struct fc_span text,
                              struct fc_buf *key)
 {
-    UChar wide[FC_COLLATED_BYTES_MAX];
+    UChar utf16[FC_COLLATED_BYTES_MAX];
     UErrorCode status = U_ZERO_ERROR;
-    int32_t count = 0;
+    int32_t utf16_len = 0;
     size_t start = key->len;
     size_t len = text.len < FC_COLLATED_BYTES_MAX ? text.len : (size_t)FC_COLLATED_BYTES_MAX;
-    (void)u_strFromUTF8WithSub(wide, FC_COLLATED_BYTES_MAX, &count, (const char *)text.data,
+    (void)u_strFromUTF8WithSub(utf16, FC_COLLATED_BYTES_MAX, &utf16_len, (const char *)text.data,
                                (int32_t)len, 0xfffd, NULL, &status);
-    int32_t room = 3 * count + 32, taken = 0;
-    for (int again = 0; again < 2 && taken == 0; again++) {
-        uint8_t *to = fc_buf_extend(key, (size_t)room);
-        if (!to)
+
+    /* Guess the key's size. If that is too small, the second attempt has the exact size. */
+    int32_t capacity = 3 * utf16_len + 32, written = 0;
+    for (int attempt = 0; attempt < 2 && written == 0; attempt++) {
+        uint8_t *dest = fc_buf_extend(key, (size_t)capacity);
+        if (!dest)
             return FC_E_NOMEM;
-        int32_t needed = ucol_getSortKey(collation->collator, wide, count, to, room);
+        int32_t needed = ucol_getSortKey(collation->collator, utf16, utf16_len, dest, capacity);
         key->len = start;
-        taken = needed <= room ? needed : 0;
-        room = needed;
+        written = needed <= capacity ? needed : 0;
+        capacity = needed;
     }
-    key->len = start + (size_t)(taken > 0 ? taken - 1 : 0);
-    return taken > 0 ? FC_OK : FC_E_NOMEM;
+    key->len = start + (size_t)(written > 0 ? written - 1 : 0);
+    return written > 0 ? FC_OK : FC_E_NOMEM;
 }

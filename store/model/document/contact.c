@@ -8,7 +8,8 @@
 
 #include "store/util/pack.h"
 
-/* Copies the percent-decoded start of `text`, after its scheme. False if the rest did not fit. */
+/* Percent-decodes `text`, without its scheme, into `out`. Returns false if it had to be
+ * truncated. */
 static bool decode(const char *text, const char *scheme, char out[FC_CONTACT_BYTES])
 {
     size_t len = 0;
@@ -29,7 +30,7 @@ static bool decode(const char *text, const char *scheme, char out[FC_CONTACT_BYT
 }
 
 /* The length of the prefix that has only letters, digits, `symbols` and non-ASCII characters. */
-static size_t span_of(const char *text, const char *symbols)
+static size_t prefix_len(const char *text, const char *symbols)
 {
     size_t len = 0;
     while (text[len] && ((unsigned char)text[len] >= 0x80 || isalnum((unsigned char)text[len]) ||
@@ -38,28 +39,29 @@ static size_t span_of(const char *text, const char *symbols)
     return len;
 }
 
-/* Ends the value at `len`. False unless it is followed by a separator or by nothing. */
-static bool cut_at(char *value, size_t len, bool whole)
+/* Ends the value at `len`. Returns whether it really ends there: at a separator, or at the end of a
+ * text that was not truncated. */
+static bool cut_at(char *value, size_t len, bool is_complete)
 {
-    bool separated = value[len] ? strchr("?#&,;%\r\n", value[len]) != NULL : whole;
+    bool separated = value[len] ? strchr("?#&,;%\r\n", value[len]) != NULL : is_complete;
     value[len] = '\0';
     return separated;
 }
 
 const char *fc_contact_email(const char *text, char out[FC_CONTACT_BYTES])
 {
-    bool whole = decode(text, "mailto:", out);
-    size_t local = span_of(out, ".-_+'=&!$*~^`{|}");
-    size_t domain = out[local] == '@' ? span_of(out + local + 1, ".-_") : 0;
-    size_t len = local + 1 + domain;
-    bool found = local > 0 && domain > 0 && cut_at(out, len, whole);
+    bool is_complete = decode(text, "mailto:", out);
+    size_t local_len = prefix_len(out, ".-_+'=&!$*~^`{|}");
+    size_t domain_len = out[local_len] == '@' ? prefix_len(out + local_len + 1, ".-_") : 0;
+    size_t len = local_len + 1 + domain_len;
+    bool found = local_len > 0 && domain_len > 0 && cut_at(out, len, is_complete);
     return found && fc_utf8_valid(fc_span(out, len)) ? out : NULL;
 }
 
 const char *fc_contact_phone(const char *text, char out[FC_CONTACT_BYTES])
 {
     enum { BYTES_MIN = 4 };
-    bool whole = decode(text, "tel:", out);
+    bool is_complete = decode(text, "tel:", out);
     size_t len = strspn(out, "+0123456789 ()-./");
-    return len >= BYTES_MIN && cut_at(out, len, whole) ? out : NULL;
+    return len >= BYTES_MIN && cut_at(out, len, is_complete) ? out : NULL;
 }

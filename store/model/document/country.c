@@ -20,8 +20,9 @@ enum { COUNTRIES = sizeof countries / sizeof countries[0], NAME_BYTES_MAX = 120 
 
 /* Codes in use besides the standard's: the EU's own, informal ones, and those of
  * metropolitan France. */
-static const char *const others[][2] = {{"EL", "GR"},  {"UK", "GB"}, {"ROM", "RO"}, {"KOS", "XK"},
-                                        {"FXX", "FR"}, {"FX", "FR"}, {"XKX", "XK"}};
+static const char *const code_aliases[][2] = {{"EL", "GR"},  {"UK", "GB"},  {"ROM", "RO"},
+                                              {"KOS", "XK"}, {"FXX", "FR"}, {"FX", "FR"},
+                                              {"XKX", "XK"}};
 
 const char *fc_country_alpha3(const char *alpha2)
 {
@@ -41,7 +42,8 @@ const char *fc_country_names(size_t number)
 enum { SLOTS = 16384 };
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 static struct slot {
-    uint16_t country, offset; /* of the name in its names; 0: the slot is free */
+    /* The name is at `offset` in countries[country].names. An offset of 0 marks a free slot. */
+    uint16_t country, offset;
 } slots[SLOTS];
 static const char *by_letters[26][26];
 
@@ -80,9 +82,9 @@ static const char *by_alpha2(struct fc_span text)
 static const char *by_code(const char *code)
 {
     size_t len = strlen(code);
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-        if (strcmp(others[i][0], code) == 0)
-            return others[i][1];
+    for (size_t i = 0; i < sizeof code_aliases / sizeof code_aliases[0]; i++)
+        if (strcmp(code_aliases[i][0], code) == 0)
+            return code_aliases[i][1];
     for (size_t i = 0; i < COUNTRIES && len == 3; i++)
         if (strcmp(countries[i].alpha3, code) == 0)
             return countries[i].alpha2;
@@ -108,21 +110,21 @@ static bool is_blank(uint8_t c)
 
 const char *fc_country_find(struct fc_span text)
 {
-    char said[256], code[4];
+    char copy[256], code[4];
     if (by_alpha2(text))
         return by_alpha2(text);
     while (text.len > 0 && is_blank(text.data[0]))
         text = fc_span(text.data + 1, text.len - 1);
     while (text.len > 0 && is_blank(text.data[text.len - 1]))
         text.len--;
-    if (text.len == 0 || text.len >= sizeof said || memchr(text.data, '\0', text.len))
+    if (text.len == 0 || text.len >= sizeof copy || memchr(text.data, '\0', text.len))
         return NULL;
-    memcpy(said, text.data, text.len);
-    said[text.len] = '\0';
-    const char *coded = fc_country_code(said, code) ? by_code(code) : NULL;
+    memcpy(copy, text.data, text.len);
+    copy[text.len] = '\0';
+    const char *coded = fc_country_code(copy, code) ? by_code(code) : NULL;
     if (coded)
         return coded; /* otherwise it may still be a name, like the Estonian "Tai" */
-    return fc_country_named(fc_span_str(fc_iri_ok(said) ? fc_iri_local(said) : said));
+    return fc_country_named(fc_span_str(fc_iri_ok(copy) ? fc_iri_local(copy) : copy));
 }
 
 static bool is_one_of(struct fc_span text, const char *const *words)
@@ -135,16 +137,16 @@ static bool is_one_of(struct fc_span text, const char *const *words)
 
 const char *fc_country_of_site(struct fc_span text)
 {
-    static const char *const area[] = {
+    static const char *const eea_names[] = {
         "EEA", "EEE", "EWR", "EU/EEA", "European Economic Area", "European Economic Area (EEA)",
         NULL};
-    static const char *const continent[] = {"Europe", "Europa", NULL};
+    static const char *const europe_names[] = {"Europe", "Europa", NULL};
     text = fc_ascii_trim(text);
     if (by_alpha2(text))
         return by_alpha2(text);
-    if (is_one_of(text, area))
+    if (is_one_of(text, eea_names))
         return "EEA";
-    if (is_one_of(text, continent) || fc_span_ends(text, "/EUROPE") ||
+    if (is_one_of(text, europe_names) || fc_span_ends(text, "/EUROPE") ||
         fc_span_ends(text, "/Europe"))
         return NULL;
     if (fc_ascii_eq(text, "USA"))

@@ -11,7 +11,7 @@ static const char members[EEA_MEMBERS][3] = {
     "AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE",
     "IT", "LT", "LU", "LV", "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK", "IS", "LI", "NO"};
 
-/* 0: the code is not a group's. */
+/* Returns 0 if the code is not that of a group. */
 static size_t member_count(const char *code)
 {
     if (strcmp(code, "EU") == 0)
@@ -76,6 +76,7 @@ const char *fc_country_part(const char *code, size_t index)
     const size_t count = member_count(code);
     if (index <= count)
         return members[index - 1];
+    /* The EEA also contains the EU as a whole. */
     return count == EEA_MEMBERS && index == count + 1 ? "EU" : NULL;
 }
 

@@ -4,15 +4,16 @@
 
 #include "store/util/bytes.h"
 
-struct fc_country_set {                     /* all zero is empty */
-    uint32_t second_letters['Z' - 'A' + 1]; /* a bit for each, by the first letter */
+/* Initialise it with zeros. "DE" is bit 'E' - 'A' of second_letters['D' - 'A']. */
+struct fc_country_set {
+    uint32_t second_letters['Z' - 'A' + 1];
 };
 
 void fc_country_set_add(struct fc_country_set *set, const char *code);
-/* Adds a comma-separated list of codes and names. False: one of them is no country; the others are
- * added all the same. */
+/* Adds a comma-separated list of codes and names. Returns false if the list is empty or an item is
+ * not a country; the other items are still added. */
 bool fc_country_set_read(struct fc_country_set *set, struct fc_span list);
-/* For a group: whether the set has all its members. */
+/* For "EU" or "EEA", returns whether the set has all the members. */
 bool fc_country_set_has(const struct fc_country_set *set, const char *code);
 
 /* Iterates over the codes that a code stands for: itself and, for a group, the members. `index`

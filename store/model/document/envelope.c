@@ -1,3 +1,5 @@
+/* Unwraps a document recursively, down to its subjects. Here a "verifiable" is a credential or a
+ * presentation, as JSON or as a JWT. */
 #include "store/model/document/envelope.h"
 
 #include <stdarg.h>
@@ -13,9 +15,10 @@
 
 enum {
     CATALOGUE_LEVELS = 6, /* of catalogues in catalogues */
-    /* A JWT counts as two parts, its disclosures and a subject that is only an id as one each. */
-    PARTS = 2 * FC_ENVELOPE_TOKENS_MAX + 1,
-    PARTS_FOR_TOKEN = 5,
+    /* The limit on JWTs is counted in parts. A JWT counts as two. The outer JSON, a JWT's
+     * disclosures and a subject that is only an id count as one each. */
+    PART_BUDGET = 2 * FC_ENVELOPE_TOKENS_MAX + 1,
+    PARTS_FOR_TOKEN = 5, /* must be left for another JWT to be opened */
 };
 
 struct opener {
@@ -23,27 +26,27 @@ struct opener {
     struct fc_arena *arena;
     struct fc_error *fault;
     bool strict;
-    size_t parts;
+    size_t parts;    /* spent of PART_BUDGET */
     enum fc_err err; /* the first failure */
 };
 
-__attribute__((format(printf, 3, 4))) static void fail(struct opener *o, enum fc_err err,
+__attribute__((format(printf, 3, 4))) static void fail(struct opener *opener, enum fc_err err,
                                                        const char *format, ...)
 {
-    if (o->err != FC_OK)
+    if (opener->err != FC_OK)
         return;
     va_list args;
     va_start(args, format);
-    o->err = fc_error_vset(o->fault, err, format, args);
+    opener->err = fc_error_vset(opener->fault, err, format, args);
     va_end(args);
 }
 
-static void add(struct opener *o, struct fc_envelope_parts *parts, const struct fc_json_view *json,
-                const struct fc_json_view *credential)
+static void append_part(struct opener *opener, struct fc_envelope_parts *parts,
+                        const struct fc_json_view *json, const struct fc_json_view *credential)
 {
-    struct fc_envelope_part *part = fc_arena_take(o->arena, sizeof *part);
+    struct fc_envelope_part *part = fc_arena_take(opener->arena, sizeof *part);
     if (!part) {
-        fail(o, FC_E_NOMEM, "out of memory");
+        fail(opener, FC_E_NOMEM, "out of memory");
         return;
     }
     *part = (struct fc_envelope_part){.json = json, .credential = credential};
@@ -52,206 +55,212 @@ static void add(struct opener *o, struct fc_envelope_parts *parts, const struct 
     parts->count++;
 }
 
-/* `where`: the part of a JWT; NULL: the document itself. */
-static const struct fc_json_view *load(struct opener *o, struct fc_span text, const char *where)
+/* `where` names the part of a JWT in error messages, and is NULL for the document itself. */
+static const struct fc_json_view *parse_json(struct opener *opener, struct fc_span text,
+                                             const char *where)
 {
     const struct fc_json_view *root = NULL;
     struct fc_error fault;
-    enum fc_err err = fc_json_view_load(o->arena, text, o->strict, &root, &fault);
-    o->parts++;
-    if (err != FC_OK && !where && o->fault) {
-        o->fault->line = fault.line;
-        o->fault->column = fault.column;
+    enum fc_err err = fc_json_view_load(opener->arena, text, opener->strict, &root, &fault);
+    opener->parts++;
+    if (err != FC_OK && !where && opener->fault) {
+        opener->fault->line = fault.line;
+        opener->fault->column = fault.column;
     }
     if (err != FC_OK)
-        fail(o, err, "%s%s%s", where ? where : "", where ? ": " : "", fault.text);
+        fail(opener, err, "%s%s%s", where ? where : "", where ? ": " : "", fault.text);
     return root;
 }
 
-static const struct fc_json_view *load_encoded(struct opener *o, struct fc_span part,
-                                               const char *where)
+static const struct fc_json_view *parse_jwt_part(struct opener *opener, struct fc_span part,
+                                                 const char *where)
 {
     struct fc_buf bytes = {0};
     const struct fc_json_view *root = NULL;
     enum fc_err err = fc_base64url_decode(part, &bytes);
     if (err != FC_OK)
-        fail(o, err == FC_E_NOMEM ? err : FC_E_JSON, "%s: not base64url", where);
+        fail(opener, err == FC_E_NOMEM ? err : FC_E_JSON, "%s: not base64url", where);
     else
-        root = load(o, fc_buf_span(&bytes), where);
+        root = parse_json(opener, fc_buf_span(&bytes), where);
     fc_buf_finish(&bytes);
     if (root && !fc_json_view_is_object(root)) {
-        fail(o, FC_E_JSON, "%s: not an object", where);
+        fail(opener, FC_E_JSON, "%s: not an object", where);
         return NULL;
     }
     return root;
 }
 
-static void add_claim(struct opener *o, const struct fc_json_view *statement, const char *name,
-                      const struct fc_json_view *value)
+static void add_claim(struct opener *opener, const struct fc_json_view *verifiable,
+                      const char *name, const struct fc_json_view *value)
 {
-    if (fc_member_add(o->arena, statement, name, value) != FC_OK)
-        fail(o, FC_E_NOMEM, "out of memory");
+    if (fc_member_add(opener->arena, verifiable, name, value) != FC_OK)
+        fail(opener, FC_E_NOMEM, "out of memory");
 }
 
-static void add_time(struct opener *o, const struct fc_json_view *statement, const char *name,
-                     const struct fc_json_view *seconds)
+static void add_time_claim(struct opener *opener, const struct fc_json_view *verifiable,
+                           const char *name, const struct fc_json_view *seconds)
 {
-    enum { DIGITS = 19 };
-    if (!seconds || seconds->kind != FC_JSON_INT || seconds->text.len > DIGITS)
+    enum { INT64_DIGITS = 19 };
+    if (!seconds || seconds->kind != FC_JSON_INT || seconds->text.len > INT64_DIGITS)
         return;
-    char *text = fc_arena_take(o->arena, FC_DATE_TEXT_BYTES);
+    char *text = fc_arena_take(opener->arena, FC_DATE_TEXT_BYTES);
     if (!text) {
-        fail(o, FC_E_NOMEM, "out of memory");
+        fail(opener, FC_E_NOMEM, "out of memory");
         return;
     }
     fc_time_text(strtoll((const char *)seconds->text.data, NULL, 10), text);
     const struct fc_json_view value = {.kind = FC_JSON_TEXT, .text = fc_span_str(text)};
-    add_claim(o, statement, name, text[0] ? &value : NULL);
+    add_claim(opener, verifiable, name, text[0] ? &value : NULL);
 }
 
-/* Claims of the JWT that say what the credential leaves out (VC 1.1 section 6.3.1, RFC 7519). */
-static void merge_claims(struct opener *o, const struct fc_json_view *statement,
+/* Fills in from the JWT's claims what the credential leaves out (VC 1.1 section 6.3.1, RFC
+ * 7519). */
+static void merge_claims(struct opener *opener, const struct fc_json_view *verifiable,
                          const struct fc_json_view *header, const struct fc_json_view *payload)
 {
-    if (!fc_member_id(statement))
-        add_claim(o, statement, "id", fc_json_view_get(payload, "jti"));
-    add_claim(o, statement, "issuer", fc_json_view_get(payload, "iss"));
-    add_claim(o, statement, "issuer", fc_json_view_get(header, "iss"));
-    if (!fc_member_named(statement, "issuanceDate"))
-        add_time(o, statement, "validFrom", fc_json_view_get(payload, "nbf"));
-    if (!fc_member_named(statement, "expirationDate"))
-        add_time(o, statement, "validUntil", fc_json_view_get(payload, "exp"));
+    if (!fc_member_id(verifiable))
+        add_claim(opener, verifiable, "id", fc_json_view_get(payload, "jti"));
+    add_claim(opener, verifiable, "issuer", fc_json_view_get(payload, "iss"));
+    add_claim(opener, verifiable, "issuer", fc_json_view_get(header, "iss"));
+    if (!fc_member_named(verifiable, "issuanceDate"))
+        add_time_claim(opener, verifiable, "validFrom", fc_json_view_get(payload, "nbf"));
+    if (!fc_member_named(verifiable, "expirationDate"))
+        add_time_claim(opener, verifiable, "validUntil", fc_json_view_get(payload, "exp"));
 }
 
-static void disclose(struct opener *o, const struct fc_json_view *payload, struct fc_span text)
+static void disclose(struct opener *opener, const struct fc_json_view *payload, struct fc_span text)
 {
-    enum fc_err err = fc_sd_jwt_disclose(o->arena, payload, text);
-    o->envelope->selective = true;
-    o->parts += text.len > 0 && memchr(text.data, '~', text.len);
+    enum fc_err err = fc_sd_jwt_disclose(opener->arena, payload, text);
+    opener->envelope->selective = true;
+    opener->parts += text.len > 0 && memchr(text.data, '~', text.len);
     if (err != FC_OK) {
-        fail(o, err == FC_E_DENIED || err == FC_E_UNKNOWN ? FC_E_JSON : err,
+        fail(opener, err == FC_E_DENIED || err == FC_E_UNKNOWN ? FC_E_JSON : err,
              "disclosures of an SD-JWT: %s",
              err == FC_E_UNKNOWN ? "not hashed with sha-256"
                                  : "one is malformed or does not belong to this JWT");
     }
 }
 
-static void take_statement(struct opener *o, const struct fc_json_view *value, unsigned wraps);
+static void open_verifiable(struct opener *opener, const struct fc_json_view *value,
+                            unsigned depth);
 
-static void take_token(struct opener *o, struct fc_span token, unsigned wraps)
+static void open_jwt(struct opener *opener, struct fc_span token, unsigned depth)
 {
     struct fc_jwt jwt;
     if (!fc_jwt_split(token, &jwt)) {
-        fail(o, FC_E_JSON, "an enveloped credential is not a compact JWT");
+        fail(opener, FC_E_JSON, "an enveloped credential is not a compact JWT");
         return;
     }
-    if (o->parts + PARTS_FOR_TOKEN > PARTS) {
-        fail(o, FC_E_BOUND, "more than %d JWTs in one document", FC_ENVELOPE_TOKENS_MAX);
+    if (opener->parts + PARTS_FOR_TOKEN > PART_BUDGET) {
+        fail(opener, FC_E_BOUND, "more than %d JWTs in one document", FC_ENVELOPE_TOKENS_MAX);
         return;
     }
-    const struct fc_json_view *header = load_encoded(o, jwt.header, "header of a JWT");
+
+    const struct fc_json_view *header = parse_jwt_part(opener, jwt.header, "header of a JWT");
     const struct fc_json_view *payload =
-        header ? load_encoded(o, jwt.payload, "payload of a JWT") : NULL;
+        header ? parse_jwt_part(opener, jwt.payload, "payload of a JWT") : NULL;
     if (payload && jwt.disclosures.data)
-        disclose(o, payload, jwt.disclosures);
-    if (!payload || o->err != FC_OK)
+        disclose(opener, payload, jwt.disclosures);
+    if (!payload || opener->err != FC_OK)
         return;
-    const struct fc_json_view *statement = fc_json_view_get(payload, "vc");
-    if (!fc_json_view_is_object(statement))
-        statement = fc_json_view_get(payload, "vp");
-    if (!fc_json_view_is_object(statement))
-        statement = payload;
-    if (!o->envelope->root)
-        o->envelope->root = payload;
-    merge_claims(o, statement, header, payload);
-    add(o, &o->envelope->texts, statement, NULL);
-    take_statement(o, statement, wraps);
-    struct fc_envelope_part *last = o->envelope->credentials.last;
-    if (last && last->json == statement)
+
+    const struct fc_json_view *verifiable = fc_json_view_get(payload, "vc");
+    if (!fc_json_view_is_object(verifiable))
+        verifiable = fc_json_view_get(payload, "vp");
+    if (!fc_json_view_is_object(verifiable))
+        verifiable = payload;
+    if (!opener->envelope->root)
+        opener->envelope->root = payload;
+
+    merge_claims(opener, verifiable, header, payload);
+    append_part(opener, &opener->envelope->texts, verifiable, NULL);
+    open_verifiable(opener, verifiable, depth);
+    struct fc_envelope_part *last = opener->envelope->credentials.last;
+    if (last && last->json == verifiable)
         last->token = token;
 }
 
-static void take_credential(struct opener *o, const struct fc_json_view *credential,
-                            const struct fc_json_view *subjects)
+static void add_credential(struct opener *opener, const struct fc_json_view *credential,
+                           const struct fc_json_view *subjects)
 {
-    add(o, &o->envelope->credentials, credential, NULL);
-    for (const struct fc_json_view *v = fc_json_view_first(subjects); v;
-         v = fc_json_view_after(subjects, v)) {
-        if (v->kind == FC_JSON_OBJECT || v->kind == FC_JSON_TEXT) {
-            o->parts += v->kind == FC_JSON_TEXT;
-            add(o, &o->envelope->subjects, v, credential);
+    append_part(opener, &opener->envelope->credentials, credential, NULL);
+    for (const struct fc_json_view *item = fc_json_view_first(subjects); item;
+         item = fc_json_view_after(subjects, item)) {
+        if (item->kind == FC_JSON_OBJECT || item->kind == FC_JSON_TEXT) {
+            opener->parts += item->kind == FC_JSON_TEXT;
+            append_part(opener, &opener->envelope->subjects, item, credential);
         }
     }
 }
 
-static void take_statement(struct opener *o, const struct fc_json_view *value, unsigned wraps)
+static void open_verifiable(struct opener *opener, const struct fc_json_view *value, unsigned depth)
 {
-    const bool object = fc_json_view_is_object(value);
-    const char *text = object ? fc_member_id(value) : fc_json_view_text(value);
-    const struct fc_span inside = text ? fc_jwt_in_data_url(text) : fc_span(NULL, 0);
+    const bool is_object = fc_json_view_is_object(value);
+    const char *text = is_object ? fc_member_id(value) : fc_json_view_text(value);
+    const struct fc_span enveloped_jwt = text ? fc_jwt_in_data_url(text) : fc_span(NULL, 0);
     const struct fc_json_view *list = fc_member_named(value, "verifiableCredential");
     struct fc_jwt jwt;
-    if (wraps > FC_ENVELOPE_WRAPS_MAX) {
-        fail(o, FC_E_BOUND, "credentials are nested more than %d levels deep",
+    if (depth > FC_ENVELOPE_WRAPS_MAX) {
+        fail(opener, FC_E_BOUND, "credentials are nested more than %d levels deep",
              FC_ENVELOPE_WRAPS_MAX);
-    } else if (inside.len > 0) {
-        o->envelope->enveloped = true;
-        take_token(o, inside, wraps + 1);
-    } else if (text && !object) {
+    } else if (enveloped_jwt.len > 0) {
+        opener->envelope->enveloped = true;
+        open_jwt(opener, enveloped_jwt, depth + 1);
+    } else if (text && !is_object) {
         if (fc_jwt_split(value->text, &jwt)) {
-            o->envelope->jwt = true;
-            take_token(o, value->text, wraps + 1);
+            opener->envelope->jwt = true;
+            open_jwt(opener, value->text, depth + 1);
         }
     } else if (list) {
-        if (!o->envelope->presentation)
-            o->envelope->presentation = value;
-        for (const struct fc_json_view *v = fc_json_view_first(list); v && o->err == FC_OK;
-             v = fc_json_view_after(list, v)) {
-            take_statement(o, v, wraps + 1);
+        if (!opener->envelope->presentation)
+            opener->envelope->presentation = value;
+        for (const struct fc_json_view *item = fc_json_view_first(list);
+             item && opener->err == FC_OK; item = fc_json_view_after(list, item)) {
+            open_verifiable(opener, item, depth + 1);
         }
     } else {
         list = fc_member_named(value, "credentialSubject");
         if (list)
-            take_credential(o, value, list);
+            add_credential(opener, value, list);
     }
 }
 
-/* A node of plain JSON-LD, and what it lists if it is a catalogue. */
-static void take_node(struct opener *o, const struct fc_json_view *node, unsigned depth)
+/* Adds a node outside any credential as a subject, and also what it lists if it is a catalogue. */
+static void add_plain_node(struct opener *opener, const struct fc_json_view *node, unsigned depth)
 {
     static const char *const listed[] = {"dataset", "service", "catalog"};
-    if (!fc_json_view_is_object(node) || depth > CATALOGUE_LEVELS || o->err != FC_OK)
+    if (!fc_json_view_is_object(node) || depth > CATALOGUE_LEVELS || opener->err != FC_OK)
         return;
-    add(o, &o->envelope->subjects, node, NULL);
+    append_part(opener, &opener->envelope->subjects, node, NULL);
     for (size_t i = 0; i < sizeof listed / sizeof listed[0]; i++) {
         const struct fc_json_view *list = fc_member_named(node, listed[i]);
-        for (const struct fc_json_view *v = fc_json_view_first(list); v;
-             v = fc_json_view_after(list, v)) {
-            const struct fc_key_rank *rank = fc_key_rank_of(v);
+        for (const struct fc_json_view *item = fc_json_view_first(list); item;
+             item = fc_json_view_after(list, item)) {
+            const struct fc_key_rank *rank = fc_key_rank_of(item);
             if (rank && rank->dcat)
-                take_node(o, v, depth + 1);
+                add_plain_node(opener, item, depth + 1);
         }
     }
 }
 
-static bool is_statement(const struct fc_json_view *value)
+static bool is_verifiable(const struct fc_json_view *value)
 {
     return fc_member_named(value, "credentialSubject") ||
            fc_member_named(value, "verifiableCredential");
 }
 
-static void take_list(struct opener *o, const struct fc_json_view *list)
+static void open_list(struct opener *opener, const struct fc_json_view *list)
 {
-    for (const struct fc_json_view *v = fc_json_view_first(list); v && o->err == FC_OK;
-         v = fc_json_view_after(list, v)) {
-        if (is_statement(v))
-            take_statement(o, v, 0);
+    for (const struct fc_json_view *item = fc_json_view_first(list); item && opener->err == FC_OK;
+         item = fc_json_view_after(list, item)) {
+        if (is_verifiable(item))
+            open_verifiable(opener, item, 0);
         else
-            take_node(o, v, 0);
+            add_plain_node(opener, item, 0);
     }
 }
 
-static void take_root(struct opener *o, const struct fc_json_view *root)
+static void open_root(struct opener *opener, const struct fc_json_view *root)
 {
     const char *token = fc_json_view_text(fc_member_named(root, "jwtCredential"));
     const struct fc_json_view *wrapped = fc_member_named(root, "selfDescriptionCredential");
@@ -259,43 +268,43 @@ static void take_root(struct opener *o, const struct fc_json_view *root)
     const struct fc_json_view *graph = fc_json_view_get(root, "@graph");
     const char *id = fc_member_id(root);
     if (token) { /* the rest is an unsigned copy */
-        o->envelope->jwt = true;
-        take_token(o, fc_span_str(token), 0);
+        opener->envelope->jwt = true;
+        open_jwt(opener, fc_span_str(token), 0);
         return;
     }
-    add(o, &o->envelope->texts, root, NULL);
+    append_part(opener, &opener->envelope->texts, root, NULL);
     if (wrapped) {
-        take_statement(o, wrapped, 0);
+        open_verifiable(opener, wrapped, 0);
     } else if (fc_json_view_is_array(claims)) {
-        take_list(o, claims);
-        take_list(o, fc_member_named(root, "verifiableCredentials"));
-    } else if (is_statement(root) || (id && fc_jwt_in_data_url(id).len > 0)) {
-        take_statement(o, root, 0);
+        open_list(opener, claims);
+        open_list(opener, fc_member_named(root, "verifiableCredentials"));
+    } else if (is_verifiable(root) || (id && fc_jwt_in_data_url(id).len > 0)) {
+        open_verifiable(opener, root, 0);
     } else {
-        take_list(o, graph ? graph : root);
+        open_list(opener, graph ? graph : root);
     }
 }
 
 enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_arena *arena,
                              struct fc_envelope *envelope, struct fc_error *fault)
 {
-    struct opener o = {.envelope = envelope, .arena = arena, .fault = fault, .strict = strict};
+    struct opener opener = {.envelope = envelope, .arena = arena, .fault = fault, .strict = strict};
     struct fc_jwt jwt;
     *envelope = (struct fc_envelope){0};
     if (fc_span_is_made_of(document, " \t\r\n")) {
-        fail(&o, FC_E_JSON, "the document is empty");
+        fail(&opener, FC_E_JSON, "the document is empty");
     } else if (document.len > FC_CONTENT_BYTES_MAX) {
-        fail(&o, FC_E_BOUND, "the document has %zu bytes; the limit is %d", document.len,
+        fail(&opener, FC_E_BOUND, "the document has %zu bytes; the limit is %d", document.len,
              FC_CONTENT_BYTES_MAX);
     } else if (fc_jwt_split(document, &jwt)) {
         envelope->bare_jwt = true;
-        take_token(&o, document, 0);
+        open_jwt(&opener, document, 0);
     } else if (fc_yaml_is(document)) {
-        fail(&o, FC_E_JSON, FC_YAML_REFUSAL);
+        fail(&opener, FC_E_JSON, FC_YAML_REFUSAL);
     } else {
-        envelope->root = load(&o, document, NULL);
+        envelope->root = parse_json(&opener, document, NULL);
         if (envelope->root)
-            take_root(&o, envelope->root);
+            open_root(&opener, envelope->root);
     }
-    return o.err;
+    return opener.err;
 }

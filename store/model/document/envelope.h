@@ -9,14 +9,15 @@
 
 enum {
     FC_ENVELOPE_TOKENS_MAX = 64, /* JWTs in one document */
-    FC_ENVELOPE_WRAPS_MAX = 4,   /* a JWT in a presentation in a JWT ... */
+    FC_ENVELOPE_WRAPS_MAX = 4,   /* levels of nesting: a JWT in a presentation in a JWT ... */
 };
 
+/* A JSON-LD document, credential or subject within the envelope. */
 struct fc_envelope_part {
     struct fc_envelope_part *next;
-    const struct fc_json_view *json;       /* an object; for a subject, also its id alone */
-    const struct fc_json_view *credential; /* of a subject; may be NULL */
-    struct fc_span token;                  /* of a credential that is a JWT */
+    const struct fc_json_view *json;       /* an object; a subject may also be just its id */
+    const struct fc_json_view *credential; /* the credential around a subject; may be NULL */
+    struct fc_span token;                  /* a credential's JWT, if it came from one */
 };
 struct fc_envelope_parts {
     struct fc_envelope_part *first, *last;
@@ -24,23 +25,25 @@ struct fc_envelope_parts {
 };
 
 struct fc_envelope {
-    const struct fc_json_view *root;         /* of a bare JWT, its payload */
+    const struct fc_json_view *root;         /* the document, or the payload if that is a JWT */
     const struct fc_json_view *presentation; /* the outermost one; may be NULL */
     struct fc_envelope_parts texts;          /* the JSON-LD documents: the root, and one per JWT */
     struct fc_envelope_parts credentials, subjects;
     bool bare_jwt, jwt, enveloped, selective;
 };
 
-/* The result lives in the arena. Errors as for fc_statements_read; `fault` is cleared or NULL. */
+/* Parses a document and decodes its JWTs, without checking signatures. The result lives in the
+ * arena, but a token may point into `document`. `strict` and the errors are as for
+ * fc_statements_read. `fault` must be cleared or NULL. */
 FC_MUST_USE enum fc_err fc_envelope_open(struct fc_span document, bool strict,
                                          struct fc_arena *arena, struct fc_envelope *envelope,
                                          struct fc_error *fault);
 
-/* Sets the media type, proof, `did`, key and `id_bytes` (identity.c). FC_E_NOMEM. */
+/* Sets the media type, proof, `did`, key and `id_bytes` (identity.c). Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_envelope_identify(const struct fc_envelope *envelope,
                                              struct fc_arena *arena, struct fc_statements *out);
 
-/* The ranking of types by which the releases choose a key (key_rank.c). The lowest rank wins. */
+/* The subject whose type has the lowest rank gives the entry its key. */
 struct fc_key_rank {
     const char *type; /* a local name, in any case */
     uint8_t rank;
@@ -48,8 +51,9 @@ struct fc_key_rank {
     bool dcat;   /* a catalogue can list it */
 };
 enum { FC_KEY_RANK_COMPLIANCE = 8, FC_KEY_RANK_OTHER = 9 };
-/* NULL: the type is not ranked, or the object has no such type. */
+/* Returns NULL if the type is not ranked. */
 const struct fc_key_rank *fc_key_rank_of_type(const char *local);
+/* Returns the best rank among an object's types, or NULL if none is ranked. */
 const struct fc_key_rank *fc_key_rank_of(const struct fc_json_view *object);
 
 #endif
