@@ -26,9 +26,9 @@ static const char *text_in_own_language(const struct fc_describer *d, struct fc_
 const char *fc_summary_label(const struct fc_describer *d, const struct fc_desc_value *value)
 {
     const struct fc_desc_text *label = fc_desc_text_for(value->labels, "en", d->about->language);
-    if (label || value->iri)
-        return label ? label->text : value->iri;
-    return value->code->code;
+    if (label)
+        return label->text;
+    return value->iri ? value->iri : value->code->code;
 }
 
 static void add_word(struct fc_describer *d, struct fc_desc_list *words, const char *text)
@@ -82,9 +82,10 @@ static bool find_address(struct fc_describer *d, struct fc_desc_node *node, void
                  FC_PROP_DOWNLOAD_URL, FC_PROP_LANDING_PAGE);
     if (node != d->main && fc_desc_lifecycle(d, node)) /* a file that is no longer current */
         return false;
-    for (; *property && list->count == 0; property++)
-        fc_desc_add_addresses(d, list, node, FC_PROPS(*property),
-                              *property == FC_PROP_API_DESCRIPTION);
+    for (; *property && list->count == 0; property++) {
+        const bool web_only = *property == FC_PROP_API_DESCRIPTION;
+        fc_desc_add_addresses(d, list, node, FC_PROPS(*property), web_only);
+    }
     return list->count > 0;
 }
 
@@ -92,9 +93,11 @@ static bool find_address(struct fc_describer *d, struct fc_desc_node *node, void
 static const char *endpoint_of(struct fc_describer *d)
 {
     struct fc_desc_list list = {0};
-    fc_desc_search(d, d->main,
-                   &(struct fc_desc_search){FC_PROPS(FC_PROP_SERVICE, FC_PROP_DISTRIBUTION),
-                                            find_address, &list, 2, false});
+    const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_SERVICE, FC_PROP_DISTRIBUTION),
+                                          .read = find_address,
+                                          .ctx = &list,
+                                          .hops = 2};
+    fc_desc_search(d, d->main, &search);
     return list.count > 0 ? *(const char **)list.items : NULL;
 }
 
@@ -125,8 +128,10 @@ static const char *format_of(const struct fc_describer *d)
     static const bool is_dcat[] = {FC_CLASS_TABLE(IS_DCAT)};
 #undef IS_DCAT
     const struct fc_statements *statements = d->statements;
-    if (statements->did || !d->main)
-        return statements->did ? "did" : "json";
+    if (statements->did)
+        return "did";
+    if (!d->main)
+        return "json";
     if (d->credential)
         return fc_desc_names_context(statements, "2018/credentials/v1") ? "tagus" : "loire";
     if (is_dcat[d->class] || fc_desc_names_context(statements, "ns/dcat#") ||

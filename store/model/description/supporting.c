@@ -111,7 +111,8 @@ static const char *class_text(struct fc_describer *d)
         const bool begins_word = at > type && isupper(c) && islower((unsigned char)at[-1]);
         if (begins_word)
             name[len++] = ' ';
-        name[len++] = (char)(begins_word && islower((unsigned char)at[1]) ? tolower(c) : c);
+        const bool to_lower = begins_word && islower((unsigned char)at[1]); /* not an acronym */
+        name[len++] = (char)(to_lower ? tolower(c) : c);
     }
 
     const char *country = d->about->country;

@@ -23,7 +23,9 @@ static const char *plain_text(struct fc_describer *d, const char *text, size_t l
             return "";
         bool has_escaped_tags = !memchr(text, '<', len) && memmem(text, len, "&lt;/", 5);
         len = fc_html_read(copy, len);
-        span = fc_span(copy, has_escaped_tags ? fc_html_read(copy, len) : len);
+        if (has_escaped_tags) /* the first pass has only unescaped them */
+            len = fc_html_read(copy, len);
+        span = fc_span(copy, len);
         copy[span.len] = '\0';
     }
     span = fc_ascii_strip(span);
@@ -217,10 +219,14 @@ bool fc_desc_names_context(const struct fc_statements *statements, const char *p
     const size_t len = strlen(part);
     for (uint32_t i = 0; i < statements->context_url_count; i++) {
         const char *url = statements->context_urls[i];
-        const char *last = strnlen(url, len) == len ? strchr(url + len - 1, part[len - 1]) : NULL;
-        for (; last; last = strchr(last + 1, part[len - 1]))
-            if (*(last + 1 - len) == part[0] && memcmp(last + 1 - len, part, len) == 0)
+        if (strnlen(url, len) < len)
+            continue;
+        const char last = part[len - 1];
+        for (const char *end = strchr(url + len - 1, last); end; end = strchr(end + 1, last)) {
+            const char *start = end + 1 - len;
+            if (*start == part[0] && memcmp(start, part, len) == 0)
                 return true;
+        }
     }
     return false;
 }

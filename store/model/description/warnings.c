@@ -57,8 +57,9 @@ static void warn_of_ids_model(struct fc_describer *d)
 {
     const struct fc_stmt_node *subject = d->main->source;
     const char *class = subject->type_count > 0 ? subject->types[0].iri : NULL;
-    if (class ? strstr(class, "//w3id.org/idsa/") != NULL
-              : fc_desc_names_context(d->statements, "w3id.org/idsa"))
+    const bool uses_ids = class ? strstr(class, "//w3id.org/idsa/") != NULL
+                                : fc_desc_names_context(d->statements, "w3id.org/idsa");
+    if (uses_ids)
         fc_desc_add_string(d, &d->warnings,
                            "the IDS information model is not a known vocabulary, so its licence, "
                            "formats, coverage, endpoints and contracts are not read; add "
@@ -76,7 +77,8 @@ static uint32_t count_unmarked_offers(const struct fc_describer *d)
     uint32_t count = 0;
     for (uint32_t i = 0; i < d->statements->node_count; i++) {
         const struct fc_desc_node *node = &d->nodes[i];
-        count += node->subject && node->visit != d->visit && is_like_main(d, node);
+        if (node->subject && node->visit != d->visit && is_like_main(d, node))
+            count++;
     }
     return count;
 }
@@ -116,9 +118,13 @@ static void warn_of_further_offers(struct fc_describer *d)
 static bool is_about_license(const char *name)
 {
     /* Every indexed entry comes here, and strcasestr is slow. */
-    const char *word =
-        strstr(name, "icen") || strstr(name, "ICEN") ? strcasestr(name, "licen") : NULL;
-    return word && word[5] && strchr("sScC", word[5]) && !strcasestr(name, "attribution");
+    if (!strstr(name, "icen") && !strstr(name, "ICEN"))
+        return false;
+    const char *word = strcasestr(name, "licen");
+    if (!word)
+        return false;
+    const char next = word[strlen("licen")];
+    return next && strchr("sScC", next) && !strcasestr(name, "attribution");
 }
 
 /* The name of a property about a licence, in a node from which no licence was read; or NULL. */

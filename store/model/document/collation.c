@@ -23,7 +23,10 @@ static void primary_language(const char *tag, char out[4])
     for (size_t i = 0; i < 3 && ((tag[i] | 0x20) >= 'a' && (tag[i] | 0x20) <= 'z'); i++)
         code[i] = (char)(tag[i] | 0x20);
     const char *alpha2 = code[2] ? fc_iso639_alpha2(code) : NULL;
-    memcpy(out, alpha2 ? alpha2 : code, alpha2 ? sizeof "xx" : sizeof code);
+    if (alpha2)
+        memcpy(out, alpha2, sizeof "xx");
+    else
+        memcpy(out, code, sizeof code);
 }
 
 enum fc_err fc_collation_create(const char *language, struct fc_collation **out)
@@ -82,6 +85,8 @@ enum fc_err fc_collation_key(const struct fc_collation *collation, struct fc_spa
         written = needed <= capacity ? needed : 0;
         capacity = needed;
     }
-    key->len = start + (size_t)(written > 0 ? written - 1 : 0);
-    return written > 0 ? FC_OK : FC_E_NOMEM;
+    if (written <= 0)
+        return FC_E_NOMEM;
+    key->len = start + (size_t)(written - 1); /* without the final zero byte */
+    return FC_OK;
 }

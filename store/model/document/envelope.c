@@ -50,7 +50,10 @@ static void append_part(struct opener *opener, struct fc_envelope_parts *parts,
         return;
     }
     *part = (struct fc_envelope_part){.json = json, .credential = credential};
-    *(parts->last ? &parts->last->next : &parts->first) = part;
+    if (parts->last)
+        parts->last->next = part;
+    else
+        parts->first = part;
     parts->last = part;
     parts->count++;
 }
@@ -132,7 +135,8 @@ static void disclose(struct opener *opener, const struct fc_json_view *payload, 
 {
     enum fc_err err = fc_sd_jwt_disclose(opener->arena, payload, text);
     opener->envelope->selective = true;
-    opener->parts += text.len > 0 && memchr(text.data, '~', text.len);
+    if (text.len > 0 && memchr(text.data, '~', text.len))
+        opener->parts++;
     if (err != FC_OK) {
         fail(opener, err == FC_E_DENIED || err == FC_E_UNKNOWN ? FC_E_JSON : err,
              "disclosures of an SD-JWT: %s",
@@ -187,7 +191,8 @@ static void add_credential(struct opener *opener, const struct fc_json_view *cre
     for (const struct fc_json_view *item = fc_json_view_first(subjects); item;
          item = fc_json_view_after(subjects, item)) {
         if (item->kind == FC_JSON_OBJECT || item->kind == FC_JSON_TEXT) {
-            opener->parts += item->kind == FC_JSON_TEXT;
+            if (item->kind == FC_JSON_TEXT)
+                opener->parts++;
             append_part(opener, &opener->envelope->subjects, item, credential);
         }
     }

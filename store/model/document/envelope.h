@@ -29,7 +29,10 @@ struct fc_envelope {
     const struct fc_json_view *presentation; /* the outermost one; may be NULL */
     struct fc_envelope_parts texts;          /* the JSON-LD documents: the root, and one per JWT */
     struct fc_envelope_parts credentials, subjects;
-    bool bare_jwt, jwt, enveloped, selective;
+    bool bare_jwt;  /* the whole document is a JWT */
+    bool jwt;       /* it contains a JWT as a string */
+    bool enveloped; /* it contains a JWT in a data: URL */
+    bool selective; /* one of its JWTs is an SD-JWT */
 };
 
 /* Parses a document and decodes its JWTs, without checking signatures. The result lives in the
