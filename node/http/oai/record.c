@@ -22,9 +22,10 @@ void fc_pmh_records_finish(struct fc_pmh_records *records)
     fc_buf_finish(&records->content);
 }
 
-/* *version: of the current entry, or 0 if the record is deleted. */
-static enum fc_err look_up(struct fc_pmh_records *records, const struct fc_activity *activity,
-                           fc_version *version)
+/* Sets `*version` to that of the current entry, or to 0 if the record counts as deleted. Returns
+ * FC_E_MISSING if the entry lacks only its content. */
+static enum fc_err find_shown_version(struct fc_pmh_records *records,
+                                      const struct fc_activity *activity, fc_version *version)
 {
     struct fc_entry entry;
     *version = 0;
@@ -35,13 +36,14 @@ static enum fc_err look_up(struct fc_pmh_records *records, const struct fc_activ
                                        &activity->key_hash, &records->hold, &entry);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
-    bool awaited = entry.state == FC_CONTENT_MISSING;
-    if (awaited)
-        entry.state = FC_CONTENT_PRESENT; /* would it be shown once it has arrived? */
+
+    bool content_pending = entry.state == FC_CONTENT_MISSING;
+    if (content_pending)
+        entry.state = FC_CONTENT_PRESENT; /* to test whether it will be shown once it has arrived */
     if (!fc_dcat_http_shows(records->replica, &activity->participant, &entry))
         return FC_OK;
     *version = entry.version;
-    return awaited ? FC_E_MISSING : FC_OK;
+    return content_pending ? FC_E_MISSING : FC_OK;
 }
 
 static void put_header(const struct fc_activity *activity, bool deleted, struct fc_buf *out)
@@ -59,14 +61,13 @@ enum fc_err fc_pmh_write_header(struct fc_pmh_records *records, const struct fc_
                                 struct fc_buf *out)
 {
     fc_version version;
-    enum fc_err err = look_up(records, activity, &version);
+    enum fc_err err = find_shown_version(records, activity, &version);
     if (err == FC_OK)
         put_header(activity, version == 0, out);
     return err == FC_OK ? fc_buf_check(out) : err;
 }
 
-/* The dcat_ap format. Harvesters store records separately, so each is an export of its own. */
-
+/* Wraps the export's look-ups of other entries while it describes `entry`. */
 struct lookup {
     struct fc_dcat_others others;
     const struct fc_dcat_entry *entry;
@@ -82,31 +83,33 @@ static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *parti
     return FC_OK;
 }
 
-static enum fc_err find_about(void *ctx, const char *iri, fc_dcat_other_entry *each, void *each_ctx)
+static enum fc_err find_by_subject(void *ctx, const char *iri, fc_dcat_other_entry *each,
+                                   void *each_ctx)
 {
     const struct lookup *lookup = ctx;
     return lookup->others.about(lookup->others.ctx, iri, each, each_ctx);
 }
 
-/* dcat_ap: RDF/XML with the entry, its agents and its catalogue record, as /dcat has them. `base`
- * is the node's URL and `contexts` the operator's folder. */
-static enum fc_err pmh_write_dcat(struct fc_dcat_http_others *others, const char *base,
+/* Appends RDF/XML with the entry, its agents and its catalogue record, as /dcat has them. `base` is
+ * the node's URL, and `contexts` the operator's folder. */
+static enum fc_err export_rdf_xml(struct fc_dcat_http_others *others, const char *base,
                                   const char *contexts, const struct fc_dcat_entry *entry,
                                   struct fc_buf *out)
 {
-    char records[FC_HTTP_BASE_BYTES + 32], federation[FC_DCAT_ORIGIN_BYTES];
+    char record_base[FC_HTTP_BASE_BYTES + 32], federation[FC_DCAT_ORIGIN_BYTES];
     struct fc_hash id = fc_replica_federation(others->replica);
     struct lookup lookup = {fc_dcat_http_others(others), entry};
-    snprintf(records, sizeof records, "%s/v1/participants/", base);
+    snprintf(record_base, sizeof record_base, "%s/v1/participants/", base);
     const struct fc_dcat_catalog catalog = {
-        .record_base = records,
+        .record_base = record_base,
         .separator = "/entries/",
         .record_suffix = "/meta",
         .proof_suffix = "/proof",
         .federation = fc_dcat_origin(&id, federation),
         .contexts = {contexts, fc_dcat_http_context, others->replica, {{0}}},
-        .others = {lookup.others.members, find_holder, &lookup, find_about},
+        .others = {lookup.others.members, find_holder, &lookup, find_by_subject},
     };
+
     struct fc_dcat_piece piece = {0};
     enum fc_err err = fc_dcat_export_alone(FC_DCAT_RDF_XML, &catalog, entry, &piece);
     if (err == FC_OK)
@@ -117,10 +120,12 @@ static enum fc_err pmh_write_dcat(struct fc_dcat_http_others *others, const char
     return err == FC_OK ? fc_buf_check(out) : err;
 }
 
+/* Writes the dcat_ap format. Harvesters store records separately, so each is an export of its
+ * own. */
 static enum fc_err put_dcat(struct fc_pmh_records *records, struct fc_dcat_entry *entry,
                             struct fc_buf *out)
 {
-    struct fc_participant who;
+    struct fc_participant participant;
     enum fc_err err = FC_OK;
     if (!records->others.replica)
         err = fc_dcat_http_others_init(&records->others, records->replica);
@@ -131,17 +136,16 @@ static enum fc_err put_dcat(struct fc_pmh_records *records, struct fc_dcat_entry
     }
     if (err != FC_OK)
         return err;
+
     uint64_t signed_ms = fc_feed_times_of(&records->times, entry->version);
     entry->signed_ms = signed_ms ? signed_ms : entry->signed_ms;
-    if (fc_ledger_participant(fc_replica_ledger(records->replica), &entry->participant, &who) ==
-        FC_OK) {
-        entry->participant_name = who.certificate->certificate.name;
-        entry->participant_url = who.certificate->certificate.url;
+    if (fc_ledger_participant(fc_replica_ledger(records->replica), &entry->participant,
+                              &participant) == FC_OK) {
+        entry->participant_name = participant.certificate->certificate.name;
+        entry->participant_url = participant.certificate->certificate.url;
     }
-    return pmh_write_dcat(&records->others, records->base, records->contexts, entry, out);
+    return export_rdf_xml(&records->others, records->base, records->contexts, entry, out);
 }
-
-/* The oai_dc format. */
 
 struct writer {
     struct fc_replica *replica;
@@ -150,20 +154,24 @@ struct writer {
     struct fc_hash_map seen; /* hashes of the elements written and the parts read */
 };
 
-static bool is_new(struct writer *w, struct fc_span text)
+/* Adds a text to `writer->seen`. Returns false if it was already there. */
+static bool add_if_unseen(struct writer *writer, struct fc_span text)
 {
     struct fc_hash hash = fc_hash("fedcat.oai.dc.1", text);
     struct fc_span key = fc_span(hash.b, sizeof hash.b);
-    if (fc_hash_map_get(&w->seen, key))
+    if (fc_hash_map_get(&writer->seen, key))
         return false;
-    if (fc_hash_map_add(&w->seen, key, "", 0) != FC_OK)
-        w->out->failed = true;
+    if (fc_hash_map_add(&writer->seen, key, "", 0) != FC_OK)
+        writer->out->failed = true;
     return true;
 }
 
-static void put(struct writer *w, const char *element, const char *text, const char *language)
+/* Appends <dc:element>, unless the text is empty or invalid, or the same element was written
+ * before. */
+static void put_element(struct writer *writer, const char *element, const char *text,
+                        const char *language)
 {
-    struct fc_buf *out = w->out;
+    struct fc_buf *out = writer->out;
     size_t start = out->len;
     if (!text || !text[0] || !fc_utf8_valid(fc_span_str(text)))
         return;
@@ -172,25 +180,26 @@ static void put(struct writer *w, const char *element, const char *text, const c
     if (tag_len > 0)
         fc_markup(out, NULL, " xml:lang=\"%.*s\"", (int)tag_len, language);
     fc_markup(out, NULL, ">%s</dc:%s>\n", text, element);
-    if (!out->failed && !is_new(w, fc_span(out->data + start, out->len - start)))
+    if (!out->failed && !add_if_unseen(writer, fc_span(out->data + start, out->len - start)))
         out->len = start;
 }
 
-static void put_texts(struct writer *w, const char *element, struct fc_desc_texts texts)
+static void put_texts(struct writer *writer, const char *element, struct fc_desc_texts texts)
 {
     for (uint32_t i = 0; i < texts.count; i++)
-        put(w, element, texts.items[i].text, texts.items[i].language);
+        put_element(writer, element, texts.items[i].text, texts.items[i].language);
 }
 
-static void put_strings(struct writer *w, const char *element, struct fc_desc_strings strings)
+static void put_strings(struct writer *writer, const char *element, struct fc_desc_strings strings)
 {
     for (uint32_t i = 0; i < strings.count; i++)
-        put(w, element, strings.items[i], NULL);
+        put_element(writer, element, strings.items[i], NULL);
 }
 
-enum form { NAME, IRI, CODE }; /* preferred; a value that lacks it is written by name */
+/* How to write a value. One that lacks the preferred form is written by name. */
+enum form { NAME, IRI, CODE };
 
-static void put_values(struct writer *w, const char *element, struct fc_desc_values values,
+static void put_values(struct writer *writer, const char *element, struct fc_desc_values values,
                        enum form form)
 {
     for (uint32_t i = 0; i < values.count; i++) {
@@ -200,55 +209,55 @@ static void put_values(struct writer *w, const char *element, struct fc_desc_val
             text = value->code && value->code->iri ? value->code->iri : value->iri;
         else if (form == CODE && value->code)
             text = value->code->code;
-        put(w, element, text ? text : fc_desc_value_name(value, NULL, NULL), NULL);
+        put_element(writer, element, text ? text : fc_desc_value_name(value, NULL, NULL), NULL);
     }
 }
 
-static void put_agent(struct writer *w, const char *element, const struct fc_desc_agent *agent,
+static void put_agent(struct writer *writer, const char *element, const struct fc_desc_agent *agent,
                       const char *language)
 {
     const struct fc_desc_text *name = fc_desc_text_for(agent->names, NULL, language);
-    put(w, element, name ? name->text : agent->iri, NULL);
+    put_element(writer, element, name ? name->text : agent->iri, NULL);
 }
 
 /* The elements with any number of values, which may continue in the entry's parts. */
-static void put_lists(struct writer *w, const struct fc_description *about)
+static void put_lists(struct writer *writer, const struct fc_description *about)
 {
-    put_texts(w, "title", about->titles);
-    put_texts(w, "title", about->alternative_titles);
+    put_texts(writer, "title", about->titles);
+    put_texts(writer, "title", about->alternative_titles);
     for (uint32_t i = 0; i < about->creators.count; i++)
-        put_agent(w, "creator", &about->creators.items[i], about->language);
-    put_texts(w, "subject", about->keywords);
-    put_values(w, "subject", about->themes, NAME);
-    put_texts(w, "description", about->descriptions);
-    put_values(w, "format", about->formats, NAME);
-    put_strings(w, "identifier", about->homepages);
-    put_strings(w, "identifier", about->identifiers);
-    put_strings(w, "source", about->sources);
-    put_values(w, "language", about->languages, CODE);
+        put_agent(writer, "creator", &about->creators.items[i], about->language);
+    put_texts(writer, "subject", about->keywords);
+    put_values(writer, "subject", about->themes, NAME);
+    put_texts(writer, "description", about->descriptions);
+    put_values(writer, "format", about->formats, NAME);
+    put_strings(writer, "identifier", about->homepages);
+    put_strings(writer, "identifier", about->identifiers);
+    put_strings(writer, "source", about->sources);
+    put_values(writer, "language", about->languages, CODE);
     for (uint32_t i = 0; i < about->distribution_count; i++)
-        put(w, "relation", fc_desc_distribution_url(&about->distributions[i]), NULL);
-    put_strings(w, "relation", about->endpoints);
-    put_strings(w, "relation", about->documentation);
-    put_values(w, "coverage", about->places, NAME);
+        put_element(writer, "relation", fc_desc_distribution_url(&about->distributions[i]), NULL);
+    put_strings(writer, "relation", about->endpoints);
+    put_strings(writer, "relation", about->documentation);
+    put_values(writer, "coverage", about->places, NAME);
     for (uint32_t i = 0; i < about->period_count; i++) {
         const struct fc_desc_period *period = &about->periods[i];
         char *text = NULL;
         if (asprintf(&text, "%s/%s", period->start ? period->start : "..",
                      period->end ? period->end : "..") < 0) {
-            w->out->failed = true;
+            writer->out->failed = true;
             return;
         }
-        put(w, "coverage", text, NULL);
+        put_element(writer, "coverage", text, NULL);
         free(text);
     }
-    put_values(w, "rights", about->licenses, IRI);
-    put_values(w, "rights", about->access_rights, IRI);
-    put_values(w, "rights", about->rights, NAME);
-    put_strings(w, "rights", about->terms);
+    put_values(writer, "rights", about->licenses, IRI);
+    put_values(writer, "rights", about->access_rights, IRI);
+    put_values(writer, "rights", about->rights, NAME);
+    put_strings(writer, "rights", about->terms);
 }
 
-/* The term of the DCMI Type Vocabulary, if there is one. */
+/* Returns the term of the DCMI Type Vocabulary for a kind, or else the kind itself. */
 static const char *type_of(const char *kind)
 {
     if (kind && strcmp(kind, "dataset") == 0)
@@ -257,19 +266,20 @@ static const char *type_of(const char *kind)
 }
 
 /* A document that cannot be described adds nothing. */
-static enum fc_err put_document(struct writer *w, struct fc_span content, bool part)
+static enum fc_err put_document(struct writer *writer, struct fc_span content, bool is_part)
 {
     struct fc_document document = {0};
     const struct fc_description *about = &document.about;
     enum fc_err err = fc_document_read(content, &document, NULL);
     if (err == FC_OK)
-        put_lists(w, about);
-    if (err == FC_OK && !part) {
-        bool named = about->publisher.iri || about->publisher.names.count > 0;
-        put_agent(w, "publisher", named ? &about->publisher : &about->provider, about->language);
-        put(w, "date", about->issued, NULL);
-        put(w, "date", about->modified, NULL);
-        put(w, "type", type_of(about->kind), NULL);
+        put_lists(writer, about);
+    if (err == FC_OK && !is_part) {
+        bool has_publisher = about->publisher.iri || about->publisher.names.count > 0;
+        put_agent(writer, "publisher", has_publisher ? &about->publisher : &about->provider,
+                  about->language);
+        put_element(writer, "date", about->issued, NULL);
+        put_element(writer, "date", about->modified, NULL);
+        put_element(writer, "type", type_of(about->kind), NULL);
     }
     fc_document_finish(&document);
     return err == FC_E_NOMEM ? err : FC_OK;
@@ -277,23 +287,25 @@ static enum fc_err put_document(struct writer *w, struct fc_span content, bool p
 
 static enum fc_err put_part(void *ctx, struct fc_span key)
 {
-    struct writer *w = ctx;
+    struct writer *writer = ctx;
     struct fc_hash key_hash = fc_key_hash(key);
     struct fc_buf content = {0};
-    if (!is_new(w, key))
+    if (!add_if_unseen(writer, key))
         return FC_OK;
-    enum fc_err err = fc_replica_content(w->replica, &w->entry->participant, &key_hash, &content);
+    enum fc_err err =
+        fc_replica_content(writer->replica, &writer->entry->participant, &key_hash, &content);
     if (err == FC_OK)
-        err = put_document(w, fc_buf_span(&content), true);
+        err = put_document(writer, fc_buf_span(&content), true);
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
 }
 
-/* oai_dc: unqualified Dublin Core, from the entry's description. */
+/* Appends an <oai_dc:dc> element for the entry, including the parts of a large dataset. Returns
+ * FC_E_NOMEM or the store's errors. */
 static enum fc_err pmh_write_dublin_core(struct fc_replica *replica,
                                          const struct fc_dcat_entry *entry, struct fc_buf *out)
 {
-    struct writer w = {.replica = replica, .entry = entry, .out = out};
+    struct writer writer = {.replica = replica, .entry = entry, .out = out};
     char *key = (char *)fc_span_dup(entry->key);
     if (!key)
         return FC_E_NOMEM;
@@ -301,12 +313,12 @@ static enum fc_err pmh_write_dublin_core(struct fc_replica *replica,
               "<oai_dc:dc xmlns:oai_dc=\"" FC_PMH_DC_NAMESPACE "\" "
               "xmlns:dc=\"http://purl.org/dc/elements/1.1/\" " FC_PMH_XSI
               " xsi:schemaLocation=\"" FC_PMH_DC_NAMESPACE " " FC_PMH_DC_SCHEMA "\">\n");
-    put(&w, "identifier", key, NULL);
-    enum fc_err err = put_document(&w, entry->content, false);
+    put_element(&writer, "identifier", key, NULL);
+    enum fc_err err = put_document(&writer, entry->content, false);
     if (err == FC_OK)
-        err = fc_part_named(entry->key, entry->content, put_part, &w);
+        err = fc_part_named(entry->key, entry->content, put_part, &writer);
     fc_markup(out, NULL, "</oai_dc:dc>\n");
-    fc_hash_map_finish(&w.seen);
+    fc_hash_map_finish(&writer.seen);
     free(key);
     return err == FC_OK ? fc_buf_check(out) : err;
 }
@@ -318,7 +330,7 @@ enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_
                                   .key_hash = activity->key_hash,
                                   .participant = activity->participant,
                                   .signed_ms = activity->time_us / 1000};
-    enum fc_err err = look_up(records, activity, &entry.version);
+    enum fc_err err = find_shown_version(records, activity, &entry.version);
     fc_buf_clear(&records->content);
     if (err == FC_OK && entry.version)
         err = fc_replica_content(records->replica, &entry.participant, &entry.key_hash,
@@ -326,6 +338,7 @@ enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_
     if (err != FC_OK)
         return err;
     entry.content = fc_buf_span(&records->content);
+
     fc_markup(out, NULL, "<record>");
     put_header(activity, entry.version == 0, out);
     if (entry.version) {

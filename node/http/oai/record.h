@@ -8,21 +8,24 @@
 #include "node/http/oai/request.h"
 #include "store/derived/changelog/log.h"
 
-/* Writes records from one snapshot. Set the first four members and zero the rest. */
+/* The state for writing records from one snapshot of the replica. The caller sets the first four
+ * members, which are borrowed, and zeroes the rest. */
 struct fc_pmh_records {
     struct fc_replica *replica;
     const char *base, *contexts; /* the node's URL; the operator's folder */
-    bool patient;                /* wait for the search index instead of leaving agents out */
-    struct fc_dcat_http_others others;
-    struct fc_hash timed; /* the participant of `times` */
+    bool patient; /* while the search index is rebuilt, wait instead of leaving agents out */
+    struct fc_dcat_http_others others; /* initialised on first use */
+    struct fc_hash timed;              /* whose feed `times` describes */
     struct fc_feed_times times;
-    struct fc_buf hold, content;
+    struct fc_buf hold, content; /* `content` is the document of the last record */
 };
 void fc_pmh_records_finish(struct fc_pmh_records *records);
 
-/* Both append an element. An entry that is no longer shown is a deleted record at once, even before
- * the changelog has its deletion. FC_E_MISSING: its content has not arrived yet; the changelog will
- * list it again then. Store errors; FC_E_NOMEM. */
+/* These append a <header> or a whole <record>. An entry that is no longer shown is a deleted record
+ * at once, even before the changelog has its deletion.
+ *
+ * They return FC_E_MISSING if the content has not arrived yet; the changelog will list the entry
+ * again when it does. Other errors are FC_E_NOMEM and the store's. */
 FC_MUST_USE enum fc_err fc_pmh_write_header(struct fc_pmh_records *records,
                                             const struct fc_activity *activity, struct fc_buf *out);
 FC_MUST_USE enum fc_err fc_pmh_write_record(struct fc_pmh_records *records,

@@ -19,8 +19,9 @@
 #define END_S       UINT64_C(253402300800) /* the year 10000 */
 enum { DAY_SECONDS = 24 * 3600, QUOTED_BYTES = 40 };
 
-static const char *const names[FC_PMH_ARGUMENTS] = {"verb",  "identifier", "metadataPrefix", "from",
-                                                    "until", "set",        "resumptionToken"};
+static const char *const argument_names[FC_PMH_ARGUMENTS] = {
+    "verb", "identifier", "metadataPrefix", "from", "until", "set", "resumptionToken"};
+/* Masks of arguments, for the table of verbs. */
 enum {
     IDENTIFIER = 1 << FC_PMH_IDENTIFIER,
     PREFIX = 1 << FC_PMH_PREFIX,
@@ -64,7 +65,7 @@ void fc_pmh_request_echo(const struct fc_pmh_request *request, struct fc_buf *ou
         return;
     for (size_t i = 0; i < FC_PMH_ARGUMENTS; i++)
         if (request->arguments[i])
-            fc_markup(out, NULL, " %s=\"%s\"", names[i], request->arguments[i]);
+            fc_markup(out, NULL, " %s=\"%s\"", argument_names[i], request->arguments[i]);
 }
 
 /* Rejects the IRIs that fail as xsd:anyURI, and those that fc_markup_text would change. */
@@ -75,14 +76,16 @@ static bool is_uri(const char *text)
     for (const char *at = strchr(text, '%'); at; at = strchr(at + 1, '%'))
         if (fc_ascii_hex((uint8_t)at[1]) < 0 || fc_ascii_hex((uint8_t)at[2]) < 0)
             return false;
+
+    /* Escaping must do no more than expand & and ', each by four bytes. */
     struct fc_buf escaped = {0};
-    size_t added = 0;
+    size_t growth = 0;
     for (const char *at = text; *at; at++)
-        added += *at == '&' || *at == '\'' ? strlen("amp;") : 0;
+        growth += *at == '&' || *at == '\'' ? strlen("amp;") : 0;
     fc_markup_text(&escaped, fc_span_str(text));
-    bool whole = escaped.failed || escaped.len == strlen(text) + added;
+    bool unchanged = escaped.failed || escaped.len == strlen(text) + growth;
     fc_buf_finish(&escaped);
-    return whole;
+    return unchanged;
 }
 
 void fc_pmh_identifier_write(struct fc_span key, struct fc_buf *out)
@@ -113,7 +116,8 @@ struct fc_hash fc_pmh_identifier_hash(const char *identifier)
     return hashed ? hash : fc_key_hash(text);
 }
 
-/* Seven numbers, the set and a checksum, in characters that need no escaping in a URL. */
+/* A token is "verb-format-from-to-after-cursor-size-set-checksum", all in hexadecimal, so it needs
+ * no escaping in a URL. The set may be empty. */
 char *fc_pmh_token(enum fc_pmh_verb verb, const struct fc_pmh_list *list,
                    char out[FC_PMH_TOKEN_BYTES])
 {
@@ -124,14 +128,14 @@ char *fc_pmh_token(enum fc_pmh_verb verb, const struct fc_pmh_list *list,
                        "%x-%x-%" PRIx64 "-%" PRIx64 "-%" PRIx64 "-%" PRIx64 "-%" PRIx64 "-%s-",
                        (unsigned)verb, (unsigned)list->format, list->from_s, list->to_s,
                        list->after_us, list->cursor, list->size, set);
-    struct fc_hash sum = fc_hash("fedcat.oai.1", fc_span(out, (size_t)len));
-    fc_hex(sum.b, 4, out + len);
+    struct fc_hash checksum = fc_hash("fedcat.oai.1", fc_span(out, (size_t)len));
+    fc_hex(checksum.b, 4, out + len);
     return out;
 }
 
 static bool read_token(const char *token, enum fc_pmh_verb verb, struct fc_pmh_list *list)
 {
-    char again[FC_PMH_TOKEN_BYTES], set[65] = "";
+    char canonical[FC_PMH_TOKEN_BYTES], set[65] = "";
     uint64_t numbers[7];
     const char *at = token;
     for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
@@ -141,6 +145,7 @@ static bool read_token(const char *token, enum fc_pmh_verb verb, struct fc_pmh_l
             return false;
         at = end + 1;
     }
+
     if (numbers[1] > FC_PMH_DCAT_AP || numbers[2] > END_S || numbers[3] > END_S)
         return false;
     *list = (struct fc_pmh_list){.format = (enum fc_pmh_format)numbers[1],
@@ -151,14 +156,15 @@ static bool read_token(const char *token, enum fc_pmh_verb verb, struct fc_pmh_l
                                  .size = numbers[6]};
     snprintf(set, sizeof set, "%.64s", at);
     list->has_set = read_hash(set, &list->set);
-    return strcmp(token, fc_pmh_token(verb, list, again)) == 0;
+    /* Writing the token again verifies its verb and its checksum. */
+    return strcmp(token, fc_pmh_token(verb, list, canonical)) == 0;
 }
 
 static enum fc_err add_argument(struct fc_pmh_request *request, struct fc_span name,
                                 struct fc_span value)
 {
     size_t i = 0;
-    while (i < FC_PMH_ARGUMENTS && !fc_span_eq(name, fc_span_str(names[i])))
+    while (i < FC_PMH_ARGUMENTS && !fc_span_eq(name, fc_span_str(argument_names[i])))
         i++;
     if (i == FC_PMH_ARGUMENTS) {
         fc_pmh_request_fail(request, "badArgument", "Unknown argument \"%.*s\".",
@@ -166,7 +172,7 @@ static enum fc_err add_argument(struct fc_pmh_request *request, struct fc_span n
                             name.len ? (const char *)name.data : "");
     } else if (request->arguments[i]) {
         fc_pmh_request_fail(request, i == FC_PMH_VERB ? "badVerb" : "badArgument",
-                            "The argument \"%s\" is repeated.", names[i]);
+                            "The argument \"%s\" is repeated.", argument_names[i]);
     } else {
         request->arguments[i] = (char *)fc_span_dup(value);
         return request->arguments[i] ? FC_OK : FC_E_NOMEM;
@@ -215,12 +221,13 @@ static void read_verb(struct fc_pmh_request *request)
                         "ListIdentifiers, ListRecords or GetRecord.");
 }
 
-/* The schema's metadataPrefixType; with `levels` its setSpecType. */
-static bool is_name(const char *text, bool levels)
+/* Whether the text fits the schema's metadataPrefixType or, with `allow_colons`, its
+ * setSpecType. */
+static bool is_valid_name(const char *text, bool allow_colons)
 {
     size_t len = 0;
     for (; *text; text++)
-        if (levels && *text == ':' && len > 0)
+        if (allow_colons && *text == ':' && len > 0)
             len = 0;
         else if (fc_ascii_letter(*text) || fc_ascii_digit(*text) || strchr("-_.!~*'()", *text))
             len++;
@@ -236,40 +243,42 @@ static void check_arguments(struct fc_pmh_request *request)
         const char *value = request->arguments[i];
         if (value && !((verb->required | verb->optional) >> i & 1))
             fc_pmh_request_fail(request, "badArgument", "%s does not take the argument \"%s\".",
-                                verb->name, names[i]);
+                                verb->name, argument_names[i]);
         if (!value && verb->required >> i & 1 && !request->arguments[FC_PMH_TOKEN])
             fc_pmh_request_fail(request, "badArgument", "%s needs the argument \"%s\".", verb->name,
-                                names[i]);
+                                argument_names[i]);
         if (value && i == FC_PMH_IDENTIFIER && !is_uri(value))
             fc_pmh_request_fail(request, "badArgument", "\"identifier\" must be a URI.");
-        if (value && (i == FC_PMH_PREFIX || i == FC_PMH_SET) && !is_name(value, i == FC_PMH_SET))
+        if (value && (i == FC_PMH_PREFIX || i == FC_PMH_SET) &&
+            !is_valid_name(value, i == FC_PMH_SET))
             fc_pmh_request_fail(request, "badArgument",
                                 "\"%s\" is empty or has characters that are not allowed.",
-                                names[i]);
+                                argument_names[i]);
     }
 }
 
 /* The first second of `from`, or the last second of `until`. */
-static int64_t read_date(struct fc_pmh_request *request, enum fc_pmh_argument which, int64_t absent)
+static int64_t read_date(struct fc_pmh_request *request, enum fc_pmh_argument which,
+                         int64_t fallback)
 {
     const char *text = request->arguments[which];
     struct fc_date date;
     if (!text)
-        return absent;
+        return fallback;
     size_t len = strlen(text);
-    bool day = len == strlen("2026-03-31");
-    bool second = len == strlen("2026-03-31T10:00:00Z") && text[10] == 'T' && text[19] == 'Z';
-    if (!(day || second) || text[4] != '-' || text[7] != '-' ||
+    bool is_day = len == strlen("2026-03-31");
+    bool has_time = len == strlen("2026-03-31T10:00:00Z") && text[10] == 'T' && text[19] == 'Z';
+    if (!(is_day || has_time) || text[4] != '-' || text[7] != '-' ||
         !fc_date_parse(fc_span(text, len), FC_DATE_XSD, &date) || date.year == 0) {
         fc_pmh_request_fail(request, "badArgument",
                             "\"%s\" must be a UTC date such as 2026-03-31 or 2026-03-31T10:00:00Z.",
-                            names[which]);
-        return absent;
+                            argument_names[which]);
+        return fallback;
     }
-    return fc_date_ms(&date) / 1000 + (day && which == FC_PMH_UNTIL ? DAY_SECONDS - 1 : 0);
+    return fc_date_ms(&date) / 1000 + (is_day && which == FC_PMH_UNTIL ? DAY_SECONDS - 1 : 0);
 }
 
-static uint64_t clamp(int64_t seconds)
+static uint64_t clamp_time(int64_t seconds)
 {
     return seconds < 0 ? 0 : (uint64_t)seconds > END_S ? END_S : (uint64_t)seconds;
 }
@@ -287,12 +296,14 @@ static void read_list(struct fc_pmh_request *request)
                             "\"from\" and \"until\" must both be days, or both have a time.");
     if (from > until)
         fc_pmh_request_fail(request, "badArgument", "\"from\" must not be later than \"until\".");
-    list->from_s = clamp(from);
-    list->to_s = clamp(until + 1);
+
+    list->from_s = clamp_time(from);
+    list->to_s = clamp_time(until + 1);
     list->format = strcmp(prefix, "dcat_ap") == 0 ? FC_PMH_DCAT_AP : FC_PMH_DUBLIN_CORE;
     if (list->format == FC_PMH_DUBLIN_CORE && strcmp(prefix, "oai_dc") != 0)
         fc_pmh_request_fail(request, "cannotDisseminateFormat",
                             "\"metadataPrefix\" must be dcat_ap or oai_dc.");
+
     list->has_set = given[FC_PMH_SET] != NULL;
     if (list->has_set && !read_hash(given[FC_PMH_SET], &list->set))
         list->set = (struct fc_hash){0}; /* matches no participant */
@@ -300,15 +311,15 @@ static void read_list(struct fc_pmh_request *request)
 
 /* The token is an exclusive argument. But piveau's importer repeats its first request's arguments
  * with every token, so those are accepted. */
-static void resume(struct fc_pmh_request *request)
+static void apply_token(struct fc_pmh_request *request)
 {
     char *const *given = request->arguments;
-    struct fc_pmh_list asked = request->list, *list = &request->list;
+    struct fc_pmh_list repeated = request->list, *list = &request->list;
     bool valid = read_token(given[FC_PMH_TOKEN], request->verb, list);
-    if ((given[FC_PMH_PREFIX] && !(valid && asked.format == list->format)) ||
-        (given[FC_PMH_FROM] && !(valid && asked.from_s == list->from_s)) ||
-        (given[FC_PMH_UNTIL] && !(valid && asked.to_s == list->to_s)) ||
-        (given[FC_PMH_SET] && !(valid && list->has_set && fc_hash_eq(&asked.set, &list->set))))
+    if ((given[FC_PMH_PREFIX] && !(valid && repeated.format == list->format)) ||
+        (given[FC_PMH_FROM] && !(valid && repeated.from_s == list->from_s)) ||
+        (given[FC_PMH_UNTIL] && !(valid && repeated.to_s == list->to_s)) ||
+        (given[FC_PMH_SET] && !(valid && list->has_set && fc_hash_eq(&repeated.set, &list->set))))
         fc_pmh_request_fail(request, "badArgument",
                             "Send \"resumptionToken\" with no other argument than \"verb\".");
     if (!valid)
@@ -330,6 +341,6 @@ enum fc_err fc_pmh_request_parse(struct fc_pmh_request *request, struct fc_span 
     check_arguments(request);
     read_list(request);
     if (request->arguments[FC_PMH_TOKEN])
-        resume(request);
+        apply_token(request);
     return FC_OK;
 }

@@ -37,15 +37,15 @@ struct fc_pmh_list {
 };
 
 struct fc_pmh_request {
-    char *arguments[FC_PMH_ARGUMENTS]; /* decoded UTF-8; NULL: absent */
+    char *arguments[FC_PMH_ARGUMENTS]; /* decoded UTF-8, or NULL if absent; owned by the request */
     enum fc_pmh_verb verb;
     struct fc_pmh_list list;
-    const char *error; /* the protocol's error code; NULL: none */
+    const char *error; /* the protocol's error code, or NULL if there is no error */
     char message[200];
 };
 
-/* Parses the form-encoded arguments of a URL and a body. An invalid request sets `error`.
- * FC_E_NOMEM. Finish it in any case. */
+/* Parses the form-encoded arguments of a URL and a body. An invalid request sets `error`, but still
+ * returns FC_OK; the only failure is FC_E_NOMEM. Call fc_pmh_request_finish in any case. */
 FC_MUST_USE enum fc_err fc_pmh_request_parse(struct fc_pmh_request *request, struct fc_span query,
                                              struct fc_span body);
 void fc_pmh_request_finish(struct fc_pmh_request *request);
@@ -55,13 +55,14 @@ void fc_pmh_request_fail(struct fc_pmh_request *request, const char *code, const
 /* Appends the valid arguments as XML attributes. */
 void fc_pmh_request_echo(const struct fc_pmh_request *request, struct fc_buf *out);
 
-/* Returns `out`. */
+/* Writes the resumption token that continues a list, and returns `out`. */
 char *fc_pmh_token(enum fc_pmh_verb verb, const struct fc_pmh_list *list,
                    char out[FC_PMH_TOKEN_BYTES]);
 
 /* Appends an entry's identifier, escaped for XML: its key, or "urn:fedcat:key:" and the key's hash
  * if the key is not a URI. */
 void fc_pmh_identifier_write(struct fc_span key, struct fc_buf *out);
+/* Returns the key hash of the entry that an identifier of either form names. */
 struct fc_hash fc_pmh_identifier_hash(const char *identifier);
 
 #endif

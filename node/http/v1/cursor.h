@@ -9,7 +9,7 @@
 
 enum { FC_ARRIVAL_CURSOR_BYTES = 48 };
 
-/* Returns `out`. */
+/* Writes "<epoch in hexadecimal>.<index>", and returns `out`. */
 static inline char *fc_arrival_cursor_text(struct fc_arrival_mark mark,
                                            char out[FC_ARRIVAL_CURSOR_BYTES])
 {

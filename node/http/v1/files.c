@@ -13,9 +13,9 @@ struct request {
     struct fc_files_position after;
     uint64_t limit;
     bool with_rows;
-    unsigned holders;
+    unsigned holders; /* the number of feeds that have the key */
     struct fc_readable readable;
-    struct fc_replica *from; /* has the entry */
+    struct fc_replica *from; /* the replica in `readable` that has the entry */
 };
 
 static enum fc_err count_holder(void *ctx, struct fc_replica *from,
@@ -29,7 +29,7 @@ static enum fc_err count_holder(void *ctx, struct fc_replica *from,
     return FC_OK;
 }
 
-/* False: the call has been answered. */
+/* Returns false after sending an error response. */
 static bool read_query(struct fc_http_call *call, struct request *request)
 {
     static const char *const names[] = {"key",  "participant", "after", "limit",
@@ -52,7 +52,8 @@ static bool read_query(struct fc_http_call *call, struct request *request)
     return true;
 }
 
-/* False: the call has been answered. */
+/* Sets `request->participant` from the query, or else to the only one that has the key. Returns
+ * false after sending an error response. */
 static bool choose_feed(struct fc_http_call *call, struct request *request)
 {
     struct fc_span id;
@@ -62,6 +63,7 @@ static bool choose_feed(struct fc_http_call *call, struct request *request)
         fc_http_fail(call, 400, "QUERY", "\"participant\" must be 64 hexadecimal digits.");
         return false;
     }
+
     enum fc_err err =
         fc_readable_holders(&request->readable, &request->key_hash, count_holder, request);
     if (err != FC_OK)
@@ -80,18 +82,18 @@ static enum fc_err read_content(struct fc_http_call *call, struct request *reque
                                 struct fc_buf *content)
 {
     struct fc_replica *replica = request->readable.replica;
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
     struct fc_feed feed;
     enum fc_err err = fc_replica_feed(replica, &request->participant, &feed);
     if (err == FC_OK) {
         fc_api_note_feed(call, replica, &feed);
         err = fc_readable_entry(&request->readable, &request->participant, &request->key_hash,
-                                &hold, &entry, &request->from);
+                                &entry_buf, &entry, &request->from);
     }
     if (err == FC_OK && fc_replica_hidden(replica, &request->participant, entry.version))
         err = FC_E_MISSING;
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err == FC_OK ? fc_replica_content(request->from, &request->participant,
                                              &request->key_hash, content)
                         : err;
@@ -112,15 +114,17 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
                              .at = request->after};
     if (request->with_rows)
         fc_files_with_rows(&files, reader);
+
     enum fc_err err =
         fc_offer_extras_get(request->from, &request->participant, &request->key_hash, &extras);
     files.extras = fc_offer_extras_view(&extras);
-    const enum fc_err described = fc_document_describe_with(content, &files.extras, &document);
-    if (described != FC_OK) /* an unreadable document has no files */
+    const enum fc_err describe_err = fc_document_describe_with(content, &files.extras, &document);
+    if (describe_err != FC_OK) /* an unreadable document has no files */
         document = (struct fc_document){0};
+
     fc_json_object(json, NULL);
     if (err == FC_OK)
-        err = described == FC_E_NOMEM ? described : fc_description_files_json(json, &files);
+        err = describe_err == FC_E_NOMEM ? describe_err : fc_description_files_json(json, &files);
     if (request->from != request->readable.replica)
         fc_json_bool(json, "restricted", true);
     fc_json_end(json);
@@ -139,6 +143,7 @@ static void get_files(struct fc_http_call *call)
         return;
     if (request.with_rows)
         fc_http_set(call, "Vary", "Accept-Language");
+
     struct fc_json *json = fc_json_create();
     enum fc_err err = read_content(call, &request, &content);
     if (err == FC_OK)

@@ -8,6 +8,7 @@ void fc_api_find_label_losses(struct fc_http_call *call, const struct fc_hash *p
                                                .count = 1,
                                                .now_ms = fc_http_now_ms(call)};
     struct fc_replica *replica = fc_http_replica_if_readable(call);
+    /* The result is only a warning, so an error is ignored. */
     if (replica)
         (void)!fc_label_losses_find(losses, forecast, replica);
 }

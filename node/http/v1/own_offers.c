@@ -17,40 +17,45 @@ bool fc_own_feed_open(struct fc_http_call *call, const struct fc_hash *participa
     return feed->replica != NULL;
 }
 
-/* Frees `arguments`. `in` reads the response's body from `hold`. */
-static enum fc_err look(const struct fc_own_feed *feed, enum fc_verb verb, struct fc_buf *arguments,
-                        struct fc_buf *hold, struct fc_unpack *in)
+/* Runs a read-only request of the control protocol on this thread, and frees `arguments`. `in` is
+ * set up to unpack the response's body, which is kept in `storage`. */
+static enum fc_err query_service(const struct fc_own_feed *feed, enum fc_verb verb,
+                                 struct fc_buf *arguments, struct fc_buf *storage,
+                                 struct fc_unpack *in)
 {
     struct fc_service service = {.replica = feed->replica, .home = feed->home};
     struct fc_buf request = {0};
     struct fc_span text, body = {0};
-    enum fc_err code = FC_OK, err = feed->home ? fc_buf_check(arguments) : FC_E_MISSING;
-    fc_buf_clear(hold);
+    enum fc_err response_code = FC_OK, err = feed->home ? fc_buf_check(arguments) : FC_E_MISSING;
+    fc_buf_clear(storage);
     if (err == FC_OK) {
         fc_service_request(verb, fc_buf_span(arguments), &request);
         err = fc_buf_check(&request);
     }
     if (err == FC_OK)
-        err = fc_service_look(&service, fc_buf_span(&request), feed->now_ms, hold);
+        err = fc_service_look(&service, fc_buf_span(&request), feed->now_ms, storage);
     if (err == FC_OK)
-        err = fc_service_read(fc_buf_span(hold), &code, &text, &body);
+        err = fc_service_read(fc_buf_span(storage), &response_code, &text, &body);
     fc_unpack_init(in, body);
     fc_buf_finish(&request);
     fc_buf_finish(arguments);
-    if (code == FC_E_AGAIN) /* an entry has not arrived; callers use this code for slices */
-        code = FC_E_CLOSED;
-    return err != FC_OK ? err : code == FC_E_DENIED ? FC_E_MISSING : code;
+
+    /* FC_E_AGAIN means that an entry has not arrived, but callers would take it for the end of a
+     * time slice. */
+    if (response_code == FC_E_AGAIN)
+        response_code = FC_E_CLOSED;
+    return err != FC_OK ? err : response_code == FC_E_DENIED ? FC_E_MISSING : response_code;
 }
 
 enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
-                              struct fc_buf *hold, struct fc_own_offer *offer)
+                              struct fc_buf *storage, struct fc_own_offer *offer)
 {
     struct fc_buf arguments = {0};
     struct fc_unpack in;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &feed->participant);
     fc_message_put_hash(&arguments, key_hash);
-    enum fc_err err = look(feed, FC_VERB_OWN_OFFER, &arguments, hold, &in);
+    enum fc_err err = query_service(feed, FC_VERB_OWN_OFFER, &arguments, storage, &in);
     if (err == FC_OK) {
         fc_own_offer_get(&in, offer);
         err = fc_unpack_end(&in);
@@ -59,12 +64,12 @@ enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed, const struct fc_ha
 }
 
 enum fc_err fc_own_feed_entry(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
-                              struct fc_buf *hold, struct fc_own_offer *found)
+                              struct fc_buf *storage, struct fc_own_offer *found)
 {
     *found = (struct fc_own_offer){.stored = *key_hash};
     enum fc_err err =
-        fc_replica_entry(feed->replica, &feed->participant, key_hash, hold, &found->entry.entry);
-    return err == FC_E_MISSING && feed->readable ? fc_own_feed_offer(feed, key_hash, hold, found)
+        fc_replica_entry(feed->replica, &feed->participant, key_hash, storage, &found->entry.entry);
+    return err == FC_E_MISSING && feed->readable ? fc_own_feed_offer(feed, key_hash, storage, found)
                                                  : err;
 }
 
@@ -81,7 +86,9 @@ enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_h
         fc_message_put_hash(&arguments, &feed->participant);
         fc_message_put_hash_or_nil(&arguments, after);
         fc_pack_uint(&arguments, PAGE_OFFERS);
-        err = look(feed, FC_VERB_OWN_OFFERS, &arguments, &page, &in);
+        err = query_service(feed, FC_VERB_OWN_OFFERS, &arguments, &page, &in);
+
+        /* The response is [[offer, ...], more]. */
         fc_unpack_array(&in, 2, 2);
         const uint32_t count = fc_unpack_array(&in, 0, UINT16_MAX);
         for (uint32_t i = 0; i < count && err == FC_OK; i++) {
@@ -98,12 +105,12 @@ enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_h
 }
 
 enum fc_err fc_own_feed_export(const struct fc_own_feed *feed, struct fc_own_export *export,
-                               struct fc_buf *hold)
+                               struct fc_buf *storage)
 {
     struct fc_buf arguments = {0};
     struct fc_unpack in;
     fc_own_export_ask(export, &arguments);
-    enum fc_err err = look(feed, FC_VERB_OWN_EXPORT, &arguments, hold, &in);
+    enum fc_err err = query_service(feed, FC_VERB_OWN_EXPORT, &arguments, storage, &in);
     return err == FC_OK ? fc_own_export_take(export, &in) : err;
 }
 
@@ -111,11 +118,12 @@ enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
                                void (*each)(void *ctx, struct fc_span name), void *ctx)
 {
     const struct fc_span built_in = fc_span_str(FC_GROUP_OF_MEMBERS);
-    struct fc_buf arguments = {0}, hold = {0};
+    struct fc_buf arguments = {0}, storage = {0};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, &feed->participant);
-    enum fc_err err = look(feed, FC_VERB_GROUPS, &arguments, &hold, &in);
+    enum fc_err err = query_service(feed, FC_VERB_GROUPS, &arguments, &storage, &in);
+
     each(ctx, built_in);
     fc_unpack_array(&in, 1, 1);
     const uint32_t count = fc_unpack_array(&in, 0, UINT32_MAX);
@@ -125,6 +133,6 @@ enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
         if (err == FC_OK && !fc_span_eq(name, built_in))
             each(ctx, name);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&storage);
     return err == FC_E_MISSING ? FC_OK : err;
 }
