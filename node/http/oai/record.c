@@ -343,8 +343,10 @@ enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_
     put_header(activity, entry.version == 0, out);
     if (entry.version) {
         fc_markup(out, NULL, "<metadata>");
-        err = format == FC_PMH_DCAT_AP ? put_dcat(records, &entry, out)
-                                       : pmh_write_dublin_core(records->replica, &entry, out);
+        if (format == FC_PMH_DCAT_AP)
+            err = put_dcat(records, &entry, out);
+        else
+            err = pmh_write_dublin_core(records->replica, &entry, out);
         fc_markup(out, NULL, "</metadata>");
     }
     fc_markup(out, NULL, "</record>\n");

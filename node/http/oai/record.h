@@ -12,7 +12,8 @@
  * members, which are borrowed, and zeroes the rest. */
 struct fc_pmh_records {
     struct fc_replica *replica;
-    const char *base, *contexts; /* the node's URL; the operator's folder */
+    const char *base;     /* the node's URL */
+    const char *contexts; /* the operator's folder of JSON-LD contexts */
     bool patient; /* while the search index is rebuilt, wait instead of leaving agents out */
     struct fc_dcat_http_others others; /* initialised on first use */
     struct fc_hash timed;              /* whose feed `times` describes */

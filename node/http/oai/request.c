@@ -81,7 +81,8 @@ static bool is_uri(const char *text)
     struct fc_buf escaped = {0};
     size_t growth = 0;
     for (const char *at = text; *at; at++)
-        growth += *at == '&' || *at == '\'' ? strlen("amp;") : 0;
+        if (*at == '&' || *at == '\'')
+            growth += strlen("amp;");
     fc_markup_text(&escaped, fc_span_str(text));
     bool unchanged = escaped.failed || escaped.len == strlen(text) + growth;
     fc_buf_finish(&escaped);
@@ -91,9 +92,10 @@ static bool is_uri(const char *text)
 void fc_pmh_identifier_write(struct fc_span key, struct fc_buf *out)
 {
     char *text = (char *)fc_span_dup(key);
-    out->failed = out->failed || !text;
-    if (text && strlen(text) == key.len && fc_utf8_valid(key) && is_uri(text) &&
-        !fc_span_begins(key, fc_span_str(HASH_PREFIX))) {
+    if (!text)
+        out->failed = true;
+    bool is_text = text && strlen(text) == key.len && fc_utf8_valid(key);
+    if (is_text && is_uri(text) && !fc_span_begins(key, fc_span_str(HASH_PREFIX))) {
         fc_markup_text(out, key);
     } else {
         struct fc_hash hash = fc_key_hash(key);
@@ -136,9 +138,10 @@ char *fc_pmh_token(enum fc_pmh_verb verb, const struct fc_pmh_list *list,
 static bool read_token(const char *token, enum fc_pmh_verb verb, struct fc_pmh_list *list)
 {
     char canonical[FC_PMH_TOKEN_BYTES], set[65] = "";
-    uint64_t numbers[7];
+    enum { VERB, FORMAT, FROM, TO, AFTER, CURSOR, SIZE, NUMBERS };
+    uint64_t numbers[NUMBERS];
     const char *at = token;
-    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
+    for (size_t i = 0; i < NUMBERS; i++) {
         char *end;
         numbers[i] = strtoull(at, &end, 16);
         if (*end != '-' || numbers[i] > END_S * 1000000)
@@ -146,14 +149,14 @@ static bool read_token(const char *token, enum fc_pmh_verb verb, struct fc_pmh_l
         at = end + 1;
     }
 
-    if (numbers[1] > FC_PMH_DCAT_AP || numbers[2] > END_S || numbers[3] > END_S)
+    if (numbers[FORMAT] > FC_PMH_DCAT_AP || numbers[FROM] > END_S || numbers[TO] > END_S)
         return false;
-    *list = (struct fc_pmh_list){.format = (enum fc_pmh_format)numbers[1],
-                                 .from_s = numbers[2],
-                                 .to_s = numbers[3],
-                                 .after_us = numbers[4],
-                                 .cursor = numbers[5],
-                                 .size = numbers[6]};
+    *list = (struct fc_pmh_list){.format = (enum fc_pmh_format)numbers[FORMAT],
+                                 .from_s = numbers[FROM],
+                                 .to_s = numbers[TO],
+                                 .after_us = numbers[AFTER],
+                                 .cursor = numbers[CURSOR],
+                                 .size = numbers[SIZE]};
     snprintf(set, sizeof set, "%.64s", at);
     list->has_set = read_hash(set, &list->set);
     /* Writing the token again verifies its verb and its checksum. */
@@ -241,10 +244,12 @@ static void check_arguments(struct fc_pmh_request *request)
     const struct verb *verb = &verbs[request->verb];
     for (unsigned i = FC_PMH_IDENTIFIER; i < FC_PMH_ARGUMENTS; i++) {
         const char *value = request->arguments[i];
-        if (value && !((verb->required | verb->optional) >> i & 1))
+        bool required = verb->required & (1u << i);
+        bool optional = verb->optional & (1u << i);
+        if (value && !required && !optional)
             fc_pmh_request_fail(request, "badArgument", "%s does not take the argument \"%s\".",
                                 verb->name, argument_names[i]);
-        if (!value && verb->required >> i & 1 && !request->arguments[FC_PMH_TOKEN])
+        if (!value && required && !request->arguments[FC_PMH_TOKEN])
             fc_pmh_request_fail(request, "badArgument", "%s needs the argument \"%s\".", verb->name,
                                 argument_names[i]);
         if (value && i == FC_PMH_IDENTIFIER && !is_uri(value))
@@ -275,12 +280,17 @@ static int64_t read_date(struct fc_pmh_request *request, enum fc_pmh_argument wh
                             argument_names[which]);
         return fallback;
     }
-    return fc_date_ms(&date) / 1000 + (is_day && which == FC_PMH_UNTIL ? DAY_SECONDS - 1 : 0);
+    int64_t seconds = fc_date_ms(&date) / 1000;
+    if (is_day && which == FC_PMH_UNTIL)
+        seconds += DAY_SECONDS - 1;
+    return seconds;
 }
 
 static uint64_t clamp_time(int64_t seconds)
 {
-    return seconds < 0 ? 0 : (uint64_t)seconds > END_S ? END_S : (uint64_t)seconds;
+    if (seconds < 0)
+        return 0;
+    return (uint64_t)seconds > END_S ? END_S : (uint64_t)seconds;
 }
 
 static void read_list(struct fc_pmh_request *request)
@@ -316,10 +326,13 @@ static void apply_token(struct fc_pmh_request *request)
     char *const *given = request->arguments;
     struct fc_pmh_list repeated = request->list, *list = &request->list;
     bool valid = read_token(given[FC_PMH_TOKEN], request->verb, list);
-    if ((given[FC_PMH_PREFIX] && !(valid && repeated.format == list->format)) ||
-        (given[FC_PMH_FROM] && !(valid && repeated.from_s == list->from_s)) ||
-        (given[FC_PMH_UNTIL] && !(valid && repeated.to_s == list->to_s)) ||
-        (given[FC_PMH_SET] && !(valid && list->has_set && fc_hash_eq(&repeated.set, &list->set))))
+    bool same_format = valid && repeated.format == list->format;
+    bool same_from = valid && repeated.from_s == list->from_s;
+    bool same_until = valid && repeated.to_s == list->to_s;
+    bool same_set = valid && list->has_set && fc_hash_eq(&repeated.set, &list->set);
+
+    if ((given[FC_PMH_PREFIX] && !same_format) || (given[FC_PMH_FROM] && !same_from) ||
+        (given[FC_PMH_UNTIL] && !same_until) || (given[FC_PMH_SET] && !same_set))
         fc_pmh_request_fail(request, "badArgument",
                             "Send \"resumptionToken\" with no other argument than \"verb\".");
     if (!valid)

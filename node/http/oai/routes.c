@@ -52,10 +52,9 @@ static void identify(struct fc_http_call *call, struct response *response)
     char earliest[FC_DATE_TEXT_BYTES];
     const char *email = fc_site_config(call)->admin_email;
     struct fc_span name = fc_site_name(call);
-    fc_time_text(
-        (int64_t)((response->log.first_us ? response->log.first_us / 1000 : response->date_ms) /
-                  1000),
-        earliest);
+    uint64_t earliest_ms =
+        response->log.first_us ? response->log.first_us / 1000 : response->date_ms;
+    fc_time_text((int64_t)(earliest_ms / 1000), earliest);
     fc_markup(&response->body, NULL,
               "<repositoryName>%.*s</repositoryName>\n<baseURL>%s/oai</baseURL>\n"
               "<protocolVersion>2.0</protocolVersion>\n",
@@ -88,8 +87,10 @@ static void put_token(struct response *response)
         return;
     snprintf(cursor, sizeof cursor, "%" PRIu64, next.cursor);
     next.cursor += response->items;
-    if (!response->more || next.size <= next.cursor)
-        next.size = next.cursor + response->more;
+    if (!response->more)
+        next.size = next.cursor;
+    else if (next.size <= next.cursor)
+        next.size = next.cursor + 1;
     snprintf(size, sizeof size, "%" PRIu64, next.size);
     fc_markup(&response->body, NULL,
               "<resumptionToken completeListSize=\"%s\" cursor=\"%s\">%s</resumptionToken>\n", size,
@@ -160,12 +161,16 @@ static enum fc_err put_item(void *ctx, const struct fc_activity *activity)
         enum fc_err err = fc_pmh_write_header(response->records, activity, &response->body);
         response->body.len = start;
         response->more = err == FC_OK;
-        return response->more ? FC_E_BOUND : err == FC_E_MISSING ? FC_OK : err;
+        if (response->more)
+            return FC_E_BOUND;
+        return err == FC_E_MISSING ? FC_OK : err;
     }
 
-    enum fc_err err = headers_only
-                          ? fc_pmh_write_header(response->records, activity, &response->body)
-                          : put_record(response, activity);
+    enum fc_err err;
+    if (headers_only)
+        err = fc_pmh_write_header(response->records, activity, &response->body);
+    else
+        err = put_record(response, activity);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
 
@@ -173,7 +178,8 @@ static enum fc_err put_item(void *ctx, const struct fc_activity *activity)
     if (err == FC_OK && content.len > 0) /* a dataset with parts fills a page */
         response->content_bytes +=
             fc_part_has(activity->key, content) ? PAGE_CONTENT_BYTES : content.len;
-    response->items += err == FC_OK;
+    if (err == FC_OK)
+        response->items++;
     response->request.list.after_us = activity->time_us;
     return fc_clock_mono_us() >= response->slice_end_us ? FC_E_AGAIN : FC_OK;
 }
@@ -195,9 +201,9 @@ static enum fc_err estimate_size(struct response *response, struct fc_activity_s
     rest.from_us = list->after_us + 1;
     enum fc_err err = fc_activity_count(response->records->replica, &rest, COUNTED_ITEMS, &count);
     list->size = count < COUNTED_ITEMS ? response->items + count : response->log.deletions;
-    return err == FC_OK && count == COUNTED_ITEMS
-               ? fc_replica_feeds(response->records->replica, add_feed_size, list)
-               : err;
+    if (err == FC_OK && count == COUNTED_ITEMS)
+        err = fc_replica_feeds(response->records->replica, add_feed_size, list);
+    return err;
 }
 
 static enum fc_err list_records(struct response *response)
@@ -209,9 +215,11 @@ static enum fc_err list_records(struct response *response)
     if (list->after_us >= selection.from_us)
         selection.from_us = list->after_us + 1;
     enum fc_err err = fc_activity_select(replica, &selection, put_item, response);
-    if (response->more)
-        err =
-            response->request.arguments[FC_PMH_TOKEN] ? FC_OK : estimate_size(response, selection);
+    if (response->more) {
+        err = FC_OK; /* a full page is not an error */
+        if (!response->request.arguments[FC_PMH_TOKEN])
+            err = estimate_size(response, selection);
+    }
     if (err != FC_OK)
         return err;
 

@@ -123,8 +123,10 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
         document = (struct fc_document){0};
 
     fc_json_object(json, NULL);
+    if (err == FC_OK && describe_err == FC_E_NOMEM)
+        err = FC_E_NOMEM;
     if (err == FC_OK)
-        err = describe_err == FC_E_NOMEM ? describe_err : fc_description_files_json(json, &files);
+        err = fc_description_files_json(json, &files);
     if (request->from != request->readable.replica)
         fc_json_bool(json, "restricted", true);
     fc_json_end(json);

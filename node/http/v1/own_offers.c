@@ -26,7 +26,8 @@ static enum fc_err query_service(const struct fc_own_feed *feed, enum fc_verb ve
     struct fc_service service = {.replica = feed->replica, .home = feed->home};
     struct fc_buf request = {0};
     struct fc_span text, body = {0};
-    enum fc_err response_code = FC_OK, err = feed->home ? fc_buf_check(arguments) : FC_E_MISSING;
+    enum fc_err response_code = FC_OK;
+    enum fc_err err = feed->home ? fc_buf_check(arguments) : FC_E_MISSING;
     fc_buf_clear(storage);
     if (err == FC_OK) {
         fc_service_request(verb, fc_buf_span(arguments), &request);
@@ -44,7 +45,9 @@ static enum fc_err query_service(const struct fc_own_feed *feed, enum fc_verb ve
      * time slice. */
     if (response_code == FC_E_AGAIN)
         response_code = FC_E_CLOSED;
-    return err != FC_OK ? err : response_code == FC_E_DENIED ? FC_E_MISSING : response_code;
+    if (err != FC_OK)
+        return err;
+    return response_code == FC_E_DENIED ? FC_E_MISSING : response_code;
 }
 
 enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
@@ -79,7 +82,8 @@ enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_h
     struct fc_buf page = {0};
     struct fc_hash last;
     enum fc_err err = FC_OK;
-    for (bool more = true; more && err == FC_OK;) {
+    bool more = true;
+    while (more && err == FC_OK) {
         struct fc_buf arguments = {0};
         struct fc_unpack in;
         fc_pack_array(&arguments, 3);
