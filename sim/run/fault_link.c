@@ -1,4 +1,4 @@
-/* Link faults. */
+/* Faults of the links between nodes. sim/scenario/faults.h describes each of them. */
 #include "sim/run/priv.h"
 
 void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)

@@ -1,13 +1,17 @@
-/* Changes of membership, by governors and operators. */
+/* Faults that change the membership, by acts of governors and operators. sim/scenario/faults.h
+ * describes each of them. Throughout, `owner` is the participant that an act concerns, and `via` is
+ * the node through which its records are submitted. */
 #include <stdio.h>
 
 #include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "sim/world/abuse.h"
 
-enum { HEARD_US = 1000000 }; /* after which an operator checks whether it was admitted */
+enum { ADMISSION_POLL_US = 1000000 }; /* how often an operator checks whether it was admitted */
 
-static uint32_t someone_up(struct fc_run *run)
+/* Draws a running, honest member that is not cut off. Returns FC_WORLD_NONE if 64 draws find
+ * none. */
+static uint32_t pick_honest_node(struct fc_run *run)
 {
     for (uint32_t i = 0; i < 64; i++) {
         uint32_t node = (uint32_t)fc_rng_below(&run->rng, run->fleet.nodes);
@@ -23,7 +27,8 @@ static bool may_govern(const struct fc_run *run, uint32_t node)
     return node != FC_WORLD_NONE && fc_world_can_govern(run->fleet.world, node);
 }
 
-static void describe_newcomer(struct fc_run *run, const struct fc_active_fault *fault,
+/* Gives a joining node its name, class and site, and enters it into the results. */
+static void register_newcomer(struct fc_run *run, const struct fc_active_fault *fault,
                               uint32_t node, char name[FC_WORLD_NAME_MAX])
 {
     snprintf(name, FC_WORLD_NAME_MAX, "new%u", node);
@@ -37,7 +42,7 @@ static void join_light(struct fc_run *run, const struct fc_active_fault *fault)
 {
     char name[FC_WORLD_NAME_MAX];
     uint32_t node = run->fleet.nodes + run->light_newcomers++;
-    describe_newcomer(run, fault, node, name);
+    register_newcomer(run, fault, node, name);
     fc_fleet_apply_class(&run->fleet, node);
     fc_run_start(run, node);
 }
@@ -45,19 +50,21 @@ static void join_light(struct fc_run *run, const struct fc_active_fault *fault)
 static void join_full(struct fc_run *run, const struct fc_active_fault *fault)
 {
     char name[FC_WORLD_NAME_MAX];
-    uint32_t at = someone_up(run), node = fc_world_count(run->fleet.world);
-    if (!may_govern(run, at) || node >= run->total)
+    uint32_t via = pick_honest_node(run), node = fc_world_count(run->fleet.world);
+    if (!may_govern(run, via) || node >= run->total)
         return;
-    describe_newcomer(run, fault, node, name);
-    fc_world_prepare(run->fleet.world, name, at, fc_fleet_dials_only(&run->fleet, node));
+
+    register_newcomer(run, fault, node, name);
+    fc_world_prepare(run->fleet.world, name, via, fc_fleet_dials_only(&run->fleet, node));
     if (run->topology.sites[run->site_of[node]].country[0] != 0)
         fc_world_country(run->fleet.world, node, run->topology.sites[run->site_of[node]].country);
     fc_fleet_apply_class(&run->fleet, node);
     fc_bootstrap_assign(run, node);
+
     fc_world_start(run->fleet.world, node);
-    fc_world_admit(run->fleet.world, node, at);
+    fc_world_admit(run->fleet.world, node, via);
     if (run->bootstrap)
-        fc_world_introduce(run->fleet.world, node, at);
+        fc_world_introduce(run->fleet.world, node, via);
 }
 
 void fc_fault_join(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
@@ -81,32 +88,34 @@ uint32_t fc_run_newcomers(const struct fc_scenario *scenario)
         if (fault->kind == FC_FAULT_JOIN)
             count += (uint32_t)(fault->pick.count * times);
         else if (fault->kind == FC_FAULT_RANDOM)
-            count += 64;
+            count += 64; /* a reserve for random joins */
     }
     return count;
 }
 
-/* Each joins through a randomly chosen node. */
-static void govern(struct fc_run *run, const struct fc_active_fault *fault,
-                   void (*act)(struct fc_run *run, uint32_t owner, uint32_t at), bool of_revoked)
+/* Applies an act to the operator of each of the fault's nodes, through a random node that knows
+ * that operator. */
+static void apply_to_owners(struct fc_run *run, const struct fc_active_fault *fault,
+                            void (*act)(struct fc_run *run, uint32_t owner, uint32_t via),
+                            bool include_revoked)
 {
     struct fc_world *world = run->fleet.world;
     for (uint32_t i = 0; i < fault->count; i++) {
-        uint32_t owner = fault->nodes[i], at = someone_up(run);
-        if (!may_govern(run, at) || owner >= fc_world_count(world))
+        uint32_t owner = fault->nodes[i], via = pick_honest_node(run);
+        if (!may_govern(run, via) || owner >= fc_world_count(world))
             continue;
         struct fc_hash id = fc_world_participant(world, owner);
-        struct fc_participant party;
-        if (fc_ledger_participant(fc_replica_ledger(fc_world_replica(world, at)), &id, &party) !=
-                FC_OK ||
-            (party.revocation && !of_revoked))
+        struct fc_participant participant;
+        if (fc_ledger_participant(fc_replica_ledger(fc_world_replica(world, via)), &id,
+                                  &participant) != FC_OK ||
+            (participant.revocation && !include_revoked))
             continue;
-        act(run, owner, at);
+        act(run, owner, via);
     }
-    someone_up(run); /* one extra draw, so that existing seeds give the same runs */
+    pick_honest_node(run); /* one extra draw, so that existing seeds give the same runs */
 }
 
-static void leave(struct fc_run *run, uint32_t owner)
+static void mark_as_left(struct fc_run *run, uint32_t owner)
 {
     if (run->left[owner])
         return;
@@ -114,57 +123,58 @@ static void leave(struct fc_run *run, uint32_t owner)
     fc_results_leave(run->results, fc_run_now_us(run), owner);
 }
 
-static void revoke(struct fc_run *run, uint32_t owner, uint32_t at)
+static void revoke(struct fc_run *run, uint32_t owner, uint32_t via)
 {
     struct fc_hash id = fc_world_participant(run->fleet.world, owner);
     struct fc_feed feed;
-    if (fc_replica_feed(fc_world_replica(run->fleet.world, at), &id, &feed) != FC_OK)
+    if (fc_replica_feed(fc_world_replica(run->fleet.world, via), &id, &feed) != FC_OK)
         feed.version = 0;
-    leave(run, owner);
-    fc_world_revoke(run->fleet.world, owner, at, feed.version, FC_REVOKE_FREEZE);
+    mark_as_left(run, owner);
+    fc_world_revoke(run->fleet.world, owner, via, feed.version, FC_REVOKE_FREEZE);
 }
 
 void fc_fault_revoke(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    govern(run, fault, revoke, false);
+    apply_to_owners(run, fault, revoke, false);
 }
 
-static void remove_feed(struct fc_run *run, uint32_t owner, uint32_t at)
+static void remove_feed(struct fc_run *run, uint32_t owner, uint32_t via)
 {
-    leave(run, owner);
-    fc_world_revoke(run->fleet.world, owner, at, 0, FC_REVOKE_REMOVE);
+    mark_as_left(run, owner);
+    fc_world_revoke(run->fleet.world, owner, via, 0, FC_REVOKE_REMOVE);
 }
 
 void fc_fault_remove(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    govern(run, fault, remove_feed, true);
+    apply_to_owners(run, fault, remove_feed, true);
 }
 
-/* Permanently. The initial nodes stay. */
+/* Later joiners leave permanently. The initial nodes stay. */
 void fc_fault_leave(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     struct fc_world *world = run->fleet.world;
-    uint32_t left = 0;
+    uint32_t removed = 0;
     (void)phase;
-    for (uint32_t i = run->fleet.nodes; i < fc_world_count(world) && left < fault->spec.pick.count;
-         i++) {
-        uint32_t at = someone_up(run);
-        if (run->left[i] || !may_govern(run, at))
+    for (uint32_t i = run->fleet.nodes;
+         i < fc_world_count(world) && removed < fault->spec.pick.count; i++) {
+        uint32_t via = pick_honest_node(run);
+        if (run->left[i] || !may_govern(run, via))
             continue;
-        remove_feed(run, i, at);
+        remove_feed(run, i, via);
         fc_run_take_down(run, i);
-        left++;
+        removed++;
     }
 }
 
-static void admit(struct fc_run *run, uint32_t owner, uint32_t at)
+static void admit(struct fc_run *run, uint32_t owner, uint32_t via)
 {
-    fc_world_admit(run->fleet.world, owner, at);
+    fc_world_admit(run->fleet.world, owner, via);
 }
 
-/* The owners open their new incarnations at their own nodes as soon as they learn of them. */
+/* The owners open their new incarnations at their own nodes as soon as they learn of them. Until
+ * all have, fc_fault_go_on schedules another FC_PHASE_NEXT. */
 static void open_incarnations(struct fc_run *run, const struct fc_active_fault *fault,
                               enum fc_phase phase)
 {
@@ -172,42 +182,42 @@ static void open_incarnations(struct fc_run *run, const struct fc_active_fault *
     for (uint32_t i = 0; done && i < fault->count; i++)
         done = fc_world_open_incarnation(run->fleet.world, fault->nodes[i]);
     if (!done)
-        fc_fault_go_on(run, fault, fc_run_now_us(run) + HEARD_US);
+        fc_fault_go_on(run, fault, fc_run_now_us(run) + ADMISSION_POLL_US);
 }
 
 void fc_fault_readmit(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     if (phase == FC_PHASE_BEGIN)
-        govern(run, fault, admit, true);
+        apply_to_owners(run, fault, admit, true);
     open_incarnations(run, fault, phase);
 }
 
 void fc_fault_renew(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    govern(run, fault, admit, false);
+    apply_to_owners(run, fault, admit, false);
 }
 
-/* Uses a very short-lived certificate. */
-static void let_end(struct fc_run *run, uint32_t owner, uint32_t at)
+/* Replaces the certificate with one that expires almost at once. */
+static void expire_certificate(struct fc_run *run, uint32_t owner, uint32_t via)
 {
-    fc_world_admit_for(run->fleet.world, owner, at, 1);
+    fc_world_admit_for(run->fleet.world, owner, via, 1);
 }
 
 void fc_fault_expire(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    govern(run, fault, phase == FC_PHASE_END ? admit : let_end, false);
+    apply_to_owners(run, fault, phase == FC_PHASE_END ? admit : expire_certificate, false);
 }
 
-static void take_down(struct fc_run *run, uint32_t owner, uint32_t at)
+static void take_down(struct fc_run *run, uint32_t owner, uint32_t via)
 {
-    fc_world_takedown(run->fleet.world, owner, at);
+    fc_world_takedown(run->fleet.world, owner, via);
 }
 
 void fc_fault_takedown(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    govern(run, fault, take_down, true);
+    apply_to_owners(run, fault, take_down, true);
 }
 
 /* Each half of the federation may receive a different charter first. */
@@ -219,58 +229,59 @@ void fc_fault_rivals(struct fc_run *run, struct fc_active_fault *fault, enum fc_
         fc_world_pin_all(run->fleet.world);
         return;
     }
-    uint32_t at = someone_up(run), other = someone_up(run);
-    if (may_govern(run, at) && may_govern(run, other) && at != other)
-        fc_world_rotate_twice(run->fleet.world, at, other);
+    uint32_t via = pick_honest_node(run), other = pick_honest_node(run);
+    if (may_govern(run, via) && may_govern(run, other) && via != other)
+        fc_world_rotate_twice(run->fleet.world, via, other);
 }
 
 /* Like the command: a new certificate, then immediately the head that opens its incarnation. */
-static void recover(struct fc_run *run, uint32_t owner, uint32_t at)
+static void recover(struct fc_run *run, uint32_t owner, uint32_t via)
 {
     struct fc_world *world = run->fleet.world;
-    enum fc_err err = fc_world_recover(world, owner, at);
+    enum fc_err err = fc_world_recover(world, owner, via);
     if (err == FC_OK)
-        err = fc_world_publish(world, at, owner, NULL, 0);
+        err = fc_world_publish(world, via, owner, NULL, 0);
     if (err != FC_OK)
         fc_run_say(run, "%s does not recover at %s: %s", fc_fleet_name(&run->fleet, owner),
-                   fc_fleet_name(&run->fleet, at), fc_err_text(err));
+                   fc_fleet_name(&run->fleet, via), fc_err_text(err));
 }
 
 void fc_fault_recover(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     if (phase == FC_PHASE_BEGIN)
-        govern(run, fault, recover, false);
+        apply_to_owners(run, fault, recover, false);
     open_incarnations(run, fault, phase);
 }
 
 void fc_fault_rotate(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    uint32_t at = FC_WORLD_NONE;
+    uint32_t via = FC_WORLD_NONE;
     (void)phase;
-    for (uint32_t i = 0; i <= fault->count; i++) /* for the same reason */
-        at = someone_up(run);
-    if (may_govern(run, at))
-        fc_world_rotate(run->fleet.world, at);
+    /* Only the last draw counts. The others make existing seeds give the same runs. */
+    for (uint32_t i = 0; i <= fault->count; i++)
+        via = pick_honest_node(run);
+    if (may_govern(run, via))
+        fc_world_rotate(run->fleet.world, via);
 }
 
 void fc_fault_stray_list(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    const uint32_t at = someone_up(run);
+    const uint32_t via = pick_honest_node(run);
     (void)fault;
     (void)phase;
-    if (may_govern(run, at))
-        fc_world_stray_list(run->fleet.world, at);
+    if (may_govern(run, via))
+        fc_world_stray_list(run->fleet.world, via);
 }
 
-static void exhaust_numbers(struct fc_run *run, uint32_t owner, uint32_t at)
+static void exhaust_numbers(struct fc_run *run, uint32_t owner, uint32_t via)
 {
-    fc_world_exhaust_numbers(run->fleet.world, owner, at);
+    fc_world_exhaust_numbers(run->fleet.world, owner, via);
 }
 
 void fc_fault_retired_key(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    govern(run, fault, exhaust_numbers, true);
+    apply_to_owners(run, fault, exhaust_numbers, true);
 }
 
 void fc_fault_late_rival(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
@@ -279,31 +290,31 @@ void fc_fault_late_rival(struct fc_run *run, struct fc_active_fault *fault, enum
         fc_fault_rivals(run, fault, phase);
         return;
     }
-    const uint32_t at = someone_up(run);
-    if (may_govern(run, at))
-        fc_world_late_rival(run->fleet.world, at);
+    const uint32_t via = pick_honest_node(run);
+    if (may_govern(run, via))
+        fc_world_late_rival(run->fleet.world, via);
 }
 
-static void impose_key(struct fc_run *run, uint32_t owner, uint32_t at)
+static void impose_key(struct fc_run *run, uint32_t owner, uint32_t via)
 {
-    fc_world_impose_key(run->fleet.world, owner, at);
-    recover(run, owner, at);
+    fc_world_impose_key(run->fleet.world, owner, via);
+    recover(run, owner, via);
 }
 
 void fc_fault_impose_key(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     if (phase == FC_PHASE_BEGIN)
-        govern(run, fault, impose_key, false);
+        apply_to_owners(run, fault, impose_key, false);
     open_incarnations(run, fault, phase);
 }
 
-static void claim_node(struct fc_run *run, uint32_t owner, uint32_t at)
+static void claim_node(struct fc_run *run, uint32_t owner, uint32_t via)
 {
-    fc_world_claim_node(run->fleet.world, owner, at);
+    fc_world_claim_node(run->fleet.world, owner, via);
 }
 
 void fc_fault_claim_node(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    govern(run, fault, claim_node, false);
+    apply_to_owners(run, fault, claim_node, false);
 }

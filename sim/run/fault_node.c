@@ -1,4 +1,6 @@
-/* Node faults: crashes and restarts, full disks, clock skew. */
+/* Starting and stopping nodes, and the faults of single nodes: crashes, restarts, freezes, full
+ * disks, clock skew and churn from a trace file. `run->faulty` counts the faults that keep each
+ * node down. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,7 +27,7 @@ void fc_fault_restart(struct fc_run *run, struct fc_active_fault *fault, enum fc
     for (uint32_t i = 0; i < fault->count; i++) {
         if (fc_fleet_is_up(&run->fleet, fault->nodes[i]))
             fc_fleet_crash(&run->fleet, fault->nodes[i]);
-        run->faulty[fault->nodes[i]] = 1;
+        run->faulty[fault->nodes[i]] = 1; /* overrides any fault that keeps it down */
         fc_run_bring_back(run, fault->nodes[i]);
     }
 }
@@ -59,54 +61,58 @@ uint64_t fc_fault_due_us(const struct fc_run *run)
     uint64_t ahead_us = 0, behind_us = 0, due_us = 0;
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct fc_fault_spec *spec = &scenario->faults[i];
-        bool for_good = spec->for_us == 0;
-        uint64_t end_us = for_good ? scenario->run_us : spec->at_us + spec->for_us;
+        bool is_permanent = spec->for_us == 0;
+        uint64_t end_us = is_permanent ? scenario->run_us : spec->at_us + spec->for_us;
         uint64_t skew_us = (uint64_t)(spec->skew_ms < 0 ? -spec->skew_ms : spec->skew_ms) * 1000;
         if (spec->kind != FC_FAULT_SKEW)
             continue;
         end_us = end_us < scenario->run_us ? end_us : scenario->run_us;
         if (spec->skew_ms > 0 && end_us + skew_us > due_us)
             due_us = end_us + skew_us;
-        if (for_good && spec->skew_ms > 0 && skew_us > ahead_us)
+        if (is_permanent && spec->skew_ms > 0 && skew_us > ahead_us)
             ahead_us = skew_us;
-        if (for_good && spec->skew_ms < 0 && skew_us > behind_us)
+        if (is_permanent && spec->skew_ms < 0 && skew_us > behind_us)
             behind_us = skew_us;
     }
-    uint64_t apart_us = scenario->run_us + ahead_us + behind_us;
-    return ahead_us + behind_us > 0 && apart_us > due_us ? apart_us : due_us;
+
+    /* With permanent skews, the slowest clock must reach the time that the fastest showed at the
+     * end. */
+    uint64_t worst_pair_us = scenario->run_us + ahead_us + behind_us;
+    return ahead_us + behind_us > 0 && worst_pair_us > due_us ? worst_pair_us : due_us;
 }
 
-/* -- crashes and restarts ---------------------------------------------------------------------- */
+/* -- trace files ------------------------------------------------------------------------------ */
 
 /* Parses a whole line `time_s node up|down`; node numbers have up to nine digits. */
 static bool read_row(const char *line, uint32_t nodes, struct fc_churn_row *row)
 {
-    char what[8];
+    char direction[8];
     double at_s;
     unsigned node;
     int end = 0;
-    if (sscanf(line, "%lf %9u %7s %n", &at_s, &node, what, &end) != 3 || line[end] != 0)
+    if (sscanf(line, "%lf %9u %7s %n", &at_s, &node, direction, &end) != 3 || line[end] != 0)
         return false;
-    bool up = strcmp(what, "up") == 0;
-    if (!(at_s >= 0 && at_s < 1e9) || node >= nodes || (!up && strcmp(what, "down") != 0))
+    bool up = strcmp(direction, "up") == 0;
+    if (!(at_s >= 0 && at_s < 1e9) || node >= nodes || (!up && strcmp(direction, "down") != 0))
         return false;
     *row = (struct fc_churn_row){(uint64_t)(at_s * 1e6 + 0.5), node, up};
     return true;
 }
 
-/* Lines ascending in time; # begins a comment. */
+/* The lines must ascend in time, and # begins a comment. */
 enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *fault)
 {
     FILE *file = fopen(fault->spec.path, "r");
     char *line = NULL;
     size_t line_cap = 0;
-    uint32_t number = 0, cap = 0;
+    uint32_t line_number = 0, cap = 0;
     if (!file)
         return fc_error_set(run->error, FC_E_MISSING, "%s: %s", fault->spec.path, strerror(errno));
+
     enum fc_err err = FC_OK;
     while (err == FC_OK && getline(&line, &line_cap, file) >= 0) {
         struct fc_churn_row row;
-        number++;
+        line_number++;
         line[strcspn(line, "#\n")] = 0;
         if (line[strspn(line, " \t\r")] == 0)
             continue;
@@ -116,7 +122,7 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
                 run->error, FC_E_FORMAT,
                 "%s:%u: expected `seconds node up` or `seconds node down`, with ascending "
                 "seconds and node numbers below %u",
-                fault->spec.path, number, run->fleet.nodes);
+                fault->spec.path, line_number, run->fleet.nodes);
             break;
         }
         if (!fc_list_room(fault->rows, fault->row_count, cap)) {
@@ -125,6 +131,7 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
         }
         fault->rows[fault->row_count++] = row;
     }
+
     if (err == FC_OK && ferror(file)) /* a directory, for example */
         err = fc_error_set(run->error, FC_E_MISSING, "%s: %s", fault->spec.path, strerror(errno));
     free(line);
@@ -150,14 +157,14 @@ void fc_fault_trace(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
     }
 }
 
-enum { AGAIN_US = 1000000 };
+enum { START_RETRY_US = 1000000 };
 
 void fc_run_start(struct fc_run *run, uint32_t node)
 {
     if (fc_fleet_is_up(&run->fleet, node) || run->faulty[node] != 0)
         return;
     if (!fc_fleet_can_start(&run->fleet, node)) {
-        fc_run_alarm(run, fc_run_now_us(run) + AGAIN_US, FC_ACTION_START, node);
+        fc_run_alarm(run, fc_run_now_us(run) + START_RETRY_US, FC_ACTION_START, node);
         return;
     }
     fc_bootstrap_assign(run, node);

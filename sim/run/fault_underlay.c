@@ -70,29 +70,32 @@ static enum fc_err choose_edges(struct fc_run *run, const struct fc_pick *pick, 
     enum fc_err err;
     if (total == 0)
         return fc_underlay_refuse(why, "needs a topology with edges; use site-down or partition");
+
     if (by_sites)
         err = choose_sites(run, pick, sites, why);
     else if (pick->kind == FC_PICK_EDGES)
         err = choose_named_edges(run, pick, edges, why);
     else
         err = choose_at_random(run, pick, edges, total, "edges", why);
+
     for (uint32_t i = 0; err == FC_OK && i < total; i++) {
         const struct fc_edge *edge = &topology->edges[i];
         if (by_sites)
-            edges[i] = sites[edge->a] != sites[edge->b];
+            edges[i] = sites[edge->a] != sites[edge->b]; /* it joins a selected site to the rest */
         else if (edges[i])
             sites[edge->a] = sites[edge->b] = true;
     }
     return err;
 }
 
-/* The indexes of the flags that are set. NULL: out of memory. */
-static uint32_t *list_of(const bool *flags, uint32_t total, uint32_t *count)
+/* Returns the indexes of the flags that are set, which the caller frees, or NULL when out of
+ * memory. */
+static uint32_t *list_flagged(const bool *flags, uint32_t total, uint32_t *count)
 {
-    uint32_t set = 0;
+    uint32_t flagged_count = 0;
     for (uint32_t i = 0; i < total; i++)
-        set += flags[i];
-    uint32_t *list = calloc(set + 1u, sizeof *list);
+        flagged_count += flags[i];
+    uint32_t *list = calloc(flagged_count + 1u, sizeof *list);
     *count = 0;
     for (uint32_t i = 0; list && i < total; i++)
         if (flags[i])
@@ -100,14 +103,15 @@ static uint32_t *list_of(const bool *flags, uint32_t total, uint32_t *count)
     return list;
 }
 
-static enum fc_err keep_selection(const struct fc_run *run, struct fc_active_fault *fault,
-                                  const bool *sites, const bool *edges)
+static enum fc_err store_selection(const struct fc_run *run, struct fc_active_fault *fault,
+                                   const bool *sites, const bool *edges)
 {
     struct fc_outage *outage = &fault->outage;
     if (fault->spec.kind == FC_FAULT_EDGE_DOWN)
-        outage->edges = list_of(edges, (uint32_t)run->topology.edge_count, &outage->edge_count);
+        outage->edges =
+            list_flagged(edges, (uint32_t)run->topology.edge_count, &outage->edge_count);
     else
-        outage->sites = list_of(sites, run->topology.node_count, &outage->site_count);
+        outage->sites = list_flagged(sites, run->topology.node_count, &outage->site_count);
     fault->nodes = calloc(run->fleet.nodes + 1u, sizeof *fault->nodes);
     for (uint32_t i = 0; fault->nodes && i < run->fleet.nodes; i++)
         if (sites[run->site_of[i]])
@@ -126,7 +130,7 @@ enum fc_err fc_fault_select_outage(struct fc_run *run, struct fc_active_fault *f
         err = fault->spec.kind == FC_FAULT_EDGE_DOWN ? choose_edges(run, pick, sites, edges, why)
                                                      : choose_sites(run, pick, sites, why);
     if (err == FC_OK)
-        err = keep_selection(run, fault, sites, edges);
+        err = store_selection(run, fault, sites, edges);
     free(sites);
     free(edges);
     return err;
@@ -146,6 +150,7 @@ enum fc_err fc_fault_check_selection(struct fc_run *run, const struct fc_active_
                                       : "matches no edges: none leads from the selected sites to "
                                         "other sites");
     }
+
     if (pick->kind != FC_PICK_SITES)
         return fc_run_pick_fault(run, pick, fault->count, why) ? FC_E_ARG : FC_OK;
     for (uint32_t i = 0; i < pick->count; i++)
@@ -180,7 +185,7 @@ static bool are_all_connected(const struct fc_run *run)
 }
 
 /* When the run is over, a permanent outage stays in force unless it keeps nodes from converging. */
-static void play_outage(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
+static void apply_outage(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     if (phase == FC_PHASE_BEGIN || fault->ended || !are_all_connected(run))
         set_down(run, fault, phase == FC_PHASE_BEGIN);
@@ -188,12 +193,12 @@ static void play_outage(struct fc_run *run, struct fc_active_fault *fault, enum 
 
 void fc_fault_site_down(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    play_outage(run, fault, phase);
+    apply_outage(run, fault, phase);
 }
 
 void fc_fault_edge_down(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    play_outage(run, fault, phase);
+    apply_outage(run, fault, phase);
 }
 
 void fc_fault_end_outages(struct fc_run *run)
@@ -204,18 +209,20 @@ void fc_fault_end_outages(struct fc_run *run)
 
 /* -- transit through separated sites ---------------------------------------------------------- */
 
-/* The sites of the fault's nodes, or all sites that it selects, unless other nodes are there. */
+/* Flags the sites that a fault separates: those of its nodes, and all that it selects by name or
+ * country. */
 static void flag_separated(struct fc_run *run, const struct fc_active_fault *fault, bool *sites)
 {
     const struct fc_topology *topology = &run->topology;
     const struct fc_pick *pick = &fault->spec.pick;
-    bool regions[26 * 26] = {0};
+    bool regions[26 * 26] = {0}; /* by country; there are no more two-letter codes */
     for (uint32_t i = 0; i < fault->count; i++) {
         uint32_t site = run->site_of[fault->nodes[i]];
         sites[site] = true;
         if (pick->kind == FC_PICK_COUNTRIES)
             regions[topology->sites[site].region] = true;
     }
+
     for (uint32_t i = 0; pick->kind == FC_PICK_COUNTRIES && i < pick->count; i++)
         for (uint32_t j = 0; j < topology->region_count; j++)
             regions[j] = regions[j] || strcmp(topology->regions[j], pick->countries[i]) == 0;
@@ -224,6 +231,8 @@ static void flag_separated(struct fc_run *run, const struct fc_active_fault *fau
             sites[i] = true;
     for (uint32_t i = 0; pick->kind == FC_PICK_SITES && i < pick->count; i++)
         sites[fc_sites_lookup(&run->sites, pick->names[i])] = true;
+
+    /* A site that also has unaffected nodes is not separated. `fault->nodes` is ascending. */
     for (uint32_t i = 0, next = 0; i < run->fleet.nodes; i++)
         if (next < fault->count && fault->nodes[next] == i)
             next++;
@@ -240,6 +249,7 @@ void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *
     if (run->topology.whole || fault->index >= run->scenario->fault_count ||
         fault->spec.parts > 1 || fc_warnings_find(&run->warnings, code))
         return;
+
     bool *separated = calloc(run->topology.node_count, sizeof *separated);
     if (!separated)
         return;

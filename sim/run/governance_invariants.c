@@ -8,9 +8,14 @@ static const char *check_certificate(const struct fc_world *world, const struct 
                                      const struct fc_held *held)
 {
     bool disputed;
+    /* Retired governors must not be able to exhaust `g`, the number that orders a participant's
+     * certificates. */
     if (fc_ledger_charter(ledger, &disputed) && !disputed &&
         fc_ledger_last_g(ledger, &held->certificate.participant) == FC_NUMBER_MAX)
         return "lets a retired key use up the numbers";
+
+    /* A governors' certificate (r = 0, so no recovery) that is in force must be marked as imposed
+     * exactly if they imposed its key. */
     if (!fc_ledger_in_force(ledger, &held->record.hash) || held->certificate.r > 0)
         return NULL;
     const bool is_marked = fc_ledger_imposes_now(ledger, held) == FC_IMPOSED_FEED_KEY;

@@ -4,8 +4,9 @@
 
 #include "sim/world/world.h"
 
-/* What the node does wrong, as a phrase; NULL if nothing. `*about` is then the participant that it
- * concerns, or the hash of a record. */
+/* Returns a static phrase that says which invariant the node violates, or NULL. On a violation,
+ * `*about` points into the node's ledger, at the id of the participant or the hash of the record
+ * concerned. */
 const char *fc_governance_violation(struct fc_world *world, uint32_t node,
                                     const struct fc_hash **about);
 

@@ -2,31 +2,34 @@
 #include "sim/light/light_join.h"
 #include "sim/run/bootstrap.h"
 
-static bool acts(const struct fc_run *run, uint32_t node, enum fc_dishonesty kind)
+static bool is_behaving(const struct fc_run *run, uint32_t node, enum fc_dishonesty kind)
 {
     return fc_lies_now(run, node) && run->liars[node].kind == kind;
 }
 
+/* Returns false to drop the message. A stale node takes in no deltas. A withholding node sends only
+ * its own deltas, and no announcements. */
 bool fc_lie_light_tamper(void *ctx, struct fc_light_sending *message)
 {
     struct fc_run *run = ctx;
-    bool payload = message->delta != FC_LIGHT_NONE;
-    if (payload && acts(run, message->to, FC_DISHONEST_STALE))
+    bool is_payload = message->delta != FC_LIGHT_NONE;
+    if (is_payload && is_behaving(run, message->to, FC_DISHONEST_STALE))
         return false;
-    if (acts(run, message->from, FC_DISHONEST_WITHHOLD))
-        return payload ? fc_light_delta(run->fleet.light, message->delta)->node == message->from
-                       : !message->announces;
-    if (acts(run, message->from, FC_DISHONEST_GARBAGE))
+    if (is_behaving(run, message->from, FC_DISHONEST_WITHHOLD))
+        return is_payload ? fc_light_delta(run->fleet.light, message->delta)->node == message->from
+                          : !message->announces;
+    if (is_behaving(run, message->from, FC_DISHONEST_GARBAGE))
         fc_lie_garble(run, message->bytes, message->len);
     return true;
 }
 
+/* Returns the part of its knowledge (enum fc_light_knowledge) that `from` reveals to a newcomer. */
 unsigned fc_lie_light_reveals(void *ctx, uint32_t from, uint32_t to, unsigned knowledge)
 {
     const struct fc_run *run = ctx;
     if (fc_collude_is_victim(run, from, to))
         return FC_KNOWS_COLLUDERS;
-    if (acts(run, from, FC_DISHONEST_STALE))
+    if (is_behaving(run, from, FC_DISHONEST_STALE))
         return knowledge & ~(unsigned)FC_KNOWS_HEAD;
-    return acts(run, from, FC_DISHONEST_WITHHOLD) ? 0 : knowledge;
+    return is_behaving(run, from, FC_DISHONEST_WITHHOLD) ? 0 : knowledge;
 }

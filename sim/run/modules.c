@@ -16,9 +16,9 @@ static uint64_t now_us(void *ctx)
 static void on_limit(void *ctx, const char *module, const char *text)
 {
     struct fc_run *run = ctx;
-    char code[FC_WARNING_CODE_SIZE] = "module-limit", fitted[200], line[300];
-    fc_yaml_show(text, fitted, sizeof fitted);
-    snprintf(line, sizeof line, "module %s reached a limit: %s", module, fitted);
+    char code[FC_WARNING_CODE_SIZE] = "module-limit", printable[200], line[300];
+    fc_yaml_show(text, printable, sizeof printable);
+    snprintf(line, sizeof line, "module %s reached a limit: %s", module, printable);
     const struct fc_warning *known;
     for (uint32_t i = 2;
          (known = fc_warnings_find(&run->warnings, code)) && strcmp(known->text, line) != 0; i++)
@@ -28,12 +28,12 @@ static void on_limit(void *ctx, const char *module, const char *text)
 
 static void on_fail(void *ctx, const char *module, const char *text)
 {
-    char fitted[300];
-    fc_yaml_show(text, fitted, sizeof fitted);
-    fc_promise_broken(ctx, "module %s failed: %s", module, fitted);
+    char printable[300];
+    fc_yaml_show(text, printable, sizeof printable);
+    fc_promise_broken(ctx, "module %s failed: %s", module, printable); /* fails the run */
 }
 
-static void warn_of_stale(struct fc_run *run)
+static void warn_about_stale_modules(struct fc_run *run)
 {
     struct fc_module_files files;
     for (uint32_t i = 0; fc_scenario_module_files(run->scenario, i, &files); i++)
@@ -56,6 +56,7 @@ enum fc_err fc_run_modules_begin(struct fc_run *run)
                                                  .fail = on_fail};
     struct fc_run_modules *modules = &run->modules;
     const char *name;
+    /* The federation and each class run at most one module each. */
     modules->hosts = calloc(scenario->class_count + 1, sizeof *modules->hosts);
     if (!modules->hosts)
         return FC_E_NOMEM;
@@ -68,7 +69,7 @@ enum fc_err fc_run_modules_begin(struct fc_run *run)
             return fc_error_set(run->error, FC_E_ARG, "%s %s", clash.key, clash.text);
         fc_module_host_init(&modules->hosts[modules->count++], &module, &config);
     }
-    warn_of_stale(run);
+    warn_about_stale_modules(run);
     return FC_OK;
 }
 

@@ -14,7 +14,7 @@ static bool is_word_char(char c)
 }
 
 /* The length of the internal name that `text` begins with; 0 if there is none. */
-static size_t read_internal(const char *text, uint32_t *node)
+static size_t parse_internal_name(const char *text, uint32_t *node)
 {
     if (text[0] != 'n')
         return 0;
@@ -29,13 +29,13 @@ static size_t read_internal(const char *text, uint32_t *node)
 
 /* Appends the text with its names replaced, and a NUL. Names within keys and addresses are data and
  * stay. Returns whether the text mentions the node that the trace is limited to. */
-static bool translate(const struct fc_run *run, const char *text, struct fc_buf *out)
+static bool replace_names(const struct fc_run *run, const char *text, struct fc_buf *out)
 {
     bool mentions = false;
     for (const char *at = text; *at;) {
         uint32_t node = 0;
-        bool begins = at == text || !(is_word_char(at[-1]) || strchr(":/-", at[-1]));
-        size_t len = begins ? read_internal(at, &node) : 0;
+        bool at_word_start = at == text || !(is_word_char(at[-1]) || strchr(":/-", at[-1]));
+        size_t len = at_word_start ? parse_internal_name(at, &node) : 0;
         const char *name = len > 0 ? fc_results_name(run->results, node) : NULL;
         mentions = mentions || (len > 0 && node == run->traced_node);
         len = len > 0 ? len : 1;
@@ -49,7 +49,7 @@ static bool translate(const struct fc_run *run, const char *text, struct fc_buf 
 void fc_names_print(const struct fc_run *run, const char *line)
 {
     struct fc_buf text = {0};
-    bool mentions = translate(run, line, &text);
+    bool mentions = replace_names(run, line, &text);
     if (!text.failed && (mentions || !run->config.node))
         run->config.line(run->config.ctx, (const char *)text.data);
     fc_buf_finish(&text);
@@ -58,7 +58,7 @@ void fc_names_print(const struct fc_run *run, const char *line)
 void fc_names_copy(const struct fc_run *run, const char *message, char *out, size_t out_bytes)
 {
     struct fc_buf text = {0};
-    (void)translate(run, message, &text);
+    (void)replace_names(run, message, &text);
     fc_text_fit(text.failed ? message : (const char *)text.data, out, out_bytes);
     fc_buf_finish(&text);
 }
@@ -68,13 +68,14 @@ void fc_names_number_sites(struct fc_topology *topology)
     for (uint32_t i = 0; i < topology->node_count; i++) {
         uint32_t number = 0;
         char *name = topology->sites[i].name;
-        if (read_internal(name, &number) == strlen(name) && number == i + 1)
+        if (parse_internal_name(name, &number) == strlen(name) && number == i + 1)
             snprintf(name, sizeof topology->sites[i].name, "n%u", i);
     }
 }
 
-/* By its name in nodes.csv; otherwise by its number, as "7", "n7" or "new7". */
-static uint32_t find(const struct fc_run *run, const char *name)
+/* Finds a node by its name in nodes.csv, or else by its number, as "7", "n7" or "new7". Returns
+ * FC_RESULTS_NONE if there is none. */
+static uint32_t find_node(const struct fc_run *run, const char *name)
 {
     uint32_t initial = run->fleet.nodes > run->fleet.feeds ? run->fleet.nodes : run->fleet.feeds;
     uint32_t node = FC_RESULTS_NONE;
@@ -82,8 +83,9 @@ static uint32_t find(const struct fc_run *run, const char *name)
     for (uint32_t i = 0; i < run->total; i++)
         if (fc_results_name(run->results, i) && strcmp(fc_results_name(run->results, i), name) == 0)
             return i;
+
     snprintf(internal, sizeof internal, "%s%.12s", name[0] == 'n' ? "" : "n", name);
-    if (read_internal(internal, &node) != strlen(internal) || node >= run->total)
+    if (parse_internal_name(internal, &node) != strlen(internal) || node >= run->total)
         return FC_RESULTS_NONE;
     bool is_newcomer = strncmp(name, "new", 3) == 0;
     return name[0] != 'n' || is_newcomer == (node >= initial) ? node : FC_RESULTS_NONE;
@@ -93,7 +95,7 @@ enum fc_err fc_names_select(struct fc_run *run)
 {
     if (!run->config.node)
         return FC_OK;
-    run->traced_node = find(run, run->config.node);
+    run->traced_node = find_node(run, run->config.node);
     if (run->traced_node != FC_RESULTS_NONE)
         return FC_OK;
     return fc_error_set(

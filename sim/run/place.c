@@ -7,11 +7,7 @@
 #include "sim/run/priv.h"
 #include "sim/underlay/sites.h"
 
-/* -- placement rules --------------------------------------------------------------------------- */
-
-/* Placement: the site of each node of a group, by one of the rules in enum fc_place_rule. */
-
-struct placement {
+struct fc_placement {
     enum fc_place_rule rule;
     /* The sites that may be used, in the topology's order. With FC_PLACE_COUNTRY they are grouped
      * by country, and within a country those with the most edges come first. */
@@ -39,7 +35,8 @@ static int by_country_and_degree(const void *a, const void *b, void *ctx)
     return left < right ? -1 : left > right;
 }
 
-static enum fc_err group_by_country(struct placement *placement, const struct fc_topology *topology)
+static enum fc_err group_by_country(struct fc_placement *placement,
+                                    const struct fc_topology *topology)
 {
     const uint32_t *sites = placement->sites;
     placement->first = calloc(topology->region_count + 1u, sizeof *placement->first);
@@ -56,16 +53,17 @@ static enum fc_err group_by_country(struct placement *placement, const struct fc
     return FC_OK;
 }
 
-/* `usable`: a flag for each site, or NULL for all. FC_E_ARG: the selection is invalid or leaves no
- * site; FC_E_NOMEM. Call placement_finish in either case. */
-static enum fc_err placement_init(struct placement *placement, struct fc_sites *sites,
+/* Lists the sites that `spec` allows. `usable` has a flag for each site, or is NULL for all.
+ * Returns FC_E_ARG if the selection is invalid or leaves no site, or FC_E_NOMEM. Call
+ * fc_placement_finish even on failure. */
+static enum fc_err placement_init(struct fc_placement *placement, struct fc_sites *sites,
                                   const struct fc_place_spec *spec, const bool *usable,
                                   struct fc_rng *rng, struct fc_topology_fault *fault)
 {
     const struct fc_topology *topology = sites->topology;
     bool by_country = spec->rule == FC_PLACE_COUNTRY;
     bool *chosen = calloc(topology->node_count, sizeof *chosen);
-    *placement = (struct placement){.rule = spec->rule};
+    *placement = (struct fc_placement){.rule = spec->rule};
     placement->sites = calloc(topology->node_count, sizeof *placement->sites);
     enum fc_err err = chosen && placement->sites
                           ? fc_sites_select(sites, &spec->where, rng, chosen, fault)
@@ -90,17 +88,18 @@ static enum fc_err placement_init(struct placement *placement, struct fc_sites *
     return err == FC_OK && by_country ? group_by_country(placement, topology) : err;
 }
 
-static void placement_finish(struct placement *placement)
+static void placement_finish(struct fc_placement *placement)
 {
     free(placement->sites);
     free(placement->first);
-    *placement = (struct placement){0};
+    *placement = (struct fc_placement){0};
 }
 
 /* The site of node `index` of a group of `count`. */
-static uint32_t placement_site(const struct placement *placement, uint32_t index, uint32_t count,
+static uint32_t placement_site(const struct fc_placement *placement, uint32_t index, uint32_t count,
                                struct fc_rng *rng)
 {
+    /* The default is round robin over the units. Each further round takes a country's next site. */
     uint32_t at = index % placement->unit_count, round = index / placement->unit_count;
     switch (placement->rule) {
     case FC_PLACE_SITE:
@@ -118,8 +117,6 @@ static uint32_t placement_site(const struct placement *placement, uint32_t index
     }
     return placement->sites[at];
 }
-
-/* -- groups ------------------------------------------------------------------------------------ */
 
 /* Placement has random numbers of its own, so that it does not change the run's other choices.
  * The first number drawn depends only on the first 16 bytes of the seed, so the group is there. */
@@ -147,8 +144,10 @@ static uint32_t group_of(const struct fc_run *run, uint32_t node)
     return has_own_place(run->scenario, class) ? class : FC_CLASS_NONE;
 }
 
-/* `group`: a class, or FC_CLASS_NONE for the nodes that follow `placement`. */
-static enum fc_err open_group(struct fc_run *run, uint32_t group, struct placement *placement)
+/* `group` is a class, or FC_CLASS_NONE for the nodes that follow the scenario's `placement`. The
+ * caller finishes the placement, even on failure. */
+static enum fc_err init_group_placement(struct fc_run *run, uint32_t group,
+                                        struct fc_placement *placement)
 {
     const struct fc_scenario *scenario = run->scenario;
     struct fc_place_spec spec = scenario->placement.place;
@@ -159,6 +158,8 @@ static enum fc_err open_group(struct fc_run *run, uint32_t group, struct placeme
         spec.outside = own->outside;
         spec.where = own->where.kind != FC_PICK_ALL ? own->where : spec.where;
     }
+
+    /* A class that inherits a random selection of sites must draw the same one. */
     bool own_sites =
         group != FC_CLASS_NONE && scenario->classes[group].place.where.kind != FC_PICK_ALL;
     struct fc_rng rng = group_rng(run, own_sites ? group : FC_CLASS_NONE);
@@ -173,7 +174,7 @@ static enum fc_err open_group(struct fc_run *run, uint32_t group, struct placeme
 
 /* -- the number of nodes ---------------------------------------------------------------------- */
 
-static enum fc_err keep_to_largest_part(struct fc_run *run)
+static enum fc_err restrict_to_largest_component(struct fc_run *run)
 {
     uint32_t count = run->topology.node_count, largest = 0;
     struct fc_routes *routes = NULL;
@@ -197,21 +198,23 @@ static enum fc_err keep_to_largest_part(struct fc_run *run)
     return err;
 }
 
+/* Counts the nodes of a group that has `each` nodes per site or country. The count saturates just
+ * above the limit. */
 static enum fc_err count_group(struct fc_run *run, uint32_t group, uint32_t each, uint32_t *count)
 {
-    struct placement placement;
-    enum fc_err err = open_group(run, group, &placement);
+    struct fc_placement placement;
+    enum fc_err err = init_group_placement(run, group, &placement);
     uint64_t nodes = (uint64_t)placement.unit_count * each;
     placement_finish(&placement);
     *count = nodes <= FC_SCENARIO_NODES_MAX ? (uint32_t)nodes : FC_SCENARIO_NODES_MAX + 1;
     return err;
 }
 
-/* Replaces `each` in classes by a count. `*sum`: the nodes of all classes if that settles the size
- * of the federation, otherwise 0. */
+/* Replaces `each` in classes by a count, in the run's `own` copy of the scenario. Sets `*sum` to
+ * the nodes of all classes if that determines the size of the federation, and otherwise to 0. */
 static enum fc_err count_classes(struct fc_run *run, uint32_t *sum)
 {
-    bool any = false, all = true;
+    bool any_has_each = false, all_counted = true;
     *sum = 0;
     for (uint32_t i = 0; i < run->own.class_count; i++) {
         struct fc_class_spec *class = &run->own.classes[i];
@@ -223,12 +226,13 @@ static enum fc_err count_classes(struct fc_run *run, uint32_t *sum)
                 class->place.rule = run->own.placement.place.rule;
             class->pick.kind = FC_PICK_COUNT;
             class->place.each = 0;
-            any = true;
+            any_has_each = true;
         }
-        all = all && (class->pick.kind == FC_PICK_COUNT || class->pick.kind == FC_PICK_LIST);
+        all_counted =
+            all_counted && (class->pick.kind == FC_PICK_COUNT || class->pick.kind == FC_PICK_LIST);
         *sum += class->pick.count;
     }
-    *sum = any && all ? *sum : 0;
+    *sum = any_has_each && all_counted ? *sum : 0;
     return FC_OK;
 }
 
@@ -237,7 +241,7 @@ enum fc_err fc_run_count_nodes(struct fc_run *run)
     struct fc_scenario *scenario = &run->own;
     uint32_t *nodes = &scenario->federation.nodes, each = scenario->placement.place.each, sum = 0;
     run->sites.topology = &run->topology;
-    enum fc_err err = scenario->placement.largest_part ? keep_to_largest_part(run) : FC_OK;
+    enum fc_err err = scenario->placement.largest_part ? restrict_to_largest_component(run) : FC_OK;
     if (err == FC_OK)
         err = count_classes(run, &sum);
     if (err == FC_OK && *nodes == 0 && each == 0)
@@ -246,6 +250,7 @@ enum fc_err fc_run_count_nodes(struct fc_run *run)
         err = count_group(run, FC_CLASS_NONE, each ? each : 1, nodes);
     if (err != FC_OK)
         return err;
+
     scenario->placement.place.each = 0;
     scenario->topology.nodes = *nodes;
     if (*nodes > FC_SCENARIO_NODES_MAX)
@@ -259,15 +264,16 @@ enum fc_err fc_run_count_nodes(struct fc_run *run)
 
 static enum fc_err place_group(struct fc_run *run, uint32_t group)
 {
-    struct placement placement;
-    struct fc_rng rng = group_rng(run, ~group);
+    struct fc_placement placement;
+    struct fc_rng rng = group_rng(run, ~group); /* another stream than the one that selects sites */
     uint32_t nodes = run->scenario->federation.nodes, count = 0, index = 0;
     for (uint32_t i = 0; i < nodes; i++)
         count += group_of(run, i) == group;
-    enum fc_err err = open_group(run, group, &placement);
+    enum fc_err err = init_group_placement(run, group, &placement);
     for (uint32_t i = 0; err == FC_OK && i < nodes; i++)
         if (group_of(run, i) == group)
             run->site_of[i] = placement_site(&placement, index++, count, &rng);
+
     if (count > 0 && placement.skipped > 0 && !fc_warnings_find(&run->warnings, "no-country"))
         fc_warn(&run->warnings, "no-country", placement.skipped,
                 "placement by country leaves out %u sites that have no country", placement.skipped);
@@ -298,7 +304,7 @@ static enum fc_err check_connected(struct fc_run *run)
     return FC_OK;
 }
 
-static void warn_of_site_latency(struct fc_run *run, uint32_t nodes)
+static void warn_about_site_latency(struct fc_run *run, uint32_t nodes)
 {
     if (!run->topology.whole && run->scenario->placement.site_latency_us == 0)
         fc_warn(&run->warnings, "site-latency-default", nodes,
@@ -307,6 +313,7 @@ static void warn_of_site_latency(struct fc_run *run, uint32_t nodes)
                 fc_underlay_site_latency_us(&run->topology));
 }
 
+/* Records the first node at each site, which is named after it. */
 static enum fc_err find_first_nodes(struct fc_run *run)
 {
     uint32_t sharing = 0;
@@ -319,7 +326,7 @@ static enum fc_err find_first_nodes(struct fc_run *run)
             run->first_at[run->site_of[i]] = i;
         else
             sharing++;
-    warn_of_site_latency(run, sharing);
+    warn_about_site_latency(run, sharing);
     return FC_OK;
 }
 
@@ -331,8 +338,10 @@ enum fc_err fc_run_place_nodes(struct fc_run *run)
     for (uint32_t i = 0; err == FC_OK && i < scenario->class_count; i++)
         if (has_own_place(scenario, i))
             err = place_group(run, i);
+    /* Participants without a node are at their host's site. Later joiners move when they join. */
     for (uint32_t i = scenario->federation.nodes; err == FC_OK && i < run->total; i++)
         run->site_of[i] = run->site_of[i % scenario->federation.nodes];
+
     if (err == FC_OK)
         err = fc_underlay_create(
             &(struct fc_underlay_config){.topology = &run->topology,
@@ -347,18 +356,19 @@ enum fc_err fc_run_place_nodes(struct fc_run *run)
 
 void fc_run_place_newcomer(struct fc_run *run, uint32_t node)
 {
-    uint32_t group = group_of(run, node), nodes = run->scenario->federation.nodes, peers = 0;
+    uint32_t group = group_of(run, node), nodes = run->scenario->federation.nodes, group_size = 0;
     struct fc_rng rng = group_rng(run, FC_CLASS_NONE + 1 + node);
     for (uint32_t i = 0; i < nodes; i++)
-        peers += group_of(run, i) == group;
-    uint32_t model = (uint32_t)fc_rng_below(&rng, peers ? peers : nodes);
-    for (uint32_t i = 0; peers > 0 && i <= model; i++)
-        model += group_of(run, i) != group;
-    fc_underlay_place(run->underlay, node, run->site_of[model]);
-    warn_of_site_latency(run, 1);
+        group_size += group_of(run, i) == group;
+    uint32_t companion = (uint32_t)fc_rng_below(&rng, group_size ? group_size : nodes);
+    for (uint32_t i = 0; group_size > 0 && i <= companion; i++)
+        companion += group_of(run, i) != group;
+    fc_underlay_place(run->underlay, node, run->site_of[companion]);
+    warn_about_site_latency(run, 1);
 }
 
-/* Node numbers are unique, so a numbered name can clash only with the name of a site. */
+/* Node numbers are unique, so a numbered name can clash only with the name of a site. Further '#'
+ * are inserted until it does not. */
 void fc_run_name_node(struct fc_run *run, uint32_t node, char name[FC_RUN_NAME_SIZE])
 {
     const char *site = run->topology.sites[run->site_of[node]].name;
