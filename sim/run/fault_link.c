@@ -10,10 +10,12 @@ void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum 
         fc_network_heal(network, false);
         return;
     }
-    for (uint32_t i = 0; parts > 1 && i < run->fleet.nodes; i++)
-        fc_network_group(network, i, (uint32_t)fc_rng_below(&run->rng, parts));
-    for (uint32_t i = 0; parts <= 1 && i < fault->count; i++)
-        fc_network_group(network, fault->nodes[i], 1);
+    if (parts > 1)
+        for (uint32_t i = 0; i < run->fleet.nodes; i++)
+            fc_network_group(network, i, (uint32_t)fc_rng_below(&run->rng, parts));
+    else /* the selected nodes form group 1, and the others stay in group 0 */
+        for (uint32_t i = 0; i < fault->count; i++)
+            fc_network_group(network, fault->nodes[i], 1);
 }
 
 void fc_fault_heal(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)

@@ -106,9 +106,10 @@ static void apply_to_owners(struct fc_run *run, const struct fc_active_fault *fa
             continue;
         struct fc_hash id = fc_world_participant(world, owner);
         struct fc_participant participant;
-        if (fc_ledger_participant(fc_replica_ledger(fc_world_replica(world, via)), &id,
-                                  &participant) != FC_OK ||
-            (participant.revocation && !include_revoked))
+        const struct fc_ledger *ledger = fc_replica_ledger(fc_world_replica(world, via));
+        if (fc_ledger_participant(ledger, &id, &participant) != FC_OK)
+            continue;
+        if (participant.revocation && !include_revoked)
             continue;
         act(run, owner, via);
     }

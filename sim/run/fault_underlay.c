@@ -94,7 +94,8 @@ static uint32_t *list_flagged(const bool *flags, uint32_t total, uint32_t *count
 {
     uint32_t flagged_count = 0;
     for (uint32_t i = 0; i < total; i++)
-        flagged_count += flags[i];
+        if (flags[i])
+            flagged_count++;
     uint32_t *list = calloc(flagged_count + 1u, sizeof *list);
     *count = 0;
     for (uint32_t i = 0; list && i < total; i++)
@@ -125,10 +126,13 @@ enum fc_err fc_fault_select_outage(struct fc_run *run, struct fc_active_fault *f
     const struct fc_pick *pick = &fault->spec.pick;
     bool *sites = calloc(run->topology.node_count, sizeof *sites);
     bool *edges = calloc(run->topology.edge_count + 1, sizeof *edges);
-    enum fc_err err = FC_E_NOMEM;
-    if (sites && edges)
-        err = fault->spec.kind == FC_FAULT_EDGE_DOWN ? choose_edges(run, pick, sites, edges, why)
-                                                     : choose_sites(run, pick, sites, why);
+    enum fc_err err;
+    if (!sites || !edges)
+        err = FC_E_NOMEM;
+    else if (fault->spec.kind == FC_FAULT_EDGE_DOWN)
+        err = choose_edges(run, pick, sites, edges, why);
+    else
+        err = choose_sites(run, pick, sites, why);
     if (err == FC_OK)
         err = store_selection(run, fault, sites, edges);
     free(sites);
@@ -156,10 +160,10 @@ enum fc_err fc_fault_check_selection(struct fc_run *run, const struct fc_active_
     for (uint32_t i = 0; i < pick->count; i++)
         if (fc_sites_find(&run->sites, pick->names[i], &site, why) != FC_OK)
             return FC_E_ARG;
-    return fault->count > 0
-               ? FC_OK
-               : fc_underlay_refuse(why, "matches no nodes: no node is at '%s'%s", pick->names[0],
-                                    pick->count > 1 ? " or the others" : "");
+    if (fault->count > 0)
+        return FC_OK;
+    return fc_underlay_refuse(why, "matches no nodes: no node is at '%s'%s", pick->names[0],
+                              pick->count > 1 ? " or the others" : "");
 }
 
 /* -- outages ---------------------------------------------------------------------------------- */
@@ -187,8 +191,10 @@ static bool are_all_connected(const struct fc_run *run)
 /* When the run is over, a permanent outage stays in force unless it keeps nodes from converging. */
 static void apply_outage(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    if (phase == FC_PHASE_BEGIN || fault->ended || !are_all_connected(run))
-        set_down(run, fault, phase == FC_PHASE_BEGIN);
+    if (phase == FC_PHASE_BEGIN)
+        set_down(run, fault, true);
+    else if (fault->ended || !are_all_connected(run))
+        set_down(run, fault, false);
 }
 
 void fc_fault_site_down(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)

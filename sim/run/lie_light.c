@@ -15,9 +15,11 @@ bool fc_lie_light_tamper(void *ctx, struct fc_light_sending *message)
     bool is_payload = message->delta != FC_LIGHT_NONE;
     if (is_payload && is_behaving(run, message->to, FC_DISHONEST_STALE))
         return false;
-    if (is_behaving(run, message->from, FC_DISHONEST_WITHHOLD))
-        return is_payload ? fc_light_delta(run->fleet.light, message->delta)->node == message->from
-                          : !message->announces;
+    if (is_behaving(run, message->from, FC_DISHONEST_WITHHOLD)) {
+        if (is_payload)
+            return fc_light_delta(run->fleet.light, message->delta)->node == message->from;
+        return !message->announces;
+    }
     if (is_behaving(run, message->from, FC_DISHONEST_GARBAGE))
         fc_lie_garble(run, message->bytes, message->len);
     return true;

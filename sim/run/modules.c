@@ -19,10 +19,12 @@ static void on_limit(void *ctx, const char *module, const char *text)
     char code[FC_WARNING_CODE_SIZE] = "module-limit", printable[200], line[300];
     fc_yaml_show(text, printable, sizeof printable);
     snprintf(line, sizeof line, "module %s reached a limit: %s", module, printable);
-    const struct fc_warning *known;
-    for (uint32_t i = 2;
-         (known = fc_warnings_find(&run->warnings, code)) && strcmp(known->text, line) != 0; i++)
+    for (uint32_t i = 2;; i++) {
+        const struct fc_warning *known = fc_warnings_find(&run->warnings, code);
+        if (!known || strcmp(known->text, line) == 0)
+            break;
         snprintf(code, sizeof code, "module-limit-%u", i);
+    }
     fc_warn(&run->warnings, code, 1, "%s", line);
 }
 

@@ -20,8 +20,8 @@ static size_t parse_internal_name(const char *text, uint32_t *node)
         return 0;
     size_t prefix = strncmp(text, "new", 3) == 0 ? 3 : 1;
     size_t digits = strspn(text + prefix, "0123456789");
-    if (digits == 0 || digits > 7 || (digits > 1 && text[prefix] == '0') ||
-        is_word_char(text[prefix + digits]))
+    bool has_leading_zero = digits > 1 && text[prefix] == '0';
+    if (digits == 0 || digits > 7 || has_leading_zero || is_word_char(text[prefix + digits]))
         return 0;
     *node = (uint32_t)strtoul(text + prefix, NULL, 10);
     return prefix + digits;
@@ -36,10 +36,17 @@ static bool replace_names(const struct fc_run *run, const char *text, struct fc_
         uint32_t node = 0;
         bool at_word_start = at == text || !(is_word_char(at[-1]) || strchr(":/-", at[-1]));
         size_t len = at_word_start ? parse_internal_name(at, &node) : 0;
-        const char *name = len > 0 ? fc_results_name(run->results, node) : NULL;
-        mentions = mentions || (len > 0 && node == run->traced_node);
-        len = len > 0 ? len : 1;
-        fc_buf_append(out, name ? name : at, name ? strlen(name) : len);
+        if (len == 0) {
+            fc_buf_append(out, at++, 1);
+            continue;
+        }
+        const char *name = fc_results_name(run->results, node);
+        if (node == run->traced_node)
+            mentions = true;
+        if (name)
+            fc_buf_append(out, name, strlen(name));
+        else
+            fc_buf_append(out, at, len);
         at += len;
     }
     fc_buf_append(out, "", 1);
@@ -87,8 +94,12 @@ static uint32_t find_node(const struct fc_run *run, const char *name)
     snprintf(internal, sizeof internal, "%s%.12s", name[0] == 'n' ? "" : "n", name);
     if (parse_internal_name(internal, &node) != strlen(internal) || node >= run->total)
         return FC_RESULTS_NONE;
-    bool is_newcomer = strncmp(name, "new", 3) == 0;
-    return name[0] != 'n' || is_newcomer == (node >= initial) ? node : FC_RESULTS_NONE;
+
+    /* A prefix, if given, must be the right one for this node. */
+    bool has_prefix = name[0] == 'n', says_newcomer = strncmp(name, "new", 3) == 0;
+    if (has_prefix && says_newcomer != (node >= initial))
+        return FC_RESULTS_NONE;
+    return node;
 }
 
 enum fc_err fc_names_select(struct fc_run *run)

@@ -32,7 +32,9 @@ static int by_country_and_degree(const void *a, const void *b, void *ctx)
         return topology->sites[left].region < topology->sites[right].region ? -1 : 1;
     if (degree_of(topology, left) != degree_of(topology, right))
         return degree_of(topology, left) > degree_of(topology, right) ? -1 : 1;
-    return left < right ? -1 : left > right;
+    if (left != right)
+        return left < right ? -1 : 1;
+    return 0;
 }
 
 static enum fc_err group_by_country(struct fc_placement *placement,
@@ -65,11 +67,12 @@ static enum fc_err placement_init(struct fc_placement *placement, struct fc_site
     bool *chosen = calloc(topology->node_count, sizeof *chosen);
     *placement = (struct fc_placement){.rule = spec->rule};
     placement->sites = calloc(topology->node_count, sizeof *placement->sites);
-    enum fc_err err = chosen && placement->sites
-                          ? fc_sites_select(sites, &spec->where, rng, chosen, fault)
-                          : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (chosen && placement->sites)
+        err = fc_sites_select(sites, &spec->where, rng, chosen, fault);
     for (uint32_t i = 0; err == FC_OK && i < topology->node_count; i++) {
-        if (chosen[i] == spec->outside || (usable && !usable[i]))
+        bool selected = spec->outside ? !chosen[i] : chosen[i];
+        if (!selected || (usable && !usable[i]))
             continue;
         if (by_country && topology->sites[i].region == FC_TOPOLOGY_NONE)
             placement->skipped++;
@@ -78,14 +81,19 @@ static enum fc_err placement_init(struct fc_placement *placement, struct fc_site
     }
     free(chosen);
     placement->unit_count = placement->site_count;
-    if (err == FC_OK && placement->site_count == 0 && spec->outside)
+    if (err != FC_OK)
+        return err;
+
+    if (placement->site_count == 0 && spec->outside)
         return fc_underlay_refuse(fault, "has outside: yes, which leaves it no site");
-    if (err == FC_OK && placement->site_count == 0)
+    if (placement->site_count == 0)
         return fc_underlay_refuse(fault, "%s",
                                   placement->skipped
                                       ? "is by country, but the sites have no countries"
                                       : "selects no site in the largest part of the topology");
-    return err == FC_OK && by_country ? group_by_country(placement, topology) : err;
+    if (by_country)
+        return group_by_country(placement, topology);
+    return FC_OK;
 }
 
 static void placement_finish(struct fc_placement *placement)
@@ -180,19 +188,22 @@ static enum fc_err restrict_to_largest_component(struct fc_run *run)
     struct fc_routes *routes = NULL;
     uint32_t *sizes = calloc(count, sizeof *sizes);
     run->usable_sites = calloc(count, sizeof *run->usable_sites);
-    enum fc_err err =
-        sizes && run->usable_sites ? fc_routes_create(&run->topology, 0, &routes) : FC_E_NOMEM;
-    for (uint32_t i = 0; err == FC_OK && i < count; i++)
-        sizes[fc_routes_part(routes, i)]++;
-    for (uint32_t i = 0; err == FC_OK && i < count; i++)
-        largest = sizes[i] > sizes[largest] ? i : largest;
-    for (uint32_t i = 0; err == FC_OK && i < count; i++)
-        run->usable_sites[i] = fc_routes_part(routes, i) == largest;
-    if (err == FC_OK)
+    enum fc_err err = FC_E_NOMEM;
+    if (sizes && run->usable_sites)
+        err = fc_routes_create(&run->topology, 0, &routes);
+    if (err == FC_OK) {
+        for (uint32_t i = 0; i < count; i++)
+            sizes[fc_routes_part(routes, i)]++;
+        for (uint32_t i = 0; i < count; i++)
+            if (sizes[i] > sizes[largest])
+                largest = i;
+        for (uint32_t i = 0; i < count; i++)
+            run->usable_sites[i] = fc_routes_part(routes, i) == largest;
         fc_warn(&run->warnings, "sites-left-out", count - sizes[largest],
                 "%u of %u sites get no nodes because they have no path to the largest part of the "
                 "topology",
                 count - sizes[largest], count);
+    }
     fc_routes_destroy(routes);
     free(sizes);
     return err;
@@ -232,7 +243,8 @@ static enum fc_err count_classes(struct fc_run *run, uint32_t *sum)
             all_counted && (class->pick.kind == FC_PICK_COUNT || class->pick.kind == FC_PICK_LIST);
         *sum += class->pick.count;
     }
-    *sum = any_has_each && all_counted ? *sum : 0;
+    if (!any_has_each || !all_counted)
+        *sum = 0;
     return FC_OK;
 }
 
@@ -241,7 +253,9 @@ enum fc_err fc_run_count_nodes(struct fc_run *run)
     struct fc_scenario *scenario = &run->own;
     uint32_t *nodes = &scenario->federation.nodes, each = scenario->placement.place.each, sum = 0;
     run->sites.topology = &run->topology;
-    enum fc_err err = scenario->placement.largest_part ? restrict_to_largest_component(run) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (scenario->placement.largest_part)
+        err = restrict_to_largest_component(run);
     if (err == FC_OK)
         err = count_classes(run, &sum);
     if (err == FC_OK && *nodes == 0 && each == 0)
@@ -268,7 +282,8 @@ static enum fc_err place_group(struct fc_run *run, uint32_t group)
     struct fc_rng rng = group_rng(run, ~group); /* another stream than the one that selects sites */
     uint32_t nodes = run->scenario->federation.nodes, count = 0, index = 0;
     for (uint32_t i = 0; i < nodes; i++)
-        count += group_of(run, i) == group;
+        if (group_of(run, i) == group)
+            count++;
     enum fc_err err = init_group_placement(run, group, &placement);
     for (uint32_t i = 0; err == FC_OK && i < nodes; i++)
         if (group_of(run, i) == group)
@@ -277,8 +292,8 @@ static enum fc_err place_group(struct fc_run *run, uint32_t group)
     if (count > 0 && placement.skipped > 0 && !fc_warnings_find(&run->warnings, "no-country"))
         fc_warn(&run->warnings, "no-country", placement.skipped,
                 "placement by country leaves out %u sites that have no country", placement.skipped);
-    if (count > 0 && count < placement.unit_count && run->scenario->topology_file &&
-        (placement.rule == FC_PLACE_SITE || placement.rule == FC_PLACE_COUNTRY))
+    bool fills_in_order = placement.rule == FC_PLACE_SITE || placement.rule == FC_PLACE_COUNTRY;
+    if (fills_in_order && count > 0 && count < placement.unit_count && run->scenario->topology_file)
         fc_warn(&run->warnings, "first-sites-only", 1,
                 "%u nodes fill only the first %u of %u %s; place them by even or random to spread "
                 "them",
@@ -334,7 +349,10 @@ enum fc_err fc_run_place_nodes(struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
     run->site_of = calloc(run->total, sizeof *run->site_of);
-    enum fc_err err = run->site_of ? place_group(run, FC_CLASS_NONE) : FC_E_NOMEM;
+    if (!run->site_of)
+        return FC_E_NOMEM;
+
+    enum fc_err err = place_group(run, FC_CLASS_NONE);
     for (uint32_t i = 0; err == FC_OK && i < scenario->class_count; i++)
         if (has_own_place(scenario, i))
             err = place_group(run, i);
@@ -354,15 +372,31 @@ enum fc_err fc_run_place_nodes(struct fc_run *run)
     return err == FC_OK ? find_first_nodes(run) : err;
 }
 
+/* The group's initial node with this rank, counted from 0. It must exist. */
+static uint32_t nth_member(const struct fc_run *run, uint32_t group, uint32_t rank)
+{
+    for (uint32_t node = 0;; node++) {
+        if (group_of(run, node) != group)
+            continue;
+        if (rank == 0)
+            return node;
+        rank--;
+    }
+}
+
 void fc_run_place_newcomer(struct fc_run *run, uint32_t node)
 {
     uint32_t group = group_of(run, node), nodes = run->scenario->federation.nodes, group_size = 0;
     struct fc_rng rng = group_rng(run, FC_CLASS_NONE + 1 + node);
     for (uint32_t i = 0; i < nodes; i++)
-        group_size += group_of(run, i) == group;
-    uint32_t companion = (uint32_t)fc_rng_below(&rng, group_size ? group_size : nodes);
-    for (uint32_t i = 0; group_size > 0 && i <= companion; i++)
-        companion += group_of(run, i) != group;
+        if (group_of(run, i) == group)
+            group_size++;
+
+    uint32_t companion; /* whose site the newcomer shares */
+    if (group_size > 0)
+        companion = nth_member(run, group, (uint32_t)fc_rng_below(&rng, group_size));
+    else
+        companion = (uint32_t)fc_rng_below(&rng, nodes);
     fc_underlay_place(run->underlay, node, run->site_of[companion]);
     warn_about_site_latency(run, 1);
 }
