@@ -25,8 +25,9 @@ static size_t bytes_of(struct fc_docs *const tiers[FC_TIERS])
     return bytes;
 }
 
-static const struct fc_cached_postings *add(struct fc_cache *cache, struct fc_span key,
-                                            struct fc_cached_postings *postings, size_t bytes)
+static const struct fc_cached_postings *move_into_cache(struct fc_cache *cache, struct fc_span key,
+                                                        struct fc_cached_postings *postings,
+                                                        size_t bytes)
 {
     struct fc_cached_postings *cached = fc_cache_add(cache, key, sizeof *cached, bytes);
     if (cached) {
@@ -39,7 +40,7 @@ static const struct fc_cached_postings *add(struct fc_cache *cache, struct fc_sp
 const struct fc_cached_postings *fc_postings_cache_move(struct fc_cache *cache, struct fc_span key,
                                                         struct fc_cached_postings *postings)
 {
-    return add(cache, key, postings, bytes_of(postings->tiers) + postings->words.cap);
+    return move_into_cache(cache, key, postings, bytes_of(postings->tiers) + postings->words.cap);
 }
 
 void fc_postings_cache_copy(struct fc_cache *cache, struct fc_span key,
@@ -52,6 +53,6 @@ void fc_postings_cache_copy(struct fc_cache *cache, struct fc_span key,
         copy.tiers[tier] = tiers[tier] ? fc_docs_copy(tiers[tier]) : NULL;
         whole = copy.tiers[tier] || !tiers[tier];
     }
-    if (!whole || !add(cache, key, &copy, bytes))
+    if (!whole || !move_into_cache(cache, key, &copy, bytes))
         fc_cached_postings_finish(&copy);
 }

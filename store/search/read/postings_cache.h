@@ -12,15 +12,15 @@ enum { FC_WORD_CACHE_BYTES_MAX = 4 * 1024 * 1024, FC_CONCEPT_CACHE_BYTES_MAX = 8
 enum { FC_PHRASE_CACHE_BYTES_MAX = 16 * 1024 * 1024 }; /* see store/search/run/subset.h */
 
 struct fc_cached_postings {          /* the value of these caches */
-    struct fc_docs *tiers[FC_TIERS]; /* NULL: no matches */
+    struct fc_docs *tiers[FC_TIERS]; /* NULL for a tier without matches */
     struct fc_buf words; /* a concept's words that occur in documents, for the caller to report */
 };
 void fc_cached_postings_finish(struct fc_cached_postings *postings);
 
 extern const struct fc_cache_kind fc_word_cache, fc_concept_cache, fc_phrase_cache;
 
-/* Moves `postings` into the cache, and returns them there. NULL: out of memory, and they stay with
- * the caller. */
+/* Moves `postings` into the cache, and returns the cached value. If out of memory, it returns NULL
+ * and the caller still owns them. */
 const struct fc_cached_postings *fc_postings_cache_move(struct fc_cache *cache, struct fc_span key,
                                                         struct fc_cached_postings *postings);
 /* Caches copies of the sets, unless they are too large or memory is short. */

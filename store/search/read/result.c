@@ -5,26 +5,26 @@
 #include "store/search/read/search_run.h"
 #include "store/util/arena.h"
 
-struct owned { /* the actual allocation behind a result */
+struct result_storage { /* the actual allocation behind a result */
     struct fc_query_result result;
     struct fc_arena arena;
 };
 
 struct fc_query_result *fc_run_result(void)
 {
-    struct owned *owned = calloc(1, sizeof *owned);
-    if (!owned)
+    struct result_storage *storage = calloc(1, sizeof *storage);
+    if (!storage)
         return NULL;
-    owned->result.next_change_ms = UINT64_MAX;
-    return &owned->result;
+    storage->result.next_change_ms = UINT64_MAX;
+    return &storage->result;
 }
 
 void *fc_run_take(struct fc_search_run *run, size_t size)
 {
-    void *taken = fc_arena_take(&((struct owned *)run->result)->arena, size);
-    if (!taken)
+    void *memory = fc_arena_take(&((struct result_storage *)run->result)->arena, size);
+    if (!memory)
         run->err = FC_E_NOMEM;
-    return taken;
+    return memory;
 }
 
 struct fc_span fc_run_keep(struct fc_search_run *run, struct fc_span bytes)
@@ -49,18 +49,18 @@ void fc_run_also(struct fc_search_run *run, struct fc_span typed, struct fc_span
         return;
     for (uint32_t i = 0; i < result->also_count; i++)
         if (fc_span_eq(result->also[i].typed, typed) && fc_span_eq(result->also[i].word, word))
-            return; /* in another language */
+            return; /* already listed, for another language */
     result->also[result->also_count++] =
         (struct fc_query_also){fc_run_keep(run, typed), fc_run_keep(run, word), language};
 }
 
 void fc_query_result_destroy(struct fc_query_result *result)
 {
-    struct owned *owned = (struct owned *)result;
-    if (!owned)
+    struct result_storage *storage = (struct result_storage *)result;
+    if (!storage)
         return;
-    fc_arena_finish(&owned->arena);
-    free(owned);
+    fc_arena_finish(&storage->arena);
+    free(storage);
 }
 
 const char *fc_query_source_name(enum fc_query_source source)
@@ -82,7 +82,7 @@ const char *fc_query_via_name(enum fc_query_via via)
 /* -- card -------------------------------------------------------------------------------------- */
 
 /* A value is its field's byte and a NUL-terminated string. Returns the position after it. */
-static size_t pack(uint8_t *out, size_t at, enum fc_card_field field, const char *text)
+static size_t pack_value(uint8_t *out, size_t at, enum fc_card_field field, const char *text)
 {
     if (!text)
         return at;
@@ -98,25 +98,25 @@ size_t fc_card_pack(const struct fc_document *document, uint8_t *out)
 {
     const struct fc_description *about = &document->about;
     const bool is_signed = document->proof && strcmp(document->proof, "none") != 0;
-    size_t at = pack(out, 0, FC_CARD_MODIFIED, about->modified);
-    at = pack(out, at, FC_CARD_VALID_FROM, about->valid_from);
-    at = pack(out, at, FC_CARD_VALID_UNTIL, about->valid_until);
-    at = pack(out, at, FC_CARD_LIFECYCLE, about->lifecycle ? about->lifecycle->code : NULL);
-    at = pack(out, at, FC_CARD_PROOF, is_signed ? document->proof : NULL);
+    size_t at = pack_value(out, 0, FC_CARD_MODIFIED, about->modified);
+    at = pack_value(out, at, FC_CARD_VALID_FROM, about->valid_from);
+    at = pack_value(out, at, FC_CARD_VALID_UNTIL, about->valid_until);
+    at = pack_value(out, at, FC_CARD_LIFECYCLE, about->lifecycle ? about->lifecycle->code : NULL);
+    at = pack_value(out, at, FC_CARD_PROOF, is_signed ? document->proof : NULL);
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
         if (about->jurisdictions.unstated >> role & 1)
-            at = pack(out, at, FC_CARD_UNSTATED,
-                      fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
+            at = pack_value(out, at, FC_CARD_UNSTATED,
+                            fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
     for (uint32_t i = 0; i < about->licenses.count; i++)
-        at = pack(out, at, FC_CARD_LICENSE,
-                  fc_desc_value_name(&about->licenses.items[i], NULL, about->language));
+        at = pack_value(out, at, FC_CARD_LICENSE,
+                        fc_desc_value_name(&about->licenses.items[i], NULL, about->language));
     for (uint32_t i = 0; i < about->formats.count; i++)
-        at = pack(out, at, FC_CARD_FORMAT,
-                  fc_desc_value_name(&about->formats.items[i], NULL, about->language));
+        at = pack_value(out, at, FC_CARD_FORMAT,
+                        fc_desc_value_name(&about->formats.items[i], NULL, about->language));
     return at;
 }
 
-/* The size of a card's first value, with its field; 0: there is no complete one. */
+/* The size of a card's first value, including its field byte, or 0 if it has no complete value. */
 static size_t first_value_bytes(struct fc_span card)
 {
     const uint8_t *end = card.len > 1 ? memchr(card.data + 1, '\0', card.len - 1) : NULL;

@@ -1,4 +1,4 @@
-/* Search results, and the memory that they own. */
+/* Search results. Everything that a result points to stays valid until fc_query_result_destroy. */
 #ifndef FC_STORE_SEARCH_READ_RESULT_H
 #define FC_STORE_SEARCH_READ_RESULT_H
 
@@ -9,30 +9,34 @@
 #include "store/model/description/document.h"
 #include "store/search/parse/query_types.h"
 
-struct fc_query_mark { /* what matched, in a text of the hit */
+/* A byte range of a hit's text that matched, for highlighting. */
+struct fc_query_mark {
     uint16_t at, len;
 };
 struct fc_query_text {
     struct fc_span text; /* UTF-8, one line, no control or bidirectional characters */
-    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* a tag; empty: not specified */
+    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* a tag, or empty if not specified */
     struct fc_query_mark marks[FC_QUERY_MARKS_MAX];
     uint32_t mark_count;
 };
-enum fc_query_source { /* the source of the information */
-                       FC_SAID_NOWHERE,
-                       FC_SAID_DOCUMENT, /* the entry's own document */
-                       FC_SAID_PROVIDER, /* the provider's own entry, or certificate */
-                       FC_SAID_MEMBER,   /* the certificate of the participant that published it */
+/* Where a hit's provider or country was stated. */
+enum fc_query_source {
+    FC_SAID_NOWHERE,
+    FC_SAID_DOCUMENT, /* the entry's own document */
+    FC_SAID_PROVIDER, /* the provider's own entry, or certificate */
+    FC_SAID_MEMBER,   /* the certificate of the participant that published it */
 };
-const char *fc_query_source_name(enum fc_query_source source); /* NULL: nowhere */
-enum fc_query_via {                  /* how a query word led to a word of a hit */
-                    FC_VIA_WORD,     /* the word itself, in any inflection */
-                    FC_VIA_PART,     /* as a part of a compound, or through one of its own parts */
-                    FC_VIA_SPELLING, /* a spelling correction */
-                    FC_VIA_SYNONYM,  /* or a translation */
-                    FC_VIA_RELATED,  /* a related or ambiguous word; only in partial hits */
-                    FC_VIA_PROPERTY, /* it names a value of a filter */
-                    FC_VIA_NARROWER, /* a kind of it */
+/* Returns NULL for FC_SAID_NOWHERE. */
+const char *fc_query_source_name(enum fc_query_source source);
+/* How a query word led to a word of a hit. */
+enum fc_query_via {
+    FC_VIA_WORD,     /* the word itself, in any inflection */
+    FC_VIA_PART,     /* as a part of a compound, or through one of its own parts */
+    FC_VIA_SPELLING, /* a spelling correction */
+    FC_VIA_SYNONYM,  /* or a translation */
+    FC_VIA_RELATED,  /* a related or ambiguous word; only in partial hits */
+    FC_VIA_PROPERTY, /* it names a value of a filter */
+    FC_VIA_NARROWER, /* a kind of it */
 };
 const char *fc_query_via_name(enum fc_query_via via);
 enum { FC_QUERY_REASONS = 8, FC_QUERY_FILTERS = 12 };
@@ -40,7 +44,7 @@ struct fc_query_reason { /* why a hit matches a query word */
     struct fc_span typed;
     struct fc_span
         field;           /* name, keyword, provider, description, other, key, or a filter's field */
-    struct fc_span word; /* as the entry has it; of a property its value, or empty for any */
+    struct fc_span word; /* as in the entry; for a property, its value or empty for any */
     enum fc_query_via via;
     struct fc_span expansion; /* what was searched for instead of `typed`; may be empty */
 };
@@ -67,21 +71,21 @@ struct fc_query_hit {
     bool contested;
     enum fc_verdict verdict;
     uint64_t time_ms;     /* signed by the participant: the feed is current as of then */
-    uint64_t accepted_ms; /* this node's clock when it received that */
+    uint64_t accepted_ms; /* when this node received that head, by its own clock */
     uint32_t score;       /* comparable within one result */
     bool partial;         /* matches only some of the typed words: not counted in the total */
     /* Set with snippets; empty if absent from the document. */
     struct fc_query_text name, snippet;
-    struct fc_span kind, provider, country; /* the provider's name, else its identifier */
+    struct fc_span kind, provider, country; /* `provider` is its name, or else its identifier */
     enum fc_query_source provider_from, country_from;
-    /* The provider's self-description: its entry, or a participant with a zero key. All zero:
-     * unknown. */
+    /* The entry that describes the provider. The key hash is zero if a participant's certificate
+     * does, and both are zero if the provider is unknown. */
     struct fc_hash provider_participant, provider_key_hash;
-    uint64_t valid_until_ms; /* from the document or its credential; 0: neither has it */
+    uint64_t valid_until_ms; /* from the document or its credential, or 0 if neither has it */
     const struct fc_document_fact *facts; /* key facts (store/model/description/facts.h) */
     uint32_t fact_count;
-    struct fc_span card; /* modification date, licences and formats (store/search/read/result.h) */
-    struct fc_span attestations; /* fc_attestation_pack */
+    struct fc_span card;         /* dates, licences and formats (store/search/read/card.h) */
+    struct fc_span attestations; /* encoded by fc_attestation_pack */
     const struct fc_query_origin
         *others; /* duplicates from other participants; only with `together` */
     uint32_t other_count;
@@ -89,7 +93,7 @@ struct fc_query_hit {
     uint32_t reason_count;
 };
 struct fc_query_value {
-    struct fc_span value; /* the value for EQUAL */
+    struct fc_span value; /* what to filter by, with FC_QUERY_EQUAL */
     struct fc_span name;  /* for display; a participant's legal name */
     uint64_t count;
     struct fc_span iri; /* of a theme or label that has no name: `name` is only its last segment */
@@ -114,9 +118,11 @@ struct fc_query_result {
     uint64_t as_of_ms; /* the oldest signed time among the hits' feeds; 0 without hits */
     bool by_verdict;   /* the query filters by `conforms` */
     bool has_rules;    /* the federation has validation rules */
-    uint64_t pending_verdicts; /* with both: entries not judged yet, which may be missing here */
-    uint64_t pending_offers;   /* about how many are yet to be assembled or checked; 0 is exact */
-    bool by_attestation;       /* the query filters by `attested` or `provider-attested` */
+    /* If both are set: the entries that are not validated yet, and may be missing from the
+     * result. */
+    uint64_t pending_verdicts;
+    uint64_t pending_offers; /* about how many are yet to be assembled or checked; 0 is exact */
+    bool by_attestation;     /* the query filters by `attested` or `provider-attested` */
     enum fc_issuers_state issuers;
     uint64_t next_change_ms; /* when an attestation that it depends on starts or ends */
     struct fc_query_hit *hits;
@@ -127,12 +133,9 @@ struct fc_query_result {
     uint32_t also_count;
     struct fc_query_filter filters[FC_QUERY_FILTERS];
     uint32_t filter_count;
-    struct fc_span next; /* cursor of the next page; empty: this was the last */
+    struct fc_span next; /* the cursor of the next page, or empty on the last */
 };
 void fc_query_result_destroy(struct fc_query_result *result); /* NULL is fine */
-
-/* What a list of results shows of an entry's document: its dates and status, and the names of its
- * licences and formats. They are packed into one span, which is cheap to cache and to copy. */
 
 enum fc_card_field {
     FC_CARD_MODIFIED = 1,
@@ -142,14 +145,14 @@ enum fc_card_field {
     FC_CARD_VALID_UNTIL,
     FC_CARD_LIFECYCLE,
     FC_CARD_PROOF,    /* how it is signed, if it is */
-    FC_CARD_UNSTATED, /* each role of a jurisdiction that it is silent about */
+    FC_CARD_UNSTATED, /* one for each role whose jurisdiction is not stated */
 };
 
-/* Returns the size in bytes, and writes them unless `out` is NULL. */
+/* Writes a document's card, unless `out` is NULL, and returns its size in bytes. */
 size_t fc_card_pack(const struct fc_document *document, uint8_t *out);
 /* Copies the values that fit, and returns the size of the copy. */
 size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity);
-/* The field's first value; NULL: it has none. */
+/* Returns the field's first value, or NULL. */
 const char *fc_card_first(struct fc_span card, enum fc_card_field field);
 /* Returns the field's next value and moves `*rest` past it; NULL after the last. */
 const char *fc_card_next(struct fc_span *rest, enum fc_card_field field);

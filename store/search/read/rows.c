@@ -1,4 +1,6 @@
-/* Reading index rows and pending (unmerged) rows for searches. */
+/* Reads postings for a search, from the index's merged rows and from the pending (unmerged) ones.
+ * An item is a tag and a term (store/index/analyser/terms.h). Most of these functions are declared
+ * in search_run.h. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -39,11 +41,13 @@ void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item,
         fc_unmerged_find(run, all, tag, item, docs);
         return;
     }
+
     for (uint32_t i = 0; i < run->pending_count; i++) {
         struct fc_span items = run->pending[i].terms.items, bytes;
-        uint8_t other;
-        while (fc_terms_next(&items, &other, &bytes)) {
-            if (other != tag || (prefix ? !fc_span_begins(bytes, item) : !fc_span_eq(bytes, item)))
+        uint8_t item_tag;
+        while (fc_terms_next(&items, &item_tag, &bytes)) {
+            if (item_tag != tag ||
+                (prefix ? !fc_span_begins(bytes, item) : !fc_span_eq(bytes, item)))
                 continue;
             fc_docs_add(docs, run->pending[i].doc);
             break;
@@ -51,26 +55,28 @@ void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item,
     }
 }
 
-/* Mostly only the last chunk has tail rows, if any has. */
-static enum fc_err may_have_tails(struct fc_search_run *run, uint32_t chunk, bool *may)
+/* Whether the chunk may have tail rows (store/index/postings/tails.h). Usually at most the last one
+ * does. */
+static enum fc_err may_have_tails(struct fc_search_run *run, uint32_t chunk, bool *may_have)
 {
     enum fc_err err = run->knows_tails ? FC_OK : fc_tails_first_chunk(run->txn, &run->first_tailed);
     run->knows_tails = err == FC_OK;
-    *may = run->knows_tails && chunk >= run->first_tailed;
+    *may_have = run->knows_tails && chunk >= run->first_tailed;
     return err;
 }
 
-/* An item's row and its tail, as far as they exist. */
+/* Gets an item's row in one chunk and that row's tail, both borrowed from the store. `*count` is
+ * how many of the two exist. */
 static enum fc_err get_item(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
                             struct fc_span item, struct fc_span rows[2], size_t *count)
 {
     struct fc_index_key key = fc_index_key_item(tag, chunk, item);
-    bool may = false;
+    bool may_have = false;
     enum fc_err err = fc_run_get(run, &key, &rows[0]);
     *count = err == FC_OK;
     if (err == FC_OK && fc_tail_is_possible(fc_index_span(&key), rows[0]))
-        err = may_have_tails(run, chunk, &may);
-    if (may) {
+        err = may_have_tails(run, chunk, &may_have);
+    if (may_have) {
         err = fc_tail_get(run->txn, fc_index_span(&key), rows[0], &rows[1]);
         *count += rows[1].len > 0;
     }
@@ -89,7 +95,8 @@ enum fc_err fc_run_item_chunk(struct fc_search_run *run, uint8_t tag, uint32_t c
     return err;
 }
 
-/* Every merged document has a state, until it is purged. */
+/* Scans the rows of the state facet, because every merged document has a state until it is
+ * purged. */
 enum fc_err fc_run_find_chunks(struct fc_search_run *run)
 {
     static const uint8_t states[] = {FC_INDEX_FACET, FC_FACET_STATE};
@@ -115,18 +122,19 @@ size_t fc_run_chunk_position(const struct fc_search_run *run, uint32_t chunk)
 struct item {
     uint8_t tag;
     struct fc_span bytes;
-    uint64_t chunks;
+    uint64_t chunks; /* the fc_word_chunk bits of those to prefetch */
     const uint32_t *merged_chunks;
 };
 
-static struct fc_span item_key(const void *ctx, size_t position, uint8_t room[FC_KV_KEY_BYTES_MAX])
+static struct fc_span item_key(const void *ctx, size_t position,
+                               uint8_t key_buf[FC_KV_KEY_BYTES_MAX])
 {
     const struct item *item = ctx;
     const uint32_t chunk = item->merged_chunks[position];
     if (!(item->chunks & fc_word_chunk(chunk)))
         return (struct fc_span){0};
     struct fc_index_key key = fc_index_key_item(item->tag, chunk, item->bytes);
-    return fc_span(memcpy(room, key.b, key.len), key.len);
+    return fc_span(memcpy(key_buf, key.b, key.len), key.len);
 }
 
 void fc_run_prefetch_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
@@ -137,7 +145,7 @@ void fc_run_prefetch_item(struct fc_search_run *run, uint8_t tag, struct fc_span
                    &(struct fc_kv_keys){run->merged_count, &wanted, item_key});
 }
 
-static enum fc_err item_docs(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
+static enum fc_err find_item_docs(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
     uint8_t tag = ((const struct item *)ctx)->tag;
     struct fc_span item = ((const struct item *)ctx)->bytes;
@@ -152,20 +160,23 @@ static enum fc_err item_docs(struct fc_search_run *run, const void *ctx, struct 
 enum fc_err fc_run_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
                         struct fc_docs *docs)
 {
-    return fc_run_gather(run, item_docs, &(struct item){tag, item, UINT64_MAX}, docs);
+    return fc_run_gather(run, find_item_docs, &(struct item){tag, item, UINT64_MAX}, docs);
 }
 
-/* `*large`: one of the rows may have a tail. */
-static enum fc_err add_rows(struct fc_search_run *run, uint32_t chunk,
-                            const struct fc_index_key *from, struct fc_docs *docs, bool *large)
+/* Adds the documents of all rows with the key prefix `from`, and sets `*has_large_row` if one may
+ * have a tail. There is often only one row, so the first is unpacked directly; the others are
+ * combined in a bitmap. */
+static enum fc_err add_prefix_rows(struct fc_search_run *run, uint32_t chunk,
+                                   const struct fc_index_key *from, struct fc_docs *docs,
+                                   bool *has_large_row)
 {
     struct fc_docs_bits bits;
     size_t rows = 0;
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(from));
-    for (; fc_kv_scan_next(&scan); rows++) { /* often there is only one */
+    for (; fc_kv_scan_next(&scan); rows++) {
         if (rows == 1)
             memset(&bits, 0, sizeof bits);
-        *large = *large || fc_tail_is_possible(scan.key, scan.value);
+        *has_large_row = *has_large_row || fc_tail_is_possible(scan.key, scan.value);
         scan.err = rows == 0 ? fc_docs_unpack(docs, chunk, scan.value)
                              : fc_docs_bits_add(&bits, scan.value);
     }
@@ -177,14 +188,14 @@ static enum fc_err add_rows(struct fc_search_run *run, uint32_t chunk,
 enum fc_err fc_run_prefix_chunk(struct fc_search_run *run, uint32_t chunk, struct fc_index_key from,
                                 struct fc_docs *docs)
 {
-    bool large = false, may = false;
-    enum fc_err err = add_rows(run, chunk, &from, docs, &large);
-    if (err == FC_OK && large)
-        err = may_have_tails(run, chunk, &may);
-    if (!may)
+    bool has_large_row = false, may_have = false;
+    enum fc_err err = add_prefix_rows(run, chunk, &from, docs, &has_large_row);
+    if (err == FC_OK && has_large_row)
+        err = may_have_tails(run, chunk, &may_have);
+    if (!may_have)
         return err;
     from = fc_tail_key(fc_index_span(&from));
-    return add_rows(run, chunk, &from, docs, &large);
+    return add_prefix_rows(run, chunk, &from, docs, &has_large_row);
 }
 
 enum fc_err fc_run_generation(struct fc_search_run *run, uint32_t generation, struct fc_docs *docs)
@@ -198,9 +209,10 @@ enum fc_err fc_run_generation(struct fc_search_run *run, uint32_t generation, st
 
 /* -- languages --------------------------------------------------------------------------------- */
 
-/* The documents with texts in each language. NULL: not read yet. */
+/* The cache of the documents that have texts in each language. A pointer is NULL until its language
+ * has been read. */
 struct fc_spoken {
-    uint64_t number; /* of the commit */
+    uint64_t commit;
     struct fc_docs *docs[FC_STEM_LANGUAGES];
     struct fc_docs_bits *merged[FC_STEM_LANGUAGES]; /* for each chunk; without pending rows */
 };
@@ -214,49 +226,51 @@ void fc_spoken_destroy(struct fc_spoken *spoken)
     free(spoken);
 }
 
-/* Read once per commit, or once per search if the commit may still change. NULL: no memory. */
-static struct fc_spoken *spoken_of(struct fc_search_run *run)
+/* Returns the cache, or NULL if out of memory. It lasts for one commit, or for one search if the
+ * commit may still change. */
+static struct fc_spoken *open_language_cache(struct fc_search_run *run)
 {
-    struct fc_spoken **kept = &run->memory->spoken;
-    if (!*kept || (!run->has_spoken && (run->number == 0 || (*kept)->number != run->number))) {
-        fc_spoken_destroy(*kept);
-        *kept = calloc(1, sizeof **kept);
-        if (*kept)
-            (*kept)->number = run->number;
+    struct fc_spoken **cache = &run->memory->spoken;
+    if (!*cache || (!run->has_spoken && (run->number == 0 || (*cache)->commit != run->number))) {
+        fc_spoken_destroy(*cache);
+        *cache = calloc(1, sizeof **cache);
+        if (*cache)
+            (*cache)->commit = run->number;
     }
     run->has_spoken = true;
-    return *kept;
+    return *cache;
 }
 
 enum fc_err fc_run_spoken(struct fc_search_run *run, int language, const struct fc_docs **docs)
 {
     const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
-    struct fc_spoken *spoken = spoken_of(run);
+    struct fc_spoken *spoken = open_language_cache(run);
     *docs = spoken ? spoken->docs[language] : NULL;
     if (*docs)
         return FC_OK;
-    struct fc_docs *read = spoken ? fc_docs_create() : NULL;
+    struct fc_docs *loaded = spoken ? fc_docs_create() : NULL;
     enum fc_err err =
-        read ? fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), read) : FC_E_NOMEM;
+        loaded ? fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), loaded) : FC_E_NOMEM;
     if (err == FC_OK)
-        *docs = spoken->docs[language] = read;
+        *docs = spoken->docs[language] = loaded;
     else
-        fc_docs_destroy(read);
+        fc_docs_destroy(loaded);
     return err;
 }
 
 /* The merged documents of a language as plain bits, which are much faster to filter by. There is a
  * set for each of the run's merged chunks. */
-static enum fc_err spoken_bits(struct fc_search_run *run, int language,
-                               const struct fc_docs_bits **bits)
+static enum fc_err language_bits(struct fc_search_run *run, int language,
+                                 const struct fc_docs_bits **bits)
 {
     const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
-    struct fc_spoken *spoken = spoken_of(run);
+    struct fc_spoken *spoken = open_language_cache(run);
     *bits = spoken ? spoken->merged[language] : NULL;
     if (*bits)
         return FC_OK;
-    struct fc_docs_bits *read = spoken ? calloc(run->merged_count + 1, sizeof *read) : NULL;
-    enum fc_err err = read ? FC_OK : FC_E_NOMEM;
+
+    struct fc_docs_bits *loaded = spoken ? calloc(run->merged_count + 1, sizeof *loaded) : NULL;
+    enum fc_err err = loaded ? FC_OK : FC_E_NOMEM;
     fc_run_prefetch_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), UINT64_MAX);
     for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
         struct fc_index_key key =
@@ -264,14 +278,14 @@ static enum fc_err spoken_bits(struct fc_search_run *run, int language,
         struct fc_span row;
         err = fc_run_get(run, &key, &row);
         if (err == FC_OK)
-            err = fc_docs_bits_add(&read[at], row);
+            err = fc_docs_bits_add(&loaded[at], row);
         else if (err == FC_E_MISSING)
             err = FC_OK;
     }
     if (err == FC_OK)
-        *bits = spoken->merged[language] = read;
+        *bits = spoken->merged[language] = loaded;
     else
-        free(read);
+        free(loaded);
     return err;
 }
 
@@ -282,11 +296,12 @@ enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_
     struct fc_span rows[2];
     size_t count = 0, row_count;
     for (; languages; languages &= languages - 1) {
-        enum fc_err err = spoken_bits(run, __builtin_ctz(languages), &sets[count]);
+        enum fc_err err = language_bits(run, __builtin_ctz(languages), &sets[count]);
         if (err != FC_OK)
             return err;
         sets[count++] += fc_run_chunk_position(run, chunk);
     }
+
     enum fc_err err = get_item(run, tier, chunk, term, rows, &row_count);
     for (size_t i = 0; i < row_count && err == FC_OK; i++)
         err = fc_docs_unpack_within(docs, chunk, rows[i], sets, count);
@@ -296,22 +311,24 @@ enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_
 enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier, struct fc_span term,
                                   uint32_t languages, struct fc_docs *docs)
 {
-    struct fc_docs *having = fc_docs_create();
-    if (!having)
+    struct fc_docs *with_term = fc_docs_create();
+    if (!with_term)
         return FC_E_NOMEM;
-    fc_run_pending(run, tier, term, false, having);
-    struct fc_docs *others = fc_docs_copy(having);
-    enum fc_err err = others ? FC_OK : FC_E_NOMEM;
-    for (; languages && err == FC_OK && fc_docs_count(others) > 0; languages &= languages - 1) {
+    fc_run_pending(run, tier, term, false, with_term);
+
+    struct fc_docs *in_other_languages = fc_docs_copy(with_term);
+    enum fc_err err = in_other_languages ? FC_OK : FC_E_NOMEM;
+    for (; languages && err == FC_OK && fc_docs_count(in_other_languages) > 0;
+         languages &= languages - 1) {
         const struct fc_docs *spoken = NULL;
         err = fc_run_spoken(run, __builtin_ctz(languages), &spoken);
-        fc_docs_minus(others, spoken);
+        fc_docs_minus(in_other_languages, spoken);
     }
     if (err == FC_OK) {
-        fc_docs_minus(having, others);
-        fc_docs_or(docs, having);
+        fc_docs_minus(with_term, in_other_languages);
+        fc_docs_or(docs, with_term);
     }
-    fc_docs_destroy(others);
-    fc_docs_destroy(having);
+    fc_docs_destroy(in_other_languages);
+    fc_docs_destroy(with_term);
     return err;
 }

@@ -11,9 +11,9 @@ enum fc_err fc_run_name_cursor(struct fc_search_run *run, uint32_t doc,
                                struct fc_name_cursor *cursor)
 {
     struct fc_span name;
-    uint32_t own = doc;
-    run = fc_run_locate(run, &own);
-    enum fc_err err = fc_run_written_name(run, own, &name);
+    uint32_t part_doc = doc;
+    run = fc_run_locate(run, &part_doc);
+    enum fc_err err = fc_run_written_name(run, part_doc, &name);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     *cursor = (struct fc_name_cursor){.given = true, .doc = doc};
@@ -34,9 +34,9 @@ enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
 }
 
 /* The number of documents before the paging cursor, which in ascending order include its own. */
-static enum fc_err find_place(struct fc_search_run *run, const struct fc_collation *collation,
-                              const struct fc_name_cursor *cursor, const uint32_t *docs,
-                              size_t count, size_t *before)
+static enum fc_err find_cursor_rank(struct fc_search_run *run, const struct fc_collation *collation,
+                                    const struct fc_name_cursor *cursor, const uint32_t *docs,
+                                    size_t count, size_t *before)
 {
     struct fc_span name;
     uint32_t bound = cursor->doc + (run->query->sort == FC_QUERY_NAME_UP);
@@ -45,9 +45,11 @@ static enum fc_err find_place(struct fc_search_run *run, const struct fc_collati
                         : err;
 }
 
-static uint32_t take(const struct fc_search_run *run, const struct fc_name_cursor *cursor,
-                     const uint32_t *docs, size_t count, size_t before, uint32_t wanted,
-                     struct fc_ranked *list)
+/* Lists the matches among the sorted `docs`, from the cursor's rank `before` on, in the query's
+ * direction. Returns their number. */
+static uint32_t collect_page(const struct fc_search_run *run, const struct fc_name_cursor *cursor,
+                             const uint32_t *docs, size_t count, size_t before, uint32_t wanted,
+                             struct fc_ranked *list)
 {
     uint32_t taken = 0;
     if (run->query->sort == FC_QUERY_NAME_DOWN) {
@@ -72,24 +74,26 @@ bool fc_run_sorts_folded(const struct fc_search_run *run)
 enum fc_err fc_run_by_name(struct fc_search_run *run, const struct fc_name_cursor *cursor,
                            uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
-    bool few = fc_docs_count(run->found) <= run->memory->names_read_max;
+    bool has_few_matches = fc_docs_count(run->found) <= run->memory->names_read_max;
     if (fc_run_sorts_folded(run))
         return fc_run_by_folded_name(run, cursor, wanted, list, count);
+
     struct fc_collation *collation;
-    uint32_t *read = NULL;
+    uint32_t *sorted_matches = NULL;
     const uint32_t *docs = NULL;
     size_t total = 0, before = 0;
     enum fc_err err = fc_collation_create(run->query->language, &collation);
-    if (err == FC_OK && few) {
-        err = fc_run_sort_names(run, collation, run->found, &read, &total);
-        docs = read;
+    if (err == FC_OK && has_few_matches) {
+        err = fc_run_sort_names(run, collation, run->found, &sorted_matches, &total);
+        docs = sorted_matches;
     } else if (err == FC_OK) {
         err = fc_run_name_order(run, collation, &docs, &total);
     }
+
     if (err == FC_OK && cursor->given)
-        err = find_place(run, collation, cursor, docs, total, &before);
-    *count = err == FC_OK ? take(run, cursor, docs, total, before, wanted, list) : 0;
-    free(read);
+        err = find_cursor_rank(run, collation, cursor, docs, total, &before);
+    *count = err == FC_OK ? collect_page(run, cursor, docs, total, before, wanted, list) : 0;
+    free(sorted_matches);
     fc_collation_destroy(collation);
     return err;
 }

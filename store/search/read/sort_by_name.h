@@ -8,16 +8,18 @@
 
 enum {
     FC_NAMES_READ_MAX = 2048, /* results up to this size are sorted directly */
-    FC_NAMES_WALKED = 65536,  /* rows in index order, before a search reads its matches instead */
+    FC_NAMES_WALKED = 65536, /* name rows walked before a search reads its matches' names instead */
     FC_CURSOR_NAME_BYTES = 54,
 };
 
 struct fc_name_cursor { /* a page starts after this position */
-    bool given;
+    bool given;         /* false for the first page */
     uint32_t doc;
-    size_t len; /* its name as written, possibly truncated: the document may be deleted */
+    /* The document's name as written, possibly truncated. It is used if the document has been
+     * deleted. */
+    size_t len;
     uint8_t name[FC_CURSOR_NAME_BYTES];
-    bool has_whole;       /* the name was looked up, and `doc` only places it among equal names */
+    bool has_whole;       /* already looked up; `doc` then only breaks ties */
     struct fc_span whole; /* borrowed */
 };
 
@@ -26,18 +28,20 @@ void fc_name_walks_destroy(struct fc_name_walks *walks); /* NULL is fine */
 
 /* Whether the search is sorted in index order; the same for all its parts. */
 bool fc_run_sorts_folded(const struct fc_search_run *run);
-/* The name of the cursor's document `doc`, borrowed; if that was deleted, the one in the cursor. */
+/* Gets the name of the cursor's document `doc`, borrowed, or the cursor's copy if it was
+ * deleted. */
 FC_MUST_USE enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
                                            const struct fc_name_cursor *cursor,
                                            struct fc_span *name);
-/* Up to `wanted` documents after the paging cursor. */
+/* Lists up to `wanted` matches that follow the paging cursor. */
 FC_MUST_USE enum fc_err fc_run_by_name(struct fc_search_run *run,
                                        const struct fc_name_cursor *cursor, uint32_t wanted,
                                        struct fc_ranked *list, uint32_t *count);
+/* Like fc_run_by_name, in index order. */
 FC_MUST_USE enum fc_err fc_run_by_folded_name(struct fc_search_run *run,
                                               const struct fc_name_cursor *cursor, uint32_t wanted,
                                               struct fc_ranked *list, uint32_t *count);
-/* The cursor after a document. */
+/* Makes the cursor for the page that starts after a document. */
 FC_MUST_USE enum fc_err fc_run_name_cursor(struct fc_search_run *run, uint32_t doc,
                                            struct fc_name_cursor *cursor);
 

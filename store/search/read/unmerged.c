@@ -15,7 +15,7 @@ struct item {
 };
 
 struct fc_unmerged_items {
-    uint64_t number; /* of the commit; 0: valid for one search */
+    uint64_t commit; /* if 0, the items are valid for one search only */
     uint32_t count;
     struct fc_hash_table table;
     struct item *list;
@@ -44,23 +44,24 @@ static uint32_t count_items(const struct fc_search_run *run)
 
 /* The first entry with the hash of this item, or NONE. The seed is an address, which the author of
  * a document does not know, so that words cannot be chosen to fill one part of the table. */
-static uint32_t first_of(const struct fc_unmerged_items *items, uint8_t tag, struct fc_span item,
-                         uint32_t *hash)
+static uint32_t first_with_hash(const struct fc_unmerged_items *items, uint8_t tag,
+                                struct fc_span item, uint32_t *hash)
 {
     *hash = (uint32_t)fc_quick_hash((uintptr_t)items + tag, item);
     struct fc_hash_probe probe = fc_hash_table_probe(&items->table, *hash);
     return fc_hash_probe_next(&probe) ? probe.value : NONE;
 }
 
-/* False: out of memory. */
-static bool fill(const struct fc_search_run *run, struct fc_unmerged_items *items)
+/* Returns false if out of memory. */
+static bool add_all_items(const struct fc_search_run *run, struct fc_unmerged_items *items)
 {
     for (uint32_t row = 0; row < run->pending_count; row++) {
-        struct fc_span all = run->pending[row].terms.items, left = all, bytes;
+        struct fc_span all = run->pending[row].terms.items, rest = all, bytes;
         uint8_t tag;
-        for (uint32_t at = 0; fc_terms_next(&left, &tag, &bytes);
-             at = (uint32_t)(left.data - all.data)) {
-            uint32_t hash, first = first_of(items, tag, bytes, &hash), added = items->count++;
+        for (uint32_t at = 0; fc_terms_next(&rest, &tag, &bytes);
+             at = (uint32_t)(rest.data - all.data)) {
+            uint32_t hash, first = first_with_hash(items, tag, bytes, &hash),
+                           added = items->count++;
             items->list[added] = (struct item){row, at, NONE, added};
             if (first != NONE) {
                 items->list[items->list[first].last].next = added;
@@ -75,14 +76,14 @@ static bool fill(const struct fc_search_run *run, struct fc_unmerged_items *item
     return true;
 }
 
-static struct fc_unmerged_items *create(const struct fc_search_run *run)
+static struct fc_unmerged_items *create_items(const struct fc_search_run *run)
 {
     struct fc_unmerged_items *items = calloc(1, sizeof *items);
     if (!items)
         return NULL;
-    items->number = run->number;
+    items->commit = run->number;
     items->list = calloc(count_items(run) + (size_t)1, sizeof *items->list);
-    if (!items->list || !fill(run, items)) {
+    if (!items->list || !add_all_items(run, items)) {
         fc_unmerged_items_destroy(items);
         return NULL;
     }
@@ -92,26 +93,26 @@ static struct fc_unmerged_items *create(const struct fc_search_run *run)
 /* The rows of one commit, and their order, never change. */
 const struct fc_unmerged_items *fc_run_unmerged(struct fc_search_run *run)
 {
-    struct fc_unmerged_items **kept = run->number ? &run->memory->unmerged : &run->unmerged;
-    if (*kept && (*kept)->number != run->number) {
-        fc_unmerged_items_destroy(*kept);
-        *kept = NULL;
+    struct fc_unmerged_items **cached = run->number ? &run->memory->unmerged : &run->unmerged;
+    if (*cached && (*cached)->commit != run->number) {
+        fc_unmerged_items_destroy(*cached);
+        *cached = NULL;
     }
-    if (!*kept)
-        *kept = create(run);
-    return *kept;
+    if (!*cached)
+        *cached = create_items(run);
+    return *cached;
 }
 
-/* The next entry from `i` that has an item, or NONE. */
-static uint32_t next_of(const struct fc_search_run *run, const struct fc_unmerged_items *items,
-                        uint32_t i, uint8_t tag, struct fc_span item)
+/* Follows a list from index `i` to the first element that equals `item`, or returns NONE. */
+static uint32_t next_match(const struct fc_search_run *run, const struct fc_unmerged_items *items,
+                           uint32_t i, uint8_t tag, struct fc_span item)
 {
     for (; i != NONE; i = items->list[i].next) {
         const struct item *found = &items->list[i];
         const struct fc_span *all = &run->pending[found->row].terms.items;
-        struct fc_span left = fc_span(all->data + found->at, all->len - found->at), bytes;
-        uint8_t other;
-        if (fc_terms_next(&left, &other, &bytes) && other == tag && fc_span_eq(bytes, item))
+        struct fc_span rest = fc_span(all->data + found->at, all->len - found->at), bytes;
+        uint8_t item_tag;
+        if (fc_terms_next(&rest, &item_tag, &bytes) && item_tag == tag && fc_span_eq(bytes, item))
             break;
     }
     return i;
@@ -120,26 +121,26 @@ static uint32_t next_of(const struct fc_search_run *run, const struct fc_unmerge
 void fc_unmerged_find(const struct fc_search_run *run, const struct fc_unmerged_items *items,
                       uint8_t tag, struct fc_span item, struct fc_docs *docs)
 {
-    uint32_t hash, i = next_of(run, items, first_of(items, tag, item, &hash), tag, item);
-    for (; i != NONE; i = next_of(run, items, items->list[i].next, tag, item))
+    uint32_t hash, i = next_match(run, items, first_with_hash(items, tag, item, &hash), tag, item);
+    for (; i != NONE; i = next_match(run, items, items->list[i].next, tag, item))
         fc_docs_add(docs, run->pending[items->list[i].row].doc);
 }
 
-static bool waits_in(struct fc_search_run *run, struct fc_span word)
+static bool part_has_word(struct fc_search_run *run, struct fc_span word)
 {
     const struct fc_unmerged_items *items = run->pending_count > 0 ? fc_run_unmerged(run) : NULL;
-    bool waits = false;
-    for (uint8_t tier = 0; items && tier < FC_TIERS && !waits; tier++) {
-        uint32_t hash, first = first_of(items, tier, word, &hash);
-        waits = next_of(run, items, first, tier, word) != NONE;
+    bool found = false;
+    for (uint8_t tier = 0; items && tier < FC_TIERS && !found; tier++) {
+        uint32_t hash, first = first_with_hash(items, tier, word, &hash);
+        found = next_match(run, items, first, tier, word) != NONE;
     }
-    return waits;
+    return found;
 }
 
 bool fc_run_waits(struct fc_search_run *run, struct fc_span word)
 {
-    bool waits = false;
-    for (uint32_t i = 0; i < run->part_count && !waits; i++)
-        waits = waits_in(run->parts[i], word);
-    return waits;
+    bool found = false;
+    for (uint32_t i = 0; i < run->part_count && !found; i++)
+        found = part_has_word(run->parts[i], word);
+    return found;
 }

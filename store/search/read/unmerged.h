@@ -7,9 +7,10 @@
 
 struct fc_unmerged_items;
 void fc_unmerged_items_destroy(struct fc_unmerged_items *items); /* NULL is fine */
-/* The items of run->pending, cached for the commit being searched. NULL: out of memory. */
+/* Returns the index of run->pending, which is cached for the commit being searched, or NULL if out
+ * of memory. */
 const struct fc_unmerged_items *fc_run_unmerged(struct fc_search_run *run);
-/* Whether any of them has a word, in any field. */
+/* Whether a pending row of any part of the search has the word, in any tier. */
 bool fc_run_waits(struct fc_search_run *run, struct fc_span word);
 /* Adds the documents of run->pending that have an item. */
 void fc_unmerged_find(const struct fc_search_run *run, const struct fc_unmerged_items *items,

@@ -7,11 +7,11 @@
 static enum fc_err read_state(struct fc_search_run *part, struct fc_offers_state *out)
 {
     struct fc_query_memory *memory = part->memory;
-    const uint64_t number = part->view == 0 ? part->number : 0;
+    const uint64_t commit = part->view == 0 ? part->number : 0;
     enum fc_err err = FC_OK;
-    if (number == 0 || memory->offers_number != number)
+    if (commit == 0 || memory->offers_number != commit)
         err = fc_offers_state(part->replica, &memory->offers);
-    memory->offers_number = err == FC_OK ? number : 0;
+    memory->offers_number = err == FC_OK ? commit : 0;
     *out = memory->offers;
     return err;
 }
@@ -31,7 +31,7 @@ enum fc_err fc_run_offers_open(struct fc_search_run *run)
     return err;
 }
 
-static struct fc_periods_query periods_of(struct fc_search_run *run, enum fc_facet facet)
+static struct fc_periods_query make_periods_query(struct fc_search_run *run, enum fc_facet facet)
 {
     return (struct fc_periods_query){.txn = run->txn,
                                      .of_provider = facet == FC_FACET_PROVIDER_ATTESTED,
@@ -42,7 +42,7 @@ static struct fc_periods_query periods_of(struct fc_search_run *run, enum fc_fac
 enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                             struct fc_docs *docs)
 {
-    const struct fc_periods_query query = periods_of(run, facet);
+    const struct fc_periods_query query = make_periods_query(run, facet);
     const struct fc_code *scheme = fc_code_find(FC_CODES_SCHEME, text);
     return scheme ? fc_periods_attested(&query, scheme, docs) : FC_OK;
 }
@@ -53,6 +53,7 @@ struct counter {
     struct fc_tally *tally;
 };
 
+/* Removes the documents that are already counted for their own valid claim to the scheme. */
 static enum fc_err drop_claimed(struct fc_search_run *run, struct fc_span code,
                                 struct fc_docs *docs)
 {
@@ -83,11 +84,11 @@ static enum fc_err count_scheme(void *ctx, const struct fc_code *scheme, const s
 enum fc_err fc_run_count_attested(struct fc_search_run *run, enum fc_facet facet,
                                   struct fc_tally *tally)
 {
-    const struct fc_periods_query query = periods_of(run, facet);
+    const struct fc_periods_query query = make_periods_query(run, facet);
     return fc_periods_each(&query, count_scheme, &(struct counter){run, facet, tally});
 }
 
-static void note_change(struct fc_search_run *run, uint64_t at_ms)
+static void update_next_change(struct fc_search_run *run, uint64_t at_ms)
 {
     if (at_ms > run->query->now_ms && at_ms < run->result->next_change_ms)
         run->result->next_change_ms = at_ms;
@@ -103,8 +104,8 @@ void fc_run_take_attestations(struct fc_search_run *run, struct fc_span packed,
     hit->attestations = fc_run_keep(run, packed);
     const enum fc_err err = fc_attestations_unpack(packed, &arena, &all);
     for (uint32_t i = 0; i < all.count; i++) {
-        note_change(run, all.items[i].from_ms);
-        note_change(run, all.items[i].until_ms);
+        update_next_change(run, all.items[i].from_ms);
+        update_next_change(run, all.items[i].until_ms);
     }
     if (run->err == FC_OK)
         run->err = err;

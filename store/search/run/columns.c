@@ -8,10 +8,11 @@
 #include "store/index/postings/column_pages.h"
 #include "store/search/parse/ranges.h"
 
-enum { GROUP = 32 }; /* values that make one mask; no group spans two pages or chunks */
-_Static_assert(FC_COLUMN_PAGE % GROUP == 0, "a page has whole groups");
+/* values that are tested together; they never span two pages or chunks */
+enum { MASK_VALUES = 32 };
+_Static_assert(FC_COLUMN_PAGE % MASK_VALUES == 0, "a page has whole groups");
 
-/* The first page from `*page` on with any of the documents; false: there is none. */
+/* Advances `*page` to the first that has any of the documents. Returns false if there is none. */
 static bool next_page(const struct fc_docs *docs, uint32_t *page)
 {
     uint32_t doc;
@@ -22,7 +23,7 @@ static bool next_page(const struct fc_docs *docs, uint32_t *page)
     return true;
 }
 
-/* Empty: no document of the page has a value. */
+/* `*row` is empty if no document of the page has a value. */
 static enum fc_err read_row(struct fc_search_run *run, enum fc_column column, uint32_t page,
                             struct fc_span *row)
 {
@@ -33,7 +34,7 @@ static enum fc_err read_row(struct fc_search_run *run, enum fc_column column, ui
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* `*values` is NULL if the row is empty. */
+/* Decodes a page into four big-endian bytes per document. `*values` is NULL if the row is empty. */
 static enum fc_err read_page(struct fc_search_run *run, enum fc_column column, uint32_t page,
                              struct fc_span *row, uint8_t scratch[FC_COLUMN_PAGE_BYTES],
                              const uint8_t **values)
@@ -56,7 +57,7 @@ struct matches {
     struct fc_docs_bits bits;
 };
 
-static enum fc_err flush(struct matches *matches, uint32_t next_chunk)
+static enum fc_err flush_bits(struct matches *matches, uint32_t next_chunk)
 {
     enum fc_err err = fc_docs_take(matches->docs, matches->chunk, &matches->bits);
     memset(&matches->bits, 0, sizeof matches->bits);
@@ -64,16 +65,18 @@ static enum fc_err flush(struct matches *matches, uint32_t next_chunk)
     return err;
 }
 
+/* Marks the page's documents whose value is from `low` to `low + width`. A smaller value wraps
+ * around in the subtraction, so one comparison tests both ends. */
 static enum fc_err match_page(struct matches *matches, uint32_t page, const uint8_t *values,
                               uint32_t low, uint32_t width)
 {
     enum fc_err err = FC_OK;
-    for (uint32_t at = 0; at < FC_COLUMN_PAGE && err == FC_OK; at += GROUP) {
+    for (uint32_t at = 0; at < FC_COLUMN_PAGE && err == FC_OK; at += MASK_VALUES) {
         uint32_t doc = page * FC_COLUMN_PAGE + at, mask = 0;
-        for (size_t i = GROUP; i-- > 0;)
+        for (size_t i = MASK_VALUES; i-- > 0;)
             mask += mask + (fc_get_be32(values + 4 * (at + i)) - low <= width);
         if (mask != 0 && doc >> FC_DOCS_CHUNK_BITS != matches->chunk)
-            err = flush(matches, doc >> FC_DOCS_CHUNK_BITS);
+            err = flush_bits(matches, doc >> FC_DOCS_CHUNK_BITS);
         matches->bits.words[doc % FC_DOCS_CHUNK / 64] |= (uint64_t)mask << doc % 64;
     }
     return err;
@@ -94,7 +97,8 @@ enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint
             err = match_page(&matches, page, values, low, high - low);
     }
     if (err == FC_OK)
-        err = flush(&matches, 0);
+        err = flush_bits(&matches, 0);
+
     for (uint32_t i = 0; i < run->pending_count && err == FC_OK; i++) {
         uint32_t value = pending_value(&run->pending[i], column);
         if (value >= low && value <= high)
@@ -106,21 +110,24 @@ enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint
     return err;
 }
 
-struct order {
+/* The best documents seen so far: highest score first, then newest. Candidates are appended to the
+ * list, which is sorted and cut back to `wanted` whenever it fills up. */
+struct top_list {
     struct fc_ranked after, *list;
     uint32_t wanted, count;
     enum fc_column column;
-    uint32_t flip; /* all ones: the lowest value has the highest score */
+    uint32_t flip; /* XORed into values; all ones for ascending order */
     bool full;     /* list[wanted - 1] is the one to beat */
 };
 struct page {
-    struct fc_ranked bound; /* none of its documents comes earlier */
-    struct fc_span row;     /* valid, or empty */
+    /* its best score and last number: none of its documents ranks earlier */
+    struct fc_ranked bound;
+    struct fc_span row; /* already validated; may be empty */
 };
 
-static uint32_t score_of(const struct order *order, uint32_t value)
+static uint32_t score_of(const struct top_list *top, uint32_t value)
 {
-    return value ? value ^ order->flip : 0;
+    return value ? value ^ top->flip : 0;
 }
 
 static bool is_before(struct fc_ranked a, struct fc_ranked b)
@@ -135,50 +142,51 @@ static int compare_ranked(const void *a, const void *b)
     return is_before(*right, *left) - is_before(*left, *right);
 }
 
-static void trim(struct order *order)
+static void trim_top_list(struct top_list *top)
 {
-    qsort(order->list, order->count, sizeof *order->list, compare_ranked);
-    order->full = order->count >= order->wanted;
-    order->count = order->full ? order->wanted : order->count;
+    qsort(top->list, top->count, sizeof *top->list, compare_ranked);
+    top->full = top->count >= top->wanted;
+    top->count = top->full ? top->wanted : top->count;
 }
 
-static void offer(struct order *order, uint32_t doc, uint32_t value)
+static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)
 {
-    const struct fc_ranked ranked = {score_of(order, value), doc};
-    if (!is_before(order->after, ranked) ||
-        (order->full && !is_before(ranked, order->list[order->wanted - 1])))
+    const struct fc_ranked ranked = {score_of(top, value), doc};
+    if (!is_before(top->after, ranked) ||
+        (top->full && !is_before(ranked, top->list[top->wanted - 1])))
         return;
-    order->list[order->count++] = ranked;
-    if (order->count == (order->full ? 2 : 1) * order->wanted)
-        trim(order);
+    top->list[top->count++] = ranked;
+    if (top->count == (top->full ? 2 : 1) * top->wanted)
+        trim_top_list(top);
 }
 
-/* The best score of a page that can follow the cursor. */
-static uint32_t best_score(const struct order *order, uint32_t page, const uint8_t *values)
+/* The best score among the page's documents that can follow the cursor. */
+static uint32_t best_score(const struct top_list *top, uint32_t page, const uint8_t *values)
 {
-    uint32_t best = 0, limit = order->after.score;
-    limit -= limit > 0 && page * FC_COLUMN_PAGE >= order->after.doc;
+    uint32_t best = 0, limit = top->after.score;
+    limit -= limit > 0 && page * FC_COLUMN_PAGE >= top->after.doc;
     for (size_t i = 0; values && i < FC_COLUMN_PAGE; i++) {
-        uint32_t score = score_of(order, fc_get_be32(values + 4 * i));
+        uint32_t score = score_of(top, fc_get_be32(values + 4 * i));
         if (__builtin_expect(score > best && score <= limit, 0))
             best = score;
     }
     return best;
 }
 
-static void offer_page(struct order *order, const struct fc_docs *docs, const struct page *page)
+static void consider_page(struct top_list *top, const struct fc_docs *docs, const struct page *page)
 {
     uint32_t list[FC_COLUMN_PAGE], first = page->bound.doc + 1 - FC_COLUMN_PAGE;
     uint8_t scratch[FC_COLUMN_PAGE_BYTES];
     const uint8_t *values = fc_column_page_values(page->row, scratch);
     for (size_t i = fc_docs_up(docs, first, list, FC_COLUMN_PAGE); i-- > 0;)
         if (list[i] <= page->bound.doc)
-            offer(order, list[i], values ? fc_get_be32(values + (size_t)4 * (list[i] - first)) : 0);
+            consider_doc(top, list[i],
+                         values ? fc_get_be32(values + (size_t)4 * (list[i] - first)) : 0);
 }
 
 /* Pages are visited best first, until none can improve the list. */
-static enum fc_err offer_merged(struct fc_search_run *run, struct order *order,
-                                const struct fc_docs *docs)
+static enum fc_err consider_merged(struct fc_search_run *run, struct top_list *top,
+                                   const struct fc_docs *docs)
 {
     size_t count = 0, cap = (run->merged_count * ((FC_DOCS_CHUNK / FC_COLUMN_PAGE) + 2)) + 1;
     struct page *pages = malloc(cap * sizeof *pages);
@@ -187,25 +195,27 @@ static enum fc_err offer_merged(struct fc_search_run *run, struct order *order,
         uint8_t scratch[FC_COLUMN_PAGE_BYTES];
         struct fc_span row;
         const uint8_t *values;
-        if (order->after.score == 0 && page * FC_COLUMN_PAGE >= order->after.doc)
-            break;
-        err = read_page(run, order->column, page, &row, scratch, &values);
+        if (top->after.score == 0 && page * FC_COLUMN_PAGE >= top->after.doc)
+            break; /* all remaining documents precede the cursor */
+        err = read_page(run, top->column, page, &row, scratch, &values);
         if (err == FC_OK)
             pages[count++] = (struct page){
-                {best_score(order, page, values), (page + 1) * FC_COLUMN_PAGE - 1}, row};
+                {best_score(top, page, values), (page + 1) * FC_COLUMN_PAGE - 1}, row};
     }
+
     if (err == FC_OK)
         qsort(pages, count, sizeof *pages, compare_ranked);
     for (size_t i = 0; err == FC_OK && i < count; i++) {
-        if (order->full && is_before(order->list[order->wanted - 1], pages[i].bound))
+        if (top->full && is_before(top->list[top->wanted - 1], pages[i].bound))
             break;
-        offer_page(order, docs, &pages[i]);
+        consider_page(top, docs, &pages[i]);
     }
     free(pages);
     return err;
 }
 
-/* The hits of a filter such as "<10EUR/month" all have a price in that currency and unit. */
+/* Chooses the column to sort by. After a filter such as "<10EUR/month", all hits have a price in
+ * that currency and unit, so that unit's column is used. */
 static enum fc_column sort_column(struct fc_search_run *run)
 {
     const struct fc_query *query = run->query;
@@ -227,23 +237,24 @@ enum fc_err fc_run_by_column(struct fc_search_run *run, struct fc_ranked after, 
 {
     const bool ascends =
         run->query->sort == FC_QUERY_MODIFIED_UP || run->query->sort == FC_QUERY_PRICE_UP;
-    struct order order = {.after = after,
-                          .list = list,
-                          .wanted = wanted,
-                          .column = sort_column(run),
-                          .flip = ascends ? UINT32_MAX : 0};
+    struct top_list top = {.after = after,
+                           .list = list,
+                           .wanted = wanted,
+                           .column = sort_column(run),
+                           .flip = ascends ? UINT32_MAX : 0};
     struct fc_docs *merged = fc_docs_copy(run->found);
     if (!merged)
         return FC_E_NOMEM;
+
     for (uint32_t i = 0; i < run->pending_count; i++) {
         const struct fc_unmerged *pending = &run->pending[i];
         if (fc_docs_has(merged, pending->doc))
-            offer(&order, pending->doc, pending_value(pending, order.column));
+            consider_doc(&top, pending->doc, pending_value(pending, top.column));
         fc_docs_remove(merged, pending->doc);
     }
-    enum fc_err err = offer_merged(run, &order, merged);
-    trim(&order);
-    *count = order.count;
+    enum fc_err err = consider_merged(run, &top, merged);
+    trim_top_list(&top);
+    *count = top.count;
     fc_docs_destroy(merged);
     return err;
 }
