@@ -48,11 +48,17 @@ void fc_postings_cache_copy(struct fc_cache *cache, struct fc_span key,
 {
     struct fc_cached_postings copy = {0};
     size_t bytes = bytes_of(tiers);
-    bool whole = bytes <= cache->kind->bytes_max / 8;
-    for (unsigned tier = 0; tier < FC_TIERS && whole; tier++) {
-        copy.tiers[tier] = tiers[tier] ? fc_docs_copy(tiers[tier]) : NULL;
-        whole = copy.tiers[tier] || !tiers[tier];
+    if (bytes > cache->kind->bytes_max / 8)
+        return;
+    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+        if (!tiers[tier])
+            continue;
+        copy.tiers[tier] = fc_docs_copy(tiers[tier]);
+        if (!copy.tiers[tier]) {
+            fc_cached_postings_finish(&copy);
+            return;
+        }
     }
-    if (!whole || !move_into_cache(cache, key, &copy, bytes))
+    if (!move_into_cache(cache, key, &copy, bytes))
         fc_cached_postings_finish(&copy);
 }

@@ -36,16 +36,20 @@ struct fc_span fc_run_keep(struct fc_search_run *run, struct fc_span bytes)
     return fc_span(copy, bytes.len);
 }
 
+static bool are_equal_folded(struct fc_span a, struct fc_span b)
+{
+    char folded_a[UINT8_MAX], folded_b[UINT8_MAX];
+    return fc_span_eq(fc_span(folded_a, fc_fold(a, folded_a, sizeof folded_a)),
+                      fc_span(folded_b, fc_fold(b, folded_b, sizeof folded_b)));
+}
+
 void fc_run_also(struct fc_search_run *run, struct fc_span typed, struct fc_span word,
                  const char *language)
 {
     struct fc_query_result *result = run->result;
-    char one[UINT8_MAX], other[UINT8_MAX];
     if (!result->also)
         result->also = fc_run_take(run, FC_QUERY_ALSO_MAX * sizeof *result->also);
-    if (!result->also || result->also_count == FC_QUERY_ALSO_MAX ||
-        fc_span_eq(fc_span(one, fc_fold(typed, one, sizeof one)),
-                   fc_span(other, fc_fold(word, other, sizeof other))))
+    if (!result->also || result->also_count == FC_QUERY_ALSO_MAX || are_equal_folded(typed, word))
         return;
     for (uint32_t i = 0; i < result->also_count; i++)
         if (fc_span_eq(result->also[i].typed, typed) && fc_span_eq(result->also[i].word, word))
@@ -78,8 +82,6 @@ const char *fc_query_via_name(enum fc_query_via via)
                                         "related", "property", "narrower"};
     return names[via];
 }
-
-/* -- card -------------------------------------------------------------------------------------- */
 
 /* A value is its field's byte and a NUL-terminated string. Returns the position after it. */
 static size_t pack_value(uint8_t *out, size_t at, enum fc_card_field field, const char *text)
@@ -126,7 +128,7 @@ static size_t first_value_bytes(struct fc_span card)
 size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity)
 {
     size_t len = 0;
-    for (size_t bytes; (bytes = first_value_bytes(card)) > 0;) {
+    for (size_t bytes = first_value_bytes(card); bytes > 0; bytes = first_value_bytes(card)) {
         if (bytes <= capacity - len) {
             memcpy(out + len, card.data, bytes);
             len += bytes;
@@ -143,7 +145,7 @@ const char *fc_card_first(struct fc_span card, enum fc_card_field field)
 
 const char *fc_card_next(struct fc_span *rest, enum fc_card_field field)
 {
-    for (size_t bytes; (bytes = first_value_bytes(*rest)) > 0;) {
+    for (size_t bytes = first_value_bytes(*rest); bytes > 0; bytes = first_value_bytes(*rest)) {
         const char *text = (const char *)rest->data + 1;
         bool wanted = rest->data[0] == field;
         *rest = fc_span(rest->data + bytes, rest->len - bytes);

@@ -42,8 +42,8 @@ const char *fc_query_via_name(enum fc_query_via via);
 enum { FC_QUERY_REASONS = 8, FC_QUERY_FILTERS = 12 };
 struct fc_query_reason { /* why a hit matches a query word */
     struct fc_span typed;
-    struct fc_span
-        field;           /* name, keyword, provider, description, other, key, or a filter's field */
+    /* name, keyword, provider, description, other, key, or a filter's field */
+    struct fc_span field;
     struct fc_span word; /* as in the entry; for a property, its value or empty for any */
     enum fc_query_via via;
     struct fc_span expansion; /* what was searched for instead of `typed`; may be empty */
@@ -86,8 +86,8 @@ struct fc_query_hit {
     uint32_t fact_count;
     struct fc_span card;         /* dates, licences and formats (store/search/read/card.h) */
     struct fc_span attestations; /* encoded by fc_attestation_pack */
-    const struct fc_query_origin
-        *others; /* duplicates from other participants; only with `together` */
+    /* Duplicates from other participants; only if the query has `together`. */
+    const struct fc_query_origin *others;
     uint32_t other_count;
     const struct fc_query_reason *reasons; /* only with snippets */
     uint32_t reason_count;
@@ -113,8 +113,8 @@ struct fc_query_result {
     bool at_most;     /* a phrase was too frequent to check in every text that has its words */
     uint64_t loose;   /* loose matches that were left out (store/search/run/loose_matches.c) */
     uint64_t entries; /* searchable entries */
-    uint64_t
-        truncated;     /* of those, with more words than are indexed; 0 for a query without words */
+    /* Searchable entries with more words than are indexed; 0 for a query without words. */
+    uint64_t truncated;
     uint64_t as_of_ms; /* the oldest signed time among the hits' feeds; 0 without hits */
     bool by_verdict;   /* the query filters by `conforms` */
     bool has_rules;    /* the federation has validation rules */

@@ -35,8 +35,10 @@ enum fc_err fc_run_doc(struct fc_search_run *run, uint32_t doc, struct fc_index_
 void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item, bool prefix,
                     struct fc_docs *docs)
 {
-    const struct fc_unmerged_items *all =
-        prefix || run->pending_count == 0 ? NULL : fc_run_unmerged(run);
+    /* The hash table only finds complete items. Without it, all rows are scanned. */
+    const struct fc_unmerged_items *all = NULL;
+    if (!prefix && run->pending_count > 0)
+        all = fc_run_unmerged(run);
     if (all) {
         fc_unmerged_find(run, all, tag, item, docs);
         return;
@@ -46,11 +48,13 @@ void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item,
         struct fc_span items = run->pending[i].terms.items, bytes;
         uint8_t item_tag;
         while (fc_terms_next(&items, &item_tag, &bytes)) {
-            if (item_tag != tag ||
-                (prefix ? !fc_span_begins(bytes, item) : !fc_span_eq(bytes, item)))
+            if (item_tag != tag)
                 continue;
-            fc_docs_add(docs, run->pending[i].doc);
-            break;
+            const bool matches = prefix ? fc_span_begins(bytes, item) : fc_span_eq(bytes, item);
+            if (matches) {
+                fc_docs_add(docs, run->pending[i].doc);
+                break;
+            }
         }
     }
 }
@@ -59,7 +63,9 @@ void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item,
  * does. */
 static enum fc_err may_have_tails(struct fc_search_run *run, uint32_t chunk, bool *may_have)
 {
-    enum fc_err err = run->knows_tails ? FC_OK : fc_tails_first_chunk(run->txn, &run->first_tailed);
+    enum fc_err err = FC_OK;
+    if (!run->knows_tails)
+        err = fc_tails_first_chunk(run->txn, &run->first_tailed);
     run->knows_tails = err == FC_OK;
     *may_have = run->knows_tails && chunk >= run->first_tailed;
     return err;
@@ -73,12 +79,13 @@ static enum fc_err get_item(struct fc_search_run *run, uint8_t tag, uint32_t chu
     struct fc_index_key key = fc_index_key_item(tag, chunk, item);
     bool may_have = false;
     enum fc_err err = fc_run_get(run, &key, &rows[0]);
-    *count = err == FC_OK;
+    *count = err == FC_OK ? 1 : 0;
     if (err == FC_OK && fc_tail_is_possible(fc_index_span(&key), rows[0]))
         err = may_have_tails(run, chunk, &may_have);
     if (may_have) {
         err = fc_tail_get(run->txn, fc_index_span(&key), rows[0], &rows[1]);
-        *count += rows[1].len > 0;
+        if (rows[1].len > 0)
+            (*count)++;
     }
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -177,8 +184,10 @@ static enum fc_err add_prefix_rows(struct fc_search_run *run, uint32_t chunk,
         if (rows == 1)
             memset(&bits, 0, sizeof bits);
         *has_large_row = *has_large_row || fc_tail_is_possible(scan.key, scan.value);
-        scan.err = rows == 0 ? fc_docs_unpack(docs, chunk, scan.value)
-                             : fc_docs_bits_add(&bits, scan.value);
+        if (rows == 0)
+            scan.err = fc_docs_unpack(docs, chunk, scan.value);
+        else
+            scan.err = fc_docs_bits_add(&bits, scan.value);
     }
     enum fc_err err = fc_kv_scan_end(&scan);
     return err == FC_OK && rows > 1 ? fc_docs_take(docs, chunk, &bits) : err;
@@ -207,8 +216,6 @@ enum fc_err fc_run_generation(struct fc_search_run *run, uint32_t generation, st
     return fc_index_docs_all(run->txn, fc_index_span(&prefix), docs);
 }
 
-/* -- languages --------------------------------------------------------------------------------- */
-
 /* The cache of the documents that have texts in each language. A pointer is NULL until its language
  * has been read. */
 struct fc_spoken {
@@ -231,7 +238,9 @@ void fc_spoken_destroy(struct fc_spoken *spoken)
 static struct fc_spoken *open_language_cache(struct fc_search_run *run)
 {
     struct fc_spoken **cache = &run->memory->spoken;
-    if (!*cache || (!run->has_spoken && (run->number == 0 || (*cache)->commit != run->number))) {
+    const bool is_same_commit = *cache && run->number != 0 && (*cache)->commit == run->number;
+    const bool is_same_search = *cache && run->has_spoken;
+    if (!is_same_commit && !is_same_search) {
         fc_spoken_destroy(*cache);
         *cache = calloc(1, sizeof **cache);
         if (*cache)
@@ -248,9 +257,13 @@ enum fc_err fc_run_spoken(struct fc_search_run *run, int language, const struct 
     *docs = spoken ? spoken->docs[language] : NULL;
     if (*docs)
         return FC_OK;
-    struct fc_docs *loaded = spoken ? fc_docs_create() : NULL;
-    enum fc_err err =
-        loaded ? fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), loaded) : FC_E_NOMEM;
+    if (!spoken)
+        return FC_E_NOMEM;
+
+    struct fc_docs *loaded = fc_docs_create();
+    if (!loaded)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), loaded);
     if (err == FC_OK)
         *docs = spoken->docs[language] = loaded;
     else
@@ -296,10 +309,11 @@ enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_
     struct fc_span rows[2];
     size_t count = 0, row_count;
     for (; languages; languages &= languages - 1) {
-        enum fc_err err = language_bits(run, __builtin_ctz(languages), &sets[count]);
+        const struct fc_docs_bits *by_chunk;
+        enum fc_err err = language_bits(run, __builtin_ctz(languages), &by_chunk);
         if (err != FC_OK)
             return err;
-        sets[count++] += fc_run_chunk_position(run, chunk);
+        sets[count++] = &by_chunk[fc_run_chunk_position(run, chunk)];
     }
 
     enum fc_err err = get_item(run, tier, chunk, term, rows, &row_count);

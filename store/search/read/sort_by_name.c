@@ -27,7 +27,9 @@ enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
                                const struct fc_name_cursor *cursor, struct fc_span *name)
 {
     *name = cursor->whole;
-    enum fc_err err = cursor->has_whole ? FC_OK : fc_run_written_name(run, doc, name);
+    if (cursor->has_whole)
+        return FC_OK;
+    enum fc_err err = fc_run_written_name(run, doc, name);
     if (err == FC_E_MISSING)
         *name = fc_span(cursor->name, cursor->len);
     return err == FC_E_MISSING ? FC_OK : err;
@@ -39,7 +41,7 @@ static enum fc_err find_cursor_rank(struct fc_search_run *run, const struct fc_c
                                     size_t count, size_t *before)
 {
     struct fc_span name;
-    uint32_t bound = cursor->doc + (run->query->sort == FC_QUERY_NAME_UP);
+    uint32_t bound = run->query->sort == FC_QUERY_NAME_UP ? cursor->doc + 1 : cursor->doc;
     enum fc_err err = fc_run_cursor_name(run, cursor->doc, cursor, &name);
     return err == FC_OK ? fc_run_place_by_name(run, collation, docs, count, name, bound, before)
                         : err;
@@ -92,7 +94,9 @@ enum fc_err fc_run_by_name(struct fc_search_run *run, const struct fc_name_curso
 
     if (err == FC_OK && cursor->given)
         err = find_cursor_rank(run, collation, cursor, docs, total, &before);
-    *count = err == FC_OK ? collect_page(run, cursor, docs, total, before, wanted, list) : 0;
+    *count = 0;
+    if (err == FC_OK)
+        *count = collect_page(run, cursor, docs, total, before, wanted, list);
     free(sorted_matches);
     fc_collation_destroy(collation);
     return err;

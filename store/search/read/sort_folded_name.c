@@ -85,7 +85,8 @@ static void consider_doc(struct selection *selection, uint32_t doc, struct fc_sp
     named->doc = doc;
     named->len = (uint8_t)name.len;
     memcpy(named->name, name.data, name.len);
-    selection->count += is_past_start(selection->start, named, selection->ascending);
+    if (is_past_start(selection->start, named, selection->ascending))
+        selection->count++;
     if (selection->count > 2 * (size_t)selection->wanted)
         trim_selection(selection);
 }
@@ -99,14 +100,19 @@ static enum fc_err select_names(struct fc_search_run *run, const struct fc_docs 
     uint32_t *list = malloc((total + 1) * sizeof *list), page = UINT32_MAX;
     struct fc_span row = {0};
     struct fc_index_doc location;
-    enum fc_err err = list ? FC_OK : FC_E_NOMEM;
-    total = list ? fc_docs_up(docs, 0, list, total) : 0;
+    if (!list)
+        return FC_E_NOMEM;
+    total = fc_docs_up(docs, 0, list, total);
+
+    enum fc_err err = FC_OK;
     for (unsigned pass = 0; pass < 2; pass++) {
         for (size_t i = 0; i < total && err == FC_OK; i++) {
             uint32_t doc = list[i];
-            if ((i % SAMPLE_ONE_IN == 0) != (pass == 0))
+            const unsigned doc_pass = i % SAMPLE_ONE_IN == 0 ? 0 : 1;
+            if (doc_pass != pass)
                 continue;
-            err = doc / FC_DOC_PAGE == page ? FC_OK : fc_run_row(run, doc, &row);
+            if (doc / FC_DOC_PAGE != page)
+                err = fc_run_row(run, doc, &row);
             err = err == FC_OK ? fc_index_doc_parse(row, doc, &location) : err;
             page = doc / FC_DOC_PAGE;
             if (err == FC_OK)
@@ -123,6 +129,7 @@ static enum fc_err select_names(struct fc_search_run *run, const struct fc_docs 
 static enum fc_err next_name_row(struct fc_kv_cursor *cursor, bool ascending,
                                  struct fc_index_key *at, struct fc_span *row)
 {
+    enum { KEY_BYTES_MIN = 6 }; /* with an empty name */
     struct fc_span key, value;
     enum fc_err err;
     if (at->len == 0)
@@ -131,10 +138,11 @@ static enum fc_err next_name_row(struct fc_kv_cursor *cursor, bool ascending,
         err = fc_kv_seek(cursor, fc_index_span(at), &key, &value);
     else
         err = fc_kv_seek_before(cursor, fc_index_span(at), &key, &value);
-    if (err == FC_OK && (key.len < 6 || key.len >= sizeof at->b || key.data[0] != FC_INDEX_NAME))
-        err = FC_E_MISSING;
     if (err != FC_OK)
         return err;
+    if (key.len < KEY_BYTES_MIN || key.len >= sizeof at->b || key.data[0] != FC_INDEX_NAME)
+        return FC_E_MISSING;
+
     at->len = ascending ? 0 : key.len;
     if (!ascending)
         memcpy(at->b, key.data, key.len);
@@ -189,8 +197,10 @@ static enum fc_err collect_if_match(struct fc_search_run *run, struct collector 
 {
     uint32_t chunk = doc >> FC_DOCS_CHUNK_BITS, low = doc % FC_DOCS_CHUNK;
     const size_t at = fc_run_chunk_position(run, chunk);
-    if (at == run->merged_count || run->merged_chunks[at] != chunk ||
-        !(collector->found[at].words[low / 64] >> low % 64 & 1))
+    if (at == run->merged_count || run->merged_chunks[at] != chunk)
+        return FC_OK;
+    const bool is_match = (collector->found[at].words[low / 64] >> (low % 64)) & 1;
+    if (!is_match)
         return FC_OK;
     collector->wanted--;
     return read_named_doc(run, doc, collector->next++);
@@ -208,8 +218,10 @@ static enum fc_err walk_rows(struct fc_search_run *run, struct fc_index_key at,
     if (err != FC_OK)
         return err;
     for (uint32_t rows = 0; err == FC_OK && collector->wanted > 0; rows++) {
-        err = rows < run->memory->names_walked_max ? next_name_row(cursor, ascending, &at, &key)
-                                                   : FC_E_BOUND;
+        if (rows < run->memory->names_walked_max)
+            err = next_name_row(cursor, ascending, &at, &key);
+        else
+            err = FC_E_BOUND;
         if (err != FC_OK)
             break;
         uint32_t doc = fc_get_be32(key.data + key.len - 4);
@@ -246,8 +258,8 @@ static enum fc_err walk_merged(struct fc_search_run *run, struct selection *sele
         at = fc_index_key_name(fc_span(from->name, from->len), from->doc);
     } else if (walk && walk->count > 0) {
         at = walk->last;
-        at.b[at.len] = 0;
-        at.len += ascending;
+        if (ascending)
+            at.b[at.len++] = 0; /* the smallest key after the last cached row */
     }
     if (err == FC_OK)
         err = walk_rows(run, at, walk, &collector);
@@ -264,13 +276,19 @@ static enum fc_err find_page_start(struct fc_search_run *run, const struct fc_na
     char folded[FC_INDEX_NAME_BYTES];
     struct fc_index_doc row;
     struct fc_span name = cursor->has_whole ? cursor->whole : fc_span(cursor->name, cursor->len);
-    enum fc_err err =
-        cursor->given && !cursor->has_whole ? fc_run_doc(run, cursor->doc, &row) : FC_E_MISSING;
-    if (err != FC_OK && err != FC_E_MISSING)
+    enum fc_err err = FC_E_MISSING;
+    if (cursor->given && !cursor->has_whole)
+        err = fc_run_doc(run, cursor->doc, &row);
+    if (err == FC_OK)
+        name = row.name;
+    else if (err == FC_E_MISSING)
+        name = fc_span(folded, fc_fold(name, folded, sizeof folded));
+    else
         return err;
-    name = err == FC_OK ? row.name : fc_span(folded, fc_fold(name, folded, sizeof folded));
-    *start = (struct named_doc){.doc = cursor->doc + (run->query->sort == FC_QUERY_NAME_UP),
-                                .len = (uint8_t)name.len};
+
+    *start = (struct named_doc){.doc = cursor->doc, .len = (uint8_t)name.len};
+    if (run->query->sort == FC_QUERY_NAME_UP)
+        start->doc++;
     memcpy(start->name, name.data, name.len);
     return FC_OK;
 }
@@ -278,10 +296,12 @@ static enum fc_err find_page_start(struct fc_search_run *run, const struct fc_na
 static enum fc_err select_pending(struct fc_search_run *run, struct selection *selection)
 {
     struct fc_docs *pending = fc_docs_create();
-    for (uint32_t i = 0; pending && i < run->pending_count; i++)
+    if (!pending)
+        return FC_E_NOMEM;
+    for (uint32_t i = 0; i < run->pending_count; i++)
         if (fc_docs_has(run->found, run->pending[i].doc))
             fc_docs_add(pending, run->pending[i].doc);
-    enum fc_err err = pending ? select_names(run, pending, selection) : FC_E_NOMEM;
+    enum fc_err err = select_names(run, pending, selection);
     fc_docs_destroy(pending);
     return err;
 }
@@ -300,13 +320,20 @@ enum fc_err fc_run_by_folded_name(struct fc_search_run *run, const struct fc_nam
     if (wanted == 0)
         return FC_OK;
     selection.names = malloc((2 * (size_t)wanted + 1) * sizeof *selection.names);
-    enum fc_err err = selection.names ? find_page_start(run, cursor, &start) : FC_E_NOMEM;
-    if (err == FC_OK)
-        err = has_few_matches ? FC_E_BOUND : walk_merged(run, &selection);
-    if (err == FC_OK)
-        err = select_pending(run, &selection);
-    else if (err == FC_E_BOUND)
+    if (!selection.names)
+        return FC_E_NOMEM;
+
+    enum fc_err err = find_page_start(run, cursor, &start);
+    if (err == FC_OK && has_few_matches) {
         err = select_names(run, run->found, &selection);
+    } else if (err == FC_OK) {
+        err = walk_merged(run, &selection);
+        if (err == FC_OK)
+            err = select_pending(run, &selection);
+        else if (err == FC_E_BOUND)
+            err = select_names(run, run->found, &selection);
+    }
+
     if (err == FC_OK) {
         trim_selection(&selection);
         *count = (uint32_t)selection.count;

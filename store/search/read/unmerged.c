@@ -10,7 +10,9 @@ enum { NONE = UINT32_MAX };
 /* An item of a row. Items with the same hash form a list in row order, and the table holds only the
  * first, because a common word occurs in every row. */
 struct item {
-    uint32_t row, at, next;
+    uint32_t row;  /* an index in run->pending */
+    uint32_t at;   /* the offset in that row's items */
+    uint32_t next; /* in the list, or NONE */
     uint32_t last; /* of the list; set in its first item */
 };
 
@@ -60,8 +62,9 @@ static bool add_all_items(const struct fc_search_run *run, struct fc_unmerged_it
         uint8_t tag;
         for (uint32_t at = 0; fc_terms_next(&rest, &tag, &bytes);
              at = (uint32_t)(rest.data - all.data)) {
-            uint32_t hash, first = first_with_hash(items, tag, bytes, &hash),
-                           added = items->count++;
+            uint32_t hash;
+            const uint32_t first = first_with_hash(items, tag, bytes, &hash);
+            const uint32_t added = items->count++;
             items->list[added] = (struct item){row, at, NONE, added};
             if (first != NONE) {
                 items->list[items->list[first].last].next = added;

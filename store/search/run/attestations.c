@@ -58,8 +58,9 @@ static enum fc_err drop_claimed(struct fc_search_run *run, struct fc_span code,
                                 struct fc_docs *docs)
 {
     struct fc_docs *claimed = fc_docs_create();
-    enum fc_err err =
-        claimed ? fc_run_item(run, FC_TAG_FACET + FC_FACET_CERTIFIED, code, claimed) : FC_E_NOMEM;
+    if (!claimed)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_item(run, FC_TAG_FACET + FC_FACET_CERTIFIED, code, claimed);
     if (err == FC_OK && fc_docs_count_and(claimed, docs) > 0)
         err = fc_run_drop_lapsed(run, code, claimed);
     fc_docs_minus(docs, claimed);

@@ -51,6 +51,8 @@ static uint32_t pending_value(const struct fc_unmerged *pending, enum fc_column 
     return values[column];
 }
 
+/* -- range filters ----------------------------------------------------------------------------- */
+
 struct matches {
     struct fc_docs *docs;
     uint32_t chunk; /* of `bits`, which are not in `docs` yet */
@@ -73,8 +75,10 @@ static enum fc_err match_page(struct matches *matches, uint32_t page, const uint
     enum fc_err err = FC_OK;
     for (uint32_t at = 0; at < FC_COLUMN_PAGE && err == FC_OK; at += MASK_VALUES) {
         uint32_t doc = page * FC_COLUMN_PAGE + at, mask = 0;
-        for (size_t i = MASK_VALUES; i-- > 0;)
-            mask += mask + (fc_get_be32(values + 4 * (at + i)) - low <= width);
+        for (size_t i = MASK_VALUES; i-- > 0;) {
+            const bool in_range = fc_get_be32(values + 4 * (at + i)) - low <= width;
+            mask = 2 * mask + in_range; /* shifts the bit in */
+        }
         if (mask != 0 && doc >> FC_DOCS_CHUNK_BITS != matches->chunk)
             err = flush_bits(matches, doc >> FC_DOCS_CHUNK_BITS);
         matches->bits.words[doc % FC_DOCS_CHUNK / 64] |= (uint64_t)mask << doc % 64;
@@ -87,7 +91,9 @@ enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint
 {
     struct matches matches = {.docs = fc_docs_create()};
     enum fc_err err = matches.docs ? FC_OK : FC_E_NOMEM;
-    low += low == 0; /* 0 is no value */
+    if (low == 0) /* 0 means that there is no value */
+        low = 1;
+
     for (uint32_t page = 0; err == FC_OK && low <= high && next_page(docs, &page); page++) {
         uint8_t scratch[FC_COLUMN_PAGE_BYTES];
         struct fc_span row;
@@ -110,10 +116,13 @@ enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint
     return err;
 }
 
+/* -- sorting ----------------------------------------------------------------------------------- */
+
 /* The best documents seen so far: highest score first, then newest. Candidates are appended to the
  * list, which is sorted and cut back to `wanted` whenever it fills up. */
 struct top_list {
-    struct fc_ranked after, *list;
+    struct fc_ranked after; /* the paging cursor */
+    struct fc_ranked *list; /* with capacity for twice `wanted` */
     uint32_t wanted, count;
     enum fc_column column;
     uint32_t flip; /* XORed into values; all ones for ascending order */
@@ -156,7 +165,8 @@ static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)
         (top->full && !is_before(ranked, top->list[top->wanted - 1])))
         return;
     top->list[top->count++] = ranked;
-    if (top->count == (top->full ? 2 : 1) * top->wanted)
+    const uint32_t trim_at = top->full ? 2 * top->wanted : top->wanted;
+    if (top->count == trim_at)
         trim_top_list(top);
 }
 
@@ -164,7 +174,9 @@ static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)
 static uint32_t best_score(const struct top_list *top, uint32_t page, const uint8_t *values)
 {
     uint32_t best = 0, limit = top->after.score;
-    limit -= limit > 0 && page * FC_COLUMN_PAGE >= top->after.doc;
+    /* With the cursor's own score, only older documents follow it. */
+    if (limit > 0 && page * FC_COLUMN_PAGE >= top->after.doc)
+        limit--;
     for (size_t i = 0; values && i < FC_COLUMN_PAGE; i++) {
         uint32_t score = score_of(top, fc_get_be32(values + 4 * i));
         if (__builtin_expect(score > best && score <= limit, 0))
@@ -178,17 +190,21 @@ static void consider_page(struct top_list *top, const struct fc_docs *docs, cons
     uint32_t list[FC_COLUMN_PAGE], first = page->bound.doc + 1 - FC_COLUMN_PAGE;
     uint8_t scratch[FC_COLUMN_PAGE_BYTES];
     const uint8_t *values = fc_column_page_values(page->row, scratch);
-    for (size_t i = fc_docs_up(docs, first, list, FC_COLUMN_PAGE); i-- > 0;)
-        if (list[i] <= page->bound.doc)
-            consider_doc(top, list[i],
-                         values ? fc_get_be32(values + (size_t)4 * (list[i] - first)) : 0);
+    for (size_t i = fc_docs_up(docs, first, list, FC_COLUMN_PAGE); i-- > 0;) {
+        if (list[i] > page->bound.doc)
+            continue;
+        const size_t slot = list[i] - first;
+        consider_doc(top, list[i], values ? fc_get_be32(values + 4 * slot) : 0);
+    }
 }
 
 /* Pages are visited best first, until none can improve the list. */
 static enum fc_err consider_merged(struct fc_search_run *run, struct top_list *top,
                                    const struct fc_docs *docs)
 {
-    size_t count = 0, cap = (run->merged_count * ((FC_DOCS_CHUNK / FC_COLUMN_PAGE) + 2)) + 1;
+    const size_t pages_per_chunk =
+        FC_DOCS_CHUNK / FC_COLUMN_PAGE + 2; /* partial ones at both ends */
+    size_t count = 0, cap = run->merged_count * pages_per_chunk + 1;
     struct page *pages = malloc(cap * sizeof *pages);
     enum fc_err err = pages ? FC_OK : FC_E_NOMEM;
     for (uint32_t page = 0; err == FC_OK && count < cap && next_page(docs, &page); page++) {
