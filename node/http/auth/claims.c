@@ -8,7 +8,7 @@
 
 enum { CLOCK_SKEW_S = 60 };
 
-/* The first value of a claim that is one value or an array; see next_value. */
+/* first_value and next_value iterate over a claim, which may be a single value or an array. */
 static const struct fc_json_view *first_value(const struct fc_json_view *claim)
 {
     return claim && claim->kind == FC_JSON_ARRAY ? claim->first : claim;
@@ -22,11 +22,12 @@ static const struct fc_json_view *next_value(const struct fc_json_view *claim,
 
 static bool has_value(const struct fc_json_view *claim, const char *wanted)
 {
-    for (const struct fc_json_view *at = first_value(claim); at; at = next_value(claim, at)) {
-        bool has_text = at->kind == FC_JSON_TEXT || at->kind == FC_JSON_INT;
-        if (has_text && fc_span_eq(at->text, fc_span_str(wanted)))
+    for (const struct fc_json_view *value = first_value(claim); value;
+         value = next_value(claim, value)) {
+        bool has_text = value->kind == FC_JSON_TEXT || value->kind == FC_JSON_INT;
+        if (has_text && fc_span_eq(value->text, fc_span_str(wanted)))
             return true;
-        if (at->kind == FC_JSON_BOOL && strcmp(wanted, at->truth ? "true" : "false") == 0)
+        if (value->kind == FC_JSON_BOOL && strcmp(wanted, value->truth ? "true" : "false") == 0)
             return true;
     }
     return false;
@@ -50,18 +51,22 @@ const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc
                             const char *nonce, uint64_t now_ms)
 {
     const struct fc_json_view *audience = fc_json_view_get(claims, "aud");
-    const char *ours = !nonce && config->audience ? config->audience : config->client_id;
+    const char *expected_audience =
+        !nonce && config->audience ? config->audience : config->client_id;
     struct fc_span subject = fc_jws_text(claims, "sub");
     double now_s = (double)now_ms / 1000, time_s = 0;
+
     if (!text_is(claims, "iss", config->issuer))
         return "it is from another issuer (iss)";
-    if (!has_value(audience, ours))
+    if (!has_value(audience, expected_audience))
         return "it is for another audience (aud)";
-    bool shared = audience->kind == FC_JSON_ARRAY && audience->count > 1;
-    if (nonce && (shared || fc_json_view_get(claims, "azp")) && !text_is(claims, "azp", ours))
+    bool has_several_audiences = audience->kind == FC_JSON_ARRAY && audience->count > 1;
+    if (nonce && (has_several_audiences || fc_json_view_get(claims, "azp")) &&
+        !text_is(claims, "azp", expected_audience))
         return "it was issued to another client (azp)";
     if (nonce && !text_is(claims, "nonce", nonce))
         return "it belongs to another sign-in (nonce)";
+
     if (subject.len == 0 || subject.len >= FC_CALLER_TEXT_BYTES)
         return "it names no user (sub)";
     if (!read_time(claims, "exp", &time_s))
@@ -82,9 +87,10 @@ static bool names_own_client(const struct fc_config_oidc *config, const struct f
            text_is(claims, "cid", config->client_id);
 }
 
-/* Keycloak and Cognito state the type. Otherwise, hashes of other tokens mark an ID token, and so
- * does a nonce without a scope. Dex's access tokens have an at_hash and may have a nonce, so such a
- * token counts as one if another client got it for a separate audience. */
+/* Keycloak and Cognito state the token's type. Otherwise, hashes of other tokens (c_hash, at_hash)
+ * mark an ID token, and so does a nonce without a scope. Dex's access tokens also have an at_hash
+ * and may have a nonce, so a token with an at_hash counts as an access token if another client
+ * obtained it for a separate audience. */
 bool fc_claims_are_id_token(const struct fc_config_oidc *config, const struct fc_json_view *header,
                             const struct fc_json_view *claims)
 {
@@ -121,16 +127,17 @@ void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_jso
     fc_caller_set_text(caller->name, subject);
 }
 
-/* Finds "realm_access.roles". A name may itself contain dots, as URLs do. */
+/* Finds a claim by a dotted path such as "realm_access.roles". A name may itself contain dots, as
+ * URLs do. */
 static const struct fc_json_view *find_claim(const struct fc_json_view *object, const char *path)
 {
     const struct fc_json_view *found = fc_json_view_get(object, path);
     if (found || object->kind != FC_JSON_OBJECT)
         return found;
-    for (const struct fc_json_view *at = object->first; at && !found; at = at->next)
-        if (at->name.len < strlen(path) && path[at->name.len] == '.' &&
-            fc_span_begins(fc_span_str(path), at->name))
-            found = find_claim(at, path + at->name.len + 1);
+    for (const struct fc_json_view *member = object->first; member && !found; member = member->next)
+        if (member->name.len < strlen(path) && path[member->name.len] == '.' &&
+            fc_span_begins(fc_span_str(path), member->name))
+            found = find_claim(member, path + member->name.len + 1);
     return found;
 }
 
@@ -150,6 +157,7 @@ static bool email_matches(struct fc_span email, const char *wanted)
            strncasecmp((const char *)email.data + email.len - len, wanted, len) == 0;
 }
 
+/* Whether a space-separated list contains `wanted`. */
 static bool has_word(struct fc_span words, const char *wanted)
 {
     for (size_t start = 0, end = 0; start < words.len; start = ++end) {
@@ -170,20 +178,21 @@ static bool role_matches(const struct fc_config_role *role, const struct fc_json
            (is_scope && has_word(fc_jws_text(claims, role->claim), role->value));
 }
 
-static enum fc_err add_listed(const struct fc_json_view *claim, struct fc_caller *caller)
+static enum fc_err add_listed_participants(const struct fc_json_view *claim,
+                                           struct fc_caller *caller)
 {
     enum fc_err err = FC_OK;
-    for (const struct fc_json_view *at = first_value(claim); at && err == FC_OK;
-         at = next_value(claim, at)) {
+    for (const struct fc_json_view *value = first_value(claim); value && err == FC_OK;
+         value = next_value(claim, value)) {
         struct fc_hash participant;
-        if (at->kind == FC_JSON_TEXT &&
-            fc_span_unhex(at->text, participant.b, sizeof participant.b))
+        if (value->kind == FC_JSON_TEXT &&
+            fc_span_unhex(value->text, participant.b, sizeof participant.b))
             err = fc_caller_add_participant(caller, &participant);
     }
     return err;
 }
 
-static void set_name(const struct fc_json_view *claims, struct fc_caller *caller)
+static void set_name_and_email(const struct fc_json_view *claims, struct fc_caller *caller)
 {
     const struct fc_span email = verified_email(claims);
     const struct fc_span names[] = {fc_jws_text(claims, "name"),
@@ -202,9 +211,9 @@ enum fc_err fc_claims_apply(const struct fc_config_oidc *config, const struct fc
                             struct fc_caller *caller)
 {
     enum fc_err err = FC_OK;
-    set_name(claims, caller);
+    set_name_and_email(claims, caller);
     if (config->participants_claim)
-        err = add_listed(find_claim(claims, config->participants_claim), caller);
+        err = add_listed_participants(find_claim(claims, config->participants_claim), caller);
     for (uint32_t i = 0; i < config->role_count && err == FC_OK; i++) {
         const struct fc_config_role *role = &config->roles[i];
         if (!role_matches(role, claims))

@@ -18,6 +18,7 @@ static struct fc_hash key_id(const struct fc_json_view *object)
     return fc_hash("fedcat.kid.1", fc_jws_text(object, "kid"));
 }
 
+/* Adds a key to the set. An unusable key is skipped without an error. */
 static enum fc_err add_key(struct fc_jwks *set, const struct fc_json_view *jwk)
 {
     struct fc_jwks_key key = {.id = key_id(jwk)};
@@ -60,6 +61,7 @@ static enum fc_err decode_parts(struct fc_span text, struct fc_jws *jws)
     jws->signed_bytes = fc_span(text.data, jwt.header.len + 1 + jwt.payload.len);
     if (jwt.signature.len == 0 || jws->signed_bytes.len + 1 + jwt.signature.len != text.len)
         return FC_E_FORMAT;
+
     const struct fc_span parts[] = {jwt.header, jwt.payload, jwt.signature};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < 3 && err == FC_OK; i++)
@@ -84,7 +86,7 @@ static bool has_known_type(const struct fc_json_view *header)
 
 enum fc_err fc_jws_open(struct fc_span text, struct fc_jws *jws)
 {
-    char name[16] = "";
+    char alg_name[16] = "";
     *jws = (struct fc_jws){0};
     enum fc_err err = decode_parts(text, jws);
     if (err == FC_OK)
@@ -93,10 +95,11 @@ enum fc_err fc_jws_open(struct fc_span text, struct fc_jws *jws)
         err = read_object(jws, 1, &jws->claims);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_FORMAT;
+
     struct fc_span alg = fc_jws_text(jws->header, "alg");
-    if (alg.len < sizeof name)
-        memcpy(name, alg.data, alg.len);
-    jws->alg = fc_jose_alg(name);
+    if (alg.len < sizeof alg_name)
+        memcpy(alg_name, alg.data, alg.len);
+    jws->alg = fc_jose_alg(alg_name);
     return jws->alg && has_known_type(jws->header) && !fc_json_view_get(jws->header, "crit")
                ? FC_OK
                : FC_E_FORMAT;
@@ -112,10 +115,10 @@ void fc_jws_finish(struct fc_jws *jws)
 enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set)
 {
     const struct fc_hash id = key_id(jws->header);
-    bool named = fc_jws_text(jws->header, "kid").len > 0;
+    bool has_key_id = fc_jws_text(jws->header, "kid").len > 0;
     for (size_t i = 0; i < set->count; i++) {
         const struct fc_did_key *key = &set->keys[i].key;
-        if ((named && !fc_hash_eq(&id, &set->keys[i].id)) ||
+        if ((has_key_id && !fc_hash_eq(&id, &set->keys[i].id)) ||
             (key->algorithm[0] && fc_jose_alg(key->algorithm) != jws->alg))
             continue;
         if (fc_jose_verify(key->key, jws->alg, jws->signed_bytes, fc_buf_span(&jws->parts[2])) ==

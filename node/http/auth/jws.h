@@ -11,12 +11,13 @@ enum { FC_JWKS_KEYS_MAX = 64, FC_JWS_BYTES_MAX = 64 * 1024 };
 struct fc_jwks { /* all zero is empty */
     size_t count;
     struct fc_jwks_key {
-        struct fc_hash id; /* of its "kid" */
+        struct fc_hash id; /* the hash of its "kid" */
         struct fc_did_key key;
     } keys[FC_JWKS_KEYS_MAX];
 };
-/* Keys that cannot verify signatures are skipped. Finish the set also after an error. FC_E_JSON;
- * FC_E_MISSING: no usable key; FC_E_BOUND; FC_E_NOMEM. */
+/* Parses a key set, skipping keys that cannot verify signatures. Returns FC_E_MISSING if no key is
+ * usable, FC_E_BOUND if there are too many, FC_E_JSON or FC_E_NOMEM. Call fc_jwks_finish even after
+ * an error. */
 FC_MUST_USE enum fc_err fc_jwks_read(struct fc_span text, struct fc_jwks *set);
 void fc_jwks_finish(struct fc_jwks *set);
 
@@ -27,12 +28,12 @@ struct fc_jws {
     const struct fc_json_view *header, *claims;
     enum fc_jose_alg alg;
 };
-/* Parses the compact form without verifying it; `text` is borrowed. Finish it also after an error.
- * FC_E_FORMAT, also for "none", HMAC, critical extensions and types other than ID and access
- * tokens; FC_E_NOMEM. */
+/* Parses the compact form without verifying it; `text` is borrowed. Returns FC_E_NOMEM, or
+ * FC_E_FORMAT if the token is malformed, uses "none", HMAC or critical extensions, or is neither an
+ * ID token nor an access token. Call fc_jws_finish even after an error. */
 FC_MUST_USE enum fc_err fc_jws_open(struct fc_span text, struct fc_jws *jws);
 void fc_jws_finish(struct fc_jws *jws);
-/* FC_E_SIGNATURE: no key of the set signed it. */
+/* Returns FC_E_SIGNATURE unless a key of the set signed the token. */
 FC_MUST_USE enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set);
 
 /* The string `name` of an object; empty if there is none. */

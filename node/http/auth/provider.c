@@ -16,9 +16,12 @@ enum {
     OIDC_RESPONSE_BYTES_MAX = 1024 * 1024,
     SECRET_FILE_BYTES = 4096,
     TIMEOUT_MS = 10 * 1000,
-    RETRY_MS = 10 * 1000,            /* between two fetches of the keys that clients can cause */
-    FRESH_MS = 15 * 60 * 1000,       /* after which a withdrawn key stops working */
-    USABLE_MS = 24 * 60 * 60 * 1000, /* while the provider cannot be reached */
+    /* The least time between two key fetches that clients can trigger. */
+    RETRY_MS = 10 * 1000,
+    /* Keys are fetched again at this age, so a withdrawn key then stops working. */
+    FRESH_MS = 15 * 60 * 1000,
+    /* Keys are used up to this age while the provider cannot be reached. */
+    USABLE_MS = 24 * 60 * 60 * 1000,
 };
 
 struct endpoints {
@@ -39,7 +42,7 @@ struct fc_oidc {
     uint64_t fetched_ms, tried_ms; /* monotonic; 0: never */
 };
 
-/* Editors add a byte order mark and a final newline. */
+/* Reads the client secret, without the byte order mark and final newline that editors add. */
 static enum fc_err read_secret(const char *path, struct fc_buf *secret)
 {
     struct fc_buf file = {0};
@@ -72,6 +75,7 @@ enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_
     pthread_mutex_init(&oidc->mutex, NULL);
     if (!file)
         return FC_OK;
+
     char *path = fc_home_resolve(home, file);
     enum fc_err err = path ? read_secret(path, &oidc->secret) : FC_E_NOMEM;
     if (err != FC_OK) {
@@ -118,8 +122,8 @@ static void response_finish(struct response *response)
 
 /* Sends a request that must be answered with 200 and JSON. Redirects are not followed: they would
  * take secrets along. */
-static enum fc_err ask(struct fc_oidc *oidc, const struct fc_fetch_request *request,
-                       struct response *response, char fault[FC_OIDC_FAULT_BYTES])
+static enum fc_err request_json(struct fc_oidc *oidc, const struct fc_fetch_request *request,
+                                struct response *response, char fault[FC_OIDC_FAULT_BYTES])
 {
     const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
                                          .bytes_max = OIDC_RESPONSE_BYTES_MAX,
@@ -128,36 +132,41 @@ static enum fc_err ask(struct fc_oidc *oidc, const struct fc_fetch_request *requ
                                          .stop = &oidc->stop};
     struct fc_fetch *fetch = NULL;
     struct fc_fetch_head head;
-    struct fc_error why = {.text = "out of memory"};
+    struct fc_error cause = {.text = "out of memory"};
     unsigned status = 0;
+
     enum fc_err err = fc_fetch_create(&setup, &fetch);
     if (err == FC_OK)
-        err = fc_fetch_ask(fetch, request, &response->body, &head, &status, &why);
+        err = fc_fetch_ask(fetch, request, &response->body, &head, &status, &cause);
     fc_fetch_destroy(fetch);
     if (err != FC_OK) {
-        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: %.255s", request->url, why.text);
+        (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: %.255s", request->url, cause.text);
         return FC_E_IO;
     }
+
     bool is_json =
         response->body.len > 0 && fc_json_view_read(&response->arena, fc_buf_span(&response->body),
                                                     NULL, &response->json, NULL) == FC_OK;
     if (is_json && status == 200)
         return FC_OK;
-    fc_caller_set_text(why.text,
+    /* This makes the provider's text safe to log. */
+    fc_caller_set_text(cause.text,
                        is_json ? fc_jws_text(response->json, "error") : fc_span_str("no JSON"));
     (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "%.140s: status %u, %.100s", request->url, status,
-                   why.text);
+                   cause.text);
     return FC_E_IO;
 }
 
+/* Copies an endpoint's URL from the metadata. Returns false, with `url` empty, unless it is a
+ * secure URL of printable ASCII. */
 static bool read_endpoint(const struct fc_json_view *metadata, const char *name,
                           char url[FC_FETCH_URL_BYTES])
 {
     struct fc_span text = fc_jws_text(metadata, name);
-    bool fits = text.len < FC_FETCH_URL_BYTES;
+    bool is_valid = text.len < FC_FETCH_URL_BYTES;
     for (size_t i = 0; i < text.len; i++)
-        fits = fits && text.data[i] > ' ' && text.data[i] < 0x7f;
-    (void)snprintf(url, FC_FETCH_URL_BYTES, "%.*s", fits ? (int)text.len : 0,
+        is_valid = is_valid && text.data[i] > ' ' && text.data[i] < 0x7f;
+    (void)snprintf(url, FC_FETCH_URL_BYTES, "%.*s", is_valid ? (int)text.len : 0,
                    (const char *)text.data);
     if (!fc_url_is_secure(url))
         url[0] = 0;
@@ -171,8 +180,8 @@ static bool needs_secret_in_body(const struct fc_json_view *metadata)
         fc_json_view_get(metadata, "token_endpoint_auth_methods_supported");
     if (!methods || methods->kind != FC_JSON_ARRAY)
         return false;
-    for (const struct fc_json_view *at = methods->first; at; at = at->next)
-        if (fc_json_view_is(at, "client_secret_basic"))
+    for (const struct fc_json_view *method = methods->first; method; method = method->next)
+        if (fc_json_view_is(method, "client_secret_basic"))
             return false;
     return true;
 }
@@ -181,18 +190,19 @@ static enum fc_err discover(struct fc_oidc *oidc, struct endpoints *out,
                             char fault[FC_OIDC_FAULT_BYTES])
 {
     const char *issuer = oidc->config->issuer;
-    char url[FC_FETCH_URL_BYTES], named[FC_CALLER_TEXT_BYTES];
+    char url[FC_FETCH_URL_BYTES], announced_issuer[FC_CALLER_TEXT_BYTES];
     struct response response = {0};
     (void)snprintf(url, sizeof url, "%s%s.well-known/openid-configuration", issuer,
                    issuer[strlen(issuer) - 1] == '/' ? "" : "/");
-    enum fc_err err = ask(oidc, &(struct fc_fetch_request){.url = url}, &response, fault);
+    enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, fault);
+
     const struct fc_json_view *metadata = response.json;
     if (err == FC_OK && !fc_span_eq(fc_jws_text(metadata, "issuer"), fc_span_str(issuer))) {
-        fc_caller_set_text(named, fc_jws_text(metadata, "issuer"));
+        fc_caller_set_text(announced_issuer, fc_jws_text(metadata, "issuer"));
         (void)snprintf(fault, FC_OIDC_FAULT_BYTES,
                        "the provider calls itself \"%s\"; http.sign_in.oidc.issuer must be exactly "
                        "that",
-                       named);
+                       announced_issuer);
         err = FC_E_FORMAT;
     } else if (err == FC_OK &&
                (!read_endpoint(metadata, "authorization_endpoint", out->authorization) ||
@@ -215,7 +225,7 @@ static enum fc_err fetch_keys(struct fc_oidc *oidc, const char *url, struct fc_j
                               char fault[FC_OIDC_FAULT_BYTES])
 {
     struct response response = {0};
-    enum fc_err err = ask(oidc, &(struct fc_fetch_request){.url = url}, &response, fault);
+    enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, fault);
     if (err == FC_OK && (err = fc_jwks_read(fc_buf_span(&response.body), keys)) != FC_OK)
         (void)snprintf(fault, FC_OIDC_FAULT_BYTES,
                        "%.200s: expected 1 to %d public signing keys (RSA, EC or Ed25519)", url,
@@ -224,6 +234,7 @@ static enum fc_err fetch_keys(struct fc_oidc *oidc, const char *url, struct fc_j
     return err;
 }
 
+/* Never returns 0, which stands for "never". */
 static uint64_t mono_ms(void)
 {
     return fc_clock_mono_us() / 1000 + 1;
@@ -234,13 +245,15 @@ static bool is_within(uint64_t since_ms, uint64_t span_ms)
     return since_ms > 0 && mono_ms() - since_ms < span_ms;
 }
 
-static void refresh(struct fc_oidc *oidc, uint64_t unless_within_ms)
+/* Fetches the metadata and keys, unless that was tried within `min_interval_ms`. A failure keeps
+ * the old ones. */
+static void refresh(struct fc_oidc *oidc, uint64_t min_interval_ms)
 {
     char fault[FC_OIDC_FAULT_BYTES];
     struct endpoints endpoints;
     struct fc_jwks keys = {0};
     pthread_mutex_lock(&oidc->fetching); /* tried_ms changes only under both mutexes */
-    if (!is_within(oidc->tried_ms, unless_within_ms)) {
+    if (!is_within(oidc->tried_ms, min_interval_ms)) {
         enum fc_err err = discover(oidc, &endpoints, fault);
         if (err == FC_OK)
             err = fetch_keys(oidc, endpoints.keys, &keys, fault);
@@ -249,7 +262,7 @@ static void refresh(struct fc_oidc *oidc, uint64_t unless_within_ms)
         if (err == FC_OK) {
             fc_jwks_finish(&oidc->keys);
             oidc->keys = keys;
-            keys.count = 0;
+            keys.count = 0; /* they now belong to `oidc` */
             oidc->endpoints = endpoints;
             oidc->fetched_ms = oidc->tried_ms;
         }
@@ -274,6 +287,7 @@ bool fc_oidc_is_due(struct fc_oidc *oidc)
     return due;
 }
 
+/* Returns false if discovery has never succeeded. */
 static bool get_endpoints(struct fc_oidc *oidc, struct endpoints *out)
 {
     pthread_mutex_lock(&oidc->mutex);
@@ -282,8 +296,10 @@ static bool get_endpoints(struct fc_oidc *oidc, struct endpoints *out)
     return out->token[0] != 0;
 }
 
-/* FC_E_IO: there are no keys; FC_E_AGAIN: none fits, but newer ones may; FC_E_SIGNATURE. */
-static enum fc_err verify(struct fc_oidc *oidc, const struct fc_jws *jws)
+/* Verifies a token with the cached keys. If that fails and the keys may be fetched again, returns
+ * FC_E_AGAIN. Otherwise a failure is FC_E_IO if there are no usable keys, or else
+ * FC_E_SIGNATURE. */
+static enum fc_err verify_signature(struct fc_oidc *oidc, const struct fc_jws *jws)
 {
     pthread_mutex_lock(&oidc->mutex);
     enum fc_err err =
@@ -304,8 +320,9 @@ enum fc_err fc_oidc_bearer(struct fc_oidc *oidc, struct fc_span jwt, struct fc_c
     if (!*reason && fc_claims_are_id_token(oidc->config, jws.header, jws.claims))
         *reason = "it is an ID token; send the access token instead (with Dex, one for a separate "
                   "audience)";
+
     if (!*reason)
-        err = fc_oidc_is_due(oidc) ? FC_E_AGAIN : verify(oidc, &jws);
+        err = fc_oidc_is_due(oidc) ? FC_E_AGAIN : verify_signature(oidc, &jws);
     if (err == FC_E_SIGNATURE)
         *reason = "no key of the identity provider signed it";
     if (!*reason && err == FC_OK) {
@@ -332,6 +349,7 @@ enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_oidc_login *
     struct endpoints endpoints;
     if (!get_endpoints(oidc, &endpoints))
         return FC_E_IO;
+
     fc_buf_text(url, endpoints.authorization);
     fc_buf_text(url, strchr(endpoints.authorization, '?') ? "&" : "?");
     put_field(url, "response_type=code&client_id=", fc_span_str(config->client_id));
@@ -347,7 +365,7 @@ enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_oidc_login *
 }
 
 /* RFC 6749, 2.3.1: both parts are form-encoded first. */
-static void put_basic(const struct fc_oidc *oidc, struct fc_buf *header)
+static void put_basic_auth(const struct fc_oidc *oidc, struct fc_buf *header)
 {
     struct fc_buf pair = {0};
     put_field(&pair, "", fc_span_str(oidc->config->client_id));
@@ -359,26 +377,27 @@ static void put_basic(const struct fc_oidc *oidc, struct fc_buf *header)
     fc_buf_finish(&pair);
 }
 
-static enum fc_err exchange(struct fc_oidc *oidc, const struct endpoints *endpoints,
-                            const struct fc_oidc_login *login, struct fc_span code,
-                            struct response *tokens, char fault[FC_OIDC_FAULT_BYTES])
+static enum fc_err exchange_code(struct fc_oidc *oidc, const struct endpoints *endpoints,
+                                 const struct fc_oidc_login *login, struct fc_span code,
+                                 struct response *tokens, char fault[FC_OIDC_FAULT_BYTES])
 {
     struct fc_buf form = {0}, header = {0};
     put_field(&form, "grant_type=authorization_code&code=", code);
     put_field(&form, "&redirect_uri=", fc_span_str(login->redirect_uri));
     put_field(&form, "&code_verifier=", fc_span_str(login->verifier));
     if (oidc->secret.len > 0 && !endpoints->secret_in_body)
-        put_basic(oidc, &header);
+        put_basic_auth(oidc, &header);
     else
         put_field(&form, "&client_id=", fc_span_str(oidc->config->client_id));
     if (oidc->secret.len > 0 && endpoints->secret_in_body)
         put_field(&form, "&client_secret=", fc_buf_span(&oidc->secret));
+
     const struct fc_fetch_request request = {.url = endpoints->token,
                                              .authorization = (const char *)header.data,
                                              .type = "application/x-www-form-urlencoded",
                                              .body = fc_buf_span(&form)};
     enum fc_err err =
-        form.failed || header.failed ? FC_E_NOMEM : ask(oidc, &request, tokens, fault);
+        form.failed || header.failed ? FC_E_NOMEM : request_json(oidc, &request, tokens, fault);
     fc_buf_finish(&form);
     fc_buf_finish(&header);
     return err;
@@ -391,16 +410,17 @@ static enum fc_err check_id_token(struct fc_oidc *oidc, struct fc_span text, con
     const char *reason = fc_jws_open(text, jws) == FC_OK
                              ? fc_claims_check(oidc->config, jws->claims, nonce, fc_clock_wall_ms())
                              : "it is missing, or not signed with RSA, ECDSA or Ed25519";
-    if (!reason && verify(oidc, jws) != FC_OK) {
+    if (!reason && verify_signature(oidc, jws) != FC_OK) {
         refresh(oidc, 0);
-        reason = verify(oidc, jws) == FC_OK ? NULL : "no key of the identity provider signed it";
+        reason = verify_signature(oidc, jws) == FC_OK ? NULL
+                                                      : "no key of the identity provider signed it";
     }
     if (reason)
         (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the ID token was rejected: %s", reason);
     return reason ? FC_E_DENIED : FC_OK;
 }
 
-/* False: there is no UserInfo response for this user, and the operator is told. */
+/* Returns false, and logs a warning, if there is no valid UserInfo response for this user. */
 static bool fetch_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span access_token,
                            struct fc_span subject, struct response *info)
 {
@@ -411,7 +431,7 @@ static bool fetch_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span
     fc_buf_append(&header, "", 1);
     const struct fc_fetch_request request = {.url = url, .authorization = (char *)header.data};
     const bool has_info = !header.failed && !strpbrk(request.authorization, "\r\n") &&
-                          ask(oidc, &request, info, fault) == FC_OK &&
+                          request_json(oidc, &request, info, fault) == FC_OK &&
                           fc_span_eq(fc_jws_text(info->json, "sub"), subject);
     if (!has_info)
         fc_log_say(oidc->log, FC_LOG_WARNING, "sign-in: UserInfo was ignored: %s", fault);
@@ -430,8 +450,9 @@ static void log_no_role(const struct fc_oidc *oidc, const struct fc_claim_sets *
     fc_buf_finish(&reasons);
 }
 
-/* Claims that the ID token lacks may be in UserInfo, or only in the access token, where Keycloak
- * puts its roles. The name comes from the last set that has one. FC_E_BOUND. */
+/* Adds the user's roles to `caller`. Claims that the ID token lacks may be in UserInfo, or only in
+ * the access token, where Keycloak puts its roles. The name comes from the last set that has one.
+ * Returns FC_E_BOUND if there are too many participants. */
 static enum fc_err add_roles(struct fc_oidc *oidc, const struct endpoints *endpoints,
                              const struct fc_json_view *id_claims, struct fc_span access_token,
                              struct fc_caller *caller)
@@ -442,14 +463,16 @@ static enum fc_err add_roles(struct fc_oidc *oidc, const struct endpoints *endpo
     struct fc_jws access = {0};
     struct response info = {0};
     enum fc_err err = FC_OK;
+
     if (!is_complete && fc_jws_open(access_token, &access) == FC_OK &&
         fc_claims_match_sign_in(oidc->config, access.claims, subject) &&
-        verify(oidc, &access) == FC_OK)
+        verify_signature(oidc, &access) == FC_OK)
         sets.list[sets.count++] = access.claims;
     sets.list[sets.count++] = id_claims;
     if (!is_complete && endpoints->userinfo[0] &&
         fetch_userinfo(oidc, endpoints->userinfo, access_token, subject, &info))
         sets.list[sets.count++] = info.json;
+
     for (size_t i = 0; i < sets.count && err == FC_OK; i++)
         err = fc_claims_apply(oidc->config, sets.list[i], caller);
     if (err == FC_OK && !fc_caller_has_role(caller))
@@ -468,9 +491,10 @@ enum fc_err fc_oidc_redeem(struct fc_oidc *oidc, const struct fc_oidc_login *log
     struct fc_jws jws = {0};
     if (fc_oidc_is_due(oidc))
         fc_oidc_refresh(oidc);
+
     (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the identity provider cannot be reached");
     enum fc_err err = get_endpoints(oidc, &endpoints)
-                          ? exchange(oidc, &endpoints, login, code, &tokens, fault)
+                          ? exchange_code(oidc, &endpoints, login, code, &tokens, fault)
                           : FC_E_IO;
     if (err == FC_OK)
         err = check_id_token(oidc, fc_jws_text(tokens.json, "id_token"), login->nonce, &jws, fault);

@@ -10,13 +10,13 @@
 enum { FC_OIDC_FAULT_BYTES = 400 };
 
 struct fc_oidc;
-/* Reads the client secret, but sends no request. The arguments are borrowed. FC_E_NOMEM, or an
- * error of fc_file_read with a message in `fault`. */
+/* Reads the client secret, but sends no request. `config` and `log` must outlive the client.
+ * Returns FC_E_NOMEM, or an error of reading the secret's file, with a message in `fault`. */
 FC_MUST_USE enum fc_err fc_oidc_create(const struct fc_config_oidc *config,
                                        const struct fc_home *home, const struct fc_log *log,
                                        struct fc_oidc **oidc, struct fc_error *fault);
-void fc_oidc_stop(struct fc_oidc *oidc);    /* aborts requests; NULL is fine */
-void fc_oidc_destroy(struct fc_oidc *oidc); /* NULL is fine */
+void fc_oidc_stop(struct fc_oidc *oidc);    /* aborts requests; accepts NULL */
+void fc_oidc_destroy(struct fc_oidc *oidc); /* accepts NULL */
 
 /* Whether the provider's metadata and keys are missing or old, and may be fetched again now. */
 bool fc_oidc_is_due(struct fc_oidc *oidc);
@@ -30,8 +30,8 @@ struct fc_oidc_login {
     char state[65], nonce[65], verifier[65];
     bool reauthenticate; /* ask for the password even if the provider knows the user */
 };
-/* Appends the URL at which the user signs in, and a NUL. FC_E_IO: the provider's metadata is not
- * known; FC_E_NOMEM. */
+/* Appends the URL at which the user signs in, and a NUL. Returns FC_E_IO if the provider's metadata
+ * has not been fetched, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_oidc_login *login,
                                           struct fc_buf *url);
 /* Blocks. Exchanges an authorization code for the user's identity and roles. On any error, `fault`
@@ -39,8 +39,9 @@ FC_MUST_USE enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_
 FC_MUST_USE enum fc_err fc_oidc_redeem(struct fc_oidc *oidc, const struct fc_oidc_login *login,
                                        struct fc_span code, struct fc_caller *caller,
                                        char fault[FC_OIDC_FAULT_BYTES]);
-/* Checks a bearer JWT. FC_E_DENIED with a constant phrase in `reason`; FC_E_AGAIN: call
- * fc_oidc_refresh and try again; FC_E_IO: the keys cannot be fetched; FC_E_NOMEM. */
+/* Checks a bearer JWT and fills in `caller`. Returns FC_E_DENIED with a static phrase in `reason`
+ * if it is invalid, FC_E_AGAIN if fc_oidc_refresh must be called first, FC_E_IO if the keys cannot
+ * be fetched, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_oidc_bearer(struct fc_oidc *oidc, struct fc_span jwt,
                                        struct fc_caller *caller, const char **reason);
 

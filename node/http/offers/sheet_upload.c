@@ -1,5 +1,9 @@
-/* Uploading a sheet. The node stores nothing between the preview and the confirmation: the client
- * sends the file again with the preview's hash, and it is published only if that still holds. */
+/* Spreadsheet uploads. The node stores nothing between the preview and the confirmation: the client
+ * sends the file again with the preview's hash, and it is published only if the plan still has that
+ * hash.
+ *
+ * read_sheet (on a job thread) and fetch_entries (in time slices, with the replica) alternate until
+ * the plan is complete; see sheet_plan.h. The plan is then previewed, or published in batches. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -23,21 +27,22 @@ struct upload {
     const struct fc_home *home;
     struct fc_hash participant;
     struct fc_key feed_key;
-    uint32_t batch_offers;
-    char base[FC_SHEET_BASE_BYTES], language[16], confirmed[65];
+    uint32_t batch_offers; /* the most offers in one write */
+    char base[FC_SHEET_BASE_BYTES], language[16], confirmed_hash[65];
     char *publisher;
     struct fc_feed_sources sources;
-    bool publishing, listing, listing_restricted;
-    struct fc_hash last_listed;
+    bool publishing, has_cursor, listing_restricted;
+    struct fc_hash last_listed; /* the listing's cursor, if `has_cursor` */
     struct fc_ruleset *rules;
     struct fc_json *preview;
-    size_t next, sent, published; /* an index of offers; those in the last batch; those before */
+    size_t next_offer, in_flight,
+        published; /* an index of offers; those in the last batch; those before */
     enum fc_err err;
 };
 
-static void destroy(void *kept)
+static void destroy_upload(void *arg)
 {
-    struct upload *upload = kept;
+    struct upload *upload = arg;
     fc_sheet_plan_finish(&upload->plan);
     fc_feed_sources_finish(&upload->sources);
     fc_ruleset_release(upload->rules);
@@ -46,8 +51,8 @@ static void destroy(void *kept)
     free(upload);
 }
 
-/* False: answered. */
-static bool has_succeeded(struct fc_http_call *call, enum fc_err err)
+/* Returns true for FC_OK. Otherwise answers the call with the error, and returns false. */
+static bool check_or_reply(struct fc_http_call *call, enum fc_err err)
 {
     if (err == FC_E_BOUND) {
         fc_http_fail(call, 413, "TOO_MANY",
@@ -64,7 +69,8 @@ static bool has_succeeded(struct fc_http_call *call, enum fc_err err)
     return err == FC_OK;
 }
 
-/* Sends the next offers; returns how many. */
+/* Sends the next batch of changed offers to the daemon, and returns their number. If that is 0,
+ * nothing was sent and `then` will not run. */
 static size_t send_batch(struct fc_http_call *call, struct upload *upload, fc_http_then *then)
 {
     struct fc_op ops[BATCH_OFFERS];
@@ -72,9 +78,9 @@ static size_t send_batch(struct fc_http_call *call, struct upload *upload, fc_ht
     const struct fc_api_audience *audience = &upload->plan.audience;
     const size_t bytes_max = audience->group[0] ? RESTRICTED_BATCH_BYTES : BATCH_BYTES;
     uint32_t count = 0;
-    for (size_t bytes = 0; upload->next < upload->plan.offer_count &&
+    for (size_t bytes = 0; upload->next_offer < upload->plan.offer_count &&
                            count < upload->batch_offers && bytes < bytes_max;) {
-        const struct fc_planned_offer *offer = &upload->plan.offers[upload->next++];
+        const struct fc_planned_offer *offer = &upload->plan.offers[upload->next_offer++];
         const struct fc_span key = fc_span_str(offer->key);
         if (offer->document.len == 0)
             continue;
@@ -89,6 +95,7 @@ static size_t send_batch(struct fc_http_call *call, struct upload *upload, fc_ht
         bytes += offer->document.len;
         count++;
     }
+
     const struct fc_write write = {.participant = upload->participant,
                                    .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
                                    .ops = ops,
@@ -100,7 +107,8 @@ static size_t send_batch(struct fc_http_call *call, struct upload *upload, fc_ht
     return count;
 }
 
-/* Earlier batches stay published, and another upload finds their offers unchanged. */
+/* Reports a failed batch. Earlier batches stay published, and another upload finds their offers
+ * unchanged. */
 static void reply_stopped(struct fc_http_call *call, enum fc_err code, struct fc_span text)
 {
     const struct upload *upload = fc_http_kept(call);
@@ -115,6 +123,7 @@ static void reply_stopped(struct fc_http_call *call, enum fc_err code, struct fc
                    "resolved, upload the same file again to publish the rest.",
                    upload->published, total, (int)fc_utf8_fit(cause, 300),
                    (const char *)cause.data);
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "type", "about:blank");
@@ -124,6 +133,7 @@ static void reply_stopped(struct fc_http_call *call, enum fc_err code, struct fc
     fc_json_text(json, "detail", detail);
     fc_json_uint(json, "published", upload->published);
     fc_json_end(json);
+
     if (code == FC_E_AGAIN)
         fc_http_set(call, "Retry-After", "3");
     if (fc_json_write(json, &body) == FC_OK)
@@ -134,9 +144,9 @@ static void reply_stopped(struct fc_http_call *call, enum fc_err code, struct fc
     fc_buf_finish(&body);
 }
 
-/* Also starts the first batch. */
-static void after_batch(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                        struct fc_span body)
+/* Takes the result of the previous batch, and sends the next one or the final response. */
+static void publish_next_batch(struct fc_http_call *call, enum fc_err code, struct fc_span text,
+                               struct fc_span body)
 {
     struct upload *upload = fc_http_kept(call);
     (void)body;
@@ -144,9 +154,9 @@ static void after_batch(struct fc_http_call *call, enum fc_err code, struct fc_s
         reply_stopped(call, code, text);
         return;
     }
-    upload->published += upload->sent;
-    upload->sent = send_batch(call, upload, after_batch);
-    if (upload->sent == 0) {
+    upload->published += upload->in_flight;
+    upload->in_flight = send_batch(call, upload, publish_next_batch);
+    if (upload->in_flight == 0) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_json_uint(json, "published", upload->published);
@@ -159,18 +169,19 @@ static void after_batch(struct fc_http_call *call, enum fc_err code, struct fc_s
 
 static void publish(struct fc_http_call *call, const struct upload *upload)
 {
-    if (upload->plan.refused || strcmp(fc_hex_of(&upload->plan.hash), upload->confirmed) != 0) {
+    if (upload->plan.refused ||
+        strcmp(fc_hex_of(&upload->plan.hash), upload->confirmed_hash) != 0) {
         fc_http_fail(call, 412, "CONDITION",
                      "\"plan\" is not that of a preview of this file, or its offers have changed "
                      "since. Nothing was published; preview it again.");
         return;
     }
-    after_batch(call, FC_OK, fc_span_str(""), fc_span_str(""));
+    publish_next_batch(call, FC_OK, fc_span_str(""), fc_span_str(""));
 }
 
-static void write_preview(void *kept)
+static void write_preview(void *arg)
 {
-    struct upload *upload = kept;
+    struct upload *upload = arg;
     upload->preview = fc_json_create();
     upload->err = fc_sheet_plan_json(upload->preview, &upload->plan, upload->rules);
 }
@@ -182,9 +193,9 @@ static void reply_preview(struct fc_http_call *call)
     upload->preview = NULL;
 }
 
-static void read_sheet(void *kept)
+static void read_sheet(void *arg)
 {
-    struct upload *upload = kept;
+    struct upload *upload = arg;
     if (!upload->plan.sources) {
         upload->err = fc_feed_sources_read(upload->home, &upload->feed_key, true, &upload->sources);
         upload->plan.sources = &upload->sources;
@@ -193,7 +204,7 @@ static void read_sheet(void *kept)
         upload->err = fc_sheet_plan_read(&upload->plan);
 }
 
-struct slice {
+struct time_slice {
     struct upload *upload;
     const struct fc_own_feed *feed;
     uint64_t until_us;
@@ -201,9 +212,9 @@ struct slice {
 
 static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
 {
-    const struct slice *slice = ctx;
+    const struct time_slice *slice = ctx;
     struct upload *upload = slice->upload;
-    upload->listing = true;
+    upload->has_cursor = true;
     upload->last_listed = entry->key_hash;
     enum fc_err err = fc_sheet_plan_list(&upload->plan, slice->feed, entry);
     return err == FC_OK && fc_clock_mono_us() > slice->until_us ? FC_E_AGAIN : err;
@@ -211,35 +222,37 @@ static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
 
 static enum fc_err list_restricted(void *ctx, const struct fc_own_offer *offer)
 {
-    const struct slice *slice = ctx;
+    const struct time_slice *slice = ctx;
     enum fc_err err = list_entry(ctx, &offer->entry.entry);
     slice->upload->last_listed = offer->stored;
     return err;
 }
 
-/* The public entries, and then the restricted offers if the caller may read them. */
-static enum fc_err list_slice(struct slice *slice)
+/* Continues listing the feed for the plan: the public entries, and then the restricted offers if
+ * the caller may read them. */
+static enum fc_err list_slice(struct time_slice *slice)
 {
     struct upload *upload = slice->upload;
     const struct fc_hash after = upload->last_listed;
     if (!upload->listing_restricted) {
         enum fc_err err = fc_replica_entries(slice->feed->replica, &upload->participant,
-                                             upload->listing ? &after : NULL, list_entry, slice);
+                                             upload->has_cursor ? &after : NULL, list_entry, slice);
         if (err != FC_OK && err != FC_E_MISSING)
             return err;
         upload->listing_restricted = true;
-        upload->listing = false;
+        upload->has_cursor = false;
     }
-    return slice->feed->readable ? fc_own_feed_offers(slice->feed, upload->listing ? &after : NULL,
-                                                      list_restricted, slice)
-                                 : FC_OK;
+    return slice->feed->readable
+               ? fc_own_feed_offers(slice->feed, upload->has_cursor ? &after : NULL,
+                                    list_restricted, slice)
+               : FC_OK;
 }
 
-/* FC_E_AGAIN: the slice is used up. */
+/* Loads what the plan has asked for. Returns FC_E_AGAIN when the time slice is used up. */
 static enum fc_err fetch_slice(struct upload *upload, const struct fc_own_feed *feed)
 {
     struct fc_sheet_plan *plan = &upload->plan;
-    struct slice slice = {upload, feed, fc_clock_mono_us() + FC_HTTP_SLICE_US};
+    struct time_slice slice = {upload, feed, fc_clock_mono_us() + FC_HTTP_SLICE_US};
     enum fc_err err = FC_OK;
     if (plan->wants_list && !plan->has_list) {
         err = list_slice(&slice);
@@ -257,15 +270,16 @@ static void fetch_entries(struct fc_http_call *call)
     struct upload *upload = fc_http_kept(call);
     struct fc_sheet_plan *plan = &upload->plan;
     struct fc_own_feed feed;
-    if (!has_succeeded(call, upload->err) || !fc_own_feed_open(call, &upload->participant, &feed))
+    if (!check_or_reply(call, upload->err) || !fc_own_feed_open(call, &upload->participant, &feed))
         return;
     const enum fc_err err = fetch_slice(upload, &feed);
     if (err == FC_E_AGAIN) {
         fc_http_pause(call, fetch_entries);
         return;
     }
-    if (!has_succeeded(call, err))
+    if (!check_or_reply(call, err))
         return;
+
     if (plan->stale)
         fc_http_work(call, read_sheet, fetch_entries);
     else if (upload->publishing)
@@ -274,7 +288,8 @@ static void fetch_entries(struct fc_http_call *call)
         fc_http_work(call, write_preview, reply_preview);
 }
 
-/* Sets `*out` to 1 or 2 for the first or second word, and to 0 for none. False: answered. */
+/* Reads a query parameter that has one of two values. Sets `*out` to 1 or 2 for the first or
+ * second, and to 0 if it is absent. Returns false if it has answered the call with 400. */
 static bool query_either(struct fc_http_call *call, const char *name, const char *first,
                          const char *second, int *out)
 {
@@ -296,7 +311,7 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
     upload->plan.audience = *fc_http_audience(call);
     if (fc_http_refuse_public_false(call) ||
         !fc_offers_query(call, "language", upload->language, sizeof upload->language) ||
-        !fc_offers_query(call, "plan", upload->confirmed, sizeof upload->confirmed) ||
+        !fc_offers_query(call, "plan", upload->confirmed_hash, sizeof upload->confirmed_hash) ||
         !query_either(call, "dates", "day-first", "month-first", &dates) ||
         !query_either(call, "decimal", "point", "comma", &decimal) ||
         !fc_http_query_bool(call, "force", &force)) {
@@ -306,9 +321,11 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
         fc_http_fail(call, 400, "QUERY", "\"language\" must be a language tag, such as pl.");
         return false;
     }
+
     const bool audience_stated = upload->plan.audience.group[0] || upload->plan.audience.is_public;
     if (audience_stated) {
-        /* A move is two operations, and the group may need two more. */
+        /* Stay within the quota of operations: moving an offer to another audience takes two, and
+         * the group may need two more. */
         upload->batch_offers = upload->batch_offers > 6 ? upload->batch_offers / 2 - 2 : 1;
     }
     upload->plan.options = (struct fc_sheet_options){
@@ -325,17 +342,18 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
     return true;
 }
 
-static void start(struct fc_http_call *call, bool publishing)
+static void start_upload(struct fc_http_call *call, bool publishing)
 {
     const struct fc_certificate *certificate = fc_offers_certificate(call);
     if (!certificate)
         return;
-    struct upload *upload = fc_http_keep_new(call, sizeof *upload, destroy);
+    struct upload *upload = fc_http_keep_new(call, sizeof *upload, destroy_upload);
     if (!upload)
         return;
     upload->publisher = strndup((const char *)certificate->name.data, certificate->name.len);
-    if (!has_succeeded(call, upload->publisher ? FC_OK : FC_E_NOMEM))
+    if (!check_or_reply(call, upload->publisher ? FC_OK : FC_E_NOMEM))
         return;
+
     const uint32_t quota = certificate->quota_ops;
     upload->plan.bytes = fc_http_body(call);
     upload->home = fc_http_home(call);
@@ -349,10 +367,10 @@ static void start(struct fc_http_call *call, bool publishing)
 
 void fc_offers_preview_sheet(struct fc_http_call *call)
 {
-    start(call, false);
+    start_upload(call, false);
 }
 
 void fc_offers_publish_sheet(struct fc_http_call *call)
 {
-    start(call, true);
+    start_upload(call, true);
 }

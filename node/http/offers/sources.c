@@ -1,5 +1,5 @@
-/* A participant's own sources. These handlers only read and write the sources' files, on a job
- * thread; the scheduler's child process makes the requests, confined by
+/* Lets a participant manage its own harvest sources. These handlers only read and write the
+ * sources' files, on a job thread. The scheduler's child process does the harvesting, confined by
  * node/ingest/harvest/provider_source.c. */
 #include <pthread.h>
 #include <stdio.h>
@@ -16,13 +16,13 @@
 #include "store/util/ascii.h"
 #include "store/util/url.h"
 
-enum { EVERY_MS = 24 * 60 * 60 * 1000 };
+enum { HARVEST_INTERVAL_MS = 24 * 60 * 60 * 1000 };
 
 struct refusal {
     unsigned status;
     const char *code, *text;
 };
-static const struct refusal missing = {404, "MISSING", "You have no source with this name."};
+static const struct refusal no_such_source = {404, "MISSING", "You have no source with this name."};
 static const struct refusal bad_address = {
     400, "SOURCE_ADDRESS",
     "The body must be {\"url\": \"https://...\"}: an http or https URL without a "
@@ -33,52 +33,56 @@ static const struct refusal private_address = {
     "allow it with http.sign_in.source_networks."};
 static const struct refusal no_group = {400, "SOURCE_GROUP",
                                         "\"for\" must be the name of one of your groups."};
-static const struct refusal known = {409, "SOURCE_KNOWN",
-                                     "This URL is already one of your sources."};
+static const struct refusal duplicate_url = {409, "SOURCE_KNOWN",
+                                             "This URL is already one of your sources."};
 static const struct refusal too_many = {409, "SOURCE_LIMIT",
                                         "You have reached the limit of sources; remove one first."};
 static const struct refusal no_key = {403, "NO_KEY", "This node does not hold your feed key."};
-static const struct refusal not_own = {403, "SOURCE_OPERATOR", "The operator manages this source."};
+static const struct refusal managed_by_operator = {403, "SOURCE_OPERATOR",
+                                                   "The operator manages this source."};
 static const struct refusal busy = {
     409, "SOURCE_BUSY",
     "The source is being read, or was read less than a minute ago. Try again later."};
 
 struct job {
-    void (*act)(struct job *job);
+    void (*action)(struct job *job); /* runs on the job thread, with `sources` loaded */
     const struct fc_home *home;
     struct fc_hash participant;
     struct fc_key feed_key;
     uint64_t now_ms;
-    bool may_read; /* the participant's restricted offers */
+    bool may_read; /* the caller may read the participant's restricted offers */
     struct fc_span name, body;
     struct fc_feed_sources sources;
-    struct fc_source added;
+    struct fc_source added; /* the new source, when one is being added */
     struct fc_json *json;
     const struct refusal *refusal;
     enum fc_err err;
 };
 
 /* Held while the sources are read and changed, so that two requests cannot both pass a limit. */
-static pthread_mutex_t changing = PTHREAD_MUTEX_INITIALIZER; /* guards the files in sources/ */
+static pthread_mutex_t sources_mutex = PTHREAD_MUTEX_INITIALIZER; /* guards the files in sources/ */
 
-static void destroy(void *kept)
+static void destroy_job(void *arg)
 {
-    struct job *job = kept;
+    struct job *job = arg;
     fc_feed_sources_finish(&job->sources);
     fc_json_destroy(job->json);
     free(job);
 }
 
-static struct fc_source *find(struct job *job)
+/* Returns the source named in the path. If there is none, sets the job's refusal and returns
+ * NULL. */
+static struct fc_source *find_source(struct job *job)
 {
     for (size_t i = 0; i < job->sources.count; i++)
         if (fc_span_eq(job->name, fc_span_str(job->sources.list[i].name)))
             return &job->sources.list[i];
-    job->refusal = &missing;
+    job->refusal = &no_such_source;
     return NULL;
 }
 
-/* The address of a restricted source, and its errors, which quote it, say what it offers. */
+/* Whether to hide a source's URL from the caller. The URL of a restricted source reveals what it
+ * offers, and so do its error messages, which quote it. */
 static bool is_secret(const struct job *job, const struct fc_source *source)
 {
     return source->access == FC_SOURCE_RESTRICTED && !job->may_read;
@@ -86,13 +90,13 @@ static bool is_secret(const struct job *job, const struct fc_source *source)
 
 static void write_source(const struct job *job, const char *key, const struct fc_source *source)
 {
-    struct fc_source shown = *source;
+    struct fc_source redacted = *source;
     if (is_secret(job, source))
-        shown.url[0] = shown.catalogue[0] = shown.text[0] = '\0';
-    fc_source_json_own(job->json, key, &shown);
+        redacted.url[0] = redacted.catalogue[0] = redacted.text[0] = '\0';
+    fc_source_json_own(job->json, key, &redacted);
 }
 
-static void list(struct job *job)
+static void list_sources(struct job *job)
 {
     fc_json_array(job->json, "sources");
     for (size_t i = 0; i < job->sources.count; i++)
@@ -100,9 +104,9 @@ static void list(struct job *job)
     fc_json_end(job->json);
 }
 
-static void show(struct job *job)
+static void show_source(struct job *job)
 {
-    const struct fc_source *source = find(job);
+    const struct fc_source *source = find_source(job);
     struct fc_buf report = {0};
     if (!source)
         return;
@@ -114,7 +118,8 @@ static void show(struct job *job)
     fc_buf_finish(&report);
 }
 
-/* A pasted address may have blanks around it and lack its scheme. */
+/* Reads "url" from the JSON body, and returns whether it is acceptable. A pasted URL may have
+ * blanks around it and lack its scheme. */
 static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
 {
     struct fc_json_value *value = NULL;
@@ -125,6 +130,7 @@ static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
                                  fc_span_contains(typed, "://") ? "" : "https://", (int)typed.len,
                                  (const char *)typed.data);
     fc_json_free(value);
+
     for (const char *at = url; *at; at++)
         if ((uint8_t)*at <= ' ' || *at == '\\')
             return false;
@@ -132,7 +138,8 @@ static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
            !fc_login_in(url).data && fc_url_is_web(fc_span_str(url));
 }
 
-/* Only for a prompt message: every connection of the harvest is checked again. */
+/* This check only gives the user an early error: every connection of the harvest is checked
+ * again. */
 static bool is_refused_host(const struct fc_home *home, const char *url)
 {
     struct fc_config *config = NULL;
@@ -146,9 +153,10 @@ static bool is_refused_host(const struct fc_home *home, const char *url)
     return refused;
 }
 
-static const struct refusal *check_new(struct job *job)
+/* Reads the new source's URL. Returns why it cannot be added, or NULL. */
+static const struct refusal *check_new_source(struct job *job)
 {
-    size_t own = 0;
+    size_t provider_added_count = 0;
     if (!read_url(job->body, job->added.url))
         return &bad_address;
     if (is_refused_host(job->home, job->added.url))
@@ -157,23 +165,23 @@ static const struct refusal *check_new(struct job *job)
         const struct fc_source *source = &job->sources.list[i];
         if (strcmp(source->url, job->added.url) == 0 ||
             strcmp(source->catalogue, job->added.url) == 0) {
-            return &known;
+            return &duplicate_url;
         }
-        own += source->provider_added;
+        provider_added_count += source->provider_added;
     }
-    if (own >= FC_OFFERS_SOURCES_MAX)
+    if (provider_added_count >= FC_OFFERS_SOURCES_MAX)
         return &too_many;
     return job->sources.key_name[0] ? NULL : &no_key;
 }
 
-static void add(struct job *job)
+static void add_source(struct job *job)
 {
     struct fc_source *source = &job->added;
-    job->refusal = check_new(job);
+    job->refusal = check_new_source(job);
     if (job->refusal)
         return;
     source->provider_added = true;
-    source->every_ms = EVERY_MS;
+    source->every_ms = HARVEST_INTERVAL_MS;
     source->access = source->group[0] ? FC_SOURCE_RESTRICTED : FC_SOURCE_ANONYMOUS;
     memcpy(source->catalogue, source->url, sizeof source->catalogue);
     memcpy(source->as, job->sources.key_name, sizeof source->as);
@@ -184,13 +192,13 @@ static void add(struct job *job)
     write_source(job, "source", source);
 }
 
-static void run(struct job *job)
+static void schedule_harvest(struct job *job)
 {
-    struct fc_source *source = find(job);
+    struct fc_source *source = find_source(job);
     if (!source)
         return;
     if (source->paused) {
-        job->refusal = &not_own;
+        job->refusal = &managed_by_operator;
     } else if (source->reading || (source->started_ms <= job->now_ms &&
                                    job->now_ms - source->started_ms < FC_SOURCE_EVERY_MS_MIN)) {
         job->refusal = &busy;
@@ -203,11 +211,11 @@ static void run(struct job *job)
 
 static void remove_source(struct job *job)
 {
-    const struct fc_source *source = find(job);
+    const struct fc_source *source = find_source(job);
     if (!source)
         return;
     if (!source->provider_added || source->paused) {
-        job->refusal = &not_own;
+        job->refusal = &managed_by_operator;
     } else if (source->reading) {
         job->refusal = &busy;
     } else {
@@ -216,20 +224,20 @@ static void remove_source(struct job *job)
     }
 }
 
-static void work(void *kept)
+static void run_job(void *arg)
 {
-    struct job *job = kept;
-    pthread_mutex_lock(&changing);
+    struct job *job = arg;
+    pthread_mutex_lock(&sources_mutex);
     job->err = fc_feed_sources_read(job->home, &job->feed_key, false, &job->sources);
     if (job->err == FC_OK) {
         fc_json_object(job->json, NULL);
-        job->act(job);
+        job->action(job);
         fc_json_end(job->json);
     }
-    pthread_mutex_unlock(&changing);
+    pthread_mutex_unlock(&sources_mutex);
 }
 
-static void reply(struct fc_http_call *call)
+static void reply_with_result(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
     struct fc_json *json = job->json;
@@ -246,9 +254,9 @@ static void reply(struct fc_http_call *call)
     }
 }
 
-static void look_up(struct job *job)
+static void require_source(struct job *job)
 {
-    (void)find(job);
+    (void)find_source(job);
 }
 
 static void reply_violations(struct fc_http_call *call)
@@ -256,14 +264,14 @@ static void reply_violations(struct fc_http_call *call)
     struct job *job = fc_http_kept(call);
     struct fc_buf body = {0};
     if (job->refusal || job->err != FC_OK) {
-        reply(call);
+        reply_with_result(call);
         return;
     }
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
-    enum fc_err err =
-        fc_source_violations(replica, job->home, find(job), FC_VERDICT_REPORT_ROWS, false, &body);
+    enum fc_err err = fc_source_violations(replica, job->home, find_source(job),
+                                           FC_VERDICT_REPORT_ROWS, false, &body);
     if (err == FC_OK)
         fc_http_reply(call, 200, "application/json", &body);
     else
@@ -293,8 +301,9 @@ static const char *parameter_text(const struct fc_json_value *value)
     return fc_json_kind(value) == FC_JSON_TEXT ? fc_json_as_text(value) : "";
 }
 
-/* For a source without a group. True: answered. */
-static bool refuse_secrecy(struct fc_http_call *call, const struct fc_json_value *body)
+/* For a source without a group: refuses a request that seems to ask for a restricted source in some
+ * other way than "for". Returns true if it has answered the call. */
+static bool refuse_mistaken_restriction(struct fc_http_call *call, const struct fc_json_value *body)
 {
     const struct fc_json_value *value;
     const char *name;
@@ -305,7 +314,8 @@ static bool refuse_secrecy(struct fc_http_call *call, const struct fc_json_value
     return fc_http_refuse_public_false(call);
 }
 
-/* Sets the group of a new source from "for" in the body or the query. False: answered. */
+/* Sets the group of a new source from "for" in the body or the query. Returns false if it has
+ * answered the call with an error. */
 static bool read_group(struct fc_http_call *call, const struct fc_hash *participant,
                        struct job *job)
 {
@@ -314,72 +324,76 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
     struct fc_json_value *body = NULL;
     if (!fc_own_feed_open(call, participant, &feed))
         return false;
+
     job->err = fc_json_parse(job->body, &body, NULL) == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
-    const struct fc_json_value *named = fc_json_get(body, "for");
-    if (!named && !audience->group[0] && refuse_secrecy(call, body)) {
+    const struct fc_json_value *for_member = fc_json_get(body, "for");
+    if (!for_member && !audience->group[0] && refuse_mistaken_restriction(call, body)) {
         fc_json_free(body);
         return false;
     }
-    struct group_search search = {named ? fc_json_as_text(named) : audience->group, &job->added};
-    if (job->err == FC_OK && (named || audience->group[0])) {
+
+    struct group_search search = {for_member ? fc_json_as_text(for_member) : audience->group,
+                                  &job->added};
+    if (job->err == FC_OK && (for_member || audience->group[0])) {
         job->err = search.wanted ? fc_own_feed_groups(&feed, match_group, &search) : FC_OK;
         job->refusal = job->err == FC_OK && !job->added.group[0] ? &no_group : NULL;
     }
     fc_json_free(body);
     if (job->err != FC_OK || job->refusal) {
-        reply(call);
+        reply_with_result(call);
         return false;
     }
     return true;
 }
 
-static void start(struct fc_http_call *call, void (*act)(struct job *job), bool named)
+static void start_job(struct fc_http_call *call, void (*action)(struct job *job), bool has_name)
 {
     const struct fc_certificate *certificate = fc_offers_certificate(call);
     if (!certificate)
         return;
-    struct job *job = fc_http_keep_new(call, sizeof *job, destroy);
+    struct job *job = fc_http_keep_new(call, sizeof *job, destroy_job);
     if (!job)
         return;
-    job->act = act;
+    job->action = action;
     job->home = fc_http_home(call);
     job->participant = certificate->participant;
     job->feed_key = certificate->feed_key;
     job->now_ms = fc_http_now_ms(call);
     job->may_read = fc_caller_reads(fc_http_caller(call), &certificate->participant);
-    job->name = named ? fc_http_param(call, "name") : fc_span_str("");
+    job->name = has_name ? fc_http_param(call, "name") : fc_span_str("");
     job->body = fc_http_body(call);
     job->json = fc_json_create();
-    if (act != add || read_group(call, &certificate->participant, job))
-        fc_http_work(call, work, act == look_up ? reply_violations : reply);
+    if (action != add_source || read_group(call, &certificate->participant, job))
+        fc_http_work(call, run_job,
+                     action == require_source ? reply_violations : reply_with_result);
 }
 
 void fc_offers_get_sources(struct fc_http_call *call)
 {
-    start(call, list, false);
+    start_job(call, list_sources, false);
 }
 
 void fc_offers_get_source(struct fc_http_call *call)
 {
-    start(call, show, true);
+    start_job(call, show_source, true);
 }
 
 void fc_offers_get_source_violations(struct fc_http_call *call)
 {
-    start(call, look_up, true);
+    start_job(call, require_source, true);
 }
 
 void fc_offers_add_source(struct fc_http_call *call)
 {
-    start(call, add, false);
+    start_job(call, add_source, false);
 }
 
 void fc_offers_run_source(struct fc_http_call *call)
 {
-    start(call, run, true);
+    start_job(call, schedule_harvest, true);
 }
 
 void fc_offers_remove_source(struct fc_http_call *call)
 {
-    start(call, remove_source, true);
+    start_job(call, remove_source, true);
 }
