@@ -35,8 +35,8 @@ struct upload {
     struct fc_hash last_listed; /* the listing's cursor, if `has_cursor` */
     struct fc_ruleset *rules;
     struct fc_json *preview;
-    size_t next_offer, in_flight,
-        published; /* an index of offers; those in the last batch; those before */
+    size_t next_offer;           /* the index in the plan at which the next batch starts */
+    size_t in_flight, published; /* offers in the current batch, and in those before it */
     enum fc_err err;
 };
 
@@ -78,8 +78,9 @@ static size_t send_batch(struct fc_http_call *call, struct upload *upload, fc_ht
     const struct fc_api_audience *audience = &upload->plan.audience;
     const size_t bytes_max = audience->group[0] ? RESTRICTED_BATCH_BYTES : BATCH_BYTES;
     uint32_t count = 0;
-    for (size_t bytes = 0; upload->next_offer < upload->plan.offer_count &&
-                           count < upload->batch_offers && bytes < bytes_max;) {
+    size_t bytes = 0;
+    while (upload->next_offer < upload->plan.offer_count && count < upload->batch_offers &&
+           bytes < bytes_max) {
         const struct fc_planned_offer *offer = &upload->plan.offers[upload->next_offer++];
         const struct fc_span key = fc_span_str(offer->key);
         if (offer->document.len == 0)
@@ -217,7 +218,9 @@ static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
     upload->has_cursor = true;
     upload->last_listed = entry->key_hash;
     enum fc_err err = fc_sheet_plan_list(&upload->plan, slice->feed, entry);
-    return err == FC_OK && fc_clock_mono_us() > slice->until_us ? FC_E_AGAIN : err;
+    if (err == FC_OK && fc_clock_mono_us() > slice->until_us)
+        return FC_E_AGAIN;
+    return err;
 }
 
 static enum fc_err list_restricted(void *ctx, const struct fc_own_offer *offer)
@@ -296,8 +299,12 @@ static bool query_either(struct fc_http_call *call, const char *name, const char
     char word[16];
     if (!fc_offers_query(call, name, word, sizeof word))
         return false;
-    *out = (strcmp(word, first) == 0) + 2 * (strcmp(word, second) == 0);
-    if (word[0] && *out == 0) {
+    *out = 0;
+    if (strcmp(word, first) == 0) {
+        *out = 1;
+    } else if (strcmp(word, second) == 0) {
+        *out = 2;
+    } else if (word[0]) {
         fc_http_fail(call, 400, "QUERY", "\"%s\" must be %s or %s.", name, first, second);
         return false;
     }

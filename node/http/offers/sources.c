@@ -123,8 +123,9 @@ static void show_source(struct job *job)
 static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
 {
     struct fc_json_value *value = NULL;
-    const char *text =
-        fc_json_parse(body, &value, NULL) == FC_OK ? fc_json_get_text(value, "url") : NULL;
+    const char *text = NULL;
+    if (fc_json_parse(body, &value, NULL) == FC_OK)
+        text = fc_json_get_text(value, "url");
     const struct fc_span typed = fc_ascii_strip(fc_span_str(text ? text : ""));
     const int written = snprintf(url, FC_SOURCE_URL_BYTES_MAX + 1, "%s%.*s",
                                  fc_span_contains(typed, "://") ? "" : "https://", (int)typed.len,
@@ -167,7 +168,8 @@ static const struct refusal *check_new_source(struct job *job)
             strcmp(source->catalogue, job->added.url) == 0) {
             return &duplicate_url;
         }
-        provider_added_count += source->provider_added;
+        if (source->provider_added)
+            provider_added_count++;
     }
     if (provider_added_count >= FC_OFFERS_SOURCES_MAX)
         return &too_many;
@@ -197,10 +199,11 @@ static void schedule_harvest(struct job *job)
     struct fc_source *source = find_source(job);
     if (!source)
         return;
+    const bool started_recently = source->started_ms <= job->now_ms &&
+                                  job->now_ms - source->started_ms < FC_SOURCE_EVERY_MS_MIN;
     if (source->paused) {
         job->refusal = &managed_by_operator;
-    } else if (source->reading || (source->started_ms <= job->now_ms &&
-                                   job->now_ms - source->started_ms < FC_SOURCE_EVERY_MS_MIN)) {
+    } else if (source->reading || started_recently) {
         job->refusal = &busy;
     } else if (source->next_ms > job->now_ms) { /* otherwise a harvest may be starting */
         source->next_ms = 0;
@@ -363,9 +366,10 @@ static void start_job(struct fc_http_call *call, void (*action)(struct job *job)
     job->name = has_name ? fc_http_param(call, "name") : fc_span_str("");
     job->body = fc_http_body(call);
     job->json = fc_json_create();
-    if (action != add_source || read_group(call, &certificate->participant, job))
-        fc_http_work(call, run_job,
-                     action == require_source ? reply_violations : reply_with_result);
+
+    if (action == add_source && !read_group(call, &certificate->participant, job))
+        return;
+    fc_http_work(call, run_job, action == require_source ? reply_violations : reply_with_result);
 }
 
 void fc_offers_get_sources(struct fc_http_call *call)
