@@ -1,28 +1,29 @@
-/* Expansion (API, 5.1). */
+/* Expansion (API, 5.1): the recursive walk over a document's arrays, objects and members. The entry
+ * points are at the end. */
 #include <string.h>
 
 #include "store/rdf/jsonld/object.h"
 #include "store/rdf/jsonld/reader.h"
 
-static enum fc_err expand_members(struct fc_ld_object *o, const struct fc_ld_place *place,
+static enum fc_err expand_members(struct fc_ld_object *object, const struct fc_ld_place *place,
                                   const struct fc_json_view *element);
 
-/* -- keywords ---------------------------------------------------------------------------------- */
-
-static enum fc_err take_within(struct fc_ld_object *o, enum fc_ld_under under,
-                               const struct fc_json_view *member, struct fc_ld_items *items)
+/* Expands the value of @graph, or of @included if `under` is FC_LD_UNDER_NOTHING, and appends it to
+ * `items`. */
+static enum fc_err expand_nodes(struct fc_ld_object *object, enum fc_ld_under under,
+                                const struct fc_json_view *member, struct fc_ld_items *items)
 {
-    struct fc_ld_place place = {.under = under, .context = o->context};
+    struct fc_ld_place place = {.under = under, .context = object->context};
     struct fc_ld_result result;
-    enum fc_err err = fc_ld_element(o->ld, &place, member, &result);
+    enum fc_err err = fc_ld_element(object->ld, &place, member, &result);
     if (err == FC_OK && under == FC_LD_UNDER_NOTHING && result.none)
-        err = fc_ld_object_odd(o, FC_LD_INCLUDED_VALUE, member,
+        err = fc_ld_object_odd(object, FC_LD_INCLUDED_VALUE, member,
                                "contains a value that is not a node: ignored");
     for (struct fc_ld_item *item = result.items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
         item->next = NULL;
         if (under == FC_LD_UNDER_NOTHING && item->kind != FC_LD_NODE)
-            err = fc_ld_object_odd(o, FC_LD_INCLUDED_VALUE, member,
+            err = fc_ld_object_odd(object, FC_LD_INCLUDED_VALUE, member,
                                    "contains a value that is not a node: ignored");
         else
             fc_ld_append(items, item);
@@ -30,278 +31,299 @@ static enum fc_err take_within(struct fc_ld_object *o, enum fc_ld_under under,
     return err;
 }
 
-static enum fc_err take_list(struct fc_ld_object *o, const struct fc_ld_place *place,
-                             const struct fc_json_view *member, bool list)
+static enum fc_err expand_list_or_set(struct fc_ld_object *object, const struct fc_ld_place *place,
+                                      const struct fc_json_view *member, bool is_list)
 {
     struct fc_ld_place inner;
-    if (list && place->under != FC_LD_UNDER_KEY) {
-        o->has &= ~FC_LD_BIT(FC_LD_AT_LIST);
-        return fc_ld_object_odd(o, FC_LD_ALONE, member, "a list outside any property: ignored");
+    if (is_list && place->under != FC_LD_UNDER_KEY) {
+        object->has &= ~FC_LD_BIT(FC_LD_AT_LIST);
+        return fc_ld_object_odd(object, FC_LD_ALONE, member,
+                                "a list outside any property: ignored");
     }
-    enum fc_err err = fc_ld_place_move(o->ld, place, o->context, &inner);
-    inner.in_list = list;
+    enum fc_err err = fc_ld_place_move(object->ld, place, object->context, &inner);
+    inner.in_list = is_list;
     inner.from_map = false;
-    return err == FC_OK ? fc_ld_element(o->ld, &inner, member, &o->within) : err;
+    return err == FC_OK ? fc_ld_element(object->ld, &inner, member, &object->within) : err;
 }
 
-static enum fc_err take_reverse(struct fc_ld_object *o, const struct fc_json_view *member)
+static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_json_view *member)
 {
-    struct fc_ld_place place = {.under = FC_LD_UNDER_REVERSE, .context = o->context};
+    struct fc_ld_place place = {.under = FC_LD_UNDER_REVERSE, .context = object->context};
     struct fc_ld_result result;
     if (member->kind != FC_JSON_OBJECT)
-        return fc_ld_object_odd(o, FC_LD_REVERSE_VALUE, member, "not an object: ignored");
-    enum fc_err err = fc_ld_element(o->ld, &place, member, &result);
+        return fc_ld_object_odd(object, FC_LD_REVERSE_VALUE, member, "not an object: ignored");
+    enum fc_err err = fc_ld_element(object->ld, &place, member, &result);
     const struct fc_ld_item *inner = result.items.first;
     if (err != FC_OK || !inner || inner->kind != FC_LD_NODE)
         return err;
-    for (const struct fc_ld_property *p = inner->reverse ? inner->reverse->first : NULL;
-         p && err == FC_OK; p = p->next) {
+
+    /* A property that is reversed twice is an ordinary one. */
+    for (const struct fc_ld_property *property = inner->reverse ? inner->reverse->first : NULL;
+         property && err == FC_OK; property = property->next) {
         struct fc_ld_property *own;
-        err = fc_ld_property(o->ld, &o->node.properties, p->iri, p->hash, p->at, &own);
+        err = fc_ld_property(object->ld, &object->node.properties, property->iri, property->hash,
+                             property->at, &own);
         if (err == FC_OK)
-            fc_ld_append_all(&own->items, p->items);
+            fc_ld_append_all(&own->items, property->items);
     }
-    for (const struct fc_ld_property *p = inner->properties.first; p && err == FC_OK; p = p->next)
-        err = fc_ld_object_reverse(o, p->iri, p->hash, p->at, p->items);
+    for (const struct fc_ld_property *property = inner->properties.first; property && err == FC_OK;
+         property = property->next)
+        err = fc_ld_object_reverse(object, property->iri, property->hash, property->at,
+                                   property->items);
     return err;
 }
 
-static enum fc_err take_keyword(struct fc_ld_object *o, const struct fc_ld_place *place,
-                                const struct fc_json_view *member, enum fc_ld_keyword keyword)
+static enum fc_err expand_keyword(struct fc_ld_object *object, const struct fc_ld_place *place,
+                                  const struct fc_json_view *member, enum fc_ld_keyword keyword)
 {
-    unsigned repeated = o->has & FC_LD_BIT(keyword) & ~FC_LD_BIT(FC_LD_AT_INCLUDED);
-    if (!o->ld->options.mode_1_0)
+    unsigned repeated = object->has & FC_LD_BIT(keyword) & ~FC_LD_BIT(FC_LD_AT_INCLUDED);
+    if (!object->ld->options.mode_1_0)
         repeated &= ~FC_LD_BIT(FC_LD_AT_TYPE);
     if (place->under == FC_LD_UNDER_REVERSE)
-        return fc_ld_object_odd(o, FC_LD_REVERSE_PROPERTY_MAP, member,
+        return fc_ld_object_odd(object, FC_LD_REVERSE_PROPERTY_MAP, member,
                                 "keywords are not allowed in @reverse: ignored");
     if (repeated)
-        return fc_ld_object_odd(o, FC_LD_COLLIDING_KEYWORDS, member,
+        return fc_ld_object_odd(object, FC_LD_COLLIDING_KEYWORDS, member,
                                 "this keyword is already present under another name: ignored");
-    if (o->ld->options.mode_1_0 && (keyword == FC_LD_AT_INCLUDED || keyword == FC_LD_AT_DIRECTION))
+    if (object->ld->options.mode_1_0 &&
+        (keyword == FC_LD_AT_INCLUDED || keyword == FC_LD_AT_DIRECTION))
         return FC_OK;
-    o->has |= FC_LD_BIT(keyword);
+
+    object->has |= FC_LD_BIT(keyword);
     if (keyword == FC_LD_AT_GRAPH)
-        return take_within(o, FC_LD_UNDER_GRAPH, member, &o->node.graph);
+        return expand_nodes(object, FC_LD_UNDER_GRAPH, member, &object->node.graph);
     if (keyword == FC_LD_AT_INCLUDED)
-        return take_within(o, FC_LD_UNDER_NOTHING, member, &o->node.included);
+        return expand_nodes(object, FC_LD_UNDER_NOTHING, member, &object->node.included);
     if (keyword == FC_LD_AT_LIST || keyword == FC_LD_AT_SET)
-        return take_list(o, place, member, keyword == FC_LD_AT_LIST);
-    bool taken;
-    enum fc_err err = fc_ld_object_take(o, keyword, member, &taken);
-    if (taken)
+        return expand_list_or_set(object, place, member, keyword == FC_LD_AT_LIST);
+
+    bool handled;
+    enum fc_err err = fc_ld_object_take(object, keyword, member, &handled);
+    if (handled)
         return err;
-    o->has &= ~FC_LD_BIT(keyword);
+    object->has &= ~FC_LD_BIT(keyword);
     if (keyword == FC_LD_AT_REVERSE)
-        return take_reverse(o, member);
-    return fc_ld_object_odd(o, FC_LD_KEY, member, "has no meaning here");
+        return expand_reverse(object, member);
+    return fc_ld_object_odd(object, FC_LD_KEY, member, "has no meaning here");
 }
 
-/* -- properties -------------------------------------------------------------------------------- */
-
 /* Expands each value in a map to an item and applies its key (API, 5.1.2, 13.8). */
-static enum fc_err expand_map(struct fc_ld_object *o, const struct fc_json_view *map,
+static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_view *map,
                               const struct fc_ld_term *term, struct fc_ld_result *out)
 {
     enum fc_err err = FC_OK;
     *out = (struct fc_ld_result){.array = true};
-    for (const struct fc_json_view *m = map->first; m && err == FC_OK; m = m->next) {
-        struct fc_ld_context *context = o->context;
+    for (const struct fc_json_view *member = map->first; member && err == FC_OK;
+         member = member->next) {
+        struct fc_ld_context *context = object->context;
         struct fc_ld_place place, here = {FC_LD_UNDER_KEY, context, map, term, false, true};
         struct fc_ld_result within = {0};
-        struct fc_ld_word *word;
+        struct fc_ld_word *symbol;
         if ((term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && context->previous)
             context = context->previous;
-        err = fc_ld_word(o->ld, context, m->name, m->hash, &word);
-        if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && word->term &&
-            word->term->context)
-            err = fc_ld_scope(o->ld, context, word->term, FC_LD_NO_PROPAGATE, &context);
+        err = fc_ld_word(object->ld, context, member->name, member->hash, &symbol);
+        if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && symbol->term &&
+            symbol->term->context)
+            err = fc_ld_scope(object->ld, context, symbol->term, FC_LD_NO_PROPAGATE, &context);
+
         if (err == FC_OK)
-            err = fc_ld_place_move(o->ld, &here, context, &place);
+            err = fc_ld_place_move(object->ld, &here, context, &place);
         if (err == FC_OK)
-            err = fc_ld_element(o->ld, &place, m, &within);
+            err = fc_ld_element(object->ld, &place, member, &within);
+
         for (struct fc_ld_item *item = within.items.first, *next; item && err == FC_OK;
              item = next) {
             next = item->next;
             item->next = NULL;
-            err = fc_ld_take_key(o->ld, o->context, term, m, &item);
+            err = fc_ld_take_key(object->ld, object->context, term, member, &item);
             fc_ld_append(&out->items, item);
         }
     }
     return err;
 }
 
-enum fc_err fc_ld_object_member(struct fc_ld_object *o, const struct fc_json_view *member,
+enum fc_err fc_ld_object_member(struct fc_ld_object *object, const struct fc_json_view *member,
                                 const struct fc_ld_term *term, struct fc_ld_result *out)
 {
     static const unsigned maps =
         FC_LD_BIT(FC_LD_AT_INDEX) | FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_TYPE);
     struct fc_ld_place place = {
-        .under = FC_LD_UNDER_KEY, .context = o->context, .key = member, .term = term};
+        .under = FC_LD_UNDER_KEY, .context = object->context, .key = member, .term = term};
     unsigned container = term ? term->container : 0, list = FC_LD_BIT(FC_LD_AT_LIST);
     unsigned graph = FC_LD_BIT(FC_LD_AT_GRAPH);
     if (term && term->type.keyword == FC_LD_AT_JSON)
-        return fc_ld_result_json(o->ld, member, out);
+        return fc_ld_result_json(object->ld, member, out);
     if ((container & FC_LD_BIT(FC_LD_AT_LANGUAGE)) && member->kind == FC_JSON_OBJECT &&
-        (o->ld->lossless ? fc_ld_guess_language_map(o->ld, o->context, member, true)
-                         : fc_ld_is_language_map(o->ld, member))) {
+        (object->ld->lossless ? fc_ld_guess_language_map(object->ld, object->context, member, true)
+                              : fc_ld_is_language_map(object->ld, member))) {
         *out = (struct fc_ld_result){.array = true};
-        return fc_ld_language_map(o->ld, o->context, term, member, &out->items);
+        return fc_ld_language_map(object->ld, object->context, term, member, &out->items);
     }
     enum fc_err err = (container & maps) && member->kind == FC_JSON_OBJECT
-                          ? expand_map(o, member, term, out)
-                          : fc_ld_element(o->ld, &place, member, out);
+                          ? expand_map(object, member, term, out)
+                          : fc_ld_element(object->ld, &place, member, out);
     const struct fc_ld_item *first = out->items.first;
     bool is_list = first && first->kind == FC_LD_LIST && !out->array;
     if (err == FC_OK && !out->none && (container & list) && !is_list)
-        err = fc_ld_result_wrap(o->ld, FC_LD_LIST, member->at, out);
+        err = fc_ld_result_wrap(object->ld, FC_LD_LIST, member->at, out);
     if (err == FC_OK && (container & graph) && !(container & maps))
-        err = fc_ld_result_wrap(o->ld, FC_LD_NODE, member->at, out);
+        err = fc_ld_result_wrap(object->ld, FC_LD_NODE, member->at, out);
     return err;
 }
 
-static enum fc_err take_property(struct fc_ld_object *o, const struct fc_json_view *member,
-                                 const struct fc_ld_word *word)
+static enum fc_err expand_property(struct fc_ld_object *object, const struct fc_json_view *member,
+                                   const struct fc_ld_word *symbol)
 {
     struct fc_ld_result result = {0};
     struct fc_ld_property *property;
-    enum fc_err err = fc_ld_object_member(o, member, word->term, &result);
+    enum fc_err err = fc_ld_object_member(object, member, symbol->term, &result);
     if (err != FC_OK || result.none)
         return err;
     const uint8_t *at = member->at;
-    if (word->term && word->term->reverse)
-        return fc_ld_object_reverse(o, word->iri.text, word->iri_hash, at, result.items);
-    err = fc_ld_property(o->ld, &o->node.properties, word->iri.text, word->iri_hash, at, &property);
+    if (symbol->term && symbol->term->reverse)
+        return fc_ld_object_reverse(object, symbol->iri.text, symbol->iri_hash, at, result.items);
+    err = fc_ld_property(object->ld, &object->node.properties, symbol->iri.text, symbol->iri_hash,
+                         at, &property);
     if (err == FC_OK)
         fc_ld_append_all(&property->items, result.items);
     return err;
 }
 
 /* In lossless mode, a key that expands to no IRI is a property under its own name. */
-static enum fc_err take_undefined(struct fc_ld_object *o, const struct fc_json_view *member)
+static enum fc_err expand_undefined(struct fc_ld_object *object, const struct fc_json_view *member)
 {
-    const struct fc_ld_word word = {.iri.text = member->name, .iri_hash = member->hash};
-    return take_property(o, member, &word);
+    const struct fc_ld_word symbol = {.iri.text = member->name, .iri_hash = member->hash};
+    return expand_property(object, member, &symbol);
 }
 
-static enum fc_err take_losslessly(struct fc_ld_object *o, const struct fc_ld_place *place,
-                                   const struct fc_json_view *member, const struct fc_ld_word *word)
+static enum fc_err expand_member_losslessly(struct fc_ld_object *object,
+                                            const struct fc_ld_place *place,
+                                            const struct fc_json_view *member,
+                                            const struct fc_ld_word *symbol)
 {
-    enum fc_ld_keyword keyword =
-        word->iri.keyword || word->likely ? fc_ld_guess_keyword(o, member, word) : FC_LD_NO_KEYWORD;
+    enum fc_ld_keyword keyword = symbol->iri.keyword || symbol->likely
+                                     ? fc_ld_guess_keyword(object, member, symbol)
+                                     : FC_LD_NO_KEYWORD;
     if (!keyword)
-        return word->property ? take_property(o, member, word) : take_undefined(o, member);
-    bool scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT, json = false;
-    enum fc_err err = keyword == FC_LD_AT_VALUE && !scalar ? fc_ld_object_is_json(o, &json) : FC_OK;
-    if (keyword == FC_LD_AT_VALUE && !scalar && !json)
+        return symbol->property ? expand_property(object, member, symbol)
+                                : expand_undefined(object, member);
+    bool is_scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT,
+         is_json = false;
+    enum fc_err err =
+        keyword == FC_LD_AT_VALUE && !is_scalar ? fc_ld_object_is_json(object, &is_json) : FC_OK;
+    if (keyword == FC_LD_AT_VALUE && !is_scalar && !is_json)
         keyword = FC_LD_AT_SET; /* several values in one value object */
     if (err == FC_OK)
-        err = take_keyword(o, place, member, keyword);
-    if (word->likely == FC_LD_AT_ID)
-        o->node.has_id = false;
+        err = expand_keyword(object, place, member, keyword);
+    if (symbol->likely == FC_LD_AT_ID)
+        object->node.has_id = false; /* marks the id as guessed: see lossless.h */
     return err;
 }
 
-/* An undefined key. Its value adds nothing to the object, but a value with its own context is read
- * as one or more separate documents. */
-enum fc_err fc_ld_object_unknown(struct fc_ld_object *o, const struct fc_json_view *member)
+/* The value of an undefined key adds nothing to the object. In lenient mode (`options.odd` is set),
+ * a value with its own context is still read, as if it were under @included. */
+enum fc_err fc_ld_object_unknown(struct fc_ld_object *object, const struct fc_json_view *member)
 {
-    struct fc_json_view one;
-    const struct fc_json_view *first = fc_ld_listed(member, &one);
-    bool document = o->ld->options.odd && first && fc_json_view_get(first, "@context");
-    enum fc_err err = fc_ld_object_odd(o, FC_LD_KEY, member,
+    struct fc_json_view single;
+    const struct fc_json_view *first = fc_ld_listed(member, &single);
+    bool is_document = object->ld->options.odd && first && fc_json_view_get(first, "@context");
+    enum fc_err err = fc_ld_object_odd(object, FC_LD_KEY, member,
                                        "is neither a term of the context nor an IRI: ignored");
-    struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING, .context = o->context};
+
+    struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING, .context = object->context};
     struct fc_ld_result result = {.none = true};
-    if (err == FC_OK && document)
-        err = fc_ld_element(o->ld, &place, member, &result);
+    if (err == FC_OK && is_document)
+        err = fc_ld_element(object->ld, &place, member, &result);
     for (struct fc_ld_item *item = result.items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
         item->next = NULL;
         if (item->kind == FC_LD_NODE) {
-            o->has |= FC_LD_BIT(FC_LD_AT_INCLUDED);
-            fc_ld_append(&o->node.included, item);
+            object->has |= FC_LD_BIT(FC_LD_AT_INCLUDED);
+            fc_ld_append(&object->node.included, item);
         }
     }
     return err;
 }
 
-static enum fc_err expand_member(struct fc_ld_object *o, const struct fc_ld_place *place,
-                                 const struct fc_json_view *member, bool *nests)
+/* Expands one member, except that for @nest it only sets `*has_nest`: those come last. */
+static enum fc_err expand_member(struct fc_ld_object *object, const struct fc_ld_place *place,
+                                 const struct fc_json_view *member, bool *has_nest)
 {
-    struct fc_ld_word *word;
-    enum fc_err err = fc_ld_expand_key(o->ld, o->context, member->name, member->hash, &word);
-    if (err != FC_OK || word->iri.keyword == FC_LD_AT_CONTEXT)
+    struct fc_ld_word *symbol;
+    enum fc_err err =
+        fc_ld_expand_key(object->ld, object->context, member->name, member->hash, &symbol);
+    if (err != FC_OK || symbol->iri.keyword == FC_LD_AT_CONTEXT)
         return err;
-    if (word->iri.keyword == FC_LD_AT_NEST && place->under != FC_LD_UNDER_REVERSE) {
-        *nests = true;
+    if (symbol->iri.keyword == FC_LD_AT_NEST && place->under != FC_LD_UNDER_REVERSE) {
+        *has_nest = true;
         return FC_OK;
     }
-    if (o->ld->lossless)
-        return take_losslessly(o, place, member, word);
-    if (word->iri.keyword)
-        return take_keyword(o, place, member, word->iri.keyword);
-    if (!word->property)
-        return fc_ld_object_unknown(o, member);
-    return take_property(o, member, word);
+    if (object->ld->lossless)
+        return expand_member_losslessly(object, place, member, symbol);
+    if (symbol->iri.keyword)
+        return expand_keyword(object, place, member, symbol->iri.keyword);
+    if (!symbol->property)
+        return fc_ld_object_unknown(object, member);
+    return expand_property(object, member, symbol);
 }
 
-/* -- nested properties ------------------------------------------------------------------------- */
-
-static enum fc_err has_value(const struct fc_ld_object *o, const struct fc_json_view *nested,
-                             bool *has)
+static enum fc_err has_value_key(const struct fc_ld_object *object,
+                                 const struct fc_json_view *nested, bool *found)
 {
     enum fc_err err = FC_OK;
-    *has = false;
-    for (const struct fc_json_view *m = nested->first; m && err == FC_OK; m = m->next) {
-        struct fc_ld_word *word;
-        err = fc_ld_expand_key(o->ld, o->context, m->name, m->hash, &word);
-        *has = *has || (err == FC_OK && word->iri.keyword == FC_LD_AT_VALUE);
+    *found = false;
+    for (const struct fc_json_view *member = nested->first; member && err == FC_OK;
+         member = member->next) {
+        struct fc_ld_word *symbol;
+        err = fc_ld_expand_key(object->ld, object->context, member->name, member->hash, &symbol);
+        *found = *found || (err == FC_OK && symbol->iri.keyword == FC_LD_AT_VALUE);
     }
     return err;
 }
 
-static enum fc_err expand_nest(struct fc_ld_object *o, const struct fc_json_view *member,
+/* Expands the members of the objects under a @nest key as members of `object` itself. */
+static enum fc_err expand_nest(struct fc_ld_object *object, const struct fc_json_view *member,
                                const struct fc_ld_term *term)
 {
-    struct fc_ld_context *before = o->context;
-    struct fc_json_view one;
+    struct fc_ld_context *before = object->context;
+    struct fc_json_view single;
     enum fc_err err = FC_OK;
     if (term && term->context)
-        err = fc_ld_scope(o->ld, before, term, FC_LD_OVERRIDE, &o->context);
+        err = fc_ld_scope(object->ld, before, term, FC_LD_OVERRIDE, &object->context);
     struct fc_ld_place place = {
-        .under = FC_LD_UNDER_KEY, .context = o->context, .key = member, .term = term};
-    for (const struct fc_json_view *v = fc_ld_listed(member, &one); v && err == FC_OK;
-         v = v->next) {
-        bool value = v->kind != FC_JSON_OBJECT;
-        if (!value)
-            err = has_value(o, v, &value);
+        .under = FC_LD_UNDER_KEY, .context = object->context, .key = member, .term = term};
+    for (const struct fc_json_view *entry = fc_ld_listed(member, &single); entry && err == FC_OK;
+         entry = entry->next) {
+        bool is_value = entry->kind != FC_JSON_OBJECT;
+        if (!is_value)
+            err = has_value_key(object, entry, &is_value);
         if (err == FC_OK)
-            err = value ? fc_ld_object_odd(o, FC_LD_NEST_VALUE, member,
-                                           "contains a value that cannot have properties: ignored")
-                        : expand_members(o, &place, v);
+            err = is_value
+                      ? fc_ld_object_odd(object, FC_LD_NEST_VALUE, member,
+                                         "contains a value that cannot have properties: ignored")
+                      : expand_members(object, &place, entry);
     }
-    o->context = before;
+    object->context = before;
     return err;
 }
 
-static enum fc_err expand_members(struct fc_ld_object *o, const struct fc_ld_place *place,
+static enum fc_err expand_members(struct fc_ld_object *object, const struct fc_ld_place *place,
                                   const struct fc_json_view *element)
 {
-    bool nests = false;
-    enum fc_err err = fc_ld_spend(o->ld, element->count);
-    for (const struct fc_json_view *m = element->first; m && err == FC_OK; m = m->next)
-        err = expand_member(o, place, m, &nests);
-    for (const struct fc_json_view *m = element->first; m && err == FC_OK && nests; m = m->next) {
-        struct fc_ld_word *word;
-        err = fc_ld_expand_key(o->ld, o->context, m->name, m->hash, &word);
-        if (err == FC_OK && word->iri.keyword == FC_LD_AT_NEST)
-            err = expand_nest(o, m, word->term);
+    bool has_nest = false;
+    enum fc_err err = fc_ld_spend(object->ld, element->count);
+    for (const struct fc_json_view *member = element->first; member && err == FC_OK;
+         member = member->next)
+        err = expand_member(object, place, member, &has_nest);
+    for (const struct fc_json_view *member = element->first; member && err == FC_OK && has_nest;
+         member = member->next) {
+        struct fc_ld_word *symbol;
+        err = fc_ld_expand_key(object->ld, object->context, member->name, member->hash, &symbol);
+        if (err == FC_OK && symbol->iri.keyword == FC_LD_AT_NEST)
+            err = expand_nest(object, member, symbol->term);
     }
     return err;
 }
-
-/* -- entry points ------------------------------------------------------------------------------ */
 
 static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *place,
                                  const struct fc_json_view *value, struct fc_ld_result *out)
@@ -314,6 +336,7 @@ static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *pla
         return fc_ld_odd(ld, FC_LD_ALONE, fc_ld_named(value), value->at,
                          "a value outside any property is not an object: ignored");
     }
+
     enum fc_err err = FC_OK;
     if (place->term && place->term->context)
         err = fc_ld_scope(ld, context, place->term, FC_LD_OVERRIDE, &context);
@@ -321,6 +344,7 @@ static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *pla
         err = fc_ld_place_move(ld, place, context, &here);
     if (err != FC_OK)
         return err;
+
     struct fc_ld_item *item;
     err = fc_ld_value(ld, context, here.term, value, &item);
     if (err == FC_OK)
@@ -331,47 +355,51 @@ static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *pla
 static enum fc_err expand_array(struct fc_ld *ld, const struct fc_ld_place *place,
                                 const struct fc_json_view *array, struct fc_ld_result *out)
 {
-    bool list =
+    bool in_list =
         place->in_list || (place->term && (place->term->container & FC_LD_BIT(FC_LD_AT_LIST)));
     enum fc_err err = FC_OK;
     *out = (struct fc_ld_result){.array = true};
-    for (const struct fc_json_view *v = array->first; v && err == FC_OK; v = v->next) {
-        struct fc_ld_result one;
-        err = fc_ld_element(ld, place, v, &one);
-        bool listed = one.array || (one.items.first && one.items.first->kind == FC_LD_LIST);
-        if (err == FC_OK && list && listed && ld->options.mode_1_0)
-            err = fc_ld_odd(ld, FC_LD_LIST_OF_LISTS, fc_ld_named(array), v->at,
+    for (const struct fc_json_view *entry = array->first; entry && err == FC_OK;
+         entry = entry->next) {
+        struct fc_ld_result expanded;
+        err = fc_ld_element(ld, place, entry, &expanded);
+        bool is_nested_list =
+            expanded.array || (expanded.items.first && expanded.items.first->kind == FC_LD_LIST);
+        if (err == FC_OK && in_list && is_nested_list && ld->options.mode_1_0)
+            err = fc_ld_odd(ld, FC_LD_LIST_OF_LISTS, fc_ld_named(array), entry->at,
                             "JSON-LD 1.0 does not allow lists of lists");
-        if (err == FC_OK && list && one.array) {
-            struct fc_ld_item *item = fc_ld_item(ld, FC_LD_LIST, v->at);
+        if (err == FC_OK && in_list && expanded.array) {
+            struct fc_ld_item *item = fc_ld_item(ld, FC_LD_LIST, entry->at);
             if (!item)
                 return fc_ld_no_memory(ld);
-            item->list = one.items;
-            one.items = (struct fc_ld_items){item, item};
+            item->list = expanded.items;
+            expanded.items = (struct fc_ld_items){item, item};
         }
         if (err == FC_OK)
-            fc_ld_append_all(&out->items, one.items);
+            fc_ld_append_all(&out->items, expanded.items);
     }
     return err;
 }
 
-enum fc_err fc_ld_object_expand(struct fc_ld_object *o, const struct fc_ld_place *place,
+enum fc_err fc_ld_object_expand(struct fc_ld_object *object, const struct fc_ld_place *place,
                                 struct fc_ld_result *out)
 {
-    enum fc_err err = expand_members(o, place, o->element);
-    return err == FC_OK ? fc_ld_object_finish(o, place, out) : err;
+    enum fc_err err = expand_members(object, place, object->element);
+    return err == FC_OK ? fc_ld_object_finish(object, place, out) : err;
 }
 
-/* `*item` is NULL if the object is not simple. */
+/* A shortcut for a simple reference or string (see object.h). Sets `*item` to NULL for any other
+ * object. */
 static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *place,
-                                 const struct fc_json_view *object, struct fc_ld_item **item)
+                                 const struct fc_json_view *element, struct fc_ld_item **item)
 {
-    const struct fc_json_view *first = object->first;
-    const bool reference = fc_ld_is_simple_reference(place->term, object);
+    const struct fc_json_view *first = element->first;
+    const bool reference = fc_ld_is_simple_reference(place->term, element);
     *item = NULL;
-    if (!reference && !fc_ld_is_simple_string(place->term, object))
+    if (!reference && !fc_ld_is_simple_string(place->term, element))
         return FC_OK;
-    *item = fc_ld_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, object->at);
+
+    *item = fc_ld_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, element->at);
     if (!*item)
         return fc_ld_no_memory(ld);
     if (!reference) {
@@ -379,6 +407,7 @@ static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *pla
         (*item)->language = first->next->text;
         return FC_OK;
     }
+
     struct fc_ld_iri iri = {0};
     enum fc_err err = fc_ld_expand_id(ld, place->context, first->text, first->at, 0, &iri);
     (*item)->has_id = true;
@@ -387,20 +416,21 @@ static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *pla
 }
 
 static enum fc_err expand_object(struct fc_ld *ld, const struct fc_ld_place *place,
-                                 const struct fc_json_view *object, struct fc_ld_result *out)
+                                 const struct fc_json_view *element, struct fc_ld_result *out)
 {
     if (ld->lossless && place->under == FC_LD_UNDER_KEY) {
         struct fc_ld_item *item;
-        enum fc_err err = expand_simple(ld, place, object, &item);
+        enum fc_err err = expand_simple(ld, place, element, &item);
         *out = (struct fc_ld_result){.items = {item, item}, .array = !item};
         if (item || err != FC_OK)
             return err;
-        if (fc_ld_guess_language_map(ld, place->context, object, false))
-            return fc_ld_language_map(ld, place->context, place->term, object, &out->items);
+        if (fc_ld_guess_language_map(ld, place->context, element, false))
+            return fc_ld_language_map(ld, place->context, place->term, element, &out->items);
     }
-    struct fc_ld_object o = {.ld = ld, .element = object, .key = place->key};
-    enum fc_err err = fc_ld_object_enter(&o, place);
-    return err == FC_OK ? fc_ld_object_expand(&o, place, out) : err;
+
+    struct fc_ld_object object = {.ld = ld, .element = element, .key = place->key};
+    enum fc_err err = fc_ld_object_enter(&object, place);
+    return err == FC_OK ? fc_ld_object_expand(&object, place, out) : err;
 }
 
 enum fc_err fc_ld_element(struct fc_ld *ld, const struct fc_ld_place *place,
@@ -419,10 +449,10 @@ enum fc_err fc_ld_element(struct fc_ld *ld, const struct fc_ld_place *place,
 struct fc_ld_items fc_ld_opened(const struct fc_ld_result *result)
 {
     const struct fc_ld_item *only = result->items.first;
-    bool graph = !result->array && only && only->kind == FC_LD_NODE && only->has_graph &&
-                 !only->has_id && !only->types && !only->reverse && !only->index.data &&
-                 !only->included.first && only->properties.count == 0;
-    return graph ? only->graph : result->items;
+    bool is_bare_graph = !result->array && only && only->kind == FC_LD_NODE && only->has_graph &&
+                         !only->has_id && !only->types && !only->reverse && !only->index.data &&
+                         !only->included.first && only->properties.count == 0;
+    return is_bare_graph ? only->graph : result->items;
 }
 
 enum fc_err fc_ld_expand(struct fc_ld *ld, struct fc_span text, size_t *used,

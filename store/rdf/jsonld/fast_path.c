@@ -6,185 +6,191 @@
 
 enum { MEMBERS_MAX = 64 }; /* of a plain node */
 
-/* The subject and property that lead to a value; `p` NULL: a top-level value. */
+/* The subject and property that lead to a value. Both are NULL for a top-level value. */
 struct link {
     const struct fc_ld_part *s, *p;
 };
 
-static enum fc_err say_value(const struct fc_ld_handing *h, const struct link *from,
-                             const struct fc_ld_place *place, const struct fc_json_view *value);
+static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct link *from,
+                              const struct fc_ld_place *place, const struct fc_json_view *value);
 
-static enum fc_err say_items(const struct fc_ld_handing *h, const struct link *from,
-                             const struct fc_ld_items *items)
+static enum fc_err emit_items(const struct fc_ld_handing *emitter, const struct link *from,
+                              const struct fc_ld_items *items)
 {
-    return from->p ? fc_ld_hand_values(h, from->s, from->p, items) : fc_ld_hand_nodes(h, items);
+    return from->p ? fc_ld_hand_values(emitter, from->s, from->p, items)
+                   : fc_ld_hand_nodes(emitter, items);
 }
 
-/* -- names ------------------------------------------------------------------------------------- */
-
-struct names { /* the meanings of an object's keys, in order */
-    struct fc_ld_word *words[MEMBERS_MAX];
-    bool plain; /* a node: an id, types, each once, and properties */
+/* The expanded keys of an object, in order. */
+struct keys {
+    struct fc_ld_word *symbols[MEMBERS_MAX];
+    /* It has only @context, @id, @type, forward properties and undefined keys, none of them
+     * twice. */
+    bool is_plain_node;
 };
 
-/* Values of one property under two keys must be emitted together. `*seen`: a bit filter of key
- * hashes. */
-static bool is_repeated(const struct names *names, size_t count, uint64_t *seen)
+/* Whether the key at `index` may be the same property as an earlier key. Their values would have to
+ * be emitted together. `*seen` is a 64-bit Bloom filter of the earlier hashes. */
+static bool is_repeated(const struct keys *keys, size_t index, uint64_t *seen)
 {
-    uint32_t hash = names->words[count]->iri_hash;
+    uint32_t hash = keys->symbols[index]->iri_hash;
     bool may = *seen >> hash % 64 & 1;
     *seen |= 1ull << hash % 64;
-    while (may && count > 0 && names->words[count - 1]->iri_hash != hash)
-        count--;
-    return may && count > 0;
+    while (may && index > 0 && keys->symbols[index - 1]->iri_hash != hash)
+        index--;
+    return may && index > 0;
 }
 
-static enum fc_err look_through(const struct fc_ld_object *o, struct names *names)
+/* Fills `keys`, stopping as soon as the object turns out not to be a plain node. */
+static enum fc_err expand_keys(const struct fc_ld_object *object, struct keys *keys)
 {
-    unsigned fitting =
+    unsigned allowed =
         FC_LD_BIT(FC_LD_AT_CONTEXT) | FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_TYPE);
-    const struct fc_json_view *m = o->element->first;
+    const struct fc_json_view *member = object->element->first;
     enum fc_err err = FC_OK;
     uint64_t seen = 0;
-    names->plain = o->element->count <= MEMBERS_MAX;
-    for (size_t i = 0; m && err == FC_OK && names->plain; m = m->next, i++) {
-        err = fc_ld_expand_key(o->ld, o->context, m->name, m->hash, &names->words[i]);
+    keys->is_plain_node = object->element->count <= MEMBERS_MAX;
+    for (size_t i = 0; member && err == FC_OK && keys->is_plain_node; member = member->next, i++) {
+        err = fc_ld_expand_key(object->ld, object->context, member->name, member->hash,
+                               &keys->symbols[i]);
         if (err != FC_OK)
             return err;
-        const struct fc_ld_word *word = names->words[i];
-        if (word->iri.keyword)
-            names->plain = fitting & FC_LD_BIT(word->iri.keyword);
-        else if (word->property)
-            names->plain = !is_repeated(names, i, &seen) && !(word->term && word->term->reverse);
-        fitting &= ~FC_LD_BIT(word->iri.keyword);
+        const struct fc_ld_word *symbol = keys->symbols[i];
+        if (symbol->iri.keyword)
+            keys->is_plain_node = allowed & FC_LD_BIT(symbol->iri.keyword);
+        else if (symbol->property)
+            keys->is_plain_node =
+                !is_repeated(keys, i, &seen) && !(symbol->term && symbol->term->reverse);
+        allowed &= ~FC_LD_BIT(symbol->iri.keyword); /* each keyword only once */
     }
     return err;
 }
 
-/* -- plain nodes ------------------------------------------------------------------------------- */
-
 /* Whether a member's values can be emitted one by one: not a list, a graph or a map. */
-static bool is_simple(const struct fc_json_view *member, const struct fc_ld_term *term)
+static bool can_emit_directly(const struct fc_json_view *member, const struct fc_ld_term *term)
 {
-    static const unsigned whole = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_GRAPH);
+    static const unsigned wrapping = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_GRAPH);
     unsigned container = term ? term->container & ~FC_LD_BIT(FC_LD_AT_SET) : 0;
-    return !(container & whole) && !(container && member->kind == FC_JSON_OBJECT) &&
+    return !(container & wrapping) && !(container && member->kind == FC_JSON_OBJECT) &&
            !(term && term->type.keyword == FC_LD_AT_JSON);
 }
 
-static enum fc_err say_property(const struct fc_ld_handing *h, const struct fc_ld_part *subject,
-                                struct fc_ld_object *o, const struct fc_json_view *member,
-                                struct fc_ld_word *word)
+static enum fc_err emit_property(const struct fc_ld_handing *emitter,
+                                 const struct fc_ld_part *subject, struct fc_ld_object *object,
+                                 const struct fc_json_view *member, struct fc_ld_word *symbol)
 {
-    struct fc_ld_part by;
-    const struct link from = {subject, &by};
+    struct fc_ld_part predicate;
+    const struct link from = {subject, &predicate};
     struct fc_ld_result result;
-    fc_ld_resource(&by, word->iri.text, member->at, &word->note);
-    if (is_simple(member, word->term)) {
-        const struct fc_ld_place place = {
-            .under = FC_LD_UNDER_KEY, .context = o->context, .key = member, .term = word->term};
-        return say_value(h, &from, &place, member);
+    fc_ld_resource(&predicate, symbol->iri.text, member->at, &symbol->note);
+    if (can_emit_directly(member, symbol->term)) {
+        const struct fc_ld_place place = {.under = FC_LD_UNDER_KEY,
+                                          .context = object->context,
+                                          .key = member,
+                                          .term = symbol->term};
+        return emit_value(emitter, &from, &place, member);
     }
-    enum fc_err err = fc_ld_object_member(o, member, word->term, &result);
-    return err == FC_OK ? say_items(h, &from, &result.items) : err;
+    enum fc_err err = fc_ld_object_member(object, member, symbol->term, &result);
+    return err == FC_OK ? emit_items(emitter, &from, &result.items) : err;
 }
 
 /* Processes the node's own keywords and the values of undefined keys. */
-static enum fc_err take_others(struct fc_ld_object *o, const struct names *names)
+static enum fc_err expand_non_properties(struct fc_ld_object *object, const struct keys *keys)
 {
-    const struct fc_json_view *m = o->element->first;
+    const struct fc_json_view *member = object->element->first;
     enum fc_err err = FC_OK;
-    for (size_t i = 0; m && err == FC_OK; m = m->next, i++) {
-        enum fc_ld_keyword keyword = names->words[i]->iri.keyword;
-        bool taken;
+    for (size_t i = 0; member && err == FC_OK; member = member->next, i++) {
+        enum fc_ld_keyword keyword = keys->symbols[i]->iri.keyword;
+        bool handled;
         if (keyword == FC_LD_AT_ID || keyword == FC_LD_AT_TYPE)
-            err = fc_ld_object_take(o, keyword, m, &taken);
-        else if (!keyword && !names->words[i]->property)
-            err = fc_ld_object_unknown(o, m);
+            err = fc_ld_object_take(object, keyword, member, &handled);
+        else if (!keyword && !keys->symbols[i]->property)
+            err = fc_ld_object_unknown(object, member);
     }
     return err;
 }
 
-static enum fc_err say_node(const struct fc_ld_handing *h, const struct link *from,
-                            struct fc_ld_object *o, const struct names *names)
+static enum fc_err emit_plain_node(const struct fc_ld_handing *emitter, const struct link *from,
+                                   struct fc_ld_object *object, const struct keys *keys)
 {
     struct fc_ld_part subject;
-    uint32_t note;
-    const struct fc_json_view *m = o->element->first;
-    enum fc_err err = take_others(o, names);
+    uint32_t cache_slot;
+    const struct fc_json_view *member = object->element->first;
+    enum fc_err err = expand_non_properties(object, keys);
     if (err == FC_OK)
-        err = fc_ld_subject(o->ld, &o->node, &note, &subject);
+        err = fc_ld_subject(object->ld, &object->node, &cache_slot, &subject);
     if (err == FC_OK && from->p)
-        err = fc_ld_say(h, from->s, from->p, &subject);
+        err = fc_ld_say(emitter, from->s, from->p, &subject);
     if (err == FC_OK)
-        err = fc_ld_hand_types(h, &subject, &o->node);
-    for (size_t i = 0; m && err == FC_OK; m = m->next, i++)
-        if (names->words[i]->property)
-            err = say_property(h, &subject, o, m, names->words[i]);
+        err = fc_ld_hand_types(emitter, &subject, &object->node);
+    for (size_t i = 0; member && err == FC_OK; member = member->next, i++)
+        if (keys->symbols[i]->property)
+            err = emit_property(emitter, &subject, object, member, keys->symbols[i]);
     if (err == FC_OK)
-        err = fc_ld_hand_nodes(h, &o->node.included);
+        err = fc_ld_hand_nodes(emitter, &object->node.included);
     return err;
 }
 
-/* -- general case ------------------------------------------------------------------------------ */
-
-static enum fc_err say_object(const struct fc_ld_handing *h, const struct link *from,
-                              const struct fc_ld_place *place, const struct fc_json_view *object)
+static enum fc_err emit_object(const struct fc_ld_handing *emitter, const struct link *from,
+                               const struct fc_ld_place *place, const struct fc_json_view *element)
 {
-    struct fc_ld_object o = {
-        .ld = h->ld, .element = object, .key = place->key, .node.at = object->at};
-    struct names names;
+    struct fc_ld_object object = {
+        .ld = emitter->ld, .element = element, .key = place->key, .node.at = element->at};
+    struct keys keys;
     struct fc_ld_result result;
-    enum fc_err err = fc_ld_object_enter(&o, place);
+    enum fc_err err = fc_ld_object_enter(&object, place);
     if (err == FC_OK)
-        err = look_through(&o, &names);
-    if (err == FC_OK && names.plain)
-        return say_node(h, from, &o, &names);
+        err = expand_keys(&object, &keys);
+    if (err == FC_OK && keys.is_plain_node)
+        return emit_plain_node(emitter, from, &object, &keys);
+
     if (err == FC_OK)
-        err = fc_ld_object_expand(&o, place, &result);
+        err = fc_ld_object_expand(&object, place, &result);
     if (err == FC_OK && place->under == FC_LD_UNDER_NOTHING)
         result.items = fc_ld_opened(&result);
-    return err == FC_OK ? say_items(h, from, &result.items) : err;
+    return err == FC_OK ? emit_items(emitter, from, &result.items) : err;
 }
 
-static enum fc_err say_scalar(const struct fc_ld_handing *h, const struct link *from,
-                              const struct fc_ld_place *place, const struct fc_json_view *value)
+static enum fc_err emit_scalar(const struct fc_ld_handing *emitter, const struct link *from,
+                               const struct fc_ld_place *place, const struct fc_json_view *value)
 {
     struct fc_ld_result result;
     if (!from->p || (place->term && place->term->context)) {
-        enum fc_err err = fc_ld_element(h->ld, place, value, &result);
-        return err == FC_OK ? say_items(h, from, &result.items) : err;
+        enum fc_err err = fc_ld_element(emitter->ld, place, value, &result);
+        return err == FC_OK ? emit_items(emitter, from, &result.items) : err;
     }
+
     if (fc_ld_names_node(place->term, value)) {
         struct fc_ld_part node;
         struct fc_span iri = {0};
-        enum fc_err err = fc_ld_reference(h->ld, place->context, place->term, value, &iri);
+        enum fc_err err = fc_ld_reference(emitter->ld, place->context, place->term, value, &iri);
         fc_ld_resource(&node, iri, value->at, NULL);
-        return err == FC_OK ? fc_ld_say(h, from->s, from->p, &node) : err;
+        return err == FC_OK ? fc_ld_say(emitter, from->s, from->p, &node) : err;
     }
+
     struct fc_ld_item item;
     fc_ld_literal_value(place->context, place->term, value, &item);
-    return fc_ld_hand_literal(h, from->s, from->p, &item);
+    return fc_ld_hand_literal(emitter, from->s, from->p, &item);
 }
 
-static enum fc_err say_value(const struct fc_ld_handing *h, const struct link *from,
-                             const struct fc_ld_place *place, const struct fc_json_view *value)
+static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct link *from,
+                              const struct fc_ld_place *place, const struct fc_json_view *value)
 {
-    enum fc_err err = fc_ld_spend(h->ld, 1);
+    enum fc_err err = fc_ld_spend(emitter->ld, 1);
     if (err != FC_OK || value->kind == FC_JSON_NULL)
         return err;
     if (value->kind == FC_JSON_OBJECT)
-        return say_object(h, from, place, value);
+        return emit_object(emitter, from, place, value);
     if (value->kind != FC_JSON_ARRAY)
-        return say_scalar(h, from, place, value);
-    for (const struct fc_json_view *v = value->first; v && err == FC_OK; v = v->next)
-        err = say_value(h, from, place, v);
+        return emit_scalar(emitter, from, place, value);
+    for (const struct fc_json_view *item = value->first; item && err == FC_OK; item = item->next)
+        err = emit_value(emitter, from, place, item);
     return err;
 }
 
-enum fc_err fc_ld_straight(const struct fc_ld_handing *h, const struct fc_ld_place *place,
+enum fc_err fc_ld_straight(const struct fc_ld_handing *emitter, const struct fc_ld_place *place,
                            const struct fc_json_view *value)
 {
-    static const struct link alone = {NULL, NULL};
-    return say_value(h, &alone, place, value);
+    static const struct link top_level = {NULL, NULL};
+    return emit_value(emitter, &top_level, place, value);
 }

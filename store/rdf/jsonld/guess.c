@@ -1,8 +1,9 @@
-/* What lossless mode makes of members that no context defines. */
+/* Heuristics of lossless mode for members that no context defines: "id" and "type" as keywords, and
+ * undeclared language maps. */
 #include "store/rdf/jsonld/object.h"
 #include "store/util/ascii.h"
 
-static bool is_text_or_texts(const struct fc_json_view *value)
+static bool is_string_or_strings(const struct fc_json_view *value)
 {
     if (value->kind != FC_JSON_ARRAY)
         return value->kind == FC_JSON_TEXT;
@@ -12,16 +13,18 @@ static bool is_text_or_texts(const struct fc_json_view *value)
     return item == NULL;
 }
 
-/* Whether another member is this keyword: the keyword itself, or else an alias of it. */
-static bool is_given(const struct fc_ld_object *o, const struct fc_json_view *member,
-                     enum fc_ld_keyword keyword, bool aliases)
+/* Whether the object has the keyword as a key or, if `with_aliases`, an alias of it other than
+ * `member`. */
+static bool has_keyword(const struct fc_ld_object *object, const struct fc_json_view *member,
+                        enum fc_ld_keyword keyword, bool with_aliases)
 {
     const struct fc_span text = fc_ld_keyword_text(keyword);
-    for (const struct fc_json_view *m = o->element->first; m; m = m->next) {
-        if (fc_span_eq(m->name, text))
+    for (const struct fc_json_view *other = object->element->first; other; other = other->next) {
+        if (fc_span_eq(other->name, text))
             return true;
-        if (aliases && m != member && m->name.len <= o->context->aliases) {
-            const struct fc_ld_term *term = fc_ld_term_find(o->ld, o->context, m->name, m->hash);
+        if (with_aliases && other != member && other->name.len <= object->context->aliases) {
+            const struct fc_ld_term *term =
+                fc_ld_term_find(object->ld, object->context, other->name, other->hash);
             if (term && term->iri.keyword == keyword)
                 return true;
         }
@@ -29,19 +32,20 @@ static bool is_given(const struct fc_ld_object *o, const struct fc_json_view *me
     return false;
 }
 
-enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *o,
+enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
                                        const struct fc_json_view *member,
-                                       const struct fc_ld_word *word)
+                                       const struct fc_ld_word *symbol)
 {
-    const enum fc_ld_keyword keyword = word->iri.keyword ? word->iri.keyword : word->likely;
+    const enum fc_ld_keyword keyword = symbol->iri.keyword ? symbol->iri.keyword : symbol->likely;
     if (keyword != FC_LD_AT_ID && keyword != FC_LD_AT_TYPE)
         return keyword;
-    if (keyword == FC_LD_AT_ID ? member->kind != FC_JSON_TEXT : !is_text_or_texts(member))
+    if (keyword == FC_LD_AT_ID ? member->kind != FC_JSON_TEXT : !is_string_or_strings(member))
         return FC_LD_NO_KEYWORD;
-    if (member->name.data[0] == '@' || (word->term && keyword == FC_LD_AT_TYPE))
+    if (member->name.data[0] == '@' || (symbol->term && keyword == FC_LD_AT_TYPE))
         return keyword;
-    o->ld->steps -= o->element->count < o->ld->steps ? o->element->count : o->ld->steps;
-    return is_given(o, member, keyword, !word->term) ? FC_LD_NO_KEYWORD : keyword;
+    object->ld->steps -=
+        object->element->count < object->ld->steps ? object->element->count : object->ld->steps;
+    return has_keyword(object, member, keyword, !symbol->term) ? FC_LD_NO_KEYWORD : keyword;
 }
 
 /* Any short word has the form of a language tag, so only common languages count. Indonesian, "id",
@@ -53,6 +57,7 @@ static bool is_language(struct fc_span tag)
         " hy is it ja ka kk kl ko la lb lt lv mk ms mt nb nl nn no oc pl pt rm ro ru se sk sl sq sr"
         " sv sw th tr uk ur vi zh bul ces cze dan deu dut ell eng est fin fra fre ger gle gre hrv"
         " hun isl ita lav lit mlt nld nor pol por ron rum rus slk slo slv spa swe ukr ";
+    /* The primary subtag in lower case, between spaces as in `codes`. */
     char code[5] = " ";
     size_t len = 0;
     for (; len < tag.len && len < 3 && fc_ascii_letter(tag.data[len]); len++)
@@ -62,23 +67,24 @@ static bool is_language(struct fc_span tag)
            memcmp(code, " id ", 4) != 0 && memmem(codes, sizeof codes - 1, code, len + 2) != NULL;
 }
 
-static bool has_only_texts(const struct fc_json_view *member)
+static bool is_null_or_strings(const struct fc_json_view *member)
 {
-    return member->kind == FC_JSON_NULL || is_text_or_texts(member);
+    return member->kind == FC_JSON_NULL || is_string_or_strings(member);
 }
 
 bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *context,
                               const struct fc_json_view *object, bool declared)
 {
-    bool languages = declared;
-    for (const struct fc_json_view *m = object->first; m; m = m->next) {
-        if (fc_span_eq(m->name, fc_span_str("@none")) && has_only_texts(m))
+    bool is_map = declared;
+    for (const struct fc_json_view *member = object->first; member; member = member->next) {
+        if (fc_span_eq(member->name, fc_span_str("@none")) && is_null_or_strings(member))
             continue;
-        if (m->name.data[0] == '@' || !(declared || is_language(m->name)) || !has_only_texts(m) ||
-            (!declared && fc_ld_term_find(ld, context, m->name, m->hash))) {
+        if (member->name.data[0] == '@' || !(declared || is_language(member->name)) ||
+            !is_null_or_strings(member) ||
+            (!declared && fc_ld_term_find(ld, context, member->name, member->hash))) {
             return false;
         }
-        languages = true;
+        is_map = true;
     }
-    return languages;
+    return is_map;
 }

@@ -4,7 +4,7 @@
 
 enum { SLOTS_FIRST = 8 };
 
-/* The table is kept at most half full, so it has room for cap / 2 items. */
+/* Doubles the table. It is kept at most half full, so it holds up to cap / 2 items. */
 static enum fc_err grow(struct fc_ld *ld, struct fc_ld_table *table)
 {
     const struct fc_hash_table *old = &table->index;
@@ -14,6 +14,8 @@ static enum fc_err grow(struct fc_ld *ld, struct fc_ld_table *table)
     larger.items = fc_ld_new(ld, cap / 2 * sizeof *larger.items);
     if (!larger.index.slots || !larger.items)
         return fc_ld_no_memory(ld);
+
+    /* A slot stores its value plus 1, or 0 if it is empty. */
     for (uint32_t i = 0; i < old->cap; i++)
         if (old->slots[i].stored)
             fc_hash_table_add(&larger.index, old->slots[i].hash, old->slots[i].stored - 1);

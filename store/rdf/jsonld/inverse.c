@@ -9,7 +9,7 @@
 #include "store/util/ascii.h"
 
 /* Shorter terms first, then lexicographic order. */
-static int by_length(const void *a, const void *b)
+static int compare_candidates(const void *a, const void *b)
 {
     const struct fc_ld_choice *x = a, *y = b;
     if (x->name.len != y->name.len)
@@ -17,47 +17,50 @@ static int by_length(const void *a, const void *b)
     return fc_span_cmp(x->name, y->name);
 }
 
-/* Counts the terms in force, and notes them in `list` unless it is NULL. */
-static size_t collect(const struct fc_ld_context *context, struct fc_ld_choice *list)
+/* Counts the terms of a context and its outer ones, shadowed or not. Stores them in `list` unless
+ * it is NULL. */
+static size_t collect_terms(const struct fc_ld_context *context, struct fc_ld_choice *list)
 {
     size_t count = 0;
-    for (const struct fc_ld_context *c = context; c; c = c->outer)
-        for (uint32_t i = 0; i < c->words.index.count; i++) {
-            const struct fc_ld_word *word = c->words.items[i];
-            if (!word->entry || !word->term)
+    for (const struct fc_ld_context *link = context; link; link = link->outer)
+        for (uint32_t i = 0; i < link->words.index.count; i++) {
+            const struct fc_ld_word *symbol = link->words.items[i];
+            if (!symbol->entry || !symbol->term)
                 continue;
             if (list)
-                list[count] = (struct fc_ld_choice){.name = word->name, .term = word->term};
+                list[count] = (struct fc_ld_choice){.name = symbol->name, .term = symbol->term};
             count++;
         }
     return count;
 }
 
-static struct fc_span meant(const struct fc_ld_term *term)
+static struct fc_span mapping_of(const struct fc_ld_term *term)
 {
     return term->iri.keyword ? fc_ld_keyword_text(term->iri.keyword) : term->iri.text;
 }
 
 /* Whether this definition is in force and not shadowed. */
-static bool holds(struct fc_ld *ld, const struct fc_ld_context *context,
-                  const struct fc_ld_choice *choice)
+static bool is_in_force(struct fc_ld *ld, const struct fc_ld_context *context,
+                        const struct fc_ld_choice *candidate)
 {
-    return fc_ld_term_find(ld, context, choice->name, fc_json_view_hash(choice->name)) ==
-           choice->term;
+    return fc_ld_term_find(ld, context, candidate->name, fc_json_view_hash(candidate->name)) ==
+           candidate->term;
 }
 
-/* Appends a choice to those with its hash. */
-static enum fc_err enter(struct fc_ld *ld, struct fc_ld_table *firsts, struct fc_ld_choice *choice)
+/* Appends a candidate to the chain for the hash of its IRI, or starts that chain. */
+static enum fc_err index_candidate(struct fc_ld *ld, struct fc_ld_table *by_iri,
+                                   struct fc_ld_choice *candidate)
 {
     struct fc_hash_probe probe =
-        fc_hash_table_probe(&firsts->index, fc_json_view_hash(meant(choice->term)));
-    struct fc_ld_choice *first = fc_hash_probe_next(&probe) ? firsts->items[probe.value] : choice;
+        fc_hash_table_probe(&by_iri->index, fc_json_view_hash(mapping_of(candidate->term)));
+    struct fc_ld_choice *first =
+        fc_hash_probe_next(&probe) ? by_iri->items[probe.value] : candidate;
     enum fc_err err = fc_ld_spend(ld, 1 + (uint64_t)fc_ld_table_skipped(&probe));
-    if (first != choice)
-        first->last->next = choice;
+    if (first != candidate)
+        first->last->next = candidate;
     else if (err == FC_OK)
-        err = fc_ld_table_add(ld, firsts, probe.hash, choice);
-    first->last = choice;
+        err = fc_ld_table_add(ld, by_iri, probe.hash, candidate);
+    first->last = candidate;
     return err;
 }
 
@@ -67,26 +70,27 @@ enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *context,
     *out = context->choices;
     if (context->choices)
         return FC_OK;
-    size_t count = collect(context, NULL), kept = 0;
-    struct fc_ld_choices *made = fc_ld_new(ld, sizeof *made);
+
+    size_t count = collect_terms(context, NULL), kept = 0;
+    struct fc_ld_choices *inverse = fc_ld_new(ld, sizeof *inverse);
     struct fc_ld_choice *list = fc_ld_new(ld, (count + 1) * sizeof *list);
-    if (!made || !list)
+    if (!inverse || !list)
         return fc_ld_no_memory(ld);
+
     enum fc_err err = fc_ld_spend(ld, count);
-    collect(context, list);
+    collect_terms(context, list);
     for (size_t i = 0; i < count; i++)
-        if (meant(list[i].term).data && holds(ld, context, &list[i]))
+        if (mapping_of(list[i].term).data && is_in_force(ld, context, &list[i]))
             list[kept++] = list[i];
-    qsort(list, kept, sizeof *list, by_length);
-    *made = (struct fc_ld_choices){.list = list, .count = kept};
+    qsort(list, kept, sizeof *list, compare_candidates);
+
+    *inverse = (struct fc_ld_choices){.list = list, .count = kept};
     for (size_t i = 0; i < kept && err == FC_OK; i++)
-        err = enter(ld, &made->firsts, &list[i]);
+        err = index_candidate(ld, &inverse->firsts, &list[i]);
     if (err == FC_OK)
-        *out = context->choices = made;
+        *out = context->choices = inverse;
     return err;
 }
-
-/* -- selection --------------------------------------------------------------------------------- */
 
 void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
                         char key[FC_LD_KEY_BYTES])
@@ -98,15 +102,17 @@ void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
 }
 
 /* The language key of a term that has a language or a direction. */
-static void key_of(const struct fc_ld_term *term, char key[FC_LD_KEY_BYTES])
+static void term_language_key(const struct fc_ld_term *term, char key[FC_LD_KEY_BYTES])
 {
     fc_ld_language_key(term->language, term->direction, key);
     if (!key[0])
         snprintf(key, FC_LD_KEY_BYTES, "%s", term->has_language ? "@null" : "@none");
 }
 
-static bool fits(const struct fc_ld_context *context, const struct fc_ld_term *term,
-                 enum fc_ld_by by, struct fc_span wanted)
+/* Whether the specification's inverse context would list the term under the type or language
+ * `wanted`. */
+static bool term_matches(const struct fc_ld_context *context, const struct fc_ld_term *term,
+                         enum fc_ld_by by, struct fc_span wanted)
 {
     char key[FC_LD_KEY_BYTES];
     struct fc_span type =
@@ -120,7 +126,7 @@ static bool fits(const struct fc_ld_context *context, const struct fc_ld_term *t
     if (type.data)
         return by == FC_LD_BY_TYPE && fc_span_eq(type, wanted);
     if (term->has_language || term->has_direction) {
-        key_of(term, key);
+        term_language_key(term, key);
         return by == FC_LD_BY_LANGUAGE && fc_ascii_eq(wanted, key);
     }
     if (fc_ascii_eq(wanted, "@none"))
@@ -130,20 +136,21 @@ static bool fits(const struct fc_ld_context *context, const struct fc_ld_term *t
 }
 
 const struct fc_ld_choice *fc_ld_choose(const struct fc_ld_context *context,
-                                        const struct fc_ld_choices *choices, struct fc_span iri,
-                                        const struct fc_ld_wanted *wanted)
+                                        const struct fc_ld_choices *inverse, struct fc_span iri,
+                                        const struct fc_ld_wanted *preferences)
 {
     struct fc_hash_probe probe =
-        fc_hash_table_probe(&choices->firsts.index, fc_json_view_hash(iri));
+        fc_hash_table_probe(&inverse->firsts.index, fc_json_view_hash(iri));
     if (!fc_hash_probe_next(&probe))
         return NULL;
-    const struct fc_ld_choice *first = choices->firsts.items[probe.value];
-    for (size_t c = 0; c < wanted->container_count; c++)
-        for (size_t v = 0; v < wanted->value_count; v++)
-            for (const struct fc_ld_choice *choice = first; choice; choice = choice->next)
-                if (choice->term->container == wanted->containers[c] &&
-                    fc_span_eq(meant(choice->term), iri) &&
-                    fits(context, choice->term, wanted->by, wanted->values[v]))
-                    return choice;
+    const struct fc_ld_choice *first = inverse->firsts.items[probe.value];
+    for (size_t c = 0; c < preferences->container_count; c++)
+        for (size_t v = 0; v < preferences->value_count; v++)
+            for (const struct fc_ld_choice *candidate = first; candidate;
+                 candidate = candidate->next)
+                if (candidate->term->container == preferences->containers[c] &&
+                    fc_span_eq(mapping_of(candidate->term), iri) &&
+                    term_matches(context, candidate->term, preferences->by, preferences->values[v]))
+                    return candidate;
     return NULL;
 }

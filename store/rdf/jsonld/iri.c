@@ -6,7 +6,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/reader.h"
 
-/* What an undefined prefix conventionally stands for; NULL: nothing. In an id, "org:" and "time:"
+/* Returns what an undefined prefix conventionally stands for, or NULL. In an id, "org:" and "time:"
  * are more likely the publisher's own scheme. */
 static const char *usual_namespace(struct fc_span prefix, bool in_id)
 {
@@ -26,19 +26,21 @@ static const char *usual_namespace(struct fc_span prefix, bool in_id)
 }
 
 /* Whether a term is a prefix, or in lenient mode was evidently meant as one. */
-static enum fc_err is_prefix(struct fc_ld *ld, struct fc_span name, const struct fc_ld_term *term,
-                             bool *is)
+static enum fc_err check_prefix(struct fc_ld *ld, struct fc_span name,
+                                const struct fc_ld_term *term, bool *is_prefix)
 {
-    *is = term && term->prefix && term->iri.text.data;
+    *is_prefix = term && term->prefix && term->iri.text.data;
     if (!term || !term->namespace || !ld->options.odd || (ld->into == &ld->shared && !ld->lossless))
         return FC_OK;
-    const struct fc_ld_odd odd = {FC_LD_PREFIX, name, name.data,
-                                  "not defined as a prefix, but read as one", term->iri.text};
-    *is = true;
-    return ld->options.odd(ld->options.ctx, &odd);
+
+    const struct fc_ld_odd warning = {FC_LD_PREFIX, name, name.data,
+                                      "not defined as a prefix, but read as one", term->iri.text};
+    *is_prefix = true;
+    return ld->options.odd(ld->options.ctx, &warning);
 }
 
-/* Expands "ex:a" with the prefix "ex"; absolute IRIs and blank node ids are unchanged. */
+/* Expands "ex:a" with the prefix "ex". Absolute IRIs and blank node ids are returned unchanged. For
+ * anything else, `*iri` is left alone. */
 static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context *context,
                                    struct fc_span text, bool in_id, struct fc_ld_iri *iri)
 {
@@ -49,11 +51,13 @@ static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context 
         iri->text = text;
         return FC_OK;
     }
+
     const struct fc_ld_term *term = fc_ld_term_find(ld, context, prefix, fc_json_view_hash(prefix));
-    bool is;
-    enum fc_err err = is_prefix(ld, prefix, term, &is);
-    if (err == FC_OK && is)
+    bool is_prefix;
+    enum fc_err err = check_prefix(ld, prefix, term, &is_prefix);
+    if (err == FC_OK && is_prefix)
         return fc_ld_join(ld, term->iri.text, suffix, &iri->text);
+
     const char *usual = ld->lossless && !term ? usual_namespace(prefix, in_id) : NULL;
     if (usual)
         return fc_ld_join(ld, fc_span_str(usual), suffix, &iri->text);
@@ -62,9 +66,10 @@ static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context 
     return err;
 }
 
-static enum fc_err expand_word(struct fc_ld *ld, const struct fc_ld_context *context,
-                               struct fc_span name, const struct fc_ld_term *term,
-                               struct fc_ld_iri *iri, bool *relative)
+/* `term` is the name's definition, or NULL. */
+static enum fc_err expand_with_vocab(struct fc_ld *ld, const struct fc_ld_context *context,
+                                     struct fc_span name, const struct fc_ld_term *term,
+                                     struct fc_ld_iri *iri, bool *relative)
 {
     enum fc_err err = FC_OK;
     *relative = false;
@@ -89,39 +94,43 @@ static enum fc_err expand_word(struct fc_ld *ld, const struct fc_ld_context *con
 enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
                               uint32_t hash, struct fc_ld_iri *iri, bool *relative)
 {
-    struct fc_ld_word *word;
+    struct fc_ld_word *symbol;
     if (!context->ready)
-        return expand_word(ld, context, name, fc_ld_term_find(ld, context, name, hash), iri,
-                           relative);
-    enum fc_err err = fc_ld_expand_key(ld, context, name, hash, &word);
+        return expand_with_vocab(ld, context, name, fc_ld_term_find(ld, context, name, hash), iri,
+                                 relative);
+    enum fc_err err = fc_ld_expand_key(ld, context, name, hash, &symbol);
     if (err == FC_OK) {
-        *iri = word->iri;
-        *relative = word->relative;
+        *iri = symbol->iri;
+        *relative = symbol->relative;
     }
     return err;
 }
 
-/* The general case of fc_ld_expand_key. */
+/* The slow path of fc_ld_expand_key: expands the key, and caches the result in its symbol. */
 static enum fc_err expand_new_key(struct fc_ld *ld, struct fc_ld_context *context,
                                   struct fc_span name, uint32_t hash, struct fc_ld_word **out)
 {
     enum fc_err err = fc_ld_word(ld, context, name, hash, out);
-    struct fc_ld_word *word = *out;
-    if (err != FC_OK || word->expanded)
+    struct fc_ld_word *symbol = *out;
+    if (err != FC_OK || symbol->expanded)
         return err;
-    const struct fc_ld_outside outside = fc_ld_cache_enter(ld);
-    err = expand_word(ld, context, word->name, word->term, &word->iri, &word->relative);
-    fc_ld_cache_leave(ld, outside);
-    word->expanded = err == FC_OK;
-    if (!word->term && fc_span_eq(name, fc_span_str("id")))
-        word->likely = FC_LD_AT_ID;
-    else if (!word->term && fc_span_eq(name, fc_span_str("type")))
-        word->likely = FC_LD_AT_TYPE;
-    if (err != FC_OK || !word->iri.text.data)
+
+    const struct fc_ld_outside saved = fc_ld_cache_enter(ld);
+    err =
+        expand_with_vocab(ld, context, symbol->name, symbol->term, &symbol->iri, &symbol->relative);
+    fc_ld_cache_leave(ld, saved);
+    symbol->expanded = err == FC_OK;
+
+    if (!symbol->term && fc_span_eq(name, fc_span_str("id")))
+        symbol->likely = FC_LD_AT_ID;
+    else if (!symbol->term && fc_span_eq(name, fc_span_str("type")))
+        symbol->likely = FC_LD_AT_TYPE;
+    if (err != FC_OK || !symbol->iri.text.data)
         return err;
-    word->iri_hash = fc_json_view_hash(word->iri.text);
-    word->property = memchr(word->iri.text.data, ':', word->iri.text.len) &&
-                     !(word->relative && ld->options.odd);
+    symbol->iri_hash = fc_json_view_hash(symbol->iri.text);
+    /* A property needs a colon. In lenient mode, it must not be a relative reference either. */
+    symbol->property = memchr(symbol->iri.text.data, ':', symbol->iri.text.len) &&
+                       !(symbol->relative && ld->options.odd);
     return FC_OK;
 }
 
@@ -139,15 +148,16 @@ enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span 
         return FC_OK;
     if (err == FC_OK)
         err = fc_buf_check(&ld->buf);
+
     struct fc_span full = fc_buf_span(&ld->buf);
     if (err != FC_OK || !full.data || (text.data && fc_span_eq(full, text)))
         return err; /* no copy is needed */
     return fc_ld_join(ld, full, fc_span("", 0), out);
 }
 
-/* Without `vocab`, only keyword aliases apply. */
-static enum fc_err expand_reference(struct fc_ld *ld, const struct fc_ld_context *context,
-                                    struct fc_span text, struct fc_ld_iri *iri)
+/* Without the "vocab" flag, only keyword aliases and prefixes apply. */
+static enum fc_err expand_without_vocab(struct fc_ld *ld, const struct fc_ld_context *context,
+                                        struct fc_span text, struct fc_ld_iri *iri)
 {
     const struct fc_ld_term *term = NULL;
     *iri = (struct fc_ld_iri){.keyword = fc_ld_keyword(text)};
@@ -161,32 +171,32 @@ static enum fc_err expand_reference(struct fc_ld *ld, const struct fc_ld_context
 }
 
 enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span text,
-                            const uint8_t *at, unsigned how, struct fc_ld_iri *iri)
+                            const uint8_t *at, unsigned flags, struct fc_ld_iri *iri)
 {
     bool relative = true;
-    if (!(how & FC_LD_AS_WORD) && text.len > context->aliases && text.len > 8 &&
+    if (!(flags & FC_LD_AS_WORD) && text.len > context->aliases && text.len > 8 &&
         (memcmp(text.data, "https://", 8) == 0 || memcmp(text.data, "http://", 7) == 0)) {
         *iri = (struct fc_ld_iri){.text = text}; /* as most ids are */
         return FC_OK;
     }
     enum fc_err err =
-        how & FC_LD_AS_WORD
+        flags & FC_LD_AS_WORD
             ? fc_ld_expand_name(ld, context, text, fc_json_view_hash(text), iri, &relative)
-            : expand_reference(ld, context, text, iri);
-    if (!(how & FC_LD_AS_WORD))
+            : expand_without_vocab(ld, context, text, iri);
+    if (!(flags & FC_LD_AS_WORD))
         relative = !iri->keyword && !iri->text.data && !fc_ld_like_keyword(text);
     return err == FC_OK && relative ? fc_ld_resolve(ld, context->base, text, at, &iri->text) : err;
 }
 
 enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
-                             uint32_t hash, struct fc_ld_word **word)
+                             uint32_t hash, struct fc_ld_word **symbol)
 {
     struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
     if (fc_hash_probe_next(&probe)) {
         const uint64_t steps = (uint64_t)fc_ld_table_skipped(&probe) + 1;
-        *word = context->words.items[probe.value];
-        if ((*word)->expanded && fc_span_eq((*word)->name, name))
+        *symbol = context->words.items[probe.value];
+        if ((*symbol)->expanded && fc_span_eq((*symbol)->name, name))
             return fc_ld_spend(ld, steps);
     }
-    return expand_new_key(ld, context, name, hash, word);
+    return expand_new_key(ld, context, name, hash, symbol);
 }
