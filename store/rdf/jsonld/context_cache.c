@@ -59,20 +59,26 @@ static enum fc_err add_to_cache(struct fc_ld *ld, struct fc_ld_context *active,
     if (!cached)
         return fc_ld_no_memory(ld);
     *cached = *key;
-    enum fc_err err = term ? FC_OK : copy_view(ld, key->local, &copy);
-    if (err == FC_OK && !term) {
-        cached->local = copy;
-        err = fc_ld_join(ld, key->source, fc_span("", 0), &cached->source);
+    enum fc_err err = FC_OK;
+    if (!term) {
+        err = copy_view(ld, key->local, &copy);
+        if (err == FC_OK) {
+            cached->local = copy;
+            err = fc_ld_join(ld, key->source, fc_span("", 0), &cached->source);
+        }
     }
+
     ld->cache.unknown = NULL;
     if (err == FC_OK) {
-        err = fc_ld_context_apply(ld, active, cached->local, term ? term->base_url : fc_span("", 0),
-                                  cached->flags, &cached->result);
+        const struct fc_span base_url = term ? term->base_url : fc_span("", 0);
+        err = fc_ld_context_apply(ld, active, cached->local, base_url, cached->flags,
+                                  &cached->result);
     }
     if (err == FC_E_FORMAT) {
         cached->result = active; /* a context with errors has no effect */
-        err = cached->local->kind == FC_JSON_TEXT ? fc_ld_note_unknown(ld, cached->local->text)
-                                                  : FC_OK;
+        err = FC_OK;
+        if (cached->local->kind == FC_JSON_TEXT)
+            err = fc_ld_note_unknown(ld, cached->local->text);
     }
 
     if (err == FC_OK) {
@@ -96,10 +102,14 @@ static bool matches(const struct fc_ld_cached *cached, const struct fc_ld_cached
 static enum fc_err apply_cached(struct fc_ld *ld, const struct fc_ld_cached *key,
                                 const struct fc_ld_term *term, struct fc_ld_context **context)
 {
+    enum { COMPARED_BYTES_PER_STEP = 256, REPORTED_BYTES_PER_STEP = 64 };
     const struct fc_ld_cached *cached = (*context)->cached;
     uint64_t steps = 1;
-    for (; cached && !matches(cached, key); cached = cached->next)
-        steps += 1 + (cached->source.len == key->source.len ? key->source.len / 256 : 0);
+    for (; cached && !matches(cached, key); cached = cached->next) {
+        steps++;
+        if (cached->source.len == key->source.len)
+            steps += key->source.len / COMPARED_BYTES_PER_STEP;
+    }
     enum fc_err err = fc_ld_spend(ld, steps);
     if (err == FC_OK && !cached) {
         const struct fc_ld_outside saved = fc_ld_cache_enter(ld);
@@ -112,7 +122,7 @@ static enum fc_err apply_cached(struct fc_ld *ld, const struct fc_ld_cached *key
 
     *context = cached->result;
     for (const struct fc_ld_name *url = cached->unknown; url && err == FC_OK; url = url->next) {
-        err = fc_ld_spend(ld, 1 + url->iri.len / 64);
+        err = fc_ld_spend(ld, 1 + url->iri.len / REPORTED_BYTES_PER_STEP);
         if (err == FC_OK)
             err = ld->lossless->unknown(ld->lossless->ctx, url->iri);
     }

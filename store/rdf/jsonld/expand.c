@@ -76,9 +76,9 @@ static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_j
 static enum fc_err expand_keyword(struct fc_ld_object *object, const struct fc_ld_place *place,
                                   const struct fc_json_view *member, enum fc_ld_keyword keyword)
 {
-    unsigned repeated = object->has & FC_LD_BIT(keyword) & ~FC_LD_BIT(FC_LD_AT_INCLUDED);
-    if (!object->ld->options.mode_1_0)
-        repeated &= ~FC_LD_BIT(FC_LD_AT_TYPE);
+    const bool may_repeat =
+        keyword == FC_LD_AT_INCLUDED || (keyword == FC_LD_AT_TYPE && !object->ld->options.mode_1_0);
+    const bool repeated = (object->has & FC_LD_BIT(keyword)) && !may_repeat;
     if (place->under == FC_LD_UNDER_REVERSE)
         return fc_ld_object_odd(object, FC_LD_REVERSE_PROPERTY_MAP, member,
                                 "keywords are not allowed in @reverse: ignored");
@@ -116,7 +116,12 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
     for (const struct fc_json_view *member = map->first; member && err == FC_OK;
          member = member->next) {
         struct fc_ld_context *context = object->context;
-        struct fc_ld_place place, here = {FC_LD_UNDER_KEY, context, map, term, false, true};
+        const struct fc_ld_place here = {.under = FC_LD_UNDER_KEY,
+                                         .context = context,
+                                         .key = map,
+                                         .term = term,
+                                         .from_map = true};
+        struct fc_ld_place place;
         struct fc_ld_result within = {0};
         struct fc_ld_word *symbol;
         if ((term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && context->previous)
@@ -142,6 +147,16 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
     return err;
 }
 
+/* Whether the value of a term with @container @language is to be read as a language map. */
+static bool is_language_map(const struct fc_ld_object *object, const struct fc_json_view *member)
+{
+    if (member->kind != FC_JSON_OBJECT)
+        return false;
+    if (object->ld->lossless)
+        return fc_ld_guess_language_map(object->ld, object->context, member, true);
+    return fc_ld_is_language_map(object->ld, member);
+}
+
 enum fc_err fc_ld_object_member(struct fc_ld_object *object, const struct fc_json_view *member,
                                 const struct fc_ld_term *term, struct fc_ld_result *out)
 {
@@ -153,15 +168,17 @@ enum fc_err fc_ld_object_member(struct fc_ld_object *object, const struct fc_jso
     unsigned graph = FC_LD_BIT(FC_LD_AT_GRAPH);
     if (term && term->type.keyword == FC_LD_AT_JSON)
         return fc_ld_result_json(object->ld, member, out);
-    if ((container & FC_LD_BIT(FC_LD_AT_LANGUAGE)) && member->kind == FC_JSON_OBJECT &&
-        (object->ld->lossless ? fc_ld_guess_language_map(object->ld, object->context, member, true)
-                              : fc_ld_is_language_map(object->ld, member))) {
+    if ((container & FC_LD_BIT(FC_LD_AT_LANGUAGE)) && is_language_map(object, member)) {
         *out = (struct fc_ld_result){.array = true};
         return fc_ld_language_map(object->ld, object->context, term, member, &out->items);
     }
-    enum fc_err err = (container & maps) && member->kind == FC_JSON_OBJECT
-                          ? expand_map(object, member, term, out)
-                          : fc_ld_element(object->ld, &place, member, out);
+
+    enum fc_err err;
+    if ((container & maps) && member->kind == FC_JSON_OBJECT)
+        err = expand_map(object, member, term, out);
+    else
+        err = fc_ld_element(object->ld, &place, member, out);
+
     const struct fc_ld_item *first = out->items.first;
     bool is_list = first && first->kind == FC_LD_LIST && !out->array;
     if (err == FC_OK && !out->none && (container & list) && !is_list)
@@ -201,18 +218,22 @@ static enum fc_err expand_member_losslessly(struct fc_ld_object *object,
                                             const struct fc_json_view *member,
                                             const struct fc_ld_word *symbol)
 {
-    enum fc_ld_keyword keyword = symbol->iri.keyword || symbol->likely
-                                     ? fc_ld_guess_keyword(object, member, symbol)
-                                     : FC_LD_NO_KEYWORD;
+    enum fc_ld_keyword keyword = FC_LD_NO_KEYWORD;
+    if (symbol->iri.keyword || symbol->likely)
+        keyword = fc_ld_guess_keyword(object, member, symbol);
+    if (!keyword && symbol->property)
+        return expand_property(object, member, symbol);
     if (!keyword)
-        return symbol->property ? expand_property(object, member, symbol)
-                                : expand_undefined(object, member);
-    bool is_scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT,
-         is_json = false;
-    enum fc_err err =
-        keyword == FC_LD_AT_VALUE && !is_scalar ? fc_ld_object_is_json(object, &is_json) : FC_OK;
-    if (keyword == FC_LD_AT_VALUE && !is_scalar && !is_json)
-        keyword = FC_LD_AT_SET; /* several values in one value object */
+        return expand_undefined(object, member);
+
+    const bool is_scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT;
+    enum fc_err err = FC_OK;
+    if (keyword == FC_LD_AT_VALUE && !is_scalar) {
+        bool is_json = false;
+        err = fc_ld_object_is_json(object, &is_json);
+        if (!is_json)
+            keyword = FC_LD_AT_SET; /* several values in one value object */
+    }
     if (err == FC_OK)
         err = expand_keyword(object, place, member, keyword);
     if (symbol->likely == FC_LD_AT_ID)
@@ -297,11 +318,13 @@ static enum fc_err expand_nest(struct fc_ld_object *object, const struct fc_json
         bool is_value = entry->kind != FC_JSON_OBJECT;
         if (!is_value)
             err = has_value_key(object, entry, &is_value);
-        if (err == FC_OK)
-            err = is_value
-                      ? fc_ld_object_odd(object, FC_LD_NEST_VALUE, member,
-                                         "contains a value that cannot have properties: ignored")
-                      : expand_members(object, &place, entry);
+        if (err != FC_OK)
+            break;
+        if (is_value)
+            err = fc_ld_object_odd(object, FC_LD_NEST_VALUE, member,
+                                   "contains a value that cannot have properties: ignored");
+        else
+            err = expand_members(object, &place, entry);
     }
     object->context = before;
     return err;
@@ -442,8 +465,9 @@ enum fc_err fc_ld_element(struct fc_ld *ld, const struct fc_ld_place *place,
         return err;
     if (element->kind == FC_JSON_ARRAY)
         return expand_array(ld, place, element, out);
-    return element->kind == FC_JSON_OBJECT ? expand_object(ld, place, element, out)
-                                           : expand_scalar(ld, place, element, out);
+    if (element->kind == FC_JSON_OBJECT)
+        return expand_object(ld, place, element, out);
+    return expand_scalar(ld, place, element, out);
 }
 
 struct fc_ld_items fc_ld_opened(const struct fc_ld_result *result)

@@ -17,8 +17,9 @@ static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct 
 static enum fc_err emit_items(const struct fc_ld_handing *emitter, const struct link *from,
                               const struct fc_ld_items *items)
 {
-    return from->p ? fc_ld_hand_values(emitter, from->s, from->p, items)
-                   : fc_ld_hand_nodes(emitter, items);
+    if (from->p)
+        return fc_ld_hand_values(emitter, from->s, from->p, items);
+    return fc_ld_hand_nodes(emitter, items);
 }
 
 /* The expanded keys of an object, in order. */
@@ -34,11 +35,15 @@ struct keys {
 static bool is_repeated(const struct keys *keys, size_t index, uint64_t *seen)
 {
     uint32_t hash = keys->symbols[index]->iri_hash;
-    bool may = *seen >> hash % 64 & 1;
-    *seen |= 1ull << hash % 64;
-    while (may && index > 0 && keys->symbols[index - 1]->iri_hash != hash)
-        index--;
-    return may && index > 0;
+    const uint64_t bit = 1ull << (hash % 64);
+    if (!(*seen & bit)) {
+        *seen |= bit;
+        return false;
+    }
+    for (size_t i = 0; i < index; i++)
+        if (keys->symbols[i]->iri_hash == hash)
+            return true;
+    return false;
 }
 
 /* Fills `keys`, stopping as soon as the object turns out not to be a plain node. */

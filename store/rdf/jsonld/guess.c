@@ -1,6 +1,7 @@
 /* Heuristics of lossless mode for members that no context defines: "id" and "type" as keywords, and
  * undeclared language maps. */
 #include "store/rdf/jsonld/object.h"
+#include "store/rdf/jsonld/reader.h"
 #include "store/util/ascii.h"
 
 static bool is_string_or_strings(const struct fc_json_view *value)
@@ -39,12 +40,15 @@ enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
     const enum fc_ld_keyword keyword = symbol->iri.keyword ? symbol->iri.keyword : symbol->likely;
     if (keyword != FC_LD_AT_ID && keyword != FC_LD_AT_TYPE)
         return keyword;
-    if (keyword == FC_LD_AT_ID ? member->kind != FC_JSON_TEXT : !is_string_or_strings(member))
+    if (keyword == FC_LD_AT_ID && member->kind != FC_JSON_TEXT)
+        return FC_LD_NO_KEYWORD;
+    if (keyword == FC_LD_AT_TYPE && !is_string_or_strings(member))
         return FC_LD_NO_KEYWORD;
     if (member->name.data[0] == '@' || (symbol->term && keyword == FC_LD_AT_TYPE))
         return keyword;
-    object->ld->steps -=
-        object->element->count < object->ld->steps ? object->element->count : object->ld->steps;
+
+    /* The keyword itself takes precedence over an alias, and both over a guess. */
+    fc_ld_spend_unchecked(object->ld, object->element->count);
     return has_keyword(object, member, keyword, !symbol->term) ? FC_LD_NO_KEYWORD : keyword;
 }
 
@@ -63,8 +67,12 @@ static bool is_language(struct fc_span tag)
     for (; len < tag.len && len < 3 && fc_ascii_letter(tag.data[len]); len++)
         code[len + 1] = (char)(tag.data[len] | 0x20);
     code[len + 1] = ' ';
-    return len >= 2 && (len == tag.len || (tag.data[len] == '-' && tag.len <= 16)) &&
-           memcmp(code, " id ", 4) != 0 && memmem(codes, sizeof codes - 1, code, len + 2) != NULL;
+
+    enum { TAG_LEN_MAX = 16 };
+    const bool has_subtags = len < tag.len && tag.data[len] == '-' && tag.len <= TAG_LEN_MAX;
+    if (len < 2 || (len < tag.len && !has_subtags))
+        return false;
+    return memcmp(code, " id ", 4) != 0 && memmem(codes, sizeof codes - 1, code, len + 2) != NULL;
 }
 
 static bool is_null_or_strings(const struct fc_json_view *member)
@@ -79,11 +87,14 @@ bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *cont
     for (const struct fc_json_view *member = object->first; member; member = member->next) {
         if (fc_span_eq(member->name, fc_span_str("@none")) && is_null_or_strings(member))
             continue;
-        if (member->name.data[0] == '@' || !(declared || is_language(member->name)) ||
-            !is_null_or_strings(member) ||
-            (!declared && fc_ld_term_find(ld, context, member->name, member->hash))) {
+        if (member->name.data[0] == '@')
             return false;
-        }
+        if (!declared && !is_language(member->name))
+            return false;
+        if (!is_null_or_strings(member))
+            return false;
+        if (!declared && fc_ld_term_find(ld, context, member->name, member->hash))
+            return false;
         is_map = true;
     }
     return is_map;

@@ -28,7 +28,9 @@ static enum fc_err grow(struct fc_ld *ld, struct fc_ld_table *table)
 enum fc_err fc_ld_table_add(struct fc_ld *ld, struct fc_ld_table *table, uint32_t hash, void *item)
 {
     uint32_t position = table->index.count;
-    enum fc_err err = position == table->index.cap / 2 ? grow(ld, table) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (position == table->index.cap / 2)
+        err = grow(ld, table);
     if (err == FC_OK) {
         table->items[position] = item;
         fc_hash_table_add(&table->index, hash, position);

@@ -35,8 +35,9 @@ static const uint8_t *skip_brackets(const uint8_t *at, const uint8_t *end)
             continue;
         }
         uint8_t bracket = *at++ | 0x20; /* turns square brackets into curly ones */
-        depth += bracket == '{';
-        if (bracket == '}' && --depth == 0)
+        if (bracket == '{')
+            depth++;
+        else if (bracket == '}' && --depth == 0)
             return at;
     }
     return NULL;
@@ -49,20 +50,30 @@ static const uint8_t *skip_node_array(const uint8_t *at, const uint8_t *end)
         return NULL;
     do {
         at = skip_space(at + 1, end);
-        at = at < end && *at == '{' ? skip_brackets(at, end) : NULL;
-        at = at ? skip_space(at, end) : NULL;
-    } while (at && at < end && *at == ',');
-    return at && at < end && *at == ']' ? at + 1 : NULL;
+        if (at >= end || *at != '{')
+            return NULL;
+        at = skip_brackets(at, end);
+        if (!at)
+            return NULL;
+        at = skip_space(at, end);
+    } while (at < end && *at == ',');
+    return at < end && *at == ']' ? at + 1 : NULL;
 }
 
 /* Returns a member's name and advances `*at` to its value. Sets `*at` to NULL on a syntax error. */
 static struct fc_span read_member_name(const uint8_t **at, const uint8_t *end)
 {
-    const uint8_t *start = *at,
-                  *after = start < end && *start == '"' ? skip_string(start, end) : NULL;
-    const uint8_t *colon = after ? skip_space(after, end) : end;
-    *at = colon < end && *colon == ':' ? skip_space(colon + 1, end) : NULL;
-    return after ? fc_span(start + 1, (size_t)(after - start) - 2) : fc_span("", 0);
+    const uint8_t *start = *at, *after = NULL;
+    *at = NULL;
+    if (start < end && *start == '"')
+        after = skip_string(start, end);
+    if (!after)
+        return fc_span("", 0);
+
+    const uint8_t *colon = skip_space(after, end);
+    if (colon < end && *colon == ':')
+        *at = skip_space(colon + 1, end);
+    return fc_span(start + 1, (size_t)(after - start) - 2);
 }
 
 /* Skips a context that is an object, an array or a URL without escapes. */
@@ -92,9 +103,11 @@ static const uint8_t *skip_graph_object(struct fc_ld_rest *progress, const uint8
         } else {
             return NULL;
         }
-        at = at ? skip_space(at, end) : NULL;
-    } while (at && at < end && *at == ',');
-    return progress->at && at && at < end && *at == '}' ? at + 1 : NULL;
+        if (!at)
+            return NULL;
+        at = skip_space(at, end);
+    } while (at < end && *at == ',');
+    return progress->at && at < end && *at == '}' ? at + 1 : NULL;
 }
 
 void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used)
@@ -108,8 +121,11 @@ void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used)
     } else if (at < end && *at == '{') {
         after = skip_graph_object(&progress, at, end);
     }
-    after = after ? skip_space(after, end) : NULL;
-    progress.parts = after && (used || after == end) && (ld->options.utf8 || fc_utf8_valid(text));
+    if (after)
+        after = skip_space(after, end);
+
+    const bool is_node_list = after && (used || after == end);
+    progress.parts = is_node_list && (ld->options.utf8 || fc_utf8_valid(text));
     if (progress.parts && used)
         *used = (size_t)(after - text.data);
     ld->rest = progress;

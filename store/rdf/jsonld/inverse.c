@@ -53,8 +53,9 @@ static enum fc_err index_candidate(struct fc_ld *ld, struct fc_ld_table *by_iri,
 {
     struct fc_hash_probe probe =
         fc_hash_table_probe(&by_iri->index, fc_json_view_hash(mapping_of(candidate->term)));
-    struct fc_ld_choice *first =
-        fc_hash_probe_next(&probe) ? by_iri->items[probe.value] : candidate;
+    struct fc_ld_choice *first = candidate;
+    if (fc_hash_probe_next(&probe))
+        first = by_iri->items[probe.value];
     enum fc_err err = fc_ld_spend(ld, 1 + (uint64_t)fc_ld_table_skipped(&probe));
     if (first != candidate)
         first->last->next = candidate;

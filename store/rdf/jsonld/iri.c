@@ -30,7 +30,11 @@ static enum fc_err check_prefix(struct fc_ld *ld, struct fc_span name,
                                 const struct fc_ld_term *term, bool *is_prefix)
 {
     *is_prefix = term && term->prefix && term->iri.text.data;
-    if (!term || !term->namespace || !ld->options.odd || (ld->into == &ld->shared && !ld->lossless))
+    if (!term || !term->namespace)
+        return FC_OK;
+    const bool lenient = ld->options.odd != NULL;
+    const bool compiling_remote_context = ld->into == &ld->shared && !ld->lossless;
+    if (!lenient || compiling_remote_context)
         return FC_OK;
 
     const struct fc_ld_odd warning = {FC_LD_PREFIX, name, name.data,
@@ -165,27 +169,37 @@ static enum fc_err expand_without_vocab(struct fc_ld *ld, const struct fc_ld_con
         term = fc_ld_term_find(ld, context, text, fc_json_view_hash(text));
     if (term)
         iri->keyword = term->iri.keyword;
-    return !iri->keyword && fc_ld_prefix_len(text) > 0
-               ? expand_prefixed(ld, context, text, true, iri)
-               : FC_OK;
+    if (!iri->keyword && fc_ld_prefix_len(text) > 0)
+        return expand_prefixed(ld, context, text, true, iri);
+    return FC_OK;
+}
+
+static inline bool is_http_url(struct fc_span text)
+{
+    return text.len > 8 &&
+           (memcmp(text.data, "https://", 8) == 0 || memcmp(text.data, "http://", 7) == 0);
 }
 
 enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span text,
                             const uint8_t *at, unsigned flags, struct fc_ld_iri *iri)
 {
-    bool relative = true;
-    if (!(flags & FC_LD_AS_WORD) && text.len > context->aliases && text.len > 8 &&
-        (memcmp(text.data, "https://", 8) == 0 || memcmp(text.data, "http://", 7) == 0)) {
-        *iri = (struct fc_ld_iri){.text = text}; /* as most ids are */
+    /* Fast path: most ids are URLs that are too long to be a keyword alias. */
+    if (!(flags & FC_LD_AS_WORD) && text.len > context->aliases && is_http_url(text)) {
+        *iri = (struct fc_ld_iri){.text = text};
         return FC_OK;
     }
-    enum fc_err err =
-        flags & FC_LD_AS_WORD
-            ? fc_ld_expand_name(ld, context, text, fc_json_view_hash(text), iri, &relative)
-            : expand_without_vocab(ld, context, text, iri);
-    if (!(flags & FC_LD_AS_WORD))
+
+    bool relative = true;
+    enum fc_err err;
+    if (flags & FC_LD_AS_WORD) {
+        err = fc_ld_expand_name(ld, context, text, fc_json_view_hash(text), iri, &relative);
+    } else {
+        err = expand_without_vocab(ld, context, text, iri);
         relative = !iri->keyword && !iri->text.data && !fc_ld_like_keyword(text);
-    return err == FC_OK && relative ? fc_ld_resolve(ld, context->base, text, at, &iri->text) : err;
+    }
+    if (err == FC_OK && relative)
+        err = fc_ld_resolve(ld, context->base, text, at, &iri->text);
+    return err;
 }
 
 enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,

@@ -4,13 +4,15 @@
 
 #include "store/rdf/jsonld/internal.h"
 
-void fc_ld_say_bound(struct fc_ld *ld); /* reports that it expands beyond the limit */
+/* Records that the document exceeds the limit on memory or steps, unless an error is already set.
+ */
+void fc_ld_say_bound(struct fc_ld *ld);
 
 /* The error after a failed allocation. A macro, so that the static analyser sees at any depth of
  * calls that it is never FC_OK. */
 #define fc_ld_no_memory(ld) ((ld)->into->full ? (fc_ld_say_bound(ld), FC_E_BOUND) : FC_E_NOMEM)
 
-/* FC_E_BOUND, with the fault, once the steps are used up. */
+/* Takes steps from the work budget. If too few are left, records that and returns FC_E_BOUND. */
 FC_MUST_USE static inline enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps)
 {
     if (steps > ld->steps) {
@@ -19,6 +21,13 @@ FC_MUST_USE static inline enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t ste
     }
     ld->steps -= steps;
     return FC_OK;
+}
+
+/* Spends steps where no error can be returned. The budget stops at 0, and the next fc_ld_spend then
+ * fails. */
+static inline void fc_ld_spend_unchecked(struct fc_ld *ld, uint64_t steps)
+{
+    ld->steps -= steps < ld->steps ? steps : ld->steps;
 }
 
 #endif
