@@ -1,4 +1,5 @@
-/* Applies the rows of one offer to its entry. */
+/* Imports one offer: loads its entry, checks the export token, applies the rows, writes the new
+ * document, and passes the result to the sink. */
 #include <strings.h>
 
 #include "node/formats/sheet/service.h"
@@ -10,6 +11,7 @@
 #include "store/util/text/value_name.h"
 #include "store/util/text/words.h"
 
+/* Appends a copy of the cell to a list, unless the list already has an equal one. */
 static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **list,
                         struct fc_sheet_cell cell)
 {
@@ -38,32 +40,34 @@ static void check_audience(struct fc_sheet_reading *reading, const struct fc_she
                     cell->text);
 }
 
-static void gather_row(struct fc_sheet_reading *reading, struct fc_sheet_row *row)
+static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *row)
 {
     const struct fc_workbook *book = &reading->book;
     const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row->index);
     const struct fc_workbook_row *source = &book->rows[row->index];
     for (size_t i = source->first; i < source->first + source->count; i++) {
-        const struct fc_cell *at = &book->cells[i];
-        const struct fc_sheet_column *column = &layout->columns[at->column];
+        const struct fc_cell *source_cell = &book->cells[i];
+        const struct fc_sheet_column *column = &layout->columns[source_cell->column];
         struct fc_sheet_cell cell = {.column = column,
                                      .row = row->index,
-                                     .text = fc_workbook_text(book, at->text),
-                                     .link = fc_workbook_text(book, at->link),
-                                     .kind = at->kind,
-                                     .unit = at->unit};
-        if (book->is_csv && at->column >= book->rows[layout->heading_row].width) {
+                                     .text = fc_workbook_text(book, source_cell->text),
+                                     .link = fc_workbook_text(book, source_cell->link),
+                                     .kind = source_cell->kind,
+                                     .unit = source_cell->unit};
+        if (book->is_csv && source_cell->column >= book->rows[layout->heading_row].width) {
             fc_sheet_report(reading, &cell, "invalid_offer", false,
                             "the row has more cells than there are headings: put text that "
                             "contains the separator in quotation marks");
             return;
         }
+
         check_audience(reading, &cell);
         if (!column->used && fc_sheet_find_status(cell.text))
             fc_sheet_report(reading, &cell, "unclear_value", true,
                             "\"%.60s\" is not imported, so the offer looks current: call the "
                             "column \"Service status\"",
                             cell.text);
+
         if (column->used && fc_sheet_is_service_value(column->about.field))
             cell.text = fc_sheet_plain_spaces(&reading->model, cell.text);
         if (column->used)
@@ -73,7 +77,9 @@ static void gather_row(struct fc_sheet_reading *reading, struct fc_sheet_row *ro
     }
 }
 
-static bool gather(struct fc_sheet_reading *reading, const struct fc_sheet_group *group)
+/* Sorts the cells of a group into `reading->rows` and `reading->merged`. Returns false if memory
+ * ran out. */
+static bool collect_cells(struct fc_sheet_reading *reading, const struct fc_sheet_group *group)
 {
     struct fc_sheet_model *model = &reading->model;
     const size_t cells_bytes = reading->slot_count * sizeof(struct fc_sheet_cell *);
@@ -82,6 +88,7 @@ static bool gather(struct fc_sheet_reading *reading, const struct fc_sheet_group
     reading->merged =
         (struct fc_sheet_row){group->first, present, fc_sheet_alloc(model, cells_bytes)};
     reading->row_count = 0;
+
     for (size_t at = group->first; at && model->err == FC_OK; at = reading->next_rows[at]) {
         struct fc_sheet_row *row = &reading->rows[reading->row_count++];
         *row = (struct fc_sheet_row){at, fc_sheet_layout_of(reading, at)->present,
@@ -89,7 +96,7 @@ static bool gather(struct fc_sheet_reading *reading, const struct fc_sheet_group
         for (size_t i = 0; i < reading->slot_count; i++)
             present[i] = present[i] || row->present[i];
         if (row->cells)
-            gather_row(reading, row);
+            collect_row(reading, row);
     }
     return model->err == FC_OK;
 }
@@ -109,6 +116,7 @@ static int kind_named(const char *text)
                                                : -1;
 }
 
+/* Whether any row of the offer has a cell for the field. */
 static bool any_row_has(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field)
 {
     for (size_t i = 0; i < reading->row_count; i++)
@@ -117,6 +125,7 @@ static bool any_row_has(const struct fc_sheet_reading *reading, enum fc_sheet_fi
     return false;
 }
 
+/* Replaces the classes that state the offer's kind, and keeps any others. */
 static void set_kind(struct fc_sheet_model *model, int kind)
 {
     static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
@@ -136,6 +145,8 @@ static void set_kind(struct fc_sheet_model *model, int kind)
                      fc_sheet_link(fc_sheet_node(model, classes[i], NULL)));
 }
 
+/* Applies the type column. A new offer without a type is an API if it has an endpoint and no
+ * download, and otherwise a dataset. */
 static void patch_kind(struct fc_sheet_reading *reading)
 {
     const struct fc_sheet_cell *cells = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TYPE);
@@ -154,6 +165,7 @@ static void patch_kind(struct fc_sheet_reading *reading)
                             reading->book.rows[cells->row].number);
         kind = named < 0 ? kind : named;
     }
+
     if (reading->is_new && kind < 0)
         kind = any_row_has(reading, FC_COL_ENDPOINT) && !any_row_has(reading, FC_COL_DOWNLOAD_URL)
                    ? FC_SHEET_API
@@ -165,19 +177,22 @@ static void patch_kind(struct fc_sheet_reading *reading)
         fc_sheet_note_change(reading, cells->column->heading);
 }
 
-/* Sets a field from elsewhere than its own cells, unless those are filled. */
-static void supply(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
-                   enum fc_sheet_field_id field, struct fc_sheet_cell *cells)
+/* Supplies a default for a field. If the sheet has no column for the field, `cells` are applied to
+ * `node` now. If its column is empty, they fill it and are applied with it. */
+static void supply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                         enum fc_sheet_field_id field, struct fc_sheet_cell *cells)
 {
     int slot = fc_sheet_slot_of(reading, field);
-    const struct fc_sheet_slot own = {.field = field,
-                                      .heading = cells->column ? cells->column->heading : ""};
+    const struct fc_sheet_slot temporary = {.field = field,
+                                            .heading = cells->column ? cells->column->heading : ""};
     if (slot < 0 || !reading->merged.present[slot])
-        fc_sheet_patch(reading, node, &own, cells);
+        fc_sheet_patch(reading, node, &temporary, cells);
     else if (!reading->merged.cells[slot])
         reading->merged.cells[slot] = cells;
 }
 
+/* Supplies a default that is given as text. Problems are reported against `column`, which may be
+ * NULL. */
 static void supply_text(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                         enum fc_sheet_field_id field, const struct fc_sheet_column *column,
                         const char *text)
@@ -189,10 +204,10 @@ static void supply_text(struct fc_sheet_reading *reading, struct fc_sheet_node *
                                        .text = fc_sheet_copy(&reading->model, fc_span_str(text)),
                                        .link = ""});
     if (cell)
-        supply(reading, node, field, cell);
+        supply_cells(reading, node, field, cell);
 }
 
-/* Removes a field's cells from the rows and returns them. */
+/* Removes a slot's cells from the rows, and returns them as one list. `slot` may be -1. */
 static struct fc_sheet_cell *take_cells(struct fc_sheet_reading *reading, int slot)
 {
     struct fc_sheet_cell *all = NULL;
@@ -207,7 +222,8 @@ static struct fc_sheet_cell *take_cells(struct fc_sheet_reading *reading, int sl
     return all;
 }
 
-/* An API or service without files has the format itself, and "URL" is its endpoint or web page. */
+/* For an API or a service without files, applies the format to the offer itself, and uses the
+ * access URL as its endpoint or web page. */
 static void patch_fileless(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_node *subject = reading->model.subject;
@@ -220,12 +236,14 @@ static void patch_fileless(struct fc_sheet_reading *reading)
         if (fc_sheet_is_file_field(field) && field != FC_COL_FORMAT && field != FC_COL_ACCESS_URL &&
             any_row_has(reading, field))
             return;
+
     int format = fc_sheet_slot_of(reading, FC_COL_FORMAT);
     if (format >= 0 && reading->merged.present[format])
         fc_sheet_patch(reading, subject, &reading->slots[format], take_cells(reading, format));
+
     struct fc_sheet_cell *urls = take_cells(reading, fc_sheet_slot_of(reading, FC_COL_ACCESS_URL));
     if (urls)
-        supply(reading, subject, target, urls);
+        supply_cells(reading, subject, target, urls);
 }
 
 /* An export of release 0.4 or earlier shows the first price plan, even if that has a name. */
@@ -237,20 +255,22 @@ static bool is_earlier_export(const struct fc_sheet_reading *reading)
     return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
 }
 
-/* Of several contact points, periods or prices, the one that the cells resemble most. */
-static struct fc_sheet_statement *closest(struct fc_sheet_reading *reading,
-                                          const struct fc_sheet_property *via)
+/* Returns the link to the contact point, period, price plan or other node behind `via` that the
+ * cells resemble most, or NULL. Each equal cell scores 2, and the main plan wins a tie. */
+static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *reading,
+                                                    const struct fc_sheet_property *via)
 {
     struct fc_sheet_statement *best = NULL;
     size_t best_score = 0;
     const bool is_price = via == fc_sheet_fields[FC_COL_PRICE].via;
     const int plans = fc_sheet_slot_of(reading, FC_COL_PLANS);
     const bool has_plans = is_price && plans >= 0 && reading->merged.present[plans];
-    const struct fc_sheet_statement *usual =
+    const struct fc_sheet_statement *main_plan =
         is_price && !is_earlier_export(reading) ? fc_sheet_main_plan(reading->model.subject) : NULL;
+
     for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, via); each;
          each = fc_sheet_find_link(each->next, each->predicate)) {
-        size_t score = each == usual ? 2 : 1;
+        size_t score = each == main_plan ? 2 : 1;
         if (has_plans &&
             !fc_sheet_may_be_main_plan(&reading->model, reading->merged.cells[plans], each->node))
             continue;
@@ -268,8 +288,8 @@ static struct fc_sheet_statement *closest(struct fc_sheet_reading *reading,
     return best;
 }
 
-/* Reads what a cell's format shows beside its number, such as "€/month". Returns the price unit, or
- * ""; `text` holds it. */
+/* Splits what a cell's number format shows, such as "€/month", into `currency` and the returned
+ * unit. Either may be "". The unit points into the scratch buffer `text`. */
 static const char *read_format(const struct fc_sheet_reading *reading,
                                const struct fc_sheet_cell *cell, char text[FC_LOCAL_BYTES],
                                char currency[4])
@@ -282,6 +302,7 @@ static const char *read_format(const struct fc_sheet_reading *reading,
     return unit;
 }
 
+/* Warns if a number format shows text that is neither a unit nor an unambiguous currency. */
 static void check_format(struct fc_sheet_reading *reading, const struct fc_sheet_cell *price)
 {
     char text[FC_LOCAL_BYTES], currency[4];
@@ -293,13 +314,16 @@ static void check_format(struct fc_sheet_reading *reading, const struct fc_sheet
                         shown);
 }
 
-/* "12 €", else the currency format of a cell, else "Price (EUR)" in the heading. */
+/* Takes the currency of the price or the set-up fee from its text ("12 €"), else from the cell's
+ * format, else from the heading ("Price (EUR)"). `supplied` carries the result from one call to the
+ * next, to detect a conflict. */
 static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                             enum fc_sheet_field_id field, char supplied[4])
 {
     const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, field);
-    const struct fc_sheet_cell *own = fc_sheet_cells_of(reading, &reading->merged, FC_COL_CURRENCY);
-    char amount[FC_LOCAL_BYTES], text[FC_LOCAL_BYTES], currency[4] = "", other[4];
+    const struct fc_sheet_cell *currency_cell =
+        fc_sheet_cells_of(reading, &reading->merged, FC_COL_CURRENCY);
+    char amount[FC_LOCAL_BYTES], text[FC_LOCAL_BYTES], currency[4] = "", cell_currency[4];
     if (!price || fc_local_is_nothing(price->text))
         return;
     (void)fc_sheet_split_price(price->text, text);
@@ -307,55 +331,62 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
         !(fc_local_price(text, false, amount, currency) ||
           fc_local_price(text, true, amount, currency)))
         currency[0] = '\0';
-    if (!own && !currency[0])
+    if (!currency_cell && !currency[0])
         (void)read_format(reading, price, text, currency);
     struct fc_span note = fc_span_str(price->column->about.note);
     if (!currency[0] &&
         !fc_local_currency(reading->is_new ? fc_span_take(&note, '/') : note, currency)) {
-        if (!own)
+        if (!currency_cell)
             check_format(reading, price);
         return;
     }
+
     if (supplied[0] && strcmp(supplied, currency) != 0)
         fc_sheet_report(reading, price, "conflict", false, "the price is in %s: make them equal",
                         supplied);
     memcpy(supplied, currency, sizeof currency);
-    if (own && fc_local_currency(fc_span_str(own->text), other) && strcmp(other, currency) != 0)
-        fc_sheet_report(reading, own, "conflict", false, "the price is in %s: make them equal",
-                        currency);
+    if (currency_cell && fc_local_currency(fc_span_str(currency_cell->text), cell_currency) &&
+        strcmp(cell_currency, currency) != 0)
+        fc_sheet_report(reading, currency_cell, "conflict", false,
+                        "the price is in %s: make them equal", currency);
     supply_text(reading, node, FC_COL_CURRENCY, price->column, currency);
 }
 
-/* "250 €/month", else the cell's format, else "Price (EUR/month)" in the heading. The heading
- * counts only for a new offer, for otherwise it would change the offers that were imported while it
- * was ignored. */
+/* Takes the price's unit from its text ("250 €/month"), else from the cell's format, else from the
+ * heading ("Price (EUR/month)"). The heading counts only for a new offer: earlier releases ignored
+ * it, and the offers that they imported must not change. */
 static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
 {
     const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
-    const struct fc_sheet_cell *own =
+    const struct fc_sheet_cell *unit_cell =
         fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE_UNIT);
-    char amount[FC_LOCAL_BYTES], listed[FC_LOCAL_BYTES], other[FC_LOCAL_BYTES];
+    char amount[FC_LOCAL_BYTES], listed[FC_LOCAL_BYTES], cell_listed[FC_LOCAL_BYTES];
     if (!price || fc_local_is_nothing(price->text) ||
         strcmp(price->text, fc_sheet_shown(&reading->model, node, FC_COL_PRICE, "")) == 0)
         return;
+
     const char *unit = fc_sheet_split_price(price->text, amount);
     const char *note = price->column->about.note;
     char format[FC_LOCAL_BYTES], currency[4];
-    if (!unit[0] && !own)
+    if (!unit[0] && !unit_cell)
         unit = read_format(reading, price, format, currency);
-    if (!unit[0] && !own && reading->is_new && fc_sheet_price_unit(fc_span_str(note), listed))
+    if (!unit[0] && !unit_cell && reading->is_new && fc_sheet_price_unit(fc_span_str(note), listed))
         unit = note;
     if (!unit[0])
         return;
+
     const bool is_listed = fc_sheet_price_unit(fc_span_str(unit), listed);
-    if (own && strcmp(fc_sheet_price_unit(fc_span_str(own->text), other) ? other : own->text,
-                      is_listed ? listed : unit) != 0)
-        fc_sheet_report(reading, own, "conflict", false,
+    if (unit_cell &&
+        strcmp(fc_sheet_price_unit(fc_span_str(unit_cell->text), cell_listed) ? cell_listed
+                                                                              : unit_cell->text,
+               is_listed ? listed : unit) != 0)
+        fc_sheet_report(reading, unit_cell, "conflict", false,
                         "the price has the unit \"%.40s\": make them equal", unit);
     supply_text(reading, node, FC_COL_PRICE_UNIT, price->column, unit);
 }
 
-/* Completes the price's columns from each other, and leaves the other plans to their column. */
+/* Makes `node` the main price plan, and supplies the currency and the unit that the price and the
+ * set-up fee imply. Call it before the price's columns are applied. */
 static void prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
 {
     char currency[4] = "";
@@ -365,7 +396,7 @@ static void prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_node
     supply_unit(reading, node);
 }
 
-/* A provider that was only a name becomes the node that has its addresses. */
+/* If the offer names its provider with a literal, moves that name into the new `provider` node. */
 static void absorb_name(struct fc_sheet_model *model, const char *predicate,
                         struct fc_sheet_node *provider)
 {
@@ -376,10 +407,12 @@ static void absorb_name(struct fc_sheet_model *model, const char *predicate,
     fc_sheet_remove(model->subject, name);
 }
 
+/* Applies the fields of the node behind `via`, such as the contact point. The node is added when it
+ * gets its first value, and a blank node is removed when only its type is left. */
 static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet_property *via)
 {
     struct fc_sheet_model *model = &reading->model;
-    struct fc_sheet_statement *link = closest(reading, via);
+    struct fc_sheet_statement *link = find_closest_link(reading, via);
     struct fc_sheet_node *node = link ? link->node : fc_sheet_node(model, NULL, via->range);
     bool changed = false;
     if (via == fc_sheet_fields[FC_COL_PRICE].via)
@@ -388,15 +421,16 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
         if (fc_sheet_fields[reading->slots[i].field].via == via && reading->merged.present[i] &&
             fc_sheet_patch(reading, node, &reading->slots[i], reading->merged.cells[i]))
             changed = true;
-    const struct fc_sheet_statement *rest = node->first;
-    while (rest && strcmp(rest->predicate, FC_RDF_TYPE) == 0)
-        rest = rest->next;
+
+    const struct fc_sheet_statement *non_type = node->first;
+    while (non_type && strcmp(non_type->predicate, FC_RDF_TYPE) == 0)
+        non_type = non_type->next;
     if (changed && !link && via == fc_sheet_fields[FC_COL_SEAT].via)
         absorb_name(model, fc_sheet_predicate(model->subject, via), node);
     if (changed && !link)
         fc_sheet_add(model, model->subject, fc_sheet_predicate(model->subject, via),
                      fc_sheet_link(node));
-    else if (changed && !rest && !node->iri)
+    else if (changed && !non_type && !node->iri)
         fc_sheet_remove(model->subject, link);
 }
 
@@ -409,10 +443,11 @@ static void use_as_themes(struct fc_sheet_reading *reading, struct fc_sheet_cell
     if (last)
         last->next = cells;
     else
-        supply(reading, reading->model.subject, FC_COL_THEME, cells);
+        supply_cells(reading, reading->model.subject, FC_COL_THEME, cells);
 }
 
-/* Takes the cells for services out of the rows of another offer, and returns the other columns. */
+/* For an offer that is not a service, warns about cells in the columns that only services have.
+ * Returns a copy of `merged.present` without those columns. */
 static const bool *leave_out_service_cells(struct fc_sheet_reading *reading)
 {
     bool *present = fc_sheet_alloc(&reading->model, reading->slot_count * sizeof *present);
@@ -443,7 +478,8 @@ static void check_currency(struct fc_sheet_reading *reading)
                         "250 EUR/month");
 }
 
-/* The registered office is often taken for the headquarters too, and the other way round. */
+/* Warns if a new service has only one of the registered office and the headquarters. People often
+ * assume that one implies the other. */
 static void check_offices(struct fc_sheet_reading *reading)
 {
     const struct fc_sheet_cell *seat = fc_sheet_cells_of(reading, &reading->merged, FC_COL_SEAT);
@@ -478,6 +514,7 @@ static void patch_subject(struct fc_sheet_reading *reading)
          (model->origin == FC_ORIGIN_SHEET && slot >= 0 && reading->merged.present[slot] &&
           fc_sheet_shown(model, model->subject, FC_COL_PUBLISHER, "")[0])))
         supply_text(reading, model->subject, FC_COL_PUBLISHER, NULL, publisher);
+
     for (size_t i = 0; i < reading->slot_count; i++) {
         enum fc_sheet_field_id field = reading->slots[i].field;
         const struct fc_sheet_cell *cells = reading->merged.cells[i];
@@ -485,9 +522,11 @@ static void patch_subject(struct fc_sheet_reading *reading)
             field == FC_COL_LICENCE || field == FC_COL_PLANS || field == FC_COL_TOKEN ||
             fc_sheet_is_file_field(field))
             continue;
+        /* The ID is stored only in a new offer, and only if it is not the key itself. */
         if (field != FC_COL_ID || (reading->is_new && cells && !fc_sheet_is_iri(cells->text)))
             fc_sheet_patch(reading, model->subject, &reading->slots[i], cells);
     }
+
     patch_nested(reading, fc_sheet_fields[FC_COL_CONTACT_NAME].via);
     patch_nested(reading, fc_sheet_fields[FC_COL_START].via);
     patch_plans(reading);
@@ -498,8 +537,8 @@ static void patch_subject(struct fc_sheet_reading *reading)
     }
 }
 
-/* The first value in any language; NULL. */
-static const char *value_of(struct fc_sheet_model *model, enum fc_sheet_field_id field)
+/* Returns the field's first value in any language, or NULL. */
+static const char *first_value(struct fc_sheet_model *model, enum fc_sheet_field_id field)
 {
     const struct fc_sheet_statement *found =
         fc_sheet_find(model->subject->first,
@@ -507,6 +546,7 @@ static const char *value_of(struct fc_sheet_model *model, enum fc_sheet_field_id
     return found ? fc_sheet_shown_value(model, field, found) : NULL;
 }
 
+/* A missing title is an error, and any other missing field a warning. */
 static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
                            const char *message)
 {
@@ -514,17 +554,16 @@ static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field
     fc_sheet_report(reading, &place, "missing_value", field != FC_COL_TITLE, "%s", message);
 }
 
-/* Notices a row that replaces another offer, as when two sheets both count their IDs from 1. */
-
 enum { TITLE_BYTES = 256, TITLE_WORDS = 32, TYPO_WORD_BYTES = 5 };
 
-struct title { /* its first words, folded */
+/* The first words of a title, without case and accents. */
+struct title {
     char text[TITLE_BYTES];
     struct fc_span words[TITLE_WORDS];
     size_t count;
 };
 
-static void split(const char *text, struct title *title)
+static void split_title(const char *text, struct title *title)
 {
     static const char separators[] = " \n,.:;-_/()";
     *title = (struct title){0};
@@ -537,6 +576,7 @@ static void split(const char *text, struct title *title)
     }
 }
 
+/* Whether the title has the word. A long word may differ by one typo. */
 static bool has_word(const struct title *title, struct fc_span word)
 {
     for (size_t i = 0; i < title->count; i++)
@@ -555,17 +595,16 @@ static bool are_related(const char *a, const char *b)
     size_t shared = 0;
     if (strcmp(a, b) == 0)
         return true;
-    split(a, &titles[0]);
-    split(b, &titles[1]);
+    split_title(a, &titles[0]);
+    split_title(b, &titles[1]);
     const size_t shorter = titles[1].count < titles[0].count;
     for (size_t i = 0; i < titles[shorter].count; i++)
         shared += has_word(&titles[1 - shorter], titles[shorter].words[i]);
     return 2 * shared > titles[shorter].count;
 }
 
-/* Warns if the offer's title was replaced with an unrelated one. */
-static void sheet_check_retitled(struct fc_sheet_reading *reading,
-                                 const struct fc_sheet_statement *old)
+/* Warns if the rows replaced the title `old` with an unrelated one. */
+static void check_retitled(struct fc_sheet_reading *reading, const struct fc_sheet_statement *old)
 {
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TITLE);
@@ -595,26 +634,28 @@ static void patch_entry(struct fc_sheet_reading *reading)
         fc_sheet_find(model->subject->first,
                       fc_sheet_predicate(model->subject, &fc_sheet_fields[FC_COL_TITLE].property));
     bool needs_title = reading->is_new || old_title;
+
     patch_kind(reading);
     patch_fileless(reading);
     patch_subject(reading);
     fc_sheet_patch_files(reading);
     if (reading->failed)
         return;
+
     if (old_title && model->origin != FC_ORIGIN_READ_ONLY)
-        sheet_check_retitled(reading, old_title);
+        check_retitled(reading, old_title);
     enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
-    if (needs_title && !value_of(model, FC_COL_TITLE))
+    if (needs_title && !first_value(model, FC_COL_TITLE))
         report_missing(reading, FC_COL_TITLE, "the title is missing: add one, or remove the row");
-    else if (reading->is_new && kind == FC_SHEET_DATASET && !value_of(model, FC_COL_DESCRIPTION))
+    else if (reading->is_new && kind == FC_SHEET_DATASET && !first_value(model, FC_COL_DESCRIPTION))
         report_missing(reading, FC_COL_DESCRIPTION,
                        "the description is missing, which DCAT-AP requires of a dataset: add one");
-    else if (reading->is_new && kind == FC_SHEET_API && !value_of(model, FC_COL_ENDPOINT))
+    else if (reading->is_new && kind == FC_SHEET_API && !first_value(model, FC_COL_ENDPOINT))
         report_missing(reading, FC_COL_ENDPOINT,
                        "the endpoint URL is missing, which DCAT-AP requires of an API: add one");
 }
 
-/* Whether the document would be published under its key. */
+/* Fails with FC_E_SUBJECT if the new document would be published under another key. */
 static enum fc_err check_key(struct fc_sheet_reading *reading, const char *key)
 {
     struct fc_document document = {0};
@@ -625,6 +666,8 @@ static enum fc_err check_key(struct fc_sheet_reading *reading, const char *key)
     return err;
 }
 
+/* Writes the model to `reading->document`. Any error but FC_E_NOMEM is reported and fails only this
+ * offer. */
 static enum fc_err write_entry(struct fc_sheet_reading *reading, const char *key)
 {
     const struct fc_sheet_cell place = {.row = reading->merged.index};
@@ -652,7 +695,8 @@ static enum fc_err write_entry(struct fc_sheet_reading *reading, const char *key
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-static enum fc_err load(struct fc_sheet_reading *reading, const char *key)
+/* Fetches the published entry, if there is one, into the model, and resets the offer's state. */
+static enum fc_err load_entry(struct fc_sheet_reading *reading, const char *key)
 {
     const struct fc_sheet_sink *sink = reading->sink;
     fc_buf_clear(&reading->current);
@@ -667,6 +711,7 @@ static enum fc_err load(struct fc_sheet_reading *reading, const char *key)
     return err == FC_OK || err == FC_E_MISSING || reading->withheld ? reading->model.err : err;
 }
 
+/* An fc_sheet_trial: applies the rows silently, and returns whether they are valid. */
 static bool try_rows(struct fc_sheet_reading *reading)
 {
     reading->silent = true;
@@ -680,7 +725,7 @@ static bool try_rows(struct fc_sheet_reading *reading)
 static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_sheet_group *group,
                               const char *key)
 {
-    enum fc_err err = load(reading, key);
+    enum fc_err err = load_entry(reading, key);
     reading->exported = 0;
     if (err == FC_OK && fc_part_is(fc_span_str(key)))
         fc_sheet_report(
@@ -690,8 +735,9 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
         fc_sheet_report(reading, &(struct fc_sheet_cell){.row = group->first}, "too_large", false,
                         "the offer has more than the limit of %d rows: split it",
                         FC_SHEET_OFFER_ROWS_MAX);
-    if (err != FC_OK || reading->failed || !gather(reading, group) || reading->failed)
+    if (err != FC_OK || reading->failed || !collect_cells(reading, group) || reading->failed)
         return err;
+
     const bool tried = fc_sheet_check_token(reading, try_rows);
     if (reading->failed || reading->skipped)
         return FC_OK;
@@ -700,7 +746,7 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
         reading->change_count = 0;
         fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
     }
-    if (!tried || gather(reading, group))
+    if (!tried || collect_cells(reading, group))
         patch_entry(reading);
     return FC_OK;
 }
@@ -716,8 +762,9 @@ enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
         return err;
     bool changed =
         !reading->failed && !reading->skipped && (reading->is_new || reading->change_count > 0);
-    const char *title = value_of(&reading->model, FC_COL_TITLE);
+    const char *title = first_value(&reading->model, FC_COL_TITLE);
     err = reading->model.err == FC_OK && changed ? write_entry(reading, key) : reading->model.err;
+
     struct fc_sheet_offer offer = {
         .change = reading->failed    ? FC_SHEET_FAILED
                   : reading->skipped ? FC_SHEET_SKIPPED

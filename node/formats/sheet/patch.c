@@ -1,4 +1,6 @@
-/* Applies the cells of one column to one property, changing as few statements as possible. */
+/* Applies the cells of one column to one property, changing as few statements as possible. Each
+ * item in the cells either marks an old value as kept, or is parsed and added. Old values that no
+ * item has marked are then removed. */
 #include <strings.h>
 
 #include "node/formats/sheet/service.h"
@@ -6,15 +8,15 @@
 struct value {
     struct value *next;
     struct fc_sheet_statement *statement;
-    const char *shown;
-    bool is_new, wanted;
+    const char *shown; /* as a cell would show it */
+    bool is_new, is_kept;
 };
 struct patch {
     struct fc_sheet_reading *reading;
     struct fc_sheet_node *node;
     enum fc_sheet_field_id field;
     const char *predicate, *language;
-    struct value *values, **end; /* the old ones first */
+    struct value *values, **tail; /* a list, in which the old values come before the new */
     size_t new_count;
     bool filled; /* the cells have a value */
 };
@@ -56,19 +58,20 @@ static bool has_column(const struct fc_sheet_reading *reading, enum fc_sheet_fie
     return false;
 }
 
-/* A column without a tag stands for untagged text; if there is none, for the language of the
- * option, or else for the one language that has no column of its own. */
+/* A column without a tag stands for untagged text. If the node has none, it stands for the language
+ * in the options, or else for the node's only language that has no column of its own. */
 const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
                                    const struct fc_sheet_node *node,
                                    const struct fc_sheet_slot *slot, bool filled)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[slot->field];
-    const char *option = reading->options->language, *only = NULL;
+    const char *option = reading->options->language, *only_language = NULL;
     bool several = false;
     if (field->type != FC_VALUE_TEXT)
-        return ""; /* the slot may be temporary */
+        return ""; /* not slot->language, because the slot may be temporary */
     if (slot->language[0])
         return slot->language;
+
     const char *predicate = fc_sheet_predicate(node, &field->property);
     for (struct fc_sheet_statement *each = node->first; (each = fc_sheet_find(each, predicate));
          each = each->next) {
@@ -76,44 +79,45 @@ const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
             return "";
         if (has_column(reading, slot->field, each->language))
             continue;
-        several = several || (only && strcasecmp(only, each->language) != 0);
-        only = each->language;
+        several = several || (only_language && strcasecmp(only_language, each->language) != 0);
+        only_language = each->language;
     }
+
     if (option && !has_column(reading, slot->field, option))
         return option;
-    return only && !several && filled ? only : "";
+    return only_language && !several && filled ? only_language : "";
 }
 
-static struct value *append(struct patch *patch, struct fc_sheet_statement *statement,
-                            const char *shown)
+static struct value *append_value(struct patch *patch, struct fc_sheet_statement *statement,
+                                  const char *shown)
 {
     struct value *value = fc_sheet_alloc(&patch->reading->model, sizeof *value);
     if (value) {
         *value = (struct value){.statement = statement, .shown = shown};
-        *patch->end = value;
-        patch->end = &value->next;
+        *patch->tail = value;
+        patch->tail = &value->next;
     }
     return value;
 }
 
-/* Marks the values that the text stands for, and returns the first. */
-static struct value *want(const struct patch *patch, const char *text)
+/* Marks the values whose text or IRI is `text` as kept. Returns the first, or NULL. */
+static struct value *keep_matching(const struct patch *patch, const char *text)
 {
     struct value *first = NULL;
     for (struct value *value = patch->values; value; value = value->next) {
         const struct fc_sheet_node *node = value->statement->node;
         if (strcmp(value->shown, text) == 0 ||
             (node && node->iri && strcmp(node->iri, text) == 0)) {
-            value->wanted = true;
+            value->is_kept = true;
             first = first ? first : value;
         }
     }
     return first;
 }
 
-/* Keeps the old value that a spreadsheet program has turned into this item, if there is one. Only
- * a date or number that still means the same needs no warning. */
-static struct value *want_reformatted(const struct patch *patch, const struct fc_sheet_cell *cell,
+/* Keeps and returns the old value that a spreadsheet program may have reformatted as this item, or
+ * returns NULL. It warns, unless the item is a date or number with the same meaning. */
+static struct value *keep_reformatted(const struct patch *patch, const struct fc_sheet_cell *cell,
                                       const char *item, const char *parsed)
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[patch->field].type;
@@ -122,7 +126,7 @@ static struct value *want_reformatted(const struct patch *patch, const struct fc
         if (type >= FC_VALUE_DATE && type <= FC_VALUE_PRICE &&
             strcmp(fc_sheet_normal(patch->field, NULL, old->shown, normal[0]),
                    fc_sheet_normal(patch->field, NULL, parsed, normal[1])) == 0)
-            return want(patch, old->shown);
+            return keep_matching(patch, old->shown);
         if (type == FC_VALUE_DATE || !fc_local_is_reformatted(old->shown, item))
             continue;
         struct fc_sheet_cell place = *cell;
@@ -132,13 +136,13 @@ static struct value *want_reformatted(const struct patch *patch, const struct fc
                         "\"%.60s\". If you meant to change it, import the cell empty and then edit "
                         "a new export",
                         old->shown, item);
-        return want(patch, old->shown);
+        return keep_matching(patch, old->shown);
     }
     return NULL;
 }
 
-static bool parse(const struct patch *patch, const struct fc_sheet_cell *cell, const char *text,
-                  struct fc_sheet_statement *value)
+static bool parse_item(const struct patch *patch, const struct fc_sheet_cell *cell,
+                       const char *text, struct fc_sheet_statement *value)
 {
     const struct fc_sheet_item item = {patch->reading, patch->field, cell, text};
     return fc_sheet_is_service_value(patch->field)
@@ -146,50 +150,54 @@ static bool parse(const struct patch *patch, const struct fc_sheet_cell *cell, c
                : fc_sheet_parse(patch->reading, patch->field, cell, text, value);
 }
 
-/* NULL after an error. */
+/* Returns the value that an item stands for, adding it if it is new. Returns NULL on error. */
 static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *cell,
                                const char *item)
 {
     struct fc_sheet_model *model = &patch->reading->model;
-    struct value *value = want(patch, item);
-    /* An export's 1,125 would be ambiguous on its own. */
+    struct value *value = keep_matching(patch, item);
+    /* Match an exported price such as 1,125 before parsing it, because it would be ambiguous. */
     if (!value && fc_sheet_fields[patch->field].type == FC_VALUE_PRICE &&
         fc_local_has_decimal_comma(fc_sheet_layout_of(patch->reading, cell->row)->language))
-        value = want(patch, fc_sheet_from_local(model, patch->field, item));
+        value = keep_matching(patch, fc_sheet_from_local(model, patch->field, item));
     if (value)
         return value;
+
     struct fc_sheet_statement *parsed = fc_sheet_alloc(model, sizeof *parsed);
-    if (!parsed || !parse(patch, cell, item, parsed))
+    if (!parsed || !parse_item(patch, cell, item, parsed))
         return NULL;
     parsed->language = patch->language;
     const char *shown = fc_sheet_shown_value(model, patch->field, parsed);
-    value = want(patch, parsed->node && parsed->node->iri ? parsed->node->iri : shown);
-    value = value ? value : want(patch, shown);
-    value = value ? value : want_reformatted(patch, cell, item, shown);
+    value = keep_matching(patch, parsed->node && parsed->node->iri ? parsed->node->iri : shown);
+    value = value ? value : keep_matching(patch, shown);
+    value = value ? value : keep_reformatted(patch, cell, item, shown);
     if (value)
         return value;
+
     if (++patch->new_count > FC_SHEET_ITEMS_MAX) {
         fc_sheet_report(patch->reading, cell, "too_large", false,
                         "the list has more than the limit of %d values: shorten it",
                         FC_SHEET_ITEMS_MAX);
         return NULL;
     }
-    value = append(patch, parsed, shown);
+    value = append_value(patch, parsed, shown);
     if (value)
-        value->is_new = value->wanted = true;
+        value->is_new = value->is_kept = true;
     return value;
 }
 
-static bool is_readable(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
+/* Returns false, after reporting it, if the cell holds an error value or text that an export
+ * shortened. */
+static bool check_readable(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
 {
-    size_t len = strlen(cell->text), mark = strlen(FC_SHEET_CUT_MARK);
+    size_t len = strlen(cell->text), mark_len = strlen(FC_SHEET_CUT_MARK);
     if (cell->kind == FC_CELL_ERROR)
         fc_sheet_report(reading, cell, "cell_error", false,
                         "its formula has no result (%.20s): correct it, or open the file in a "
                         "spreadsheet program and save it again",
                         cell->text);
     else if (len > FC_SHEET_SHOWN_BYTES / 2 &&
-             strcmp(cell->text + len - mark, FC_SHEET_CUT_MARK) == 0)
+             strcmp(cell->text + len - mark_len, FC_SHEET_CUT_MARK) == 0)
         fc_sheet_report(reading, cell, "not_editable", false,
                         "the export shortened this cell: undo the edit, or replace all its text");
     else
@@ -197,20 +205,21 @@ static bool is_readable(struct fc_sheet_reading *reading, const struct fc_sheet_
     return false;
 }
 
-/* "n/a" in place of a date, say. A file needs its URL, and free text is kept as it is. */
+/* Whether an item such as "n/a" stands for no value. If an old value has this very text, it is
+ * marked as kept instead. */
 static bool is_placeholder(const struct patch *patch, const char *item)
 {
     enum fc_sheet_value_type type = fc_sheet_fields[patch->field].type;
     if (fc_sheet_is_service_value(patch->field))
-        return fc_sheet_service_value_is_empty(patch->field, item) && !want(patch, item);
+        return fc_sheet_service_value_is_empty(patch->field, item) && !keep_matching(patch, item);
     return type != FC_VALUE_PLAIN && type != FC_VALUE_TEXT &&
            !(type == FC_VALUE_URL && fc_sheet_is_file_field(patch->field)) &&
-           fc_local_is_nothing(item) && !want(patch, item);
+           fc_local_is_nothing(item) && !keep_matching(patch, item);
 }
 
-/* Reports a list that has "none" beside another value. */
-static bool contradict(const struct patch *patch, const struct fc_sheet_cell *cell,
-                       const struct value *a, const struct value *b)
+/* Reports a list that has "none" beside another value, and returns whether it did. */
+static bool report_contradiction(const struct patch *patch, const struct fc_sheet_cell *cell,
+                                 const struct value *a, const struct value *b)
 {
     const bool a_is_none = strcmp(a->shown, FC_SERVICE_NONE) == 0;
     if (!fc_sheet_takes_none(patch->field) || a_is_none == (strcmp(b->shown, FC_SERVICE_NONE) == 0))
@@ -221,13 +230,14 @@ static bool contradict(const struct patch *patch, const struct fc_sheet_cell *ce
     return true;
 }
 
+/* Reads all items into the list of values. Returns false on error. */
 static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
 {
     struct fc_sheet_reading *reading = patch->reading;
-    const struct value *first = NULL;
+    const struct value *previous = NULL;
     for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
         struct fc_sheet_items items = fc_sheet_items(patch->field, cell->text);
-        if (!is_readable(reading, cell))
+        if (!check_readable(reading, cell))
             return false;
         for (const char *item; (item = fc_sheet_next_item(&reading->model, &items));) {
             if (is_placeholder(patch, item))
@@ -235,28 +245,30 @@ static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
             const struct value *value = read_item(patch, cell, item);
             if (!value)
                 return false;
-            if (first && contradict(patch, cell, first, value))
+            if (previous && report_contradiction(patch, cell, previous, value))
                 return false;
-            if (first && value != first && !fc_sheet_fields[patch->field].list) {
+            if (previous && value != previous && !fc_sheet_fields[patch->field].list) {
                 fc_sheet_report(reading, cell, "conflict", false,
                                 "row %u has another value for the same offer: make them equal, or "
                                 "give different offers different IDs",
                                 reading->book.rows[cells->row].number);
                 return false;
             }
-            first = value;
+            previous = value;
             patch->filled = true;
         }
     }
     return true;
 }
 
-/* Correcting the name of an agent that only this property describes keeps its other details. */
+/* If the patch replaces one agent with another, and the old one is a blank node that nothing else
+ * refers to, this only changes its name, so that its other details survive. Returns whether it
+ * did. */
 static bool rename_agent(const struct patch *patch)
 {
     const struct value *old = patch->values, *added = old ? old->next : NULL;
     if (fc_sheet_fields[patch->field].type != FC_VALUE_AGENT || !added || added->next ||
-        old->is_new || old->wanted || !added->is_new)
+        old->is_new || old->is_kept || !added->is_new)
         return false;
     const struct fc_sheet_node *agent = old->statement->node;
     struct fc_sheet_statement *label = agent ? fc_sheet_label(agent) : NULL;
@@ -269,13 +281,15 @@ static bool rename_agent(const struct patch *patch)
 static void keep_details(const struct patch *patch, const struct value *added)
 {
     for (const struct value *old = patch->values; old && !old->is_new; old = old->next)
-        if (!old->wanted)
+        if (!old->is_kept)
             fc_sheet_keep_details(&patch->reading->model, patch->field, old->statement->node,
                                   added->statement->node);
 }
 
-/* Of a field with one value the cell shows only the first, so only that is replaced. */
-static bool apply(const struct patch *patch)
+/* Adds the new values, removes the old ones that were not kept, and returns whether anything
+ * changed. A field that is not a list shows only its first value, so only that is replaced, unless
+ * the cell is empty. */
+static bool apply_patch(const struct patch *patch)
 {
     bool changed = false, whole = fc_sheet_fields[patch->field].list || !patch->filled;
     if (rename_agent(patch))
@@ -285,7 +299,7 @@ static bool apply(const struct patch *patch)
             keep_details(patch, value);
         if (value->is_new)
             fc_sheet_add(&patch->reading->model, patch->node, patch->predicate, *value->statement);
-        else if (!value->wanted && (whole || (value == patch->values && patch->new_count > 0)))
+        else if (!value->is_kept && (whole || (value == patch->values && patch->new_count > 0)))
             fc_sheet_remove(patch->node, value->statement);
         else
             continue;
@@ -301,7 +315,7 @@ bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node
     struct patch patch = {.reading = reading, .node = node, .field = slot->field};
     if (!cells && reading->is_new)
         return false;
-    patch.end = &patch.values;
+    patch.tail = &patch.values;
     patch.predicate = fc_sheet_predicate(node, &fc_sheet_fields[slot->field].property);
     patch.language = fc_sheet_slot_language(reading, node, slot, cells != NULL);
     for (struct fc_sheet_statement *each = node->first;
@@ -310,12 +324,14 @@ bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node
                                 ? fc_sheet_shown_value(model, slot->field, each)
                                 : "";
         if (shown[0])
-            append(&patch, each, shown);
+            append_value(&patch, each, shown);
     }
+
+    /* A cell that is exactly what an export would write has not been edited. */
     if (patch.values && cells && !cells->next &&
         strcmp(cells->text, fc_sheet_shown(model, node, slot->field, patch.language)) == 0)
         return false;
-    if (!read_cells(&patch, cells) || !apply(&patch))
+    if (!read_cells(&patch, cells) || !apply_patch(&patch))
         return false;
     fc_sheet_note_change(reading, slot->heading);
     return true;

@@ -1,5 +1,5 @@
-/* Set-up fees, and further price plans in a cell: "Pro: 500 EUR/month + 100 EUR once". A plan is a
- * schema:Offer with a price, and its fee is a price specification of that. */
+/* Parses set-up fees, and price plans such as "Pro: 500 EUR/month + 100 EUR once". A plan is a
+ * schema:Offer with a price, and its fee is a price specification of that offer. */
 #include "node/formats/sheet/service.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
@@ -12,18 +12,19 @@ bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_she
     const struct fc_sheet_statement *label = fc_sheet_label(plan);
     if (!label || !fc_sheet_label(fc_sheet_main_plan(model->subject)->node))
         return !label;
+    /* Count the plans with this name, less those that are listed under "Other plans". */
     const struct fc_span name = fc_span_str(label->text);
-    size_t namesakes = 0;
+    size_t unlisted = 0;
     for (const struct fc_sheet_statement *each = model->subject->first; each; each = each->next)
-        namesakes += each->node && fc_sheet_has_name(each, " offers ") &&
-                     strcmp(fc_sheet_text_of(each), label->text) == 0;
+        unlisted += each->node && fc_sheet_has_name(each, " offers ") &&
+                    strcmp(fc_sheet_text_of(each), label->text) == 0;
     for (; others; others = others->next) {
         struct fc_sheet_items items = fc_sheet_items(FC_COL_PLANS, others->text);
-        for (const char *item; namesakes > 0 && (item = fc_sheet_next_item(model, &items));)
-            namesakes -= fc_span_begins(fc_span_str(item), name) &&
-                         item[name.len + strspn(item + name.len, " ")] == ':';
+        for (const char *item; unlisted > 0 && (item = fc_sheet_next_item(model, &items));)
+            unlisted -= fc_span_begins(fc_span_str(item), name) &&
+                        item[name.len + strspn(item + name.len, " ")] == ':';
     }
-    return namesakes > 0;
+    return unlisted > 0;
 }
 
 const char *fc_sheet_read_unit(const struct fc_sheet_item *item)
@@ -36,10 +37,11 @@ const char *fc_sheet_read_unit(const struct fc_sheet_item *item)
     return item->text;
 }
 
+/* A price or a set-up fee. In a pair of them, the price is first. */
 struct charge {
-    struct fc_sheet_statement amount;
-    const char *unit; /* as it was typed; may be "" */
-    char currency[4]; /* may be "" */
+    struct fc_sheet_statement amount; /* a decimal, or "on request" without a datatype */
+    const char *unit;                 /* as it was typed; may be "" */
+    char currency[4];                 /* may be "" */
 };
 
 static bool read_charge(const struct fc_sheet_item *item, const char *text, struct charge *out)
@@ -65,7 +67,7 @@ static struct fc_sheet_statement new_fee(struct fc_sheet_model *model, const str
     return fc_sheet_link(node);
 }
 
-/* Its currency is the plan's, which offer.c sees to. */
+/* A fee has no currency of its own: offer_price.c gives it to the plan. */
 bool fc_sheet_parse_fee(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
     struct charge charge;
@@ -82,19 +84,20 @@ bool fc_sheet_parse_fee(const struct fc_sheet_item *item, struct fc_sheet_statem
     return true;
 }
 
-static bool is_due(const struct charge *charge)
+static bool is_nonzero_amount(const struct charge *charge)
 {
     return charge->amount.datatype && charge->amount.datatype[0] &&
            strcmp(charge->amount.text, "0") != 0;
 }
 
-/* The currency of both charges, else that of the main plan. NULL after an error was reported. */
+/* Returns the currency of both charges, else that of the main plan, or "" if none is needed.
+ * Returns NULL after reporting that it is missing or that they differ. */
 static const char *currency_of(const struct fc_sheet_item *item, const struct charge charges[2])
 {
     struct fc_sheet_model *model = &item->reading->model;
     const char *first = charges[0].currency, *second = charges[1].currency;
     const char *currency = first[0] ? first : second;
-    if (!currency[0] && !is_due(&charges[0]) && !is_due(&charges[1]))
+    if (!currency[0] && !is_nonzero_amount(&charges[0]) && !is_nonzero_amount(&charges[1]))
         return "";
     if (!currency[0])
         currency = fc_sheet_text_named(model->main_plan, " priceCurrency ");
@@ -116,6 +119,7 @@ static bool read_charges(const struct fc_sheet_item *item, const char *text,
     if (!read_charge(item, first, &charges[0]) ||
         !read_charge(item, plus + strlen(" + "), &charges[1]))
         return false;
+
     if (fc_sheet_is_once(charges[0].unit) && !fc_sheet_is_once(charges[1].unit)) {
         const struct charge fee = charges[0];
         charges[0] = charges[1];
@@ -144,6 +148,7 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
     const char *currency = currency_of(item, charges);
     if (!currency)
         return false;
+
     struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Offer");
     const struct fc_sheet_item unit = {item->reading, item->field, item->cell, charges[0].unit};
     const struct fc_span name = fc_span(item->text, (size_t)(colon - item->text));

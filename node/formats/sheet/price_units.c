@@ -4,6 +4,8 @@
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
 
+/* Looks a text up in the code list of price terms, and then in the translations of
+ * service_words.txt. Returns NULL if it is in neither. */
 static const struct fc_code *find_term(struct fc_span text)
 {
     static const char *const translated[] = {"hour", "month", "year", FC_SERVICE_ONCE};
@@ -32,7 +34,7 @@ static size_t separator_length(struct fc_span text)
     return text.len > 0 && strchr("/-*", text.data[0]) ? 1 : fc_local_space(text);
 }
 
-/* Removes the first word from `*text`, and returns it; empty at the end. */
+/* Removes the first word from `*text` and returns it. The word is empty at the end of the text. */
 static struct fc_span take_word(struct fc_span *text)
 {
     size_t start = 0;
@@ -46,7 +48,8 @@ static struct fc_span take_word(struct fc_span *text)
     return word;
 }
 
-/* The code list ignores prepositions, so it finds the period that follows one. */
+/* Whether a word in a unit can be ignored, like "per", "and" or a currency. The code list skips
+ * prepositions, so a word is one if "WORD month" is still found as a period. */
 static bool is_filler(struct fc_span word)
 {
     char phrase[FC_LOCAL_BYTES], currency[4];
@@ -58,26 +61,30 @@ static bool is_filler(struct fc_span word)
 
 bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
 {
-    const struct fc_code *period = NULL, *whole = find_term(text);
-    struct fc_span counted = {0};
-    if (text.len >= FC_LOCAL_BYTES / 2 || (whole && !whole->family))
+    const struct fc_code *period = NULL, *full_match = find_term(text);
+    struct fc_span quantity = {0};
+    if (text.len >= FC_LOCAL_BYTES / 2 || (full_match && !full_match->family))
         return false;
-    if (whole && strcmp(whole->code, "item") != 0) {
-        (void)snprintf(out, FC_LOCAL_BYTES, "%s", whole->code);
+    if (full_match && strcmp(full_match->code, "item") != 0) {
+        (void)snprintf(out, FC_LOCAL_BYTES, "%s", full_match->code);
         return true;
     }
+
+    /* Otherwise expect at most one period and one quantity, such as GB. A word for a generic item
+     * is kept as it was typed. */
     for (struct fc_span word; (word = take_word(&text)).len > 0;) {
         const struct fc_code *term = find_term(word);
         if (is_period(term) && !period)
             period = term;
-        else if (term && term->family && !is_period(term) && counted.len == 0)
-            counted = strcmp(term->code, "item") == 0 ? word : fc_span_str(term->code);
+        else if (term && term->family && !is_period(term) && quantity.len == 0)
+            quantity = strcmp(term->code, "item") == 0 ? word : fc_span_str(term->code);
         else if (term || !is_filler(word))
             return false;
     }
-    (void)snprintf(out, FC_LOCAL_BYTES, "%.*s%s%s", (int)counted.len,
-                   counted.len > 0 ? (const char *)counted.data : "",
-                   counted.len > 0 && period ? "-" : "", period ? period->code : "");
+
+    (void)snprintf(out, FC_LOCAL_BYTES, "%.*s%s%s", (int)quantity.len,
+                   quantity.len > 0 ? (const char *)quantity.data : "",
+                   quantity.len > 0 && period ? "-" : "", period ? period->code : "");
     return out[0] != '\0';
 }
 
@@ -93,9 +100,9 @@ const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
     char unit[FC_LOCAL_BYTES];
     const size_t len = strlen(text);
     for (size_t at = len < FC_LOCAL_BYTES && !is_amount(text) ? len : 0; at-- > 1;) {
-        const size_t mark = text[at] == '/' ? 1 : fc_local_space(fc_span_str(text + at));
-        const char *rest = text + at + mark + strspn(text + at + mark, " ");
-        if (mark == 0)
+        const size_t separator_len = text[at] == '/' ? 1 : fc_local_space(fc_span_str(text + at));
+        const char *rest = text + at + separator_len + strspn(text + at + separator_len, " ");
+        if (separator_len == 0)
             continue;
         const struct fc_span before = fc_ascii_trim(fc_span(text, at));
         (void)snprintf(amount, FC_LOCAL_BYTES, "%.*s", (int)before.len, before.data);
@@ -105,6 +112,7 @@ const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
         if (is_amount(amount) && (has_word || fc_sheet_price_unit(fc_span_str(rest), unit)))
             return rest;
     }
+
     (void)snprintf(amount, FC_LOCAL_BYTES, "%s", len < FC_LOCAL_BYTES ? text : "");
     return "";
 }
