@@ -101,19 +101,24 @@ static bool collect_cells(struct fc_sheet_reading *reading, const struct fc_shee
     return model->err == FC_OK;
 }
 
-/* -1: unknown. */
+enum { KIND_UNKNOWN = -1 };
+
+/* Returns the fc_sheet_kind that a name or an IRI stands for, or KIND_UNKNOWN. */
 static int kind_named(const char *text)
 {
     static const char *const apis[] = {"API", "APIs", "REST API", "Web API", "DataService", NULL};
-    text = fc_iri_ok(text) ? fc_iri_local(text) : text;
+    if (fc_iri_ok(text))
+        text = fc_iri_local(text);
     const char *kind = fc_kind_named(fc_span_str(text));
     if (fc_ascii_is_one_of(fc_span_str(text), apis))
         return FC_SHEET_API;
-    return !kind                               ? -1
-           : strcmp(kind, "dataset") == 0      ? FC_SHEET_DATASET
-           : strcmp(kind, "data service") == 0 ? FC_SHEET_API
-           : strcmp(kind, "service") == 0      ? FC_SHEET_SERVICE
-                                               : -1;
+    if (!kind)
+        return KIND_UNKNOWN;
+    if (strcmp(kind, "dataset") == 0)
+        return FC_SHEET_DATASET;
+    if (strcmp(kind, "data service") == 0)
+        return FC_SHEET_API;
+    return strcmp(kind, "service") == 0 ? FC_SHEET_SERVICE : KIND_UNKNOWN;
 }
 
 /* Whether any row of the offer has a cell for the field. */
@@ -125,24 +130,31 @@ static bool any_row_has(const struct fc_sheet_reading *reading, enum fc_sheet_fi
     return false;
 }
 
+static void add_class(struct fc_sheet_model *model, const char *iri)
+{
+    fc_sheet_add(model, model->subject, FC_RDF_TYPE,
+                 fc_sheet_link(fc_sheet_node(model, iri, NULL)));
+}
+
 /* Replaces the classes that state the offer's kind, and keeps any others. */
 static void set_kind(struct fc_sheet_model *model, int kind)
 {
-    static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
-                                          FC_SERVICE_CLASS, FC_DCAT "Resource"};
+    static const char *const classes[] = {[FC_SHEET_DATASET] = FC_DCAT "Dataset",
+                                          [FC_SHEET_API] = FC_DCAT "DataService",
+                                          [FC_SHEET_SERVICE] = FC_SERVICE_CLASS};
     static const char replaced[] =
         " Dataset DatasetSeries DataService WebAPI Service ServiceOffering Resource ";
-    for (struct fc_sheet_statement *each = model->subject->first;
-         (each = fc_sheet_find_link(each, FC_RDF_TYPE)); each = each->next) {
+    for (struct fc_sheet_statement *each = fc_sheet_find_link(model->subject->first, FC_RDF_TYPE);
+         each; each = fc_sheet_find_link(each->next, FC_RDF_TYPE)) {
         char word[32];
         (void)snprintf(word, sizeof word, " %s ",
                        each->node->iri ? fc_iri_local(each->node->iri) : "");
         if (strstr(replaced, word))
             fc_sheet_remove(model->subject, each);
     }
-    for (int i = kind; i <= kind + (kind == FC_SHEET_SERVICE); i++)
-        fc_sheet_add(model, model->subject, FC_RDF_TYPE,
-                     fc_sheet_link(fc_sheet_node(model, classes[i], NULL)));
+    add_class(model, classes[kind]);
+    if (kind == FC_SHEET_SERVICE)
+        add_class(model, FC_DCAT "Resource");
 }
 
 /* Applies the type column. A new offer without a type is an API if it has an endpoint and no
@@ -150,7 +162,7 @@ static void set_kind(struct fc_sheet_model *model, int kind)
 static void patch_kind(struct fc_sheet_reading *reading)
 {
     const struct fc_sheet_cell *cells = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TYPE);
-    int kind = -1;
+    int kind = KIND_UNKNOWN;
     for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
         int named = kind_named(cell->text);
         if (named < 0)
@@ -163,7 +175,8 @@ static void patch_kind(struct fc_sheet_reading *reading)
                             "row %u has another type for the same offer: make them equal, or give "
                             "different offers different IDs",
                             reading->book.rows[cells->row].number);
-        kind = named < 0 ? kind : named;
+        if (named != KIND_UNKNOWN)
+            kind = named;
     }
 
     if (reading->is_new && kind < 0)
@@ -277,13 +290,16 @@ static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *rea
         for (size_t i = 0; i < reading->slot_count; i++) {
             const struct fc_sheet_cell *cell = reading->merged.cells[i];
             enum fc_sheet_field_id field = reading->slots[i].field;
-            if (fc_sheet_fields[field].via == via && reading->merged.present[i] &&
-                strcmp(cell ? cell->text : "",
-                       fc_sheet_shown(&reading->model, each->node, field, "")) == 0)
+            if (fc_sheet_fields[field].via != via || !reading->merged.present[i])
+                continue;
+            const char *shown = fc_sheet_shown(&reading->model, each->node, field, "");
+            if (strcmp(cell ? cell->text : "", shown) == 0)
                 score += 2;
         }
-        best = score > best_score ? each : best;
-        best_score = score > best_score ? score : best_score;
+        if (score > best_score) {
+            best = each;
+            best_score = score;
+        }
     }
     return best;
 }
@@ -326,16 +342,20 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     char amount[FC_LOCAL_BYTES], text[FC_LOCAL_BYTES], currency[4] = "", cell_currency[4];
     if (!price || fc_local_is_nothing(price->text))
         return;
+
     (void)fc_sheet_split_price(price->text, text);
-    if (strcmp(price->text, fc_sheet_shown(&reading->model, node, field, "")) == 0 ||
-        !(fc_local_price(text, false, amount, currency) ||
-          fc_local_price(text, true, amount, currency)))
+    const bool is_edited =
+        strcmp(price->text, fc_sheet_shown(&reading->model, node, field, "")) != 0;
+    const bool is_parsed = is_edited && (fc_local_price(text, false, amount, currency) ||
+                                         fc_local_price(text, true, amount, currency));
+    if (!is_parsed)
         currency[0] = '\0';
     if (!currency_cell && !currency[0])
         (void)read_format(reading, price, text, currency);
     struct fc_span note = fc_span_str(price->column->about.note);
-    if (!currency[0] &&
-        !fc_local_currency(reading->is_new ? fc_span_take(&note, '/') : note, currency)) {
+    if (reading->is_new) /* "EUR/month" counts only for new offers; see supply_unit */
+        note = fc_span_take(&note, '/');
+    if (!currency[0] && !fc_local_currency(note, currency)) {
         if (!currency_cell)
             check_format(reading, price);
         return;
@@ -350,6 +370,12 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
         fc_sheet_report(reading, currency_cell, "conflict", false,
                         "the price is in %s: make them equal", currency);
     supply_text(reading, node, FC_COL_CURRENCY, price->column, currency);
+}
+
+/* Returns the standard form of a unit, written to `out`, or `text` if the unit is unknown. */
+static const char *standard_unit(const char *text, char out[FC_LOCAL_BYTES])
+{
+    return fc_sheet_price_unit(fc_span_str(text), out) ? out : text;
 }
 
 /* Takes the price's unit from its text ("250 €/month"), else from the cell's format, else from the
@@ -375,11 +401,8 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
     if (!unit[0])
         return;
 
-    const bool is_listed = fc_sheet_price_unit(fc_span_str(unit), listed);
     if (unit_cell &&
-        strcmp(fc_sheet_price_unit(fc_span_str(unit_cell->text), cell_listed) ? cell_listed
-                                                                              : unit_cell->text,
-               is_listed ? listed : unit) != 0)
+        strcmp(standard_unit(unit_cell->text, cell_listed), standard_unit(unit, listed)) != 0)
         fc_sheet_report(reading, unit_cell, "conflict", false,
                         "the price has the unit \"%.40s\": make them equal", unit);
     supply_text(reading, node, FC_COL_PRICE_UNIT, price->column, unit);
@@ -425,13 +448,16 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
     const struct fc_sheet_statement *non_type = node->first;
     while (non_type && strcmp(non_type->predicate, FC_RDF_TYPE) == 0)
         non_type = non_type->next;
-    if (changed && !link && via == fc_sheet_fields[FC_COL_SEAT].via)
-        absorb_name(model, fc_sheet_predicate(model->subject, via), node);
-    if (changed && !link)
+    if (!changed)
+        return;
+    if (!link) {
+        if (via == fc_sheet_fields[FC_COL_SEAT].via)
+            absorb_name(model, fc_sheet_predicate(model->subject, via), node);
         fc_sheet_add(model, model->subject, fc_sheet_predicate(model->subject, via),
                      fc_sheet_link(node));
-    else if (changed && !non_type && !node->iri)
+    } else if (!non_type && !node->iri) {
         fc_sheet_remove(model->subject, link);
+    }
 }
 
 /* For a dataset or an API, "Service category" is a wordy way to write "Category". */
@@ -485,7 +511,8 @@ static void check_offices(struct fc_sheet_reading *reading)
     const struct fc_sheet_cell *seat = fc_sheet_cells_of(reading, &reading->merged, FC_COL_SEAT);
     const struct fc_sheet_cell *headquarters =
         fc_sheet_cells_of(reading, &reading->merged, FC_COL_HEADQUARTERS);
-    if (reading->is_new && !seat != !headquarters)
+    const bool has_only_one = (seat != NULL) != (headquarters != NULL);
+    if (reading->is_new && has_only_one)
         fc_sheet_report(reading, seat ? seat : headquarters, "unclear_value", true,
                         "buyers who exclude foreign law will not find this offer: fill in both "
                         "\"Registered office\" and \"Headquarters\"");
@@ -501,26 +528,40 @@ static void patch_plans(struct fc_sheet_reading *reading)
                        reading->merged.cells[slot]);
 }
 
+/* The default publisher applies to a new offer. It also keeps an empty cell from removing the
+ * publisher of an offer that a sheet created. */
+static bool takes_default_publisher(struct fc_sheet_reading *reading)
+{
+    struct fc_sheet_model *model = &reading->model;
+    if (reading->is_new)
+        return true;
+    const int slot = fc_sheet_slot_of(reading, FC_COL_PUBLISHER);
+    const bool has_column = slot >= 0 && reading->merged.present[slot];
+    return model->origin == FC_ORIGIN_SHEET && has_column &&
+           fc_sheet_shown(model, model->subject, FC_COL_PUBLISHER, "")[0];
+}
+
+/* Whether a field is a property of the offer itself, and no other step handles it. */
+static bool is_plain_field(enum fc_sheet_field_id field)
+{
+    return !fc_sheet_fields[field].via && !fc_sheet_is_file_field(field) && field != FC_COL_TYPE &&
+           field != FC_COL_LICENCE && field != FC_COL_PLANS && field != FC_COL_TOKEN;
+}
+
 static void patch_subject(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_model *model = &reading->model;
     const char *publisher = reading->options->publisher;
-    int slot = fc_sheet_slot_of(reading, FC_COL_PUBLISHER);
     const bool is_service = fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
     if (!is_service)
         reading->merged.present = leave_out_service_cells(reading);
-    if (publisher && publisher[0] &&
-        (reading->is_new ||
-         (model->origin == FC_ORIGIN_SHEET && slot >= 0 && reading->merged.present[slot] &&
-          fc_sheet_shown(model, model->subject, FC_COL_PUBLISHER, "")[0])))
+    if (publisher && publisher[0] && takes_default_publisher(reading))
         supply_text(reading, model->subject, FC_COL_PUBLISHER, NULL, publisher);
 
     for (size_t i = 0; i < reading->slot_count; i++) {
         enum fc_sheet_field_id field = reading->slots[i].field;
         const struct fc_sheet_cell *cells = reading->merged.cells[i];
-        if (!reading->merged.present[i] || fc_sheet_fields[field].via || field == FC_COL_TYPE ||
-            field == FC_COL_LICENCE || field == FC_COL_PLANS || field == FC_COL_TOKEN ||
-            fc_sheet_is_file_field(field))
+        if (!reading->merged.present[i] || !is_plain_field(field))
             continue;
         /* The ID is stored only in a new offer, and only if it is not the key itself. */
         if (field != FC_COL_ID || (reading->is_new && cells && !fc_sheet_is_iri(cells->text)))
@@ -535,6 +576,14 @@ static void patch_subject(struct fc_sheet_reading *reading)
         check_offices(reading);
         patch_nested(reading, fc_sheet_fields[FC_COL_EXIT_MEANS].via);
     }
+}
+
+/* Applies all columns except those of the files and the licence. */
+static void patch_fields(struct fc_sheet_reading *reading)
+{
+    patch_kind(reading);
+    patch_fileless(reading);
+    patch_subject(reading);
 }
 
 /* Returns the field's first value in any language, or NULL. */
@@ -568,23 +617,25 @@ static void split_title(const char *text, struct title *title)
     static const char separators[] = " \n,.:;-_/()";
     *title = (struct title){0};
     (void)fc_fold(fc_span_str(text), title->text, sizeof title->text - 1);
-    for (const char *at = title->text;
-         *(at += strspn(at, separators)) && title->count < TITLE_WORDS;) {
+    const char *at = title->text + strspn(title->text, separators);
+    while (*at && title->count < TITLE_WORDS) {
         const size_t len = strcspn(at, separators);
         title->words[title->count++] = fc_span(at, len);
-        at += len;
+        at += len + strspn(at + len, separators);
     }
 }
 
 /* Whether the title has the word. A long word may differ by one typo. */
 static bool has_word(const struct title *title, struct fc_span word)
 {
-    for (size_t i = 0; i < title->count; i++)
-        if (fc_span_eq(title->words[i], word) ||
-            (word.len >= TYPO_WORD_BYTES && word.len < FC_WORD_BYTES_MAX &&
-             title->words[i].len < FC_WORD_BYTES_MAX &&
-             fc_word_edits(title->words[i], word, 1) <= 1))
+    const bool allows_typo = word.len >= TYPO_WORD_BYTES && word.len < FC_WORD_BYTES_MAX;
+    for (size_t i = 0; i < title->count; i++) {
+        const struct fc_span other = title->words[i];
+        if (fc_span_eq(other, word))
             return true;
+        if (allows_typo && other.len < FC_WORD_BYTES_MAX && fc_word_edits(other, word, 1) <= 1)
+            return true;
+    }
     return false;
 }
 
@@ -597,10 +648,15 @@ static bool are_related(const char *a, const char *b)
         return true;
     split_title(a, &titles[0]);
     split_title(b, &titles[1]);
-    const size_t shorter = titles[1].count < titles[0].count;
-    for (size_t i = 0; i < titles[shorter].count; i++)
-        shared += has_word(&titles[1 - shorter], titles[shorter].words[i]);
-    return 2 * shared > titles[shorter].count;
+    const struct title *shorter = &titles[0], *longer = &titles[1];
+    if (longer->count < shorter->count) {
+        shorter = &titles[1];
+        longer = &titles[0];
+    }
+    for (size_t i = 0; i < shorter->count; i++)
+        if (has_word(longer, shorter->words[i]))
+            shared++;
+    return 2 * shared > shorter->count;
 }
 
 /* Warns if the rows replaced the title `old` with an unrelated one. */
@@ -609,8 +665,8 @@ static void check_retitled(struct fc_sheet_reading *reading, const struct fc_she
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TITLE);
     const char *before = fc_sheet_shown_value(model, FC_COL_TITLE, old), *after = NULL;
-    for (struct fc_sheet_statement *each = model->subject->first;
-         (each = fc_sheet_find(each, old->predicate)); each = each->next) {
+    for (struct fc_sheet_statement *each = fc_sheet_find(model->subject->first, old->predicate);
+         each; each = fc_sheet_find(each->next, old->predicate)) {
         if (strcasecmp(each->language, old->language) != 0)
             continue;
         after = fc_sheet_shown_value(model, FC_COL_TITLE, each);
@@ -635,9 +691,7 @@ static void patch_entry(struct fc_sheet_reading *reading)
                       fc_sheet_predicate(model->subject, &fc_sheet_fields[FC_COL_TITLE].property));
     bool needs_title = reading->is_new || old_title;
 
-    patch_kind(reading);
-    patch_fileless(reading);
-    patch_subject(reading);
+    patch_fields(reading);
     fc_sheet_patch_files(reading);
     if (reading->failed)
         return;
@@ -700,15 +754,18 @@ static enum fc_err load_entry(struct fc_sheet_reading *reading, const char *key)
 {
     const struct fc_sheet_sink *sink = reading->sink;
     fc_buf_clear(&reading->current);
-    enum fc_err err =
-        sink->current && key[0] ? sink->current(sink->ctx, key, &reading->current) : FC_E_MISSING;
+    enum fc_err err = FC_E_MISSING;
+    if (sink->current && key[0])
+        err = sink->current(sink->ctx, key, &reading->current);
     const struct fc_span current = fc_buf_span(&reading->current);
     reading->is_new = err != FC_OK;
     reading->withheld = err == FC_E_WITHHELD;
     reading->failed = reading->skipped = false;
     reading->change_count = 0;
     fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
-    return err == FC_OK || err == FC_E_MISSING || reading->withheld ? reading->model.err : err;
+    if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
+        return err;
+    return reading->model.err;
 }
 
 /* An fc_sheet_trial: applies the rows silently, and returns whether they are valid. */
@@ -735,20 +792,35 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
         fc_sheet_report(reading, &(struct fc_sheet_cell){.row = group->first}, "too_large", false,
                         "the offer has more than the limit of %d rows: split it",
                         FC_SHEET_OFFER_ROWS_MAX);
-    if (err != FC_OK || reading->failed || !collect_cells(reading, group) || reading->failed)
+    if (err != FC_OK || reading->failed)
         return err;
+    if (!collect_cells(reading, group) || reading->failed)
+        return FC_OK; /* the caller checks the model's error */
 
     const bool tried = fc_sheet_check_token(reading, try_rows);
     if (reading->failed || reading->skipped)
         return FC_OK;
-    if (tried) { /* the same document, for the entry may change at any time */
+    if (tried) {
+        /* Undo the trial. Do not fetch the entry again, because it may have changed. */
         const struct fc_span current = fc_buf_span(&reading->current);
         reading->change_count = 0;
         fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
+        if (!collect_cells(reading, group))
+            return FC_OK;
     }
-    if (!tried || collect_cells(reading, group))
-        patch_entry(reading);
+    patch_entry(reading);
     return FC_OK;
+}
+
+static enum fc_sheet_change outcome_of(const struct fc_sheet_reading *reading)
+{
+    if (reading->failed)
+        return FC_SHEET_FAILED;
+    if (reading->skipped)
+        return FC_SHEET_SKIPPED;
+    if (reading->is_new)
+        return FC_SHEET_ADDED;
+    return reading->change_count > 0 ? FC_SHEET_CHANGED : FC_SHEET_UNCHANGED;
 }
 
 enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
@@ -763,14 +835,12 @@ enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
     bool changed =
         !reading->failed && !reading->skipped && (reading->is_new || reading->change_count > 0);
     const char *title = first_value(&reading->model, FC_COL_TITLE);
-    err = reading->model.err == FC_OK && changed ? write_entry(reading, key) : reading->model.err;
+    err = reading->model.err;
+    if (err == FC_OK && changed)
+        err = write_entry(reading, key);
 
     struct fc_sheet_offer offer = {
-        .change = reading->failed    ? FC_SHEET_FAILED
-                  : reading->skipped ? FC_SHEET_SKIPPED
-                  : reading->is_new  ? FC_SHEET_ADDED
-                  : changed          ? FC_SHEET_CHANGED
-                                     : FC_SHEET_UNCHANGED,
+        .change = outcome_of(reading),
         .key = key,
         .title = title ? title : "",
         .worksheet = fc_workbook_text(book, book->worksheets[row->worksheet].name),

@@ -73,8 +73,8 @@ const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
         return slot->language;
 
     const char *predicate = fc_sheet_predicate(node, &field->property);
-    for (struct fc_sheet_statement *each = node->first; (each = fc_sheet_find(each, predicate));
-         each = each->next) {
+    for (struct fc_sheet_statement *each = fc_sheet_find(node->first, predicate); each;
+         each = fc_sheet_find(each->next, predicate)) {
         if (!each->language[0])
             return "";
         if (has_column(reading, slot->field, each->language))
@@ -109,7 +109,8 @@ static struct value *keep_matching(const struct patch *patch, const char *text)
         if (strcmp(value->shown, text) == 0 ||
             (node && node->iri && strcmp(node->iri, text) == 0)) {
             value->is_kept = true;
-            first = first ? first : value;
+            if (!first)
+                first = value;
         }
     }
     return first;
@@ -145,9 +146,9 @@ static bool parse_item(const struct patch *patch, const struct fc_sheet_cell *ce
                        const char *text, struct fc_sheet_statement *value)
 {
     const struct fc_sheet_item item = {patch->reading, patch->field, cell, text};
-    return fc_sheet_is_service_value(patch->field)
-               ? fc_sheet_parse_service_value(&item, value)
-               : fc_sheet_parse(patch->reading, patch->field, cell, text, value);
+    if (fc_sheet_is_service_value(patch->field))
+        return fc_sheet_parse_service_value(&item, value);
+    return fc_sheet_parse(patch->reading, patch->field, cell, text, value);
 }
 
 /* Returns the value that an item stands for, adding it if it is new. Returns NULL on error. */
@@ -169,8 +170,10 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
     parsed->language = patch->language;
     const char *shown = fc_sheet_shown_value(model, patch->field, parsed);
     value = keep_matching(patch, parsed->node && parsed->node->iri ? parsed->node->iri : shown);
-    value = value ? value : keep_matching(patch, shown);
-    value = value ? value : keep_reformatted(patch, cell, item, shown);
+    if (!value)
+        value = keep_matching(patch, shown);
+    if (!value)
+        value = keep_reformatted(patch, cell, item, shown);
     if (value)
         return value;
 
@@ -212,9 +215,11 @@ static bool is_placeholder(const struct patch *patch, const char *item)
     enum fc_sheet_value_type type = fc_sheet_fields[patch->field].type;
     if (fc_sheet_is_service_value(patch->field))
         return fc_sheet_service_value_is_empty(patch->field, item) && !keep_matching(patch, item);
-    return type != FC_VALUE_PLAIN && type != FC_VALUE_TEXT &&
-           !(type == FC_VALUE_URL && fc_sheet_is_file_field(patch->field)) &&
-           fc_local_is_nothing(item) && !keep_matching(patch, item);
+    /* Free text is taken as it is, and a file needs a real URL. */
+    const bool is_file_url = type == FC_VALUE_URL && fc_sheet_is_file_field(patch->field);
+    if (type == FC_VALUE_PLAIN || type == FC_VALUE_TEXT || is_file_url)
+        return false;
+    return fc_local_is_nothing(item) && !keep_matching(patch, item);
 }
 
 /* Reports a list that has "none" beside another value, and returns whether it did. */
@@ -222,7 +227,8 @@ static bool report_contradiction(const struct patch *patch, const struct fc_shee
                                  const struct value *a, const struct value *b)
 {
     const bool a_is_none = strcmp(a->shown, FC_SERVICE_NONE) == 0;
-    if (!fc_sheet_takes_none(patch->field) || a_is_none == (strcmp(b->shown, FC_SERVICE_NONE) == 0))
+    const bool b_is_none = strcmp(b->shown, FC_SERVICE_NONE) == 0;
+    if (!fc_sheet_takes_none(patch->field) || a_is_none == b_is_none)
         return false;
     fc_sheet_report(patch->reading, cell, "conflict", false,
                     "the list says \"none\", but also has \"%.80s\": remove one of them",
@@ -239,7 +245,8 @@ static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
         struct fc_sheet_items items = fc_sheet_items(patch->field, cell->text);
         if (!check_readable(reading, cell))
             return false;
-        for (const char *item; (item = fc_sheet_next_item(&reading->model, &items));) {
+        for (const char *item = fc_sheet_next_item(&reading->model, &items); item;
+             item = fc_sheet_next_item(&reading->model, &items)) {
             if (is_placeholder(patch, item))
                 continue;
             const struct value *value = read_item(patch, cell, item);
@@ -267,8 +274,9 @@ static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
 static bool rename_agent(const struct patch *patch)
 {
     const struct value *old = patch->values, *added = old ? old->next : NULL;
-    if (fc_sheet_fields[patch->field].type != FC_VALUE_AGENT || !added || added->next ||
-        old->is_new || old->is_kept || !added->is_new)
+    const bool has_two_values = added && !added->next;
+    const bool is_replacement = has_two_values && !old->is_new && !old->is_kept && added->is_new;
+    if (fc_sheet_fields[patch->field].type != FC_VALUE_AGENT || !is_replacement)
         return false;
     const struct fc_sheet_node *agent = old->statement->node;
     struct fc_sheet_statement *label = agent ? fc_sheet_label(agent) : NULL;
@@ -291,19 +299,21 @@ static void keep_details(const struct patch *patch, const struct value *added)
  * the cell is empty. */
 static bool apply_patch(const struct patch *patch)
 {
-    bool changed = false, whole = fc_sheet_fields[patch->field].list || !patch->filled;
+    const bool replaces_all = fc_sheet_fields[patch->field].list || !patch->filled;
+    bool changed = false;
     if (rename_agent(patch))
         return true;
     for (const struct value *value = patch->values; value; value = value->next) {
-        if (value->is_new && fc_sheet_is_service_value(patch->field))
-            keep_details(patch, value);
-        if (value->is_new)
+        const bool is_replaced_first = value == patch->values && patch->new_count > 0;
+        if (value->is_new) {
+            if (fc_sheet_is_service_value(patch->field))
+                keep_details(patch, value);
             fc_sheet_add(&patch->reading->model, patch->node, patch->predicate, *value->statement);
-        else if (!value->is_kept && (whole || (value == patch->values && patch->new_count > 0)))
+            changed = true;
+        } else if (!value->is_kept && (replaces_all || is_replaced_first)) {
             fc_sheet_remove(patch->node, value->statement);
-        else
-            continue;
-        changed = true;
+            changed = true;
+        }
     }
     return changed;
 }
@@ -318,11 +328,11 @@ bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node
     patch.tail = &patch.values;
     patch.predicate = fc_sheet_predicate(node, &fc_sheet_fields[slot->field].property);
     patch.language = fc_sheet_slot_language(reading, node, slot, cells != NULL);
-    for (struct fc_sheet_statement *each = node->first;
-         (each = fc_sheet_find(each, patch.predicate)); each = each->next) {
-        const char *shown = fc_sheet_in_language(slot->field, each, patch.language)
-                                ? fc_sheet_shown_value(model, slot->field, each)
-                                : "";
+    for (struct fc_sheet_statement *each = fc_sheet_find(node->first, patch.predicate); each;
+         each = fc_sheet_find(each->next, patch.predicate)) {
+        if (!fc_sheet_in_language(slot->field, each, patch.language))
+            continue;
+        const char *shown = fc_sheet_shown_value(model, slot->field, each);
         if (shown[0])
             append_value(&patch, each, shown);
     }

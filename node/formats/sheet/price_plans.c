@@ -6,23 +6,38 @@
 
 #define EXAMPLE "Pro: 500 EUR/month + 100 EUR once"
 
+/* Whether an item starts with "NAME:". */
+static bool has_plan_name(const char *item, struct fc_span name)
+{
+    return fc_span_begins(fc_span_str(item), name) &&
+           item[name.len + strspn(item + name.len, " ")] == ':';
+}
+
 bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_sheet_cell *others,
                                const struct fc_sheet_node *plan)
 {
     const struct fc_sheet_statement *label = fc_sheet_label(plan);
-    if (!label || !fc_sheet_label(fc_sheet_main_plan(model->subject)->node))
-        return !label;
+    if (!label)
+        return true;
+    if (!fc_sheet_label(fc_sheet_main_plan(model->subject)->node))
+        return false; /* a plan without a name takes precedence */
+
     /* Count the plans with this name, less those that are listed under "Other plans". */
     const struct fc_span name = fc_span_str(label->text);
     size_t unlisted = 0;
     for (const struct fc_sheet_statement *each = model->subject->first; each; each = each->next)
-        unlisted += each->node && fc_sheet_has_name(each, " offers ") &&
-                    strcmp(fc_sheet_text_of(each), label->text) == 0;
+        if (each->node && fc_sheet_has_name(each, " offers ") &&
+            strcmp(fc_sheet_text_of(each), label->text) == 0)
+            unlisted++;
     for (; others; others = others->next) {
         struct fc_sheet_items items = fc_sheet_items(FC_COL_PLANS, others->text);
-        for (const char *item; unlisted > 0 && (item = fc_sheet_next_item(model, &items));)
-            unlisted -= fc_span_begins(fc_span_str(item), name) &&
-                        item[name.len + strspn(item + name.len, " ")] == ':';
+        while (unlisted > 0) {
+            const char *item = fc_sheet_next_item(model, &items);
+            if (!item)
+                break;
+            if (has_plan_name(item, name))
+                unlisted--;
+        }
     }
     return unlisted > 0;
 }

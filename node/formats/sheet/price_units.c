@@ -10,7 +10,8 @@ static const struct fc_code *find_term(struct fc_span text)
 {
     static const char *const translated[] = {"hour", "month", "year", FC_SERVICE_ONCE};
     const struct fc_code *term = fc_code_find(FC_CODES_PRICE_TERM, text);
-    const struct fc_span short_form = fc_span(text.data, text.len - fc_span_ends(text, "."));
+    const struct fc_span short_form =
+        fc_span(text.data, fc_span_ends(text, ".") ? text.len - 1 : text.len);
     for (size_t i = 0; !term && i < sizeof translated / sizeof translated[0]; i++)
         if (fc_service_word_is(text, translated[i]) ||
             fc_service_word_is(short_form, translated[i]))
@@ -37,9 +38,11 @@ static size_t separator_length(struct fc_span text)
 /* Removes the first word from `*text` and returns it. The word is empty at the end of the text. */
 static struct fc_span take_word(struct fc_span *text)
 {
-    size_t start = 0;
-    for (size_t len; (len = separator_length(fc_span_from(*text, start))) > 0;)
+    size_t start = 0, len;
+    do {
+        len = separator_length(fc_span_from(*text, start));
         start += len;
+    } while (len > 0);
     size_t end = start;
     while (end < text->len && separator_length(fc_span_from(*text, end)) == 0)
         end++;
@@ -72,7 +75,7 @@ bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
 
     /* Otherwise expect at most one period and one quantity, such as GB. A word for a generic item
      * is kept as it was typed. */
-    for (struct fc_span word; (word = take_word(&text)).len > 0;) {
+    for (struct fc_span word = take_word(&text); word.len > 0; word = take_word(&text)) {
         const struct fc_code *term = find_term(word);
         if (is_period(term) && !period)
             period = term;
@@ -99,7 +102,9 @@ const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
 {
     char unit[FC_LOCAL_BYTES];
     const size_t len = strlen(text);
-    for (size_t at = len < FC_LOCAL_BYTES && !is_amount(text) ? len : 0; at-- > 1;) {
+    const bool may_have_unit = len > 0 && len < FC_LOCAL_BYTES && !is_amount(text);
+    /* Try to split at each slash or space, from the right. */
+    for (size_t at = len - 1; may_have_unit && at > 0; at--) {
         const size_t separator_len = text[at] == '/' ? 1 : fc_local_space(fc_span_str(text + at));
         const char *rest = text + at + separator_len + strspn(text + at + separator_len, " ");
         if (separator_len == 0)
