@@ -13,11 +13,13 @@ enum {
     FC_LD_DEPTH_MAX = FC_JSON_VIEW_DEPTH_MAX, /* nesting of arrays and objects */
     FC_LD_CONTEXTS_MAX = 64,                  /* in one list, and in a chain of remote contexts */
     FC_LD_TERM_BYTES_MAX = 4096,              /* a term's expansion */
-    FC_LD_STEPS = 4 * 1024 * 1024,   /* lookups, definitions and IRI concatenations: this many, */
-    FC_LD_STEPS_EACH = 8,            /* plus this many for each byte of the document */
-    FC_LD_MEMORY = 64 * 1024 * 1024, /* bytes, */
-    FC_LD_MEMORY_EACH =
-        160, /* plus this many for each byte of the document: "0," is the worst case */
+    /* A step is a lookup, a definition or an IRI concatenation. A document gets FC_LD_STEPS, plus
+     * FC_LD_STEPS_EACH for each of its bytes. */
+    FC_LD_STEPS = 4 * 1024 * 1024,
+    FC_LD_STEPS_EACH = 8,
+    /* Its bytes of memory are computed in the same way. An array of "0," needs the most. */
+    FC_LD_MEMORY = 64 * 1024 * 1024,
+    FC_LD_MEMORY_EACH = 160,
 };
 
 /* The specification's error codes (API, 9.6.1). From PREFIX on they are ours, for cases that it
@@ -82,17 +84,18 @@ enum fc_ld_code {
 #undef FC_LD_CODE_ENUM
 };
 
-/* A warning about a malformed key or value. */
+/* A warning about a malformed key or value. Its strings are valid only during the callback. */
 struct fc_ld_odd {
     enum fc_ld_code code;
     struct fc_span name;    /* as it is written */
-    const uint8_t *at;      /* position in the document; NULL: in a remote context */
+    const uint8_t *at;      /* position in the document, or NULL in a remote context */
     const char *text;       /* what is wrong with it, and what was done about it */
     struct fc_span instead; /* for a prefix: its expansion */
 };
+/* The error that made a document fail. */
 struct fc_ld_fault {
-    enum fc_ld_code code;  /* FC_LD_NO_FAULT: invalid JSON, or a limit was exceeded */
-    unsigned line, column; /* 0: not in this document */
+    enum fc_ld_code code;  /* FC_LD_NO_CODE for invalid JSON or an exceeded limit */
+    unsigned line, column; /* 0 if the error is not in this document */
     char text[200];        /* what is wrong and what to do */
 };
 
@@ -100,24 +103,30 @@ enum fc_ld_direction { FC_LD_UNSAID, FC_LD_LTR, FC_LD_RTL };
 /* How base directions appear in statements: not at all, or as rdfDirection (API, 8.2). */
 enum fc_ld_direction_as { FC_LD_DROPPED, FC_LD_I18N_DATATYPE, FC_LD_COMPOUND_LITERAL };
 
-struct fc_ld_options {   /* all zero: strict, and no remote contexts */
-    struct fc_span base; /* the document's base IRI; empty: none */
-    struct fc_span
-        context; /* the initial context as JSON, alone or under "@context"; empty: none */
+/* A zeroed struct selects strict mode without remote contexts. The reader borrows the strings for
+ * its lifetime. */
+struct fc_ld_options {
+    struct fc_span base; /* the document's base IRI; may be empty */
+    /* The initial context as JSON, alone or under "@context". May be empty. */
+    struct fc_span context;
     bool mode_1_0;
-    bool utf8; /* the caller has already validated all input */
+    bool utf8; /* the caller has already validated all input as UTF-8 */
     enum fc_ld_direction_as direction;
-    void *ctx;
-    /* Appends the context document for a URL. FC_E_MISSING: unknown, which causes a warning;
-     * FC_E_NOMEM. NULL: no context is known. */
+    void *ctx; /* passed to the callbacks */
+    /* Appends the context document for a URL. Returns FC_E_MISSING if it is unknown, which causes a
+     * warning, or FC_E_NOMEM. Without this callback, every context is unknown. */
     enum fc_err (*load)(void *ctx, struct fc_span address, struct fc_buf *text);
-    /* Warning callback, which enables lenient mode. FC_OK: skip the value and continue; any other
-     * result aborts with that error. NULL: exactly the specification's errors abort. In lenient
-     * mode a term for a namespace is a prefix even if its definition is an object without @prefix,
-     * as in JSON-LD 1.0, and a value with its own context is read even if its key is undefined. */
+    /* The warning callback. It returns FC_OK to skip the value and continue, or an error to abort
+     * with. Setting it selects lenient mode; in strict mode, exactly the specification's errors
+     * abort.
+     *
+     * In lenient mode a term for a namespace is a prefix even if its definition is an object
+     * without @prefix, as in JSON-LD 1.0, and a value with its own context is read even if its key
+     * is undefined. */
     enum fc_err (*odd)(void *ctx, const struct fc_ld_odd *odd);
     /* Appends the resolution of a relative reference in an @id or @type. `base` is empty if there
-     * is none. NULL: RFC 3986, 5.2, or without a base the reference itself. */
+     * is none. Without this callback, RFC 3986 section 5.2 applies, and a reference without a base
+     * stays as it is. */
     enum fc_err (*resolve)(void *ctx, struct fc_span base, struct fc_span reference,
                            const uint8_t *at, struct fc_buf *out);
 };
@@ -138,15 +147,17 @@ struct fc_ld_property {
     struct fc_ld_property *next;
     struct fc_span iri; /* or a blank node */
     uint32_t hash;
-    const uint8_t *at; /* its first key */
+    const uint8_t *at; /* where it first occurs in the document */
     struct fc_ld_items items;
 };
 struct fc_ld_properties {
     struct fc_ld_property *first, *last;
     uint32_t count;
-    struct fc_ld_table *table; /* once there are many */
+    struct fc_ld_table *table; /* an index by IRI, once there are many */
 };
 enum fc_ld_kind { FC_LD_NODE, FC_LD_VALUE, FC_LD_LIST };
+/* A node, value or list of a document in expanded form (JSON-LD 1.1, 9). A span whose data is NULL
+ * is absent; all strings live as long as the document. */
 struct fc_ld_item {
     struct fc_ld_item *next; /* next sibling */
     const uint8_t *at;       /* where it begins in the document */
@@ -165,19 +176,21 @@ struct fc_ld_item {
             bool has_id, has_graph; /* has_id without an id: the @id expands to null */
             struct fc_ld_name *types;
             struct fc_ld_properties properties;
-            struct fc_ld_properties *reverse; /* NULL: none */
+            struct fc_ld_properties *reverse; /* may be NULL */
             struct fc_ld_items graph, included;
         };
     };
 };
 
+/* The reader. It processes one document at a time, and owns the results. */
 struct fc_ld;
 FC_MUST_USE enum fc_err fc_ld_create(const struct fc_ld_options *options, struct fc_ld **ld);
 void fc_ld_destroy(struct fc_ld *ld); /* NULL is fine */
 
 /* Expands the document at the start of a text. The text must outlive the result, which is valid
- * until the next document. `*used`: where it ends; NULL: nothing may follow it. FC_E_FORMAT and
- * FC_E_BOUND with the fault; FC_E_NOMEM; errors from `odd` and `load`. */
+ * until the next document. `*used` receives the document's length; if `used` is NULL, nothing may
+ * follow it. Returns FC_E_FORMAT or FC_E_BOUND with details in fc_ld_fault, FC_E_NOMEM, or a
+ * callback's error. */
 FC_MUST_USE enum fc_err fc_ld_expand(struct fc_ld *ld, struct fc_span text, size_t *used,
                                      const struct fc_ld_items **items);
 const struct fc_ld_fault *fc_ld_fault(const struct fc_ld *ld);
@@ -193,14 +206,16 @@ FC_MUST_USE enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items
 /* -- statements -------------------------------------------------------------------------------- */
 
 enum { FC_LD_SUBJECT, FC_LD_PREDICATE, FC_LD_OBJECT, FC_LD_GRAPH, FC_LD_TERMS };
+/* One term of a statement. */
 struct fc_ld_part {
     struct fc_rdf_term term;
     const uint8_t *at; /* its position in the document */
-    /* A cache slot in which the consumer may store its id for the term, for later statements with
-     * the same subject or property; initially 0. NULL: there are none. */
+    /* A cache slot, initially 0, in which the consumer may store its id for the term, for later
+     * statements with the same subject or property. May be NULL. */
     uint32_t *note;
 };
-struct fc_ld_statement { /* borrowed for the call; strings live as long as the document */
+/* A statement is valid only during the callback, but its strings live as long as the document. */
+struct fc_ld_statement {
     /* Blank node labels start with a colon if they are from the document, else with a digit. The
      * graph's text is empty for the default graph. */
     const struct fc_ld_part *parts[FC_LD_TERMS];
@@ -208,18 +223,19 @@ struct fc_ld_statement { /* borrowed for the call; strings live as long as the d
 typedef enum fc_err (*fc_ld_take)(void *ctx, const struct fc_ld_statement *statement);
 
 /* Emits the document's statements (API, 8.1) unfiltered, including those with malformed terms.
- * FC_E_FORMAT with the fault; FC_E_BOUND, FC_E_NOMEM; errors from `take`. */
+ * Returns FC_E_FORMAT with details in fc_ld_fault, FC_E_BOUND, FC_E_NOMEM, or the callback's
+ * error. */
 FC_MUST_USE enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,
-                                     fc_ld_take take, void *ctx);
+                                     fc_ld_take callback, void *ctx);
 /* Starts converting a document directly to statements: the same statements in the same order as
  * through expansion, but much faster. `used` is as for fc_ld_expand, and valid once a part has been
  * read. */
 void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used);
 /* Emits the statements of the next part; its strings are valid until the following part. A document
- * that is a list of nodes has many parts. `*more` false: none was left. Errors as for both
- * functions above. */
-FC_MUST_USE enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_take take, void *ctx, bool *more);
-/* Whether a statement is valid RDF; the specification drops all others. `generalized`: allow blank
+ * that is a list of nodes has many parts. Sets `*more` to false if no part was left. Returns the
+ * errors of fc_ld_expand and fc_ld_to_rdf. */
+FC_MUST_USE enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_take callback, void *ctx, bool *more);
+/* Whether a statement is valid RDF; the specification drops all others. `generalized` allows blank
  * nodes as properties. */
 bool fc_ld_well_formed(const struct fc_ld_statement *statement, bool generalized);
 

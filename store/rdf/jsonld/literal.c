@@ -11,7 +11,8 @@
 
 enum { NUMBER_BYTES = FC_LD_NUMBER_BYTES };
 
-/* One digit, a point, and up to fifteen more without trailing zeros. */
+/* Writes a canonical xsd:double such as "1.5E3": one digit, a point, and up to fifteen more without
+ * trailing zeros. */
 static void write_double(double value, char out[NUMBER_BYTES])
 {
     char text[NUMBER_BYTES];
@@ -20,13 +21,14 @@ static void write_double(double value, char out[NUMBER_BYTES])
         return;
     }
     snprintf(text, sizeof text, "%.15E", value == 0 ? 0.0 : value);
-    char *mark = strchr(text, 'E'), *end = mark;
+    char *exponent = strchr(text, 'E'), *end = exponent;
     while (end[-1] == '0' && end[-2] != '.')
         end--;
-    snprintf(out, NUMBER_BYTES, "%.*sE%d", (int)(end - text), text, atoi(mark + 1));
+    snprintf(out, NUMBER_BYTES, "%.*sE%d", (int)(end - text), text, atoi(exponent + 1));
 }
 
-/* Returns its datatype. Integers keep all their digits, even beyond a double's precision. */
+/* Writes a number in canonical form and returns its datatype. Integers keep all their digits, even
+ * beyond a double's precision. Negative zero becomes 0. */
 static const char *write_number(const struct fc_json_view *value, bool as_double,
                                 char out[NUMBER_BYTES])
 {
@@ -69,7 +71,7 @@ enum fc_err fc_ld_literal(struct fc_ld *ld, const struct fc_ld_item *item, struc
 {
     const struct fc_json_view *value = item->value;
     struct fc_span type = item->type;
-    const char *native = NULL;
+    const char *native_type = NULL;
     *term = (struct fc_rdf_term){.kind = FC_RDF_LITERAL};
     if (type.data && fc_span_eq(type, fc_span_str("@json")))
         return write_json(ld, value, term);
@@ -78,15 +80,15 @@ enum fc_err fc_ld_literal(struct fc_ld *ld, const struct fc_ld_item *item, struc
         term->language = item->language;
     } else if (value->kind == FC_JSON_BOOL) {
         term->text = fc_span_str(value->truth ? "true" : "false");
-        native = FC_XSD "boolean";
+        native_type = FC_XSD "boolean";
     } else if (value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL) {
         bool whole = !type.data || !fc_span_eq(type, fc_span_str(FC_XSD "double"));
         char *number = fc_arena_take(ld->into, NUMBER_BYTES);
         if (!number)
             return fc_ld_no_memory(ld);
-        native = write_number(value, !whole, number);
+        native_type = write_number(value, !whole, number);
         term->text = fc_span_str(number);
     }
-    term->datatype = type.data ? type : native ? fc_span_str(native) : fc_span("", 0);
+    term->datatype = type.data ? type : native_type ? fc_span_str(native_type) : fc_span("", 0);
     return FC_OK;
 }

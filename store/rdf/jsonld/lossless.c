@@ -3,19 +3,19 @@
 #include "store/rdf/jsonld/object.h"
 
 enum {
-    SHARE = 4, /* a trial and the cache each get this fraction of the limits */
-    CACHED_BYTES = 8 * 1024 * 1024,
-    CACHED_CONTEXTS = 512,
+    LIMIT_DIVISOR = 4, /* a trial and the cache each get a quarter of the limits */
+    CACHED_BYTES_MAX = 8 * 1024 * 1024,
+    CACHED_CONTEXTS_MAX = 512,
 };
 
 void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, size_t bytes)
 {
-    const unsigned share = mode->trial ? SHARE : 1;
+    const unsigned divisor = mode->trial ? LIMIT_DIVISOR : 1;
     fc_ld_start(ld, fc_span("", 0));
     ld->lossless = mode;
-    ld->steps = (FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * bytes) / share;
-    ld->arena.bound = (FC_LD_MEMORY + (size_t)FC_LD_MEMORY_EACH * bytes) / share;
-    ld->shared.bound = FC_LD_MEMORY / share;
+    ld->steps = (FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * bytes) / divisor;
+    ld->arena.bound = (FC_LD_MEMORY + (size_t)FC_LD_MEMORY_EACH * bytes) / divisor;
+    ld->shared.bound = FC_LD_MEMORY / divisor;
     ld->nothing->ready = true;
 }
 
@@ -32,6 +32,6 @@ enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *v
 bool fc_ld_lossless_end(struct fc_ld *ld)
 {
     fc_arena_clear(&ld->arena);
-    return ld->shared.held <= CACHED_BYTES && ld->cache.steps <= FC_LD_STEPS / SHARE &&
-           ld->cache.contexts <= CACHED_CONTEXTS;
+    return ld->shared.held <= CACHED_BYTES_MAX && ld->cache.steps <= FC_LD_STEPS / LIMIT_DIVISOR &&
+           ld->cache.contexts <= CACHED_CONTEXTS_MAX;
 }

@@ -14,22 +14,24 @@
 #include "store/rdf/jsonld/jsonld.h"
 
 struct fc_ld_lossless {
-    /* A trial has a quarter of the usual limits. The cache holds at most another quarter of work,
-     * so a document that passes a trial would pass the usual limits with an empty cache. */
+    /* A trial is an attempt with a reader whose cache earlier documents have filled. It has a
+     * quarter of the usual limits. The cache holds at most another quarter of work, so a document
+     * that passes a trial would pass the usual limits with an empty cache. */
     bool trial;
-    bool ignore_contexts;
-    void *ctx;
+    bool ignore_contexts; /* report each "@context", but do not apply it */
+    void *ctx;            /* passed to the callbacks */
     /* Called for each "@context" in the document. */
     enum fc_err (*context)(void *ctx, const struct fc_json_view *context);
     /* Called for each use of a remote context that cannot be loaded. */
     enum fc_err (*unknown)(void *ctx, struct fc_span url);
 };
 
-/* Begins a document of this size, which may consist of several JSON texts. The reader needs the
- * `odd` option, and cannot be used in other modes afterwards. `mode` must outlive the document. */
+/* Begins a document of this size, which may consist of several JSON texts. The reader must have a
+ * warning callback (`odd`), and cannot be used in other modes afterwards. `mode` must outlive the
+ * document. */
 void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, size_t bytes);
 /* Expands a value from store/util/json/view_load.h. The items are valid until the next document.
- * FC_E_BOUND, FC_E_NOMEM, errors from the callbacks; after any error, destroy the reader. */
+ * Returns FC_E_BOUND, FC_E_NOMEM or a callback's error; after any error, destroy the reader. */
 FC_MUST_USE enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *value,
                                               struct fc_ld_items *items);
 /* Frees the document's items. Returns false if the cache has outgrown its share, so that the reader

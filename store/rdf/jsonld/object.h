@@ -5,21 +5,25 @@
 
 #include "store/rdf/jsonld/internal.h"
 
-/* The active property. */
+/* The kind of active property: none (at the top level and in @included), @graph, @reverse, or an
+ * ordinary key. */
 enum fc_ld_under { FC_LD_UNDER_NOTHING, FC_LD_UNDER_GRAPH, FC_LD_UNDER_REVERSE, FC_LD_UNDER_KEY };
+/* Where a value stands in the document: its active property and active context. */
 struct fc_ld_place {
     enum fc_ld_under under;
     struct fc_ld_context *context;
-    const struct fc_json_view *key;
-    const struct fc_ld_term *term; /* the key's definition in that context; may be NULL */
-    bool in_list, from_map;
+    const struct fc_json_view *key; /* the member that holds the value, with FC_LD_UNDER_KEY */
+    const struct fc_ld_term *term;  /* the key's definition in that context; may be NULL */
+    bool in_list, from_map;         /* directly inside @list; a value of an index, id or type map */
 };
+/* The expansion of one JSON value. */
 struct fc_ld_result {
     struct fc_ld_items items;
     bool none, array; /* null; an array, even of one item */
 };
 
-/* An object that is being expanded. */
+/* An object that is being expanded. Only after its last member is it known whether it is a node, a
+ * value, a list or a set. */
 struct fc_ld_object {
     struct fc_ld *ld;
     const struct fc_json_view *element, *key; /* key: the member that holds it; NULL: none */
@@ -34,52 +38,61 @@ struct fc_ld_object {
     struct fc_ld_result within; /* of @list and @set */
 };
 
-/* Reports a warning about one of its members or values. */
-FC_MUST_USE enum fc_err fc_ld_object_odd(const struct fc_ld_object *o, enum fc_ld_code code,
-                                         const struct fc_json_view *at, const char *text);
+/* Calls fc_ld_warn for one of the object's members or values. */
+FC_MUST_USE enum fc_err fc_ld_object_odd(const struct fc_ld_object *object, enum fc_ld_code code,
+                                         const struct fc_json_view *value, const char *message);
 
 /* -- scopes.c ---------------------------------------------------------------------------------- */
 
-/* The same position with another active context. */
+/* Copies a place with another active context, in which its key is looked up again. */
 FC_MUST_USE enum fc_err fc_ld_place_move(struct fc_ld *ld, const struct fc_ld_place *from,
                                          struct fc_ld_context *context, struct fc_ld_place *to);
 /* Applies a term's scoped context, in any mode. */
 FC_MUST_USE enum fc_err fc_ld_scope(struct fc_ld *ld, struct fc_ld_context *active,
-                                    const struct fc_ld_term *term, unsigned how,
+                                    const struct fc_ld_term *term, unsigned flags,
                                     struct fc_ld_context **result);
-/* Applies the contexts of an object. */
-FC_MUST_USE enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place *place);
+/* Sets the object's contexts, applying the property-scoped, embedded and type-scoped ones in that
+ * order. */
+FC_MUST_USE enum fc_err fc_ld_object_enter(struct fc_ld_object *object,
+                                           const struct fc_ld_place *place);
 
 /* -- keywords.c -------------------------------------------------------------------------------- */
 
-FC_MUST_USE enum fc_err fc_ld_object_is_json(const struct fc_ld_object *o, bool *json);
-/* Processes a keyword whose value contains no nodes; `*taken`: it was such a keyword. */
-FC_MUST_USE enum fc_err fc_ld_object_take(struct fc_ld_object *o, enum fc_ld_keyword keyword,
-                                          const struct fc_json_view *member, bool *taken);
+/* Finds out whether the object has the type @json, even before its types are expanded. */
+FC_MUST_USE enum fc_err fc_ld_object_is_json(const struct fc_ld_object *object, bool *is_json);
+/* Expands a keyword whose value contains no nodes. For any other keyword, it only sets `*handled`
+ * to false. */
+FC_MUST_USE enum fc_err fc_ld_object_take(struct fc_ld_object *object, enum fc_ld_keyword keyword,
+                                          const struct fc_json_view *member, bool *handled);
 
 /* -- guess.c ----------------------------------------------------------------------------------- */
 
-/* The keyword that a member is in lossless mode; none: it is a property. */
-enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *o,
+/* Returns the keyword that a member stands for in lossless mode, or FC_LD_NO_KEYWORD for a
+ * property. */
+enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
                                        const struct fc_json_view *member,
-                                       const struct fc_ld_word *word);
-/* Whether an object maps languages to strings. `declared`: its term says so. */
+                                       const struct fc_ld_word *symbol);
+/* Whether an object maps languages to strings. `declared` is true if its term has @container
+ * @language. */
 bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *context,
                               const struct fc_json_view *object, bool declared);
 
 /* -- object.c ---------------------------------------------------------------------------------- */
 
-/* A JSON literal. */
+/* Sets `*out` to a JSON literal. */
 FC_MUST_USE enum fc_err fc_ld_result_json(struct fc_ld *ld, const struct fc_json_view *value,
                                           struct fc_ld_result *out);
-/* All items as one list, or each as a graph of its own. */
+/* With FC_LD_LIST, wraps all items in one list. With FC_LD_NODE, wraps each in a graph of its
+ * own. */
 FC_MUST_USE enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at,
                                           struct fc_ld_result *result);
-/* Reverse properties: nodes whose property points to the object. */
-FC_MUST_USE enum fc_err fc_ld_object_reverse(struct fc_ld_object *o, struct fc_span iri,
+/* Adds values of a reverse property: nodes whose property `iri` points to the object. */
+FC_MUST_USE enum fc_err fc_ld_object_reverse(struct fc_ld_object *object, struct fc_span iri,
                                              uint32_t hash, const uint8_t *at,
                                              struct fc_ld_items items);
-FC_MUST_USE enum fc_err fc_ld_object_finish(struct fc_ld_object *o, const struct fc_ld_place *place,
+/* Turns an object whose members are all expanded into its result. */
+FC_MUST_USE enum fc_err fc_ld_object_finish(struct fc_ld_object *object,
+                                            const struct fc_ld_place *place,
                                             struct fc_ld_result *out);
 
 /* -- expand.c ---------------------------------------------------------------------------------- */
@@ -103,27 +116,29 @@ static inline bool fc_ld_is_simple_string(const struct fc_ld_term *term,
 }
 
 /* Expands a member's value according to its term. */
-FC_MUST_USE enum fc_err fc_ld_object_member(struct fc_ld_object *o,
+FC_MUST_USE enum fc_err fc_ld_object_member(struct fc_ld_object *object,
                                             const struct fc_json_view *member,
                                             const struct fc_ld_term *term,
                                             struct fc_ld_result *out);
 /* Reports an undefined key, and reads any documents nested under it. */
-FC_MUST_USE enum fc_err fc_ld_object_unknown(struct fc_ld_object *o,
+FC_MUST_USE enum fc_err fc_ld_object_unknown(struct fc_ld_object *object,
                                              const struct fc_json_view *member);
 /* Expands an object whose contexts have been applied. */
-FC_MUST_USE enum fc_err fc_ld_object_expand(struct fc_ld_object *o, const struct fc_ld_place *place,
+FC_MUST_USE enum fc_err fc_ld_object_expand(struct fc_ld_object *object,
+                                            const struct fc_ld_place *place,
                                             struct fc_ld_result *out);
-/* Any value (API, 5.1). */
+/* Expands any JSON value (API, 5.1). */
 FC_MUST_USE enum fc_err fc_ld_element(struct fc_ld *ld, const struct fc_ld_place *place,
                                       const struct fc_json_view *element, struct fc_ld_result *out);
 
-/* Expands a document; if it is only a graph, the result is the graph's contents. */
+/* Returns the items of an expanded document. If it is only a @graph, these are the graph's
+ * contents. */
 struct fc_ld_items fc_ld_opened(const struct fc_ld_result *result);
 
 /* -- fast_path.c ------------------------------------------------------------------------------- */
 
 /* Emits the statements of a top-level value, as fc_ld_element would expand it. */
-FC_MUST_USE enum fc_err fc_ld_straight(const struct fc_ld_handing *h,
+FC_MUST_USE enum fc_err fc_ld_straight(const struct fc_ld_handing *emitter,
                                        const struct fc_ld_place *place,
                                        const struct fc_json_view *value);
 

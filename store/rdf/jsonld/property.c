@@ -25,7 +25,8 @@ struct fc_ld_item *fc_ld_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint
     enum { HALF = sizeof(struct fc_ld_item) / 2 };
     struct fc_ld_item *item = fc_arena_take(ld->into, sizeof *item);
     if (item) {
-        memset(item, 0, HALF); /* in one call, gcc uses "rep stos", which is slow to start */
+        /* Cleared in two halves: for a single call, gcc uses "rep stos", which is slow to start. */
+        memset(item, 0, HALF);
         memset((uint8_t *)item + HALF, 0, sizeof *item - HALF);
         item->kind = kind;
         item->at = at;
@@ -33,69 +34,73 @@ struct fc_ld_item *fc_ld_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint
     return item;
 }
 
-/* -- properties -------------------------------------------------------------------------------- */
+enum { LINEAR_SEARCH_MAX = 16 }; /* more properties than this get a hash table */
 
-enum { FEW = 16 }; /* up to this many are searched linearly */
-
-static enum fc_err make_table(struct fc_ld *ld, struct fc_ld_properties *all)
+static enum fc_err build_index(struct fc_ld *ld, struct fc_ld_properties *properties)
 {
-    all->table = fc_ld_new(ld, sizeof *all->table);
-    if (!all->table)
+    properties->table = fc_ld_new(ld, sizeof *properties->table);
+    if (!properties->table)
         return fc_ld_no_memory(ld);
     enum fc_err err = FC_OK;
-    for (struct fc_ld_property *each = all->first; each && err == FC_OK; each = each->next)
-        err = fc_ld_table_add(ld, all->table, each->hash, each);
+    for (struct fc_ld_property *property = properties->first; property && err == FC_OK;
+         property = property->next)
+        err = fc_ld_table_add(ld, properties->table, property->hash, property);
     return err;
 }
 
-static bool is(const struct fc_ld_property *property, struct fc_span iri, uint32_t hash)
+static bool has_iri(const struct fc_ld_property *property, struct fc_span iri, uint32_t hash)
 {
     return property->hash == hash && fc_span_eq(property->iri, iri);
 }
 
-static struct fc_ld_property *find(const struct fc_ld_properties *all, struct fc_span iri,
-                                   uint32_t hash, uint64_t *steps)
+/* Returns the property or NULL, and sets `*steps` to the cost of the search. */
+static struct fc_ld_property *find_property(const struct fc_ld_properties *properties,
+                                            struct fc_span iri, uint32_t hash, uint64_t *steps)
 {
-    struct fc_ld_property *property = all->first;
+    struct fc_ld_property *property = properties->first;
     *steps = 1;
-    if (!all->table) {
-        while (property && !is(property, iri, hash))
+    if (!properties->table) {
+        while (property && !has_iri(property, iri, hash))
             property = property->next;
         return property;
     }
-    struct fc_hash_probe probe = fc_hash_table_probe(&all->table->index, hash);
+
+    struct fc_hash_probe probe = fc_hash_table_probe(&properties->table->index, hash);
     property = NULL;
     while (!property && fc_hash_probe_next(&probe))
-        if (is(all->table->items[probe.value], iri, hash))
-            property = all->table->items[probe.value];
+        if (has_iri(properties->table->items[probe.value], iri, hash))
+            property = properties->table->items[probe.value];
     *steps += fc_ld_table_skipped(&probe);
     return property;
 }
 
-enum fc_err fc_ld_property(struct fc_ld *ld, struct fc_ld_properties *all, struct fc_span iri,
-                           uint32_t hash, const uint8_t *at, struct fc_ld_property **out)
+enum fc_err fc_ld_property(struct fc_ld *ld, struct fc_ld_properties *properties,
+                           struct fc_span iri, uint32_t hash, const uint8_t *at,
+                           struct fc_ld_property **out)
 {
     uint64_t steps;
-    struct fc_ld_property *property = find(all, iri, hash, &steps);
+    struct fc_ld_property *property = find_property(properties, iri, hash, &steps);
     enum fc_err err = fc_ld_spend(ld, steps);
     *out = property;
     if (property || err != FC_OK)
         return err;
+
     *out = property = fc_ld_new(ld, sizeof *property);
     if (!property)
         return fc_ld_no_memory(ld);
     property->iri = iri;
     property->hash = hash;
     property->at = at;
-    if (all->last)
-        all->last->next = property;
+    if (properties->last)
+        properties->last->next = property;
     else
-        all->first = property;
-    all->last = property;
-    all->count++;
-    if (all->table)
-        err = fc_ld_table_add(ld, all->table, hash, property);
-    else if (all->count > FEW)
-        err = make_table(ld, all);
+        properties->first = property;
+    properties->last = property;
+    properties->count++;
+
+    if (properties->table)
+        err = fc_ld_table_add(ld, properties->table, hash, property);
+    else if (properties->count > LINEAR_SEARCH_MAX)
+        err = build_index(ld, properties);
     return err;
 }

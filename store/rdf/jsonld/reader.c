@@ -44,8 +44,6 @@ const struct fc_ld_fault *fc_ld_fault(const struct fc_ld *ld)
     return &ld->fault;
 }
 
-/* -- texts ------------------------------------------------------------------------------------- */
-
 void fc_ld_start(struct fc_ld *ld, struct fc_span text)
 {
     fc_arena_clear(&ld->arena);
@@ -60,31 +58,32 @@ void fc_ld_start(struct fc_ld *ld, struct fc_span text)
 enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
                        const struct fc_json_view **view)
 {
-    struct fc_error said;
+    struct fc_error json_error;
     unsigned line, column;
-    enum fc_err err = fc_json_view_read(&ld->arena, text, used, view, &said);
+    enum fc_err err = fc_json_view_read(&ld->arena, text, used, view, &json_error);
     if (err == FC_OK)
         return FC_OK;
+
+    /* The error's position is relative to `text`: add the lines and columns before that. */
     fc_json_view_place(ld->text, text.data, &line, &column);
     line -= line > 0;
     column -= column > 0;
-    ld->fault.line = said.line + line;
-    ld->fault.column = said.line > 1 ? said.column : said.column + column;
-    fc_error_copy_text(&said, ld->fault.text, sizeof ld->fault.text);
-    return said.text[0] ? FC_E_FORMAT : fc_ld_no_memory(ld);
+    ld->fault.line = json_error.line + line;
+    ld->fault.column = json_error.line > 1 ? json_error.column : json_error.column + column;
+    fc_error_copy_text(&json_error, ld->fault.text, sizeof ld->fault.text);
+    return json_error.text[0] ? FC_E_FORMAT : fc_ld_no_memory(ld);
 }
-
-/* -- memory and steps -------------------------------------------------------------------------- */
 
 void fc_ld_say_bound(struct fc_ld *ld)
 {
-    bool memory = ld->into->full;
+    bool out_of_memory = ld->into->full;
     if (!ld->fault.text[0])
         snprintf(ld->fault.text, sizeof ld->fault.text,
                  "its contexts and terms expand to too much data (the limit is %d %s plus %d for "
                  "each byte): use fewer of them, or split the document",
-                 memory ? FC_LD_MEMORY : FC_LD_STEPS, memory ? "bytes of memory" : "steps",
-                 memory ? FC_LD_MEMORY_EACH : FC_LD_STEPS_EACH);
+                 out_of_memory ? FC_LD_MEMORY : FC_LD_STEPS,
+                 out_of_memory ? "bytes of memory" : "steps",
+                 out_of_memory ? FC_LD_MEMORY_EACH : FC_LD_STEPS_EACH);
 }
 
 enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b, struct fc_span *out)
@@ -101,30 +100,28 @@ enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b, str
     return FC_OK;
 }
 
-/* -- reporting --------------------------------------------------------------------------------- */
-
 enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                         const uint8_t *at, const char *text)
+                         const uint8_t *at, const char *message)
 {
     struct fc_ld_fault *fault = &ld->fault;
     size_t len = fc_utf8_fit(name, 80);
     *fault = (struct fc_ld_fault){.code = code};
     snprintf(fault->text, sizeof fault->text, "\"%.*s%s\": %s", (int)len, (const char *)name.data,
-             len < name.len ? "…" : "", text);
+             len < name.len ? "…" : "", message);
     if (at && at >= ld->text.data && at <= ld->text.data + ld->text.len)
         fc_json_view_place(ld->text, at, &fault->line, &fault->column);
     return FC_E_FORMAT;
 }
 
 enum fc_err fc_ld_odd(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                      const uint8_t *at, const char *text)
+                      const uint8_t *at, const char *message)
 {
-    bool here = at && at >= ld->text.data && at <= ld->text.data + ld->text.len;
-    const struct fc_ld_odd odd = {code, name, here ? at : NULL, text, fc_span("", 0)};
+    bool in_document = at && at >= ld->text.data && at <= ld->text.data + ld->text.len;
+    const struct fc_ld_odd warning = {code, name, in_document ? at : NULL, message, fc_span("", 0)};
     if (ld->options.odd)
-        return ld->options.odd(ld->options.ctx, &odd);
+        return ld->options.odd(ld->options.ctx, &warning);
     return code == FC_LD_KEY || code == FC_LD_ALONE ? FC_OK
-                                                    : fc_ld_refuse(ld, code, name, at, text);
+                                                    : fc_ld_refuse(ld, code, name, at, message);
 }
 
 struct fc_span fc_ld_named(const struct fc_json_view *value)
@@ -134,11 +131,12 @@ struct fc_span fc_ld_named(const struct fc_json_view *value)
     return value->kind == FC_JSON_TEXT ? value->text : fc_span("", 0);
 }
 
-const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value, struct fc_json_view *one)
+const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value,
+                                        struct fc_json_view *single)
 {
     if (value->kind == FC_JSON_ARRAY)
         return value->first;
-    *one = *value;
-    one->next = NULL;
-    return one;
+    *single = *value;
+    single->next = NULL;
+    return single;
 }

@@ -3,69 +3,70 @@
 
 #include "store/rdf/jsonld/reader.h"
 
-/* Caches it, followed by its text. */
-static enum fc_err keep(struct fc_ld *ld, struct fc_span address, struct fc_span text, bool missing,
-                        struct fc_ld_document **document)
+/* Parses a document and adds it to the cache. One allocation holds the struct, the URL and the
+ * text. Invalid JSON gives a document without a context. */
+static enum fc_err cache_document(struct fc_ld *ld, struct fc_span url, struct fc_span text,
+                                  bool missing, struct fc_ld_document **document)
 {
     const struct fc_json_view *top;
-    struct fc_ld_document *made = fc_arena_take(&ld->shared, sizeof *made + address.len + text.len);
-    if (!made)
+    struct fc_ld_document *entry = fc_arena_take(&ld->shared, sizeof *entry + url.len + text.len);
+    if (!entry)
         return fc_arena_fault(&ld->shared);
-    uint8_t *copy = (uint8_t *)(made + 1);
-    memcpy(copy, address.data, address.len);
+    uint8_t *copy = (uint8_t *)(entry + 1);
+    memcpy(copy, url.data, url.len);
     if (text.len > 0)
-        memcpy(copy + address.len, text.data, text.len);
-    *made = (struct fc_ld_document){
-        .next = ld->loaded, .address = fc_span(copy, address.len), .missing = missing};
-    text.data = copy + address.len;
+        memcpy(copy + url.len, text.data, text.len);
+    *entry = (struct fc_ld_document){
+        .next = ld->loaded, .address = fc_span(copy, url.len), .missing = missing};
+    text.data = copy + url.len;
     enum fc_err err = missing ? FC_OK : fc_json_view_read(&ld->shared, text, NULL, &top, NULL);
     if (err != FC_OK && err != FC_E_JSON)
         return err;
-    made->context = err == FC_OK && !missing ? fc_json_view_get(top, "@context") : NULL;
-    ld->loaded = made;
-    *document = made;
+    entry->context = err == FC_OK && !missing ? fc_json_view_get(top, "@context") : NULL;
+    ld->loaded = entry;
+    *document = entry;
     return FC_OK;
 }
 
 /* Reported even if another remote context refers to it: the caller needs to know. */
-static enum fc_err tell_missing(struct fc_ld *ld, struct fc_span address, const uint8_t *at)
+static enum fc_err report_missing(struct fc_ld *ld, struct fc_span url, const uint8_t *at)
 {
     static const char text[] = "this context is unknown, and contexts are never fetched: expand "
                                "the file first, or use Turtle";
-    const struct fc_ld_odd odd = {FC_LD_LOADING_CONTEXT, address, at, text, fc_span("", 0)};
-    return ld->options.odd ? ld->options.odd(ld->options.ctx, &odd)
-                           : fc_ld_refuse(ld, FC_LD_LOADING_CONTEXT, address, at, text);
+    const struct fc_ld_odd warning = {FC_LD_LOADING_CONTEXT, url, at, text, fc_span("", 0)};
+    return ld->options.odd ? ld->options.odd(ld->options.ctx, &warning)
+                           : fc_ld_refuse(ld, FC_LD_LOADING_CONTEXT, url, at, text);
 }
 
-enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span address)
+enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span url)
 {
     if (!ld->lossless)
         return FC_OK;
-    struct fc_ld_name *url = fc_ld_new(ld, sizeof *url);
-    if (!url)
+    struct fc_ld_name *entry = fc_ld_new(ld, sizeof *entry);
+    if (!entry)
         return fc_ld_no_memory(ld);
-    *url = (struct fc_ld_name){ld->cache.unknown, address, NULL};
-    ld->cache.unknown = url;
+    *entry = (struct fc_ld_name){ld->cache.unknown, url, NULL};
+    ld->cache.unknown = entry;
     return FC_OK;
 }
 
-enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span address, const struct fc_json_view *at,
+enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span url, const struct fc_json_view *reference,
                        struct fc_ld_document **document)
 {
     struct fc_buf text = {0};
-    struct fc_ld_document *known = ld->loaded;
-    for (; known && !fc_span_eq(known->address, address); known = known->next)
+    struct fc_ld_document *cached = ld->loaded;
+    for (; cached && !fc_span_eq(cached->address, url); cached = cached->next)
         ld->steps -= ld->steps > 0;
-    *document = known;
-    if (known)
-        return known->missing ? fc_ld_note_unknown(ld, known->address) : FC_OK;
+    *document = cached;
+    if (cached)
+        return cached->missing ? fc_ld_note_unknown(ld, cached->address) : FC_OK;
     enum fc_err err =
-        ld->options.load ? ld->options.load(ld->options.ctx, address, &text) : FC_E_MISSING;
+        ld->options.load ? ld->options.load(ld->options.ctx, url, &text) : FC_E_MISSING;
     bool missing = err == FC_E_MISSING;
     if (missing)
-        err = tell_missing(ld, address, at->at);
+        err = report_missing(ld, url, reference->at);
     if (err == FC_OK)
-        err = keep(ld, address, fc_buf_span(&text), missing, document);
+        err = cache_document(ld, url, fc_buf_span(&text), missing, document);
     fc_buf_finish(&text);
     return err == FC_OK && missing ? fc_ld_note_unknown(ld, (*document)->address) : err;
 }
