@@ -131,11 +131,10 @@ struct fc_ld_options {
                            const uint8_t *at, struct fc_buf *out);
 };
 
-/* -- expanded ---------------------------------------------------------------------------------- */
+/* -- expanded form ----------------------------------------------------------------------------- */
 
-/* A document in expanded form (JSON-LD 1.1, 9): nodes, values and lists. A span whose data is NULL
- * is absent; all strings live as long as the document. */
-struct fc_ld_name { /* an IRI or blank node that a node is typed with */
+/* A list of IRIs or blank node ids, such as a node's types. */
+struct fc_ld_name {
     struct fc_ld_name *next;
     struct fc_span iri;
     const uint8_t *at;

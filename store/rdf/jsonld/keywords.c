@@ -62,9 +62,10 @@ enum fc_err fc_ld_object_is_json(const struct fc_ld_object *object, bool *is_jso
             (!type_member || fc_span_cmp(member->name, type_member->name) < 0))
             type_member = member;
     }
-    for (const struct fc_json_view *item = type_member ? fc_ld_listed(type_member, &single) : NULL;
-         item; item = item->next)
-        last_type = item;
+    if (type_member)
+        for (const struct fc_json_view *item = fc_ld_listed(type_member, &single); item;
+             item = item->next)
+            last_type = item;
 
     if (err == FC_OK && last_type && last_type->kind == FC_JSON_TEXT)
         err = fc_ld_expand_id(object->ld, object->type_context, last_type->text, last_type->at,
@@ -77,11 +78,15 @@ static enum fc_err store_value(struct fc_ld_object *object, const struct fc_json
 {
     bool is_json = false;
     bool is_scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT;
-    enum fc_err err =
-        is_scalar && !object->ld->options.mode_1_0 ? FC_OK : fc_ld_object_is_json(object, &is_json);
+    enum fc_err err = FC_OK;
+    if (!is_scalar || object->ld->options.mode_1_0)
+        err = fc_ld_object_is_json(object, &is_json);
     if (err != FC_OK)
         return err;
-    if (is_json ? !object->ld->options.mode_1_0 : is_scalar)
+
+    /* A JSON literal can have any value, but needs JSON-LD 1.1. */
+    const bool allowed = is_json ? !object->ld->options.mode_1_0 : is_scalar;
+    if (allowed)
         object->value = member;
     else
         err = fc_ld_odd(object->ld, FC_LD_VALUE_OBJECT_VALUE,

@@ -34,12 +34,12 @@ static const char *write_number(const struct fc_json_view *value, bool as_double
 {
     enum { DIGITS_MAX = 21 };
     double real = fc_json_view_real(value);
-    bool negative = value->text.data[0] == '-';
+    size_t digits = value->text.data[0] == '-' ? value->text.len - 1 : value->text.len;
     if (as_double || real != floor(real) || fabs(real) >= 1e21) {
         write_double(real, out);
         return FC_XSD "double";
     }
-    if (value->kind == FC_JSON_INT && real != 0 && value->text.len - negative <= DIGITS_MAX)
+    if (value->kind == FC_JSON_INT && real != 0 && digits <= DIGITS_MAX)
         snprintf(out, NUMBER_BYTES, "%.*s", (int)value->text.len, (const char *)value->text.data);
     else
         snprintf(out, NUMBER_BYTES, "%.0f", real == 0 ? 0.0 : real);
@@ -82,13 +82,17 @@ enum fc_err fc_ld_literal(struct fc_ld *ld, const struct fc_ld_item *item, struc
         term->text = fc_span_str(value->truth ? "true" : "false");
         native_type = FC_XSD "boolean";
     } else if (value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL) {
-        bool whole = !type.data || !fc_span_eq(type, fc_span_str(FC_XSD "double"));
+        bool as_double = type.data && fc_span_eq(type, fc_span_str(FC_XSD "double"));
         char *number = fc_arena_take(ld->into, NUMBER_BYTES);
         if (!number)
             return fc_ld_no_memory(ld);
-        native_type = write_number(value, !whole, number);
+        native_type = write_number(value, as_double, number);
         term->text = fc_span_str(number);
     }
-    term->datatype = type.data ? type : native_type ? fc_span_str(native_type) : fc_span("", 0);
+
+    if (type.data)
+        term->datatype = type;
+    else
+        term->datatype = native_type ? fc_span_str(native_type) : fc_span("", 0);
     return FC_OK;
 }

@@ -55,9 +55,10 @@ enum fc_err fc_ld_object_reverse(struct fc_ld_object *object, struct fc_span iri
     struct fc_ld_property *property;
     if (!object->node.reverse)
         object->node.reverse = fc_ld_new(object->ld, sizeof *object->node.reverse);
-    enum fc_err err = object->node.reverse ? fc_ld_property(object->ld, object->node.reverse, iri,
-                                                            hash, at, &property)
-                                           : fc_ld_no_memory(object->ld);
+    if (!object->node.reverse)
+        return fc_ld_no_memory(object->ld);
+
+    enum fc_err err = fc_ld_property(object->ld, object->node.reverse, iri, hash, at, &property);
     for (struct fc_ld_item *item = items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
         item->next = NULL;
@@ -129,7 +130,9 @@ static enum fc_err finish_value(struct fc_ld_object *object, struct fc_ld_result
     item->direction = object->direction;
     item->type = is_json ? object->node.types->iri : fc_span(NULL, 0);
     out->none = !object->value || (object->value->kind == FC_JSON_NULL && !is_json);
-    enum fc_err err = object->value ? repair_value(object, item) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (object->value)
+        err = repair_value(object, item);
     item->index = object->index;
     if (!out->none)
         fc_ld_append(&out->items, item);
@@ -141,8 +144,8 @@ static enum fc_err finish_list(struct fc_ld_object *object, struct fc_ld_result 
     static const unsigned list_or_set = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET);
     unsigned keywords = object->has & ~FC_LD_BIT(FC_LD_AT_INDEX);
     enum fc_err err = FC_OK;
-    if ((keywords & (keywords - 1)) || (keywords & ~list_or_set) ||
-        object->node.properties.count > 0 || object->node.reverse)
+    const bool has_extra_keywords = keywords == list_or_set || (keywords & ~list_or_set);
+    if (has_extra_keywords || object->node.properties.count > 0 || object->node.reverse)
         err = fc_ld_object_odd(object, FC_LD_SET_OR_LIST_OBJECT, object->element,
                                "a list object cannot have properties: they are ignored");
     *out = object->within;
@@ -170,31 +173,46 @@ static enum fc_err keep_properties(struct fc_ld_object *object, struct fc_ld_res
     return FC_OK;
 }
 
+/* Whether the specification drops this node: it has only @language or, at the top level, at most an
+ * @id. */
+static bool is_empty_node(const struct fc_ld_object *object, bool top_level)
+{
+    if (object->node.properties.count > 0 || object->node.reverse)
+        return false;
+    return object->has == FC_LD_BIT(FC_LD_AT_LANGUAGE) ||
+           (top_level && (object->has & ~FC_LD_BIT(FC_LD_AT_ID)) == 0);
+}
+
 enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_place *place,
                                 struct fc_ld_result *out)
 {
     bool top_level = place->under == FC_LD_UNDER_NOTHING || place->under == FC_LD_UNDER_GRAPH;
-    bool empty = object->node.properties.count == 0 && !object->node.reverse;
+    const bool is_value = object->has & FC_LD_BIT(FC_LD_AT_VALUE);
+    const bool is_list = object->has & FC_LD_BIT(FC_LD_AT_LIST);
+    const bool is_set = object->has & FC_LD_BIT(FC_LD_AT_SET);
     enum fc_err err = FC_OK;
     *out = (struct fc_ld_result){0};
-    if (object->has & FC_LD_BIT(FC_LD_AT_VALUE))
+    if (is_value)
         err = finish_value(object, out);
-    else if (object->has & (FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET)))
+    else if (is_list || is_set)
         err = finish_list(object, out);
     else
-        out->none = empty && (object->has == FC_LD_BIT(FC_LD_AT_LANGUAGE) ||
-                              (top_level && (object->has & ~FC_LD_BIT(FC_LD_AT_ID)) == 0));
-    if (top_level && !(object->has & FC_LD_BIT(FC_LD_AT_SET)) && out->items.first)
+        out->none = is_empty_node(object, top_level);
+
+    /* A value or list outside any property is dropped. */
+    if (top_level && !is_set && out->items.first)
         out->none = true;
     if (out->none)
         out->items = (struct fc_ld_items){0};
-    if (err == FC_OK && object->ld->lossless && object->node.properties.count > 0 &&
-        (object->has &
-         (FC_LD_BIT(FC_LD_AT_VALUE) | FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET))))
-        return keep_properties(object, out);
-    if (err != FC_OK || out->none || out->items.first || out->array ||
-        (object->has & FC_LD_BIT(FC_LD_AT_SET)))
+    if (err != FC_OK)
         return err;
+    if (object->ld->lossless && object->node.properties.count > 0 &&
+        (is_value || is_list || is_set))
+        return keep_properties(object, out);
+    if (out->none || out->items.first || out->array || is_set)
+        return FC_OK;
+
+    /* What remains is a node. */
     struct fc_ld_item *item = fc_ld_item(object->ld, FC_LD_NODE, object->element->at);
     if (!item)
         return fc_ld_no_memory(object->ld);

@@ -19,23 +19,26 @@ struct fc_ld_place {
 /* The expansion of one JSON value. */
 struct fc_ld_result {
     struct fc_ld_items items;
-    bool none, array; /* null; an array, even of one item */
+    bool none;  /* it expanded to null */
+    bool array; /* it expanded to an array, even if of one item */
 };
 
 /* An object that is being expanded. Only after its last member is it known whether it is a node, a
  * value, a list or a set. */
 struct fc_ld_object {
     struct fc_ld *ld;
-    const struct fc_json_view *element, *key; /* key: the member that holds it; NULL: none */
-    struct fc_ld_context *context,
-        *type_context;      /* the context before type-scoped contexts were applied */
-    unsigned has;           /* keywords, a bit for each */
-    struct fc_ld_item node; /* the result as a node */
-    struct fc_ld_name *last_type;
-    const struct fc_json_view *value; /* ... as a value */
+    const struct fc_json_view *element;
+    const struct fc_json_view *key; /* the member that holds it, or NULL */
+    struct fc_ld_context *context;
+    struct fc_ld_context *type_context; /* `context` before type-scoped contexts were applied */
+    unsigned has;                       /* those seen so far, as a set of FC_LD_BIT */
+
+    struct fc_ld_item node;           /* its id, types, properties and graph */
+    struct fc_ld_name *last_type;     /* the end of `node.types` */
+    const struct fc_json_view *value; /* its @value member, or NULL */
     struct fc_span language, index;
     enum fc_ld_direction direction;
-    struct fc_ld_result within; /* of @list and @set */
+    struct fc_ld_result within; /* of its @list or @set */
 };
 
 /* Calls fc_ld_warn for one of the object's members or values. */

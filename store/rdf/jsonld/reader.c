@@ -66,8 +66,10 @@ enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
 
     /* The error's position is relative to `text`: add the lines and columns before that. */
     fc_json_view_place(ld->text, text.data, &line, &column);
-    line -= line > 0;
-    column -= column > 0;
+    if (line > 0)
+        line--;
+    if (column > 0)
+        column--;
     ld->fault.line = json_error.line + line;
     ld->fault.column = json_error.line > 1 ? json_error.column : json_error.column + column;
     fc_error_copy_text(&json_error, ld->fault.text, sizeof ld->fault.text);
@@ -89,9 +91,12 @@ void fc_ld_say_bound(struct fc_ld *ld)
 enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b, struct fc_span *out)
 {
     enum fc_err err = fc_ld_spend(ld, 1 + (a.len + b.len) / 4);
-    uint8_t *joined = err == FC_OK ? fc_arena_take(ld->into, a.len + b.len + 1) : NULL;
+    if (err != FC_OK)
+        return err;
+    uint8_t *joined = fc_arena_take(ld->into, a.len + b.len + 1);
     if (!joined)
-        return err != FC_OK ? err : fc_ld_no_memory(ld);
+        return fc_ld_no_memory(ld);
+
     if (a.len > 0)
         memcpy(joined, a.data, a.len);
     if (b.len > 0)
@@ -104,7 +109,8 @@ enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span 
                          const uint8_t *at, const char *message)
 {
     struct fc_ld_fault *fault = &ld->fault;
-    size_t len = fc_utf8_fit(name, 80);
+    enum { SHOWN_NAME_BYTES = 80 };
+    size_t len = fc_utf8_fit(name, SHOWN_NAME_BYTES);
     *fault = (struct fc_ld_fault){.code = code};
     snprintf(fault->text, sizeof fault->text, "\"%.*s%s\": %s", (int)len, (const char *)name.data,
              len < name.len ? "…" : "", message);
@@ -120,8 +126,9 @@ enum fc_err fc_ld_odd(struct fc_ld *ld, enum fc_ld_code code, struct fc_span nam
     const struct fc_ld_odd warning = {code, name, in_document ? at : NULL, message, fc_span("", 0)};
     if (ld->options.odd)
         return ld->options.odd(ld->options.ctx, &warning);
-    return code == FC_LD_KEY || code == FC_LD_ALONE ? FC_OK
-                                                    : fc_ld_refuse(ld, code, name, at, message);
+    if (code == FC_LD_KEY || code == FC_LD_ALONE) /* the specification ignores these */
+        return FC_OK;
+    return fc_ld_refuse(ld, code, name, at, message);
 }
 
 struct fc_span fc_ld_named(const struct fc_json_view *value)

@@ -19,10 +19,14 @@ static enum fc_err cache_document(struct fc_ld *ld, struct fc_span url, struct f
     *entry = (struct fc_ld_document){
         .next = ld->loaded, .address = fc_span(copy, url.len), .missing = missing};
     text.data = copy + url.len;
-    enum fc_err err = missing ? FC_OK : fc_json_view_read(&ld->shared, text, NULL, &top, NULL);
-    if (err != FC_OK && err != FC_E_JSON)
-        return err;
-    entry->context = err == FC_OK && !missing ? fc_json_view_get(top, "@context") : NULL;
+
+    if (!missing) {
+        enum fc_err err = fc_json_view_read(&ld->shared, text, NULL, &top, NULL);
+        if (err == FC_OK)
+            entry->context = fc_json_view_get(top, "@context");
+        else if (err != FC_E_JSON)
+            return err;
+    }
     ld->loaded = entry;
     *document = entry;
     return FC_OK;
@@ -34,8 +38,9 @@ static enum fc_err report_missing(struct fc_ld *ld, struct fc_span url, const ui
     static const char text[] = "this context is unknown, and contexts are never fetched: expand "
                                "the file first, or use Turtle";
     const struct fc_ld_odd warning = {FC_LD_LOADING_CONTEXT, url, at, text, fc_span("", 0)};
-    return ld->options.odd ? ld->options.odd(ld->options.ctx, &warning)
-                           : fc_ld_refuse(ld, FC_LD_LOADING_CONTEXT, url, at, text);
+    if (ld->options.odd)
+        return ld->options.odd(ld->options.ctx, &warning);
+    return fc_ld_refuse(ld, FC_LD_LOADING_CONTEXT, url, at, text);
 }
 
 enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span url)
@@ -56,17 +61,23 @@ enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span url, const struct fc_jso
     struct fc_buf text = {0};
     struct fc_ld_document *cached = ld->loaded;
     for (; cached && !fc_span_eq(cached->address, url); cached = cached->next)
-        ld->steps -= ld->steps > 0;
+        fc_ld_spend_unchecked(ld, 1);
     *document = cached;
+    if (cached && cached->missing)
+        return fc_ld_note_unknown(ld, cached->address);
     if (cached)
-        return cached->missing ? fc_ld_note_unknown(ld, cached->address) : FC_OK;
-    enum fc_err err =
-        ld->options.load ? ld->options.load(ld->options.ctx, url, &text) : FC_E_MISSING;
+        return FC_OK;
+
+    enum fc_err err = FC_E_MISSING;
+    if (ld->options.load)
+        err = ld->options.load(ld->options.ctx, url, &text);
     bool missing = err == FC_E_MISSING;
     if (missing)
         err = report_missing(ld, url, reference->at);
     if (err == FC_OK)
         err = cache_document(ld, url, fc_buf_span(&text), missing, document);
     fc_buf_finish(&text);
-    return err == FC_OK && missing ? fc_ld_note_unknown(ld, (*document)->address) : err;
+    if (err == FC_OK && missing)
+        err = fc_ld_note_unknown(ld, (*document)->address);
+    return err;
 }

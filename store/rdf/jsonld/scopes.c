@@ -23,8 +23,9 @@ enum fc_err fc_ld_scope(struct fc_ld *ld, struct fc_ld_context *active,
                         struct fc_ld_context **result)
 {
     *result = active;
-    return ld->lossless ? fc_ld_cache_scope(ld, term, flags, result)
-                        : fc_ld_context_scope(ld, active, term, flags, result);
+    if (ld->lossless)
+        return fc_ld_cache_scope(ld, term, flags, result);
+    return fc_ld_context_scope(ld, active, term, flags, result);
 }
 
 /* A cheap test that saves the lookup for most keys. */
@@ -104,7 +105,10 @@ static enum fc_err apply_type_scopes(struct fc_ld_object *object)
 {
     struct scoped_type single, *list = &single;
     size_t count = 0;
-    enum fc_err err = object->context->scoped ? find_scoped_types(object, list, 1, &count) : FC_OK;
+    if (!object->context->scoped)
+        return FC_OK;
+
+    enum fc_err err = find_scoped_types(object, list, 1, &count);
     if (err == FC_OK && count > 1) {
         list = fc_ld_new(object->ld, count * sizeof *list);
         if (!list)
