@@ -1,0 +1,327 @@
+#include "node/formats/sheet/offer_fields.h"
+
+#include "node/formats/sheet/offer_cells.h"
+#include "node/formats/sheet/offer_price.h"
+#include "node/formats/sheet/service.h"
+#include "store/model/document/text.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+#include "store/util/text/value_name.h"
+
+enum { KIND_UNKNOWN = -1 };
+
+/* Returns the fc_sheet_kind that a name or an IRI stands for, or KIND_UNKNOWN. */
+static int kind_named(const char *text)
+{
+    static const char *const apis[] = {"API", "APIs", "REST API", "Web API", "DataService", NULL};
+    if (fc_iri_ok(text))
+        text = fc_iri_local(text);
+    const char *kind = fc_kind_named(fc_span_str(text));
+    if (fc_ascii_is_one_of(fc_span_str(text), apis))
+        return FC_SHEET_API;
+    if (!kind)
+        return KIND_UNKNOWN;
+    if (strcmp(kind, "dataset") == 0)
+        return FC_SHEET_DATASET;
+    if (strcmp(kind, "data service") == 0)
+        return FC_SHEET_API;
+    return strcmp(kind, "service") == 0 ? FC_SHEET_SERVICE : KIND_UNKNOWN;
+}
+
+static void add_class(struct fc_sheet_model *model, const char *iri)
+{
+    fc_sheet_add(model, model->subject, FC_RDF_TYPE,
+                 fc_sheet_link(fc_sheet_node(model, iri, NULL)));
+}
+
+/* Replaces the classes that state the offer's kind, and keeps any others. */
+static void set_kind(struct fc_sheet_model *model, int kind)
+{
+    static const char *const classes[] = {[FC_SHEET_DATASET] = FC_DCAT "Dataset",
+                                          [FC_SHEET_API] = FC_DCAT "DataService",
+                                          [FC_SHEET_SERVICE] = FC_SERVICE_CLASS};
+    static const char replaced[] =
+        " Dataset DatasetSeries DataService WebAPI Service ServiceOffering Resource ";
+    for (struct fc_sheet_statement *each = fc_sheet_find_link(model->subject->first, FC_RDF_TYPE);
+         each; each = fc_sheet_find_link(each->next, FC_RDF_TYPE)) {
+        char word[32];
+        (void)snprintf(word, sizeof word, " %s ",
+                       each->node->iri ? fc_iri_local(each->node->iri) : "");
+        if (strstr(replaced, word))
+            fc_sheet_remove(model->subject, each);
+    }
+    add_class(model, classes[kind]);
+    if (kind == FC_SHEET_SERVICE)
+        add_class(model, FC_DCAT "Resource");
+}
+
+/* Applies the type column. A new offer without a type is an API if it has an endpoint and no
+ * download, and otherwise a dataset. */
+static void patch_kind(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_cell *cells = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TYPE);
+    int kind = KIND_UNKNOWN;
+    for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
+        int named = kind_named(cell->text);
+        if (named < 0)
+            fc_sheet_report(reading, cell, "unknown_value", true,
+                            "\"%.60s\" is not a type of offer and is not imported: use Dataset, "
+                            "API or Service",
+                            cell->text);
+        else if (kind >= 0 && named != kind)
+            fc_sheet_report(reading, cell, "conflict", false,
+                            "row %u has another type for the same offer: make them equal, or give "
+                            "different offers different IDs",
+                            reading->book.rows[cells->row].number);
+        if (named != KIND_UNKNOWN)
+            kind = named;
+    }
+
+    if (reading->is_new && kind < 0)
+        kind = fc_sheet_any_row_has(reading, FC_COL_ENDPOINT) &&
+                       !fc_sheet_any_row_has(reading, FC_COL_DOWNLOAD_URL)
+                   ? FC_SHEET_API
+                   : FC_SHEET_DATASET;
+    if (kind < 0 || (!reading->is_new && kind == (int)fc_sheet_kind_of(reading->model.subject)))
+        return;
+    set_kind(&reading->model, kind);
+    if (cells)
+        fc_sheet_note_change(reading, cells->column->heading);
+}
+
+/* For an API or a service without files, applies the format to the offer itself, and uses the
+ * access URL as its endpoint or web page. */
+static void patch_fileless(struct fc_sheet_reading *reading)
+{
+    struct fc_sheet_node *subject = reading->model.subject;
+    enum fc_sheet_kind kind = fc_sheet_kind_of(subject);
+    enum fc_sheet_field_id target = kind == FC_SHEET_API ? FC_COL_ENDPOINT : FC_COL_WEB_PAGE;
+    if (kind == FC_SHEET_DATASET || fc_sheet_first_link(subject, &fc_sheet_distribution) ||
+        (fc_sheet_any_row_has(reading, FC_COL_ACCESS_URL) && fc_sheet_any_row_has(reading, target)))
+        return;
+    for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
+        if (fc_sheet_is_file_field(field) && field != FC_COL_FORMAT && field != FC_COL_ACCESS_URL &&
+            fc_sheet_any_row_has(reading, field))
+            return;
+
+    int format = fc_sheet_slot_of(reading, FC_COL_FORMAT);
+    if (format >= 0 && reading->merged.present[format])
+        fc_sheet_patch(reading, subject, &reading->slots[format],
+                       fc_sheet_take_cells(reading, format));
+
+    struct fc_sheet_cell *urls =
+        fc_sheet_take_cells(reading, fc_sheet_slot_of(reading, FC_COL_ACCESS_URL));
+    if (urls)
+        fc_sheet_supply_cells(reading, subject, target, urls);
+}
+
+/* An export of release 0.4 or earlier shows the first price plan, even if that has a name. */
+static bool is_earlier_export(const struct fc_sheet_reading *reading)
+{
+    for (size_t i = 0; i < reading->slot_count; i++)
+        if (fc_sheet_is_buyers_field(reading->slots[i].field))
+            return false;
+    return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
+}
+
+/* Returns the link to the contact point, period, price plan or other node behind `via` that the
+ * cells resemble most, or NULL. Each equal cell scores 2, and the main plan wins a tie. */
+static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *reading,
+                                                    const struct fc_sheet_property *via)
+{
+    struct fc_sheet_statement *best = NULL;
+    size_t best_score = 0;
+    const bool is_price = via == fc_sheet_fields[FC_COL_PRICE].via;
+    const int plans = fc_sheet_slot_of(reading, FC_COL_PLANS);
+    const bool has_plans = is_price && plans >= 0 && reading->merged.present[plans];
+    const struct fc_sheet_statement *main_plan =
+        is_price && !is_earlier_export(reading) ? fc_sheet_main_plan(reading->model.subject) : NULL;
+
+    for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, via); each;
+         each = fc_sheet_find_link(each->next, each->predicate)) {
+        size_t score = each == main_plan ? 2 : 1;
+        if (has_plans &&
+            !fc_sheet_may_be_main_plan(&reading->model, reading->merged.cells[plans], each->node))
+            continue;
+        for (size_t i = 0; i < reading->slot_count; i++) {
+            const struct fc_sheet_cell *cell = reading->merged.cells[i];
+            enum fc_sheet_field_id field = reading->slots[i].field;
+            if (fc_sheet_fields[field].via != via || !reading->merged.present[i])
+                continue;
+            const char *shown = fc_sheet_shown(&reading->model, each->node, field, "");
+            if (strcmp(cell ? cell->text : "", shown) == 0)
+                score += 2;
+        }
+        if (score > best_score) {
+            best = each;
+            best_score = score;
+        }
+    }
+    return best;
+}
+
+/* If the offer names its provider with a literal, moves that name into the new `provider` node. */
+static void absorb_name(struct fc_sheet_model *model, const char *predicate,
+                        struct fc_sheet_node *provider)
+{
+    const struct fc_sheet_statement *name = fc_sheet_find(model->subject->first, predicate);
+    if (!name)
+        return;
+    fc_sheet_add(model, provider, FC_FOAF "name", *name);
+    fc_sheet_remove(model->subject, name);
+}
+
+/* Applies the fields of the node behind `via`, such as the contact point. The node is added when it
+ * gets its first value, and a blank node is removed when only its type is left. */
+static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet_property *via)
+{
+    struct fc_sheet_model *model = &reading->model;
+    struct fc_sheet_statement *link = find_closest_link(reading, via);
+    struct fc_sheet_node *node = link ? link->node : fc_sheet_node(model, NULL, via->range);
+    bool changed = false;
+    if (via == fc_sheet_fields[FC_COL_PRICE].via)
+        fc_sheet_prepare_price(reading, node);
+    for (size_t i = 0; i < reading->slot_count; i++)
+        if (fc_sheet_fields[reading->slots[i].field].via == via && reading->merged.present[i] &&
+            fc_sheet_patch(reading, node, &reading->slots[i], reading->merged.cells[i]))
+            changed = true;
+
+    const struct fc_sheet_statement *non_type = node->first;
+    while (non_type && strcmp(non_type->predicate, FC_RDF_TYPE) == 0)
+        non_type = non_type->next;
+    if (!changed)
+        return;
+    if (!link) {
+        if (via == fc_sheet_fields[FC_COL_SEAT].via)
+            absorb_name(model, fc_sheet_predicate(model->subject, via), node);
+        fc_sheet_add(model, model->subject, fc_sheet_predicate(model->subject, via),
+                     fc_sheet_link(node));
+    } else if (!non_type && !node->iri) {
+        fc_sheet_remove(model->subject, link);
+    }
+}
+
+/* For a dataset or an API, "Service category" is a wordy way to write "Category". */
+static void use_as_themes(struct fc_sheet_reading *reading, struct fc_sheet_cell *cells)
+{
+    struct fc_sheet_cell *last = fc_sheet_cells_of(reading, &reading->merged, FC_COL_THEME);
+    while (last && last->next)
+        last = last->next;
+    if (last)
+        last->next = cells;
+    else
+        fc_sheet_supply_cells(reading, reading->model.subject, FC_COL_THEME, cells);
+}
+
+/* For an offer that is not a service, warns about cells in the columns that only services have.
+ * Returns a copy of `merged.present` without those columns. */
+static const bool *leave_out_service_cells(struct fc_sheet_reading *reading)
+{
+    bool *present = fc_sheet_alloc(&reading->model, reading->slot_count * sizeof *present);
+    for (size_t i = 0; present && i < reading->slot_count; i++) {
+        const enum fc_sheet_field_id field = reading->slots[i].field;
+        struct fc_sheet_cell *cells = reading->merged.cells[i];
+        present[i] = reading->merged.present[i] && !fc_sheet_is_service_field(field);
+        if (cells && field == FC_COL_CATEGORY)
+            use_as_themes(reading, cells);
+        else if (cells && !present[i] && !fc_local_is_nothing(cells->text))
+            fc_sheet_report(reading, cells, "service_only", true,
+                            "this cell is not imported, because only services have this column: "
+                            "if the offer is one, set its type to Service");
+    }
+    return present ? present : reading->merged.present;
+}
+
+/* Buyers cannot compare a price per month that has no currency. */
+static void check_currency(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_node *plan = reading->model.main_plan;
+    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
+    if (price && reading->change_count > 0 && strpbrk(price->text, "123456789") &&
+        fc_sheet_text_named(plan, " unitText ")[0] &&
+        !fc_sheet_text_named(plan, " priceCurrency ")[0])
+        fc_sheet_report(reading, price, "unclear_value", true,
+                        "the price has no currency, so no price filter finds it: write it like "
+                        "250 EUR/month");
+}
+
+/* Warns if a new service has only one of the registered office and the headquarters. People often
+ * assume that one implies the other. */
+static void check_offices(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_cell *seat = fc_sheet_cells_of(reading, &reading->merged, FC_COL_SEAT);
+    const struct fc_sheet_cell *headquarters =
+        fc_sheet_cells_of(reading, &reading->merged, FC_COL_HEADQUARTERS);
+    const bool has_only_one = (seat != NULL) != (headquarters != NULL);
+    if (reading->is_new && has_only_one)
+        fc_sheet_report(reading, seat ? seat : headquarters, "unclear_value", true,
+                        "buyers who exclude foreign law will not find this offer: fill in both "
+                        "\"Registered office\" and \"Headquarters\"");
+}
+
+static void patch_plans(struct fc_sheet_reading *reading)
+{
+    const int slot = fc_sheet_slot_of(reading, FC_COL_PLANS);
+    patch_nested(reading, fc_sheet_fields[FC_COL_PRICE].via);
+    check_currency(reading);
+    if (slot >= 0 && reading->merged.present[slot])
+        fc_sheet_patch(reading, reading->model.subject, &reading->slots[slot],
+                       reading->merged.cells[slot]);
+}
+
+/* The default publisher applies to a new offer. It also keeps an empty cell from removing the
+ * publisher of an offer that a sheet created. */
+static bool takes_default_publisher(struct fc_sheet_reading *reading)
+{
+    struct fc_sheet_model *model = &reading->model;
+    if (reading->is_new)
+        return true;
+    const int slot = fc_sheet_slot_of(reading, FC_COL_PUBLISHER);
+    const bool has_column = slot >= 0 && reading->merged.present[slot];
+    return model->origin == FC_ORIGIN_SHEET && has_column &&
+           fc_sheet_shown(model, model->subject, FC_COL_PUBLISHER, "")[0];
+}
+
+/* Whether a field is a property of the offer itself, and no other step handles it. */
+static bool is_plain_field(enum fc_sheet_field_id field)
+{
+    return !fc_sheet_fields[field].via && !fc_sheet_is_file_field(field) && field != FC_COL_TYPE &&
+           field != FC_COL_LICENCE && field != FC_COL_PLANS && field != FC_COL_TOKEN;
+}
+
+static void patch_subject(struct fc_sheet_reading *reading)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const char *publisher = reading->options->publisher;
+    const bool is_service = fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
+    if (!is_service)
+        reading->merged.present = leave_out_service_cells(reading);
+    if (publisher && publisher[0] && takes_default_publisher(reading))
+        fc_sheet_supply_text(reading, model->subject, FC_COL_PUBLISHER, NULL, publisher);
+
+    for (size_t i = 0; i < reading->slot_count; i++) {
+        enum fc_sheet_field_id field = reading->slots[i].field;
+        const struct fc_sheet_cell *cells = reading->merged.cells[i];
+        if (!reading->merged.present[i] || !is_plain_field(field))
+            continue;
+        /* The ID is stored only in a new offer, and only if it is not the key itself. */
+        if (field != FC_COL_ID || (reading->is_new && cells && !fc_sheet_is_iri(cells->text)))
+            fc_sheet_patch(reading, model->subject, &reading->slots[i], cells);
+    }
+
+    patch_nested(reading, fc_sheet_fields[FC_COL_CONTACT_NAME].via);
+    patch_nested(reading, fc_sheet_fields[FC_COL_START].via);
+    patch_plans(reading);
+    if (is_service) {
+        patch_nested(reading, fc_sheet_fields[FC_COL_SEAT].via);
+        check_offices(reading);
+        patch_nested(reading, fc_sheet_fields[FC_COL_EXIT_MEANS].via);
+    }
+}
+
+void fc_sheet_patch_fields(struct fc_sheet_reading *reading)
+{
+    patch_kind(reading);
+    patch_fileless(reading);
+    patch_subject(reading);
+}

@@ -1,0 +1,117 @@
+#include "node/formats/sheet/offer_price.h"
+
+#include "node/formats/sheet/offer_cells.h"
+#include "node/formats/sheet/service.h"
+
+/* Splits what a cell's number format shows, such as "€/month", into `currency` and the returned
+ * unit. Either may be "". The unit points into the scratch buffer `text`. */
+static const char *read_format(const struct fc_sheet_reading *reading,
+                               const struct fc_sheet_cell *cell, char text[FC_LOCAL_BYTES],
+                               char currency[4])
+{
+    char amount[FC_LOCAL_BYTES], digits[FC_LOCAL_BYTES];
+    (void)snprintf(text, FC_LOCAL_BYTES, "1 %s", fc_sheet_unit_of(reading, cell));
+    const char *unit = fc_sheet_split_price(text, amount);
+    if (!fc_local_price(amount, false, digits, currency))
+        currency[0] = '\0';
+    return unit;
+}
+
+/* Warns if a number format shows text that is neither a unit nor an unambiguous currency. */
+static void check_format(struct fc_sheet_reading *reading, const struct fc_sheet_cell *price)
+{
+    char text[FC_LOCAL_BYTES], currency[4];
+    const char *shown = fc_sheet_unit_of(reading, price);
+    if (shown[0] && !read_format(reading, price, text, currency)[0] && !currency[0])
+        fc_sheet_report(reading, price, "unclear_value", true,
+                        "the cell's format shows \"%s\", which names no one currency: add a column "
+                        "\"Currency\" with a code such as SEK",
+                        shown);
+}
+
+/* Takes the currency of the price or the set-up fee from its text ("12 €"), else from the cell's
+ * format, else from the heading ("Price (EUR)"). `supplied` carries the result from one call to the
+ * next, to detect a conflict. */
+static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                            enum fc_sheet_field_id field, char supplied[4])
+{
+    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, field);
+    const struct fc_sheet_cell *currency_cell =
+        fc_sheet_cells_of(reading, &reading->merged, FC_COL_CURRENCY);
+    char amount[FC_LOCAL_BYTES], text[FC_LOCAL_BYTES], currency[4] = "", cell_currency[4];
+    if (!price || fc_local_is_nothing(price->text))
+        return;
+
+    (void)fc_sheet_split_price(price->text, text);
+    const bool is_edited =
+        strcmp(price->text, fc_sheet_shown(&reading->model, node, field, "")) != 0;
+    const bool is_parsed = is_edited && (fc_local_price(text, false, amount, currency) ||
+                                         fc_local_price(text, true, amount, currency));
+    if (!is_parsed)
+        currency[0] = '\0';
+    if (!currency_cell && !currency[0])
+        (void)read_format(reading, price, text, currency);
+    struct fc_span note = fc_span_str(price->column->about.note);
+    if (reading->is_new) /* "EUR/month" counts only for new offers; see supply_unit */
+        note = fc_span_take(&note, '/');
+    if (!currency[0] && !fc_local_currency(note, currency)) {
+        if (!currency_cell)
+            check_format(reading, price);
+        return;
+    }
+
+    if (supplied[0] && strcmp(supplied, currency) != 0)
+        fc_sheet_report(reading, price, "conflict", false, "the price is in %s: make them equal",
+                        supplied);
+    memcpy(supplied, currency, sizeof currency);
+    if (currency_cell && fc_local_currency(fc_span_str(currency_cell->text), cell_currency) &&
+        strcmp(cell_currency, currency) != 0)
+        fc_sheet_report(reading, currency_cell, "conflict", false,
+                        "the price is in %s: make them equal", currency);
+    fc_sheet_supply_text(reading, node, FC_COL_CURRENCY, price->column, currency);
+}
+
+/* Returns the standard form of a unit, written to `out`, or `text` if the unit is unknown. */
+static const char *standard_unit(const char *text, char out[FC_LOCAL_BYTES])
+{
+    return fc_sheet_price_unit(fc_span_str(text), out) ? out : text;
+}
+
+/* Takes the price's unit from its text ("250 €/month"), else from the cell's format, else from the
+ * heading ("Price (EUR/month)"). The heading counts only for a new offer: earlier releases ignored
+ * it, and the offers that they imported must not change. */
+static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
+{
+    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
+    const struct fc_sheet_cell *unit_cell =
+        fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE_UNIT);
+    char amount[FC_LOCAL_BYTES], listed[FC_LOCAL_BYTES], cell_listed[FC_LOCAL_BYTES];
+    if (!price || fc_local_is_nothing(price->text) ||
+        strcmp(price->text, fc_sheet_shown(&reading->model, node, FC_COL_PRICE, "")) == 0)
+        return;
+
+    const char *unit = fc_sheet_split_price(price->text, amount);
+    const char *note = price->column->about.note;
+    char format[FC_LOCAL_BYTES], currency[4];
+    if (!unit[0] && !unit_cell)
+        unit = read_format(reading, price, format, currency);
+    if (!unit[0] && !unit_cell && reading->is_new && fc_sheet_price_unit(fc_span_str(note), listed))
+        unit = note;
+    if (!unit[0])
+        return;
+
+    if (unit_cell &&
+        strcmp(standard_unit(unit_cell->text, cell_listed), standard_unit(unit, listed)) != 0)
+        fc_sheet_report(reading, unit_cell, "conflict", false,
+                        "the price has the unit \"%.40s\": make them equal", unit);
+    fc_sheet_supply_text(reading, node, FC_COL_PRICE_UNIT, price->column, unit);
+}
+
+void fc_sheet_prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
+{
+    char currency[4] = "";
+    reading->model.main_plan = node;
+    supply_currency(reading, node, FC_COL_PRICE, currency);
+    supply_currency(reading, node, FC_COL_SETUP_FEE, currency);
+    supply_unit(reading, node);
+}
