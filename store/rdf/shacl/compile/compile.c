@@ -1,6 +1,8 @@
 /* Compiles each shape of a shapes graph: its path, annotations, targets and notices. */
 #include <stdlib.h>
 
+#include "store/rdf/shacl/compile/cycles.h"
+#include "store/rdf/shacl/compile/discover.h"
 #include "store/rdf/shacl/compile/reader.h"
 #include "store/rdf/shacl/compiled.h"
 #include "store/util/append.h"
@@ -292,245 +294,16 @@ static void index_targets(struct fc_shacl_reader *reader)
           fc_compare_strings);
 }
 
-#define NO_VERTEX UINT32_MAX
-struct vertex {
-    size_t first_edge, next_edge, end_edge; /* its range in `edges`, and the next one to follow */
-    uint32_t order, lowlink;                /* Tarjan's index and lowlink; 0 until it is visited */
-    uint32_t parent, below; /* the previous vertex on the search path, and on the stack */
-    bool finished;          /* its component is complete, and it has left the stack */
-};
-struct search {
-    struct fc_shacl_traits *traits;
-    struct vertex *vertices; /* by shape index */
-    uint32_t *edges;         /* the vertex that each edge leads to */
-    size_t edge_count, edge_cap;
-    uint32_t visited, top; /* the number of visited vertices, and the top of the stack */
-};
-
-static bool add_edges(struct search *search, const struct fc_shacl_shape *const *to, size_t count)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (!fc_list_room(search->edges, search->edge_count, search->edge_cap))
-            return false;
-        search->edges[search->edge_count++] = to[i]->index;
-    }
-    return true;
-}
-
-static bool add_edges_of_shape(struct search *search, const struct fc_shacl_shape *shape)
-{
-    struct vertex *vertex = &search->vertices[shape->index];
-    vertex->first_edge = vertex->next_edge = search->edge_count;
-    bool added = add_edges(search, shape->properties, shape->property_count);
-    for (size_t i = 0; added && i < shape->constraint_count; i++) {
-        const struct fc_shacl_constraint *constraint = &shape->constraints[i];
-        added =
-            add_edges(search, constraint->shapes, constraint->shape_count) &&
-            add_edges(search, constraint->operands->siblings, constraint->operands->sibling_count);
-    }
-    vertex->end_edge = search->edge_count;
-    return added;
-}
-
-static void push_vertex(struct search *search, uint32_t index, uint32_t parent)
-{
-    struct vertex *vertex = &search->vertices[index];
-    vertex->order = vertex->lowlink = ++search->visited;
-    vertex->parent = parent;
-    vertex->below = search->top;
-    search->top = index;
-}
-
-/* Pops the component of `root` and sets its shapes' traits. All other components that it refers to
- * are finished, so an edge to an unfinished vertex stays within this one and proves a cycle. */
-static void finish_component(struct search *search, uint32_t root)
-{
-    uint32_t bottom = search->vertices[root].below;
-    bool recursive = false, partial = false;
-    for (uint32_t at = search->top; at != bottom; at = search->vertices[at].below) {
-        partial |= search->traits[at].noticed;
-        for (size_t i = search->vertices[at].first_edge; i < search->vertices[at].end_edge; i++) {
-            recursive |= !search->vertices[search->edges[i]].finished;
-            partial |= search->traits[search->edges[i]].partial;
-        }
-    }
-    for (; search->top != bottom; search->top = search->vertices[search->top].below) {
-        search->vertices[search->top].finished = true;
-        search->traits[search->top].cycle = recursive ? root + 1 : 0;
-        search->traits[search->top].partial = partial;
-    }
-}
-
-static void search_from(struct search *search, uint32_t at)
-{
-    push_vertex(search, at, NO_VERTEX);
-    while (at != NO_VERTEX) {
-        struct vertex *vertex = &search->vertices[at];
-        if (vertex->next_edge == vertex->end_edge) {
-            if (vertex->lowlink == vertex->order)
-                finish_component(search, at);
-            at = vertex->parent;
-            continue;
-        }
-        uint32_t to = search->edges[vertex->next_edge];
-        const struct vertex *target = &search->vertices[to];
-        if (target->order == 0) {
-            push_vertex(search, to, at); /* the edge is looked at again on return */
-            at = to;
-            continue;
-        }
-        if (!target->finished && target->lowlink < vertex->lowlink)
-            vertex->lowlink = target->lowlink;
-        vertex->next_edge++;
-    }
-}
-
-/* Sets `cycle` and `partial` in the traits of all shapes. Can fail with FC_E_NOMEM. */
-static enum fc_err shacl_find_cycles(struct fc_shacl_shapes *shapes)
-{
-    struct search search = {.traits = shapes->traits,
-                            .vertices = calloc(shapes->count + 1, sizeof *search.vertices),
-                            .edges = calloc(1, sizeof *search.edges),
-                            .edge_cap = 1,
-                            .top = NO_VERTEX};
-    bool built = search.vertices && search.edges;
-    for (size_t i = 0; built && i < shapes->count; i++)
-        built = add_edges_of_shape(&search, &shapes->list[i]);
-    for (uint32_t i = 0; built && i < shapes->count; i++)
-        if (search.vertices[i].order == 0)
-            search_from(&search, i);
-    free(search.vertices);
-    free(search.edges);
-    return built ? FC_OK : FC_E_NOMEM;
-}
-
-static void mark_shape(struct fc_shacl_reader *reader, fc_rdf_id id)
-{
-    reader->terms[id].is_shape = fc_rdf_kind(reader->graph.rdf, id) != FC_RDF_LITERAL;
-}
-
-static void mark_class(struct fc_shacl_reader *reader, fc_rdf_id id)
-{
-    reader->terms[id].is_class = true;
-}
-
-static bool in_shacl_namespace(const struct fc_shacl_reader *reader, fc_rdf_id id)
-{
-    return fc_span_begins(fc_rdf_term(reader->graph.rdf, id).text, fc_span_str(FC_SHACL_NS));
-}
-
-/* A shape uses a custom component if it has one of the component's own mandatory parameters. */
-static void mark_component(struct fc_shacl_reader *reader, fc_rdf_id id)
-{
-    struct fc_shacl_range parameters = fc_shacl_read_all(reader, id, FC_SH_PARAMETER);
-    for (size_t i = 0; i < parameters.count && !in_shacl_namespace(reader, id); i++) {
-        struct fc_shacl_range path = fc_shacl_read_all(reader, parameters.at[i].o, FC_SH_PATH);
-        struct fc_shacl_range optional =
-            fc_shacl_read_all(reader, parameters.at[i].o, FC_SH_OPTIONAL);
-        bool is_optional =
-            optional.count > 0 && fc_shacl_read_flag(reader, FC_SH_OPTIONAL, optional.at[0].o);
-        if (path.count == 1 && !is_optional && !in_shacl_namespace(reader, path.at[0].o))
-            reader->terms[path.at[0].o].component = id;
-    }
-}
-
-/* Calls `mark` for each instance of the class or of its subclasses. */
-static void mark_instances(struct fc_shacl_reader *reader, const char *class_iri,
-                           void (*mark)(struct fc_shacl_reader *reader, fc_rdf_id id))
-{
-    const struct fc_shacl_graph *graph = &reader->graph;
-    fc_rdf_id *classes;
-    size_t count;
-    if (fc_shacl_graph_classes(graph, fc_rdf_find_iri(graph->rdf, class_iri), true, &classes,
-                               &count) != FC_OK)
-        reader->failed = true;
-    for (size_t i = 0; i < count; i++) {
-        struct fc_shacl_range instances = fc_shacl_graph_to(graph, classes[i], graph->type);
-        for (size_t k = 0; k < instances.count; k++)
-            mark(reader, instances.at[k].s);
-    }
-    free(classes);
-}
-
-static void mark_child(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id child)
-{
-    mark_shape(reader, child);
-    if (reader->terms[child].parent == FC_RDF_NONE)
-        reader->terms[child].parent = parent;
-}
-
-/* Marks the members of an RDF list as shapes. Stops at a cell that is malformed or was visited
- * before. */
-static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id cell)
-{
-    while (!reader->terms[cell].is_listed) {
-        struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->first);
-        struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rest);
-        reader->terms[cell].is_listed = true;
-        if (first.count == 1 && rest.count == 1) {
-            mark_child(reader, parent, first.at[0].o);
-            cell = rest.at[0].o;
-        }
-    }
-}
-
-/* Targets and parameters make their subject a shape, and some make their object one. */
-static void mark_statement(struct fc_shacl_reader *reader, const struct fc_rdf_triple *statement)
-{
-    int keyword = 0;
-    while (keyword <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->words[keyword] != statement->p)
-        keyword++;
-    if (keyword <= FC_SH_QUALIFIED_VALUE_SHAPE)
-        mark_shape(reader, statement->s);
-
-    if (keyword == FC_SHACL_AND || keyword == FC_SHACL_OR || keyword == FC_SHACL_XONE) {
-        mark_members(reader, statement->s, statement->o);
-    } else if (keyword == FC_SHACL_NOT || keyword == FC_SHACL_NODE || keyword == FC_SH_PROPERTY ||
-               keyword == FC_SH_QUALIFIED_VALUE_SHAPE) {
-        mark_child(reader, statement->s, statement->o);
-    }
-}
-
-/* Fills the reader's `terms`, and allocates the shapes in the order of their terms. */
-static void shacl_discover(struct fc_shacl_reader *reader)
-{
-    struct fc_shacl_shapes *shapes = reader->shapes;
-    size_t count = 0;
-    mark_instances(reader, FC_SHACL_NS "NodeShape", mark_shape);
-    mark_instances(reader, FC_SHACL_NS "PropertyShape", mark_shape);
-    mark_instances(reader, FC_SHACL_RDFS "Class", mark_class);
-    mark_instances(reader, FC_SHACL_NS "ConstraintComponent", mark_component);
-    for (size_t i = 0; i < reader->graph.all.count; i++)
-        mark_statement(reader, &reader->graph.all.at[i]);
-
-    for (fc_rdf_id id = 0; id < reader->graph.terms; id++)
-        if (reader->terms[id].is_shape)
-            count++;
-    shapes->list = fc_shacl_reader_take(reader, count, sizeof *shapes->list);
-    shapes->traits = fc_shacl_reader_take(reader, count, sizeof *shapes->traits);
-    if (!shapes->list || !shapes->traits)
-        return;
-
-    for (fc_rdf_id id = 0; id < reader->graph.terms; id++) {
-        if (reader->terms[id].is_shape) {
-            uint32_t index = (uint32_t)shapes->count++;
-            reader->terms[id].shape = index;
-            shapes->list[index] = (struct fc_shacl_shape){
-                .node = fc_rdf_term(shapes->graph, id), .id = id, .index = index};
-        }
-    }
-}
-
 static enum fc_err read_shapes(struct fc_shacl_shapes *shapes)
 {
     struct fc_shacl_reader reader;
     enum fc_err err = fc_shacl_reader_init(&reader, shapes);
     if (err == FC_OK) {
-        shacl_discover(&reader);
+        fc_shacl_discover(&reader);
         for (size_t i = 0; i < shapes->count && !reader.failed; i++)
             read_shape(&reader, &shapes->list[i]);
         index_targets(&reader);
-        err = reader.failed ? FC_E_NOMEM : shacl_find_cycles(shapes);
+        err = reader.failed ? FC_E_NOMEM : fc_shacl_find_cycles(shapes);
     }
     fc_shacl_reader_finish(&reader);
     return err;
