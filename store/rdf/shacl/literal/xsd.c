@@ -10,24 +10,25 @@
 /* A decimal number without leading or trailing zeros. */
 struct decimal {
     bool negative;
-    struct fc_span whole, fraction;
+    struct fc_span integer, fraction; /* the digits before and after the point */
 };
 
-/* Returns the end of the number; NULL: it has no digit. */
+/* Returns the end of the number, or NULL if it has no digit. */
 static const char *read_decimal(const char *text, struct decimal *out)
 {
     *out = (struct decimal){.negative = *text == '-'};
     text += *text == '-' || *text == '+';
-    size_t whole = strspn(text, DIGITS), zeros = strspn(text, "0"), fraction = 0;
-    out->whole = fc_span(text + zeros, whole - zeros);
-    text += whole;
+    size_t integer = strspn(text, DIGITS), zeros = strspn(text, "0"), fraction = 0;
+    out->integer = fc_span(text + zeros, integer - zeros);
+    text += integer;
+
     if (*text == '.')
         fraction = strspn(++text, DIGITS);
     out->fraction = fc_span(text, fraction);
     while (out->fraction.len > 0 && text[out->fraction.len - 1] == '0')
         out->fraction.len--;
-    out->negative &= out->whole.len + out->fraction.len > 0;
-    return whole + fraction > 0 ? text + fraction : NULL;
+    out->negative &= out->integer.len + out->fraction.len > 0;
+    return integer + fraction > 0 ? text + fraction : NULL;
 }
 
 static int compare_decimals(const char *left, const char *right)
@@ -37,8 +38,8 @@ static int compare_decimals(const char *left, const char *right)
     read_decimal(right, &b);
     if (a.negative != b.negative)
         return a.negative ? -1 : 1;
-    int order = (a.whole.len > b.whole.len) - (a.whole.len < b.whole.len);
-    order = order ? order : fc_span_cmp(a.whole, b.whole);
+    int order = (a.integer.len > b.integer.len) - (a.integer.len < b.integer.len);
+    order = order ? order : fc_span_cmp(a.integer, b.integer);
     order = order ? order : fc_span_cmp(a.fraction, b.fraction);
     return a.negative ? -order : order;
 }
@@ -142,9 +143,9 @@ enum { DATE = FC_XSD_YEAR | FC_XSD_MONTH | FC_XSD_DAY };
 static const struct datatype {
     const char *name;
     enum fc_xsd_kind kind;
-    unsigned parts;
-    bool (*valid)(const char *text);
-    const char *low, *high;
+    unsigned parts;                  /* of an instant or duration */
+    bool (*valid)(const char *text); /* checks the lexical form of the other kinds */
+    const char *low, *high;          /* an integer type's inclusive bounds, or NULL */
 } datatypes[] = {
     {"date", FC_XSD_INSTANT, DATE},
     {"dateTime", FC_XSD_INSTANT, DATE | FC_XSD_CLOCK},
@@ -197,7 +198,8 @@ static const struct datatype *find_datatype(struct fc_span iri)
     return NULL;
 }
 
-static bool is_lexical(const struct datatype *type, const char *text, struct fc_xsd_time *parsed)
+static bool parse_lexical_form(const struct datatype *type, const char *text,
+                               struct fc_xsd_time *parsed)
 {
     if (type->kind == FC_XSD_INSTANT)
         return fc_xsd_instant_parse(text, type->parts, parsed);
@@ -216,10 +218,12 @@ bool fc_xsd_parse(const struct fc_rdf_term *term, struct fc_xsd_value *value)
         value->kind = FC_XSD_STRING;
         return true;
     }
+
     const struct datatype *type = find_datatype(term->datatype);
+    /* Unknown datatypes are accepted, but an rdf:langString needs a language tag. */
     if (!type)
         return !fc_span_eq(term->datatype, fc_span_str(FC_RDF_NS "langString"));
-    if (!is_lexical(type, (const char *)term->text.data, &value->time))
+    if (!parse_lexical_form(type, (const char *)term->text.data, &value->time))
         return false;
     value->kind = type->kind;
     value->parts = type->parts & ~(unsigned)FC_XSD_ZONE;
@@ -233,6 +237,7 @@ static enum fc_xsd_order order_of(int sign)
     return sign < 0 ? FC_XSD_LESS : FC_XSD_GREATER;
 }
 
+/* Converts a number to the floating-point kind `to`, with that kind's rounding. */
 static double promote(const struct fc_xsd_value *value, enum fc_xsd_kind to)
 {
     const char *text = (const char *)value->text.data;
@@ -249,7 +254,7 @@ static enum fc_xsd_order compare_numbers(const struct fc_xsd_value *a, const str
     return __builtin_isunordered(x, y) ? FC_XSD_UNORDERED : order_of((x > y) - (x < y));
 }
 
-static int truth(const struct fc_xsd_value *value)
+static int boolean_value(const struct fc_xsd_value *value)
 {
     return value->text.data[0] == 't' || value->text.data[0] == '1';
 }
@@ -264,5 +269,6 @@ enum fc_xsd_order fc_xsd_compare(const struct fc_xsd_value *a, const struct fc_x
         return a->parts == b->parts ? fc_xsd_instant_compare(&a->time, &b->time) : FC_XSD_UNORDERED;
     if (a->kind == FC_XSD_DURATION)
         return fc_xsd_duration_compare(&a->time, &b->time);
-    return order_of(a->kind == FC_XSD_STRING ? fc_span_cmp(a->text, b->text) : truth(a) - truth(b));
+    return order_of(a->kind == FC_XSD_STRING ? fc_span_cmp(a->text, b->text)
+                                             : boolean_value(a) - boolean_value(b));
 }

@@ -6,11 +6,10 @@
 #include "store/rdf/graph/rdf.h"
 #include "store/util/bytes.h"
 
-/* Dates, times and durations of XML Schema 1.1 Part 2: lexical forms and their partial order. */
-
 enum fc_xsd_order { FC_XSD_LESS, FC_XSD_EQUAL, FC_XSD_GREATER, FC_XSD_UNORDERED };
 
-/* The parts that a datatype has. */
+/* Flags for the parts that a datatype has. For a duration, FC_XSD_MONTH allows years and months,
+ * and FC_XSD_DAY allows days and the time. */
 enum {
     FC_XSD_YEAR = 1,
     FC_XSD_MONTH = 2,
@@ -19,14 +18,15 @@ enum {
     FC_XSD_ZONE = 16, /* the time zone is required */
 };
 
+/* An instant (a date, a time or both) or a duration. */
 struct fc_xsd_time {
-    int64_t months; /* of a duration */
-    int64_t seconds, attoseconds;
+    int64_t months;               /* of a duration */
+    int64_t seconds, attoseconds; /* an instant's are in UTC, if it has a zone */
     bool has_zone;
     bool huge; /* valid, but a number has over 11 digits: it is not ordered */
 };
 
-/* False: the text is not a lexical form of a datatype with these parts. */
+/* These return false if the text is not a lexical form of a datatype with these parts. */
 bool fc_xsd_instant_parse(const char *text, unsigned parts, struct fc_xsd_time *out);
 bool fc_xsd_duration_parse(const char *text, unsigned parts, struct fc_xsd_time *out);
 
@@ -51,8 +51,8 @@ struct fc_xsd_value {
     struct fc_xsd_time time;
 };
 
-/* False: the term is a literal that is not valid for its datatype. Its text must end with a NUL, as
- * the terms of a graph do. */
+/* Prepares a term for comparison. Returns false only for a literal that is not valid for its
+ * datatype. The term's text must end with a NUL, as the terms of a graph do. */
 bool fc_xsd_parse(const struct fc_rdf_term *term, struct fc_xsd_value *value);
 enum fc_xsd_order fc_xsd_compare(const struct fc_xsd_value *a, const struct fc_xsd_value *b);
 

@@ -5,10 +5,11 @@
 #include "store/util/append.h"
 #include "store/util/text.h"
 
+/* Limits on how much is shown. */
 enum {
-    LITERAL_BYTES = 80, /* that are shown */
+    LITERAL_BYTES = 80,
     IRI_BYTES = 200,
-    LISTED = 12, /* members of a list that are named */
+    LISTED_MEMBERS = 12, /* members of a list that are named */
     NAMED_PROPERTIES = 6,
     LEVELS = 3,          /* of shapes within shapes that are described */
     PHRASE_BYTES = 1000, /* beyond this, no further shape is described */
@@ -74,17 +75,18 @@ void fc_phrase_number(struct fc_violation_phrase *phrase, uint64_t number)
     fc_buf_format(&phrase->text, "%llu", (unsigned long long)number);
 }
 
-void fc_phrase_plain(struct fc_violation_phrase *phrase, struct fc_span text, size_t bytes)
+void fc_phrase_plain(struct fc_violation_phrase *phrase, struct fc_span text, size_t bytes_max)
 {
-    const size_t len = fc_utf8_fit(text, bytes);
+    const size_t len = fc_utf8_fit(text, bytes_max);
     size_t start = 0;
     for (size_t i = 0; i < len; i++) {
-        const bool c1 = text.data[i] == 0xc2 && i + 1 < len && text.data[i + 1] < 0xa0;
-        if (text.data[i] >= ' ' && text.data[i] != 0x7f && !c1)
+        /* U+0080 to U+009F */
+        const bool is_c1_control = text.data[i] == 0xc2 && i + 1 < len && text.data[i + 1] < 0xa0;
+        if (text.data[i] >= ' ' && text.data[i] != 0x7f && !is_c1_control)
             continue;
         fc_buf_append(&phrase->text, text.data + start, i - start);
         fc_phrase_add(phrase, " ");
-        i += c1;
+        i += is_c1_control;
         start = i + 1;
     }
     if (start < len)
@@ -102,6 +104,8 @@ static void put_iri(struct fc_violation_phrase *phrase, struct fc_span iri)
     fc_phrase_add(phrase, ">");
 }
 
+/* Whether a literal can be shown without quotes. The numeric datatypes are those whose example
+ * above begins with "12". */
 static bool is_number(const struct fc_rdf_term *term)
 {
     const char *example = fc_phrase_datatype_example(term->datatype);
@@ -138,8 +142,8 @@ static void put_path_part(struct fc_violation_phrase *phrase, const struct fc_sh
 void fc_phrase_path(struct fc_violation_phrase *phrase, const struct fc_shacl_path *path)
 {
     static const struct {
-        const char *before, *between, *after;
-    } signs[] = {
+        const char *start_len, *between, *after;
+    } syntax[] = {
         [FC_SHACL_PATH_PREDICATE] = {"", "", ""},       [FC_SHACL_PATH_SEQUENCE] = {"", "/", ""},
         [FC_SHACL_PATH_ALTERNATIVE] = {"", " or ", ""}, [FC_SHACL_PATH_INVERSE] = {"^", "", ""},
         [FC_SHACL_PATH_ZERO_OR_MORE] = {"", "", "*"},   [FC_SHACL_PATH_ONE_OR_MORE] = {"", "", "+"},
@@ -149,16 +153,16 @@ void fc_phrase_path(struct fc_violation_phrase *phrase, const struct fc_shacl_pa
         put_iri(phrase, path->predicate.text);
         return;
     }
-    fc_phrase_add(phrase, signs[path->kind].before);
+    fc_phrase_add(phrase, syntax[path->kind].start_len);
     for (size_t i = 0; i < path->part_count; i++) {
-        fc_phrase_add(phrase, i > 0 ? signs[path->kind].between : "");
+        fc_phrase_add(phrase, i > 0 ? syntax[path->kind].between : "");
         if (phrase->text.len > PHRASE_BYTES) {
             fc_phrase_add(phrase, "…");
             break;
         }
         put_path_part(phrase, &path->parts[i]);
     }
-    fc_phrase_add(phrase, signs[path->kind].after);
+    fc_phrase_add(phrase, syntax[path->kind].after);
 }
 
 static void put_others(struct fc_violation_phrase *phrase, const char *conjunction, size_t count)
@@ -168,16 +172,16 @@ static void put_others(struct fc_violation_phrase *phrase, const char *conjuncti
     fc_phrase_add(phrase, count == 1 ? " other" : " others");
 }
 
-/* "a, b or c", and after many "or 12 others". */
+/* Appends "a, b or c". A long list ends with, for example, "or 12 others". */
 static void put_term_list(struct fc_violation_phrase *phrase, const struct fc_rdf_term *terms,
                           size_t count)
 {
-    for (size_t i = 0; i < count && i < LISTED; i++) {
+    for (size_t i = 0; i < count && i < LISTED_MEMBERS; i++) {
         fc_phrase_add(phrase, i == 0 ? "" : i + 1 == count ? " or " : ", ");
         fc_phrase_term(phrase, &terms[i]);
     }
-    if (count > LISTED)
-        put_others(phrase, " or ", count - LISTED);
+    if (count > LISTED_MEMBERS)
+        put_others(phrase, " or ", count - LISTED_MEMBERS);
 }
 
 static void put_datatype(struct fc_violation_phrase *phrase, struct fc_span iri)
@@ -213,14 +217,15 @@ static bool has_component(const struct fc_shacl_shape *shape, enum fc_shacl_comp
 static bool is_required(const struct fc_shacl_shape *shape)
 {
     for (size_t i = 0; i < shape->constraint_count; i++) {
-        const struct fc_shacl_constraint *each = &shape->constraints[i];
-        if (each->component == FC_SHACL_MIN_COUNT && each->number > 0)
+        const struct fc_shacl_constraint *constraint = &shape->constraints[i];
+        if (constraint->component == FC_SHACL_MIN_COUNT && constraint->number > 0)
             return true;
     }
     return has_component(shape, FC_SHACL_HAS_VALUE);
 }
 
-/* Whether a constraint tells what a value looks like, and no other one tells it better. */
+/* Whether a constraint describes a single value, and no other one of the shape does so more
+ * precisely. */
 static bool describes_value(const struct fc_shacl_shape *shape, enum fc_shacl_component component)
 {
     if (component == FC_SHACL_NODE_KIND && has_component(shape, FC_SHACL_LANGUAGE_IN))
@@ -234,24 +239,24 @@ static bool describes_value(const struct fc_shacl_shape *shape, enum fc_shacl_co
            component != FC_SHACL_QUALIFIED_MAX_COUNT;
 }
 
-/* False: nothing was appended. */
+/* As fc_phrase_values, within `level` enclosing shapes. Returns whether it appended anything. */
 static bool put_values(struct fc_violation_phrase *phrase, const char *lead,
                        const struct fc_shacl_shape *shape, unsigned level)
 {
-    bool any = false;
-    for (size_t i = 0; i < shape->constraint_count && i < LISTED; i++) {
-        const struct fc_shacl_constraint *each = &shape->constraints[i];
-        const bool obvious = each->component == FC_SHACL_MIN_LENGTH && each->number <= 1 &&
-                             has_component(shape, FC_SHACL_LANGUAGE_IN);
-        if (obvious || !describes_value(shape, each->component))
+    bool appended = false;
+    for (size_t i = 0; i < shape->constraint_count && i < LISTED_MEMBERS; i++) {
+        const struct fc_shacl_constraint *constraint = &shape->constraints[i];
+        const bool obvious = constraint->component == FC_SHACL_MIN_LENGTH &&
+                             constraint->number <= 1 && has_component(shape, FC_SHACL_LANGUAGE_IN);
+        if (obvious || !describes_value(shape, constraint->component))
             continue;
-        fc_phrase_add(phrase, !any                             ? lead
-                              : each->component == FC_SHACL_OR ? " that is "
-                                                               : ", and ");
+        fc_phrase_add(phrase, !appended                              ? lead
+                              : constraint->component == FC_SHACL_OR ? " that is "
+                                                                     : ", and ");
         put_constraint(phrase, &shape->constraints[i], level);
-        any = true;
+        appended = true;
     }
-    return any;
+    return appended;
 }
 
 static void put_property(struct fc_violation_phrase *phrase, const struct fc_shacl_shape *shape,
@@ -269,6 +274,7 @@ static void put_properties(struct fc_violation_phrase *phrase, const struct fc_s
     size_t required = 0, named = 0;
     for (size_t i = 0; i < shape->property_count; i++)
         required += is_required(shape->properties[i]);
+
     const size_t count = required > 0 ? required : shape->property_count;
     fc_phrase_add(phrase, required > 0 ? "a resource with " : "a resource with valid values of ");
     for (size_t i = 0; i < shape->property_count && named < NAMED_PROPERTIES; i++) {
@@ -286,23 +292,26 @@ static void put_properties(struct fc_violation_phrase *phrase, const struct fc_s
         put_others(phrase, " and ", count - named);
 }
 
+/* Describes the values that conform to a shape. Only names the shape if a limit is reached, or
+ * there is nothing to describe. */
 static void put_shape(struct fc_violation_phrase *phrase, const struct fc_shacl_shape *shape,
                       unsigned level)
 {
-    const size_t before = phrase->text.len;
-    const bool brief = level >= LEVELS || before > PHRASE_BYTES;
+    const size_t start_len = phrase->text.len;
+    const bool brief = level >= LEVELS || start_len > PHRASE_BYTES;
     if (!brief && shape->path) {
         fc_phrase_add(phrase,
                       is_required(shape) ? "a resource with " : "a resource with valid values of ");
         put_property(phrase, shape, level);
     } else if (!brief) {
-        const bool any = put_values(phrase, "", shape, level + 1);
-        fc_phrase_add(phrase, any && shape->property_count > 0 ? ", and " : "");
+        const bool appended = put_values(phrase, "", shape, level + 1);
+        fc_phrase_add(phrase, appended && shape->property_count > 0 ? ", and " : "");
         if (shape->property_count > 0)
             put_properties(phrase, shape, level);
     }
-    if (phrase->text.len > before)
+    if (phrase->text.len > start_len)
         return;
+
     fc_phrase_add(phrase, shape->node.kind == FC_RDF_IRI ? "a value that conforms to "
                                                          : "a value that conforms to its shape");
     if (shape->node.kind == FC_RDF_IRI)
@@ -315,28 +324,31 @@ static bool is_class_only(const struct fc_shacl_shape *shape)
            shape->constraints[0].component == FC_SHACL_CLASS;
 }
 
+/* Lists the member shapes of a constraint. If any of them has several requirements, they are
+ * separated by semicolons. */
 static void put_shapes(struct fc_violation_phrase *phrase,
                        const struct fc_shacl_constraint *constraint, const char *conjunction,
                        unsigned level)
 {
     const size_t count = constraint->shape_count;
-    bool classes = count > 0, compound = false;
+    bool only_classes = count > 0, compound = false;
     for (size_t i = 0; i < count; i++) {
         const struct fc_shacl_shape *member = constraint->shapes[i];
-        classes = classes && is_class_only(member);
+        only_classes = only_classes && is_class_only(member);
         compound = compound || member->constraint_count + member->property_count > 1;
     }
-    fc_phrase_add(phrase, classes ? "a resource of the class " : count == 0 ? "nothing" : "");
-    for (size_t i = 0; i < count && i < LISTED; i++) {
+
+    fc_phrase_add(phrase, only_classes ? "a resource of the class " : count == 0 ? "nothing" : "");
+    for (size_t i = 0; i < count && i < LISTED_MEMBERS; i++) {
         fc_phrase_add(phrase, i > 0 && compound ? ";" : "");
         fc_phrase_add(phrase, i == 0 ? "" : i + 1 == count || compound ? conjunction : ", ");
-        if (classes)
+        if (only_classes)
             fc_phrase_term(phrase, &constraint->shapes[i]->constraints[0].parameter);
         else
             put_shape(phrase, constraint->shapes[i], level);
     }
-    if (count > LISTED)
-        put_others(phrase, conjunction, count - LISTED);
+    if (count > LISTED_MEMBERS)
+        put_others(phrase, conjunction, count - LISTED_MEMBERS);
 }
 
 static void put_count(struct fc_violation_phrase *phrase, const char *lead, uint64_t count,

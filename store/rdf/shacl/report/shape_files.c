@@ -11,14 +11,14 @@ struct iris {
     const char **items;
     size_t count;
 };
-/* What a file says about itself and others. */
+/* The IRIs that a file imports, and those that it declares as its own. */
 struct outline {
     bool made;
     struct iris imports, declared;
 };
 struct loader {
     struct fc_shape_file *files;
-    struct outline *outlines;
+    struct outline *outlines; /* one for each file, made on demand */
     size_t count;
     size_t *queue, queued; /* the files that are used, in the order of their discovery */
     const struct fc_contexts *contexts;
@@ -27,7 +27,7 @@ struct loader {
 
 /* An IRI without the differences that do not matter in an import: http or https, and a final
  * "#" or "/". */
-static struct fc_span essence(const char *iri)
+static struct fc_span normalise_iri(const char *iri)
 {
     iri += strncmp(iri, "https:", 6) == 0 ? 6 : strncmp(iri, "http:", 5) == 0 ? 5 : 0;
     size_t len = strlen(iri);
@@ -39,36 +39,37 @@ static struct fc_span essence(const char *iri)
 static bool has_iri(const struct iris *list, const char *iri)
 {
     for (size_t i = 0; i < list->count; i++)
-        if (fc_span_eq(essence(list->items[i]), essence(iri)))
+        if (fc_span_eq(normalise_iri(list->items[i]), normalise_iri(iri)))
             return true;
     return false;
 }
 
-static enum fc_err add_iri(struct loader *l, struct iris *list, struct fc_rdf_term term)
+static enum fc_err add_iri(struct loader *loader, struct iris *list, struct fc_rdf_term term)
 {
     if (term.kind == FC_RDF_BLANK)
         return FC_OK;
-    char *copy = fc_arena_copy(&l->out->texts, term.text);
+    char *copy = fc_arena_copy(&loader->out->texts, term.text);
     if (!copy || !fc_list_room_of(list->items, list->count))
         return FC_E_NOMEM;
     list->items[list->count++] = copy;
     return FC_OK;
 }
 
-static enum fc_err parse(struct loader *l, const struct fc_shape_file *file, struct fc_rdf *rdf,
-                         struct fc_rdf_diagnostics *odds, struct fc_error *fault)
+static enum fc_err parse_file(struct loader *loader, const struct fc_shape_file *file,
+                              struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics,
+                              struct fc_error *fault)
 {
-    const struct fc_rdf_from from = {.base = file->base, .contexts = l->contexts};
-    struct fc_buf held = {0};
+    const struct fc_rdf_from from = {.base = file->base, .contexts = loader->contexts};
+    struct fc_buf converted = {0};
     struct fc_span text;
-    enum fc_err err = fc_decode(file->bytes, &held, &text);
+    enum fc_err err = fc_decode(file->bytes, &converted, &text);
     if (err == FC_OK) {
         const enum fc_rdf_syntax syntax = fc_rdf_guess(file->name, text);
-        odds->file = file->name;
-        err =
-            fc_rdf_read_from(rdf, syntax ? syntax : FC_RDF_TURTLE, file->bytes, &from, odds, fault);
+        diagnostics->file = file->name;
+        err = fc_rdf_read_from(rdf, syntax ? syntax : FC_RDF_TURTLE, file->bytes, &from,
+                               diagnostics, fault);
     }
-    fc_buf_finish(&held);
+    fc_buf_finish(&converted);
     return err == FC_OK ? fc_rdf_join_graphs(rdf) : err;
 }
 
@@ -77,7 +78,7 @@ static bool is_shacl(const struct fc_rdf *rdf, fc_rdf_id id)
     return fc_span_begins(fc_rdf_term(rdf, id).text, fc_span_str(FC_SHACL_NS));
 }
 
-static bool any_shape(const struct fc_rdf *rdf)
+static bool uses_shacl(const struct fc_rdf *rdf)
 {
     size_t count;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
@@ -87,7 +88,8 @@ static bool any_shape(const struct fc_rdf *rdf)
     return false;
 }
 
-static enum fc_err note_iris(struct loader *l, size_t index, const struct fc_rdf *rdf)
+static enum fc_err collect_outline_iris(struct loader *loader, size_t index,
+                                        const struct fc_rdf *rdf)
 {
     const fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
     const fc_rdf_id imports = fc_rdf_find_iri(rdf, OWL "imports");
@@ -95,42 +97,46 @@ static enum fc_err note_iris(struct loader *l, size_t index, const struct fc_rdf
     const fc_rdf_id ontology = fc_rdf_find_iri(rdf, OWL "Ontology");
     const fc_rdf_id scheme =
         fc_rdf_find_iri(rdf, "http://www.w3.org/2004/02/skos/core#ConceptScheme");
-    struct outline *outline = &l->outlines[index];
+
+    struct outline *outline = &loader->outlines[index];
     size_t count;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        const struct fc_rdf_triple *t = &all[i];
+        const struct fc_rdf_triple *triple = &all[i];
         /* DCAT-AP's shapes describe their file with Dublin Core, and give it no class. */
-        const bool described = l->files[index].has_shapes &&
-                               fc_span_begins(fc_rdf_term(rdf, t->p).text, fc_span_str(FC_DCT));
-        if (t->p == imports)
-            err = add_iri(l, &outline->imports, fc_rdf_term(rdf, t->o));
-        else if (t->p == version)
-            err = add_iri(l, &outline->declared, fc_rdf_term(rdf, t->o));
-        else if (described || (t->p == type && (t->o == ontology || t->o == scheme)))
-            err = add_iri(l, &outline->declared, fc_rdf_term(rdf, t->s));
+        const bool described =
+            loader->files[index].has_shapes &&
+            fc_span_begins(fc_rdf_term(rdf, triple->p).text, fc_span_str(FC_DCT));
+        if (triple->p == imports)
+            err = add_iri(loader, &outline->imports, fc_rdf_term(rdf, triple->o));
+        else if (triple->p == version)
+            err = add_iri(loader, &outline->declared, fc_rdf_term(rdf, triple->o));
+        else if (described || (triple->p == type && (triple->o == ontology || triple->o == scheme)))
+            err = add_iri(loader, &outline->declared, fc_rdf_term(rdf, triple->s));
     }
     return err;
 }
 
-/* A syntax error is reported later, and only if the file is used. */
-static enum fc_err make_outline(struct loader *l, size_t index)
+/* Parses a file to make its outline, unless that was done. A syntax error is reported later, and
+ * only if the file is used. */
+static enum fc_err make_outline(struct loader *loader, size_t index)
 {
     struct fc_rdf *rdf = NULL;
-    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_diagnostics diagnostics = {0};
     struct fc_error fault = {0};
-    if (l->outlines[index].made)
+    if (loader->outlines[index].made)
         return FC_OK;
-    l->outlines[index].made = true;
+    loader->outlines[index].made = true;
     enum fc_err err = fc_rdf_create(&rdf);
-    if (err == FC_OK && parse(l, &l->files[index], rdf, &odds, &fault) == FC_E_NOMEM)
+    if (err == FC_OK &&
+        parse_file(loader, &loader->files[index], rdf, &diagnostics, &fault) == FC_E_NOMEM)
         err = FC_E_NOMEM;
     if (err == FC_OK) {
-        l->files[index].has_shapes = any_shape(rdf);
-        err = note_iris(l, index, rdf);
+        loader->files[index].has_shapes = uses_shacl(rdf);
+        err = collect_outline_iris(loader, index, rdf);
     }
-    fc_rdf_diagnostics_finish(&odds);
+    fc_rdf_diagnostics_finish(&diagnostics);
     fc_rdf_destroy(rdf);
     return err;
 }
@@ -153,65 +159,69 @@ static struct fc_span without_extension(struct fc_span name)
     return name;
 }
 
-enum match { BY_OPTION, BY_LOCATION, BY_DECLARATION, BY_NAME, BY_STEM, MATCHES };
+enum match { BY_OPTION, BY_LOCATION, BY_DECLARATION, BY_NAME, BY_STEM, MATCH_KINDS };
 
-static bool matches(const struct loader *l, size_t index, const char *iri, enum match match)
+static bool matches(const struct loader *loader, size_t index, const char *iri, enum match match)
 {
-    const struct fc_shape_file *file = &l->files[index];
+    const struct fc_shape_file *file = &loader->files[index];
     const struct fc_span name = last_segment(fc_span_str(file->name));
-    const struct fc_span wanted = last_segment(essence(iri));
+    const struct fc_span wanted = last_segment(normalise_iri(iri));
     if (match == BY_OPTION)
-        return file->iri && fc_span_eq(essence(file->iri), essence(iri));
+        return file->iri && fc_span_eq(normalise_iri(file->iri), normalise_iri(iri));
     /* HealthDCAT-AP declares the ontology that it imports: such a file is not that ontology. */
-    if (has_iri(&l->outlines[index].imports, iri))
+    if (has_iri(&loader->outlines[index].imports, iri))
         return false;
     if (match == BY_LOCATION)
         return file->base && strncmp(iri, "file:", 5) == 0 && strcmp(file->base, iri) == 0;
     if (match == BY_DECLARATION)
-        return has_iri(&l->outlines[index].declared, iri);
+        return has_iri(&loader->outlines[index].declared, iri);
     return match == BY_NAME ? fc_span_eq(name, wanted)
                             : fc_span_eq(without_extension(name), without_extension(wanted));
 }
 
-/* *found is `count` if no file fits. Files that were named come before optional ones. */
-static enum fc_err find_file(struct loader *l, const char *iri, size_t *found)
+/* Sets `*found` to the index of the file that resolves an import, or to the number of files if none
+ * does. For each kind of match, required files are tried before optional ones. */
+static enum fc_err find_file(struct loader *loader, const char *iri, size_t *found)
 {
-    for (enum match match = BY_OPTION; match < MATCHES; match++) {
-        for (size_t turn = 0; turn < 2 * l->count; turn++) {
-            *found = turn < l->count ? turn : turn - l->count;
-            if (l->files[*found].optional != (turn >= l->count))
+    for (enum match match = BY_OPTION; match < MATCH_KINDS; match++) {
+        for (size_t turn = 0; turn < 2 * loader->count; turn++) {
+            *found = turn < loader->count ? turn : turn - loader->count;
+            if (loader->files[*found].optional != (turn >= loader->count))
                 continue;
-            enum fc_err err = match == BY_DECLARATION ? make_outline(l, *found) : FC_OK;
-            if (err != FC_OK || matches(l, *found, iri, match))
+            enum fc_err err = match == BY_DECLARATION ? make_outline(loader, *found) : FC_OK;
+            if (err != FC_OK || matches(loader, *found, iri, match))
                 return err;
         }
     }
-    *found = l->count;
+    *found = loader->count;
     return FC_OK;
 }
 
-static enum fc_err use(struct loader *l, size_t index)
+static enum fc_err use_file(struct loader *loader, size_t index)
 {
-    if (!l->files[index].used)
-        l->queue[l->queued++] = index;
-    l->files[index].used = true;
-    return make_outline(l, index);
+    if (!loader->files[index].used)
+        loader->queue[loader->queued++] = index;
+    loader->files[index].used = true;
+    return make_outline(loader, index);
 }
 
-static enum fc_err resolve(struct loader *l, const char *importer, const char *iri)
+/* Uses the file that resolves an import, or records the import as missing. SHACL's own vocabulary
+ * needs no file. */
+static enum fc_err resolve_import(struct loader *loader, const char *importer, const char *iri)
 {
-    struct fc_shape_files *out = l->out;
+    struct fc_shape_files *out = loader->out;
     size_t found;
-    if (fc_span_eq(essence(iri), essence(FC_SHACL_NS)))
+    if (fc_span_eq(normalise_iri(iri), normalise_iri(FC_SHACL_NS)))
         return FC_OK;
-    enum fc_err err = find_file(l, iri, &found);
+    enum fc_err err = find_file(loader, iri, &found);
     if (err != FC_OK)
         return err;
-    if (found < l->count) {
-        if (!l->files[found].imported_as)
-            l->files[found].imported_as = iri;
-        return use(l, found);
+    if (found < loader->count) {
+        if (!loader->files[found].imported_as)
+            loader->files[found].imported_as = iri;
+        return use_file(loader, found);
     }
+
     for (size_t i = 0; i < out->missing_count; i++)
         if (strcmp(out->missing[i].iri, iri) == 0)
             return FC_OK;
@@ -221,73 +231,78 @@ static enum fc_err resolve(struct loader *l, const char *importer, const char *i
     return FC_OK;
 }
 
-static enum fc_err choose_files(struct loader *l)
+/* Queues the required files, and everything that they import directly or indirectly. */
+static enum fc_err choose_files(struct loader *loader)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < l->count; i++) {
-        l->files[i].used = false;
-        l->files[i].imported_as = NULL;
+    for (size_t i = 0; i < loader->count; i++) {
+        loader->files[i].used = false;
+        loader->files[i].imported_as = NULL;
     }
-    for (size_t i = 0; i < l->count && err == FC_OK; i++)
-        err = l->files[i].optional ? FC_OK : use(l, i);
-    for (size_t next = 0; next < l->queued && err == FC_OK; next++) {
-        const size_t index = l->queue[next];
-        const struct iris *imports = &l->outlines[index].imports;
+
+    for (size_t i = 0; i < loader->count && err == FC_OK; i++)
+        err = loader->files[i].optional ? FC_OK : use_file(loader, i);
+    for (size_t next = 0; next < loader->queued && err == FC_OK; next++) {
+        const size_t index = loader->queue[next];
+        const struct iris *imports = &loader->outlines[index].imports;
         for (size_t i = 0; i < imports->count && err == FC_OK; i++)
-            err = resolve(l, l->files[index].name, imports->items[i]);
+            err = resolve_import(loader, loader->files[index].name, imports->items[i]);
     }
     return err;
 }
 
-/* The same file twice would repeat every shape that is a blank node. */
-static bool is_repeated(const struct loader *l, size_t position)
+/* Whether an earlier file in the queue has the same content. Loading it twice would repeat every
+ * shape that is a blank node. */
+static bool is_repeated(const struct loader *loader, size_t position)
 {
     for (size_t i = 0; i < position; i++)
-        if (fc_span_eq(l->files[l->queue[i]].bytes, l->files[l->queue[position]].bytes))
+        if (fc_span_eq(loader->files[loader->queue[i]].bytes,
+                       loader->files[loader->queue[position]].bytes))
             return true;
     return false;
 }
 
-static enum fc_err merge(struct loader *l, const struct fc_shape_file *file)
+static enum fc_err merge_file(struct loader *loader, const struct fc_shape_file *file)
 {
-    struct fc_shape_files *out = l->out;
+    struct fc_shape_files *out = loader->out;
     struct fc_rdf **rdf = file->has_shapes ? &out->shapes : &out->vocabulary;
-    struct fc_buf held = {0};
+    struct fc_buf converted = {0};
     struct fc_span text;
     enum fc_err err = *rdf ? FC_OK : fc_rdf_create(rdf);
     if (err == FC_OK)
-        err = parse(l, file, *rdf, &out->odds, &out->fault);
+        err = parse_file(loader, file, *rdf, &out->odds, &out->fault);
     if (err == FC_OK)
-        err = fc_decode(file->bytes, &held, &text);
+        err = fc_decode(file->bytes, &converted, &text);
     if (err == FC_OK)
         fc_short_names_learn(&out->names, text);
     else
         out->failed = file->name;
-    fc_buf_finish(&held);
+    fc_buf_finish(&converted);
     return err;
 }
 
 enum fc_err fc_shape_files_load(struct fc_shape_file *files, size_t count,
                                 const struct fc_contexts *contexts, struct fc_shape_files *out)
 {
-    struct loader l = {.files = files, .count = count, .contexts = contexts, .out = out};
-    l.outlines = calloc(count + 1, sizeof *l.outlines);
-    l.queue = calloc(count + 1, sizeof *l.queue);
-    enum fc_err err = l.outlines && l.queue ? fc_rdf_create(&out->shapes) : FC_E_NOMEM;
+    struct loader loader = {.files = files, .count = count, .contexts = contexts, .out = out};
+    loader.outlines = calloc(count + 1, sizeof *loader.outlines);
+    loader.queue = calloc(count + 1, sizeof *loader.queue);
+    enum fc_err err = loader.outlines && loader.queue ? fc_rdf_create(&out->shapes) : FC_E_NOMEM;
     if (err == FC_OK)
-        err = choose_files(&l);
-    for (size_t i = 0; i < l.queued && err == FC_OK; i++)
-        err = is_repeated(&l, i) ? FC_OK : merge(&l, &files[l.queue[i]]);
+        err = choose_files(&loader);
+    for (size_t i = 0; i < loader.queued && err == FC_OK; i++)
+        err = is_repeated(&loader, i) ? FC_OK : merge_file(&loader, &files[loader.queue[i]]);
     if (err == FC_OK)
         fc_rdf_sort(out->shapes);
     if (err == FC_OK && out->vocabulary)
         fc_rdf_sort(out->vocabulary);
-    for (size_t i = 0; l.outlines && i < count; i++) {
-        free(l.outlines[i].imports.items);
-        free(l.outlines[i].declared.items);
+
+    for (size_t i = 0; loader.outlines && i < count; i++) {
+        free(loader.outlines[i].imports.items);
+        free(loader.outlines[i].declared.items);
     }
-    free(l.outlines);
-    free(l.queue);
+    free(loader.outlines);
+    free(loader.queue);
     return err;
 }
 

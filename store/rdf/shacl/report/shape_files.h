@@ -27,20 +27,22 @@ struct fc_shape_file { /* everything is borrowed */
 struct fc_missing_import {
     const char *iri, *file; /* `file` imports it */
 };
-struct fc_shape_files {        /* all zero is empty */
-    struct fc_rdf *shapes;     /* the files that have shapes; sorted, for fc_shacl_compile */
-    struct fc_rdf *vocabulary; /* the other files, as its background; NULL: there are none */
+struct fc_shape_files {    /* all zero is empty */
+    struct fc_rdf *shapes; /* the files that have shapes; sorted, for fc_shacl_compile */
+    /* the other files, as the background graph; NULL if there are none */
+    struct fc_rdf *vocabulary;
     struct fc_short_names names;
-    struct fc_missing_import *missing;
+    struct fc_missing_import *missing; /* the imports that no file resolved */
     size_t missing_count;
     struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
     const char *failed;             /* the name of the file that could not be read */
     struct fc_error fault;          /* and why */
-    struct fc_arena texts;
+    struct fc_arena texts;          /* owns the IRIs of imports */
 };
 
-/* `out` is all zero; always finish it. `contexts` may be NULL. FC_E_FORMAT and FC_E_BOUND with
- * `failed` and `fault`; FC_E_NOMEM. */
+/* Loads the files that are not optional, and those that they import. `out` must be all zero, and
+ * must be finished even after an error. `contexts` may be NULL. Fails with FC_E_NOMEM, or with
+ * FC_E_FORMAT or FC_E_BOUND, for which `out` names the file and the reason. */
 FC_MUST_USE enum fc_err fc_shape_files_load(struct fc_shape_file *files, size_t count,
                                             const struct fc_contexts *contexts,
                                             struct fc_shape_files *out);

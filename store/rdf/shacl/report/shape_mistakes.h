@@ -5,8 +5,9 @@
 
 #include "store/rdf/graph/rdf.h"
 
-/* Calls `each` with one line per mistaken term of a sorted graph, which may be NULL. FC_E_NOMEM. */
+/* Calls `report` with a one-line message for each mistaken term of a sorted graph. `graph` may be
+ * NULL. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shape_mistakes(const struct fc_rdf *graph,
-                                          void (*each)(void *ctx, const char *text), void *ctx);
+                                          void (*report)(void *ctx, const char *text), void *ctx);
 
 #endif
