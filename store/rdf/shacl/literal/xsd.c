@@ -13,11 +13,16 @@ struct decimal {
     struct fc_span integer, fraction; /* the digits before and after the point */
 };
 
+static const char *skip_sign(const char *text)
+{
+    return *text == '-' || *text == '+' ? text + 1 : text;
+}
+
 /* Returns the end of the number, or NULL if it has no digit. */
 static const char *read_decimal(const char *text, struct decimal *out)
 {
     *out = (struct decimal){.negative = *text == '-'};
-    text += *text == '-' || *text == '+';
+    text = skip_sign(text);
     size_t integer = strspn(text, DIGITS), zeros = strspn(text, "0"), fraction = 0;
     out->integer = fc_span(text + zeros, integer - zeros);
     text += integer;
@@ -27,7 +32,8 @@ static const char *read_decimal(const char *text, struct decimal *out)
     out->fraction = fc_span(text, fraction);
     while (out->fraction.len > 0 && text[out->fraction.len - 1] == '0')
         out->fraction.len--;
-    out->negative &= out->integer.len + out->fraction.len > 0;
+    if (out->integer.len == 0 && out->fraction.len == 0)
+        out->negative = false; /* -0 equals 0 */
     return integer + fraction > 0 ? text + fraction : NULL;
 }
 
@@ -39,14 +45,16 @@ static int compare_decimals(const char *left, const char *right)
     if (a.negative != b.negative)
         return a.negative ? -1 : 1;
     int order = (a.integer.len > b.integer.len) - (a.integer.len < b.integer.len);
-    order = order ? order : fc_span_cmp(a.integer, b.integer);
-    order = order ? order : fc_span_cmp(a.fraction, b.fraction);
+    if (order == 0)
+        order = fc_span_cmp(a.integer, b.integer);
+    if (order == 0)
+        order = fc_span_cmp(a.fraction, b.fraction);
     return a.negative ? -order : order;
 }
 
 static bool is_integer(const char *text)
 {
-    text += *text == '-' || *text == '+';
+    text = skip_sign(text);
     return *text && text[strspn(text, DIGITS)] == '\0';
 }
 
@@ -61,10 +69,8 @@ static bool is_floating(const char *text)
 {
     struct decimal number;
     const char *end = read_decimal(text, &number);
-    if (!end) {
-        return strcmp(text, "NaN") == 0 ||
-               strcmp(text + (*text == '-' || *text == '+'), "INF") == 0;
-    }
+    if (!end)
+        return strcmp(text, "NaN") == 0 || strcmp(skip_sign(text), "INF") == 0;
     return *end == '\0' || ((*end == 'e' || *end == 'E') && is_integer(end + 1));
 }
 
@@ -93,10 +99,12 @@ static bool is_language(const char *text)
 static bool is_name_token(const char *text)
 {
     struct fc_span rest = fc_span_str(text);
-    for (unsigned len; rest.len > 0; rest = fc_span(rest.data + len, rest.len - len)) {
+    while (rest.len > 0) {
+        unsigned len;
         uint32_t code = fc_rdf_code(rest, &len);
         if (!fc_rdf_in_name(code) && code != '.' && code != ':')
             return false;
+        rest = fc_span(rest.data + len, rest.len - len);
     }
     return *text != '\0';
 }
@@ -134,9 +142,10 @@ static bool is_base64(const char *text)
             return false;
         }
     }
-    /* The bits that padding leaves unused must be zero. */
-    return is_token(text) && padding <= 2 && (digits + padding) % 4 == 0 &&
-           (padding == 0 || strchr(padding == 1 ? "AEIMQUYcgkosw048" : "AQgw", last));
+    if (!is_token(text) || padding > 2 || (digits + padding) % 4 != 0)
+        return false;
+    /* The last digit must be one whose bits that the padding leaves unused are zero. */
+    return padding == 0 || strchr(padding == 1 ? "AEIMQUYcgkosw048" : "AQgw", last);
 }
 
 enum { DATE = FC_XSD_YEAR | FC_XSD_MONTH | FC_XSD_DAY };
@@ -269,6 +278,7 @@ enum fc_xsd_order fc_xsd_compare(const struct fc_xsd_value *a, const struct fc_x
         return a->parts == b->parts ? fc_xsd_instant_compare(&a->time, &b->time) : FC_XSD_UNORDERED;
     if (a->kind == FC_XSD_DURATION)
         return fc_xsd_duration_compare(&a->time, &b->time);
-    return order_of(a->kind == FC_XSD_STRING ? fc_span_cmp(a->text, b->text)
-                                             : boolean_value(a) - boolean_value(b));
+    if (a->kind == FC_XSD_STRING)
+        return order_of(fc_span_cmp(a->text, b->text));
+    return order_of(boolean_value(a) - boolean_value(b));
 }

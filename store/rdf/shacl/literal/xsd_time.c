@@ -7,9 +7,10 @@ static const int64_t attoseconds_per_second = 1000000000000000000;
 
 static bool accept(const char **at, char c)
 {
-    bool found = **at == c;
-    *at += found;
-    return found;
+    if (**at != c)
+        return false;
+    (*at)++;
+    return true;
 }
 
 /* Reads two digits; -1 if they are missing or outside the range. */
@@ -21,6 +22,14 @@ static int read_two_digits(const char **at, int low, int high)
     int value = (text[0] - '0') * 10 + (text[1] - '0');
     *at += 2;
     return value >= low && value <= high ? value : -1;
+}
+
+/* As read_two_digits, after a required separator. */
+static int read_field(const char **at, char separator, int low, int high)
+{
+    if (!accept(at, separator))
+        return -1;
+    return read_two_digits(at, low, high);
 }
 
 /* Reads any number of digits. If the number is huge, sets `out->huge` and keeps only its last
@@ -42,14 +51,16 @@ static bool read_fraction(const char **at, struct fc_xsd_time *out)
     if (!accept(at, '.'))
         return true;
     const char *start = *at;
-    for (int64_t unit = attoseconds_per_second / 10; fc_ascii_digit((uint8_t)**at); unit /= 10)
-        out->attoseconds += unit * (*(*at)++ - '0');
+    for (int64_t unit = attoseconds_per_second / 10; fc_ascii_digit((uint8_t)**at); unit /= 10) {
+        out->attoseconds += unit * (**at - '0');
+        (*at)++;
+    }
     return *at > start;
 }
 
 static int64_t floor_divide(int64_t a, int64_t b)
 {
-    return (a / b) - (a % b < 0);
+    return a % b < 0 ? a / b - 1 : a / b;
 }
 
 /* Returns the day on which a month starts, counted from 1 March of the year 0. `months` is 0 for
@@ -80,11 +91,11 @@ static bool read_date(const char **at, unsigned parts, struct fc_xsd_time *out)
     }
 
     if (parts & FC_XSD_MONTH)
-        month = accept(at, '-') ? read_two_digits(at, 1, 12) : -1;
+        month = read_field(at, '-', 1, 12);
     int64_t months = year * 12 + month - 1;
     if (parts & FC_XSD_DAY) {
         int days = (int)(first_day_of_month(months + 1) - first_day_of_month(months));
-        day = accept(at, '-') ? read_two_digits(at, 1, days) : -1;
+        day = read_field(at, '-', 1, days);
     }
     out->seconds = (first_day_of_month(months) + day - 1) * DAY_S;
     return month > 0 && day > 0;
@@ -93,8 +104,8 @@ static bool read_date(const char **at, unsigned parts, struct fc_xsd_time *out)
 static bool read_clock(const char **at, bool has_date, struct fc_xsd_time *out)
 {
     int hour = read_two_digits(at, 0, 24);
-    int minute = accept(at, ':') ? read_two_digits(at, 0, 59) : -1;
-    int second = accept(at, ':') ? read_two_digits(at, 0, 59) : -1;
+    int minute = read_field(at, ':', 0, 59);
+    int second = read_field(at, ':', 0, 59);
     if (hour < 0 || minute < 0 || second < 0 || !read_fraction(at, out))
         return false;
     /* 24:00:00 is the start of the next day, or 00:00:00 if there is no date. */
@@ -108,9 +119,9 @@ static bool read_zone(const char **at, struct fc_xsd_time *out)
     out->has_zone = **at != '\0';
     if (!out->has_zone || accept(at, 'Z'))
         return true;
-    bool west = accept(at, '-');
-    int hour = west || accept(at, '+') ? read_two_digits(at, 0, 14) : -1;
-    int minute = accept(at, ':') ? read_two_digits(at, 0, hour == 14 ? 0 : 59) : -1;
+    bool west = **at == '-';
+    int hour = read_field(at, west ? '-' : '+', 0, 14);
+    int minute = read_field(at, ':', 0, hour == 14 ? 0 : 59);
     out->seconds += (hour * 3600 + minute * 60) * (west ? 1 : -1);
     return hour >= 0 && minute >= 0;
 }
@@ -121,11 +132,15 @@ bool fc_xsd_instant_parse(const char *text, unsigned parts, struct fc_xsd_time *
     *out = (struct fc_xsd_time){0};
     if (has_date && !read_date(&text, parts, out))
         return false;
-    if ((parts & FC_XSD_CLOCK) &&
-        ((has_date && !accept(&text, 'T')) || !read_clock(&text, has_date, out))) {
-        return false;
+    if (parts & FC_XSD_CLOCK) {
+        if (has_date && !accept(&text, 'T'))
+            return false;
+        if (!read_clock(&text, has_date, out))
+            return false;
     }
-    return read_zone(&text, out) && *text == '\0' && (out->has_zone || !(parts & FC_XSD_ZONE));
+    if (!read_zone(&text, out) || *text != '\0')
+        return false;
+    return out->has_zone || !(parts & FC_XSD_ZONE);
 }
 
 /* Reads a number with its designator, such as "12H". If something else comes next, consumes nothing
@@ -135,10 +150,13 @@ static int64_t read_unit(const char **at, char designator, struct fc_xsd_time *o
     const char *end = *at;
     struct fc_xsd_time tentative = *out;
     int64_t value = read_number(&end, &tentative);
-    if (end == *at || (designator == 'S' && !read_fraction(&end, &tentative)) ||
-        !accept(&end, designator)) {
+    if (end == *at)
         return 0;
-    }
+    if (designator == 'S' && !read_fraction(&end, &tentative))
+        return 0;
+    if (!accept(&end, designator))
+        return 0;
+
     *at = end;
     out->huge = tentative.huge;
     out->attoseconds = tentative.attoseconds;
@@ -199,7 +217,9 @@ enum fc_xsd_order fc_xsd_duration_compare(const struct fc_xsd_time *a, const str
 {
     static const int64_t starts[] = {1696 * 12 + 8, 1697 * 12 + 1, 1903 * 12 + 2, 1903 * 12 + 6};
     enum fc_xsd_order order = FC_XSD_UNORDERED;
-    for (size_t i = 0; i < 4 && !a->huge && !b->huge; i++) {
+    if (a->huge || b->huge)
+        return FC_XSD_UNORDERED;
+    for (size_t i = 0; i < sizeof starts / sizeof *starts; i++) {
         int64_t days =
             first_day_of_month(starts[i] + a->months) - first_day_of_month(starts[i] + b->months);
         enum fc_xsd_order here = compare_shifted(a, days * DAY_S, b);

@@ -86,7 +86,8 @@ void fc_phrase_plain(struct fc_violation_phrase *phrase, struct fc_span text, si
             continue;
         fc_buf_append(&phrase->text, text.data + start, i - start);
         fc_phrase_add(phrase, " ");
-        i += is_c1_control;
+        if (is_c1_control)
+            i++;
         start = i + 1;
     }
     if (start < len)
@@ -177,7 +178,8 @@ static void put_term_list(struct fc_violation_phrase *phrase, const struct fc_rd
                           size_t count)
 {
     for (size_t i = 0; i < count && i < LISTED_MEMBERS; i++) {
-        fc_phrase_add(phrase, i == 0 ? "" : i + 1 == count ? " or " : ", ");
+        if (i > 0)
+            fc_phrase_add(phrase, i + 1 == count ? " or " : ", ");
         fc_phrase_term(phrase, &terms[i]);
     }
     if (count > LISTED_MEMBERS)
@@ -228,12 +230,12 @@ static bool is_required(const struct fc_shacl_shape *shape)
  * precisely. */
 static bool describes_value(const struct fc_shacl_shape *shape, enum fc_shacl_component component)
 {
-    if (component == FC_SHACL_NODE_KIND && has_component(shape, FC_SHACL_LANGUAGE_IN))
+    if (component == FC_SHACL_NODE_KIND &&
+        (has_component(shape, FC_SHACL_LANGUAGE_IN) || has_component(shape, FC_SHACL_DATATYPE)))
         return false;
     if (component == FC_SHACL_NODE_KIND || component == FC_SHACL_DATATYPE)
         return !has_component(shape, FC_SHACL_IN) && !has_component(shape, FC_SHACL_HAS_VALUE) &&
-               !has_component(shape, FC_SHACL_CLASS) &&
-               (component == FC_SHACL_DATATYPE || !has_component(shape, FC_SHACL_DATATYPE));
+               !has_component(shape, FC_SHACL_CLASS);
     return component != FC_SHACL_MIN_COUNT && component != FC_SHACL_MAX_COUNT &&
            component != FC_SHACL_UNIQUE_LANG && component != FC_SHACL_CLOSED &&
            component != FC_SHACL_QUALIFIED_MAX_COUNT;
@@ -250,9 +252,8 @@ static bool put_values(struct fc_violation_phrase *phrase, const char *lead,
                              constraint->number <= 1 && has_component(shape, FC_SHACL_LANGUAGE_IN);
         if (obvious || !describes_value(shape, constraint->component))
             continue;
-        fc_phrase_add(phrase, !appended                              ? lead
-                              : constraint->component == FC_SHACL_OR ? " that is "
-                                                                     : ", and ");
+        const char *connective = constraint->component == FC_SHACL_OR ? " that is " : ", and ";
+        fc_phrase_add(phrase, appended ? connective : lead);
         put_constraint(phrase, &shape->constraints[i], level);
         appended = true;
     }
@@ -273,7 +274,8 @@ static void put_properties(struct fc_violation_phrase *phrase, const struct fc_s
 {
     size_t required = 0, named = 0;
     for (size_t i = 0; i < shape->property_count; i++)
-        required += is_required(shape->properties[i]);
+        if (is_required(shape->properties[i]))
+            required++;
 
     const size_t count = required > 0 ? required : shape->property_count;
     fc_phrase_add(phrase, required > 0 ? "a resource with " : "a resource with valid values of ");
@@ -281,7 +283,8 @@ static void put_properties(struct fc_violation_phrase *phrase, const struct fc_s
         const struct fc_shacl_shape *property = shape->properties[i];
         if (!property->path || (required > 0 && !is_required(property)))
             continue;
-        fc_phrase_add(phrase, named == 0 ? "" : named + 1 == count ? " and " : ", ");
+        if (named > 0)
+            fc_phrase_add(phrase, named + 1 == count ? " and " : ", ");
         if (count <= 2)
             put_property(phrase, property, level);
         else
@@ -305,17 +308,21 @@ static void put_shape(struct fc_violation_phrase *phrase, const struct fc_shacl_
         put_property(phrase, shape, level);
     } else if (!brief) {
         const bool appended = put_values(phrase, "", shape, level + 1);
-        fc_phrase_add(phrase, appended && shape->property_count > 0 ? ", and " : "");
-        if (shape->property_count > 0)
+        if (shape->property_count > 0) {
+            if (appended)
+                fc_phrase_add(phrase, ", and ");
             put_properties(phrase, shape, level);
+        }
     }
     if (phrase->text.len > start_len)
         return;
 
-    fc_phrase_add(phrase, shape->node.kind == FC_RDF_IRI ? "a value that conforms to "
-                                                         : "a value that conforms to its shape");
-    if (shape->node.kind == FC_RDF_IRI)
+    if (shape->node.kind == FC_RDF_IRI) {
+        fc_phrase_add(phrase, "a value that conforms to ");
         put_iri(phrase, shape->node.text);
+    } else {
+        fc_phrase_add(phrase, "a value that conforms to its shape");
+    }
 }
 
 static bool is_class_only(const struct fc_shacl_shape *shape)
@@ -338,10 +345,17 @@ static void put_shapes(struct fc_violation_phrase *phrase,
         compound = compound || member->constraint_count + member->property_count > 1;
     }
 
-    fc_phrase_add(phrase, only_classes ? "a resource of the class " : count == 0 ? "nothing" : "");
+    if (only_classes)
+        fc_phrase_add(phrase, "a resource of the class ");
+    else if (count == 0)
+        fc_phrase_add(phrase, "nothing");
     for (size_t i = 0; i < count && i < LISTED_MEMBERS; i++) {
-        fc_phrase_add(phrase, i > 0 && compound ? ";" : "");
-        fc_phrase_add(phrase, i == 0 ? "" : i + 1 == count || compound ? conjunction : ", ");
+        if (i > 0 && compound) {
+            fc_phrase_add(phrase, ";");
+            fc_phrase_add(phrase, conjunction);
+        } else if (i > 0) {
+            fc_phrase_add(phrase, i + 1 == count ? conjunction : ", ");
+        }
         if (only_classes)
             fc_phrase_term(phrase, &constraint->shapes[i]->constraints[0].parameter);
         else
@@ -371,7 +385,16 @@ static void put_node_kind(struct fc_violation_phrase *phrase, struct fc_span iri
 }
 
 /* How each component's phrase begins, and what follows. */
-enum tail { PARAMETER, VALUES, CHARACTERS, MEMBERS, ANY, ALL, QUALIFIED, SPECIAL };
+enum tail {
+    PARAMETER,  /* the parameter's value */
+    VALUES,     /* a number of values */
+    CHARACTERS, /* a number of characters */
+    MEMBERS,    /* a list of terms */
+    ANY,        /* shapes, joined by "or" */
+    ALL,        /* shapes, joined by "and" */
+    QUALIFIED,  /* a number of values, and their shape */
+    SPECIAL,    /* depends on the component */
+};
 static const struct {
     const char *lead;
     enum tail tail;

@@ -29,7 +29,10 @@ struct loader {
  * "#" or "/". */
 static struct fc_span normalise_iri(const char *iri)
 {
-    iri += strncmp(iri, "https:", 6) == 0 ? 6 : strncmp(iri, "http:", 5) == 0 ? 5 : 0;
+    if (strncmp(iri, "https:", 6) == 0)
+        iri += 6;
+    else if (strncmp(iri, "http:", 5) == 0)
+        iri += 5;
     size_t len = strlen(iri);
     while (len > 0 && (iri[len - 1] == '#' || iri[len - 1] == '/'))
         len--;
@@ -159,7 +162,15 @@ static struct fc_span without_extension(struct fc_span name)
     return name;
 }
 
-enum match { BY_OPTION, BY_LOCATION, BY_DECLARATION, BY_NAME, BY_STEM, MATCH_KINDS };
+/* The ways in which a file can match an import, best first. */
+enum match {
+    BY_OPTION,      /* the caller gave the file this IRI */
+    BY_LOCATION,    /* the import is the file's own file: URL */
+    BY_DECLARATION, /* the file declares the IRI */
+    BY_NAME,        /* the IRI ends with the file's name */
+    BY_STEM,        /* as BY_NAME, ignoring extensions */
+    MATCH_KINDS
+};
 
 static bool matches(const struct loader *loader, size_t index, const char *iri, enum match match)
 {
@@ -179,21 +190,38 @@ static bool matches(const struct loader *loader, size_t index, const char *iri, 
                             : fc_span_eq(without_extension(name), without_extension(wanted));
 }
 
+/* Searches either the optional files or the required ones. Sets `*found` as find_file does. */
+static enum fc_err find_match(struct loader *loader, const char *iri, enum match match,
+                              bool optional, size_t *found)
+{
+    *found = loader->count;
+    for (size_t i = 0; i < loader->count; i++) {
+        if (loader->files[i].optional != optional)
+            continue;
+        if (match == BY_DECLARATION) {
+            enum fc_err err = make_outline(loader, i);
+            if (err != FC_OK)
+                return err;
+        }
+        if (matches(loader, i, iri, match)) {
+            *found = i;
+            break;
+        }
+    }
+    return FC_OK;
+}
+
 /* Sets `*found` to the index of the file that resolves an import, or to the number of files if none
  * does. For each kind of match, required files are tried before optional ones. */
 static enum fc_err find_file(struct loader *loader, const char *iri, size_t *found)
 {
     for (enum match match = BY_OPTION; match < MATCH_KINDS; match++) {
-        for (size_t turn = 0; turn < 2 * loader->count; turn++) {
-            *found = turn < loader->count ? turn : turn - loader->count;
-            if (loader->files[*found].optional != (turn >= loader->count))
-                continue;
-            enum fc_err err = match == BY_DECLARATION ? make_outline(loader, *found) : FC_OK;
-            if (err != FC_OK || matches(loader, *found, iri, match))
-                return err;
-        }
+        enum fc_err err = find_match(loader, iri, match, false, found);
+        if (err == FC_OK && *found == loader->count)
+            err = find_match(loader, iri, match, true, found);
+        if (err != FC_OK || *found < loader->count)
+            return err;
     }
-    *found = loader->count;
     return FC_OK;
 }
 
@@ -241,7 +269,8 @@ static enum fc_err choose_files(struct loader *loader)
     }
 
     for (size_t i = 0; i < loader->count && err == FC_OK; i++)
-        err = loader->files[i].optional ? FC_OK : use_file(loader, i);
+        if (!loader->files[i].optional)
+            err = use_file(loader, i);
     for (size_t next = 0; next < loader->queued && err == FC_OK; next++) {
         const size_t index = loader->queue[next];
         const struct iris *imports = &loader->outlines[index].imports;
@@ -268,7 +297,9 @@ static enum fc_err merge_file(struct loader *loader, const struct fc_shape_file 
     struct fc_rdf **rdf = file->has_shapes ? &out->shapes : &out->vocabulary;
     struct fc_buf converted = {0};
     struct fc_span text;
-    enum fc_err err = *rdf ? FC_OK : fc_rdf_create(rdf);
+    enum fc_err err = FC_OK;
+    if (!*rdf)
+        err = fc_rdf_create(rdf);
     if (err == FC_OK)
         err = parse_file(loader, file, *rdf, &out->odds, &out->fault);
     if (err == FC_OK)
@@ -287,11 +318,14 @@ enum fc_err fc_shape_files_load(struct fc_shape_file *files, size_t count,
     struct loader loader = {.files = files, .count = count, .contexts = contexts, .out = out};
     loader.outlines = calloc(count + 1, sizeof *loader.outlines);
     loader.queue = calloc(count + 1, sizeof *loader.queue);
-    enum fc_err err = loader.outlines && loader.queue ? fc_rdf_create(&out->shapes) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (loader.outlines && loader.queue)
+        err = fc_rdf_create(&out->shapes);
     if (err == FC_OK)
         err = choose_files(&loader);
     for (size_t i = 0; i < loader.queued && err == FC_OK; i++)
-        err = is_repeated(&loader, i) ? FC_OK : merge_file(&loader, &files[loader.queue[i]]);
+        if (!is_repeated(&loader, i))
+            err = merge_file(&loader, &files[loader.queue[i]]);
     if (err == FC_OK)
         fc_rdf_sort(out->shapes);
     if (err == FC_OK && out->vocabulary)

@@ -102,9 +102,13 @@ static void check_namespace(struct finder *finder, const char *iri)
     const char *after_https = skip_prefix(iri, "https://www.w3.org/ns/shacl");
     const char *rest = after_https ? after_https : skip_prefix(iri, "http://www.w3.org/ns/shacl");
     char line[LINE_BYTES];
-    /* "shacl-test#" and the like are other vocabularies. */
-    if (!rest || *rest == '-' || (!after_https && *rest == '#') || finder->namespace_reported)
+    if (!rest || finder->namespace_reported)
         return;
+    const bool is_correct = !after_https && *rest == '#';
+    const bool is_other_vocabulary = *rest == '-'; /* such as "shacl-test#" */
+    if (is_correct || is_other_vocabulary)
+        return;
+
     finder->namespace_reported = true;
     fc_rdf_format(line, sizeof line,
                   "<%.200s> is not in SHACL's namespace, so it is ignored: the prefix must be <%s>",
