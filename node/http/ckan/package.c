@@ -3,164 +3,28 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "node/http/ckan/category.h"
+#include "node/http/ckan/id.h"
 #include "store/derived/offers/lookup.h"
 #include "store/index/analyser/analyser.h"
 #include "store/model/document/text.h"
-#include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/hash_table.h"
 #include "store/util/quick_hash.h"
-#include "store/util/text/theme.h"
-#include "store/util/text/words.h"
 
-/* The bits that mark a UUID as version 4, in bytes 6 and 8. CKAN accepts no other version. */
-enum { UUID_VERSION = 0x40, UUID_VARIANT = 0x80 };
-static const uint64_t low_56_bits = UINT64_MAX >> 8;
-
-struct fc_ckan_id fc_ckan_id(const struct fc_hash *scope, struct fc_span name)
-{
-    struct fc_hasher hasher;
-    fc_hasher_init(&hasher, "fedcat.ckan.1");
-    if (scope)
-        fc_hasher_add(&hasher, fc_span(scope->b, sizeof scope->b));
-    fc_hasher_add(&hasher, name);
-    struct fc_hash hash = fc_hasher_end(&hasher);
-    hash.b[6] = (hash.b[6] & 0x0f) | UUID_VERSION;
-    hash.b[8] = (hash.b[8] & 0x3f) | UUID_VARIANT;
-    return (struct fc_ckan_id){fc_get_be64(hash.b), fc_get_be64(hash.b + 8)};
-}
-
-char *fc_ckan_id_text(struct fc_ckan_id id, char out[FC_CKAN_ID_BYTES])
-{
-    char *at = out;
-    for (unsigned i = 0; i < 32; i++) {
-        if (i == 8 || i == 12 || i == 16 || i == 20)
-            *at++ = '-';
-        uint64_t half = i < 16 ? id.high : id.low;
-        unsigned shift = 60 - 4 * (i % 16);
-        *at++ = "0123456789abcdef"[(half >> shift) & 0xf];
-    }
-    *at = '\0';
-    return out;
-}
-
-bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id)
-{
-    char canonical[FC_CKAN_ID_BYTES];
-    *id = (struct fc_ckan_id){0, 0};
-    for (const char *at = text; *at; at++) {
-        int digit = fc_ascii_hex((uint8_t)*at);
-        if (digit >= 0) {
-            id->high = (id->high << 4) | (id->low >> 60);
-            id->low = (id->low << 4) | (unsigned)digit;
-        }
-    }
-    return strcmp(fc_ckan_id_text(*id, canonical), text) == 0;
-}
-
-/* A package's id is pppppppp-pppp-40kk-80kk-kkkkkkkkkkkk: 6 bytes of the participant, and 8 of the
- * key hash around the UUID's version and variant. */
-struct fc_ckan_id fc_ckan_package_id(const struct fc_query_document *package)
-{
-    uint64_t key = fc_get_be64(package->key_hash.b);
-    uint64_t participant = fc_get_be64(package->participant.b) & ~UINT64_C(0xffff);
-    return (struct fc_ckan_id){
-        .high = participant | ((uint64_t)UUID_VERSION << 8) | (key >> 56),
-        .low = ((uint64_t)UUID_VARIANT << 56) | (key & low_56_bits),
-    };
-}
-
-bool fc_ckan_package_key(const char *text, struct fc_short_key *key)
-{
-    struct fc_ckan_id id;
-    uint8_t high[8];
-    bool is_uuid = fc_ckan_id_read(text, &id);
-    fc_put_be64(high, id.high);
-    memcpy(key->participant, high, sizeof key->participant);
-    fc_put_be64(key->key_hash, (id.high << 56) | (id.low & low_56_bits));
-    return is_uuid && high[6] == UUID_VERSION && (id.low >> 56) == UUID_VARIANT;
-}
-
-/* Joins the folded ASCII words of a title with hyphens. Eight hexadecimal digits of `id` follow if
- * `add_suffix` is set, or if the words are too short or lose part of the title. */
-static void make_slug(struct fc_span title, struct fc_ckan_id id, bool add_suffix,
-                      char out[FC_CKAN_NAME_BYTES])
-{
-    enum { WORDS_BYTES = FC_CKAN_NAME_BYTES - 11 }; /* leaves space for the suffix */
-    struct fc_word_reader reader = fc_word_reader(title);
-    struct fc_word word;
-    size_t len = 0;
-    while (fc_word_next(&reader, &word)) {
-        bool fits = len + word.len < WORDS_BYTES;
-        for (size_t i = 0; fits && i < word.len; i++)
-            fits = fc_ascii_letter((uint8_t)word.text[i]) || fc_ascii_digit((uint8_t)word.text[i]);
-        if (fits) {
-            memcpy(out + len, word.text, word.len);
-            len += word.len;
-            out[len++] = '-';
-        } else {
-            add_suffix = true;
-        }
-    }
-    if (add_suffix || len < 3)
-        (void)snprintf(out + len, FC_CKAN_NAME_BYTES - len, "%08" PRIx64, id.high >> 32);
-    else
-        out[len - 1] = '\0';
-}
-
-void fc_ckan_organization(const struct fc_ledger *ledger, const struct fc_hash *participant,
-                          struct fc_ckan_organization *out)
-{
-    struct fc_participant member;
-    const struct fc_span empty = fc_span_str("");
-    const struct fc_ckan_id id = fc_ckan_id(participant, empty);
-    *out = (struct fc_ckan_organization){*participant, "", "", empty, empty, empty};
-    if (fc_ledger_participant(ledger, participant, &member) == FC_OK) {
-        out->title = member.certificate->certificate.name;
-        out->country = member.certificate->certificate.country;
-        out->url = member.certificate->certificate.url;
-    }
-    fc_ckan_id_text(id, out->id);
-    make_slug(out->title, id, true, out->name);
-}
-
-/* In CKAN, an organisation is a kind of group. */
-static void write_group_members(struct fc_json *json, const char *id, const char *name,
-                                struct fc_span title, bool organization)
-{
-    fc_json_text(json, "id", id);
-    fc_json_text(json, "name", name);
-    fc_json_span(json, "title", title);
-    fc_json_span(json, "display_name", title);
-    fc_json_text(json, "description", "");
-    fc_json_text(json, "image_url", "");
-    fc_json_text(json, "image_display_url", "");
-    fc_json_text(json, "type", organization ? "organization" : "group");
-    fc_json_bool(json, "is_organization", organization);
-    fc_json_text(json, "state", "active");
-    fc_json_text(json, "approval_status", "approved");
-}
-
-void fc_ckan_organization_write(struct fc_json *json,
-                                const struct fc_ckan_organization *organization)
-{
-    write_group_members(json, organization->id, organization->name, organization->title, true);
-}
-
-void fc_ckan_group_write(struct fc_json *json, const char *name, const char *title)
-{
+struct writer {
+    struct fc_json *json;
+    const struct fc_query_document *package;
+    const struct fc_document *document;
+    const struct fc_description *about;
+    struct fc_entry entry;
     char id[FC_CKAN_ID_BYTES];
-    write_group_members(json, fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id), name,
-                        fc_span_str(title), false);
-}
-
-enum fc_ckan_facet fc_ckan_facet_find(const char *field)
-{
-    static const char *const names[FC_CKAN_FACETS + 1] = {"organization", "tags",       "groups",
-                                                          "res_format",   "license_id", NULL};
-    const int at = fc_span_index(fc_span_str(field), names);
-    return at < 0 ? FC_CKAN_FACETS : (enum fc_ckan_facet)at;
-}
+    struct fc_buf text; /* scratch space */
+    uint64_t modified_ms;
+    struct fc_hash_table seen; /* the strings in the current list, as offsets into `names` */
+    struct fc_buf names;       /* NUL-terminated strings */
+    enum fc_err err;
+};
 
 static const char *code_or_name(const struct fc_desc_value *value, const char *language)
 {
@@ -173,16 +37,6 @@ static const struct fc_desc_value *license_of(const struct fc_description *about
     if (about->own_licenses.count > 0)
         return about->own_licenses.items;
     return about->licenses.count == 1 ? about->licenses.items : NULL;
-}
-
-const char *fc_ckan_group_name(const char *theme, char name[FC_CKAN_NAME_BYTES])
-{
-    const char *english = fc_theme_english(fc_span_str(theme));
-    const char *title = english ? english : theme;
-    /* Any other character is lost in the name, which then needs a suffix to be unique. */
-    bool plain = english || theme[strspn(theme, "abcdefghijklmnopqrstuvwxyz0123456789 ")] == '\0';
-    make_slug(fc_span_str(title), fc_ckan_id(NULL, fc_span_str(title)), !plain, name);
-    return title;
 }
 
 /* Returns the date of issue in Unix milliseconds, or 0 if there is none from 1970 on. */
@@ -199,26 +53,6 @@ static uint64_t issued_time(const struct fc_description *about)
     const struct fc_date day = {.year = date.year, .month = date.month, .day = date.day};
     return (uint64_t)fc_date_ms(&day);
 }
-
-static void ignore_text(void *ctx, const struct fc_document_text *text)
-{
-    (void)ctx;
-    (void)text;
-}
-
-struct writer {
-    struct fc_json *json;
-    const struct fc_query_document *package;
-    const struct fc_document *document;
-    const struct fc_description *about;
-    struct fc_entry entry;
-    char id[FC_CKAN_ID_BYTES];
-    struct fc_buf text; /* scratch space */
-    uint64_t modified_ms;
-    struct fc_hash_table seen; /* the strings in the current list, as offsets into `names` */
-    struct fc_buf names;       /* NUL-terminated strings */
-    enum fc_err err;
-};
 
 static const char *text_of(const struct writer *writer, struct fc_desc_texts texts,
                            const char *fallback)
@@ -304,16 +138,6 @@ static bool add_if_unseen(struct writer *writer, const char *name)
     }
     fc_hash_table_add(&writer->seen, hash, offset);
     return true;
-}
-
-void fc_ckan_tag_write(struct fc_json *json, const char *name)
-{
-    char id[FC_CKAN_ID_BYTES];
-    fc_json_text(json, "id", fc_ckan_id_text(fc_ckan_id(NULL, fc_span_str(name)), id));
-    fc_json_text(json, "name", name);
-    fc_json_text(json, "display_name", name);
-    fc_json_text(json, "state", "active");
-    fc_json_null(json, "vocabulary_id");
 }
 
 static void write_groups(struct writer *writer)
@@ -524,6 +348,12 @@ static void write_remaining_fields(struct writer *writer, const struct fc_ckan_o
         write_resource(writer, NULL, i);
     fc_json_end(json);
     write_extras(writer, base);
+}
+
+static void ignore_text(void *ctx, const struct fc_document_text *text)
+{
+    (void)ctx;
+    (void)text;
 }
 
 /* A package's description, with what it takes from linked entries. */

@@ -1,18 +1,12 @@
 #include "node/http/oai/record.h"
 
-#include <stdlib.h>
-
 #include "node/formats/dcat_import/origins.h"
 #include "node/http/i18n/markup.h"
 #include "node/http/interop/dcat_lookup.h"
+#include "node/http/oai/dublin_core.h"
 #include "node/http/server/http.h"
-#include "store/core/record/part.h"
-#include "store/model/description/document.h"
-#include "store/rdf/graph/iri.h"
 #include "store/rdf/write/write.h"
 #include "store/util/date.h"
-#include "store/util/hash_map.h"
-#include "store/util/pack.h"
 
 void fc_pmh_records_finish(struct fc_pmh_records *records)
 {
@@ -147,182 +141,6 @@ static enum fc_err put_dcat(struct fc_pmh_records *records, struct fc_dcat_entry
     return export_rdf_xml(&records->others, records->base, records->contexts, entry, out);
 }
 
-struct writer {
-    struct fc_replica *replica;
-    const struct fc_dcat_entry *entry;
-    struct fc_buf *out;
-    struct fc_hash_map seen; /* hashes of the elements written and the parts read */
-};
-
-/* Adds a text to `writer->seen`. Returns false if it was already there. */
-static bool add_if_unseen(struct writer *writer, struct fc_span text)
-{
-    struct fc_hash hash = fc_hash("fedcat.oai.dc.1", text);
-    struct fc_span key = fc_span(hash.b, sizeof hash.b);
-    if (fc_hash_map_get(&writer->seen, key))
-        return false;
-    if (fc_hash_map_add(&writer->seen, key, "", 0) != FC_OK)
-        writer->out->failed = true;
-    return true;
-}
-
-/* Appends <dc:element>, unless the text is empty or invalid, or the same element was written
- * before. */
-static void put_element(struct writer *writer, const char *element, const char *text,
-                        const char *language)
-{
-    struct fc_buf *out = writer->out;
-    size_t start = out->len;
-    if (!text || !text[0] || !fc_utf8_valid(fc_span_str(text)))
-        return;
-    fc_markup(out, NULL, "<dc:%s", element);
-    const size_t tag_len = language ? fc_language_strict(fc_span_str(language)).len : 0;
-    if (tag_len > 0)
-        fc_markup(out, NULL, " xml:lang=\"%.*s\"", (int)tag_len, language);
-    fc_markup(out, NULL, ">%s</dc:%s>\n", text, element);
-    if (!out->failed && !add_if_unseen(writer, fc_span(out->data + start, out->len - start)))
-        out->len = start;
-}
-
-static void put_texts(struct writer *writer, const char *element, struct fc_desc_texts texts)
-{
-    for (uint32_t i = 0; i < texts.count; i++)
-        put_element(writer, element, texts.items[i].text, texts.items[i].language);
-}
-
-static void put_strings(struct writer *writer, const char *element, struct fc_desc_strings strings)
-{
-    for (uint32_t i = 0; i < strings.count; i++)
-        put_element(writer, element, strings.items[i], NULL);
-}
-
-/* How to write a value. One that lacks the preferred form is written by name. */
-enum form { NAME, IRI, CODE };
-
-static void put_values(struct writer *writer, const char *element, struct fc_desc_values values,
-                       enum form form)
-{
-    for (uint32_t i = 0; i < values.count; i++) {
-        const struct fc_desc_value *value = &values.items[i];
-        const char *text = NULL;
-        if (form == IRI)
-            text = value->code && value->code->iri ? value->code->iri : value->iri;
-        else if (form == CODE && value->code)
-            text = value->code->code;
-        put_element(writer, element, text ? text : fc_desc_value_name(value, NULL, NULL), NULL);
-    }
-}
-
-static void put_agent(struct writer *writer, const char *element, const struct fc_desc_agent *agent,
-                      const char *language)
-{
-    const struct fc_desc_text *name = fc_desc_text_for(agent->names, NULL, language);
-    put_element(writer, element, name ? name->text : agent->iri, NULL);
-}
-
-/* The elements with any number of values, which may continue in the entry's parts. */
-static void put_lists(struct writer *writer, const struct fc_description *about)
-{
-    put_texts(writer, "title", about->titles);
-    put_texts(writer, "title", about->alternative_titles);
-    for (uint32_t i = 0; i < about->creators.count; i++)
-        put_agent(writer, "creator", &about->creators.items[i], about->language);
-    put_texts(writer, "subject", about->keywords);
-    put_values(writer, "subject", about->themes, NAME);
-    put_texts(writer, "description", about->descriptions);
-    put_values(writer, "format", about->formats, NAME);
-    put_strings(writer, "identifier", about->homepages);
-    put_strings(writer, "identifier", about->identifiers);
-    put_strings(writer, "source", about->sources);
-    put_values(writer, "language", about->languages, CODE);
-    for (uint32_t i = 0; i < about->distribution_count; i++)
-        put_element(writer, "relation", fc_desc_distribution_url(&about->distributions[i]), NULL);
-    put_strings(writer, "relation", about->endpoints);
-    put_strings(writer, "relation", about->documentation);
-    put_values(writer, "coverage", about->places, NAME);
-    for (uint32_t i = 0; i < about->period_count; i++) {
-        const struct fc_desc_period *period = &about->periods[i];
-        char *text = NULL;
-        if (asprintf(&text, "%s/%s", period->start ? period->start : "..",
-                     period->end ? period->end : "..") < 0) {
-            writer->out->failed = true;
-            return;
-        }
-        put_element(writer, "coverage", text, NULL);
-        free(text);
-    }
-    put_values(writer, "rights", about->licenses, IRI);
-    put_values(writer, "rights", about->access_rights, IRI);
-    put_values(writer, "rights", about->rights, NAME);
-    put_strings(writer, "rights", about->terms);
-}
-
-/* Returns the term of the DCMI Type Vocabulary for a kind, or else the kind itself. */
-static const char *type_of(const char *kind)
-{
-    if (kind && strcmp(kind, "dataset") == 0)
-        return "Dataset";
-    return kind && strstr(kind, "service") ? "Service" : kind;
-}
-
-/* A document that cannot be described adds nothing. */
-static enum fc_err put_document(struct writer *writer, struct fc_span content, bool is_part)
-{
-    struct fc_document document = {0};
-    const struct fc_description *about = &document.about;
-    enum fc_err err = fc_document_read(content, &document, NULL);
-    if (err == FC_OK)
-        put_lists(writer, about);
-    if (err == FC_OK && !is_part) {
-        bool has_publisher = about->publisher.iri || about->publisher.names.count > 0;
-        put_agent(writer, "publisher", has_publisher ? &about->publisher : &about->provider,
-                  about->language);
-        put_element(writer, "date", about->issued, NULL);
-        put_element(writer, "date", about->modified, NULL);
-        put_element(writer, "type", type_of(about->kind), NULL);
-    }
-    fc_document_finish(&document);
-    return err == FC_E_NOMEM ? err : FC_OK;
-}
-
-static enum fc_err put_part(void *ctx, struct fc_span key)
-{
-    struct writer *writer = ctx;
-    struct fc_hash key_hash = fc_key_hash(key);
-    struct fc_buf content = {0};
-    if (!add_if_unseen(writer, key))
-        return FC_OK;
-    enum fc_err err =
-        fc_replica_content(writer->replica, &writer->entry->participant, &key_hash, &content);
-    if (err == FC_OK)
-        err = put_document(writer, fc_buf_span(&content), true);
-    fc_buf_finish(&content);
-    return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
-}
-
-/* Appends an <oai_dc:dc> element for the entry, including the parts of a large dataset. Returns
- * FC_E_NOMEM or the store's errors. */
-static enum fc_err pmh_write_dublin_core(struct fc_replica *replica,
-                                         const struct fc_dcat_entry *entry, struct fc_buf *out)
-{
-    struct writer writer = {.replica = replica, .entry = entry, .out = out};
-    char *key = (char *)fc_span_dup(entry->key);
-    if (!key)
-        return FC_E_NOMEM;
-    fc_markup(out, NULL,
-              "<oai_dc:dc xmlns:oai_dc=\"" FC_PMH_DC_NAMESPACE "\" "
-              "xmlns:dc=\"http://purl.org/dc/elements/1.1/\" " FC_PMH_XSI
-              " xsi:schemaLocation=\"" FC_PMH_DC_NAMESPACE " " FC_PMH_DC_SCHEMA "\">\n");
-    put_element(&writer, "identifier", key, NULL);
-    enum fc_err err = put_document(&writer, entry->content, false);
-    if (err == FC_OK)
-        err = fc_part_named(entry->key, entry->content, put_part, &writer);
-    fc_markup(out, NULL, "</oai_dc:dc>\n");
-    fc_hash_map_finish(&writer.seen);
-    free(key);
-    return err == FC_OK ? fc_buf_check(out) : err;
-}
-
 enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_activity *activity,
                                 enum fc_pmh_format format, struct fc_buf *out)
 {
@@ -346,7 +164,7 @@ enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_
         if (format == FC_PMH_DCAT_AP)
             err = put_dcat(records, &entry, out);
         else
-            err = pmh_write_dublin_core(records->replica, &entry, out);
+            err = fc_pmh_write_dublin_core(records->replica, &entry, out);
         fc_markup(out, NULL, "</metadata>");
     }
     fc_markup(out, NULL, "</record>\n");

@@ -33,8 +33,6 @@ FC_MUST_USE enum fc_err fc_pmh_write_record(struct fc_pmh_records *records,
                                             const struct fc_activity *activity,
                                             enum fc_pmh_format format, struct fc_buf *out);
 
-#define FC_PMH_DC_NAMESPACE "http://www.openarchives.org/OAI/2.0/oai_dc/"
-#define FC_PMH_DC_SCHEMA    "http://www.openarchives.org/OAI/2.0/oai_dc.xsd"
-#define FC_PMH_XSI          "xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\""
+#include "node/http/oai/dublin_core.h" /* until its users include it */
 
 #endif
