@@ -10,7 +10,7 @@
 #include "store/util/append.h"
 #include "store/util/url.h"
 
-enum { RETURN_ADDRESS_BYTES = 2000 };
+enum { RETURN_URL_BYTES = 2000 };
 
 static void refuse(struct fc_http_call *call, unsigned status, const char *code, const char *text)
 {
@@ -65,15 +65,17 @@ void fc_http_refuse_identity(struct fc_http_call *call, enum fc_identity_state s
     }
 }
 
-static bool is_switched_on(struct fc_http_call *call, unsigned flags)
+/* Whether http.sign_in turns on one of the route's FC_HTTP_IF_ switches, if it has any. A route
+ * with all three also exists on a private node. */
+static bool is_route_enabled(struct fc_http_call *call, unsigned flags)
 {
     const struct fc_config_sign_in *config = fc_http_sign_in(call);
     if ((flags & FC_HTTP_IF_SIGN_IN) == FC_HTTP_IF_SIGN_IN)
         return fc_http_offers_sign_in(call);
-    unsigned on = (config->offers ? FC_HTTP_IF_OFFERS : 0U) |
-                  (config->apply ? FC_HTTP_IF_APPLY : 0U) |
-                  (config->review ? FC_HTTP_IF_REVIEW : 0U);
-    return !(flags & FC_HTTP_IF_SIGN_IN) || (flags & on);
+    unsigned enabled = (config->offers ? FC_HTTP_IF_OFFERS : 0U) |
+                       (config->apply ? FC_HTTP_IF_APPLY : 0U) |
+                       (config->review ? FC_HTTP_IF_REVIEW : 0U);
+    return !(flags & FC_HTTP_IF_SIGN_IN) || (flags & enabled);
 }
 
 static bool needs_sign_in(enum fc_http_access access)
@@ -89,6 +91,9 @@ static void check_publisher(struct fc_http_call *call, const struct fc_caller *c
         refuse(call, 403, "ROLE", "Only a participant's publisher may do this.");
         return;
     }
+
+    /* Without a {participant} in the path, any publisher passes. If it is malformed,
+     * fc_http_param_hash has answered the call. */
     if (!fc_http_param(call, "participant").data ||
         !fc_http_param_hash(call, "participant", &participant) ||
         fc_caller_publishes(caller, &participant))
@@ -140,13 +145,14 @@ static void check_role(struct fc_http_call *call, enum fc_http_access access,
 bool fc_http_wants_page(const struct fc_http_call *call)
 {
     const char *accept = fc_http_header(call, "Accept");
-    unsigned page =
+    unsigned html_weight =
         accept && strstr(accept, "text/html") ? fc_accept_weight(accept, "text/html") : 0;
-    return call->method == FC_HTTP_GET && page > 0 &&
-           page >= fc_accept_weight(accept, "application/json");
+    return call->method == FC_HTTP_GET && html_weight > 0 &&
+           html_weight >= fc_accept_weight(accept, "application/json");
 }
 
-static bool has_member(struct fc_http_call *call, const struct fc_hash *ids, uint32_t count)
+/* Whether any of these participants is neither revoked nor expired. */
+static bool has_current_member(struct fc_http_call *call, const struct fc_hash *ids, uint32_t count)
 {
     struct fc_participant member;
     for (uint32_t i = 0; i < count && fc_http_begin_reading(call) == FC_OK; i++)
@@ -162,17 +168,16 @@ bool fc_http_may_read(struct fc_http_call *call)
         return true;
     const struct fc_caller *caller = fc_http_caller(call);
     return caller->governor || caller->reader || caller->any_participant ||
-           has_member(call, caller->participants, caller->participant_count) ||
-           has_member(call, caller->reads_for, caller->reads_for_count);
+           has_current_member(call, caller->participants, caller->participant_count) ||
+           has_current_member(call, caller->reads_for, caller->reads_for_count);
 }
 
-static void lead_to_sign_in(struct fc_http_call *call)
+static void redirect_to_sign_in(struct fc_http_call *call)
 {
     struct fc_buf location = {0};
     fc_buf_text(&location, "/account?next=");
-    fc_percent_encode(call->path.len < RETURN_ADDRESS_BYTES ? call->path : fc_span_str("/"),
-                      &location);
-    if (call->query.len > 0 && call->query.len < RETURN_ADDRESS_BYTES) {
+    fc_percent_encode(call->path.len < RETURN_URL_BYTES ? call->path : fc_span_str("/"), &location);
+    if (call->query.len > 0 && call->query.len < RETURN_URL_BYTES) {
         fc_buf_text(&location, "%3F");
         fc_percent_encode(call->query, &location);
     }
@@ -194,7 +199,7 @@ void fc_http_refuse_reader(struct fc_http_call *call)
                          ? "This node has not caught up yet, and its federation may be private."
                          : "The store cannot be read at the moment.");
     } else if (fc_http_wants_page(call) && !fc_http_header(call, "Authorization")) {
-        lead_to_sign_in(call);
+        redirect_to_sign_in(call);
     } else if (state == FC_IDENTITY_VALID) {
         refuse(call, 403, "PRIVATE",
                "This catalogue is private, and you have no right to read it. Ask this node's "
@@ -220,6 +225,8 @@ static bool shows_catalogue(const struct fc_http_call *call)
     return access_of(call) == FC_HTTP_READER || access_of(call) == FC_HTTP_PUBLISHER;
 }
 
+/* On a private node, refuses a caller who may not read the catalogue. An FC_HTTP_JOINING route is
+ * never refused here: its handler decides what to show. */
 static void check_reader(struct fc_http_call *call, bool may_await_keys)
 {
     if (!shows_catalogue(call) && access_of(call) != FC_HTTP_JOINING)
@@ -229,6 +236,7 @@ static void check_reader(struct fc_http_call *call, bool may_await_keys)
         (privacy == FC_HTTP_UNDECIDED && (call->route->flags & FC_HTTP_MONITORING)) ||
         fc_http_may_read(call))
         return;
+
     if (call->identity.state == FC_IDENTITY_NEEDS_KEYS && may_await_keys)
         call->awaits_keys = true;
     else if (shows_catalogue(call))
@@ -240,18 +248,19 @@ bool fc_http_may_continue(struct fc_http_call *call)
     if (!call->route || access_of(call) != FC_HTTP_READER ||
         fc_http_privacy(call) == FC_HTTP_PUBLIC)
         return true;
-    const uint64_t begun_ms = call->now_ms;
+
+    const uint64_t request_ms = call->now_ms;
     call->now_ms = fc_clock_wall_ms();
     call->identity = (struct fc_identity){0};
     check_reader(call, false);
-    call->now_ms = begun_ms;
+    call->now_ms = request_ms;
     return call->outcome != FC_HTTP_REPLY;
 }
 
 void fc_http_check_access(struct fc_http_call *call)
 {
     const enum fc_http_access access = access_of(call);
-    if (!is_switched_on(call, call->route->flags)) {
+    if (!is_route_enabled(call, call->route->flags)) {
         fc_http_fail(call, 404, "DISABLED",
                      "This function is turned off on this node. Its operator can turn it on under "
                      "http.sign_in in fedcat.yaml.");
@@ -261,6 +270,7 @@ void fc_http_check_access(struct fc_http_call *call)
         check_reader(call, !call->awaits_keys);
         return;
     }
+
     const struct fc_identity *identity = fc_http_identify(call);
     if (identity->state == FC_IDENTITY_VALID) {
         check_role(call, access, &identity->caller);
@@ -289,7 +299,7 @@ static void identify_for_views(struct fc_http_call *call)
                     "restricted offers are left out: signing in from another machine needs HTTPS");
 }
 
-static void check_again(struct fc_http_call *call)
+static void enter_after_key_refresh(struct fc_http_call *call)
 {
     call->identity = (struct fc_identity){0};
     fc_http_check_access(call);
@@ -308,11 +318,12 @@ void fc_http_enter(struct fc_http_call *call)
         identify_for_views(call);
         fc_http_check_write_query(call);
     }
+
     if (call->outcome != FC_HTTP_NOTHING)
         return;
     if (!call->awaits_keys) {
         call->route->handle(call);
         return;
     }
-    fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, check_again);
+    fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, enter_after_key_refresh);
 }

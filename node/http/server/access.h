@@ -7,29 +7,29 @@
 #include "node/state/access/sessions.h"
 
 enum fc_identity_state {
-    FC_IDENTITY_UNREAD,
-    FC_IDENTITY_NONE, /* no credentials, or an expired session */
+    FC_IDENTITY_UNREAD, /* the credentials have not been checked yet */
+    FC_IDENTITY_NONE,   /* no credentials, or an expired session */
     FC_IDENTITY_VALID,
     FC_IDENTITY_INVALID,
     FC_IDENTITY_INSECURE,   /* sent over plain HTTP */
     FC_IDENTITY_CROSS_SITE, /* a session's write without its CSRF token and origin */
-    FC_IDENTITY_NEEDS_KEYS, /* of the identity provider */
-    FC_IDENTITY_FAILED,
+    FC_IDENTITY_NEEDS_KEYS, /* the identity provider's keys must be fetched first */
+    FC_IDENTITY_FAILED,     /* an error on this node prevented the check */
 };
-/* What a request's credentials come to. The caller is anonymous unless they are valid. */
+/* The result of checking a request's credentials. The caller is anonymous unless they are valid. */
 struct fc_identity {
     enum fc_identity_state state;
     struct fc_caller caller;
     struct fc_hash session_secret;
-    const char *reason; /* of INVALID (NULL: an unknown token) and FAILED */
-    enum fc_err err;    /* of FAILED */
+    const char *reason; /* why it is INVALID (NULL for an unknown token) or FAILED */
+    enum fc_err err;    /* set if it is FAILED */
 };
 
 /* authenticate.c */
 /* Creates the session table, and the identity provider's client if one is configured. */
 struct fc_http;
 FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *fault);
-/* Reads the request's credentials, once. */
+/* Checks the request's credentials. The result is cached in the call. */
 const struct fc_identity *fc_http_identify(struct fc_http_call *call);
 /* Makes the holder of a token the call's caller, and returns the token's hash in `basis`. */
 const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, struct fc_span text,
@@ -37,17 +37,20 @@ const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, stru
 /* Starts a session, sets its cookie, and makes its user the call's caller. */
 FC_MUST_USE enum fc_err fc_http_start_session(struct fc_http_call *call,
                                               const struct fc_web_session *session);
+/* Writes the CSRF token of the call's session, in hexadecimal. */
 void fc_http_csrf_token(const struct fc_http_call *call, char token[65]);
 
 /* access.c */
 /* The one access check, for a call that has a route. If the call is still unanswered afterwards,
  * fc_http_enter runs it once its body is there. */
 void fc_http_check_access(struct fc_http_call *call);
-/* Repeats the check of a private node for a call that has waited, with the credentials as they are
- * now. False: the call has been answered. */
+/* On a private node, repeats the read check for a call that has waited, with the credentials as
+ * they are now. Returns false if it has answered the call with a refusal. */
 bool fc_http_may_continue(struct fc_http_call *call);
 /* Whether the client is a browser that asks for a page. */
 bool fc_http_wants_page(const struct fc_http_call *call);
+/* Runs the route's handler once the body has arrived, if the remaining checks pass. Fetches the
+ * identity provider's keys first if necessary. */
 void fc_http_enter(struct fc_http_call *call);
 /* Answers a call whose credentials are in this state, which is not VALID. */
 void fc_http_refuse_identity(struct fc_http_call *call, enum fc_identity_state state);

@@ -35,8 +35,9 @@ void fc_http_audit_access(struct fc_http_call *call, const struct fc_audit_acces
     call->audit.access = *access;
 }
 
-/* A provider's request that did not succeed may have named a restricted offer. */
-static bool is_unconfirmed(const struct fc_http_call *call)
+/* A publisher's request that did not succeed may have named a restricted offer. The status is 0 if
+ * the client left before the response. */
+static bool is_failed_publisher_request(const struct fc_http_call *call)
 {
     return (call->route->flags & FC_HTTP_ACCESS_MASK) == FC_HTTP_PUBLISHER &&
            (call->status == 0 || call->status >= 400);
@@ -49,13 +50,15 @@ static bool may_log_hash(const struct fc_http_call *call, struct fc_span name,
 {
     if (fc_span_eq(name, fc_span_str("participant")))
         return true;
-    return !is_unconfirmed(call) && (!fc_span_eq(name, fc_span_str("key")) ||
-                                     memcmp(hash->b, call->audit.key.b, sizeof hash->b) == 0);
+    return !is_failed_publisher_request(call) &&
+           (!fc_span_eq(name, fc_span_str("key")) ||
+            memcmp(hash->b, call->audit.key.b, sizeof hash->b) == 0);
 }
 
 /* Hashes, numbers and the names of sources are logged. Other segments may be text of an entry,
  * which erasure could not reach in a log. */
-static bool may_log(const struct fc_http_call *call, struct fc_span name, struct fc_span value)
+static bool may_log_segment(const struct fc_http_call *call, struct fc_span name,
+                            struct fc_span value)
 {
     struct fc_hash hash;
     char text[FC_HOME_NAME_BYTES_MAX + 1] = "";
@@ -68,18 +71,19 @@ static bool may_log(const struct fc_http_call *call, struct fc_span name, struct
            (fc_span_eq(name, fc_span_str("name")) && fc_home_name_fits(text));
 }
 
-/* The route's pattern with the segments that may be logged, and a NUL. */
+/* Appends the route's pattern and a NUL. A "{name}" is replaced by its value only if that may be
+ * logged. */
 static void put_path(const struct fc_http_call *call, struct fc_buf *out)
 {
     const char *at = call->route->pattern;
     for (size_t i = 0; i < call->param_count; i++) {
         const struct fc_pattern_param *param = &call->params[i];
-        size_t literal = strcspn(at, "{"), whole = strcspn(at, "}") + 1;
-        bool shown = may_log(call, param->name, param->value);
-        fc_buf_append(out, at, shown ? literal : whole);
-        if (shown)
+        size_t literal_len = strcspn(at, "{"), segment_end = strcspn(at, "}") + 1;
+        bool is_logged = may_log_segment(call, param->name, param->value);
+        fc_buf_append(out, at, is_logged ? literal_len : segment_end);
+        if (is_logged)
             fc_buf_put(out, param->value);
-        at += whole;
+        at += segment_end;
     }
     fc_buf_append(out, at, strlen(at) + 1);
 }
@@ -116,6 +120,7 @@ static void write_event(const struct fc_http_setup *setup, const struct fc_audit
                          "http: cannot write to %s/audit: %s", setup->home->path, fc_err_text(err));
     else
         fc_board_withdraw(setup->log->board, FC_CONDITION_TASK_FAILING, "audit");
+
     if (event->path && caller->method != FC_CALLER_ANONYMOUS)
         fc_log_say(setup->log, FC_LOG_INFO, "http: %s %s: %s %s: %u",
                    caller->method == FC_CALLER_TOKEN ? "with token" : "as user", caller->subject,
@@ -127,12 +132,15 @@ void fc_http_audit_finish(struct fc_http_call *call)
     if (call->audit.logged || !call->route || !call->server->setup.home || !is_change(call))
         return;
     call->audit.logged = true;
+
     /* Once the client has left, the request's headers are gone. */
     const struct fc_caller *caller = call->status ? fc_http_caller(call) : &call->identity.caller;
-    /* Anonymous attempts that changed nothing would only let anyone fill the log. */
+    /* Logging anonymous attempts that changed nothing would let anyone fill the log. After a
+     * timeout (504), the change may still have been made. */
     bool may_have_changed = call->status < 400 || call->status == 504;
     if (caller->method == FC_CALLER_ANONYMOUS && (!call->complete || !may_have_changed))
         return;
+
     struct fc_buf path = {0};
     put_path(call, &path);
     struct fc_audit_event event = {.time_ms = call->now_ms,
@@ -140,8 +148,8 @@ void fc_http_audit_finish(struct fc_http_call *call)
                                    .method = method_name(call->method),
                                    .path = path.failed ? NULL : (const char *)path.data,
                                    .participant = call->audit.participant,
-                                   .key = is_unconfirmed(call) ? (struct fc_hash){{0}}
-                                                               : call->audit.key,
+                                   .key = is_failed_publisher_request(call) ? (struct fc_hash){{0}}
+                                                                            : call->audit.key,
                                    .access = call->audit.access,
                                    .status = call->status};
     (void)read_hash(fc_http_param(call, "participant"), &event.participant);

@@ -42,33 +42,38 @@ enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *fault)
                                           : FC_OK;
     if (err != FC_OK)
         return err;
+
     if (config->allow_plain_http)
         fc_log_say(setup->log, FC_LOG_WARNING,
                    "sign-in: allow_plain_http is on, so sessions and tokens can be "
                    "intercepted on the network");
-    /* Also without a signed-in page: the rule that makes the node private can come at any time. */
+
+    /* Sessions are needed even if no sign-in page is on: the rule that makes the node private can
+     * come at any time. A server that replaces another shares its sessions. */
     if (!setup->before)
         return fc_sessions_create(&http->sessions);
     http->sessions = fc_sessions_share(setup->before->sessions);
     return FC_OK;
 }
 
-static enum fc_identity_state failed(struct fc_identity *identity, enum fc_err err,
-                                     const char *what)
+static enum fc_identity_state set_failure(struct fc_identity *identity, enum fc_err err,
+                                          const char *reason)
 {
     identity->err = err;
-    identity->reason = what;
+    identity->reason = reason;
     return FC_IDENTITY_FAILED;
 }
 
-/* Completes an identity whose credentials were read. */
-static const struct fc_identity *settle(struct fc_http_call *call, enum fc_identity_state state)
+/* Stores the result of reading the credentials. Adds a valid user's grants, and makes any other
+ * caller anonymous. */
+static const struct fc_identity *complete_identity(struct fc_http_call *call,
+                                                   enum fc_identity_state state)
 {
     struct fc_identity *identity = &call->identity;
     if (state == FC_IDENTITY_VALID && identity->caller.may_apply) {
         enum fc_err err = fc_grant_apply(call->server->setup.home, &identity->caller);
         if (err != FC_OK)
-            state = failed(identity, err, "the user's grants cannot be read");
+            state = set_failure(identity, err, "the user's grants cannot be read");
     }
     if (state != FC_IDENTITY_VALID)
         identity->caller = (struct fc_caller){0};
@@ -90,7 +95,8 @@ static enum fc_identity_state read_token(struct fc_http_call *call, struct fc_sp
     if (err == FC_E_PERMISSION || err == FC_E_DENIED)
         return FC_IDENTITY_INVALID;
     if (err != FC_OK)
-        return failed(&call->identity, err, "the tokens cannot be read");
+        return set_failure(&call->identity, err, "the tokens cannot be read");
+
     /* Publishers' tokens have always worked over plain HTTP; the node warns of it at start. */
     if ((token.role != FC_TOKEN_PUBLISHER || token.reads) && !fc_http_is_secure(call))
         return FC_IDENTITY_INSECURE;
@@ -110,7 +116,7 @@ static enum fc_identity_state read_jwt(struct fc_http_call *call, struct fc_span
         return err == FC_OK ? FC_IDENTITY_VALID : FC_IDENTITY_INVALID;
     if (err == FC_E_AGAIN)
         return FC_IDENTITY_NEEDS_KEYS;
-    return failed(identity, FC_E_AGAIN, "the identity provider's keys cannot be fetched");
+    return set_failure(identity, FC_E_AGAIN, "the identity provider's keys cannot be fetched");
 }
 
 void fc_http_csrf_token(const struct fc_http_call *call, char token[65])
@@ -125,12 +131,14 @@ static bool has_csrf_token(const struct fc_http_call *call)
     char expected[65];
     const char *given = fc_http_header(call, FC_CSRF_HEADER);
     fc_http_csrf_token(call, expected);
-    const struct fc_hash a = fc_sha256(fc_span_str(expected));
-    const struct fc_hash b = fc_sha256(fc_span_str(given ? given : ""));
-    return fc_hash_eq(&a, &b);
+    const struct fc_hash expected_hash = fc_sha256(fc_span_str(expected));
+    const struct fc_hash given_hash = fc_sha256(fc_span_str(given ? given : ""));
+    return fc_hash_eq(&expected_hash, &given_hash);
 }
 
-static bool basis_holds(const struct fc_http *http, struct fc_web_session *session)
+/* Whether the token or the provider settings that the session rests on are unchanged. Also
+ * refreshes a token holder's roles. */
+static bool revalidate_session(const struct fc_http *http, struct fc_web_session *session)
 {
     struct fc_token token;
     if (session->caller.method == FC_CALLER_OIDC)
@@ -152,15 +160,17 @@ static enum fc_identity_state read_session(struct fc_http_call *call)
     const struct fc_session_limits limits = {idle_s * 1000, lifetime_s * 1000};
     struct fc_hash *secret = &call->identity.session_secret;
     struct fc_web_session session;
+
     if (!fc_cookie_get(call, FC_COOKIE_SESSION, secret) || !fc_http_offers_sign_in(call) ||
         !fc_sessions_find(http->sessions, secret, limits, call->now_ms, &session))
         return FC_IDENTITY_NONE;
-    if (!basis_holds(http, &session)) {
+    if (!revalidate_session(http, &session)) {
         fc_sessions_end(http->sessions, secret);
         return FC_IDENTITY_NONE;
     }
     if (call->method != FC_HTTP_GET && (!fc_http_is_same_origin(call) || !has_csrf_token(call)))
         return FC_IDENTITY_CROSS_SITE;
+
     call->identity.caller = session.caller;
     call->identity.caller.session = true;
     return FC_IDENTITY_VALID;
@@ -173,16 +183,17 @@ const struct fc_identity *fc_http_identify(struct fc_http_call *call)
         return &call->identity;
     struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization"));
     if (bearer.len == 0)
-        return settle(call, read_session(call));
+        return complete_identity(call, read_session(call));
     bool is_jwt = call->server->oidc && memchr(bearer.data, '.', bearer.len);
-    return settle(call, is_jwt ? read_jwt(call, bearer) : read_token(call, bearer, &basis));
+    return complete_identity(call,
+                             is_jwt ? read_jwt(call, bearer) : read_token(call, bearer, &basis));
 }
 
 const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, struct fc_span text,
                                                  struct fc_hash *basis)
 {
     call->identity = (struct fc_identity){0};
-    return settle(call, read_token(call, text, basis));
+    return complete_identity(call, read_token(call, text, basis));
 }
 
 enum fc_err fc_http_start_session(struct fc_http_call *call, const struct fc_web_session *session)
@@ -194,12 +205,15 @@ enum fc_err fc_http_start_session(struct fc_http_call *call, const struct fc_web
     enum fc_err err = fc_sessions_start(sessions, session, call->now_ms, &secret);
     if (err != FC_OK)
         return err;
+
     fc_cookie_set(call, FC_COOKIE_SESSION, &secret);
     call->identity.caller = session->caller;
     call->identity.caller.session = true;
     call->identity.session_secret = secret;
     call->audit.signs_in = true;
-    return settle(call, FC_IDENTITY_VALID)->state == FC_IDENTITY_VALID ? FC_OK : call->identity.err;
+    return complete_identity(call, FC_IDENTITY_VALID)->state == FC_IDENTITY_VALID
+               ? FC_OK
+               : call->identity.err;
 }
 
 const struct fc_caller *fc_http_caller(struct fc_http_call *call)

@@ -35,9 +35,9 @@ enum fc_err fc_logo_load(const struct fc_home *home, const char *path, struct fc
     *out = (struct fc_logo){0};
     if (!path || !path[0])
         return FC_OK;
-    char *whole = fc_home_resolve(home, path);
-    enum fc_err err = whole ? read_logo(whole, out, fault) : FC_E_NOMEM;
-    free(whole);
+    char *full_path = fc_home_resolve(home, path);
+    enum fc_err err = full_path ? read_logo(full_path, out, fault) : FC_E_NOMEM;
+    free(full_path);
     return err;
 }
 

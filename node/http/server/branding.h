@@ -12,8 +12,9 @@ struct fc_logo {
     struct fc_buf bytes;
     const char *media_type; /* NULL: there is no logo */
 };
-/* Reads http.logo; an empty path gives no logo, and a relative one starts at the home. Finish
- * `bytes` afterwards. FC_E_FORMAT or an error of fc_file_read, with a message in `fault`. */
+/* Reads http.logo. An empty path gives no logo, and a relative one starts at the home. The caller
+ * finishes `out->bytes`. Returns FC_E_FORMAT or an error of fc_file_read, with a message in
+ * `fault`. */
 FC_MUST_USE enum fc_err fc_logo_load(const struct fc_home *home, const char *path,
                                      struct fc_logo *out, struct fc_error *fault);
 

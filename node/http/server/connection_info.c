@@ -1,4 +1,5 @@
-/* Connection details of a request, from libmicrohttpd. */
+/* Connection details and headers of a request, from libmicrohttpd. A `link` is the library's struct
+ * MHD_Connection. The functions are declared in inside.h and http.h. */
 #include <microhttpd.h>
 #include <poll.h>
 #include <strings.h>
@@ -6,8 +7,11 @@
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
 
-enum { HALF_CLOSED_US = 1000 * 1000 };
+/* A client that only closed its sending side looks like one that left, so it gets this long. */
+enum { HALF_CLOSE_GRACE_US = 1000 * 1000 };
 
+/* An empty header with this name is added before the real ones, so that the library finds no
+ * cookies to parse. It is recognised by its address. */
 static const char placeholder[] = "Cookie";
 
 void fc_http_connection_hide_cookies(void *link)
@@ -23,7 +27,7 @@ bool fc_http_connection_is_placeholder(const char *name)
 bool fc_http_connection_is_abandoned(const struct fc_http_call *call)
 {
     struct pollfd socket = {.fd = call->fd, .events = POLLRDHUP};
-    return fc_clock_mono_us() - call->complete_us >= HALF_CLOSED_US && poll(&socket, 1, 0) > 0;
+    return fc_clock_mono_us() - call->complete_us >= HALF_CLOSE_GRACE_US && poll(&socket, 1, 0) > 0;
 }
 
 bool fc_http_connection_address(void *link, struct fc_http_address *out)
@@ -33,26 +37,26 @@ bool fc_http_connection_address(void *link, struct fc_http_address *out)
     return info && fc_http_address_read(info->client_addr, out);
 }
 
-struct sought {
+struct header_search {
     const char *name, *value;
-    bool last;
+    bool wants_last;
 };
 
-static enum MHD_Result note_value(void *cls, enum MHD_ValueKind kind, const char *name,
-                                  const char *value)
+static enum MHD_Result match_header(void *cls, enum MHD_ValueKind kind, const char *name,
+                                    const char *value)
 {
-    struct sought *sought = cls;
+    struct header_search *search = cls;
     (void)kind;
-    if (value && name != placeholder && strcasecmp(name, sought->name) == 0)
-        sought->value = value;
-    return sought->value && !sought->last ? MHD_NO : MHD_YES;
+    if (value && name != placeholder && strcasecmp(name, search->name) == 0)
+        search->value = value;
+    return search->value && !search->wants_last ? MHD_NO : MHD_YES;
 }
 
-static const char *find_header(const struct fc_http_call *call, const char *name, bool last)
+static const char *find_header(const struct fc_http_call *call, const char *name, bool wants_last)
 {
-    struct sought sought = {.name = name, .last = last};
-    MHD_get_connection_values(call->link, MHD_HEADER_KIND, note_value, &sought);
-    return sought.value;
+    struct header_search search = {.name = name, .wants_last = wants_last};
+    MHD_get_connection_values(call->link, MHD_HEADER_KIND, match_header, &search);
+    return search.value;
 }
 
 const char *fc_http_header(const struct fc_http_call *call, const char *name)

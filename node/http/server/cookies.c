@@ -26,41 +26,42 @@ bool fc_cookie_parse(const char *header, const char *name, struct fc_hash *value
 
 /* Browsers share cookies between the ports of a host, so the name depends on the whole base URL.
  * Returns whether that is https. */
-static bool name_cookie(const struct fc_http_call *call, enum fc_cookie cookie,
-                        char name[NAME_BYTES])
+static bool make_cookie_name(const struct fc_http_call *call, enum fc_cookie cookie,
+                             char name[NAME_BYTES])
 {
     char base[FC_HTTP_BASE_BYTES], tag[13];
-    bool https = strncmp(fc_http_base(call, base), "https:", 6) == 0;
+    bool is_https = strncmp(fc_http_base(call, base), "https:", 6) == 0;
     const char *prefix = fc_http_root(call)[0] ? "__Secure-" : "__Host-";
     fc_hex(fc_hash("fedcat.cookie.1", fc_span_str(base)).b, 6, tag);
-    (void)snprintf(name, NAME_BYTES, "%sfedcat-%s-%s", https ? prefix : "",
+    (void)snprintf(name, NAME_BYTES, "%sfedcat-%s-%s", is_https ? prefix : "",
                    cookie == FC_COOKIE_SESSION ? "session" : "login", tag);
-    return https;
+    return is_https;
 }
 
 bool fc_cookie_get(const struct fc_http_call *call, enum fc_cookie cookie, struct fc_hash *value)
 {
     char name[NAME_BYTES];
-    (void)name_cookie(call, cookie, name);
+    (void)make_cookie_name(call, cookie, name);
     return fc_cookie_parse(fc_http_header(call, "Cookie"), name, value);
 }
 
 /* The login cookie must come back with the identity provider's redirect, hence Lax. */
 void fc_cookie_set(struct fc_http_call *call, enum fc_cookie cookie, const struct fc_hash *value)
 {
-    char name[NAME_BYTES], digits[65] = "", age[32] = "", header[256 + FC_HTTP_ROOT_BYTES];
-    bool https = name_cookie(call, cookie, name);
+    char name[NAME_BYTES], digits[65] = "", max_age[32] = "", header[256 + FC_HTTP_ROOT_BYTES];
+    bool is_https = make_cookie_name(call, cookie, name);
     if (value)
         fc_hex(value->b, sizeof value->b, digits);
     if (!value || cookie == FC_COOKIE_LOGIN)
-        (void)snprintf(age, sizeof age, "; Max-Age=%d", value ? LOGIN_SECONDS : 0);
+        (void)snprintf(max_age, sizeof max_age, "; Max-Age=%d", value ? LOGIN_SECONDS : 0);
     (void)snprintf(header, sizeof header, "%s=%s; Path=%s/; HttpOnly; SameSite=%s%s%s", name,
                    digits, fc_http_root(call), cookie == FC_COOKIE_SESSION ? "Strict" : "Lax",
-                   https ? "; Secure" : "", age);
+                   is_https ? "; Secure" : "", max_age);
     fc_http_set(call, "Set-Cookie", header);
 }
 
-/* Sec-Fetch-Site, which no page can set, also holds behind a proxy that rewrites the host. */
+/* Prefers Sec-Fetch-Site, which no page can set, and which also works behind a proxy that rewrites
+ * the host. Without it, compares Origin with the base URL. */
 bool fc_http_is_same_origin(const struct fc_http_call *call)
 {
     char base[FC_HTTP_BASE_BYTES];
@@ -91,15 +92,17 @@ bool fc_http_is_confidential(const struct fc_http_call *call)
     char base[FC_HTTP_BASE_BYTES];
     struct fc_http_address address;
     struct fc_span scheme, client;
-    bool named = fc_http_forwarded(call, "X-Forwarded-Proto", "proto", &scheme);
-    bool proxied = fc_http_forwarded(call, "X-Forwarded-For", "for", &client);
-    bool local = fc_http_connection_address(call->link, &address) && address.loopback;
+    bool has_forwarded_scheme = fc_http_forwarded(call, "X-Forwarded-Proto", "proto", &scheme);
+    bool is_proxied = fc_http_forwarded(call, "X-Forwarded-For", "for", &client);
+    bool is_local = fc_http_connection_address(call->link, &address) && address.loopback;
     bool public_https = strncmp(fc_http_base(call, base), "https:", 6) == 0;
-    if (named ? fc_span_eq(scheme, fc_span_str("https"))
-              : call->server->tls.certificate || (public_https && (local || proxied)))
+
+    if (has_forwarded_scheme
+            ? fc_span_eq(scheme, fc_span_str("https"))
+            : call->server->tls.certificate || (public_https && (is_local || is_proxied)))
         return true;
-    if (proxied)
+    if (is_proxied)
         return fc_http_address_forwarded(client, &address) && address.loopback;
-    return local && !named && fc_url_is_secure(base) && !fc_http_header(call, "X-Forwarded-For") &&
-           !fc_http_header(call, "Forwarded");
+    return is_local && !has_forwarded_scheme && fc_url_is_secure(base) &&
+           !fc_http_header(call, "X-Forwarded-For") && !fc_http_header(call, "Forwarded");
 }

@@ -7,6 +7,7 @@
 
 #define FC_CSRF_HEADER "Fedcat-CSRF"
 
+/* The login cookie lasts only while a user signs in at the identity provider. */
 enum fc_cookie { FC_COOKIE_SESSION, FC_COOKIE_LOGIN };
 /* Finds `name` in a Cookie header (RFC 6265, 5.4). False unless it is there exactly once, with 64
  * hexadecimal digits: a second one may have been planted by another site of the domain. */
@@ -20,8 +21,9 @@ bool fc_http_is_same_origin(const struct fc_http_call *call);
 /* Whether the request may carry credentials: it came by HTTPS or from this machine, or the
  * operator allows plain HTTP. */
 bool fc_http_is_secure(const struct fc_http_call *call);
-/* Whether the request may carry a passphrase: as above, whatever the operator allows, and not if it
- * went past the proxy that provides HTTPS. */
+/* Whether the request may carry a passphrase. This is stricter than fc_http_is_secure:
+ * allow_plain_http does not count, nor does a request that bypassed the proxy that provides
+ * HTTPS. */
 bool fc_http_is_confidential(const struct fc_http_call *call);
 
 #endif

@@ -26,6 +26,7 @@ bool fc_forwarded_value(struct fc_span header, const char *name, struct fc_span 
             strncasecmp((const char *)pair.data, name, name_len) != 0) {
             continue;
         }
+
         pair = fc_span(pair.data + name_len + 1, pair.len - name_len - 1);
         if (pair.len >= 2 && pair.data[0] == '"' && pair.data[pair.len - 1] == '"')
             pair = fc_span(pair.data + 1, pair.len - 2);

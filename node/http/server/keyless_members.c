@@ -39,10 +39,12 @@ uint32_t fc_http_warn_of_keyless(struct fc_http_call *call, const struct fc_hash
     if (unconfirmed > 0)
         fc_http_prepend_note(call,
                              fc_span_str(fc_group_members_unconfirmed_text(unconfirmed, text)));
+
     const uint32_t behind =
         fc_http_count_members(call, provider, fc_span_str(group), FC_READER_BEHIND);
     if (behind > 0)
         fc_http_prepend_note(call, fc_span_str(fc_group_members_behind_text(behind, text)));
+
     const uint32_t count =
         fc_http_count_members(call, provider, fc_span_str(group), FC_READER_NO_KEY);
     if (count > 0)

@@ -5,11 +5,12 @@
 #include "node/control/rpc/groups/group_members.h"
 #include "node/http/server/http.h"
 
-/* 0 also if `group` is empty, or cannot be read: a change that was made must not fail for this. */
+/* Counts the group's members that are in `state`. Returns 0 if the name is empty or the group
+ * cannot be read: a change that was already made must not fail because of this. */
 uint32_t fc_http_count_members(struct fc_http_call *call, const struct fc_hash *provider,
                                struct fc_span group, enum fc_reader_state state);
-/* The same for those without a reading key. Adds a warning to the header Fedcat-Note if there are
- * any. */
+/* Returns the number of members without a reading key. Adds warnings to the Fedcat-Note header
+ * about them, and about those in the states FC_READER_UNCONFIRMED and FC_READER_BEHIND. */
 uint32_t fc_http_warn_of_keyless(struct fc_http_call *call, const struct fc_hash *provider,
                                  const char *group);
 

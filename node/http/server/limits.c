@@ -1,4 +1,8 @@
-/* Per-client rate and memory limits, and their accounting. */
+/* Per-client rate and memory limits, and the server's counters. The functions are declared in
+ * inside.h, http.h and server.h.
+ *
+ * There are three rate limits: `rate` for all requests, `relayed` for those that make this node ask
+ * others, and `share` for those that store something here, such as an application. */
 #include <stdlib.h>
 
 #include "node/http/server/inside.h"
@@ -8,8 +12,8 @@
 enum {
     SHARE_BURST = 16,
     SHARE_PERIOD_S = 3600,
-    RATE_SIX_BYTES = 8, /* prefix that identifies an IPv6 client */
-    SHARE_SIX_BYTES = 6,
+    RATE_IPV6_PREFIX_BYTES = 8, /* prefix that identifies an IPv6 client */
+    SHARE_IPV6_PREFIX_BYTES = 6,
     /* Smaller bodies are never refused; the limit on connections bounds their sum. */
     SMALL_BYTES_MAX = 16 * 1024,
     DELAYED_PER_CLIENT_MAX = 8,
@@ -26,6 +30,7 @@ enum fc_err fc_http_limits_start(struct fc_http *http)
     struct fc_http_rate_setup relayed = {.count = FC_HTTP_RELAYED_PER_MINUTE_MAX,
                                          .period_s = 60,
                                          .burst = FC_HTTP_RELAYED_BURST_MAX};
+
     enum fc_err err = fc_entropy_fill(&rate.seed, sizeof rate.seed);
     http->rate_loopback = config->rate_per_second > 0;
     share.seed = relayed.seed = rate.seed;
@@ -44,7 +49,7 @@ bool fc_http_check_rate(struct fc_http_call *call)
     struct fc_http_address address;
     if (!fc_http_connection_address(call->link, &address) ||
         (address.loopback && !http->rate_loopback) ||
-        fc_http_rate_take(http->rate, fc_http_address_network(&address, RATE_SIX_BYTES),
+        fc_http_rate_take(http->rate, fc_http_address_network(&address, RATE_IPV6_PREFIX_BYTES),
                           fc_clock_mono_us())) {
         return true;
     }
@@ -54,8 +59,10 @@ bool fc_http_check_rate(struct fc_http_call *call)
     return false;
 }
 
-/* Behind a proxy, the client's IP address is the last value that the proxy added. */
-static bool take_for_client(struct fc_http_call *call, struct fc_http_rate *rate)
+/* Takes a token from the client's bucket, and returns false if it is empty. Behind a proxy, the
+ * client's IP address is the last value that the proxy added. Direct local clients have no
+ * limit. */
+static bool take_client_token(struct fc_http_call *call, struct fc_http_rate *rate)
 {
     struct fc_http *http = call->server;
     struct fc_http_address address;
@@ -67,7 +74,7 @@ static bool take_for_client(struct fc_http_call *call, struct fc_http_rate *rate
         address.loopback) {
         return true;
     }
-    if (fc_http_rate_take(rate, fc_http_address_network(&address, SHARE_SIX_BYTES),
+    if (fc_http_rate_take(rate, fc_http_address_network(&address, SHARE_IPV6_PREFIX_BYTES),
                           fc_clock_mono_us())) {
         return true;
     }
@@ -77,7 +84,7 @@ static bool take_for_client(struct fc_http_call *call, struct fc_http_rate *rate
 
 bool fc_http_may_relay(struct fc_http_call *call)
 {
-    if (take_for_client(call, call->server->relayed))
+    if (take_client_token(call, call->server->relayed))
         return true;
     fc_http_set(call, "Retry-After", "60");
     fc_http_fail(call, 429, "RATE",
@@ -89,7 +96,7 @@ bool fc_http_may_relay(struct fc_http_call *call)
 
 bool fc_http_share(struct fc_http_call *call)
 {
-    if (take_for_client(call, call->server->share))
+    if (take_client_token(call, call->server->share))
         return true;
     fc_http_set(call, "Retry-After", "3600");
     fc_http_fail(call, 429, "SHARE",
@@ -104,7 +111,7 @@ void fc_http_stats_of(const struct fc_http_call *call, struct fc_http_stats *sta
     fc_http_get_stats(call->server, stats);
 }
 
-static struct fc_hash client_by_address(const struct fc_http_call *call)
+static struct fc_hash hash_client_address(const struct fc_http_call *call)
 {
     struct fc_http_address address = {.six = false}, forwarded;
     struct fc_span client;
@@ -113,7 +120,7 @@ static struct fc_hash client_by_address(const struct fc_http_call *call)
         fc_http_address_forwarded(client, &forwarded)) {
         address = forwarded;
     }
-    return fc_hash("fedcat.by-ip", fc_http_address_network(&address, RATE_SIX_BYTES));
+    return fc_hash("fedcat.by-ip", fc_http_address_network(&address, RATE_IPV6_PREFIX_BYTES));
 }
 
 void fc_http_identify_client(struct fc_http_call *call)
@@ -123,7 +130,7 @@ void fc_http_identify_client(struct fc_http_call *call)
     struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization"));
     const struct fc_caller *caller = bearer.len > 0 ? fc_http_caller(call) : &call->identity.caller;
     call->claim.anonymous = caller->method == FC_CALLER_ANONYMOUS;
-    call->claim.caller = call->claim.anonymous ? client_by_address(call) : caller->id;
+    call->claim.caller = call->claim.anonymous ? hash_client_address(call) : caller->id;
 }
 
 void fc_http_drop_response(struct fc_http_call *call)
@@ -132,20 +139,25 @@ void fc_http_drop_response(struct fc_http_call *call)
         free(call->headers[--call->header_count].value);
     fc_buf_finish(&call->answer);
     call->status = 0;
-    call->again.given = false;
+    call->again.given = false; /* the response no longer comes from the cache */
 }
 
+/* Reserves memory for a response, or for `bytes` more of the request's body. A body is reserved in
+ * full as soon as it outgrows SMALL_BYTES_MAX. */
 bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes)
 {
     struct fc_memory_limit limit;
     size_t size = bytes + (use == FC_MEMORY_REQUEST ? call->body.len : 0);
     if (size <= SMALL_BYTES_MAX)
         return true;
+
     fc_http_identify_client(call);
-    size_t more = size - (use == FC_MEMORY_REQUEST ? call->claim.usage.requests : 0);
-    enum fc_err err = fc_memory_reserve(call->server->memory, &call->claim, use, more, &limit);
+    size_t unreserved = size - (use == FC_MEMORY_REQUEST ? call->claim.usage.requests : 0);
+    enum fc_err err =
+        fc_memory_reserve(call->server->memory, &call->claim, use, unreserved, &limit);
     if (err == FC_OK)
         return true;
+
     fc_http_release(call);
     fc_http_drop_response(call);
     fc_http_set(call, "Retry-After", "5");
@@ -176,25 +188,27 @@ void fc_http_release(struct fc_http_call *call)
     call->delay_slot = NULL;
 }
 
-static uint64_t load(const uint64_t *value)
+static uint64_t load_atomic(const uint64_t *value)
 {
     return __atomic_load_n(value, __ATOMIC_SEQ_CST);
 }
 
-/* Takes a slot before it counts the client's, so that two threads cannot exceed the limit. */
+/* Claims one of the slots for delayed calls. The client's slots are counted only afterwards, so
+ * that two threads cannot exceed its limit together. */
 static bool take_delay_slot(struct fc_http_call *call)
 {
-    uint64_t *slots = call->server->delayed, client = fc_get_be64(client_by_address(call).b) | 1;
-    unsigned held = 0;
+    uint64_t *slots = call->server->delayed, client = fc_get_be64(hash_client_address(call).b) | 1;
+    unsigned client_slots = 0;
     for (size_t i = 0; i < FC_HTTP_DELAYED_MAX && !call->delay_slot; i++) {
         if (__atomic_compare_exchange_n(&slots[i], &(uint64_t){0}, client, false, __ATOMIC_SEQ_CST,
                                         __ATOMIC_SEQ_CST)) {
             call->delay_slot = &slots[i];
         }
     }
+
     for (size_t i = 0; i < FC_HTTP_DELAYED_MAX; i++)
-        held += load(&slots[i]) == client;
-    if (held > DELAYED_PER_CLIENT_MAX)
+        client_slots += load_atomic(&slots[i]) == client;
+    if (client_slots > DELAYED_PER_CLIENT_MAX)
         fc_http_release(call);
     return call->delay_slot != NULL;
 }
@@ -209,6 +223,7 @@ void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
         !take_delay_slot(call)) {
         return;
     }
+
     struct fc_arrival_mark never = fc_replica_arrival_mark(call->replica);
     never.index = UINT64_MAX; /* a commit must not end the delay */
     call->delayed_s += wait_s;
@@ -220,11 +235,11 @@ void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
 void fc_http_get_stats(struct fc_http *http, struct fc_http_stats *stats)
 {
     for (int i = 0; i < 6; i++)
-        stats->answers[i] = load(&http->stats.answers[i]);
-    stats->connections = load(&http->stats.connections);
-    stats->asked = load(&http->stats.asked);
-    stats->throttled = load(&http->stats.throttled);
-    stats->bytes_out = load(&http->stats.bytes_out);
+        stats->answers[i] = load_atomic(&http->stats.answers[i]);
+    stats->connections = load_atomic(&http->stats.connections);
+    stats->asked = load_atomic(&http->stats.asked);
+    stats->throttled = load_atomic(&http->stats.throttled);
+    stats->bytes_out = load_atomic(&http->stats.bytes_out);
     stats->tls_end_ms = http->stats.tls_end_ms;
     stats->waiting = fc_http_waiters_count(http->waiters);
 }

@@ -17,7 +17,7 @@ bool fc_http_origin_is_listed(const struct fc_http_call *call, const char *origi
     for (uint32_t i = 0; i < config->cors_count; i++) {
         const char *listed = config->cors[i];
         size_t len = strlen(listed);
-        len -= len > 0 && listed[len - 1] == '/';
+        len -= len > 0 && listed[len - 1] == '/'; /* ignore a trailing slash */
         if (strcmp(listed, "*") != 0 && matches(origin, listed, len))
             return true;
     }
@@ -28,9 +28,11 @@ bool fc_http_origin_is_trusted(const struct fc_http_call *call)
 {
     char base[FC_HTTP_BASE_BYTES];
     const char *origin = fc_http_header(call, "Origin");
+    /* A plain http: URL counts as secure only if it is on the local machine. */
     if (!origin || fc_http_origin_is_listed(call, origin) ||
         (strncmp(origin, "http:", 5) == 0 && fc_url_is_secure(origin)))
         return true;
+
     /* The Host header counts only over HTTPS, where a rebound name fails the certificate check. */
     size_t len = strlen(fc_http_base(call, base)) - strlen(fc_http_root(call));
     if (call->server->setup.config->public_url[0] || strncmp(base, "https:", 6) == 0)
