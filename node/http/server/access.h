@@ -25,9 +25,11 @@ struct fc_identity {
     enum fc_err err;    /* set if it is FAILED */
 };
 
-/* authenticate.c */
-/* Creates the session table, and the identity provider's client if one is configured. */
 struct fc_http;
+
+/* -- authenticate.c ---------------------------------------------------------------------------- */
+
+/* Creates the session table, and the identity provider's client if one is configured. */
 FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *fault);
 /* Checks the request's credentials. The result is cached in the call. */
 const struct fc_identity *fc_http_identify(struct fc_http_call *call);
@@ -40,9 +42,11 @@ FC_MUST_USE enum fc_err fc_http_start_session(struct fc_http_call *call,
 /* Writes the CSRF token of the call's session, in hexadecimal. */
 void fc_http_csrf_token(const struct fc_http_call *call, char token[65]);
 
-/* access.c */
-/* The one access check, for a call that has a route. If the call is still unanswered afterwards,
- * fc_http_enter runs it once its body is there. */
+/* -- access.c ---------------------------------------------------------------------------------- */
+
+/* Checks the caller against the route's declared access, before the body is read. A refusal answers
+ * the call. If the identity provider's keys are needed, sets `awaits_keys` and leaves the decision
+ * to fc_http_enter. */
 void fc_http_check_access(struct fc_http_call *call);
 /* On a private node, repeats the read check for a call that has waited, with the credentials as
  * they are now. Returns false if it has answered the call with a refusal. */
@@ -55,7 +59,9 @@ void fc_http_enter(struct fc_http_call *call);
 /* Answers a call whose credentials are in this state, which is not VALID. */
 void fc_http_refuse_identity(struct fc_http_call *call, enum fc_identity_state state);
 
-/* audit.c: logs the call if it is a change, once. */
+/* -- audit.c ----------------------------------------------------------------------------------- */
+
+/* Writes the call to the audit log if it is a change. Further calls do nothing. */
 void fc_http_audit_finish(struct fc_http_call *call);
 
 #endif

@@ -36,7 +36,9 @@ enum fc_err fc_logo_load(const struct fc_home *home, const char *path, struct fc
     if (!path || !path[0])
         return FC_OK;
     char *full_path = fc_home_resolve(home, path);
-    enum fc_err err = full_path ? read_logo(full_path, out, fault) : FC_E_NOMEM;
+    if (!full_path)
+        return FC_E_NOMEM;
+    enum fc_err err = read_logo(full_path, out, fault);
     free(full_path);
     return err;
 }
@@ -53,8 +55,8 @@ const struct fc_config_site *fc_site_config(const struct fc_http_call *call)
 
 struct fc_span fc_site_name(struct fc_http_call *call)
 {
-    const struct fc_held *held = fc_http_begin_reading(call) == FC_OK
-                                     ? fc_ledger_charter(fc_replica_ledger(call->replica), NULL)
-                                     : NULL;
+    const struct fc_held *held = NULL;
+    if (fc_http_begin_reading(call) == FC_OK)
+        held = fc_ledger_charter(fc_replica_ledger(call->replica), NULL);
     return held ? held->charter.name : fc_span_str("fedcat");
 }

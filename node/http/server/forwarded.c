@@ -21,7 +21,8 @@ bool fc_forwarded_value(struct fc_span header, const char *name, struct fc_span 
         const uint8_t *end = memchr(rest.data, ';', rest.len);
         size_t len = end ? (size_t)(end - rest.data) : rest.len;
         struct fc_span pair = fc_ascii_trim(fc_span(rest.data, len));
-        rest = fc_span(rest.data + len + (end != NULL), rest.len - len - (end != NULL));
+        size_t consumed = end ? len + 1 : len;
+        rest = fc_span(rest.data + consumed, rest.len - consumed);
         if (pair.len <= name_len || pair.data[name_len] != '=' ||
             strncasecmp((const char *)pair.data, name, name_len) != 0) {
             continue;

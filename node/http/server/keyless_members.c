@@ -17,10 +17,13 @@ uint32_t fc_http_count_members(struct fc_http_call *call, const struct fc_hash *
     uint32_t count = 0;
     fc_group_members_pack_request(provider, group, &arguments);
     fc_service_request(FC_VERB_GROUP, fc_buf_span(&arguments), &request);
-    if (service.replica && service.home && !arguments.failed && !request.failed &&
-        fc_service_look(&service, fc_buf_span(&request), fc_http_now_ms(call), &response) ==
-            FC_OK &&
-        fc_service_read(fc_buf_span(&response), &code, &text, &body) == FC_OK && code == FC_OK) {
+
+    /* The request only reads, so it runs on this thread instead of going to the daemon. */
+    const bool is_ready = service.replica && service.home && !arguments.failed && !request.failed;
+    const bool has_response = is_ready && fc_service_look(&service, fc_buf_span(&request),
+                                                          fc_http_now_ms(call), &response) == FC_OK;
+    if (has_response && fc_service_read(fc_buf_span(&response), &code, &text, &body) == FC_OK &&
+        code == FC_OK) {
         fc_unpack_init(&in, body);
         count = fc_group_members_count(&in, state);
     }

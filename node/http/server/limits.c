@@ -53,7 +53,8 @@ bool fc_http_check_rate(struct fc_http_call *call)
                           fc_clock_mono_us())) {
         return true;
     }
-    fc_http_add(&http->stats.throttled, call->delayed_s == 0);
+    if (call->delayed_s == 0) /* count a delayed request only once */
+        fc_http_add(&http->stats.throttled, 1);
     fc_http_set(call, "Retry-After", "1");
     fc_http_fail(call, 429, "RATE", "Rate limit exceeded: too many requests from this IP address.");
     return false;
@@ -69,11 +70,10 @@ static bool take_client_token(struct fc_http_call *call, struct fc_http_rate *ra
     struct fc_span client;
     if (!fc_http_connection_address(call->link, &address))
         return true;
-    if ((!fc_http_forwarded(call, "X-Forwarded-For", "for", &client) ||
-         !fc_http_address_forwarded(client, &address)) &&
-        address.loopback) {
+    const bool is_forwarded = fc_http_forwarded(call, "X-Forwarded-For", "for", &client) &&
+                              fc_http_address_forwarded(client, &address);
+    if (!is_forwarded && address.loopback)
         return true;
-    }
     if (fc_http_rate_take(rate, fc_http_address_network(&address, SHARE_IPV6_PREFIX_BYTES),
                           fc_clock_mono_us())) {
         return true;
@@ -197,7 +197,8 @@ static uint64_t load_atomic(const uint64_t *value)
  * that two threads cannot exceed its limit together. */
 static bool take_delay_slot(struct fc_http_call *call)
 {
-    uint64_t *slots = call->server->delayed, client = fc_get_be64(hash_client_address(call).b) | 1;
+    uint64_t *slots = call->server->delayed;
+    uint64_t client = fc_get_be64(hash_client_address(call).b) | 1; /* 0 marks a free slot */
     unsigned client_slots = 0;
     for (size_t i = 0; i < FC_HTTP_DELAYED_MAX && !call->delay_slot; i++) {
         if (__atomic_compare_exchange_n(&slots[i], &(uint64_t){0}, client, false, __ATOMIC_SEQ_CST,
@@ -207,7 +208,8 @@ static bool take_delay_slot(struct fc_http_call *call)
     }
 
     for (size_t i = 0; i < FC_HTTP_DELAYED_MAX; i++)
-        client_slots += load_atomic(&slots[i]) == client;
+        if (load_atomic(&slots[i]) == client)
+            client_slots++;
     if (client_slots > DELAYED_PER_CLIENT_MAX)
         fc_http_release(call);
     return call->delay_slot != NULL;
@@ -234,7 +236,7 @@ void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
 
 void fc_http_get_stats(struct fc_http *http, struct fc_http_stats *stats)
 {
-    for (int i = 0; i < 6; i++)
+    for (size_t i = 0; i < sizeof stats->answers / sizeof stats->answers[0]; i++)
         stats->answers[i] = load_atomic(&http->stats.answers[i]);
     stats->connections = load_atomic(&http->stats.connections);
     stats->asked = load_atomic(&http->stats.asked);
