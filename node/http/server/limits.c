@@ -106,11 +106,6 @@ bool fc_http_share(struct fc_http_call *call)
     return false;
 }
 
-void fc_http_stats_of(const struct fc_http_call *call, struct fc_http_stats *stats)
-{
-    fc_http_get_stats(call->server, stats);
-}
-
 static struct fc_hash hash_client_address(const struct fc_http_call *call)
 {
     struct fc_http_address address = {.six = false}, forwarded;
@@ -232,6 +227,11 @@ void fc_http_delay(struct fc_http_call *call, fc_http_handler *retry)
     fc_http_drop_response(call);
     fc_http_keep(call, NULL, NULL);
     fc_http_wait(call, never, wait_s * 1000, retry);
+}
+
+void fc_http_stats_of(const struct fc_http_call *call, struct fc_http_stats *stats)
+{
+    fc_http_get_stats(call->server, stats);
 }
 
 void fc_http_get_stats(struct fc_http *http, struct fc_http_stats *stats)
