@@ -11,6 +11,7 @@ enum { NUMBER_BYTES = 32, QUOTED_BYTES = 60 };
 
 static void write_property(struct fc_json *json, const struct fc_mcp_argument *argument)
 {
+    /* Indexed by enum fc_mcp_argument_type. */
     static const char *const types[] = {"string", "array", "integer", "boolean", "string"};
     fc_json_object(json, argument->name);
     fc_json_text(json, "type", types[argument->type]);
@@ -56,8 +57,8 @@ static bool is_absent(const struct fc_json_value *value)
     return !value || fc_json_kind(value) == FC_JSON_NULL || (text && !text[0]);
 }
 
-/* A string, number or boolean as text, because models write 2024 for "2024" and the reverse. NULL:
- * it is none of these. */
+/* Returns a string, number or boolean as text, or NULL for any other value. Language models write
+ * 2024 for "2024" and the reverse. */
 static const char *scalar_text(const struct fc_json_value *value, char number[NUMBER_BYTES])
 {
     enum fc_json_kind kind = fc_json_kind(value);
@@ -69,7 +70,7 @@ static const char *scalar_text(const struct fc_json_value *value, char number[NU
     return number;
 }
 
-static bool fits(const struct fc_mcp_argument *argument, const struct fc_json_value *value)
+static bool is_valid(const struct fc_mcp_argument *argument, const struct fc_json_value *value)
 {
     char number[NUMBER_BYTES];
     const char *text = scalar_text(value, number);
@@ -98,12 +99,13 @@ static bool fits(const struct fc_mcp_argument *argument, const struct fc_json_va
 
 static void refuse_value(const struct fc_mcp_argument *argument, bool absent, struct fc_buf *error)
 {
-    static const char *const wanted[] = {
+    /* Indexed by enum fc_mcp_argument_type. */
+    static const char *const expected[] = {
         "a string", "a list of strings", "an integer from 1 to ", "true or false",
         "the 64 hexadecimal digits of a search hit's \"participant\""};
     fc_buf_format(error, "\"%s\" %s %s", argument->name,
                   absent ? "is required. It must be" : "must be",
-                  argument->choices ? "one of " : wanted[argument->type]);
+                  argument->choices ? "one of " : expected[argument->type]);
     for (const char *const *choice = argument->choices; choice && *choice; choice++)
         fc_buf_format(error, "%s%s", *choice, choice[1] ? ", " : "");
     if (argument->type == FC_MCP_ARG_COUNT)
@@ -137,7 +139,7 @@ bool fc_mcp_arguments_check(const struct fc_mcp_argument *table, const struct fc
     }
     for (argument = table; argument->name; argument++) {
         value = fc_json_get(given, argument->name);
-        if (is_absent(value) ? argument->required : !fits(argument, value)) {
+        if (is_absent(value) ? argument->required : !is_valid(argument, value)) {
             refuse_value(argument, is_absent(value), error);
             return false;
         }

@@ -1,4 +1,5 @@
-/* A tool's arguments. One table gives the input schema, checks a call and maps it to /v1. */
+/* The arguments of an MCP tool. One table for each tool generates its input schema, validates a
+ * call, and maps the arguments to the query parameters of a /v1 route. */
 #ifndef FC_NODE_HTTP_MCP_ARGUMENTS_H
 #define FC_NODE_HTTP_MCP_ARGUMENTS_H
 
@@ -16,23 +17,26 @@ enum fc_mcp_argument_type {
 struct fc_mcp_argument {
     const char *name;
     enum fc_mcp_argument_type type;
-    const char *description;    /* NULL: none */
-    const char *parameter;      /* of the /v1 route; NULL: the tool reads the argument itself */
-    const char *const *choices; /* NULL: any text */
-    unsigned preset, maximum;   /* of a count */
+    const char *description;    /* may be NULL */
+    const char *parameter;      /* its name in the /v1 route, or NULL if the tool reads it itself */
+    const char *const *choices; /* the allowed texts, ending with NULL; NULL allows any */
+    unsigned preset, maximum;   /* for FC_MCP_ARG_COUNT */
     bool required;
 };
 
+/* Writes the table as a JSON Schema under `key`. */
 void fc_mcp_arguments_schema(struct fc_json *json, const char *key,
                              const struct fc_mcp_argument *table);
-/* Null and "" count as absent. False: a sentence that names the remedy was appended to `error`. */
+/* Validates the `given` arguments; null and "" count as absent. On failure it appends the problem
+ * and its remedy to `error`, and returns false. */
 bool fc_mcp_arguments_check(const struct fc_mcp_argument *table, const struct fc_json_value *given,
                             struct fc_buf *error);
-/* Adds checked arguments to the query, and the presets of absent counts. */
+/* Adds validated arguments to the query of `request`. An absent count gets its default. */
 void fc_mcp_arguments_forward(const struct fc_mcp_argument *table,
                               const struct fc_json_value *given,
                               struct fc_http_subrequest *request);
-/* Appends a message of /v1, with its quoted parameters renamed to the tool's arguments. */
+/* Appends an error message from /v1. If it starts with a quoted parameter, that is replaced by the
+ * name of the tool's argument. */
 void fc_mcp_arguments_reword(const struct fc_mcp_argument *table, const char *message,
                              struct fc_buf *out);
 

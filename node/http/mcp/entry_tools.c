@@ -16,10 +16,10 @@ enum { MCP_FILES_MAX = 100, MCP_PROOF_BYTES_MAX = 24 * 1024 };
 
 /* -- finding the entry ------------------------------------------------------------------------- */
 
-struct address {
+struct entry_ref {
     const char *key;
     struct fc_hash participant, key_hash;
-    char id[65]; /* the participant */
+    char participant_hex[65];
 };
 
 static const struct fc_mcp_field identity_fields[] = {
@@ -30,18 +30,19 @@ static const struct fc_mcp_field identity_fields[] = {
     {0}};
 
 /* Takes the participant that has precedence for the key, and names the others. */
-static bool choose_participant(struct fc_mcp_run *run, struct address *at)
+static bool choose_participant(struct fc_mcp_run *run, struct entry_ref *entry)
 {
     struct fc_http_subrequest request = {.path = "/v1/entries"};
-    fc_http_subrequest_add(&request, "key", at->key);
+    fc_http_subrequest_add(&request, "key", entry->key);
     fc_http_subrequest_add(&request, "list", "1");
     struct fc_json_value *list = fc_mcp_run_fetch_json(run, &request);
     const struct fc_json_value *entries = fc_json_get(list, "entries");
     bool found =
-        fc_json_get_hex32(fc_json_at(entries, 0), "participant", at->participant.b) == FC_OK;
+        fc_json_get_hex32(fc_json_at(entries, 0), "participant", entry->participant.b) == FC_OK;
     if (list && !found)
         fc_buf_text(&run->error, "No entry has this key. Find the entry with the search tool, and "
                                  "pass the hit's \"key\" unchanged.");
+
     if (fc_json_count(entries) > 1) {
         fc_json_array(run->result.json, "other_participants");
         for (size_t i = 1; i < fc_json_count(entries); i++)
@@ -55,33 +56,34 @@ static bool choose_participant(struct fc_mcp_run *run, struct address *at)
     return found;
 }
 
-/* Also writes the identity fields. False: the run has failed. */
-static bool find_address(struct fc_mcp_run *run, struct address *at)
+/* Finds the entry that the arguments name, and writes its identity fields. Returns false after
+ * setting `run->error`. */
+static bool resolve_entry(struct fc_mcp_run *run, struct entry_ref *entry)
 {
-    *at = (struct address){.key = fc_mcp_run_text(run, "key")};
-    at->key_hash = fc_key_hash(fc_span_str(at->key));
-    if (fc_json_get_hex32(run->arguments, "participant", at->participant.b) != FC_OK &&
-        !choose_participant(run, at))
+    *entry = (struct entry_ref){.key = fc_mcp_run_text(run, "key")};
+    entry->key_hash = fc_key_hash(fc_span_str(entry->key));
+    if (fc_json_get_hex32(run->arguments, "participant", entry->participant.b) != FC_OK &&
+        !choose_participant(run, entry))
         return false;
-    fc_hex(at->participant.b, sizeof at->participant.b, at->id);
-    fc_json_text(run->result.json, "key", at->key);
-    fc_json_text(run->result.json, "participant", at->id);
+    fc_hex(entry->participant.b, sizeof entry->participant.b, entry->participant_hex);
+    fc_json_text(run->result.json, "key", entry->key);
+    fc_json_text(run->result.json, "participant", entry->participant_hex);
     return true;
 }
 
 /* The path of the entry's document, followed by `suffix`. Returns `out`. */
-static char *entry_path(const struct address *at, const char *suffix,
+static char *entry_path(const struct entry_ref *entry, const char *suffix,
                         char out[FC_API_ENTRY_PATH_BYTES])
 {
-    size_t len = strlen(fc_api_entry_path("", &at->participant, &at->key_hash, out));
+    size_t len = strlen(fc_api_entry_path("", &entry->participant, &entry->key_hash, out));
     (void)snprintf(out + len, FC_API_ENTRY_PATH_BYTES - len, "%s", suffix);
     return out;
 }
 
-static struct fc_json_value *fetch_meta(struct fc_mcp_run *run, const struct address *at)
+static struct fc_json_value *fetch_meta(struct fc_mcp_run *run, const struct entry_ref *entry)
 {
     char path[FC_API_ENTRY_PATH_BYTES];
-    struct fc_http_subrequest request = {.path = entry_path(at, "/meta", path)};
+    struct fc_http_subrequest request = {.path = entry_path(entry, "/meta", path)};
     return fc_mcp_run_fetch_json(run, &request);
 }
 
@@ -162,11 +164,11 @@ static const struct fc_mcp_field files_fields[] = {
     {"missing_parts", FC_MCP_NUMBER, .description = "Parts of the file list that this node lacks."},
     {0}};
 
-static void write_files(struct fc_mcp_run *run, const struct address *at)
+static void write_files(struct fc_mcp_run *run, const struct entry_ref *entry)
 {
     struct fc_http_subrequest request = {.path = "/v1/files"};
-    fc_http_subrequest_add(&request, "key", at->key);
-    fc_http_subrequest_add(&request, "participant", at->id);
+    fc_http_subrequest_add(&request, "key", entry->key);
+    fc_http_subrequest_add(&request, "participant", entry->participant_hex);
     fc_mcp_arguments_forward(entry_arguments, run->arguments, &request);
     struct fc_json_value *page = fc_mcp_run_fetch_json(run, &request);
     fc_mcp_result_copy(&run->result, files_fields, page);
@@ -176,25 +178,26 @@ static void write_files(struct fc_mcp_run *run, const struct address *at)
 static void get_entry(struct fc_mcp_run *run)
 {
     char page[FC_API_PAGE_PATH_BYTES];
-    struct address at;
-    if (!find_address(run, &at))
+    struct entry_ref entry;
+    if (!resolve_entry(run, &entry))
         return;
-    struct fc_json_value *meta = fetch_meta(run, &at);
+    struct fc_json_value *meta = fetch_meta(run, &entry);
     if (!meta) {
         if (run->status == 404)
             fc_buf_text(&run->error, " Pass \"key\" and \"participant\" of the same search hit.");
         return;
     }
+
     const struct fc_json_value *description = fc_json_get(meta, "description");
     run->result.languages[0] = fc_mcp_run_text(run, "lang");
     run->result.languages[1] = fc_json_get_text(description, "language");
     if (!fc_mcp_run_text(run, "files_cursor")) {
         fc_mcp_result_copy(&run->result, entry_fields, meta);
-        write_url(run, "url", fc_api_page_path(&at.participant, &at.key_hash, page), NULL);
+        write_url(run, "url", fc_api_page_path(&entry.participant, &entry.key_hash, page), NULL);
     }
     if (fc_json_kind(description) == FC_JSON_OBJECT)
-        write_files(run, &at);
-    run->result.languages[1] = NULL;
+        write_files(run, &entry);
+    run->result.languages[1] = NULL; /* it points into `meta` */
     fc_json_free(meta);
 }
 
@@ -236,7 +239,7 @@ static const struct fc_mcp_field proof_fields[] = {
     {"verify", FC_MCP_ID, .description = "The command that checks it, once saved as entry.proof."},
     {0}};
 
-static void write_proof(struct fc_mcp_run *run, const struct address *at, struct fc_span proof)
+static void write_proof(struct fc_mcp_run *run, const struct entry_ref *entry, struct fc_span proof)
 {
     char version[FC_VERSION_TEXT_BYTES], id[65], command[128];
     struct fc_json *json = run->result.json;
@@ -244,15 +247,17 @@ static void write_proof(struct fc_mcp_run *run, const struct address *at, struct
     struct fc_hash federation = fc_replica_federation(replica);
     struct fc_buf text = {0};
     struct fc_feed feed;
-    if (fc_replica_feed(replica, &at->participant, &feed) == FC_OK) {
+    if (fc_replica_feed(replica, &entry->participant, &feed) == FC_OK) {
         fc_json_text(json, "feed_version", fc_version_text(feed.version, version));
         if (feed.time_ms > 0)
             fc_json_time(json, "as_of", feed.time_ms);
     }
+
     fc_hex(federation.b, sizeof federation.b, id);
     fc_json_text(json, "federation", id);
     (void)snprintf(command, sizeof command, "fedcat check-proof entry.proof --federation %s", id);
     fc_json_text(json, "verify", command);
+
     if (proof.len > MCP_PROOF_BYTES_MAX) {
         fc_mcp_result_cut(&run->result,
                           "proof_base64: left out; download the %zu bytes from proof_url",
@@ -270,27 +275,29 @@ static void get_proof(struct fc_mcp_run *run)
     char path[FC_API_ENTRY_PATH_BYTES];
     struct fc_http_subrequest request = {.path = path};
     struct fc_buf proof = {0};
-    struct address at;
-    if (!find_address(run, &at)) {
-        if (run->status == 200)
+    struct entry_ref entry;
+    if (!resolve_entry(run, &entry)) {
+        if (run->status == 200) /* the look-up worked, but found no entry */
             fc_buf_text(&run->error, " To prove that a key is absent, add \"participant\".");
         return;
     }
-    struct fc_json_value *meta = fetch_meta(run, &at);
+
+    struct fc_json_value *meta = fetch_meta(run, &entry);
     if (meta) {
-        (void)entry_path(&at, "/proof", path);
-    } else if (run->status == 404) {
+        (void)entry_path(&entry, "/proof", path);
+    } else if (run->status == 404) { /* prove that the key is absent */
         fc_buf_clear(&run->error);
-        (void)snprintf(path, sizeof path, "/v1/participants/%s/proof", at.id);
-        fc_http_subrequest_add(&request, "key", at.key);
+        (void)snprintf(path, sizeof path, "/v1/participants/%s/proof", entry.participant_hex);
+        fc_http_subrequest_add(&request, "key", entry.key);
     } else {
         return;
     }
+
     if (fc_mcp_run_fetch(run, &request, &proof)) {
         fc_json_bool(run->result.json, "present", meta != NULL);
         fc_mcp_result_copy(&run->result, proved_fields, meta);
-        write_url(run, "proof_url", path, meta ? NULL : at.key);
-        write_proof(run, &at, fc_buf_span(&proof));
+        write_url(run, "proof_url", path, meta ? NULL : entry.key);
+        write_proof(run, &entry, fc_buf_span(&proof));
     } else if (run->status == 404) {
         fc_buf_text(&run->error, " Pass the \"participant\" of a search hit.");
     }

@@ -71,10 +71,12 @@ void fc_api_get_receipt(struct fc_http_call *call)
         fc_http_fail(call, 400, "QUERY", "\"head\" must be a head's hash: 64 hexadecimal digits.");
         return;
     }
+
     struct fc_replica *replica =
         fc_http_again(call, FC_RECEIPT_MEDIA_TYPE) ? NULL : fc_http_replica(call);
     if (!replica)
         return;
+
     struct fc_buf receipt = {0};
     enum fc_err err = open_operator_key(call, &key);
     if (err == FC_OK)
@@ -89,10 +91,11 @@ void fc_api_get_receipt(struct fc_http_call *call)
 
 /* -- other nodes as witnesses ------------------------------------------------------------------ */
 
+/* The state of a request that collects receipts on a job thread. */
 struct collection {
     struct fc_receipt_query query;
-    char urls[FC_RECEIPTS_MAX][URL_BYTES + 1];
-    struct fc_buf proof, confirmed;
+    char urls[FC_RECEIPTS_MAX][URL_BYTES + 1]; /* storage for the sources of `query` */
+    struct fc_buf proof, witnessed_proof;      /* without and with the receipts */
     enum fc_err err;
 };
 
@@ -100,11 +103,11 @@ static void collection_destroy(void *kept)
 {
     struct collection *collection = kept;
     fc_buf_finish(&collection->proof);
-    fc_buf_finish(&collection->confirmed);
+    fc_buf_finish(&collection->witnessed_proof);
     free(collection);
 }
 
-static bool is_configured(const struct fc_http_call *call, const char *url)
+static bool is_configured_witness(const struct fc_http_call *call, const char *url)
 {
     uint32_t count = 0;
     char *const *witnesses = fc_http_witnesses(call, &count);
@@ -114,7 +117,7 @@ static bool is_configured(const struct fc_http_call *call, const char *url)
     return false;
 }
 
-/* False: the call has been answered. */
+/* Adds a node to ask. Returns false after sending an error response. */
 static bool add_source(struct fc_http_call *call, struct collection *collection, struct fc_span url)
 {
     struct fc_receipt_query *query = &collection->query;
@@ -122,7 +125,9 @@ static bool add_source(struct fc_http_call *call, struct collection *collection,
         fc_http_fail(call, 400, "QUERY", "\"ask\" can be given at most %d times.", FC_RECEIPTS_MAX);
         return false;
     }
+
     char *text = collection->urls[query->source_count];
+    /* An invalid URL leaves `text` empty, which the next check refuses. */
     if (fc_text_valid(url, 1, URL_BYTES))
         memcpy(text, url.data, url.len);
     if (!fc_config_url_fits(text)) {
@@ -132,12 +137,15 @@ static bool add_source(struct fc_http_call *call, struct collection *collection,
                      URL_BYTES);
         return false;
     }
+
+    /* Only the operator may direct this node to a private address. */
     query->sources[query->source_count++] =
-        (struct fc_receipt_source){.url = text, .public_only = !is_configured(call, text)};
+        (struct fc_receipt_source){.url = text, .public_only = !is_configured_witness(call, text)};
     return true;
 }
 
-/* Those that the query names, or else the operator's. False: the call has been answered. */
+/* Chooses the nodes that the "ask" parameters name, or else the configured witnesses. Returns false
+ * after sending an error response. */
 static bool choose_sources(struct fc_http_call *call, struct collection *collection)
 {
     struct fc_span url;
@@ -148,6 +156,7 @@ static bool choose_sources(struct fc_http_call *call, struct collection *collect
             return false;
     if (collection->query.source_count > 0)
         return true;
+
     for (uint32_t i = 0; i < count; i++)
         if (!add_source(call, collection, fc_span_str(witnesses[i])))
             return false;
@@ -158,10 +167,11 @@ static bool choose_sources(struct fc_http_call *call, struct collection *collect
     return count > 0;
 }
 
-static void collect(void *kept)
+/* Runs on a job thread. */
+static void collect_receipts(void *kept)
 {
     struct collection *collection = kept;
-    collection->err = fc_receipts_collect(&collection->query, &collection->confirmed);
+    collection->err = fc_receipts_collect(&collection->query, &collection->witnessed_proof);
 }
 
 static void refuse_unconfirmed(struct fc_http_call *call, const struct fc_receipt_query *query)
@@ -188,23 +198,24 @@ static void reply_collected(struct fc_http_call *call)
         (void)snprintf(counts, sizeof counts, "received=%u, asked=%u", query->receipt_count,
                        query->source_count);
         fc_http_set(call, "Fedcat-Receipts", counts);
-        fc_http_reply(call, 200, fc_api_proof_type, &collection->confirmed);
+        fc_http_reply(call, 200, fc_api_proof_type, &collection->witnessed_proof);
     }
 }
 
-/* Takes over what is in `proof`. */
+/* If the job starts, it takes over the contents of `proof` and leaves it empty. */
 static void start_collecting(struct fc_http_call *call, struct fc_replica *replica,
                              struct fc_buf *proof)
 {
     struct collection *collection = fc_http_keep_new(call, sizeof *collection, collection_destroy);
     if (!collection || !choose_sources(call, collection) || !fc_http_may_relay(call))
         return;
+
     collection->proof = *proof;
     *proof = (struct fc_buf){0};
     collection->query.proof = fc_buf_span(&collection->proof);
     collection->query.federation = fc_replica_federation(replica);
     collection->query.timeout_ms = ASK_TIMEOUT_MS;
-    fc_http_work(call, collect, reply_collected);
+    fc_http_work(call, collect_receipts, reply_collected);
 }
 
 void fc_api_reply_proof(struct fc_http_call *call, struct fc_replica *replica,

@@ -1,4 +1,5 @@
-/* Receipts over HTTP: giving this node's own, and collecting other nodes' for a proof. */
+/* Receipts over HTTP. A receipt is a member's signed statement that its node held a feed's head.
+ * This node signs its own on request, and collects other nodes' to add to a proof. */
 #ifndef FC_NODE_HTTP_V1_RECEIPTS_H
 #define FC_NODE_HTTP_V1_RECEIPTS_H
 

@@ -1,4 +1,5 @@
-/* GET /v1/rules, its files, and POST /v1/validate. */
+/* The federation's rule set over HTTP: GET /v1/rules describes it, GET /v1/rules/files/{name}
+ * serves its files, and POST /v1/validate checks a document against it. */
 #include <stdlib.h>
 
 #include "node/http/server/rules.h"
@@ -18,6 +19,7 @@ static void get_rules(struct fc_http_call *call)
     (void)fc_ruleset_ruling(fc_replica_ledger(replica), &status.ruling);
     status.err = fc_ruleset_in_force(replica, true, &status.rules, &status.fault);
     (void)snprintf(href, sizeof href, "%s/v1/rules/files/", fc_http_root(call));
+
     struct fc_json *json = fc_json_create();
     fc_ruleset_status_json(json, &status, href);
     fc_http_reply_json(call, 200, json);
@@ -56,23 +58,24 @@ static void get_file(struct fc_http_call *call)
     fc_ruleset_release(rules);
 }
 
+/* The state of a POST /v1/validate. */
 struct validation {
-    struct fc_ruleset *rules; /* NULL: there are none */
+    struct fc_ruleset *rules; /* NULL if the federation has none */
     struct fc_span body;
-    struct fc_buf answer;
+    struct fc_buf response;
     enum fc_err err;
-    struct fc_error syntax; /* with FC_E_JSON */
+    struct fc_error syntax_error; /* set if `err` is FC_E_JSON */
 };
 
 static void destroy_validation(void *kept)
 {
     struct validation *job = kept;
     fc_ruleset_release(job->rules);
-    fc_buf_finish(&job->answer);
+    fc_buf_finish(&job->response);
     free(job);
 }
 
-static enum fc_err write_answer(struct validation *job, const struct fc_judgement *judgement)
+static enum fc_err write_response(struct validation *job, const struct fc_judgement *verdict)
 {
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
@@ -82,14 +85,15 @@ static enum fc_err write_answer(struct validation *job, const struct fc_judgemen
     } else {
         fc_json_null(json, "rules");
     }
-    fc_judgement_json(json, judgement);
+    fc_judgement_json(json, verdict);
     fc_json_end(json);
-    enum fc_err err = fc_json_write(json, &job->answer);
+    enum fc_err err = fc_json_write(json, &job->response);
     fc_json_destroy(json);
     return err;
 }
 
-/* FC_E_JSON: the text is neither JSON nor a JWT. Any other fault in it gets a verdict. */
+/* Returns FC_E_JSON if the text is neither JSON nor a JWT. Other defects pass, to be reported in
+ * the verdict. */
 static enum fc_err check_syntax(struct fc_span text, struct fc_error *fault)
 {
     struct fc_arena arena = {0};
@@ -107,37 +111,38 @@ static enum fc_err check_syntax(struct fc_span text, struct fc_error *fault)
 static void validate(void *kept)
 {
     struct validation *job = kept;
-    struct fc_judgement judgement = {FC_JUDGED_NO_RULE, "", "", ""};
+    struct fc_judgement verdict = {FC_JUDGED_NO_RULE, "", "", ""};
     struct fc_judge_input input = {0};
-    struct fc_judge *judge = NULL;
+    struct fc_judge *validator = NULL;
     struct fc_buf decoded = {0};
+
     enum fc_err err = fc_decode(job->body, &decoded, &input.content);
     if (err == FC_OK)
-        err = check_syntax(input.content, &job->syntax);
+        err = check_syntax(input.content, &job->syntax_error);
     if (err == FC_OK && job->rules)
-        err = fc_judge_create(job->rules, &judge);
-    if (judge)
-        err = fc_judge_document(judge, &input, &judgement);
-    job->err = err == FC_OK ? write_answer(job, &judgement) : err;
-    fc_judge_destroy(judge);
+        err = fc_judge_create(job->rules, &validator);
+    if (validator)
+        err = fc_judge_document(validator, &input, &verdict);
+    job->err = err == FC_OK ? write_response(job, &verdict) : err;
+    fc_judge_destroy(validator);
     fc_buf_finish(&decoded);
 }
 
 static void reply_validated(struct fc_http_call *call)
 {
     struct validation *job = fc_http_kept(call);
-    char place[64] = "";
-    if (job->syntax.line > 0) {
-        (void)snprintf(place, sizeof place, "line %u, column %u: ", job->syntax.line,
-                       job->syntax.column);
+    char position[64] = "";
+    if (job->syntax_error.line > 0) {
+        (void)snprintf(position, sizeof position, "line %u, column %u: ", job->syntax_error.line,
+                       job->syntax_error.column);
     }
     if (job->err == FC_OK) {
-        fc_http_reply(call, 200, "application/json", &job->answer);
+        fc_http_reply(call, 200, "application/json", &job->response);
     } else if (job->err == FC_E_JSON) {
         fc_http_fail(call, 400, fc_err_name(job->err),
                      "The body is neither JSON nor a JWT (%s%s). To check Turtle or RDF/XML, use "
                      "fedcat validate.",
-                     place, job->syntax.text);
+                     position, job->syntax_error.text);
     } else {
         fc_http_fail_err(call, job->err, "the document cannot be validated");
     }

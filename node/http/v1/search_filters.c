@@ -9,33 +9,36 @@
 #include "store/util/text.h"
 #include "store/util/url.h"
 
-struct reading {
+struct reader {
     const struct fc_http_call *call;
     struct fc_query *query;
     struct fc_search_filters *filters;
-    bool open; /* the filter being read has a clause */
+    bool has_clause; /* the current filter has started its clause, which further values join */
 };
 
-void fc_search_address_add(struct fc_buf *address, const char *name, struct fc_span value)
+void fc_search_address_add(struct fc_buf *query_string, const char *name, struct fc_span value)
 {
-    if (!address)
+    if (!query_string)
         return;
-    fc_buf_append(address, "&", address->len > 0);
-    fc_buf_text(address, name);
-    fc_buf_text(address, "=");
-    fc_percent_encode(value, address);
+    fc_buf_append(query_string, "&", query_string->len > 0);
+    fc_buf_text(query_string, name);
+    fc_buf_text(query_string, "=");
+    fc_percent_encode(value, query_string);
 }
 
-static bool refuse(struct reading *r, const char *name, const char *advice, struct fc_span value)
+static bool refuse(struct reader *reader, const char *name, const char *advice,
+                   struct fc_span value)
 {
-    snprintf(r->filters->fault, sizeof r->filters->fault, "\"%s\" must be %s, not \"%.*s\".", name,
-             advice, (int)fc_utf8_fit(value, 40), (const char *)value.data);
+    snprintf(reader->filters->fault, sizeof reader->filters->fault,
+             "\"%s\" must be %s, not \"%.*s\".", name, advice, (int)fc_utf8_fit(value, 40),
+             (const char *)value.data);
     return false;
 }
 
-static bool added(struct reading *r, enum fc_err err, const char *name)
+/* Returns true if adding to the query succeeded, and otherwise writes the error message. */
+static bool check_added(struct reader *reader, enum fc_err err, const char *name)
 {
-    char *fault = r->filters->fault;
+    char *fault = reader->filters->fault;
     if (err == FC_E_BOUND) {
         snprintf(fault, FC_SEARCH_FAULT_BYTES,
                  "%s is too complex: a search can have at most %d words and filter values, and "
@@ -49,79 +52,89 @@ static bool added(struct reading *r, enum fc_err err, const char *name)
     return err == FC_OK;
 }
 
-/* A hit must have one of the parameter's values. A facet is counted as if it were not `chosen`. */
-static bool read_values(struct reading *r, const char *name, enum fc_query_field field, bool chosen)
+/* Adds a parameter's values as alternatives: a hit must have one of them. With `is_facet`, the
+ * clause is left out when that facet's own values are counted. */
+static bool read_values(struct reader *reader, const char *name, enum fc_query_field field,
+                        bool is_facet)
 {
     struct fc_span given, value;
-    for (size_t i = 0; fc_http_query_at(r->call, name, i, &given); i++) {
+    for (size_t i = 0; fc_http_query_at(reader->call, name, i, &given); i++) {
         enum fc_err err = FC_OK;
-        if (given.len == 0 && r->filters->from_form)
+        if (given.len == 0 && reader->filters->from_form)
             continue;
         if (!fc_query_value(field, given, &value))
-            return refuse(r, name, fc_query_advice(field).text, given);
-        if (!r->open)
-            err = chosen ? fc_query_choice(r->query) : fc_query_clause(r->query, false);
-        r->open = true;
+            return refuse(reader, name, fc_query_advice(field).text, given);
+
+        if (!reader->has_clause)
+            err = is_facet ? fc_query_choice(reader->query) : fc_query_clause(reader->query, false);
+        reader->has_clause = true;
         if (err == FC_OK) {
-            err = fc_query_term(r->query, field,
-                                chosen ? fc_query_match_of(field, value)
-                                       : fc_query_typed_match(field, value),
+            err = fc_query_term(reader->query, field,
+                                is_facet ? fc_query_match_of(field, value)
+                                         : fc_query_typed_match(field, value),
                                 value);
         }
-        if (!added(r, err, name))
+
+        if (!check_added(reader, err, name))
             return false;
-        fc_search_address_add(r->filters->address, chosen ? fc_query_field_name(field) : name,
-                              value);
+        fc_search_address_add(reader->filters->address,
+                              is_facet ? fc_query_field_name(field) : name, value);
     }
     return true;
 }
 
-/* Sets `*day` to the first or the last day of the date in "NAME_from" or "NAME_to". */
-static bool read_end(struct reading *r, const char *field, bool last, int32_t *day)
+/* Sets `*day` to the first day of the date in "FIELD_from", or to the last day of that in
+ * "FIELD_to". An absent parameter leaves it unchanged. */
+static bool read_date_bound(struct reader *reader, const char *field, bool is_upper, int32_t *day)
 {
     char name[32];
-    struct fc_span value, again;
-    int32_t other;
-    snprintf(name, sizeof name, "%s_%s", field, last ? "to" : "from");
-    if (!fc_http_query(r->call, name, &value) || (value.len == 0 && r->filters->from_form))
+    struct fc_span value, repeated;
+    int32_t unused;
+    snprintf(name, sizeof name, "%s_%s", field, is_upper ? "to" : "from");
+    if (!fc_http_query(reader->call, name, &value) ||
+        (value.len == 0 && reader->filters->from_form))
         return true;
-    if (fc_http_query_at(r->call, name, 1, &again))
-        return refuse(r, name, "given once", again);
-    if (!fc_days_read(value, last ? &other : day, last ? day : &other))
-        return refuse(r, name, "a date such as 2026, 2026-12 or 2026-12-31", value);
-    fc_search_address_add(r->filters->address, name, value);
+    if (fc_http_query_at(reader->call, name, 1, &repeated))
+        return refuse(reader, name, "given once", repeated);
+    if (!fc_days_read(value, is_upper ? &unused : day, is_upper ? day : &unused))
+        return refuse(reader, name, "a date such as 2026, 2026-12 or 2026-12-31", value);
+    fc_search_address_add(reader->filters->address, name, value);
     return true;
 }
 
-static bool read_dates(struct reading *r, enum fc_query_field field)
+static bool read_dates(struct reader *reader, enum fc_query_field field)
 {
     const char *name = fc_query_field_name(field);
     int32_t low = FC_DAYS_BEFORE_ALL, high = FC_DAYS_AFTER_ALL;
-    r->open = false;
-    if (!read_values(r, name, field, false) || !read_end(r, name, false, &low) ||
-        !read_end(r, name, true, &high)) {
+    reader->has_clause = false;
+    if (!read_values(reader, name, field, false) || !read_date_bound(reader, name, false, &low) ||
+        !read_date_bound(reader, name, true, &high)) {
         return false;
     }
     if (low > high) {
-        snprintf(r->filters->fault, sizeof r->filters->fault,
+        snprintf(reader->filters->fault, sizeof reader->filters->fault,
                  "\"%s_from\" is later than \"%s_to\": swap the dates.", name, name);
         return false;
     }
     if (low == FC_DAYS_BEFORE_ALL && high == FC_DAYS_AFTER_ALL)
         return true;
-    enum fc_err err = fc_query_clause(r->query, false);
-    return added(r, err == FC_OK ? fc_query_range(r->query, field, low, high) : err, name);
+
+    enum fc_err err = fc_query_clause(reader->query, false);
+    return check_added(reader, err == FC_OK ? fc_query_range(reader->query, field, low, high) : err,
+                       name);
 }
 
-/* "price_max=10 EUR/month", for forms, is "price=<=10EUR/month" beside any other price filter.
- * Without a unit it is per month, so that an hourly price does not pass. */
-static bool read_price_max(struct reading *r)
+/* "price_max=10 EUR/month" is for forms. It means "price=<=10EUR/month", and applies in addition to
+ * any other price filter. Without a unit it is per month, so that an hourly price does not pass. */
+static bool read_price_max(struct reader *reader)
 {
     char text[80];
     struct fc_span given;
     struct fc_price_range range;
-    if (!fc_http_query(r->call, "price_max", &given) || (given.len == 0 && r->filters->from_form))
+    if (!fc_http_query(reader->call, "price_max", &given) ||
+        (given.len == 0 && reader->filters->from_form))
         return true;
+
     const int len =
         snprintf(text, sizeof text, "<=%.*s%s", (int)given.len, (const char *)given.data,
                  memchr(given.data, '/', given.len) ? "" : "/month");
@@ -129,30 +142,31 @@ static bool read_price_max(struct reading *r)
     if (comma && strspn(comma + 1, "0123456789") != 3) /* a decimal comma */
         *comma = '.';
     if (len < 0 || (size_t)len >= sizeof text || !fc_range_price_read(fc_span_str(text), &range))
-        return refuse(r, "price_max", "an amount such as 10 EUR/month (or /hour, /year, /GB-month)",
-                      given);
-    fc_search_address_add(r->filters->address, "price_max", given);
-    enum fc_err err = fc_query_clause(r->query, false);
+        return refuse(reader, "price_max",
+                      "an amount such as 10 EUR/month (or /hour, /year, /GB-month)", given);
+
+    fc_search_address_add(reader->filters->address, "price_max", given);
+    enum fc_err err = fc_query_clause(reader->query, false);
     if (err == FC_OK)
-        err = fc_query_term(r->query, FC_QUERY_PRICE, FC_QUERY_EQUAL, fc_span_str(text));
-    return added(r, err, "price_max");
+        err = fc_query_term(reader->query, FC_QUERY_PRICE, FC_QUERY_EQUAL, fc_span_str(text));
+    return check_added(reader, err, "price_max");
 }
 
 bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *query,
                             struct fc_search_filters *filters)
 {
-    struct reading r = {call, query, filters, false};
+    struct reader reader = {call, query, filters, false};
     bool good = true;
     for (unsigned i = 0; i < FC_FACETS && good; i++) {
         enum fc_query_field field = fc_facet_field((enum fc_facet)i);
-        r.open = false;
-        good = read_values(&r, fc_query_field_name(field), field, true) &&
-               (field != FC_QUERY_LICENSE || read_values(&r, "licence", field, true));
+        reader.has_clause = false;
+        good = read_values(&reader, fc_query_field_name(field), field, true) &&
+               (field != FC_QUERY_LICENSE || read_values(&reader, "licence", field, true));
     }
-    r.open = false;
-    good = good && read_values(&r, "place_name", FC_QUERY_PLACE, false);
-    r.open = false;
-    return good && read_price_max(&r) && read_values(&r, "bbox", FC_QUERY_BBOX, false) &&
-           read_dates(&r, FC_QUERY_MODIFIED) && read_dates(&r, FC_QUERY_ISSUED) &&
-           read_dates(&r, FC_QUERY_TIME);
+    reader.has_clause = false;
+    good = good && read_values(&reader, "place_name", FC_QUERY_PLACE, false);
+    reader.has_clause = false;
+    return good && read_price_max(&reader) && read_values(&reader, "bbox", FC_QUERY_BBOX, false) &&
+           read_dates(&reader, FC_QUERY_MODIFIED) && read_dates(&reader, FC_QUERY_ISSUED) &&
+           read_dates(&reader, FC_QUERY_TIME);
 }

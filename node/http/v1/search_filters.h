@@ -7,23 +7,24 @@
 #include "node/http/v1/search_body.h"
 
 #define FC_SEARCH_DATE_NAMES(id, name, ...) name, (name "_from"), (name "_to"),
-/* The names of all of them, each followed by a comma. */
+/* The names of all filter parameters, for an array initialiser. It ends with a comma. */
 #define FC_SEARCH_FILTER_NAMES                                                                     \
     FC_FACET_TABLE(FC_FACET_NAME)                                                                  \
     FC_FILTER_DATE_TABLE(FC_SEARCH_DATE_NAMES) "bbox", "licence", "place_name", "price_max",
 
 struct fc_search_filters {
     bool from_form; /* ignore empty values, which a form sends for its empty fields */
-    /* If not NULL, gets the parameters, percent-encoded and in a fixed order, so that equal
+    /* If not NULL, receives the parameters as a query string, in a fixed order, so that equal
      * searches have equal URLs. */
     struct fc_buf *address;
     char fault[FC_SEARCH_FAULT_BYTES];
 };
-/* Adds a clause for each filter to `query`. False: filters->fault says what is wrong, and what to
- * write instead. */
+/* Adds a clause to `query` for each filter in the request. On failure it returns false, and
+ * filters->fault says what is wrong and what to write instead. */
 bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *query,
                             struct fc_search_filters *filters);
-/* Appends "name=value" to a query string. */
-void fc_search_address_add(struct fc_buf *address, const char *name, struct fc_span value);
+/* Appends "name=value" to a query string, percent-encoding the value. Does nothing if
+ * `query_string` is NULL. */
+void fc_search_address_add(struct fc_buf *query_string, const char *name, struct fc_span value);
 
 #endif

@@ -12,9 +12,10 @@
 #include "store/search/read/result.h"
 #include "store/util/date.h"
 
-/* Inlined, a literal has a constant length. */
-__attribute__((always_inline)) static inline struct fc_buf *put(struct fc_buf *out,
-                                                                const char *literal)
+/* Appends JSON syntax as it is. It returns `out`, so that a member's name and value fit in one
+ * statement. It is inlined to make the literal's length a constant. */
+__attribute__((always_inline)) static inline struct fc_buf *put_raw(struct fc_buf *out,
+                                                                    const char *literal)
 {
     fc_buf_append(out, literal, strlen(literal));
     return out;
@@ -25,15 +26,15 @@ static void put_text(struct fc_buf *out, const char *text)
     if (text)
         fc_json_put_span(out, fc_span_str(text));
     else
-        put(out, "null");
+        put_raw(out, "null");
 }
 
-static void put_unless_empty(struct fc_buf *out, struct fc_span text)
+static void put_span_or_null(struct fc_buf *out, struct fc_span text)
 {
     if (text.len > 0)
         fc_json_put_span(out, text);
     else
-        put(out, "null");
+        put_raw(out, "null");
 }
 
 static void put_hash(struct fc_buf *out, const struct fc_hash *hash)
@@ -50,113 +51,115 @@ static void put_time(struct fc_buf *out, uint64_t wall_ms)
     put_text(out, wall_ms ? fc_date_text(wall_ms, text) : NULL);
 }
 
-static void put_marked(struct fc_buf *out, const struct fc_query_text *text)
+static void put_highlighted(struct fc_buf *out, const struct fc_query_text *text)
 {
-    fc_json_put_span(put(out, "{\"text\":"), text->text);
+    fc_json_put_span(put_raw(out, "{\"text\":"), text->text);
     if (text->language[0])
-        put_text(put(out, ",\"language\":"), text->language);
-    put(out, ",\"marks\":[");
+        put_text(put_raw(out, ",\"language\":"), text->language);
+    put_raw(out, ",\"marks\":[");
     for (uint32_t i = 0; i < text->mark_count; i++) {
         if (i > 0)
-            put(out, ",");
-        fc_json_put_uint(put(out, "{\"at\":"), text->marks[i].at);
-        fc_json_put_uint(put(out, ",\"length\":"), text->marks[i].len);
-        put(out, "}");
+            put_raw(out, ",");
+        fc_json_put_uint(put_raw(out, "{\"at\":"), text->marks[i].at);
+        fc_json_put_uint(put_raw(out, ",\"length\":"), text->marks[i].len);
+        put_raw(out, "}");
     }
-    put(out, "]}");
+    put_raw(out, "]}");
 }
 
 static void put_reasons(struct fc_buf *out, const struct fc_query_hit *hit)
 {
-    put(out, "[");
+    put_raw(out, "[");
     for (uint32_t i = 0; i < hit->reason_count; i++) {
         const struct fc_query_reason *reason = &hit->reasons[i];
         if (i > 0)
-            put(out, ",");
-        fc_json_put_span(put(out, "{\"typed\":"), reason->typed);
-        fc_json_put_span(put(out, ",\"field\":"), reason->field);
-        put_unless_empty(put(out, ",\"word\":"), reason->word);
-        put_text(put(out, ",\"via\":"), fc_query_via_name(reason->via));
-        put_unless_empty(put(out, ",\"expansion\":"), reason->expansion);
-        put(out, "}");
+            put_raw(out, ",");
+        fc_json_put_span(put_raw(out, "{\"typed\":"), reason->typed);
+        fc_json_put_span(put_raw(out, ",\"field\":"), reason->field);
+        put_span_or_null(put_raw(out, ",\"word\":"), reason->word);
+        put_text(put_raw(out, ",\"via\":"), fc_query_via_name(reason->via));
+        put_span_or_null(put_raw(out, ",\"expansion\":"), reason->expansion);
+        put_raw(out, "}");
     }
-    put(out, "]");
+    put_raw(out, "]");
 }
 
+/* Appends the values of one field of the hit's card, its summary in the search index, as an
+ * array. */
 static void put_names(struct fc_buf *out, struct fc_span card, enum fc_card_field field)
 {
-    put(out, "[");
+    put_raw(out, "[");
     for (const char *name = fc_card_next(&card, field); name;) {
         put_text(out, name);
         name = fc_card_next(&card, field);
         if (name)
-            put(out, ",");
+            put_raw(out, ",");
     }
-    put(out, "]");
+    put_raw(out, "]");
 }
 
-/* Where the entry is, for programs and for people. */
+/* Appends the entry's paths in the API and on the web page. Both start with `root`. */
 static void put_links(struct fc_buf *out, const struct fc_query_hit *hit, const char *root)
 {
     char href[FC_API_ENTRY_PATH_BYTES];
     size_t root_len = strnlen(root, FC_HTTP_BASE_BYTES);
     fc_api_entry_path(root, &hit->participant, &hit->key_hash, href);
-    put_text(put(out, ",\"href\":"), href);
+    put_text(put_raw(out, ",\"href\":"), href);
     fc_api_page_path(&hit->participant, &hit->key_hash, href + root_len);
-    put_text(put(out, ",\"page\":"), href);
+    put_text(put_raw(out, ",\"page\":"), href);
 }
 
 static void put_entry(struct fc_buf *out, const struct fc_query_hit *hit, const char *root)
 {
     char version[FC_VERSION_TEXT_BYTES];
-    put_hash(put(out, ",\"participant\":"), &hit->participant);
-    put_unless_empty(put(out, ",\"participant_name\":"), hit->member);
-    put_hash(put(out, ",\"key_hash\":"), &hit->key_hash);
+    put_hash(put_raw(out, ",\"participant\":"), &hit->participant);
+    put_span_or_null(put_raw(out, ",\"participant_name\":"), hit->member);
+    put_hash(put_raw(out, ",\"key_hash\":"), &hit->key_hash);
     if (root)
         put_links(out, hit, root);
-    put_text(put(out, ",\"version\":"), fc_version_text(hit->version, version));
-    put_text(put(out, ",\"status\":"), fc_status_name(hit->status));
-    put_text(put(out, ",\"content\":"), fc_content_state_name(hit->content));
-    put(out, hit->contested ? ",\"contested\":true" : ",\"contested\":false");
+    put_text(put_raw(out, ",\"version\":"), fc_version_text(hit->version, version));
+    put_text(put_raw(out, ",\"status\":"), fc_status_name(hit->status));
+    put_text(put_raw(out, ",\"content\":"), fc_content_state_name(hit->content));
+    put_raw(out, hit->contested ? ",\"contested\":true" : ",\"contested\":false");
     if (hit->view != 0)
-        put(out, ",\"restricted\":true");
+        put_raw(out, ",\"restricted\":true");
 }
 
 static void put_description(struct fc_buf *out, const struct fc_query_hit *hit)
 {
     if (hit->verdict != FC_VERDICT_NONE)
-        put_text(put(out, ",\"conforms\":"), fc_verdict_name(hit->verdict));
-    put_time(put(out, ",\"as_of\":"), hit->time_ms);
-    put_time(put(out, ",\"accepted\":"), hit->accepted_ms);
-    fc_json_put_uint(put(out, ",\"score\":"), hit->score);
-    put(out, hit->partial ? ",\"partial\":true" : ",\"partial\":false");
-    put_unless_empty(put(out, ",\"kind\":"), hit->kind);
-    put_unless_empty(put(out, ",\"provider\":"), hit->provider);
-    put_text(put(out, ",\"provider_from\":"), fc_query_source_name(hit->provider_from));
-    put_unless_empty(put(out, ",\"country\":"), hit->country);
-    put_text(put(out, ",\"country_from\":"), fc_query_source_name(hit->country_from));
-    put_marked(put(out, ",\"name\":"), &hit->name);
-    put_marked(put(out, ",\"snippet\":"), &hit->snippet);
-    put_reasons(put(out, ",\"matched\":"), hit);
+        put_text(put_raw(out, ",\"conforms\":"), fc_verdict_name(hit->verdict));
+    put_time(put_raw(out, ",\"as_of\":"), hit->time_ms);
+    put_time(put_raw(out, ",\"accepted\":"), hit->accepted_ms);
+    fc_json_put_uint(put_raw(out, ",\"score\":"), hit->score);
+    put_raw(out, hit->partial ? ",\"partial\":true" : ",\"partial\":false");
+    put_span_or_null(put_raw(out, ",\"kind\":"), hit->kind);
+    put_span_or_null(put_raw(out, ",\"provider\":"), hit->provider);
+    put_text(put_raw(out, ",\"provider_from\":"), fc_query_source_name(hit->provider_from));
+    put_span_or_null(put_raw(out, ",\"country\":"), hit->country);
+    put_text(put_raw(out, ",\"country_from\":"), fc_query_source_name(hit->country_from));
+    put_highlighted(put_raw(out, ",\"name\":"), &hit->name);
+    put_highlighted(put_raw(out, ",\"snippet\":"), &hit->snippet);
+    put_reasons(put_raw(out, ",\"matched\":"), hit);
 }
 
-static void put_terms(struct fc_buf *out, const struct fc_query_hit *hit,
-                      const struct fc_hit_check *check)
+static void put_validity_and_card(struct fc_buf *out, const struct fc_query_hit *hit,
+                                  const struct fc_hit_check *check)
 {
     struct fc_span card = hit->card;
-    put_time(put(out, ",\"valid_until\":"), hit->valid_until_ms);
-    put_text(put(out, ",\"credential_status\":"), fc_standing_state_name(check->standing));
+    put_time(put_raw(out, ",\"valid_until\":"), hit->valid_until_ms);
+    put_text(put_raw(out, ",\"credential_status\":"), fc_standing_state_name(check->standing));
     if (check->has_signature)
-        put_text(put(out, ",\"signature\":"), fc_credential_state_name(check->signature));
+        put_text(put_raw(out, ",\"signature\":"), fc_credential_state_name(check->signature));
     if (fc_card_first(card, FC_CARD_UNSTATED))
-        put_names(put(out, ",\"jurisdictions_unstated\":"), card, FC_CARD_UNSTATED);
-    put_names(put(out, ",\"licenses\":"), card, FC_CARD_LICENSE);
-    put_names(put(out, ",\"formats\":"), card, FC_CARD_FORMAT);
-    put_text(put(out, ",\"modified\":"), fc_card_next(&card, FC_CARD_MODIFIED));
+        put_names(put_raw(out, ",\"jurisdictions_unstated\":"), card, FC_CARD_UNSTATED);
+    put_names(put_raw(out, ",\"licenses\":"), card, FC_CARD_LICENSE);
+    put_names(put_raw(out, ",\"formats\":"), card, FC_CARD_FORMAT);
+    put_text(put_raw(out, ",\"modified\":"), fc_card_next(&card, FC_CARD_MODIFIED));
 }
 
 /* The provider's self-description and the key facts, which only results over HTTP have. */
-static void more_json(struct fc_json *json, const struct fc_query_hit *hit)
+static void write_provider_and_facts(struct fc_json *json, const struct fc_query_hit *hit)
 {
     if (!fc_hash_is_zero(&hit->provider_participant))
         fc_json_hash(json, "provider_participant", &hit->provider_participant);
@@ -168,7 +171,7 @@ static void more_json(struct fc_json *json, const struct fc_query_hit *hit)
 }
 
 /* Duplicates that other participants offer. */
-static void others_json(struct fc_json *json, const struct fc_query_hit *hit)
+static void write_duplicates(struct fc_json *json, const struct fc_query_hit *hit)
 {
     fc_json_array(json, "others");
     for (uint32_t i = 0; i < hit->other_count; i++) {
@@ -184,6 +187,7 @@ static void others_json(struct fc_json *json, const struct fc_query_hit *hit)
     fc_json_end(json);
 }
 
+/* Leaves the object open, for the caller to add to and close. */
 void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, const char *root,
                         const struct fc_hit_check *check)
 {
@@ -192,15 +196,16 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     struct fc_buf *out = fc_json_members(json);
     if (!out)
         return;
+
     put_entry(out, hit, root);
     fc_show_restricted_json(json, hit->key);
     put_description(out, hit);
     if (hit->other_count > 0)
-        others_json(json, hit);
-    put_terms(out, hit, check);
+        write_duplicates(json, hit);
+    put_validity_and_card(out, hit, check);
     if (hit->attestations.len > 0)
         fc_packed_attestations_json(json, hit->attestations, check->now_ms);
     fc_warnings_json(json, check->warnings);
     if (root)
-        more_json(json, hit);
+        write_provider_and_facts(json, hit);
 }

@@ -30,6 +30,7 @@ static void get_sources(struct fc_http_call *call)
         fc_http_fail_err(call, err, "sources");
         return;
     }
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_array(json, "sources");
@@ -55,18 +56,19 @@ bool fc_api_source(struct fc_http_call *call, struct fc_source *source)
 static void get_source(struct fc_http_call *call)
 {
     struct fc_source source;
-    struct fc_json_value *value = NULL;
+    struct fc_json_value *report = NULL;
     if (!fc_api_source(call, &source)) {
         fc_http_fail(call, 404, "MISSING",
                      "No source has this name; see /v1/sources for the list.");
         return;
     }
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_source_json(json, "source", &source);
     fc_json_array(json, "harvests");
-    if (fc_source_load_report(fc_http_home(call), source.name, &value) == FC_OK) {
-        const struct fc_json_value *harvests = fc_json_get(value, "harvests");
+    if (fc_source_load_report(fc_http_home(call), source.name, &report) == FC_OK) {
+        const struct fc_json_value *harvests = fc_json_get(report, "harvests");
         for (size_t i = 0; i < fc_json_count(harvests); i++) {
             struct fc_buf text = {0};
             if (fc_json_dump(fc_json_at(harvests, i), &text) == FC_OK)
@@ -76,7 +78,7 @@ static void get_source(struct fc_http_call *call)
     }
     fc_json_end(json);
     fc_json_end(json);
-    fc_json_free(value);
+    fc_json_free(report);
     fc_http_set(call, "Cache-Control", "no-store");
     fc_http_reply_json(call, 200, json);
 }
@@ -85,7 +87,7 @@ static void get_source(struct fc_http_call *call)
 
 void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out)
 {
-    enum { ENTRIES, LEFT_OUT, FAILURES, PAUSED, GOOD, METRICS };
+    enum { ENTRIES, LEFT_OUT, FAILURES, PAUSED, LAST_SUCCESS, METRICS };
     static const struct {
         const char *name, *help;
     } metrics[METRICS] = {
@@ -94,13 +96,14 @@ void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out)
                       "Entries and values of a source that were skipped or repaired."},
         [FAILURES] = {"fedcat_source_failures", "Consecutive failed harvests of a source."},
         [PAUSED] = {"fedcat_source_paused", "1 while a source is paused."},
-        [GOOD] = {"fedcat_source_good_timestamp_seconds",
-                  "When a source was last harvested; 0 if never."},
+        [LAST_SUCCESS] = {"fedcat_source_good_timestamp_seconds",
+                          "When a source was last harvested; 0 if never."},
     };
     struct fc_source *list;
     size_t count;
     if (fc_source_list(home, &list, &count) != FC_OK)
         return;
+
     for (size_t metric = 0; metric < METRICS; metric++) {
         fc_metric_family(out, metrics[metric].name, "gauge", metrics[metric].help);
         for (size_t i = 0; i < count; i++) {
@@ -110,7 +113,7 @@ void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out)
                 [LEFT_OUT] = source->counts.failed + source->counts.values,
                 [FAILURES] = source->failures,
                 [PAUSED] = source->paused,
-                [GOOD] = source->good_ms / 1000,
+                [LAST_SUCCESS] = source->good_ms / 1000,
             };
             fc_buf_format(out, "%s{source=\"%s\"} %" PRIu64 "\n", metrics[metric].name,
                           source->name, values[metric]);

@@ -3,15 +3,16 @@
 #include "node/http/v1/sources.h"
 #include "node/http/v1/v1.h"
 
-static void reply(struct fc_http_call *call, enum fc_err err, struct fc_buf *body,
-                  const char *missing)
+/* Sends `body`, or the response for `err`. Frees `body` either way. */
+static void reply_report(struct fc_http_call *call, enum fc_err err, struct fc_buf *body,
+                         const char *not_found_message)
 {
     if (err == FC_OK) {
         fc_buf_append(body, "\n", 1);
         fc_http_set(call, "Cache-Control", "no-cache");
         fc_http_reply(call, 200, "application/json", body);
     } else if (err == FC_E_MISSING) {
-        fc_http_fail(call, 404, "MISSING", "%s", missing);
+        fc_http_fail(call, 404, "MISSING", "%s", not_found_message);
     } else if (err == FC_E_AGAIN) {
         fc_http_set(call, "Retry-After", "2");
         fc_http_fail(call, 503, "AGAIN", "The federation's rules are being loaded.");
@@ -28,18 +29,19 @@ static void get_verdict(struct fc_http_call *call)
     struct fc_buf body = {0};
     if (fc_http_param_hash(call, "participant", &participant) &&
         fc_http_param_hash(call, "key", &key_hash) && (replica = fc_http_replica(call)))
-        reply(call, fc_verdict_explain(replica, &participant, &key_hash, false, &body), &body,
-              "This feed has no such entry.");
+        reply_report(call, fc_verdict_explain(replica, &participant, &key_hash, false, &body),
+                     &body, "This feed has no such entry.");
 }
 
+/* Returns false after sending an error response. */
 static bool read_limit(struct fc_http_call *call, uint32_t *rows)
 {
     static const char *const names[] = {"limit", NULL};
     uint64_t limit = FC_VERDICT_REPORT_ROWS;
-    bool good = fc_http_query_only(call, names) &&
-                fc_http_query_uint(call, "limit", FC_VERDICT_REPORT_ROWS_MAX, &limit);
+    bool valid = fc_http_query_only(call, names) &&
+                 fc_http_query_uint(call, "limit", FC_VERDICT_REPORT_ROWS_MAX, &limit);
     *rows = (uint32_t)limit;
-    return good;
+    return valid;
 }
 
 static void get_participant_report(struct fc_http_call *call)
@@ -51,10 +53,10 @@ static void get_participant_report(struct fc_http_call *call)
     if (!replica || !fc_api_participant(call, replica, &scope.participant, &participant) ||
         !read_limit(call, &scope.rows))
         return;
-    if (fc_http_again(call, "application/json"))
+    if (fc_http_again(call, "application/json")) /* answered from the response cache */
         fc_http_set(call, "Cache-Control", "no-cache");
     else
-        reply(call, fc_verdict_report(replica, &scope, false, &body), &body, "");
+        reply_report(call, fc_verdict_report(replica, &scope, false, &body), &body, "");
 }
 
 static void get_source_report(struct fc_http_call *call)
@@ -66,10 +68,12 @@ static void get_source_report(struct fc_http_call *call)
     if (!replica || !read_limit(call, &rows))
         return;
     if (!fc_api_source(call, &source))
-        reply(call, FC_E_MISSING, &body, "No source has this name; see /v1/sources for the list.");
+        reply_report(call, FC_E_MISSING, &body,
+                     "No source has this name; see /v1/sources for the list.");
     else
-        reply(call, fc_source_violations(replica, fc_http_home(call), &source, rows, false, &body),
-              &body, "The participant that this source publishes as is not admitted.");
+        reply_report(call,
+                     fc_source_violations(replica, fc_http_home(call), &source, rows, false, &body),
+                     &body, "The participant that this source publishes as is not admitted.");
 }
 
 static const struct fc_http_route routes[] = {
