@@ -87,7 +87,9 @@ static bool is_valid(const struct fc_mcp_argument *argument, const struct fc_jso
                 return false;
         return fc_json_kind(value) != FC_JSON_OBJECT;
     case FC_MCP_ARG_COUNT:
-        count = text && !text[strspn(text, "0123456789")] ? strtoul(text, NULL, 10) : 0;
+        if (!text || text[strspn(text, "0123456789")] != '\0')
+            return false;
+        count = strtoul(text, NULL, 10);
         return count >= 1 && count <= argument->maximum;
     case FC_MCP_ARG_FLAG:
         return text && fc_http_parse_bool(fc_span_str(text), &flag);
@@ -122,25 +124,33 @@ static void refuse_name(const struct fc_mcp_argument *table, const char *name, s
         fc_buf_format(error, "%s%s", table->name, table[1].name ? ", " : ".");
 }
 
+static bool has_argument(const struct fc_mcp_argument *table, const char *name)
+{
+    for (const struct fc_mcp_argument *argument = table; argument->name; argument++)
+        if (strcmp(argument->name, name) == 0)
+            return true;
+    return false;
+}
+
 bool fc_mcp_arguments_check(const struct fc_mcp_argument *table, const struct fc_json_value *given,
                             struct fc_buf *error)
 {
-    const struct fc_mcp_argument *argument;
     const struct fc_json_value *value;
     void *cursor = NULL;
-    for (const char *name; given && (name = fc_json_next(given, &cursor, &value));) {
-        argument = table;
-        while (argument->name && strcmp(argument->name, name) != 0)
-            argument++;
-        if (!argument->name) {
+    const char *name = given ? fc_json_next(given, &cursor, &value) : NULL;
+    for (; name; name = fc_json_next(given, &cursor, &value)) {
+        if (!has_argument(table, name)) {
             refuse_name(table, name, error);
             return false;
         }
     }
-    for (argument = table; argument->name; argument++) {
+
+    for (const struct fc_mcp_argument *argument = table; argument->name; argument++) {
         value = fc_json_get(given, argument->name);
-        if (is_absent(value) ? argument->required : !is_valid(argument, value)) {
-            refuse_value(argument, is_absent(value), error);
+        bool absent = is_absent(value);
+        bool acceptable = absent ? !argument->required : is_valid(argument, value);
+        if (!acceptable) {
+            refuse_value(argument, absent, error);
             return false;
         }
     }

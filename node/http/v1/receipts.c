@@ -72,8 +72,9 @@ void fc_api_get_receipt(struct fc_http_call *call)
         return;
     }
 
-    struct fc_replica *replica =
-        fc_http_again(call, FC_RECEIPT_MEDIA_TYPE) ? NULL : fc_http_replica(call);
+    if (fc_http_again(call, FC_RECEIPT_MEDIA_TYPE))
+        return; /* answered from the response cache */
+    struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
 

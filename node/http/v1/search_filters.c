@@ -20,7 +20,8 @@ void fc_search_address_add(struct fc_buf *query_string, const char *name, struct
 {
     if (!query_string)
         return;
-    fc_buf_append(query_string, "&", query_string->len > 0);
+    if (query_string->len > 0)
+        fc_buf_text(query_string, "&");
     fc_buf_text(query_string, name);
     fc_buf_text(query_string, "=");
     fc_percent_encode(value, query_string);
@@ -65,14 +66,15 @@ static bool read_values(struct reader *reader, const char *name, enum fc_query_f
         if (!fc_query_value(field, given, &value))
             return refuse(reader, name, fc_query_advice(field).text, given);
 
-        if (!reader->has_clause)
-            err = is_facet ? fc_query_choice(reader->query) : fc_query_clause(reader->query, false);
+        if (!reader->has_clause && is_facet)
+            err = fc_query_choice(reader->query);
+        else if (!reader->has_clause)
+            err = fc_query_clause(reader->query, false);
         reader->has_clause = true;
         if (err == FC_OK) {
-            err = fc_query_term(reader->query, field,
-                                is_facet ? fc_query_match_of(field, value)
-                                         : fc_query_typed_match(field, value),
-                                value);
+            enum fc_query_match match =
+                is_facet ? fc_query_match_of(field, value) : fc_query_typed_match(field, value);
+            err = fc_query_term(reader->query, field, match, value);
         }
 
         if (!check_added(reader, err, name))
@@ -96,7 +98,9 @@ static bool read_date_bound(struct reader *reader, const char *field, bool is_up
         return true;
     if (fc_http_query_at(reader->call, name, 1, &repeated))
         return refuse(reader, name, "given once", repeated);
-    if (!fc_days_read(value, is_upper ? &unused : day, is_upper ? day : &unused))
+    int32_t *first_day = is_upper ? &unused : day;
+    int32_t *last_day = is_upper ? day : &unused;
+    if (!fc_days_read(value, first_day, last_day))
         return refuse(reader, name, "a date such as 2026, 2026-12 or 2026-12-31", value);
     fc_search_address_add(reader->filters->address, name, value);
     return true;
@@ -120,8 +124,9 @@ static bool read_dates(struct reader *reader, enum fc_query_field field)
         return true;
 
     enum fc_err err = fc_query_clause(reader->query, false);
-    return check_added(reader, err == FC_OK ? fc_query_range(reader->query, field, low, high) : err,
-                       name);
+    if (err == FC_OK)
+        err = fc_query_range(reader->query, field, low, high);
+    return check_added(reader, err, name);
 }
 
 /* "price_max=10 EUR/month" is for forms. It means "price=<=10EUR/month", and applies in addition to
@@ -156,17 +161,22 @@ bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *qu
                             struct fc_search_filters *filters)
 {
     struct reader reader = {call, query, filters, false};
-    bool good = true;
-    for (unsigned i = 0; i < FC_FACETS && good; i++) {
+    for (unsigned i = 0; i < FC_FACETS; i++) {
         enum fc_query_field field = fc_facet_field((enum fc_facet)i);
         reader.has_clause = false;
-        good = read_values(&reader, fc_query_field_name(field), field, true) &&
-               (field != FC_QUERY_LICENSE || read_values(&reader, "licence", field, true));
+        if (!read_values(&reader, fc_query_field_name(field), field, true))
+            return false;
+        /* The British spelling adds to the same clause. */
+        if (field == FC_QUERY_LICENSE && !read_values(&reader, "licence", field, true))
+            return false;
     }
+
     reader.has_clause = false;
-    good = good && read_values(&reader, "place_name", FC_QUERY_PLACE, false);
+    if (!read_values(&reader, "place_name", FC_QUERY_PLACE, false))
+        return false;
+
     reader.has_clause = false;
-    return good && read_price_max(&reader) && read_values(&reader, "bbox", FC_QUERY_BBOX, false) &&
+    return read_price_max(&reader) && read_values(&reader, "bbox", FC_QUERY_BBOX, false) &&
            read_dates(&reader, FC_QUERY_MODIFIED) && read_dates(&reader, FC_QUERY_ISSUED) &&
            read_dates(&reader, FC_QUERY_TIME);
 }

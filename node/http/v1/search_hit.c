@@ -89,7 +89,8 @@ static void put_reasons(struct fc_buf *out, const struct fc_query_hit *hit)
 static void put_names(struct fc_buf *out, struct fc_span card, enum fc_card_field field)
 {
     put_raw(out, "[");
-    for (const char *name = fc_card_next(&card, field); name;) {
+    const char *name = fc_card_next(&card, field);
+    while (name) {
         put_text(out, name);
         name = fc_card_next(&card, field);
         if (name)

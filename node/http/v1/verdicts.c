@@ -25,12 +25,15 @@ static void reply_report(struct fc_http_call *call, enum fc_err err, struct fc_b
 static void get_verdict(struct fc_http_call *call)
 {
     struct fc_hash participant, key_hash;
-    struct fc_replica *replica;
     struct fc_buf body = {0};
-    if (fc_http_param_hash(call, "participant", &participant) &&
-        fc_http_param_hash(call, "key", &key_hash) && (replica = fc_http_replica(call)))
-        reply_report(call, fc_verdict_explain(replica, &participant, &key_hash, false, &body),
-                     &body, "This feed has no such entry.");
+    if (!fc_http_param_hash(call, "participant", &participant) ||
+        !fc_http_param_hash(call, "key", &key_hash))
+        return;
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica)
+        return;
+    enum fc_err err = fc_verdict_explain(replica, &participant, &key_hash, false, &body);
+    reply_report(call, err, &body, "This feed has no such entry.");
 }
 
 /* Returns false after sending an error response. */
