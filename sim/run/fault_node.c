@@ -12,6 +12,36 @@
 
 enum { TRACE_ROWS_MAX = 10000000 };
 
+enum { START_RETRY_US = 1000000 };
+
+void fc_run_start(struct fc_run *run, uint32_t node)
+{
+    if (fc_fleet_is_up(&run->fleet, node) || run->faulty[node] != 0)
+        return;
+    if (!fc_fleet_can_start(&run->fleet, node)) {
+        fc_run_alarm(run, fc_run_now_us(run) + START_RETRY_US, FC_ACTION_START, node);
+        return;
+    }
+    fc_bootstrap_assign(run, node);
+    fc_collude_prepare(run, node);
+    fc_fleet_start(&run->fleet, node);
+}
+
+void fc_run_take_down(struct fc_run *run, uint32_t node)
+{
+    if (run->faulty[node] < UINT8_MAX)
+        run->faulty[node]++;
+    if (fc_fleet_is_up(&run->fleet, node))
+        fc_fleet_crash(&run->fleet, node);
+}
+
+void fc_run_bring_back(struct fc_run *run, uint32_t node)
+{
+    if (run->faulty[node] != 0)
+        run->faulty[node]--;
+    fc_run_start(run, node);
+}
+
 void fc_fault_crash(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     for (uint32_t i = 0; i < fault->count; i++)
@@ -155,34 +185,4 @@ void fc_fault_trace(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
             fc_run_take_down(run, row->node);
         fault->row_next++;
     }
-}
-
-enum { START_RETRY_US = 1000000 };
-
-void fc_run_start(struct fc_run *run, uint32_t node)
-{
-    if (fc_fleet_is_up(&run->fleet, node) || run->faulty[node] != 0)
-        return;
-    if (!fc_fleet_can_start(&run->fleet, node)) {
-        fc_run_alarm(run, fc_run_now_us(run) + START_RETRY_US, FC_ACTION_START, node);
-        return;
-    }
-    fc_bootstrap_assign(run, node);
-    fc_collude_prepare(run, node);
-    fc_fleet_start(&run->fleet, node);
-}
-
-void fc_run_take_down(struct fc_run *run, uint32_t node)
-{
-    if (run->faulty[node] < UINT8_MAX)
-        run->faulty[node]++;
-    if (fc_fleet_is_up(&run->fleet, node))
-        fc_fleet_crash(&run->fleet, node);
-}
-
-void fc_run_bring_back(struct fc_run *run, uint32_t node)
-{
-    if (run->faulty[node] != 0)
-        run->faulty[node]--;
-    fc_run_start(run, node);
 }

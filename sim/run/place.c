@@ -4,127 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/run/placement.h"
 #include "sim/run/priv.h"
 #include "sim/underlay/sites.h"
-
-struct fc_placement {
-    enum fc_place_rule rule;
-    /* The sites that may be used, in the topology's order. With FC_PLACE_COUNTRY they are grouped
-     * by country, and within a country those with the most edges come first. */
-    uint32_t *sites, site_count;
-    uint32_t *first;     /* FC_PLACE_COUNTRY: where each country begins in `sites`, and the end */
-    uint32_t unit_count; /* countries with FC_PLACE_COUNTRY, otherwise sites; at least 1 */
-    uint32_t skipped;    /* selected sites that FC_PLACE_COUNTRY cannot use: they have no country */
-};
-
-static uint32_t degree_of(const struct fc_topology *topology, uint32_t site)
-{
-    uint32_t degree;
-    fc_topology_neighbours(topology, site, &degree);
-    return degree;
-}
-
-static int by_country_and_degree(const void *a, const void *b, void *ctx)
-{
-    const struct fc_topology *topology = ctx;
-    uint32_t left = *(const uint32_t *)a, right = *(const uint32_t *)b;
-    if (topology->sites[left].region != topology->sites[right].region)
-        return topology->sites[left].region < topology->sites[right].region ? -1 : 1;
-    if (degree_of(topology, left) != degree_of(topology, right))
-        return degree_of(topology, left) > degree_of(topology, right) ? -1 : 1;
-    if (left != right)
-        return left < right ? -1 : 1;
-    return 0;
-}
-
-static enum fc_err group_by_country(struct fc_placement *placement,
-                                    const struct fc_topology *topology)
-{
-    const uint32_t *sites = placement->sites;
-    placement->first = calloc(topology->region_count + 1u, sizeof *placement->first);
-    if (!placement->first)
-        return FC_E_NOMEM;
-    struct fc_topology borrowed = *topology; /* qsort_r takes no const context */
-    qsort_r(placement->sites, placement->site_count, sizeof *sites, by_country_and_degree,
-            &borrowed);
-    placement->unit_count = 0;
-    for (uint32_t i = 0; i < placement->site_count; i++)
-        if (i == 0 || topology->sites[sites[i]].region != topology->sites[sites[i - 1]].region)
-            placement->first[placement->unit_count++] = i;
-    placement->first[placement->unit_count] = placement->site_count;
-    return FC_OK;
-}
-
-/* Lists the sites that `spec` allows. `usable` has a flag for each site, or is NULL for all.
- * Returns FC_E_ARG if the selection is invalid or leaves no site, or FC_E_NOMEM. Call
- * fc_placement_finish even on failure. */
-static enum fc_err placement_init(struct fc_placement *placement, struct fc_sites *sites,
-                                  const struct fc_place_spec *spec, const bool *usable,
-                                  struct fc_rng *rng, struct fc_topology_fault *fault)
-{
-    const struct fc_topology *topology = sites->topology;
-    bool by_country = spec->rule == FC_PLACE_COUNTRY;
-    bool *chosen = calloc(topology->node_count, sizeof *chosen);
-    *placement = (struct fc_placement){.rule = spec->rule};
-    placement->sites = calloc(topology->node_count, sizeof *placement->sites);
-    enum fc_err err = FC_E_NOMEM;
-    if (chosen && placement->sites)
-        err = fc_sites_select(sites, &spec->where, rng, chosen, fault);
-    for (uint32_t i = 0; err == FC_OK && i < topology->node_count; i++) {
-        bool selected = spec->outside ? !chosen[i] : chosen[i];
-        if (!selected || (usable && !usable[i]))
-            continue;
-        if (by_country && topology->sites[i].region == FC_TOPOLOGY_NONE)
-            placement->skipped++;
-        else
-            placement->sites[placement->site_count++] = i;
-    }
-    free(chosen);
-    placement->unit_count = placement->site_count;
-    if (err != FC_OK)
-        return err;
-
-    if (placement->site_count == 0 && spec->outside)
-        return fc_underlay_refuse(fault, "has outside: yes, which leaves it no site");
-    if (placement->site_count == 0)
-        return fc_underlay_refuse(fault, "%s",
-                                  placement->skipped
-                                      ? "is by country, but the sites have no countries"
-                                      : "selects no site in the largest part of the topology");
-    if (by_country)
-        return group_by_country(placement, topology);
-    return FC_OK;
-}
-
-static void placement_finish(struct fc_placement *placement)
-{
-    free(placement->sites);
-    free(placement->first);
-    *placement = (struct fc_placement){0};
-}
-
-/* The site of node `index` of a group of `count`. */
-static uint32_t placement_site(const struct fc_placement *placement, uint32_t index, uint32_t count,
-                               struct fc_rng *rng)
-{
-    /* The default is round robin over the units. Each further round takes a country's next site. */
-    uint32_t at = index % placement->unit_count, round = index / placement->unit_count;
-    switch (placement->rule) {
-    case FC_PLACE_SITE:
-    case FC_PLACE_INHERITED:
-        break;
-    case FC_PLACE_COUNTRY:
-        at = placement->first[at] + round % (placement->first[at + 1] - placement->first[at]);
-        break;
-    case FC_PLACE_EVEN:
-        at = (uint32_t)((uint64_t)index * placement->site_count / count);
-        break;
-    case FC_PLACE_RANDOM:
-        at = (uint32_t)fc_rng_below(rng, placement->site_count);
-        break;
-    }
-    return placement->sites[at];
-}
 
 /* Placement has random numbers of its own, so that it does not change the run's other choices.
  * The first number drawn depends only on the first 16 bytes of the seed, so the group is there. */
@@ -172,7 +54,7 @@ static enum fc_err init_group_placement(struct fc_run *run, uint32_t group,
         group != FC_CLASS_NONE && scenario->classes[group].place.where.kind != FC_PICK_ALL;
     struct fc_rng rng = group_rng(run, own_sites ? group : FC_CLASS_NONE);
     enum fc_err err =
-        placement_init(placement, &run->sites, &spec, run->usable_sites, &rng, &fault);
+        fc_placement_init(placement, &run->sites, &spec, run->usable_sites, &rng, &fault);
     if (err != FC_OK)
         fc_error_set(run->error, err, "%s: %s%s %s", scenario->name,
                      group == FC_CLASS_NONE ? "placement" : "class ",
@@ -216,7 +98,7 @@ static enum fc_err count_group(struct fc_run *run, uint32_t group, uint32_t each
     struct fc_placement placement;
     enum fc_err err = init_group_placement(run, group, &placement);
     uint64_t nodes = (uint64_t)placement.unit_count * each;
-    placement_finish(&placement);
+    fc_placement_finish(&placement);
     *count = nodes <= FC_SCENARIO_NODES_MAX ? (uint32_t)nodes : FC_SCENARIO_NODES_MAX + 1;
     return err;
 }
@@ -287,7 +169,7 @@ static enum fc_err place_group(struct fc_run *run, uint32_t group)
     enum fc_err err = init_group_placement(run, group, &placement);
     for (uint32_t i = 0; err == FC_OK && i < nodes; i++)
         if (group_of(run, i) == group)
-            run->site_of[i] = placement_site(&placement, index++, count, &rng);
+            run->site_of[i] = fc_placement_site(&placement, index++, count, &rng);
 
     if (count > 0 && placement.skipped > 0 && !fc_warnings_find(&run->warnings, "no-country"))
         fc_warn(&run->warnings, "no-country", placement.skipped,
@@ -299,7 +181,7 @@ static enum fc_err place_group(struct fc_run *run, uint32_t group)
                 "them",
                 count, count, placement.unit_count,
                 placement.rule == FC_PLACE_SITE ? "sites" : "countries");
-    placement_finish(&placement);
+    fc_placement_finish(&placement);
     return err;
 }
 
