@@ -14,6 +14,7 @@
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 
+/* An axis becomes logarithmic if its largest value is at least LOG_*_RATIO times its smallest. */
 enum { TEXT_SIZE = 512, LOG_X_RATIO = 16, LOG_Y_RATIO = 50 };
 
 struct entry { /* a point, in the base unit of its measure */
@@ -22,14 +23,16 @@ struct entry { /* a point, in the base unit of its measure */
     const struct fc_sample *sample;
     struct fc_figure figure;
 };
+/* One panel of the figure: the measures that have the same unit. */
 struct figure {
     struct fc_figure_spec spec;
     struct fc_samples samples;
     const char *x_key;
+    /* the distinct values of `x_key`, and the names of the lines */
     struct fc_strings x_texts, lines;
-    uint32_t styles[FC_FIGURE_LINES_MAX];
-    double *x_values; /* of `x_texts` */
-    bool numeric;
+    uint32_t styles[FC_FIGURE_LINES_MAX]; /* each line's index in the legend */
+    double *x_values;                     /* of `x_texts` */
+    bool numeric;                         /* the x values are numbers, not categories */
     struct fc_axis_unit x_unit, y_unit;
     struct entry *entries;
     uint32_t entry_count;
@@ -37,6 +40,7 @@ struct figure {
     char measure_names[FC_FIGURE_OPTIONS_MAX][TEXT_SIZE]; /* empty if there is only one */
 };
 
+/* Appends as much of `more` as fits, after the separator unless the text is empty. */
 static void append(char text[TEXT_SIZE], const char *separator, const char *more)
 {
     char joined[3 * TEXT_SIZE];
@@ -44,6 +48,7 @@ static void append(char text[TEXT_SIZE], const char *separator, const char *more
     fc_text_fit(joined, text, TEXT_SIZE);
 }
 
+/* Leaves `*scale` unchanged if `text` is NULL. */
 static bool read_scale(const char *text, enum fc_plot_scale *scale)
 {
     static const char *const names[] = {"linear", "fit", "log"};
@@ -67,9 +72,9 @@ static bool check_measure(const char *name)
     for (uint32_t i = 0; i < FC_MEASURE_COUNT; i++)
         if (strchr(name, '.') || strcmp(measure_at(NULL, i), name) == 0)
             return true;
-    const char *near = fc_nearest(name, measure_at, NULL);
-    if (near)
-        return fc_fail("unknown measure '%s'; did you mean '%s'?", name, near);
+    const char *suggestion = fc_nearest(name, measure_at, NULL);
+    if (suggestion)
+        return fc_fail("unknown measure '%s'; did you mean '%s'?", name, suggestion);
     return fc_fail("unknown measure '%s'; `fedcat-sim figure FILE --list` shows them", name);
 }
 
@@ -132,6 +137,7 @@ static bool use_as_x(struct figure *figure, const char *key)
              UINT32_MAX;
     if (!ok)
         return fc_fail_memory();
+
     figure->numeric = fc_unit_read_values(key, (const char *const *)figure->x_texts.list,
                                           figure->x_texts.count, figure->x_values, &figure->x_unit);
     for (uint32_t i = 0; !figure->numeric && i < figure->x_texts.count; i++)
@@ -184,10 +190,10 @@ static struct fc_measure_label label_without_class(const struct fc_figure_spec *
                                                    char class[FC_LABEL_SIZE])
 {
     struct fc_measure_label label = fc_label_of_measure(spec->measures[at]);
-    const char *name = spec->measures[at], *own = strrchr(name, '.');
+    const char *name = spec->measures[at], *last_dot = strrchr(name, '.');
     bool shared = strncmp(name, "classes.", strlen("classes.")) == 0;
     for (uint32_t i = 0; shared && i < spec->measure_count; i++)
-        shared = strncmp(spec->measures[i], name, (size_t)(own + 1 - name)) == 0;
+        shared = strncmp(spec->measures[i], name, (size_t)(last_dot + 1 - name)) == 0;
     char *suffix = shared ? strrchr(label.text, ':') : NULL;
     snprintf(class, FC_LABEL_SIZE, "%s", suffix ? suffix : "");
     if (suffix)
@@ -209,11 +215,13 @@ static void name_measures(struct figure *figure, char axis[TEXT_SIZE])
                            !strchr(",:", first.text[len]) || !strchr(",:", other.text[len])))
             len--;
     }
+
     for (uint32_t i = 0; spec->measure_count > 1 && i < spec->measure_count; i++) {
         struct fc_measure_label label = label_without_class(spec, i, class);
         const char *rest = label.text + len;
         append(figure->measure_names[i], "", len == 0 ? rest : *rest ? rest + 2 : "all nodes");
     }
+
     first.text[len] = 0;
     append(axis, "",
            len > 0                            ? first.text
@@ -248,6 +256,7 @@ static bool add_entry(struct figure *figure, const struct fc_sample *sample, uin
         append(name, "; ", figure->measure_names[measure]);
     if (entry.figure.count == 0)
         return true;
+
     entry.line = fc_strings_add(&figure->lines, name);
     if (entry.line == UINT32_MAX || !fc_list_room_of(figure->entries, figure->entry_count))
         return fc_fail_memory();
@@ -267,16 +276,16 @@ static void label_axis(char out[TEXT_SIZE], const char *given, const char *name,
 }
 
 /* One warning for a measure, however many points lack it. */
-static void warn_of_gaps(const struct figure *figure, uint32_t measure)
+static void warn_about_missing_values(const struct figure *figure, uint32_t measure)
 {
     const struct fc_strings *keys = &figure->samples.keys;
     char first[TEXT_SIZE] = "";
-    uint32_t runs = 0, lacking = 0, points = 0;
+    uint32_t runs = 0, missing = 0, points = 0;
     for (uint32_t i = 0; i < figure->samples.count; i++) {
         const struct fc_sample *sample = &figure->samples.list[i];
         uint32_t count = fc_figure_of(sample->values[measure], sample->runs).count;
         runs += sample->runs;
-        lacking += sample->runs - count;
+        missing += sample->runs - count;
         if (count == sample->runs || points++ > 0)
             continue;
         for (uint32_t j = 0; j < keys->count; j++) {
@@ -284,21 +293,21 @@ static void warn_of_gaps(const struct figure *figure, uint32_t measure)
             append(first, "=", fc_sample_value(sample, keys->list[j]));
         }
     }
-    if (lacking > 0)
+    if (missing > 0)
         (void)fc_fail("warning: %s has no value in %u of %u runs%s%s",
-                      figure->spec.measures[measure], lacking, runs,
+                      figure->spec.measures[measure], missing, runs,
                       !first[0]    ? ""
                       : points > 1 ? ", for example at "
                                    : " at ",
                       first);
 }
 
-static bool collect(struct figure *figure)
+static bool collect_points(struct figure *figure)
 {
     char y_name[TEXT_SIZE] = "";
     name_measures(figure, y_name);
     for (uint32_t measure = 0; measure < figure->spec.measure_count; measure++)
-        warn_of_gaps(figure, measure);
+        warn_about_missing_values(figure, measure);
     for (uint32_t i = 0; i < figure->samples.count; i++)
         for (uint32_t measure = 0; measure < figure->spec.measure_count; measure++)
             if (!add_entry(figure, &figure->samples.list[i], measure))
@@ -306,6 +315,7 @@ static bool collect(struct figure *figure)
     if (figure->entry_count == 0)
         return fc_fail("no run has a value for %s", figure->spec.measures[0]);
     qsort(figure->entries, figure->entry_count, sizeof *figure->entries, by_line_and_x);
+
     double *means = calloc(figure->entry_count, sizeof *means);
     if (!means)
         return fc_fail_memory();
@@ -314,6 +324,7 @@ static bool collect(struct figure *figure)
     const char *base = fc_label_of_measure(figure->spec.measures[0]).unit;
     figure->y_unit = fc_unit_of_measure(base, means, figure->entry_count);
     free(means);
+
     struct fc_measure_label x = fc_label_of_key(figure->x_key, &figure->samples.classes);
     label_axis(figure->x_label, figure->spec.x_label, x.text,
                figure->numeric ? figure->x_unit.name : "");
@@ -326,14 +337,14 @@ static bool collect(struct figure *figure)
 static bool label_lines(struct figure *figure, const struct fc_strings *all)
 {
     const struct fc_figure_spec *spec = &figure->spec;
-    bool whole = spec->line_label_count == all->count;
-    if (spec->line_label_count != 0 && !whole && spec->line_label_count != figure->lines.count)
+    bool by_legend = spec->line_label_count == all->count;
+    if (spec->line_label_count != 0 && !by_legend && spec->line_label_count != figure->lines.count)
         return fc_fail("the figure has %u lines; give --line-label once for each, not %u times",
                        all->count, spec->line_label_count);
     for (uint32_t i = 0; spec->line_label_count != 0 && i < figure->lines.count; i++) {
         char text[TEXT_SIZE] = "";
         append(text, "",
-               spec->line_labels[whole ? fc_strings_find(all, figure->lines.list[i]) : i]);
+               spec->line_labels[by_legend ? fc_strings_find(all, figure->lines.list[i]) : i]);
         char *copy = strdup(text);
         if (!copy)
             return fc_fail_memory();
@@ -343,17 +354,19 @@ static bool label_lines(struct figure *figure, const struct fc_strings *all)
     return true;
 }
 
-/* In the unit of the axis. The interval is cut to what the measure can be: a share is at most
- * 100 %, and what is never negative in a run is taken not to be. */
+/* Converts an entry to the unit of the axis. The confidence interval, the mean plus or minus
+ * `half`, is clamped: to 100 % for a share, and to 0 if no run had a negative value. */
 static struct fc_plot_point point_of(const struct figure *figure, const struct entry *entry)
 {
-    const struct fc_figure *it = &entry->figure;
-    double size = figure->y_unit.size, low = it->mean - it->half, high = it->mean + it->half;
-    if (low < 0 && it->min >= 0)
+    const struct fc_figure *stats = &entry->figure;
+    double size = figure->y_unit.size, low = stats->mean - stats->half,
+           high = stats->mean + stats->half;
+    if (low < 0 && stats->min >= 0)
         low = 0;
-    if (high > 1 && it->max <= 1 && strcmp(figure->y_unit.name, "%") == 0)
+    if (high > 1 && stats->max <= 1 && strcmp(figure->y_unit.name, "%") == 0)
         high = 1;
-    return (struct fc_plot_point){entry->line, entry->x, it->mean / size, low / size, high / size};
+    return (struct fc_plot_point){entry->line, entry->x, stats->mean / size, low / size,
+                                  high / size};
 }
 
 /* -- the two files ---------------------------------------------------------------------------- */
@@ -367,6 +380,7 @@ static bool choose_scales(const struct figure *figure, struct fc_plot *plot)
         y_min = fmin(y_min, plot->points[i].y);
         y_max = fmax(y_max, plot->points[i].y);
     }
+
     uint32_t count = figure->x_texts.count;
     double mean = 0;
     for (uint32_t i = 0; i < count; i++)
@@ -376,6 +390,7 @@ static bool choose_scales(const struct figure *figure, struct fc_plot *plot)
     bool wide = x_min > 0 && x_max >= LOG_X_RATIO * x_min && !even;
     plot->x_scale = wide ? FC_PLOT_LOG : FC_PLOT_FIT;
     plot->y_scale = y_min > 0 && y_max >= LOG_Y_RATIO * y_min ? FC_PLOT_LOG : FC_PLOT_LINEAR;
+
     if (!read_scale(figure->spec.x_scale, &plot->x_scale) ||
         !read_scale(figure->spec.y_scale, &plot->y_scale))
         return false;
@@ -396,9 +411,9 @@ static bool add_lines(struct figure *figure, struct fc_strings *legend)
     return true;
 }
 
-static bool draw(const struct figure *figure, struct fc_plot_sheet *sheet)
+static bool draw_panel(const struct figure *figure, struct fc_plot_sheet *sheet)
 {
-    char about[TEXT_SIZE] = "";
+    char description[TEXT_SIZE] = "";
     struct fc_plot_point *points = calloc(figure->entry_count, sizeof *points);
     if (!points)
         return fc_fail_memory();
@@ -407,10 +422,11 @@ static bool draw(const struct figure *figure, struct fc_plot_sheet *sheet)
     for (uint32_t i = 0; i < figure->spec.measure_count; i++)
         if (fc_label_of_measure(figure->spec.measures[i]).traffic)
             sheet->note = figure->samples.traffic_note;
-    append(about, "", figure->y_label);
-    append(about, " by ", figure->x_label);
-    append(about, ": ", "means over seeds with 95 % confidence intervals (Student's t)");
-    struct fc_plot plot = {.description = about,
+
+    append(description, "", figure->y_label);
+    append(description, " by ", figure->x_label);
+    append(description, ": ", "means over seeds with 95 % confidence intervals (Student's t)");
+    struct fc_plot plot = {.description = description,
                            .x_label = figure->x_label,
                            .y_label = figure->y_label,
                            .categories =
@@ -443,7 +459,7 @@ static void put_header(const struct fc_strings *keys, struct fc_buf *csv)
     fc_csv_end(csv);
 }
 
-static void tabulate(const struct figure *figure, struct fc_buf *csv)
+static void put_rows(const struct figure *figure, struct fc_buf *csv)
 {
     const struct fc_strings *keys = &figure->samples.keys;
     if (csv->len == 0)
@@ -479,7 +495,8 @@ static bool save(const char *path, const struct fc_buf *bytes)
     return err == FC_OK || fc_fail_file(path, err);
 }
 
-/* The data's name is not the user's choice, so it replaces only earlier data of a figure. */
+/* The user does not choose the CSV file's name, so it may replace only the data of an earlier
+ * figure. */
 static bool may_replace(const char *path)
 {
     static const char header[] = "series,x,x_unit,";
@@ -508,7 +525,7 @@ static bool save_both(const char *path, const struct fc_plot_sheet *sheet, const
 }
 
 /* The measures that have the unit of measure `first`; none if an earlier panel has them. */
-static struct fc_figure_spec panel_of(const struct fc_figure_spec *spec, uint32_t first)
+static struct fc_figure_spec panel_spec(const struct fc_figure_spec *spec, uint32_t first)
 {
     struct fc_figure_spec panel = *spec;
     panel.measure_count = 0;
@@ -534,9 +551,11 @@ static bool write_panels(const struct fc_figure_spec *spec, struct figure *panel
         ok = add_lines(&panels[i], &lines);
     for (uint32_t i = 0; ok && i < count; i++) {
         ok = label_lines(&panels[i], &lines) && add_lines(&panels[i], &legend) &&
-             draw(&panels[i], &sheet);
-        tabulate(&panels[i], &csv);
+             draw_panel(&panels[i], &sheet);
+        put_rows(&panels[i], &csv);
     }
+
+    /* The legend's title names the keys that distinguish the lines. */
     const struct fc_samples *samples = &panels[0].samples;
     for (uint32_t i = 0; i < samples->keys.count; i++) {
         struct fc_measure_label label = fc_label_of_key(samples->keys.list[i], &samples->classes);
@@ -550,6 +569,7 @@ static bool write_panels(const struct fc_figure_spec *spec, struct figure *panel
     sheet.legend = (const char *const *)legend.list;
     sheet.legend_count = legend.count;
     ok = ok && save_both(spec->path, &sheet, &csv);
+
     fc_strings_finish(&lines);
     fc_strings_finish(&legend);
     fc_plot_sheet_finish(&sheet);
@@ -559,20 +579,21 @@ static bool write_panels(const struct fc_figure_spec *spec, struct figure *panel
 
 bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count)
 {
-    struct fc_figure_spec whole = *spec;
+    struct fc_figure_spec with_default = *spec;
     struct figure panels[FC_FIGURE_OPTIONS_MAX], *end = panels;
     bool ok = true;
-    if (whole.measure_count == 0)
-        whole.measures[whole.measure_count++] = "last_p99_us";
-    for (uint32_t i = 0; ok && i < whole.measure_count; i++) {
-        *end = (struct figure){.spec = panel_of(&whole, i)};
+    if (with_default.measure_count == 0)
+        with_default.measures[with_default.measure_count++] = "last_p99_us";
+    for (uint32_t i = 0; ok && i < with_default.measure_count; i++) {
+        *end = (struct figure){.spec = panel_spec(&with_default, i)};
         if (end->spec.measure_count == 0)
             continue;
         struct figure *panel = end++;
         ok = fc_samples_read(&panel->spec, paths, count, &panel->samples) && choose_x(panel) &&
-             check_roles(panel) && collect(panel);
+             check_roles(panel) && collect_points(panel);
     }
     ok = ok && write_panels(spec, panels, (uint32_t)(end - panels));
+
     for (struct figure *panel = panels; panel < end; panel++) {
         free(panel->entries);
         free(panel->x_values);

@@ -11,17 +11,18 @@ enum { FC_FIGURE_OPTIONS_MAX = 8, FC_FIGURE_LINES_MAX = 24 };
 struct fc_figure_spec { /* what is NULL or empty is chosen to suit the data */
     const char *path;   /* of the SVG file */
     const char *measures[FC_FIGURE_OPTIONS_MAX];
-    const char *series[FC_FIGURE_OPTIONS_MAX];
-    const char *where[FC_FIGURE_OPTIONS_MAX]; /* "key=value" */
+    const char *series[FC_FIGURE_OPTIONS_MAX]; /* the keys whose values get a line each */
+    const char *where[FC_FIGURE_OPTIONS_MAX];  /* "key=value" */
     const char *line_labels[FC_FIGURE_LINES_MAX];
     uint32_t measure_count, series_count, where_count, line_label_count;
     const char *x, *x_label, *y_label, *title;
     const char *x_scale, *y_scale; /* "linear", "log" or "fit" */
-    bool after_sweep;              /* which has printed the warnings of its runs */
+    bool after_sweep;              /* the runs' warnings have been printed already */
 };
-/* Checks what can be checked without data. False: with a message. */
+/* Checks what can be checked without data. On failure, prints an error and returns false. */
 bool fc_figure_check(const struct fc_figure_spec *spec);
-/* Reads summaries and writes both files. False: with a message. */
+/* Reads the summaries in `paths`, and writes both files. On failure, prints an error and returns
+ * false. */
 bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count);
 
 #endif

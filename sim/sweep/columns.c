@@ -24,18 +24,19 @@ static void name_counters(const struct fc_scenario *scenario, struct fc_summary 
     }
 }
 
-/* If sizes depend on the topology, only the run knows whether any nodes remain. */
-static bool may_leave_nodes(const struct fc_scenario *scenario)
+/* Whether nodes may remain that no class takes. If sizes depend on the topology, only the run can
+ * tell. */
+static bool may_have_other_class(const struct fc_scenario *scenario)
 {
     uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1];
-    bool depends = scenario->federation.nodes == 0;
+    bool depends_on_topology = scenario->federation.nodes == 0;
     for (uint32_t i = 0; i < scenario->class_count; i++) {
         const struct fc_class_spec *class = &scenario->classes[i];
         if (class->pick.kind == FC_PICK_ALL && class->place.each == 0)
             return false;
-        depends = depends || class->place.each != 0;
+        depends_on_topology = depends_on_topology || class->place.each != 0;
     }
-    return depends ||
+    return depends_on_topology ||
            (fc_scenario_class_sizes(scenario, sizes) && sizes[scenario->class_count] > 0);
 }
 
@@ -43,7 +44,7 @@ static void name_classes(const struct fc_scenario *scenario, struct fc_summary *
 {
     if (scenario->class_count == 0)
         return;
-    summary->class_count = scenario->class_count + may_leave_nodes(scenario);
+    summary->class_count = scenario->class_count + may_have_other_class(scenario);
     for (uint32_t i = 0; i < summary->class_count; i++)
         snprintf(summary->classes[i].name, sizeof summary->classes[i].name, "%s",
                  fc_scenario_class(scenario, i).name);
@@ -51,6 +52,7 @@ static void name_classes(const struct fc_scenario *scenario, struct fc_summary *
 
 bool fc_sweep_columns(const struct fc_sweep *sweep, struct fc_summary_columns *columns)
 {
+    /* A summary without values, which only carries the names of one setting's measures. */
     struct fc_summary *names = malloc(sizeof *names);
     bool ok = names || fc_fail_memory();
     for (uint32_t i = 0; i < sweep->key_count; i++)

@@ -6,7 +6,8 @@
 #include "sim/results/summary_csv.h"
 #include "sim/sweep/sweep.h"
 
-/* Adds to `columns`, which the caller finishes in any case. False: with a message. */
+/* Adds the sweep's columns to `columns`, which the caller finishes even on failure. On failure,
+ * prints an error and returns false. */
 bool fc_sweep_columns(const struct fc_sweep *sweep, struct fc_summary_columns *columns);
 
 #endif

@@ -1,4 +1,6 @@
-/* Error messages of the commands that work on sweeps, figures and archives. */
+/* Error messages of the commands that work on sweeps, figures and archives. All three functions
+ * return false, so that a caller can write `return fc_fail(...)` or `ok = condition ||
+ * fc_fail(...)`. */
 #ifndef FC_SIM_SWEEP_ERRORS_H
 #define FC_SIM_SWEEP_ERRORS_H
 

@@ -47,8 +47,6 @@ bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struc
     return ok;
 }
 
-/* -- checksum ---------------------------------------------------------------------------------- */
-
 struct fc_checksum fc_checksum_of(struct fc_span bytes)
 {
     struct fc_checksum sum;

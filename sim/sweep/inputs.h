@@ -7,25 +7,24 @@
 
 struct fc_input {
     const char *path;
-    const char *module; /* its name; NULL for data */
+    const char *module; /* the module's name; NULL for a data file */
     const char *source; /* of a module; NULL if not found */
     bool stale;         /* the source is newer than the module */
     char *new_path;     /* `visit` may set an allocated string, which replaces the path */
 };
-/* Calls `visit` for each file, until it returns false. */
+/* Calls `visit` for each file. Stops and returns false if `visit` does, or if a new path cannot be
+ * set. Takes ownership of each `new_path`. */
 bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struct fc_input *input),
                     void *ctx);
-/* Sets the file of a module. False: with a message. */
+/* Sets the file of a module. On failure, prints an error and returns false. */
 bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const char *path);
-
-/* SHA-256 checksums in hexadecimal, as sha256sum prints them. */
 
 enum { FC_STUDY_FILE_BYTES_MAX = 1 << 30 }; /* of an input file, or any file in an archive */
 struct fc_checksum {
     char hex[65];
 };
 struct fc_checksum fc_checksum_of(struct fc_span bytes);
-/* Errors as fc_file_read. */
+/* Returns the errors of fc_file_read. */
 FC_MUST_USE enum fc_err fc_checksum_file(const char *path, struct fc_checksum *out);
 
 #endif

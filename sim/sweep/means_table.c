@@ -23,14 +23,15 @@ enum {
     CELL_SIZE = FC_LABEL_SIZE + FC_SUMMARY_SET_MAX
 };
 
+/* One row: a combination of the varied values. */
 struct setting {
-    struct fc_buf sets; /* "key=value" of each, with its NUL */
+    struct fc_buf sets; /* "key=value" for each varied key, each with its NUL */
     uint32_t runs;
     double *values[COLUMNS];
 };
 struct fc_means {
     struct setting *settings;
-    uint32_t setting_count, seeds, runs, set_count;
+    uint32_t setting_count, seeds, runs, set_count; /* `set_count` is the number of varied keys */
     bool has_eclipses;
     const char *traffic_note;
     struct fc_warnings warnings; /* `count` is a number of runs */
@@ -77,11 +78,13 @@ bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summa
     table->set_count = summary->set_count;
     if (!table->traffic_note)
         table->traffic_note = fc_label_traffic_note(summary);
+
     for (int i = 0; i < COLUMNS; i++) {
         if (!fc_list_room_of(setting->values[i], setting->runs))
             return false;
         setting->values[i][setting->runs] = summary->value[columns[i].measure] * columns[i].scale;
     }
+
     setting->runs++;
     table->runs++;
     table->has_eclipses |= !isnan(summary->value[FC_MEASURE_ECLIPSED_SHARE]);
@@ -92,7 +95,7 @@ bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summa
     return !setting->sets.failed;
 }
 
-/* Decimals that show so many significant digits of a value. */
+/* The number of decimals, from 0 to 6, that shows `digits` significant digits of a value. */
 static int decimals_for(double value, int digits)
 {
     int decimals = value != 0 ? digits - 1 - (int)floor(log10(fabs(value))) : 0;
@@ -103,6 +106,7 @@ void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
 {
     if (figure->count == 0) {
         snprintf(out, FC_MEANS_CELL_SIZE, "-");
+        /* half the interval's width shows in 6 decimals */
     } else if (figure->count > 1 && figure->half >= 5e-7) {
         int decimals = decimals_for(figure->half, 2);
         snprintf(out, FC_MEANS_CELL_SIZE, "%.*f +-%.*f", decimals, figure->mean, decimals,
@@ -120,10 +124,10 @@ void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
     }
 }
 
-/* The columns are the settings, the number of runs and the measures. Returns the column's title,
- * which a setting has in its cells instead. */
-static const char *cell_of(const struct fc_means *table, const struct setting *setting,
-                           uint32_t column, char out[CELL_SIZE])
+/* Writes a cell and returns its column's title. That is "" for a varied key, whose cells name
+ * it. */
+static const char *format_cell(const struct fc_means *table, const struct setting *setting,
+                               uint32_t column, char out[CELL_SIZE])
 {
     if (column < table->set_count) {
         struct fc_span rest = fc_buf_span(&setting->sets), set = rest;
@@ -144,29 +148,29 @@ static const char *cell_of(const struct fc_means *table, const struct setting *s
 /* The width of a column; 0 if there are several rows and all have the same text in it. */
 static int width_of(const struct fc_means *table, const struct setting *first, uint32_t column)
 {
-    char same[CELL_SIZE], cell[CELL_SIZE];
-    size_t width = strlen(cell_of(table, first, column, same));
-    bool shown = first->runs == table->runs;
-    for (const struct setting *at = first; at < table->settings + table->setting_count; at++) {
-        if (at->runs == 0)
+    char first_cell[CELL_SIZE], cell[CELL_SIZE];
+    size_t width = strlen(format_cell(table, first, column, first_cell));
+    bool shown = first->runs == table->runs; /* it is the only row */
+    for (const struct setting *row = first; row < table->settings + table->setting_count; row++) {
+        if (row->runs == 0)
             continue;
-        cell_of(table, at, column, cell);
-        shown = shown || strcmp(cell, same) != 0;
+        format_cell(table, row, column, cell);
+        shown = shown || strcmp(cell, first_cell) != 0;
         width = strlen(cell) > width ? strlen(cell) : width;
     }
     return shown ? (int)width + 2 : 0;
 }
 
 static void print_row(const struct fc_means *table, const struct setting *setting,
-                      const int *widths, bool titles, FILE *out)
+                      const int *widths, bool is_header, FILE *out)
 {
     char cell[CELL_SIZE];
     int padding = 0;
     for (uint32_t i = 0; i < table->set_count + COLUMNS + table->has_eclipses; i++) {
         if (widths[i] == 0)
             continue;
-        const char *title = cell_of(table, setting, i, cell);
-        const char *text = !titles ? cell : !title[0] && padding == 0 ? "values" : title;
+        const char *title = format_cell(table, setting, i, cell);
+        const char *text = !is_header ? cell : !title[0] && padding == 0 ? "values" : title;
         fprintf(out, "%*s%s", padding, "", text);
         padding = widths[i] - (int)strlen(text);
     }
@@ -184,13 +188,15 @@ void fc_means_print(const struct fc_means *table, FILE *out)
         first++;
     for (uint32_t i = 0; i < count; i++)
         widths[i] = width_of(table, first, i);
+
     print_row(table, first, widths, true, out);
-    for (const struct setting *at = first; at < end; at++)
-        if (at->runs > 0)
-            print_row(table, at, widths, false, out);
+    for (const struct setting *row = first; row < end; row++)
+        if (row->runs > 0)
+            print_row(table, row, widths, false, out);
+
     for (uint32_t i = 0; i < count; i++) {
         char cell[CELL_SIZE];
-        const char *title = cell_of(table, first, i, cell);
+        const char *title = format_cell(table, first, i, cell);
         if (widths[i] == 0)
             fprintf(out, "%s%s%s%s", constants++ ? ", " : "In every row: ", title,
                     title[0] ? " = " : "", cell);

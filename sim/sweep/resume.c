@@ -17,8 +17,8 @@ struct range { /* of bytes in a file */
 enum { ROWS, PER_NODE, FILES };
 struct record { /* a run that has a row */
     uint32_t run;
-    struct range in[FILES];
-    struct fc_checksum per_node;
+    struct range ranges[FILES];  /* its bytes in each file */
+    struct fc_checksum per_node; /* what its per-node rows must hash to */
     bool complete;
 };
 struct recovery {
@@ -40,11 +40,12 @@ bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results)
 {
     if (mkdir(results, 0777) != 0 && errno != EEXIST)
         return fc_fail_file(results, FC_E_IO);
+
     struct fc_buf found = {0};
     struct fc_span id = fc_span_str(sweep->id.hex);
     char *path = fc_path_join(results, "sweep-id");
     enum fc_err err = path ? fc_file_write(path, id, 0644, true) : FC_E_NOMEM;
-    if (err == FC_E_KNOWN)
+    if (err == FC_E_KNOWN) /* the file exists */
         err = fc_file_read(path, sizeof sweep->id, &found);
     bool ok = err == FC_OK || fc_fail_file(results, err);
     if (ok && found.len > 0 && !fc_span_begins(fc_buf_span(&found), id))
@@ -72,12 +73,13 @@ static bool add_record(void *ctx, const struct fc_run_row *row)
         return fc_fail("%s was begun by build %s, but this is build %s; resume with that build, or "
                        "start again without --resume",
                        row->path, commit ? commit : "unknown", fc_build_commit());
+
     if (!fc_coverage_add(&recovery->coverage, row, &index))
         return false;
     if (!fc_list_room_of(recovery->records, recovery->count))
         return fc_fail_memory();
     struct record *record = &recovery->records[recovery->count++];
-    *record = (struct record){.run = row->run, .in[ROWS] = {row->offset, row->text.len}};
+    *record = (struct record){.run = row->run, .ranges[ROWS] = {row->offset, row->text.len}};
     snprintf(record->per_node.hex, sizeof record->per_node.hex, "%s", per_node ? per_node : "");
     return true;
 }
@@ -88,7 +90,8 @@ static int by_run(const void *a, const void *b)
     return (left > right) - (left < right);
 }
 
-/* A run's rows count only if they have the checksum that its summary recorded. */
+/* Records where a run's block of per-node rows lies, if the block has the checksum that the run's
+ * summary recorded. `end` is the offset after the block. Clears `block`. */
 static void match_block(struct recovery *recovery, uint32_t run, uint64_t end, struct fc_buf *block)
 {
     struct record key = {.run = run}, *record = NULL;
@@ -96,15 +99,18 @@ static void match_block(struct recovery *recovery, uint32_t run, uint64_t end, s
         record = bsearch(&key, recovery->records, recovery->count, sizeof key, by_run);
     struct fc_checksum sum = fc_checksum_of(fc_buf_span(block));
     if (record && strcmp(sum.hex, record->per_node.hex) == 0)
-        record->in[PER_NODE] = (struct range){end - block->len, block->len};
+        record->ranges[PER_NODE] = (struct range){end - block->len, block->len};
     fc_buf_clear(block);
 }
 
+/* Splits the per-node table into blocks of rows with the same run number. An unfinished last line
+ * is ignored. */
 static bool scan_per_node(struct recovery *recovery, const char *path)
 {
     FILE *file = fopen(path, "re");
     if (!file)
         return errno == ENOENT || fc_fail_file(path, FC_E_IO);
+
     struct fc_buf block = {0};
     char *line = NULL;
     size_t capacity = 0;
@@ -151,21 +157,23 @@ static bool copy_range(FILE *from, struct range range, FILE *to)
     return ok;
 }
 
-/* Replaces the file atomically, so that a second interruption loses nothing. */
-static bool rewrite(const struct recovery *recovery, const char *path, int which)
+/* Keeps only the complete runs in the file ROWS or PER_NODE. Replaces it atomically, so that a
+ * second interruption loses nothing. */
+static bool rewrite_file(const struct recovery *recovery, const char *path, int which)
 {
     struct fc_file_draft draft;
-    struct stat about;
-    if (stat(path, &about) != 0)
+    struct stat info;
+    if (stat(path, &info) != 0)
         return errno == ENOENT || fc_fail_file(path, FC_E_IO);
+
     FILE *from = fopen(path, "re");
     enum fc_err err = from ? fc_file_draft_open(path, &draft) : FC_E_IO;
     if (err == FC_OK) {
         bool ok = which == ROWS || copy_range(from, recovery->header, draft.stream);
         for (uint32_t i = 0; ok && i < recovery->count; i++)
             if (recovery->records[i].complete)
-                ok = copy_range(from, recovery->records[i].in[which], draft.stream);
-        err = fc_file_draft_close(&draft, about.st_mode & 0777, ok);
+                ok = copy_range(from, recovery->records[i].ranges[which], draft.stream);
+        err = fc_file_draft_close(&draft, info.st_mode & 0777, ok);
         err = ok ? err : FC_E_IO;
     }
     bool ok = err == FC_OK || fc_fail_file(path, err);
@@ -176,8 +184,8 @@ static bool rewrite(const struct recovery *recovery, const char *path, int which
 
 static bool is_regular_or_absent(const char *path)
 {
-    struct stat about;
-    return !path || stat(path, &about) != 0 || S_ISREG(about.st_mode) ||
+    struct stat info;
+    return !path || stat(path, &info) != 0 || S_ISREG(info.st_mode) ||
            fc_fail("%s: --resume needs a regular file", path);
 }
 
@@ -191,13 +199,14 @@ bool fc_sweep_recover(const struct fc_sweep *sweep, const struct fc_sweep_paths 
         qsort(recovery.records, recovery.count, sizeof *recovery.records, by_run);
     if (ok && paths->per_node)
         ok = scan_per_node(&recovery, paths->per_node);
+
     for (uint32_t i = 0; ok && i < recovery.count; i++) {
         struct record *record = &recovery.records[i];
-        record->complete = (!paths->per_node || record->in[PER_NODE].len > 0) &&
+        record->complete = (!paths->per_node || record->ranges[PER_NODE].len > 0) &&
                            (!paths->results || has_folder(sweep, paths->results, record->run));
     }
-    ok = ok && rewrite(&recovery, paths->rows, ROWS) &&
-         (!paths->per_node || rewrite(&recovery, paths->per_node, PER_NODE));
+    ok = ok && rewrite_file(&recovery, paths->rows, ROWS) &&
+         (!paths->per_node || rewrite_file(&recovery, paths->per_node, PER_NODE));
     fc_coverage_finish(&recovery.coverage);
     free(recovery.records);
     return ok;

@@ -4,12 +4,15 @@
 
 #include "sim/sweep/sweep.h"
 
-struct fc_sweep_paths { /* NULL: not wanted */
+/* The outputs of a sweep: the summaries, the per-node table and the folder of results. Those that
+ * are not wanted are NULL. */
+struct fc_sweep_paths {
     const char *rows, *per_node, *results;
 };
 /* The folder of a run within `results`, which the caller frees; NULL when out of memory. */
 char *fc_sweep_folder(const struct fc_sweep *sweep, const char *results, uint32_t number);
-/* Creates `results` and marks it as this sweep's. False, with a message, if it is another's. */
+/* Creates `results` and marks it as this sweep's. If it is another's, prints an error and returns
+ * false. */
 bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results);
 
 /* Rewrites the files so that they hold exactly the runs that are complete in all of them, in the

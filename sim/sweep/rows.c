@@ -7,6 +7,7 @@
 #include "store/util/list.h"
 #include "store/util/os/path.h"
 
+/* Reads the row's position in its sweep, if it has one. Returns false if that is invalid. */
 static bool read_position(struct fc_run_row *row)
 {
     uint64_t run = 0, runs = 0;
@@ -22,7 +23,7 @@ static bool read_position(struct fc_run_row *row)
     return true;
 }
 
-static bool refuse(const struct fc_run_row *row)
+static bool report_invalid_row(const struct fc_run_row *row)
 {
     if (row->line == 1 && fc_span_begins(row->text, fc_span_str("name,seed,")))
         return fc_fail("%s is CSV, but JSON lines are needed; run the sweep without --csv",
@@ -40,7 +41,9 @@ static bool visit_row(struct fc_run_row *row, bool (*visit)(void *, const struct
     row->json = json;
     bool valid = err == FC_OK && fc_json_kind(fc_json_get(json, "measures")) == FC_JSON_OBJECT &&
                  read_position(row);
-    bool ok = valid ? visit(ctx, row) : err == FC_E_NOMEM ? fc_fail_memory() : refuse(row);
+    bool ok = valid               ? visit(ctx, row)
+              : err == FC_E_NOMEM ? fc_fail_memory()
+                                  : report_invalid_row(row);
     fc_json_free(json);
     return ok;
 }
@@ -51,6 +54,7 @@ static bool read_file(const char *path, bool skip_torn,
     FILE *file = fopen(path, "re");
     if (!file)
         return fc_fail_file(path, FC_E_IO);
+
     struct fc_run_row row = {.path = path};
     char *line = NULL;
     size_t capacity = 0;
@@ -75,8 +79,8 @@ static bool read_file(const char *path, bool skip_torn,
 bool fc_rows_read(const char *path, bool skip_torn,
                   bool (*visit)(void *ctx, const struct fc_run_row *row), void *ctx)
 {
-    struct stat about;
-    if (stat(path, &about) != 0 || !S_ISDIR(about.st_mode))
+    struct stat info;
+    if (stat(path, &info) != 0 || !S_ISDIR(info.st_mode))
         return read_file(path, skip_torn, visit, ctx);
     char *summary = fc_path_join(path, "summary.json");
     bool ok = summary ? read_file(summary, skip_torn, visit, ctx) : fc_fail_memory();
@@ -99,9 +103,10 @@ bool fc_coverage_add(struct fc_sweep_coverage *coverage, const struct fc_run_row
         if (!added->has)
             return fc_fail_memory();
     }
+
     struct fc_coverage_sweep *sweep = &coverage->sweeps[at];
     if (row->runs != sweep->runs)
-        return refuse(row);
+        return report_invalid_row(row);
     if (sweep->has[row->run])
         return fc_fail("%s:%" PRIu64 ": run %u of the sweep occurs twice; give each shard once",
                        row->path, row->line, row->run);

@@ -12,12 +12,13 @@ struct fc_run_row { /* valid during the call of `visit` */
     const struct fc_json_value *json;
     const struct fc_json_value *sweep; /* NULL: a single run, or from an earlier release */
     const char *sweep_id;              /* "" without `sweep` */
-    uint32_t run, runs;                /* its number from 1, of so many; 0 without `sweep` */
+    uint32_t run, runs; /* its number from 1, and the sweep's total; 0 without `sweep` */
 };
 enum { FC_SWEEP_RUNS_MAX = 10000000 };
 
-/* Calls `visit` for each row of a file, or for the summary of a results folder. With `skip_torn`,
- * a last row without a line break is ignored. False if `visit` returns false, or with a message. */
+/* Calls `visit` for each row of a file, or for the summary of a results folder. With `skip_torn`, a
+ * last row without a line break is ignored. Returns false if `visit` does, or after printing an
+ * error. */
 bool fc_rows_read(const char *path, bool skip_torn,
                   bool (*visit)(void *ctx, const struct fc_run_row *row), void *ctx);
 
@@ -30,8 +31,8 @@ struct fc_sweep_coverage {
     } *sweeps;
     uint32_t count;
 };
-/* Counts a row that has `sweep`, and gives the index of its sweep. False, with a message, if the
- * run has been counted before. */
+/* Counts a row that has `sweep`, and gives the index of its sweep. If the run has been counted
+ * before, prints an error and returns false. */
 bool fc_coverage_add(struct fc_sweep_coverage *coverage, const struct fc_run_row *row,
                      uint32_t *index);
 /* Describes what is missing: "3 of 8 runs are missing (2, 5, 8)". False if nothing is. */

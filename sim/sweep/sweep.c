@@ -41,6 +41,7 @@ bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *
         out->seed = run->seed;
         return true;
     }
+
     fc_scenario_finish(out);
     fprintf(stderr, "fedcat-sim: %s", error.text[0] ? error.text : fc_err_text(err));
     for (uint32_t i = 0; i < run->set_count; i++)
@@ -49,7 +50,8 @@ bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *
     return false;
 }
 
-/* Appends the path and the checksum of a file, unless they are there already. */
+/* Appends the path of a file, a NUL and its checksum to the buffer `ctx`, unless they are there
+ * already. */
 static bool identify_input(void *ctx, struct fc_input *input)
 {
     struct fc_buf *seen = ctx;
@@ -58,6 +60,7 @@ static bool identify_input(void *ctx, struct fc_input *input)
     for (size_t at = 0; at < seen->len; at += strlen((char *)seen->data + at) + 1 + sizeof sum)
         if (strcmp((char *)seen->data + at, input->path) == 0)
             return true;
+
     enum fc_err err = fc_checksum_file(input->path, &sum);
     if (err != FC_OK)
         return fc_fail_file(input->path, err);
@@ -66,6 +69,7 @@ static bool identify_input(void *ctx, struct fc_input *input)
     return !seen->failed || fc_fail_memory();
 }
 
+/* Appends the scenario, the values and the seeds, for the sweep's id. */
 static void identify_settings(const struct fc_sweep *sweep, struct fc_buf *out)
 {
     fc_buf_append(out, sweep->base.name, strlen(sweep->base.name) + 1);
@@ -82,12 +86,13 @@ static void identify_settings(const struct fc_sweep *sweep, struct fc_buf *out)
 
 bool fc_sweep_plan(struct fc_sweep *sweep)
 {
-    double total = sweep->seed_count;
+    double total = sweep->seed_count; /* a double cannot overflow */
     for (uint32_t i = 0; i < sweep->key_count; i++)
         total *= sweep->keys[i].count;
     if (total > FC_SWEEP_RUNS_MAX)
         return fc_fail("the sweep has %.0f runs; the limit is %d", total, FC_SWEEP_RUNS_MAX);
     sweep->runs = (uint32_t)total;
+
     struct fc_buf identity = {0};
     bool ok = true;
     for (uint32_t number = 1; ok && number <= sweep->runs; number += sweep->seed_count) {
@@ -100,9 +105,10 @@ bool fc_sweep_plan(struct fc_sweep *sweep)
             fc_scenario_finish(&scenario);
         }
     }
+
     identify_settings(sweep, &identity);
     sweep->id = fc_checksum_of(fc_buf_span(&identity));
-    sweep->id.hex[16] = 0;
+    sweep->id.hex[16] = 0; /* the id is the first 16 digits */
     ok = ok && (!identity.failed || fc_fail_memory());
     fc_buf_finish(&identity);
     return ok;
@@ -135,6 +141,7 @@ bool fc_sweep_describe(const struct fc_sweep *sweep, const struct fc_sweep_run *
     for (uint32_t i = 0; i < run->set_count; i++)
         fc_json_text(json, NULL, run->sets[i]);
     fc_json_end(json);
+
     fc_json_array(json, "inputs");
     bool ok = fc_inputs_each(scenario, describe_input, json);
     fc_json_end(json);
@@ -159,6 +166,7 @@ void fc_sweep_per_node(const struct fc_sweep_run *run, struct fc_span nodes_csv,
         fc_csv_span(header, fc_span(run->sets[i], key_len));
         fc_csv_text(&prefix, run->sets[i] + key_len + (run->sets[i][key_len] != 0));
     }
+
     for (size_t at = 0; at < nodes_csv.len;) {
         const uint8_t *line = nodes_csv.data + at, *end = memchr(line, '\n', nodes_csv.len - at);
         size_t len = end ? (size_t)(end - line) + 1 : nodes_csv.len - at;

@@ -1,5 +1,7 @@
 /* A sweep's definition: a base scenario, the values of the keys that it varies, and seeds. Runs are
- * numbered from 1; the seed changes fastest, then the last key. */
+ * numbered from 1; the seed changes fastest, then the last key.
+ *
+ * Functions that can fail print an error and return false. */
 #ifndef FC_SIM_STUDY_SWEEP_H
 #define FC_SIM_STUDY_SWEEP_H
 
@@ -31,15 +33,16 @@ struct fc_sweep_run {
     uint32_t set_count;
 };
 
-/* Checks every combination of values, and sets `runs` and `id`. False: with a message. */
+/* Checks every combination of values, and sets `runs` and `id`. */
 bool fc_sweep_plan(struct fc_sweep *sweep);
 bool fc_sweep_in_shard(const struct fc_sweep *sweep, uint32_t number);
+/* Gets the seed and the values of run `number`. */
 void fc_sweep_run(const struct fc_sweep *sweep, uint32_t number, struct fc_sweep_run *out);
-/* The checked scenario of a run. False: with a message, and `out` needs no finish. */
+/* Builds and checks the scenario of a run. The caller finishes `out` on success only. */
 bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
                        struct fc_scenario *out);
 /* Appends the row's member `sweep` as a JSON object. `per_node` are the run's rows in the per-node
- * table, or empty. False: with a message. */
+ * table, or empty. */
 bool fc_sweep_describe(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
                        struct fc_scenario *scenario, struct fc_span per_node, struct fc_buf *out);
 /* Turns a run's nodes.csv into its part of the per-node table: the run's number, seed and varied
