@@ -51,13 +51,15 @@ static void append(char text[TEXT_SIZE], const char *separator, const char *more
 /* Leaves `*scale` unchanged if `text` is NULL. */
 static bool read_scale(const char *text, enum fc_plot_scale *scale)
 {
-    static const char *const names[] = {"linear", "fit", "log"};
-    for (int i = 0; text && i < 3; i++)
+    static const char *const names[] = {"linear", "fit", "log"}; /* as in enum fc_plot_scale */
+    if (!text)
+        return true;
+    for (int i = 0; i < 3; i++)
         if (strcmp(text, names[i]) == 0) {
             *scale = (enum fc_plot_scale)i;
             return true;
         }
-    return !text || fc_fail("a scale is linear, fit or log, not '%s'", text);
+    return fc_fail("a scale is linear, fit or log, not '%s'", text);
 }
 
 static const char *measure_at(const void *ctx, uint32_t index)
@@ -69,8 +71,10 @@ static const char *measure_at(const void *ctx, uint32_t index)
 /* Names with a dot belong to a module or a class, so only the runs can tell whether they exist. */
 static bool check_measure(const char *name)
 {
+    if (strchr(name, '.'))
+        return true;
     for (uint32_t i = 0; i < FC_MEASURE_COUNT; i++)
-        if (strchr(name, '.') || strcmp(measure_at(NULL, i), name) == 0)
+        if (strcmp(measure_at(NULL, i), name) == 0)
             return true;
     const char *suggestion = fc_nearest(name, measure_at, NULL);
     if (suggestion)
@@ -119,8 +123,9 @@ static bool check_varied(const struct figure *figure, const char *option, const 
     char list[TEXT_SIZE] = "";
     for (uint32_t i = 0; i < keys->count; i++)
         append(list, ", ", keys->list[i]);
-    return fc_strings_find(keys, key) < keys->count ||
-           fc_fail("%s %s: the runs do not vary this key; they vary %s", option, key,
+    if (fc_strings_find(keys, key) < keys->count)
+        return true;
+    return fc_fail("%s %s: the runs do not vary this key; they vary %s", option, key,
                    list[0] ? list : "none");
 }
 
@@ -156,7 +161,9 @@ static bool choose_x(struct figure *figure)
     for (uint32_t i = 0; i < keys->count; i++) {
         if (!use_as_x(figure, keys->list[i]))
             return false;
-        uint64_t score = (uint64_t)figure->numeric << 32 | figure->x_texts.count;
+        uint64_t score = figure->x_texts.count;
+        if (figure->numeric)
+            score += UINT64_C(1) << 32; /* more than any count */
         if (score > best_score && !is_series(&figure->spec, keys->list[i])) {
             best = keys->list[i];
             best_score = score;
@@ -201,6 +208,29 @@ static struct fc_measure_label label_without_class(const struct fc_figure_spec *
     return label;
 }
 
+static bool ends_phrase(char c)
+{
+    return c == ',' || c == ':' || c == 0;
+}
+
+/* The length of the longest common prefix, up to `len`, that ends a phrase in both labels. */
+static size_t common_phrase_len(const char *a, const char *b, size_t len)
+{
+    for (; len > 0; len--)
+        if (strncmp(a, b, len) == 0 && ends_phrase(a[len]) && ends_phrase(b[len]))
+            break;
+    return len;
+}
+
+static const char *generic_axis_name(const char *unit)
+{
+    if (strcmp(unit, "us") == 0)
+        return "Time";
+    if (strcmp(unit, "B") == 0)
+        return "Data";
+    return strcmp(unit, "share") == 0 ? "Share" : "Value";
+}
+
 /* Several measures share an axis named by what their names have in common: "Latency: hub". Their
  * lines are named by the rest: "median". */
 static void name_measures(struct figure *figure, char axis[TEXT_SIZE])
@@ -211,24 +241,19 @@ static void name_measures(struct figure *figure, char axis[TEXT_SIZE])
     size_t len = strlen(first.text);
     for (uint32_t i = 1; i < spec->measure_count; i++) {
         struct fc_measure_label other = label_without_class(spec, i, class);
-        while (len > 0 && (strncmp(first.text, other.text, len) != 0 ||
-                           !strchr(",:", first.text[len]) || !strchr(",:", other.text[len])))
-            len--;
+        len = common_phrase_len(first.text, other.text, len);
     }
 
     for (uint32_t i = 0; spec->measure_count > 1 && i < spec->measure_count; i++) {
         struct fc_measure_label label = label_without_class(spec, i, class);
         const char *rest = label.text + len;
-        append(figure->measure_names[i], "", len == 0 ? rest : *rest ? rest + 2 : "all nodes");
+        if (len > 0) /* skip the ", " or ": " */
+            rest = *rest ? rest + 2 : "all nodes";
+        append(figure->measure_names[i], "", rest);
     }
 
     first.text[len] = 0;
-    append(axis, "",
-           len > 0                            ? first.text
-           : strcmp(first.unit, "us") == 0    ? "Time"
-           : strcmp(first.unit, "B") == 0     ? "Data"
-           : strcmp(first.unit, "share") == 0 ? "Share"
-                                              : "Value");
+    append(axis, "", len > 0 ? first.text : generic_axis_name(first.unit));
     append(axis, "", class);
 }
 
@@ -261,9 +286,10 @@ static bool add_entry(struct figure *figure, const struct fc_sample *sample, uin
     if (entry.line == UINT32_MAX || !fc_list_room_of(figure->entries, figure->entry_count))
         return fc_fail_memory();
     figure->entries[figure->entry_count++] = entry;
-    return entry.line < FC_FIGURE_LINES_MAX ||
-           fc_fail("the figure has more than %d lines; select some with --where",
-                   FC_FIGURE_LINES_MAX);
+    if (entry.line >= FC_FIGURE_LINES_MAX)
+        return fc_fail("the figure has more than %d lines; select some with --where",
+                       FC_FIGURE_LINES_MAX);
+    return true;
 }
 
 static void label_axis(char out[TEXT_SIZE], const char *given, const char *name, const char *unit)
@@ -286,19 +312,20 @@ static void warn_about_missing_values(const struct figure *figure, uint32_t meas
         uint32_t count = fc_figure_of(sample->values[measure], sample->runs).count;
         runs += sample->runs;
         missing += sample->runs - count;
-        if (count == sample->runs || points++ > 0)
+        if (count == sample->runs)
             continue;
+        points++;
+        if (points > 1)
+            continue; /* only the first point is named */
         for (uint32_t j = 0; j < keys->count; j++) {
             append(first, ", ", keys->list[j]);
             append(first, "=", fc_sample_value(sample, keys->list[j]));
         }
     }
+    const char *preposition = points > 1 ? ", for example at " : " at ";
     if (missing > 0)
         (void)fc_fail("warning: %s has no value in %u of %u runs%s%s",
-                      figure->spec.measures[measure], missing, runs,
-                      !first[0]    ? ""
-                      : points > 1 ? ", for example at "
-                                   : " at ",
+                      figure->spec.measures[measure], missing, runs, first[0] ? preposition : "",
                       first);
 }
 
@@ -506,8 +533,10 @@ static bool may_replace(const char *path)
         return true;
     size_t len = fread(start, 1, sizeof start, file);
     (void)fclose(file);
-    return memcmp(start, header, len) == 0 ||
-           fc_fail("the figure's data would replace %s; choose another name for the figure", path);
+    if (memcmp(start, header, len) != 0)
+        return fc_fail("the figure's data would replace %s; choose another name for the figure",
+                       path);
+    return true;
 }
 
 static bool save_both(const char *path, const struct fc_plot_sheet *sheet, const struct fc_buf *csv)

@@ -44,7 +44,9 @@ static void name_classes(const struct fc_scenario *scenario, struct fc_summary *
 {
     if (scenario->class_count == 0)
         return;
-    summary->class_count = scenario->class_count + may_have_other_class(scenario);
+    summary->class_count = scenario->class_count;
+    if (may_have_other_class(scenario))
+        summary->class_count++;
     for (uint32_t i = 0; i < summary->class_count; i++)
         snprintf(summary->classes[i].name, sizeof summary->classes[i].name, "%s",
                  fc_scenario_class(scenario, i).name);

@@ -16,13 +16,17 @@ bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const 
     fc_buf_append(&text, "", 1);
     bool ok = !text.failed && fc_scenario_set(scenario, (char *)text.data, &error) == FC_OK;
     fc_buf_finish(&text);
-    return ok || fc_fail("%s", error.text);
+    if (!ok)
+        return fc_fail("%s", error.text);
+    return true;
 }
 
 static bool visit_data(char **path, bool (*visit)(void *, struct fc_input *), void *ctx)
 {
     struct fc_input input = {.path = *path};
-    bool ok = !*path || visit(ctx, &input);
+    if (!*path)
+        return true;
+    bool ok = visit(ctx, &input);
     if (input.new_path) {
         free(*path);
         *path = input.new_path;
@@ -40,8 +44,9 @@ bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struc
     for (uint32_t i = 0; ok && fc_scenario_module_files(scenario, i, &files); i++) {
         struct fc_input input = {files.object, files.name, files.source[0] ? files.source : NULL,
                                  files.stale};
-        ok = visit(ctx, &input) &&
-             (!input.new_path || fc_inputs_set_module(scenario, files.name, input.new_path));
+        ok = visit(ctx, &input);
+        if (ok && input.new_path)
+            ok = fc_inputs_set_module(scenario, files.name, input.new_path);
         free(input.new_path);
     }
     return ok;

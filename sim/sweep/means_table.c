@@ -99,7 +99,9 @@ bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summa
 static int decimals_for(double value, int digits)
 {
     int decimals = value != 0 ? digits - 1 - (int)floor(log10(fabs(value))) : 0;
-    return decimals < 0 ? 0 : decimals > 6 ? 6 : decimals;
+    if (decimals < 0)
+        return 0;
+    return decimals > 6 ? 6 : decimals;
 }
 
 void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
@@ -122,6 +124,12 @@ void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
             mean[len - 1] = 0;
         snprintf(out, FC_MEANS_CELL_SIZE, "%s%s", mean, figure->count > 1 ? " +-0" : "");
     }
+}
+
+/* The varied keys, the number of runs, and the measures, of which the last is optional. */
+static uint32_t column_count(const struct fc_means *table)
+{
+    return table->set_count + 1 + (table->has_eclipses ? COLUMNS : COLUMNS - 1);
 }
 
 /* Writes a cell and returns its column's title. That is "" for a varied key, whose cells name
@@ -166,11 +174,14 @@ static void print_row(const struct fc_means *table, const struct setting *settin
 {
     char cell[CELL_SIZE];
     int padding = 0;
-    for (uint32_t i = 0; i < table->set_count + COLUMNS + table->has_eclipses; i++) {
+    for (uint32_t i = 0; i < column_count(table); i++) {
         if (widths[i] == 0)
             continue;
         const char *title = format_cell(table, setting, i, cell);
-        const char *text = !is_header ? cell : !title[0] && padding == 0 ? "values" : title;
+        bool is_first_column = padding == 0;
+        if (is_first_column && !title[0])
+            title = "values";
+        const char *text = is_header ? title : cell;
         fprintf(out, "%*s%s", padding, "", text);
         padding = widths[i] - (int)strlen(text);
     }
@@ -181,7 +192,7 @@ void fc_means_print(const struct fc_means *table, FILE *out)
 {
     const struct setting *first = table->settings, *end = first + table->setting_count;
     int widths[FC_SUMMARY_SETS_MAX + 1 + COLUMNS] = {0}, constants = 0;
-    uint32_t count = table->set_count + COLUMNS + table->has_eclipses;
+    uint32_t count = column_count(table);
     if (table->runs == 0)
         return;
     while (first->runs == 0)

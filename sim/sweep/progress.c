@@ -19,7 +19,11 @@ void fc_eta_show(struct fc_eta *progress, uint32_t done, double elapsed_s)
 
     uint32_t finished = progress->resumed + done;
     uint32_t percent = (uint32_t)((uint64_t)finished * 100 / progress->total);
-    double pause_s = progress->terminal ? 0.2 : percent / 10 > progress->shown_tenth ? 0 : 60;
+    double pause_s = 60;
+    if (progress->terminal)
+        pause_s = 0.2;
+    else if (percent / 10 > progress->shown_tenth)
+        pause_s = 0;
     if (elapsed_s - progress->shown_s < pause_s)
         return;
 

@@ -116,8 +116,10 @@ static bool scan_per_node(struct recovery *recovery, const char *path)
     size_t capacity = 0;
     uint64_t offset = 0;
     uint32_t run = 0;
-    ssize_t len;
-    while (!block.failed && (len = getline(&line, &capacity, file)) > 0 && line[len - 1] == '\n') {
+    while (!block.failed) {
+        ssize_t len = getline(&line, &capacity, file);
+        if (len <= 0 || line[len - 1] != '\n')
+            break;
         uint32_t number = (uint32_t)strtoul(line, NULL, 10);
         if (offset == 0 && strncmp(line, "run,", 4) == 0)
             recovery->header.len = (uint64_t)len;
@@ -127,7 +129,12 @@ static bool scan_per_node(struct recovery *recovery, const char *path)
         fc_buf_append(&block, line, (size_t)len);
         offset += (uint64_t)len;
     }
-    bool ok = block.failed ? fc_fail_memory() : !ferror(file) || fc_fail_file(path, FC_E_IO);
+
+    bool ok = true;
+    if (block.failed)
+        ok = fc_fail_memory();
+    else if (ferror(file))
+        ok = fc_fail_file(path, FC_E_IO);
     match_block(recovery, run, offset, &block);
     fc_buf_finish(&block);
     free(line);
@@ -169,12 +176,15 @@ static bool rewrite_file(const struct recovery *recovery, const char *path, int 
     FILE *from = fopen(path, "re");
     enum fc_err err = from ? fc_file_draft_open(path, &draft) : FC_E_IO;
     if (err == FC_OK) {
-        bool ok = which == ROWS || copy_range(from, recovery->header, draft.stream);
+        bool ok = true;
+        if (which == PER_NODE)
+            ok = copy_range(from, recovery->header, draft.stream);
         for (uint32_t i = 0; ok && i < recovery->count; i++)
             if (recovery->records[i].complete)
                 ok = copy_range(from, recovery->records[i].ranges[which], draft.stream);
         err = fc_file_draft_close(&draft, info.st_mode & 0777, ok);
-        err = ok ? err : FC_E_IO;
+        if (!ok)
+            err = FC_E_IO;
     }
     bool ok = err == FC_OK || fc_fail_file(path, err);
     if (from)
@@ -185,8 +195,9 @@ static bool rewrite_file(const struct recovery *recovery, const char *path, int 
 static bool is_regular_or_absent(const char *path)
 {
     struct stat info;
-    return !path || stat(path, &info) != 0 || S_ISREG(info.st_mode) ||
-           fc_fail("%s: --resume needs a regular file", path);
+    if (path && stat(path, &info) == 0 && !S_ISREG(info.st_mode))
+        return fc_fail("%s: --resume needs a regular file", path);
+    return true;
 }
 
 bool fc_sweep_recover(const struct fc_sweep *sweep, const struct fc_sweep_paths *paths)
@@ -205,8 +216,11 @@ bool fc_sweep_recover(const struct fc_sweep *sweep, const struct fc_sweep_paths 
         record->complete = (!paths->per_node || record->ranges[PER_NODE].len > 0) &&
                            (!paths->results || has_folder(sweep, paths->results, record->run));
     }
-    ok = ok && rewrite_file(&recovery, paths->rows, ROWS) &&
-         (!paths->per_node || rewrite_file(&recovery, paths->per_node, PER_NODE));
+
+    if (ok)
+        ok = rewrite_file(&recovery, paths->rows, ROWS);
+    if (ok && paths->per_node)
+        ok = rewrite_file(&recovery, paths->per_node, PER_NODE);
     fc_coverage_finish(&recovery.coverage);
     free(recovery.records);
     return ok;

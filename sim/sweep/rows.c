@@ -13,11 +13,15 @@ static bool read_position(struct fc_run_row *row)
     uint64_t run = 0, runs = 0;
     row->sweep = fc_json_get(row->json, "sweep");
     row->sweep_id = row->sweep ? fc_json_get_text(row->sweep, "id") : "";
-    if (row->sweep && (!row->sweep_id || strlen(row->sweep_id) > 64 ||
-                       fc_json_get_uint(row->sweep, "run", &run) != FC_OK ||
-                       fc_json_get_uint(row->sweep, "runs", &runs) != FC_OK || run < 1 ||
-                       run > runs || runs > FC_SWEEP_RUNS_MAX))
-        return false;
+    if (row->sweep) {
+        if (!row->sweep_id || strlen(row->sweep_id) > 64)
+            return false;
+        if (fc_json_get_uint(row->sweep, "run", &run) != FC_OK ||
+            fc_json_get_uint(row->sweep, "runs", &runs) != FC_OK)
+            return false;
+        if (run < 1 || run > runs || runs > FC_SWEEP_RUNS_MAX)
+            return false;
+    }
     row->run = (uint32_t)run;
     row->runs = (uint32_t)runs;
     return true;
@@ -41,9 +45,13 @@ static bool visit_row(struct fc_run_row *row, bool (*visit)(void *, const struct
     row->json = json;
     bool valid = err == FC_OK && fc_json_kind(fc_json_get(json, "measures")) == FC_JSON_OBJECT &&
                  read_position(row);
-    bool ok = valid               ? visit(ctx, row)
-              : err == FC_E_NOMEM ? fc_fail_memory()
-                                  : report_invalid_row(row);
+    bool ok;
+    if (valid)
+        ok = visit(ctx, row);
+    else if (err == FC_E_NOMEM)
+        ok = fc_fail_memory();
+    else
+        ok = report_invalid_row(row);
     fc_json_free(json);
     return ok;
 }
@@ -83,7 +91,9 @@ bool fc_rows_read(const char *path, bool skip_torn,
     if (stat(path, &info) != 0 || !S_ISDIR(info.st_mode))
         return read_file(path, skip_torn, visit, ctx);
     char *summary = fc_path_join(path, "summary.json");
-    bool ok = summary ? read_file(summary, skip_torn, visit, ctx) : fc_fail_memory();
+    if (!summary)
+        return fc_fail_memory();
+    bool ok = read_file(summary, skip_torn, visit, ctx);
     free(summary);
     return ok;
 }
@@ -118,14 +128,17 @@ bool fc_coverage_add(struct fc_sweep_coverage *coverage, const struct fc_run_row
 
 bool fc_coverage_missing(const struct fc_sweep_coverage *coverage, char *out, size_t size)
 {
-    enum { LISTED = 6 };
+    enum { LISTED = 6, ITEM_BYTES = 12 };
     for (uint32_t i = 0; i < coverage->count; i++) {
         const struct fc_coverage_sweep *sweep = &coverage->sweeps[i];
         uint32_t missing = sweep->runs - sweep->found, listed = 0;
-        char list[LISTED * 12] = "";
-        for (uint32_t run = 1; run <= sweep->runs && listed < LISTED; run++)
-            if (!sweep->has[run])
-                snprintf(list + strlen(list), 12, "%s%u", listed++ > 0 ? ", " : "", run);
+        char list[LISTED * ITEM_BYTES] = "";
+        for (uint32_t run = 1; run <= sweep->runs && listed < LISTED; run++) {
+            if (sweep->has[run])
+                continue;
+            snprintf(list + strlen(list), ITEM_BYTES, "%s%u", listed > 0 ? ", " : "", run);
+            listed++;
+        }
         if (missing == 0)
             continue;
         snprintf(out, size, "%u of the sweep's %u runs %s missing (%s%s)", missing, sweep->runs,

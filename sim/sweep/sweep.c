@@ -66,7 +66,9 @@ static bool identify_input(void *ctx, struct fc_input *input)
         return fc_fail_file(input->path, err);
     fc_buf_append(seen, input->path, len);
     fc_buf_append(seen, &sum, sizeof sum);
-    return !seen->failed || fc_fail_memory();
+    if (seen->failed)
+        return fc_fail_memory();
+    return true;
 }
 
 /* Appends the scenario, the values and the seeds, for the sweep's id. */
@@ -109,7 +111,8 @@ bool fc_sweep_plan(struct fc_sweep *sweep)
     identify_settings(sweep, &identity);
     sweep->id = fc_checksum_of(fc_buf_span(&identity));
     sweep->id.hex[16] = 0; /* the id is the first 16 digits */
-    ok = ok && (!identity.failed || fc_fail_memory());
+    if (ok && identity.failed)
+        ok = fc_fail_memory();
     fc_buf_finish(&identity);
     return ok;
 }
@@ -149,7 +152,8 @@ bool fc_sweep_describe(const struct fc_sweep *sweep, const struct fc_sweep_run *
     if (per_node.len > 0)
         fc_json_text(json, "per_node", sum.hex);
     fc_json_end(json);
-    ok = ok && (fc_json_write(json, out) == FC_OK || fc_fail_memory());
+    if (ok && fc_json_write(json, out) != FC_OK)
+        ok = fc_fail_memory();
     fc_json_destroy(json);
     return ok;
 }
@@ -164,7 +168,8 @@ void fc_sweep_per_node(const struct fc_sweep_run *run, struct fc_span nodes_csv,
     for (uint32_t i = 0; i < run->set_count; i++) {
         size_t key_len = strcspn(run->sets[i], "=");
         fc_csv_span(header, fc_span(run->sets[i], key_len));
-        fc_csv_text(&prefix, run->sets[i] + key_len + (run->sets[i][key_len] != 0));
+        const char *value = run->sets[i] + key_len;
+        fc_csv_text(&prefix, *value == '=' ? value + 1 : value);
     }
 
     for (size_t at = 0; at < nodes_csv.len;) {
