@@ -19,12 +19,6 @@ bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struc
 /* Sets the file of a module. On failure, prints an error and returns false. */
 bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const char *path);
 
-enum { FC_STUDY_FILE_BYTES_MAX = 1 << 30 }; /* of an input file, or any file in an archive */
-struct fc_checksum {
-    char hex[65];
-};
-struct fc_checksum fc_checksum_of(struct fc_span bytes);
-/* Returns the errors of fc_file_read. */
-FC_MUST_USE enum fc_err fc_checksum_file(const char *path, struct fc_checksum *out);
+#include "sim/sweep/checksum.h" /* until its users include it */
 
 #endif
