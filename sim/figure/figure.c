@@ -21,10 +21,10 @@ struct entry { /* a point, in the base unit of its measure */
     uint32_t line, measure;
     double x;
     const struct fc_sample *sample;
-    struct fc_figure figure;
+    struct fc_figure stats;
 };
 /* One panel of the figure: the measures that have the same unit. */
-struct figure {
+struct panel {
     struct fc_figure_spec spec;
     struct fc_samples samples;
     const char *x_key;
@@ -117,9 +117,9 @@ static bool is_series(const struct fc_figure_spec *spec, const char *key)
     return false;
 }
 
-static bool check_varied(const struct figure *figure, const char *option, const char *key)
+static bool check_varied(const struct panel *panel, const char *option, const char *key)
 {
-    const struct fc_strings *keys = &figure->samples.keys;
+    const struct fc_strings *keys = &panel->samples.keys;
     char list[TEXT_SIZE] = "";
     for (uint32_t i = 0; i < keys->count; i++)
         append(list, ", ", keys->list[i]);
@@ -129,61 +129,61 @@ static bool check_varied(const struct figure *figure, const char *option, const 
                    list[0] ? list : "none");
 }
 
-static bool use_as_x(struct figure *figure, const char *key)
+static bool use_as_x(struct panel *panel, const char *key)
 {
-    fc_strings_finish(&figure->x_texts);
-    free(figure->x_values);
-    figure->x_texts = (struct fc_strings){0};
-    figure->x_key = key;
-    figure->x_values = calloc(figure->samples.count, sizeof *figure->x_values);
-    bool ok = figure->x_values != NULL;
-    for (uint32_t i = 0; ok && i < figure->samples.count; i++)
-        ok = fc_strings_add(&figure->x_texts, fc_sample_value(&figure->samples.list[i], key)) !=
+    fc_strings_finish(&panel->x_texts);
+    free(panel->x_values);
+    panel->x_texts = (struct fc_strings){0};
+    panel->x_key = key;
+    panel->x_values = calloc(panel->samples.count, sizeof *panel->x_values);
+    bool ok = panel->x_values != NULL;
+    for (uint32_t i = 0; ok && i < panel->samples.count; i++)
+        ok = fc_strings_add(&panel->x_texts, fc_sample_value(&panel->samples.list[i], key)) !=
              UINT32_MAX;
     if (!ok)
         return fc_fail_memory();
 
-    figure->numeric = fc_unit_read_values(key, (const char *const *)figure->x_texts.list,
-                                          figure->x_texts.count, figure->x_values, &figure->x_unit);
-    for (uint32_t i = 0; !figure->numeric && i < figure->x_texts.count; i++)
-        figure->x_values[i] = i;
+    panel->numeric = fc_unit_read_values(key, (const char *const *)panel->x_texts.list,
+                                         panel->x_texts.count, panel->x_values, &panel->x_unit);
+    for (uint32_t i = 0; !panel->numeric && i < panel->x_texts.count; i++)
+        panel->x_values[i] = i;
     return true;
 }
 
 /* By default, x is the key with the most values, preferring numbers. */
-static bool choose_x(struct figure *figure)
+static bool choose_x(struct panel *panel)
 {
-    const struct fc_strings *keys = &figure->samples.keys;
+    const struct fc_strings *keys = &panel->samples.keys;
     const char *best = "scenario";
     uint64_t best_score = 0;
-    if (figure->spec.x)
-        return check_varied(figure, "--x", figure->spec.x) && use_as_x(figure, figure->spec.x);
+    if (panel->spec.x)
+        return check_varied(panel, "--x", panel->spec.x) && use_as_x(panel, panel->spec.x);
     for (uint32_t i = 0; i < keys->count; i++) {
-        if (!use_as_x(figure, keys->list[i]))
+        if (!use_as_x(panel, keys->list[i]))
             return false;
-        uint64_t score = figure->x_texts.count;
-        if (figure->numeric)
+        uint64_t score = panel->x_texts.count;
+        if (panel->numeric)
             score += UINT64_C(1) << 32; /* more than any count */
-        if (score > best_score && !is_series(&figure->spec, keys->list[i])) {
+        if (score > best_score && !is_series(&panel->spec, keys->list[i])) {
             best = keys->list[i];
             best_score = score;
         }
     }
-    return use_as_x(figure, best);
+    return use_as_x(panel, best);
 }
 
 /* Runs with different settings are never averaged: each varied key needs a role. */
-static bool check_roles(const struct figure *figure)
+static bool check_roles(const struct panel *panel)
 {
-    const struct fc_figure_spec *spec = &figure->spec;
+    const struct fc_figure_spec *spec = &panel->spec;
     for (uint32_t i = 0; i < spec->series_count; i++)
-        if (!check_varied(figure, "--series", spec->series[i]))
+        if (!check_varied(panel, "--series", spec->series[i]))
             return false;
-    if (is_series(spec, figure->x_key))
-        return fc_fail("%s is given for both --x and --series", figure->x_key);
-    for (uint32_t i = 0; spec->series_count > 0 && i < figure->samples.keys.count; i++) {
-        const char *key = figure->samples.keys.list[i];
-        if (strcmp(key, figure->x_key) != 0 && !is_series(spec, key))
+    if (is_series(spec, panel->x_key))
+        return fc_fail("%s is given for both --x and --series", panel->x_key);
+    for (uint32_t i = 0; spec->series_count > 0 && i < panel->samples.keys.count; i++) {
+        const char *key = panel->samples.keys.list[i];
+        if (strcmp(key, panel->x_key) != 0 && !is_series(spec, key))
             return fc_fail("the runs also vary %s; add --where %s=VALUE or --series %s", key, key,
                            key);
     }
@@ -233,10 +233,10 @@ static const char *generic_axis_name(const char *unit)
 
 /* Several measures share an axis named by what their names have in common: "Latency: hub". Their
  * lines are named by the rest: "median". */
-static void name_measures(struct figure *figure, char axis[TEXT_SIZE])
+static void name_measures(struct panel *panel, char axis[TEXT_SIZE])
 {
     char class[FC_LABEL_SIZE];
-    const struct fc_figure_spec *spec = &figure->spec;
+    const struct fc_figure_spec *spec = &panel->spec;
     struct fc_measure_label first = label_without_class(spec, 0, class);
     size_t len = strlen(first.text);
     for (uint32_t i = 1; i < spec->measure_count; i++) {
@@ -249,7 +249,7 @@ static void name_measures(struct figure *figure, char axis[TEXT_SIZE])
         const char *rest = label.text + len;
         if (len > 0) /* skip the ", " or ": " */
             rest = *rest ? rest + 2 : "all nodes";
-        append(figure->measure_names[i], "", rest);
+        append(panel->measure_names[i], "", rest);
     }
 
     first.text[len] = 0;
@@ -265,27 +265,27 @@ static int by_line_and_x(const void *a, const void *b)
     return (left->x > right->x) - (left->x < right->x);
 }
 
-static bool add_entry(struct figure *figure, const struct fc_sample *sample, uint32_t measure)
+static bool add_entry(struct panel *panel, const struct fc_sample *sample, uint32_t measure)
 {
-    const struct fc_strings *keys = &figure->samples.keys;
+    const struct fc_strings *keys = &panel->samples.keys;
     char name[TEXT_SIZE] = "";
-    const char *x = fc_sample_value(sample, figure->x_key);
+    const char *x = fc_sample_value(sample, panel->x_key);
     struct entry entry = {.measure = measure,
-                          .x = figure->x_values[fc_strings_find(&figure->x_texts, x)],
+                          .x = panel->x_values[fc_strings_find(&panel->x_texts, x)],
                           .sample = sample,
-                          .figure = fc_figure_of(sample->values[measure], sample->runs)};
+                          .stats = fc_figure_of(sample->values[measure], sample->runs)};
     for (uint32_t i = 0; i < keys->count; i++)
-        if (strcmp(keys->list[i], figure->x_key) != 0)
+        if (strcmp(keys->list[i], panel->x_key) != 0)
             append(name, "; ", fc_sample_value(sample, keys->list[i]));
-    if (figure->spec.measure_count > 1)
-        append(name, "; ", figure->measure_names[measure]);
-    if (entry.figure.count == 0)
+    if (panel->spec.measure_count > 1)
+        append(name, "; ", panel->measure_names[measure]);
+    if (entry.stats.count == 0)
         return true;
 
-    entry.line = fc_strings_add(&figure->lines, name);
-    if (entry.line == UINT32_MAX || !fc_list_room_of(figure->entries, figure->entry_count))
+    entry.line = fc_strings_add(&panel->lines, name);
+    if (entry.line == UINT32_MAX || !fc_list_room_of(panel->entries, panel->entry_count))
         return fc_fail_memory();
-    figure->entries[figure->entry_count++] = entry;
+    panel->entries[panel->entry_count++] = entry;
     if (entry.line >= FC_FIGURE_LINES_MAX)
         return fc_fail("the figure has more than %d lines; select some with --where",
                        FC_FIGURE_LINES_MAX);
@@ -302,13 +302,13 @@ static void label_axis(char out[TEXT_SIZE], const char *given, const char *name,
 }
 
 /* One warning for a measure, however many points lack it. */
-static void warn_about_missing_values(const struct figure *figure, uint32_t measure)
+static void warn_about_missing_values(const struct panel *panel, uint32_t measure)
 {
-    const struct fc_strings *keys = &figure->samples.keys;
+    const struct fc_strings *keys = &panel->samples.keys;
     char first[TEXT_SIZE] = "";
     uint32_t runs = 0, missing = 0, points = 0;
-    for (uint32_t i = 0; i < figure->samples.count; i++) {
-        const struct fc_sample *sample = &figure->samples.list[i];
+    for (uint32_t i = 0; i < panel->samples.count; i++) {
+        const struct fc_sample *sample = &panel->samples.list[i];
         uint32_t count = fc_figure_of(sample->values[measure], sample->runs).count;
         runs += sample->runs;
         missing += sample->runs - count;
@@ -325,72 +325,72 @@ static void warn_about_missing_values(const struct figure *figure, uint32_t meas
     const char *preposition = points > 1 ? ", for example at " : " at ";
     if (missing > 0)
         (void)fc_fail("warning: %s has no value in %u of %u runs%s%s",
-                      figure->spec.measures[measure], missing, runs, first[0] ? preposition : "",
+                      panel->spec.measures[measure], missing, runs, first[0] ? preposition : "",
                       first);
 }
 
-static bool collect_points(struct figure *figure)
+static bool collect_points(struct panel *panel)
 {
     char y_name[TEXT_SIZE] = "";
-    name_measures(figure, y_name);
-    for (uint32_t measure = 0; measure < figure->spec.measure_count; measure++)
-        warn_about_missing_values(figure, measure);
-    for (uint32_t i = 0; i < figure->samples.count; i++)
-        for (uint32_t measure = 0; measure < figure->spec.measure_count; measure++)
-            if (!add_entry(figure, &figure->samples.list[i], measure))
+    name_measures(panel, y_name);
+    for (uint32_t measure = 0; measure < panel->spec.measure_count; measure++)
+        warn_about_missing_values(panel, measure);
+    for (uint32_t i = 0; i < panel->samples.count; i++)
+        for (uint32_t measure = 0; measure < panel->spec.measure_count; measure++)
+            if (!add_entry(panel, &panel->samples.list[i], measure))
                 return false;
-    if (figure->entry_count == 0)
-        return fc_fail("no run has a value for %s", figure->spec.measures[0]);
-    qsort(figure->entries, figure->entry_count, sizeof *figure->entries, by_line_and_x);
+    if (panel->entry_count == 0)
+        return fc_fail("no run has a value for %s", panel->spec.measures[0]);
+    qsort(panel->entries, panel->entry_count, sizeof *panel->entries, by_line_and_x);
 
-    double *means = calloc(figure->entry_count, sizeof *means);
+    double *means = calloc(panel->entry_count, sizeof *means);
     if (!means)
         return fc_fail_memory();
-    for (uint32_t i = 0; i < figure->entry_count; i++)
-        means[i] = figure->entries[i].figure.mean;
-    const char *base = fc_label_of_measure(figure->spec.measures[0]).unit;
-    figure->y_unit = fc_unit_of_measure(base, means, figure->entry_count);
+    for (uint32_t i = 0; i < panel->entry_count; i++)
+        means[i] = panel->entries[i].stats.mean;
+    const char *base = fc_label_of_measure(panel->spec.measures[0]).unit;
+    panel->y_unit = fc_unit_of_measure(base, means, panel->entry_count);
     free(means);
 
-    struct fc_measure_label x = fc_label_of_key(figure->x_key, &figure->samples.classes);
-    label_axis(figure->x_label, figure->spec.x_label, x.text,
-               figure->numeric ? figure->x_unit.name : "");
-    label_axis(figure->y_label, figure->spec.y_label, y_name, figure->y_unit.name);
+    struct fc_measure_label x = fc_label_of_key(panel->x_key, &panel->samples.classes);
+    label_axis(panel->x_label, panel->spec.x_label, x.text,
+               panel->numeric ? panel->x_unit.name : "");
+    label_axis(panel->y_label, panel->spec.y_label, y_name, panel->y_unit.name);
     return true;
 }
 
 /* Replaces the names of the lines by those of --line-label, which follow the order of the legend
  * (`all`), or else that of each panel. */
-static bool label_lines(struct figure *figure, const struct fc_strings *all)
+static bool label_lines(struct panel *panel, const struct fc_strings *all)
 {
-    const struct fc_figure_spec *spec = &figure->spec;
+    const struct fc_figure_spec *spec = &panel->spec;
     bool by_legend = spec->line_label_count == all->count;
-    if (spec->line_label_count != 0 && !by_legend && spec->line_label_count != figure->lines.count)
+    if (spec->line_label_count != 0 && !by_legend && spec->line_label_count != panel->lines.count)
         return fc_fail("the figure has %u lines; give --line-label once for each, not %u times",
                        all->count, spec->line_label_count);
-    for (uint32_t i = 0; spec->line_label_count != 0 && i < figure->lines.count; i++) {
+    for (uint32_t i = 0; spec->line_label_count != 0 && i < panel->lines.count; i++) {
         char text[TEXT_SIZE] = "";
         append(text, "",
-               spec->line_labels[by_legend ? fc_strings_find(all, figure->lines.list[i]) : i]);
+               spec->line_labels[by_legend ? fc_strings_find(all, panel->lines.list[i]) : i]);
         char *copy = strdup(text);
         if (!copy)
             return fc_fail_memory();
-        free(figure->lines.list[i]);
-        figure->lines.list[i] = copy;
+        free(panel->lines.list[i]);
+        panel->lines.list[i] = copy;
     }
     return true;
 }
 
 /* Converts an entry to the unit of the axis. The confidence interval, the mean plus or minus
  * `half`, is clamped: to 100 % for a share, and to 0 if no run had a negative value. */
-static struct fc_plot_point point_of(const struct figure *figure, const struct entry *entry)
+static struct fc_plot_point point_of(const struct panel *panel, const struct entry *entry)
 {
-    const struct fc_figure *stats = &entry->figure;
-    double size = figure->y_unit.size, low = stats->mean - stats->half,
+    const struct fc_figure *stats = &entry->stats;
+    double size = panel->y_unit.size, low = stats->mean - stats->half,
            high = stats->mean + stats->half;
     if (low < 0 && stats->min >= 0)
         low = 0;
-    if (high > 1 && stats->max <= 1 && strcmp(figure->y_unit.name, "%") == 0)
+    if (high > 1 && stats->max <= 1 && strcmp(panel->y_unit.name, "%") == 0)
         high = 1;
     return (struct fc_plot_point){entry->line, entry->x, stats->mean / size, low / size,
                                   high / size};
@@ -398,7 +398,7 @@ static struct fc_plot_point point_of(const struct figure *figure, const struct e
 
 /* -- the two files ---------------------------------------------------------------------------- */
 
-static bool choose_scales(const struct figure *figure, struct fc_plot *plot)
+static bool choose_scales(const struct panel *panel, struct fc_plot *plot)
 {
     double x_min = INFINITY, x_max = 0, y_min = INFINITY, y_max = 0;
     for (uint32_t i = 0; i < plot->point_count; i++) {
@@ -408,18 +408,18 @@ static bool choose_scales(const struct figure *figure, struct fc_plot *plot)
         y_max = fmax(y_max, plot->points[i].y);
     }
 
-    uint32_t count = figure->x_texts.count;
+    uint32_t count = panel->x_texts.count;
     double mean = 0;
     for (uint32_t i = 0; i < count; i++)
-        mean += figure->x_values[i] / count;
+        mean += panel->x_values[i] / count;
     /* 10, 20, ..., 200 suits a linear axis; 1, 2, 3, 200 does not. */
     bool even = count > 2 && fabs(mean - (x_min + x_max) / 2) <= (x_max - x_min) / 20;
     bool wide = x_min > 0 && x_max >= LOG_X_RATIO * x_min && !even;
     plot->x_scale = wide ? FC_PLOT_LOG : FC_PLOT_FIT;
     plot->y_scale = y_min > 0 && y_max >= LOG_Y_RATIO * y_min ? FC_PLOT_LOG : FC_PLOT_LINEAR;
 
-    if (!read_scale(figure->spec.x_scale, &plot->x_scale) ||
-        !read_scale(figure->spec.y_scale, &plot->y_scale))
+    if (!read_scale(panel->spec.x_scale, &plot->x_scale) ||
+        !read_scale(panel->spec.y_scale, &plot->y_scale))
         return false;
     if ((plot->x_scale == FC_PLOT_LOG && x_min <= 0) ||
         (plot->y_scale == FC_PLOT_LOG && y_min <= 0))
@@ -428,42 +428,42 @@ static bool choose_scales(const struct figure *figure, struct fc_plot *plot)
 }
 
 /* Adds the panel's lines to a legend, so that a name has one style in all panels. */
-static bool add_lines(struct figure *figure, struct fc_strings *legend)
+static bool add_lines(struct panel *panel, struct fc_strings *legend)
 {
-    for (uint32_t i = 0; i < figure->lines.count; i++) {
-        figure->styles[i] = fc_strings_add(legend, figure->lines.list[i]);
-        if (figure->styles[i] == UINT32_MAX)
+    for (uint32_t i = 0; i < panel->lines.count; i++) {
+        panel->styles[i] = fc_strings_add(legend, panel->lines.list[i]);
+        if (panel->styles[i] == UINT32_MAX)
             return fc_fail_memory();
     }
     return true;
 }
 
-static bool draw_panel(const struct figure *figure, struct fc_plot_sheet *sheet)
+static bool draw_panel(const struct panel *panel, struct fc_plot_sheet *sheet)
 {
     char description[TEXT_SIZE] = "";
-    struct fc_plot_point *points = calloc(figure->entry_count, sizeof *points);
+    struct fc_plot_point *points = calloc(panel->entry_count, sizeof *points);
     if (!points)
         return fc_fail_memory();
-    for (uint32_t i = 0; i < figure->entry_count; i++)
-        points[i] = point_of(figure, &figure->entries[i]);
-    for (uint32_t i = 0; i < figure->spec.measure_count; i++)
-        if (fc_label_of_measure(figure->spec.measures[i]).traffic)
-            sheet->note = figure->samples.traffic_note;
+    for (uint32_t i = 0; i < panel->entry_count; i++)
+        points[i] = point_of(panel, &panel->entries[i]);
+    for (uint32_t i = 0; i < panel->spec.measure_count; i++)
+        if (fc_label_of_measure(panel->spec.measures[i]).traffic)
+            sheet->note = panel->samples.traffic_note;
 
-    append(description, "", figure->y_label);
-    append(description, " by ", figure->x_label);
+    append(description, "", panel->y_label);
+    append(description, " by ", panel->x_label);
     append(description, ": ", "means over seeds with 95 % confidence intervals (Student's t)");
     struct fc_plot plot = {.description = description,
-                           .x_label = figure->x_label,
-                           .y_label = figure->y_label,
+                           .x_label = panel->x_label,
+                           .y_label = panel->y_label,
                            .categories =
-                               figure->numeric ? NULL : (const char *const *)figure->x_texts.list,
-                           .category_count = figure->numeric ? 0 : figure->x_texts.count,
-                           .styles = figure->styles,
-                           .line_count = figure->lines.count,
+                               panel->numeric ? NULL : (const char *const *)panel->x_texts.list,
+                           .category_count = panel->numeric ? 0 : panel->x_texts.count,
+                           .styles = panel->styles,
+                           .line_count = panel->lines.count,
                            .points = points,
-                           .point_count = figure->entry_count};
-    bool ok = choose_scales(figure, &plot);
+                           .point_count = panel->entry_count};
+    bool ok = choose_scales(panel, &plot);
     if (ok)
         fc_plot_add(sheet, &plot);
     free(points);
@@ -486,28 +486,28 @@ static void put_header(const struct fc_strings *keys, struct fc_buf *csv)
     fc_csv_end(csv);
 }
 
-static void put_rows(const struct figure *figure, struct fc_buf *csv)
+static void put_rows(const struct panel *panel, struct fc_buf *csv)
 {
-    const struct fc_strings *keys = &figure->samples.keys;
+    const struct fc_strings *keys = &panel->samples.keys;
     if (csv->len == 0)
         put_header(keys, csv);
-    for (uint32_t at = 0; at < figure->entry_count; at++) {
-        const struct entry *entry = &figure->entries[at];
-        struct fc_plot_point point = point_of(figure, entry);
-        fc_csv_text(csv, figure->lines.list[entry->line]);
-        if (figure->numeric)
+    for (uint32_t at = 0; at < panel->entry_count; at++) {
+        const struct entry *entry = &panel->entries[at];
+        struct fc_plot_point point = point_of(panel, entry);
+        fc_csv_text(csv, panel->lines.list[entry->line]);
+        if (panel->numeric)
             put_number(csv, entry->x);
         else
-            fc_csv_text(csv, fc_sample_value(entry->sample, figure->x_key));
-        fc_csv_text(csv, figure->numeric ? figure->x_unit.name : "");
-        fc_csv_text(csv, figure->spec.measures[entry->measure]);
-        fc_csv_text(csv, figure->y_unit.name);
-        fc_csv_uint(csv, entry->figure.count);
+            fc_csv_text(csv, fc_sample_value(entry->sample, panel->x_key));
+        fc_csv_text(csv, panel->numeric ? panel->x_unit.name : "");
+        fc_csv_text(csv, panel->spec.measures[entry->measure]);
+        fc_csv_text(csv, panel->y_unit.name);
+        fc_csv_uint(csv, entry->stats.count);
         put_number(csv, point.y);
         put_number(csv, point.low);
         put_number(csv, point.high);
-        put_number(csv, entry->figure.min / figure->y_unit.size);
-        put_number(csv, entry->figure.max / figure->y_unit.size);
+        put_number(csv, entry->stats.min / panel->y_unit.size);
+        put_number(csv, entry->stats.max / panel->y_unit.size);
         for (uint32_t i = 0; i < keys->count; i++)
             fc_csv_text(csv, fc_sample_value(entry->sample, keys->list[i]));
         fc_csv_end(csv);
@@ -569,7 +569,7 @@ static struct fc_figure_spec panel_spec(const struct fc_figure_spec *spec, uint3
     return panel;
 }
 
-static bool write_panels(const struct fc_figure_spec *spec, struct figure *panels, uint32_t count)
+static bool write_panels(const struct fc_figure_spec *spec, struct panel *panels, uint32_t count)
 {
     char keys[TEXT_SIZE] = "", title[TEXT_SIZE] = "";
     struct fc_strings lines = {0}, legend = {0};
@@ -609,21 +609,21 @@ static bool write_panels(const struct fc_figure_spec *spec, struct figure *panel
 bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count)
 {
     struct fc_figure_spec with_default = *spec;
-    struct figure panels[FC_FIGURE_OPTIONS_MAX], *end = panels;
+    struct panel panels[FC_FIGURE_OPTIONS_MAX], *end = panels;
     bool ok = true;
     if (with_default.measure_count == 0)
         with_default.measures[with_default.measure_count++] = "last_p99_us";
     for (uint32_t i = 0; ok && i < with_default.measure_count; i++) {
-        *end = (struct figure){.spec = panel_spec(&with_default, i)};
+        *end = (struct panel){.spec = panel_spec(&with_default, i)};
         if (end->spec.measure_count == 0)
             continue;
-        struct figure *panel = end++;
+        struct panel *panel = end++;
         ok = fc_samples_read(&panel->spec, paths, count, &panel->samples) && choose_x(panel) &&
              check_roles(panel) && collect_points(panel);
     }
     ok = ok && write_panels(spec, panels, (uint32_t)(end - panels));
 
-    for (struct figure *panel = panels; panel < end; panel++) {
+    for (struct panel *panel = panels; panel < end; panel++) {
         free(panel->entries);
         free(panel->x_values);
         fc_strings_finish(&panel->x_texts);
