@@ -17,12 +17,13 @@
 /* -- packing ----------------------------------------------------------------------------------- */
 
 struct packer {
-    struct fc_buf node;
-    uint32_t *positions; /* by node number, from 1; 0: not reached */
-    const struct fc_stmt_node **order;
+    struct fc_buf node;  /* the packed statements of the current node */
+    uint32_t *positions; /* by node number: 1 + its index in `order`, or 0 if not reached */
+    const struct fc_stmt_node **order; /* the nodes reached so far, breadth first */
     uint32_t count;
 };
 
+/* Returns the node's position in the output, and queues it if it is new. */
 static uint32_t position_of(struct packer *packer, const struct fc_stmt_node *node)
 {
     if (packer->positions[node->number] == 0) {
@@ -82,6 +83,7 @@ static void pack_statements(struct packer *packer, const struct fc_stmt_node *no
     fc_pack_array(out, node->type_count);
     for (uint32_t i = 0; i < node->type_count; i++)
         pack_name(out, &node->types[i]);
+
     for (const struct fc_stmt_property *p = node->properties; p; p = p->next)
         count += !is_left_out(p);
     fc_pack_array(out, count);
@@ -110,6 +112,7 @@ enum fc_err fc_graft_pack(const struct fc_statements *statements, const struct f
         fc_pack_bin(out, fc_buf_span(&packer.node));
         out->failed |= packer.node.failed;
     }
+
     fc_buf_finish(&packer.node);
     free(packer.positions);
     free((void *)packer.order);
@@ -121,7 +124,7 @@ enum fc_err fc_graft_pack(const struct fc_statements *statements, const struct f
 struct packed_node {
     struct fc_span statements;
     const char *id;
-    struct fc_stmt_node *target; /* NULL: nothing refers to it yet */
+    struct fc_stmt_node *target; /* its node in the document; NULL until something refers to it */
 };
 
 struct grafter {
@@ -129,10 +132,10 @@ struct grafter {
     struct fc_unpack in;
     struct packed_node *nodes;
     uint32_t count;
-    struct fc_stmt_list waiting; /* packed nodes whose statements are to be added */
+    struct fc_stmt_list queue; /* packed nodes whose statements are to be added */
 };
 
-static bool is_sound(const struct grafter *grafter)
+static bool is_ok(const struct grafter *grafter)
 {
     return grafter->builder.err == FC_OK && grafter->in.err == FC_OK;
 }
@@ -159,7 +162,8 @@ static struct fc_stmt_name unpack_name(struct fc_unpack *in)
     return (struct fc_stmt_name){text, text + local - 1};
 }
 
-/* The document's node for a packed one, which is added when it is first needed. */
+/* Returns the document's node for a packed one, creating it on first use. Its statements are queued
+ * unless the document already describes it. */
 static struct fc_stmt_node *target_of(struct grafter *grafter, struct packed_node *node)
 {
     if (node->target)
@@ -170,7 +174,7 @@ static struct fc_stmt_node *target_of(struct grafter *grafter, struct packed_nod
         return NULL;
     node->target = &draft->node;
     if (!draft->node.properties && !draft->subject && !draft->credential)
-        fc_stmt_append(&grafter->builder, &grafter->waiting, node);
+        fc_stmt_append(&grafter->builder, &grafter->queue, node);
     return node->target;
 }
 
@@ -180,7 +184,7 @@ static const struct fc_stmt_value *unpack_values(struct grafter *grafter, unsign
     struct fc_unpack *in = &grafter->in;
     const uint32_t count = fc_unpack_array(in, 0, depth < FC_JSON_LOAD_DEPTH_MAX ? UINT32_MAX : 0);
     struct fc_stmt_value *values = fc_stmt_take(&grafter->builder, count * sizeof *values);
-    for (uint32_t i = 0; values && i < count && is_sound(grafter); i++) {
+    for (uint32_t i = 0; values && i < count && is_ok(grafter); i++) {
         struct fc_stmt_value *value = &values[i];
         fc_unpack_array(in, 2, 4);
         *value = (struct fc_stmt_value){.next = i + 1 < count ? value + 1 : NULL,
@@ -199,7 +203,7 @@ static const struct fc_stmt_value *unpack_values(struct grafter *grafter, unsign
                 fc_unpack_fail(in, FC_E_FORMAT);
         }
     }
-    return count > 0 && is_sound(grafter) ? values : NULL;
+    return count > 0 && is_ok(grafter) ? values : NULL;
 }
 
 static void add_types(struct grafter *grafter, struct fc_stmt_node *node)
@@ -216,31 +220,30 @@ static void add_types(struct grafter *grafter, struct fc_stmt_node *node)
     node->types = types;
 }
 
-/* New properties go in front of those that the node had, which are `own`. */
+/* Inserts the packed properties that the node lacks in front of its original ones. */
 static void add_properties(struct grafter *grafter, struct fc_stmt_node *node)
 {
     struct fc_unpack *in = &grafter->in;
-    const struct fc_stmt_node own = *node;
+    const struct fc_stmt_node original = *node;
     const struct fc_stmt_property **link = &node->properties;
-    for (uint32_t left = fc_unpack_array(in, 0, UINT32_MAX); left > 0 && is_sound(grafter);
-         left--) {
+    for (uint32_t left = fc_unpack_array(in, 0, UINT32_MAX); left > 0 && is_ok(grafter); left--) {
         fc_unpack_array(in, 2, 2);
         const struct fc_stmt_name name = unpack_name(in);
-        if (fc_stmt_values_named(&own, name.local)) {
+        if (fc_stmt_values_named(&original, name.local)) {
             (void)fc_unpack_any(in);
             continue;
         }
         const struct fc_stmt_value *values = unpack_values(grafter, 0);
         struct fc_stmt_property *property = fc_stmt_take(&grafter->builder, sizeof *property);
         if (values && property) {
-            *property = (struct fc_stmt_property){own.properties, name, values};
+            *property = (struct fc_stmt_property){original.properties, name, values};
             *link = property;
             link = &property->next;
         }
     }
 }
 
-static void list_nodes(struct grafter *grafter)
+static void unpack_node_list(struct grafter *grafter)
 {
     struct fc_unpack *in = &grafter->in;
     while (in->pos < in->len && in->err == FC_OK) {
@@ -249,9 +252,10 @@ static void list_nodes(struct grafter *grafter)
     }
     if (grafter->count == 0)
         fc_unpack_fail(in, FC_E_FORMAT);
+
     grafter->nodes = fc_stmt_take(&grafter->builder, grafter->count * sizeof *grafter->nodes);
     in->pos = 0;
-    for (uint32_t i = 0; grafter->nodes && i < grafter->count && is_sound(grafter); i++) {
+    for (uint32_t i = 0; grafter->nodes && i < grafter->count && is_ok(grafter); i++) {
         fc_unpack_array(in, 2, 2);
         const char *id = unpack_text(in);
         grafter->nodes[i] =
@@ -266,9 +270,9 @@ static void graft_nodes(struct grafter *grafter, const struct fc_stmt_node *anch
         anchor = draft ? &draft->node : NULL;
     }
     grafter->nodes[0].target = (struct fc_stmt_node *)(uintptr_t)anchor;
-    fc_stmt_append(&grafter->builder, &grafter->waiting, grafter->nodes);
-    for (uint32_t i = 0; i < grafter->waiting.count && anchor && is_sound(grafter); i++) {
-        const struct packed_node *node = grafter->waiting.items[i];
+    fc_stmt_append(&grafter->builder, &grafter->queue, grafter->nodes);
+    for (uint32_t i = 0; i < grafter->queue.count && anchor && is_ok(grafter); i++) {
+        const struct packed_node *node = grafter->queue.items[i];
         fc_unpack_init(&grafter->in, node->statements);
         add_types(grafter, node->target);
         add_properties(grafter, node->target);
@@ -278,6 +282,7 @@ static void graft_nodes(struct grafter *grafter, const struct fc_stmt_node *anch
 enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
                      const struct fc_stmt_node *anchor, const char *iri, struct fc_span packed)
 {
+    /* Resume building the document. Its statements are const only for their readers. */
     struct grafter grafter = {
         .builder = {.arena = arena,
                     .tables = (struct fc_stmt_tables *)(uintptr_t)statements->tables,
@@ -289,9 +294,10 @@ enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
     if (!copy)
         return FC_E_NOMEM;
     fc_unpack_init(&grafter.in, fc_span(copy, packed.len));
-    list_nodes(&grafter);
-    if (grafter.nodes && is_sound(&grafter))
+    unpack_node_list(&grafter);
+    if (grafter.nodes && is_ok(&grafter))
         graft_nodes(&grafter, anchor, iri);
+
     statements->nodes = (const struct fc_stmt_node *const *)grafter.builder.nodes.items;
     statements->node_count = grafter.builder.nodes.count;
     if (grafter.builder.err != FC_OK)

@@ -8,17 +8,18 @@ const struct fc_json_view *fc_member_named(const struct fc_json_view *object, co
 {
     const size_t len = strlen(name);
     const struct fc_json_view *found = NULL;
-    for (const struct fc_json_view *m = fc_json_view_is_object(object) ? object->first : NULL; m;
-         m = m->next) {
-        const char *key = (const char *)m->name.data;
-        /* The letter is tested first, because a branch on the length is often mispredicted. */
-        const size_t start = (m->name.len > len ? m->name.len : len) - len;
-        if (key[start] != name[0] || m->name.len < len || memcmp(key + start, name, len) != 0)
+    for (const struct fc_json_view *member = fc_json_view_is_object(object) ? object->first : NULL;
+         member; member = member->next) {
+        const char *key = (const char *)member->name.data;
+        /* Skip keys that do not end with the name. A letter is tested before the length, because a
+         * branch on the length is often mispredicted. */
+        const size_t start = (member->name.len > len ? member->name.len : len) - len;
+        if (key[start] != name[0] || member->name.len < len || memcmp(key + start, name, len) != 0)
             continue;
-        if (m->name.len == len)
-            return m;
+        if (member->name.len == len)
+            return member;
         if (!found && key[0] != '@' && fc_iri_local(key) == key + start)
-            found = m;
+            found = member;
     }
     return found;
 }
@@ -44,9 +45,9 @@ const struct fc_json_view *fc_member_types(const struct fc_json_view *object)
 bool fc_member_has_type(const struct fc_json_view *object, const char *local)
 {
     const struct fc_json_view *types = fc_member_types(object);
-    for (const struct fc_json_view *v = fc_json_view_first(types); v;
-         v = fc_json_view_after(types, v)) {
-        const char *type = fc_json_view_text(v);
+    for (const struct fc_json_view *item = fc_json_view_first(types); item;
+         item = fc_json_view_after(types, item)) {
+        const char *type = fc_json_view_text(item);
         if (type && strcmp(fc_iri_local(type), local) == 0)
             return true;
     }
@@ -61,10 +62,12 @@ enum fc_err fc_member_add(struct fc_arena *arena, const struct fc_json_view *obj
     struct fc_json_view *member = fc_arena_take(arena, sizeof *member);
     if (!member)
         return FC_E_NOMEM;
+
     *member = *value;
     member->next = NULL;
     member->name = fc_span_str(name);
     member->hash = fc_json_view_hash(member->name);
+
     struct fc_json_view *owned = (struct fc_json_view *)(uintptr_t)object;
     const struct fc_json_view **link = &owned->first;
     while (*link)

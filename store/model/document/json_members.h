@@ -12,8 +12,9 @@ const char *fc_member_id(const struct fc_json_view *object);                   /
 const struct fc_json_view *fc_member_types(const struct fc_json_view *object); /* "@type", "type" */
 bool fc_member_has_type(const struct fc_json_view *object, const char *local);
 
-/* Appends a copy of `value` under a name that outlives the object, unless fc_member_named finds
- * one or `value` is NULL. The caller must own the object. FC_E_NOMEM. */
+/* Appends a shallow copy of `value` to an object that the caller owns. `name` must outlive the
+ * object. Does nothing if `value` is NULL or fc_member_named finds the name. Fails with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_member_add(struct fc_arena *arena, const struct fc_json_view *object,
                                       const char *name, const struct fc_json_view *value);
 

@@ -6,7 +6,7 @@
 #include "store/rdf/contexts/operator_folder.h"
 #include "store/util/append.h"
 
-struct kept {
+struct thread_cache {
     struct fc_ld *ld;     /* NULL while it is in use */
     uint32_t fingerprint; /* of the operator's contexts that it knows */
 };
@@ -15,15 +15,15 @@ static pthread_once_t once = PTHREAD_ONCE_INIT;
 static pthread_key_t key;
 static bool has_key; /* without one, nothing is cached */
 
-static void destroy(void *kept)
+static void destroy_cache(void *cache)
 {
-    fc_ld_destroy(((struct kept *)kept)->ld);
-    free(kept);
+    fc_ld_destroy(((struct thread_cache *)cache)->ld);
+    free(cache);
 }
 
 static void create_key(void)
 {
-    has_key = pthread_key_create(&key, destroy) == 0;
+    has_key = pthread_key_create(&key, destroy_cache) == 0;
 }
 
 /* Every version of the Gaia-X context defines "gx" as its own URL. */
@@ -42,7 +42,7 @@ static enum fc_err guess_gaia_x(struct fc_span url, struct fc_buf *text)
     return fc_buf_check(text);
 }
 
-static enum fc_err load(void *contexts, struct fc_span url, struct fc_buf *text)
+static enum fc_err load_context(void *contexts, struct fc_span url, struct fc_buf *text)
 {
     static const struct fc_contexts only_snapshot = {0};
     enum fc_err err = fc_contexts_find(contexts ? contexts : &only_snapshot, url, text);
@@ -59,7 +59,7 @@ enum fc_err fc_processor_ignore(void *ctx, const struct fc_ld_odd *warning)
 enum fc_err fc_processor_create(const struct fc_contexts *contexts, struct fc_ld **ld)
 {
     const struct fc_ld_options options = {
-        .ctx = (void *)(uintptr_t)contexts, .load = load, .odd = fc_processor_ignore};
+        .ctx = (void *)(uintptr_t)contexts, .load = load_context, .odd = fc_processor_ignore};
     return fc_ld_create(&options, ld);
 }
 
@@ -67,29 +67,29 @@ enum fc_err fc_processor_take(struct fc_ld **ld)
 {
     const uint32_t fingerprint = fc_contexts_snapshot_fingerprint();
     (void)pthread_once(&once, create_key);
-    struct kept *kept = has_key ? pthread_getspecific(key) : NULL;
+    struct thread_cache *cache = has_key ? pthread_getspecific(key) : NULL;
     *ld = NULL;
-    if (has_key && !kept) {
-        kept = calloc(1, sizeof *kept);
-        if (!kept || pthread_setspecific(key, kept) != 0) {
-            free(kept);
+    if (has_key && !cache) {
+        cache = calloc(1, sizeof *cache);
+        if (!cache || pthread_setspecific(key, cache) != 0) {
+            free(cache);
             return FC_E_NOMEM;
         }
     }
-    if (kept && kept->fingerprint == fingerprint)
-        *ld = kept->ld;
-    else if (kept)
-        fc_ld_destroy(kept->ld);
-    if (kept)
-        *kept = (struct kept){NULL, fingerprint};
+    if (cache && cache->fingerprint == fingerprint)
+        *ld = cache->ld;
+    else if (cache)
+        fc_ld_destroy(cache->ld);
+    if (cache)
+        *cache = (struct thread_cache){NULL, fingerprint};
     return *ld ? FC_OK : fc_processor_create(NULL, ld);
 }
 
 void fc_processor_give_back(struct fc_ld *ld)
 {
-    struct kept *kept = has_key ? pthread_getspecific(key) : NULL;
-    if (kept && fc_ld_lossless_end(ld))
-        kept->ld = ld;
+    struct thread_cache *cache = has_key ? pthread_getspecific(key) : NULL;
+    if (cache && fc_ld_lossless_end(ld))
+        cache->ld = ld;
     else
         fc_ld_destroy(ld);
 }

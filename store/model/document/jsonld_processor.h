@@ -6,13 +6,16 @@
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/jsonld/lossless.h"
 
-/* The `odd` callback of a lenient processor that reports nothing. */
+/* A warning callback for struct fc_ld_options. It makes the processor lenient, and reports
+ * nothing. */
 FC_MUST_USE enum fc_err fc_processor_ignore(void *ctx, const struct fc_ld_odd *warning);
 
-/* A new processor that also knows `contexts`, which may be NULL and must outlive it. FC_E_NOMEM. */
+/* Creates a processor that also knows `contexts`, which may be NULL and must outlive it. The caller
+ * destroys it. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_processor_create(const struct fc_contexts *contexts, struct fc_ld **ld);
 
-/* Takes the thread's processor, or a new one. Give it back or destroy it. FC_E_NOMEM. */
+/* Takes the thread's processor, or creates one. The caller must return it with
+ * fc_processor_give_back, or destroy it. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_processor_take(struct fc_ld **ld);
 void fc_processor_give_back(struct fc_ld *ld);
 

@@ -6,6 +6,8 @@
 #include "store/model/document/envelope.h"
 #include "store/model/document/text.h"
 
+/* The columns are: type, rank, whether the type is a suffix, and whether a catalogue can list
+ * it. */
 static const struct fc_key_rank ranks[] = {
     {"Catalog", 2, false, true},
     {"Catalogue", 2, false, true},
@@ -67,6 +69,7 @@ const struct fc_key_rank *fc_key_rank_of_type(const char *local)
         const char *start = local;
         if (rank->suffix && len > strlen(rank->type))
             start += len - strlen(rank->type);
+        /* Comparing two letters in lower case avoids most calls of strcasecmp. */
         if ((start[0] | 0x20) == (rank->type[0] | 0x20) &&
             (start[1] | 0x20) == (rank->type[1] | 0x20) && strcasecmp(start, rank->type) == 0) {
             return rank;
@@ -80,9 +83,9 @@ const struct fc_key_rank *fc_key_rank_of(const struct fc_json_view *object)
     const struct fc_json_view *types = fc_member_types(object);
     const struct fc_key_rank *best = NULL;
     uint8_t lowest = UINT8_MAX;
-    for (const struct fc_json_view *v = fc_json_view_first(types); v;
-         v = fc_json_view_after(types, v)) {
-        const char *type = fc_json_view_text(v);
+    for (const struct fc_json_view *item = fc_json_view_first(types); item;
+         item = fc_json_view_after(types, item)) {
+        const char *type = fc_json_view_text(item);
         const struct fc_key_rank *rank = type ? fc_key_rank_of_type(fc_iri_local(type)) : NULL;
         if (type && (rank ? rank->rank : FC_KEY_RANK_OTHER) < lowest) {
             lowest = rank ? rank->rank : FC_KEY_RANK_OTHER;
