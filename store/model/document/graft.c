@@ -85,7 +85,8 @@ static void pack_statements(struct packer *packer, const struct fc_stmt_node *no
         pack_name(out, &node->types[i]);
 
     for (const struct fc_stmt_property *p = node->properties; p; p = p->next)
-        count += !is_left_out(p);
+        if (!is_left_out(p))
+            count++;
     fc_pack_array(out, count);
     for (const struct fc_stmt_property *p = node->properties; p; p = p->next) {
         if (is_left_out(p))
@@ -182,7 +183,8 @@ static struct fc_stmt_node *target_of(struct grafter *grafter, struct packed_nod
 static const struct fc_stmt_value *unpack_values(struct grafter *grafter, unsigned depth)
 {
     struct fc_unpack *in = &grafter->in;
-    const uint32_t count = fc_unpack_array(in, 0, depth < FC_JSON_LOAD_DEPTH_MAX ? UINT32_MAX : 0);
+    const uint32_t count_max = depth < FC_JSON_LOAD_DEPTH_MAX ? UINT32_MAX : 0;
+    const uint32_t count = fc_unpack_array(in, 0, count_max);
     struct fc_stmt_value *values = fc_stmt_take(&grafter->builder, count * sizeof *values);
     for (uint32_t i = 0; values && i < count && is_ok(grafter); i++) {
         struct fc_stmt_value *value = &values[i];

@@ -34,8 +34,9 @@ static const struct fc_envelope_part *main_subject(const struct fc_envelope *env
          * 2022, Gaia-X put the type on the credential alone. */
         if (!rank || (credential_rank && credential_rank->rank == FC_KEY_RANK_COMPLIANCE))
             rank = credential_rank;
-        if ((rank ? rank->rank : (unsigned)FC_KEY_RANK_OTHER) < lowest) {
-            lowest = rank ? rank->rank : FC_KEY_RANK_OTHER;
+        const unsigned order = rank ? rank->rank : (unsigned)FC_KEY_RANK_OTHER;
+        if (order < lowest) {
+            lowest = order;
             best = subject;
         }
     }
@@ -59,9 +60,9 @@ static const char *prefix_in(const struct fc_json_view *object, struct fc_span p
     const struct fc_json_view *list = fc_json_view_get(object, "@context");
     for (const struct fc_json_view *context = fc_json_view_first(list); context;
          context = fc_json_view_after(list, context)) {
-        for (const struct fc_json_view *member = context->kind == FC_JSON_OBJECT ? context->first
-                                                                                 : NULL;
-             member; member = member->next) {
+        if (context->kind != FC_JSON_OBJECT)
+            continue;
+        for (const struct fc_json_view *member = context->first; member; member = member->next) {
             const char *iri = fc_json_view_text(member);
             if (iri && fc_span_eq(member->name, prefix) && fc_iri_ok(iri))
                 return iri;
@@ -180,11 +181,11 @@ static const char *product_offering_key(struct chooser *chooser, const struct fc
     struct fc_buf encoded = {0};
     fc_percent_encode(id->text, &encoded);
     fc_buf_append(&encoded, "", 1);
-    chooser->err = encoded.failed ? FC_E_NOMEM : chooser->err;
-    const char *key =
-        encoded.failed
-            ? NULL
-            : concatenate(chooser, "urn:fedcat:product-offering:", (const char *)encoded.data);
+    const char *key = NULL;
+    if (encoded.failed)
+        chooser->err = FC_E_NOMEM;
+    else
+        key = concatenate(chooser, "urn:fedcat:product-offering:", (const char *)encoded.data);
     fc_buf_finish(&encoded);
     return key;
 }
@@ -257,11 +258,11 @@ static bool names_did_context(const struct fc_json_view *value, unsigned levels)
 {
     if (value->kind == FC_JSON_TEXT)
         return strstr(fc_json_view_text(value), "ns/did/") != NULL;
-    for (const struct fc_json_view *member = value->kind == FC_JSON_OBJECT ? value->first : NULL;
-         member && levels > 0; member = member->next) {
+    if (value->kind != FC_JSON_OBJECT || levels == 0)
+        return false;
+    for (const struct fc_json_view *member = value->first; member; member = member->next)
         if (names_did_context(member, levels - 1))
             return true;
-    }
     return false;
 }
 

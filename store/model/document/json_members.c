@@ -8,8 +8,9 @@ const struct fc_json_view *fc_member_named(const struct fc_json_view *object, co
 {
     const size_t len = strlen(name);
     const struct fc_json_view *found = NULL;
-    for (const struct fc_json_view *member = fc_json_view_is_object(object) ? object->first : NULL;
-         member; member = member->next) {
+    if (!fc_json_view_is_object(object))
+        return NULL;
+    for (const struct fc_json_view *member = object->first; member; member = member->next) {
         const char *key = (const char *)member->name.data;
         /* Skip keys that do not end with the name. A letter is tested before the length, because a
          * branch on the length is often mispredicted. */

@@ -32,7 +32,9 @@ static enum fc_err guess_gaia_x(struct fc_span url, struct fc_buf *text)
     static const char start[] = "https://w3id.org/gaia-x/";
     if (!fc_span_begins(url, fc_span_str(start)))
         return FC_E_MISSING;
-    url.len -= url.data[url.len - 1] == '#';
+    if (url.data[url.len - 1] == '#')
+        url.len--;
+    /* The URL goes into a JSON string unescaped. */
     for (size_t i = sizeof start - 1; i < url.len; i++)
         if (url.data[i] <= ' ' || url.data[i] == '"' || url.data[i] == '\\')
             return FC_E_MISSING;
@@ -76,13 +78,17 @@ enum fc_err fc_processor_take(struct fc_ld **ld)
             return FC_E_NOMEM;
         }
     }
-    if (cache && cache->fingerprint == fingerprint)
-        *ld = cache->ld;
-    else if (cache)
-        fc_ld_destroy(cache->ld);
-    if (cache)
+
+    if (cache) {
+        if (cache->fingerprint == fingerprint)
+            *ld = cache->ld;
+        else
+            fc_ld_destroy(cache->ld);
         *cache = (struct thread_cache){NULL, fingerprint};
-    return *ld ? FC_OK : fc_processor_create(NULL, ld);
+    }
+    if (*ld)
+        return FC_OK;
+    return fc_processor_create(NULL, ld);
 }
 
 void fc_processor_give_back(struct fc_ld *ld)

@@ -86,9 +86,12 @@ const struct fc_key_rank *fc_key_rank_of(const struct fc_json_view *object)
     for (const struct fc_json_view *item = fc_json_view_first(types); item;
          item = fc_json_view_after(types, item)) {
         const char *type = fc_json_view_text(item);
-        const struct fc_key_rank *rank = type ? fc_key_rank_of_type(fc_iri_local(type)) : NULL;
-        if (type && (rank ? rank->rank : FC_KEY_RANK_OTHER) < lowest) {
-            lowest = rank ? rank->rank : FC_KEY_RANK_OTHER;
+        if (!type)
+            continue;
+        const struct fc_key_rank *rank = fc_key_rank_of_type(fc_iri_local(type));
+        const uint8_t order = rank ? rank->rank : FC_KEY_RANK_OTHER;
+        if (order < lowest) {
+            lowest = order;
             best = rank;
         }
     }

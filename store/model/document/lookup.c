@@ -9,8 +9,9 @@ const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statem
 {
     if (!id || !statements->tables)
         return NULL;
-    /* Only the outermost JSON text is searched for a blank node label. */
-    const uint32_t scope = id[0] == '_' && id[1] == ':';
+    /* Ids are in scope 0. A blank node label is looked up only in the outermost JSON text, 1. */
+    const bool is_label = id[0] == '_' && id[1] == ':';
+    const uint32_t scope = is_label ? 1 : 0;
     const struct fc_stmt_node *node =
         fc_stmt_table_get(&statements->tables->nodes, scope, fc_span_str(id));
     return node && (node->properties || node->type_count > 0) ? node : NULL;

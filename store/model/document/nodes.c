@@ -27,7 +27,8 @@ static inline char *copy_text(struct fc_stmt_builder *builder, struct fc_span te
 {
     if (text.len > builder->copy_bytes && builder->err == FC_OK)
         builder->err = FC_E_BOUND;
-    builder->copy_bytes -= builder->err == FC_OK ? text.len : 0;
+    if (builder->err == FC_OK)
+        builder->copy_bytes -= text.len;
     char *copy = text.data ? fc_stmt_take(builder, text.len + 1) : NULL;
     if (copy) {
         memcpy(copy, text.data, text.len);
@@ -47,10 +48,13 @@ static void *reserve_item(struct fc_stmt_builder *builder, const void *items, si
 {
     if (count < *cap)
         return (void *)(uintptr_t)items;
-    void *larger = fc_stmt_take(builder, (4 * (size_t)count + 2) * item_bytes);
-    if (larger && count > 0)
+    const size_t new_cap = 4 * (size_t)count + 2;
+    void *larger = fc_stmt_take(builder, new_cap * item_bytes);
+    if (!larger)
+        return NULL;
+    if (count > 0)
         memcpy(larger, items, count * item_bytes);
-    *cap = larger ? 4 * count + 2 : *cap;
+    *cap = (uint32_t)new_cap;
     return larger;
 }
 
@@ -78,8 +82,8 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *builder, struct fc_sp
     const bool is_label = text && text[0] == '_' && text[1] == ':';
     struct fc_stmt_slot *slot = NULL;
     if (text && (global || is_label || fc_iri_ok(text))) {
-        slot = fc_stmt_put(builder, &builder->tables->nodes,
-                           is_label || builder->wrapper ? builder->text : 0, fc_span(text, id.len));
+        const uint32_t scope = is_label || builder->wrapper ? builder->text : 0;
+        slot = fc_stmt_put(builder, &builder->tables->nodes, scope, fc_span(text, id.len));
     }
     if (slot && slot->value)
         return slot->value;
@@ -101,22 +105,34 @@ static struct fc_stmt_name split_name(const char *text, size_t len)
 {
     if (len > 8 && (memcmp(text, "http://", 7) == 0 || memcmp(text, "https://", 8) == 0)) {
         const char *hash = memrchr(text, '#', len);
-        return (struct fc_stmt_name){text,
-                                     (hash ? hash : (const char *)memrchr(text, '/', len)) + 1};
+        const char *separator = hash ? hash : (const char *)memrchr(text, '/', len);
+        return (struct fc_stmt_name){text, separator + 1};
     }
     const char *colon = strchr(text, ':');
-    const bool iri =
-        colon &&
-        ((colon[1] == '/' && colon[2] == '/') ||
-         (colon == text + 3 && (memcmp(text, "urn", 3) == 0 || memcmp(text, "did", 3) == 0 ||
-                                memcmp(text, "tag", 3) == 0)));
-    return (struct fc_stmt_name){iri ? text : NULL, fc_iri_local(text)};
+    const bool has_authority = colon && colon[1] == '/' && colon[2] == '/';
+    const bool has_known_scheme =
+        colon && colon == text + 3 &&
+        (memcmp(text, "urn", 3) == 0 || memcmp(text, "did", 3) == 0 || memcmp(text, "tag", 3) == 0);
+    return (struct fc_stmt_name){has_authority || has_known_scheme ? text : NULL,
+                                 fc_iri_local(text)};
 }
 
 static bool same_name(struct fc_stmt_name a, struct fc_stmt_name b)
 {
-    return a.iri && b.iri ? strcmp(a.iri, b.iri) == 0
-                          : a.iri == b.iri && strcmp(a.local, b.local) == 0;
+    if (a.iri && b.iri)
+        return strcmp(a.iri, b.iri) == 0;
+    return !a.iri && !b.iri && strcmp(a.local, b.local) == 0;
+}
+
+/* Each node has two scopes in the builder's `names`. */
+static uint32_t property_scope(const struct fc_stmt_node *node)
+{
+    return 2 * node->number;
+}
+
+static uint32_t type_scope(const struct fc_stmt_node *node)
+{
+    return 2 * node->number + 1;
 }
 
 static void add_type(struct fc_stmt_builder *builder, struct fc_stmt_draft *draft,
@@ -132,7 +148,7 @@ static void add_type(struct fc_stmt_builder *builder, struct fc_stmt_draft *draf
             return;
     if (node->type_count >= LINEAR_SEARCH_ITEMS) {
         struct fc_stmt_slot *slot =
-            fc_stmt_put(builder, &builder->names, 2 * node->number + 1, fc_span(text, iri.len));
+            fc_stmt_put(builder, &builder->names, type_scope(node), fc_span(text, iri.len));
         if (!slot || slot->value)
             return;
         slot->value = draft;
@@ -157,10 +173,9 @@ static struct property *find_or_add_property(struct fc_stmt_builder *builder,
         if (property->hash == from->hash && fc_span_eq(property->name, from->iri))
             return property;
     }
-    struct fc_stmt_slot *slot =
-        draft->property_count < LINEAR_SEARCH_ITEMS
-            ? NULL
-            : fc_stmt_put(builder, &builder->names, 2 * draft->node.number, from->iri);
+    struct fc_stmt_slot *slot = NULL;
+    if (draft->property_count >= LINEAR_SEARCH_ITEMS)
+        slot = fc_stmt_put(builder, &builder->names, property_scope(&draft->node), from->iri);
     if (slot && slot->value)
         return slot->value;
 
@@ -171,7 +186,10 @@ static struct property *find_or_add_property(struct fc_stmt_builder *builder,
     *property = (struct property){.base.name = split_name(text, from->iri.len),
                                   .name = fc_span(text, from->iri.len),
                                   .hash = from->hash};
-    *(draft->last ? &draft->last->next : &draft->node.properties) = &property->base;
+    if (draft->last)
+        draft->last->next = &property->base;
+    else
+        draft->node.properties = &property->base;
     draft->last = &property->base;
     draft->property_count++;
     if (slot)
@@ -182,12 +200,16 @@ static struct property *find_or_add_property(struct fc_stmt_builder *builder,
 static void add_values(struct fc_stmt_builder *builder, struct fc_stmt_draft *draft,
                        const struct fc_ld_property *from, struct values values, bool is_new)
 {
-    struct property *property =
-        values.first ? find_or_add_property(builder, draft, from, is_new) : NULL;
-    if (property) {
-        *(property->last ? &property->last->next : &property->base.values) = values.first;
-        property->last = values.last;
-    }
+    if (!values.first)
+        return;
+    struct property *property = find_or_add_property(builder, draft, from, is_new);
+    if (!property)
+        return;
+    if (property->last)
+        property->last->next = values.first;
+    else
+        property->base.values = values.first;
+    property->last = values.last;
 }
 
 static inline struct fc_stmt_value *new_value(struct fc_stmt_builder *builder,
@@ -342,9 +364,9 @@ static struct fc_stmt_draft *node_at(struct fc_stmt_builder *builder, const uint
                                      struct fc_span id, bool global)
 {
     struct fc_stmt_draft *draft = fc_stmt_node(builder, id, global);
-    struct fc_stmt_draft **part = builder->part_bits & fc_stmt_position_bit(at)
-                                      ? fc_stmt_table_get(&builder->parts, 0, fc_stmt_position(&at))
-                                      : NULL;
+    if (!(builder->part_bits & fc_stmt_position_bit(at)))
+        return draft;
+    struct fc_stmt_draft **part = fc_stmt_table_get(&builder->parts, 0, fc_stmt_position(&at));
     if (part)
         *part = draft;
     return draft;
@@ -377,8 +399,10 @@ static uint32_t issuer_bit(struct fc_stmt_builder *builder, const struct fc_ld_i
         /* This copy is not charged to `copy_bytes`, because that could change the verdicts of rule
          * sets. */
         char *text = id.len > 0 ? fc_stmt_take(builder, id.len + 1) : NULL;
-        if (text)
-            *(char *)mempcpy(text, id.data, id.len) = '\0';
+        if (text) {
+            memcpy(text, id.data, id.len);
+            text[id.len] = '\0';
+        }
         fc_stmt_append(builder, &builder->issuers, text ? text : "");
     }
     return 1U << number;
