@@ -14,120 +14,131 @@ struct disclosures {
     /* [salt, name, value] or [salt, value] each; NULL once it has been placed. */
     const struct fc_json_view *claims[DISCLOSURES_MAX];
     size_t count, placed;
-    bool clash; /* a name is duplicated or reserved */
-    struct fc_buf bytes;
+    bool has_name_clash; /* a name is duplicated or reserved */
+    struct fc_buf bytes; /* scratch space */
     enum fc_err err;
 };
 
-/* Each must be an array by itself: concatenated, they could form different ones. */
-static enum fc_err append_claim(struct fc_span part, struct fc_buf *all)
+/* Appends a decoded disclosure and a comma. Each must be valid JSON by itself, or adjacent ones
+ * could combine into different claims. */
+static enum fc_err append_claim(struct fc_span part, struct fc_buf *json)
 {
-    size_t before = all->len;
-    enum fc_err err = fc_base64url_decode(part, all);
+    size_t before = json->len;
+    enum fc_err err = fc_base64url_decode(part, json);
     if (err == FC_OK)
-        err = fc_strict_check(fc_span(all->data + before, all->len - before), NULL);
-    fc_buf_append(all, ",", 1);
+        err = fc_strict_check(fc_span(json->data + before, json->len - before), NULL);
+    fc_buf_append(json, ",", 1);
     return err == FC_E_JSON || err == FC_E_FORMAT ? FC_E_DENIED : err;
 }
 
 /* Hashes the disclosures, and writes them to `bytes` as one array. */
-static enum fc_err gather(struct disclosures *all, struct fc_span text)
+static enum fc_err decode_disclosures(struct disclosures *disclosures, struct fc_span text)
 {
-    fc_buf_append(&all->bytes, "[", 1);
+    fc_buf_append(&disclosures->bytes, "[", 1);
     while (text.len > 0) {
         const uint8_t *tilde = memchr(text.data, '~', text.len);
         if (!tilde)
             break;
         struct fc_span part = fc_span(text.data, (size_t)(tilde - text.data));
-        enum fc_err err =
-            all->count == DISCLOSURES_MAX ? FC_E_BOUND : append_claim(part, &all->bytes);
+        enum fc_err err = disclosures->count == DISCLOSURES_MAX
+                              ? FC_E_BOUND
+                              : append_claim(part, &disclosures->bytes);
         if (err != FC_OK)
             return err;
-        all->hashes[all->count++] = fc_sha256(part);
+        disclosures->hashes[disclosures->count++] = fc_sha256(part);
         text = fc_span(tilde + 1, text.len - part.len - 1);
     }
-    fc_buf_append(&all->bytes, "[]]", 3);
-    return fc_buf_check(&all->bytes);
+    fc_buf_append(&disclosures->bytes, "[]]", 3); /* a dummy item follows the last comma */
+    return fc_buf_check(&disclosures->bytes);
 }
 
-/* What follows the salt in the unused claim that has this hash and this many elements; or NULL. */
-static const struct fc_json_view *take_claim(struct disclosures *all,
+/* Finds the unused claim with this hash and this many elements, and marks it as placed. Returns its
+ * element after the salt, or NULL. */
+static const struct fc_json_view *take_claim(struct disclosures *disclosures,
                                              const struct fc_json_view *hash, uint32_t elements)
 {
     if (!fc_json_view_text(hash) || hash->text.len != HASH_CHARACTERS)
         return NULL;
-    fc_buf_clear(&all->bytes);
-    enum fc_err err = fc_base64url_decode(hash->text, &all->bytes);
-    all->err = err == FC_E_NOMEM ? err : all->err;
-    for (size_t i = 0; err == FC_OK && i < all->count; i++) {
-        const struct fc_json_view *claim = all->claims[i];
+    fc_buf_clear(&disclosures->bytes);
+    enum fc_err err = fc_base64url_decode(hash->text, &disclosures->bytes);
+    disclosures->err = err == FC_E_NOMEM ? err : disclosures->err;
+    for (size_t i = 0; err == FC_OK && i < disclosures->count; i++) {
+        const struct fc_json_view *claim = disclosures->claims[i];
         if (fc_json_view_is_array(claim) && claim->count == elements &&
-            memcmp(all->hashes[i].b, all->bytes.data, all->bytes.len) == 0) {
-            all->claims[i] = NULL;
-            all->placed++;
+            memcmp(disclosures->hashes[i].b, disclosures->bytes.data, disclosures->bytes.len) ==
+                0) {
+            disclosures->claims[i] = NULL;
+            disclosures->placed++;
             return claim->first->next;
         }
     }
     return NULL;
 }
 
-static void place_members(struct disclosures *all, const struct fc_json_view *object)
+/* Adds the members whose hashes are in the object's "_sd" array. */
+static void place_members(struct disclosures *disclosures, const struct fc_json_view *object)
 {
     const struct fc_json_view *hashes = fc_json_view_get(object, "_sd");
     for (const struct fc_json_view *hash = fc_json_view_first(hashes); hash;
          hash = fc_json_view_after(hashes, hash)) {
-        const struct fc_json_view *claim = take_claim(all, hash, 3);
+        const struct fc_json_view *claim = take_claim(disclosures, hash, 3);
         const char *name = fc_json_view_text(claim);
         if (!name || strcmp(name, "_sd") == 0 || strcmp(name, "...") == 0 ||
             fc_json_view_get(object, name)) {
-            all->clash = all->clash || claim;
-        } else if (fc_member_add(all->arena, object, name, claim->next) != FC_OK) {
-            all->err = FC_E_NOMEM;
+            disclosures->has_name_clash = disclosures->has_name_clash || claim;
+        } else if (fc_member_add(disclosures->arena, object, name, claim->next) != FC_OK) {
+            disclosures->err = FC_E_NOMEM;
         }
     }
 }
 
-static void place(struct disclosures *all, struct fc_json_view *value, unsigned depth)
+/* Places claims throughout a value. In an array, a claim replaces an item {"...": hash}. */
+static void place_claims(struct disclosures *disclosures, struct fc_json_view *value,
+                         unsigned depth)
 {
-    const size_t before = all->placed;
+    const size_t before = disclosures->placed;
     if (depth > DEPTH_MAX || (value->kind != FC_JSON_OBJECT && value->kind != FC_JSON_ARRAY))
         return;
-    place_members(all, value);
-    for (const struct fc_json_view *v = value->first; v; v = v->next) {
-        struct fc_json_view *child = (struct fc_json_view *)(uintptr_t)v;
-        const struct fc_json_view *claim = value->kind == FC_JSON_ARRAY
-                                               ? take_claim(all, fc_json_view_get(child, "..."), 2)
-                                               : NULL;
+    place_members(disclosures, value);
+    for (const struct fc_json_view *item = value->first; item; item = item->next) {
+        struct fc_json_view *child = (struct fc_json_view *)(uintptr_t)item;
+        const struct fc_json_view *claim =
+            value->kind == FC_JSON_ARRAY
+                ? take_claim(disclosures, fc_json_view_get(child, "..."), 2)
+                : NULL;
         if (claim) {
             const struct fc_json_view *next = child->next;
             *child = *claim;
             child->next = next;
         }
-        place(all, child, depth + 1);
+        place_claims(disclosures, child, depth + 1);
     }
-    if (all->placed > before)
+    if (disclosures->placed > before)
         value->source_len = 0;
 }
 
 enum fc_err fc_sd_jwt_disclose(struct fc_arena *arena, const struct fc_json_view *payload,
                                struct fc_span text)
 {
-    struct disclosures all = {.arena = arena};
+    struct disclosures disclosures = {.arena = arena};
     const struct fc_json_view *claims = NULL;
-    const char *hash = fc_json_view_text(fc_json_view_get(payload, "_sd_alg"));
-    enum fc_err err = gather(&all, text);
-    if (err == FC_OK && all.count > 0) {
-        err = hash && strcmp(hash, "sha-256") != 0
+    const char *algorithm = fc_json_view_text(fc_json_view_get(payload, "_sd_alg"));
+    enum fc_err err = decode_disclosures(&disclosures, text);
+    if (err == FC_OK && disclosures.count > 0) {
+        err = algorithm && strcmp(algorithm, "sha-256") != 0
                   ? FC_E_UNKNOWN
-                  : fc_json_view_load(arena, fc_buf_span(&all.bytes), false, &claims, NULL);
+                  : fc_json_view_load(arena, fc_buf_span(&disclosures.bytes), false, &claims, NULL);
     }
     if (err == FC_OK && claims) {
         const struct fc_json_view *claim = claims->first;
-        for (size_t i = 0; i < all.count && claim; i++, claim = claim->next)
-            all.claims[i] = claim;
-        place(&all, (struct fc_json_view *)(uintptr_t)payload, 0);
-        err = all.err == FC_OK && (all.placed < all.count || all.clash) ? FC_E_DENIED : all.err;
+        for (size_t i = 0; i < disclosures.count && claim; i++, claim = claim->next)
+            disclosures.claims[i] = claim;
+        place_claims(&disclosures, (struct fc_json_view *)(uintptr_t)payload, 0);
+        err = disclosures.err == FC_OK &&
+                      (disclosures.placed < disclosures.count || disclosures.has_name_clash)
+                  ? FC_E_DENIED
+                  : disclosures.err;
     }
-    fc_buf_finish(&all.bytes);
+    fc_buf_finish(&disclosures.bytes);
     return err;
 }

@@ -5,10 +5,12 @@
 
 #include "store/util/json/view_load.h"
 
-/* Replaces the hashes in a payload, which the caller must own, with the disclosed claims. `text`:
+/* Replaces the hashes in a payload, which the caller must own, with the disclosed claims. `text` is
  * everything after the first tilde; a final key binding JWT is ignored. An array or object that
- * this changes has a `source_len` of 0 afterwards. FC_E_DENIED: a disclosure is malformed or has no
- * hash; FC_E_UNKNOWN: they are not hashed with SHA-256; FC_E_BOUND, FC_E_NOMEM. */
+ * this changes has a `source_len` of 0 afterwards.
+ *
+ * Fails with FC_E_DENIED if a disclosure is malformed or its hash is not in the payload, with
+ * FC_E_UNKNOWN if the hashes are not SHA-256, or with FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sd_jwt_disclose(struct fc_arena *arena,
                                            const struct fc_json_view *payload, struct fc_span text);
 

@@ -3,18 +3,18 @@
  * document is spelled (aliases, @nest, maps, nested or flattened) does not show in the result.
  *
  * Unlike strict JSON-LD it drops nothing: a member that no context defines becomes a property
- * without an IRI, so plain JSON is read too. Named graphs are merged. */
+ * without an IRI, so plain JSON is read too. Named graphs are merged.
+ *
+ * All strings are NUL-terminated UTF-8. Everything lives in the arena given to the reader, and
+ * lists are in document order. */
 #ifndef FC_STORE_MODEL_DOCUMENT_STATEMENTS_H
 #define FC_STORE_MODEL_DOCUMENT_STATEMENTS_H
 
 #include "store/rdf/contexts/contexts.h"
 #include "store/util/arena.h"
 
-/* All strings are NUL-terminated UTF-8. Everything lives in the arena given to the reader, and
- * lists are in document order. */
-
 struct fc_stmt_name {  /* of a property or a class */
-    const char *iri;   /* NULL: no context defines it, or its prefix */
+    const char *iri;   /* NULL if no context defines the name or its prefix */
     const char *local; /* the end of the IRI, or the name as written without its prefix */
 };
 
@@ -29,10 +29,10 @@ enum fc_stmt_kind {
 struct fc_stmt_value {
     const struct fc_stmt_value *next;
     enum fc_stmt_kind kind;
-    uint32_t issuers;                  /* a bit for each of `issuers` whose credentials state it */
+    uint32_t issuers;                  /* bit i is set if the document's issuers[i] states it */
     const char *text;                  /* of a literal; else NULL */
-    const char *language;              /* NULL: untagged */
-    const char *datatype;              /* an IRI; NULL: none */
+    const char *language;              /* NULL if untagged */
+    const char *datatype;              /* an IRI; may be NULL */
     const struct fc_stmt_node *node;   /* of FC_STMT_NODE; nodes may form cycles */
     const struct fc_stmt_value *items; /* of FC_STMT_LIST */
 };
@@ -42,12 +42,12 @@ struct fc_stmt_property { /* one for each name */
     const struct fc_stmt_value *values; /* at least one */
 };
 struct fc_stmt_node {  /* everything that the document states about one subject */
-    const char *id;    /* an IRI, or another string that was given as its id; NULL: a blank node */
+    const char *id;    /* an IRI or any other string; NULL for a blank node */
     const char *label; /* of a blank node, as written after "_:"; may be NULL */
     const struct fc_stmt_name *types;
     uint32_t type_count;
     uint32_t number; /* its position in `nodes`, for tables of visited nodes */
-    const struct fc_stmt_property *properties; /* NULL: the node is only referred to */
+    const struct fc_stmt_property *properties; /* NULL if the node is only referred to */
 };
 
 /* A node that the document may be about: a credential's subject, a top-level node, or a dataset or
@@ -57,7 +57,7 @@ struct fc_stmt_subject {
     const struct fc_stmt_node *credential; /* that states it; NULL outside credentials */
 };
 
-enum { FC_STMT_ISSUERS = 32 };     /* further ones share the last bit */
+enum { FC_STMT_ISSUERS = 32 };     /* further issuers share the last bit */
 #define FC_STMT_GRAFTED UINT32_MAX /* the `issuers` of a value from another entry (graft.h) */
 
 struct fc_statements {
@@ -79,9 +79,9 @@ struct fc_statements {
     const char *const *unknown_contexts; /* those remote contexts that could not be loaded */
     uint32_t context_url_count, unknown_context_count;
 
-    /* The key for the document's entry: the credential's own id, else its subject's. It is taken
-     * from the JSON as written, so no context changes it. NULL: there is none. It may be longer
-     * than FC_KEY_BYTES_MAX. */
+    /* The key for the document's entry: the credential's own id, else its subject's, else NULL. It
+     * is taken from the JSON as written, so no context changes it. It may be longer than
+     * FC_KEY_BYTES_MAX. */
     const char *key;
     const char *key_substitute; /* what stood in for a missing id, such as "URL"; else NULL */
     size_t id_bytes;            /* of an id that was too long and is hashed in `key`; else 0 */
@@ -89,14 +89,15 @@ struct fc_statements {
     const struct fc_stmt_tables *tables; /* for the lookups below */
 };
 
-struct fc_statements_options {          /* all zero: for an entry that is already stored */
+/* Use all zeros for an entry that is already stored. */
+struct fc_statements_options {
     bool strict;                        /* for a new document: reject duplicate names and U+0000 */
     const struct fc_contexts *contexts; /* besides the built-in ones; may be NULL */
 };
 
-/* Valid JSON is never rejected for being invalid JSON-LD: what the processor cannot expand is read
- * by its member names. FC_E_JSON or FC_E_BOUND, with `fault` unless that is NULL; FC_E_NOMEM.
- * Thread-safe. */
+/* Reads a document. Valid JSON is never rejected for being invalid JSON-LD: what the processor
+ * cannot expand is read by its member names. Fails with FC_E_JSON, FC_E_BOUND or FC_E_NOMEM, and
+ * gives details in `fault` unless that is NULL. Thread-safe. */
 FC_MUST_USE enum fc_err fc_statements_read(struct fc_span document,
                                            const struct fc_statements_options *options,
                                            struct fc_arena *arena, struct fc_statements *out,
@@ -106,7 +107,7 @@ FC_MUST_USE enum fc_err fc_statements_read(struct fc_span document,
 uint32_t fc_stmt_issuer_bit(const struct fc_stmt_node *credential);
 /* The issuers that state anything about a node, as such bits. */
 uint32_t fc_stmt_issuers_of(const struct fc_stmt_node *node);
-/* Removes what the other issuers, or nobody, state about a node. Its types stay. */
+/* Removes from a node every value that this issuer does not state. Its types stay. */
 void fc_stmt_keep_issuer(const struct fc_stmt_node *node, uint32_t bit);
 
 /* The node with this id, if the document states anything about it; else NULL. For references that

@@ -12,7 +12,8 @@ static uint32_t hash_of(uint32_t scope, struct fc_span text)
     return fc_json_view_hash(text) + scope * 0x9e3779b1U;
 }
 
-/* The key's slot, else the free one where it belongs; NULL: the run is too long. */
+/* Returns the key's slot, else the free one where it belongs. Returns NULL after too many
+ * probes. */
 static struct fc_stmt_slot *probe(const struct fc_stmt_table *table, uint32_t scope,
                                   struct fc_span text, uint32_t hash)
 {

@@ -14,7 +14,7 @@ struct table {
     size_t count;
 };
 
-/* False: the table is too full. */
+/* Writes a slot for each name in the rows. Returns false if the table gets too full. */
 static bool write_rows(struct table *table, const struct fc_vocabulary_row *row, size_t vocabulary,
                        bool is_class)
 {

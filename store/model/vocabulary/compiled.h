@@ -6,14 +6,15 @@
 
 enum {
     FC_VOCABULARY_SLOTS = 2048, /* open addressing with linear probing */
-    FC_VOCABULARY_RANKS = 64,   /* of one vocabulary */
+    FC_VOCABULARY_RANKS = 64,   /* synonyms in one row that get ranks of their own */
 };
 
 struct fc_vocabulary_slot {
-    const char *name; /* NULL: the slot is free */
+    const char *name; /* NULL if the slot is free */
     uint32_t hash;
+    /* `vocabulary` is an index into FC_VOCABULARIES, and `meaning` is that of the name's row. */
     uint8_t len, vocabulary, meaning;
-    uint8_t position; /* in its row */
+    uint8_t position; /* among the synonyms in its row */
 };
 struct fc_vocabulary_namespace {
     const char *text; /* NULL ends the list */
