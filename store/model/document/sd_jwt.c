@@ -6,7 +6,8 @@
 #include "store/util/crypto.h"
 #include "store/util/json/base64.h"
 
-enum { DISCLOSURES_MAX = 128, DEPTH_MAX = 16, HASH_CHARACTERS = 43 };
+enum { DISCLOSURES_MAX = 128, DEPTH_MAX = 16 };
+enum { HASH_CHARACTERS = 43 }; /* SHA-256 in base64url */
 
 struct disclosures {
     struct fc_arena *arena;
@@ -40,9 +41,9 @@ static enum fc_err decode_disclosures(struct disclosures *disclosures, struct fc
         if (!tilde)
             break;
         struct fc_span part = fc_span(text.data, (size_t)(tilde - text.data));
-        enum fc_err err = disclosures->count == DISCLOSURES_MAX
-                              ? FC_E_BOUND
-                              : append_claim(part, &disclosures->bytes);
+        if (disclosures->count == DISCLOSURES_MAX)
+            return FC_E_BOUND;
+        enum fc_err err = append_claim(part, &disclosures->bytes);
         if (err != FC_OK)
             return err;
         disclosures->hashes[disclosures->count++] = fc_sha256(part);
@@ -82,10 +83,12 @@ static void place_members(struct disclosures *disclosures, const struct fc_json_
     for (const struct fc_json_view *hash = fc_json_view_first(hashes); hash;
          hash = fc_json_view_after(hashes, hash)) {
         const struct fc_json_view *claim = take_claim(disclosures, hash, 3);
+        if (!claim)
+            continue;
         const char *name = fc_json_view_text(claim);
         if (!name || strcmp(name, "_sd") == 0 || strcmp(name, "...") == 0 ||
             fc_json_view_get(object, name)) {
-            disclosures->has_name_clash = disclosures->has_name_clash || claim;
+            disclosures->has_name_clash = true;
         } else if (fc_member_add(disclosures->arena, object, name, claim->next) != FC_OK) {
             disclosures->err = FC_E_NOMEM;
         }
@@ -102,10 +105,9 @@ static void place_claims(struct disclosures *disclosures, struct fc_json_view *v
     place_members(disclosures, value);
     for (const struct fc_json_view *item = value->first; item; item = item->next) {
         struct fc_json_view *child = (struct fc_json_view *)(uintptr_t)item;
-        const struct fc_json_view *claim =
-            value->kind == FC_JSON_ARRAY
-                ? take_claim(disclosures, fc_json_view_get(child, "..."), 2)
-                : NULL;
+        const struct fc_json_view *claim = NULL;
+        if (value->kind == FC_JSON_ARRAY)
+            claim = take_claim(disclosures, fc_json_view_get(child, "..."), 2);
         if (claim) {
             const struct fc_json_view *next = child->next;
             *child = *claim;
@@ -125,19 +127,19 @@ enum fc_err fc_sd_jwt_disclose(struct fc_arena *arena, const struct fc_json_view
     const char *algorithm = fc_json_view_text(fc_json_view_get(payload, "_sd_alg"));
     enum fc_err err = decode_disclosures(&disclosures, text);
     if (err == FC_OK && disclosures.count > 0) {
-        err = algorithm && strcmp(algorithm, "sha-256") != 0
-                  ? FC_E_UNKNOWN
-                  : fc_json_view_load(arena, fc_buf_span(&disclosures.bytes), false, &claims, NULL);
+        if (algorithm && strcmp(algorithm, "sha-256") != 0)
+            err = FC_E_UNKNOWN;
+        else
+            err = fc_json_view_load(arena, fc_buf_span(&disclosures.bytes), false, &claims, NULL);
     }
     if (err == FC_OK && claims) {
         const struct fc_json_view *claim = claims->first;
         for (size_t i = 0; i < disclosures.count && claim; i++, claim = claim->next)
             disclosures.claims[i] = claim;
         place_claims(&disclosures, (struct fc_json_view *)(uintptr_t)payload, 0);
-        err = disclosures.err == FC_OK &&
-                      (disclosures.placed < disclosures.count || disclosures.has_name_clash)
-                  ? FC_E_DENIED
-                  : disclosures.err;
+        err = disclosures.err;
+        if (err == FC_OK && (disclosures.placed < disclosures.count || disclosures.has_name_clash))
+            err = FC_E_DENIED;
     }
     fc_buf_finish(&disclosures.bytes);
     return err;

@@ -59,10 +59,15 @@ enum fc_err fc_stmt_table_put(struct fc_stmt_table *table, struct fc_arena *aren
                               struct fc_span text, struct fc_stmt_slot **slot)
 {
     const uint32_t hash = hash_of(scope, text);
-    enum fc_err err = table->count == table->cap / 2 ? grow(table, arena) : FC_OK;
-    *slot = err == FC_OK ? probe(table, scope, text, hash) : NULL;
+    *slot = NULL;
+    if (table->count == table->cap / 2) {
+        const enum fc_err err = grow(table, arena);
+        if (err != FC_OK)
+            return err;
+    }
+    *slot = probe(table, scope, text, hash);
     if (!*slot)
-        return err == FC_OK ? FC_E_BOUND : err;
+        return FC_E_BOUND;
     if (!(*slot)->text) {
         **slot = (struct fc_stmt_slot){text.data, (uint32_t)text.len, scope, hash, NULL};
         table->count++;

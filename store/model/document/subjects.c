@@ -137,8 +137,9 @@ static void list_node(struct lister *lister, const struct fc_stmt_node *node, un
         const bool is_listing = (name[0] == 'd' && strcmp(name, "dataset") == 0) ||
                                 (name[0] == 's' && strcmp(name, "service") == 0) ||
                                 (name[0] == 'c' && strcmp(name, "catalog") == 0);
-        for (const struct fc_stmt_value *value = is_listing ? property->values : NULL; value;
-             value = value->next)
+        if (!is_listing)
+            continue;
+        for (const struct fc_stmt_value *value = property->values; value; value = value->next)
             if (value->node && can_be_listed(value->node))
                 list_node(lister, value->node, level + 1);
     }
@@ -176,16 +177,17 @@ static void write_results(struct lister *lister)
     begin_pass(lister);
     for (uint32_t i = 0; i < lister->subjects.count; i += 2) {
         const struct fc_stmt_node *node = lister->subjects.items[i];
-        lister->visited[node->number] |= lister->subjects.items[i + 1] != NULL;
+        const bool has_credential = lister->subjects.items[i + 1] != NULL;
+        if (has_credential)
+            lister->visited[node->number] = true;
     }
     for (uint32_t i = 0; i < lister->subjects.count; i += 2) {
         const struct fc_stmt_subject subject = {lister->subjects.items[i],
                                                 lister->subjects.items[i + 1]};
-        if (subject.credential ||
-            (!draft_of(subject.node)->credential && subject.node != lister->out->presentation &&
-             first_visit(lister, subject.node))) {
+        const bool is_envelope =
+            draft_of(subject.node)->credential || subject.node == lister->out->presentation;
+        if (subject.credential || (!is_envelope && first_visit(lister, subject.node)))
             subjects[lister->out->subject_count++] = subject;
-        }
     }
 
     lister->out->subjects = subjects;

@@ -31,7 +31,8 @@ static bool write_rows(struct table *table, const struct fc_vocabulary_row *row,
             table->taken[at] = true;
             fprintf(table->out, "    [%zu] = {\"%.*s\", %uU, %zu, %zu, %d, %u},\n", at, (int)len,
                     name, hash, len, vocabulary, row->meaning, position);
-            position += position + 1 < FC_VOCABULARY_RANKS;
+            if (position + 1 < FC_VOCABULARY_RANKS)
+                position++;
             name += len;
         }
     }
@@ -44,8 +45,9 @@ static void write_namespaces(FILE *out, size_t vocabulary)
          text += strspn(text, " ")) {
         size_t len = strcspn(text, " ");
         bool versioned = text[len - 1] == '*';
-        int kept = (int)(len - versioned);
-        fprintf(out, "    {\"%.*s\", %d, %zu, %d},\n", kept, text, kept, vocabulary, versioned);
+        int prefix_len = (int)(versioned ? len - 1 : len);
+        fprintf(out, "    {\"%.*s\", %d, %zu, %d},\n", prefix_len, text, prefix_len, vocabulary,
+                versioned);
         text += len;
     }
 }
