@@ -14,20 +14,22 @@ const struct fc_vocabulary *fc_vocabulary_at(size_t number)
     return number < VOCABULARIES ? vocabularies[number] : NULL;
 }
 
+/* Whether the names are equal, ignoring case, "_" and "-". */
 static bool is_similar(const struct fc_vocabulary_slot *slot, const char *name)
 {
-    const char *own = slot->name;
-    const char *end = own + slot->len;
-    for (;; own++, name++) {
-        while (own < end && fc_vocabulary_is_separator(*own))
-            own++;
+    const char *stored = slot->name;
+    const char *end = stored + slot->len;
+    for (;; stored++, name++) {
+        while (stored < end && fc_vocabulary_is_separator(*stored))
+            stored++;
         while (fc_vocabulary_is_separator(*name))
             name++;
-        if (own == end || *name == '\0' || (*own | 0x20) != (*name | 0x20))
-            return own == end && *name == '\0';
+        if (stored == end || *name == '\0' || (*stored | 0x20) != (*name | 0x20))
+            return stored == end && *name == '\0';
     }
 }
 
+/* Returns the index of the vocabulary that has the name's namespace, or FALLBACK. */
 static unsigned vocabulary_of(const struct fc_stmt_name *name, size_t local_len)
 {
     const char *iri = name->iri;
@@ -37,6 +39,8 @@ static unsigned vocabulary_of(const struct fc_stmt_name *name, size_t local_len)
     size_t len = strlen(iri);
     if (iri[0] != ':' || len <= local_len)
         return FALLBACK;
+
+    /* Leave only the namespace, as the tables write it: "//schema.org/". */
     iri++;
     len -= local_len + 1;
     for (size_t i = 0; fc_vocabulary_namespaces[i].text; i++) {
@@ -69,12 +73,12 @@ static enum match match_of(const struct fc_vocabulary_slot *slot, unsigned vocab
     return BY_PLAIN_NAME;
 }
 
-static const struct fc_vocabulary_slot *find(const struct fc_stmt_name *name, bool is_class,
-                                             bool *misspelt)
+static const struct fc_vocabulary_slot *find_best_match(const struct fc_stmt_name *name,
+                                                        bool is_class, bool *misspelt)
 {
     size_t len = strlen(name->local);
     uint32_t hash = fc_vocabulary_hash(name->local, len, is_class);
-    unsigned vocabulary = VOCABULARIES; /* not needed unless a table has the name */
+    unsigned vocabulary = VOCABULARIES; /* not known yet; looked up at the first candidate */
     const struct fc_vocabulary_slot *found = NULL;
     enum match best = NO_MATCH;
     for (size_t at = fc_vocabulary_first_slot(hash); fc_vocabulary_slots[at].name && best != OWN;
@@ -96,7 +100,7 @@ static const struct fc_vocabulary_slot *find(const struct fc_stmt_name *name, bo
 struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *name)
 {
     bool misspelt;
-    const struct fc_vocabulary_slot *slot = find(name, false, &misspelt);
+    const struct fc_vocabulary_slot *slot = find_best_match(name, false, &misspelt);
     if (!slot)
         return (struct fc_property_meaning){.property = FC_PROP_OTHER};
     /* Names of plain JSON rank after the fallback table, whichever table has them. */
@@ -130,14 +134,14 @@ enum fc_term_class fc_vocabulary_class(const struct fc_stmt_name *name)
         {FC_CLASS_CLAIM, "TermsAndConditions"},
     };
     bool misspelt;
-    const struct fc_vocabulary_slot *slot = find(name, true, &misspelt);
+    const struct fc_vocabulary_slot *slot = find_best_match(name, true, &misspelt);
     if (slot)
         return (enum fc_term_class)slot->meaning;
     size_t len = strlen(name->local);
     for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
-        size_t ending = strlen(endings[i].names);
-        if (len >= ending &&
-            fc_ascii_eq(fc_span(name->local + len - ending, ending), endings[i].names)) {
+        size_t ending_len = strlen(endings[i].names);
+        if (len >= ending_len &&
+            fc_ascii_eq(fc_span(name->local + len - ending_len, ending_len), endings[i].names)) {
             return (enum fc_term_class)endings[i].meaning;
         }
     }

@@ -8,20 +8,20 @@
 
 struct fc_vocabulary_row {
     int meaning;       /* enum fc_property or enum fc_term_class */
-    const char *names; /* local names between spaces, the preferred first; NULL ends the table */
+    const char *names; /* space-separated local names, the preferred first; NULL ends the table */
 };
 
 struct fc_vocabulary {
     const char *title;
-    /* Between spaces and without "http:" or "https:". A final "*" matches every version.
-     * Empty for a dialect, whose names count only in documents that are recognised as its own. */
+    /* Space-separated, and without "http:" or "https:". A final "*" matches every version. Empty
+     * for a dialect, whose names count only in documents that are recognised as its own. */
     const char *namespaces;
     const struct fc_vocabulary_row *properties, *classes; /* either may be NULL */
     bool complete; /* the table has all of its properties: any other name is a misspelling */
     bool plain;    /* it is also written as plain JSON, so its names extend the fallback table */
 };
 
-/* In order of preference. The last one is the fallback table; NULL after that. */
+/* Returns the vocabularies in order of preference, the fallback table last, and then NULL. */
 const struct fc_vocabulary *fc_vocabulary_at(size_t number);
 
 struct fc_property_meaning {
@@ -30,7 +30,8 @@ struct fc_property_meaning {
     bool misspelt; /* its vocabulary does not define it, but the intention is clear */
 };
 
-/* These are thread-safe and take constant time. */
+/* Returns FC_PROP_OTHER for an unknown name. All three lookups are thread-safe and take constant
+ * time. */
 struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *name);
 /* Signed rules validate an entry by the kind of its class, and all releases must agree on that. So
  * no class may be added to the tables: store/model/description/subject.c has the later ones. */
