@@ -35,7 +35,7 @@ static unsigned vocabulary_of(const struct fc_stmt_name *name, size_t local_len)
     const char *iri = name->iri;
     if (!iri || strncmp(iri, "http", 4) != 0)
         return FALLBACK;
-    iri += iri[4] == 's' ? 5 : 4;
+    iri += iri[4] == 's' ? strlen("https") : strlen("http");
     size_t len = strlen(iri);
     if (iri[0] != ':' || len <= local_len)
         return FALLBACK;
@@ -45,8 +45,9 @@ static unsigned vocabulary_of(const struct fc_stmt_name *name, size_t local_len)
     len -= local_len + 1;
     for (size_t i = 0; fc_vocabulary_namespaces[i].text; i++) {
         const struct fc_vocabulary_namespace *known = &fc_vocabulary_namespaces[i];
-        if ((known->versioned ? known->len <= len : known->len == len) &&
-            known->text[known->len - 2] == iri[known->len - 2] &&
+        const bool length_fits = known->versioned ? known->len <= len : known->len == len;
+        /* One character near the end rules out most namespaces quickly. */
+        if (length_fits && known->text[known->len - 2] == iri[known->len - 2] &&
             memcmp(known->text, iri, known->len) == 0) {
             return known->vocabulary;
         }
@@ -55,7 +56,14 @@ static unsigned vocabulary_of(const struct fc_stmt_name *name, size_t local_len)
 }
 
 /* How well a row of the tables matches a name; the best comes first. */
-enum match { OWN, OWN_SIMILAR, BY_NAME, BY_SIMILAR_NAME, BY_PLAIN_NAME, NO_MATCH };
+enum match {
+    OWN,             /* in the name's own vocabulary */
+    OWN_SIMILAR,     /* there, but with other case or separators */
+    BY_NAME,         /* in the fallback table */
+    BY_SIMILAR_NAME, /* there, but with other case or separators */
+    BY_PLAIN_NAME,   /* in another vocabulary that is also written as plain JSON */
+    NO_MATCH,
+};
 
 static enum match match_of(const struct fc_vocabulary_slot *slot, unsigned vocabulary,
                            const char *name, size_t len)
@@ -84,10 +92,11 @@ static const struct fc_vocabulary_slot *find_best_match(const struct fc_stmt_nam
     for (size_t at = fc_vocabulary_first_slot(hash); fc_vocabulary_slots[at].name && best != OWN;
          at = (at + 1) % FC_VOCABULARY_SLOTS) {
         const struct fc_vocabulary_slot *slot = &fc_vocabulary_slots[at];
-        if (slot->hash == hash && vocabulary == VOCABULARIES)
+        if (slot->hash != hash)
+            continue;
+        if (vocabulary == VOCABULARIES)
             vocabulary = vocabulary_of(name, len);
-        enum match match =
-            slot->hash == hash ? match_of(slot, vocabulary, name->local, len) : NO_MATCH;
+        enum match match = match_of(slot, vocabulary, name->local, len);
         if (match < best) {
             best = match;
             found = slot;
@@ -105,9 +114,11 @@ struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *nam
         return (struct fc_property_meaning){.property = FC_PROP_OTHER};
     /* Names of plain JSON rank after the fallback table, whichever table has them. */
     unsigned group = !name->iri && slot->vocabulary != FALLBACK ? VOCABULARIES : slot->vocabulary;
-    return (struct fc_property_meaning){(enum fc_property)slot->meaning,
-                                        (uint16_t)(group * FC_VOCABULARY_RANKS + slot->position),
-                                        misspelt && slot->meaning > FC_PROP_IGNORED};
+    const bool is_shown = slot->meaning > FC_PROP_IGNORED; /* nor is it FC_PROP_OTHER */
+    return (struct fc_property_meaning){
+        .property = (enum fc_property)slot->meaning,
+        .rank = (uint16_t)(group * FC_VOCABULARY_RANKS + slot->position),
+        .misspelt = misspelt && is_shown};
 }
 
 struct fc_property_meaning fc_vocabulary_dialect_property(const struct fc_vocabulary *dialect,
