@@ -31,7 +31,7 @@ struct fc_cached_hit {
     const struct fc_document_fact *facts;
     uint32_t fact_count;
     bool name_is_linked, country_is_linked; /* as in its description */
-    struct fc_span card;                    /* see store/search/read/result.h */
+    struct fc_span card;                    /* see store/search/read/card.h */
 };
 
 struct fc_hit_cache;

@@ -8,6 +8,7 @@
 #include "store/model/description/description.h"
 #include "store/model/description/document.h"
 #include "store/search/parse/query_types.h"
+#include "store/search/read/card.h"
 
 /* A byte range of a hit's text that matched, for highlighting. */
 struct fc_query_mark {
@@ -136,25 +137,5 @@ struct fc_query_result {
     struct fc_span next; /* the cursor of the next page, or empty on the last */
 };
 void fc_query_result_destroy(struct fc_query_result *result); /* NULL is fine */
-
-enum fc_card_field {
-    FC_CARD_MODIFIED = 1,
-    FC_CARD_LICENSE,
-    FC_CARD_FORMAT,
-    FC_CARD_VALID_FROM,
-    FC_CARD_VALID_UNTIL,
-    FC_CARD_LIFECYCLE,
-    FC_CARD_PROOF,    /* how it is signed, if it is */
-    FC_CARD_UNSTATED, /* one for each role whose jurisdiction is not stated */
-};
-
-/* Writes a document's card, unless `out` is NULL, and returns its size in bytes. */
-size_t fc_card_pack(const struct fc_document *document, uint8_t *out);
-/* Copies the values that fit, and returns the size of the copy. */
-size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity);
-/* Returns the field's first value, or NULL. */
-const char *fc_card_first(struct fc_span card, enum fc_card_field field);
-/* Returns the field's next value and moves `*rest` past it; NULL after the last. */
-const char *fc_card_next(struct fc_span *rest, enum fc_card_field field);
 
 #endif

@@ -20,7 +20,7 @@ struct fc_name_cursor { /* a page starts after this position */
     size_t len;
     uint8_t name[FC_CURSOR_NAME_BYTES];
     bool has_whole;       /* already looked up; `doc` then only breaks ties */
-    struct fc_span whole; /* borrowed */
+    struct fc_span whole; /* that full name, borrowed */
 };
 
 struct fc_name_walks;                                    /* the cached index order */

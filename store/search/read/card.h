@@ -1,0 +1,29 @@
+/* Cards: what a list of results shows of an entry's document, namely its dates and status, and the
+ * names of its licences and formats. A card is packed into one span, which is cheap to cache and to
+ * copy. The strings that are read from it point into that span. */
+#ifndef FC_STORE_SEARCH_READ_CARD_H
+#define FC_STORE_SEARCH_READ_CARD_H
+
+#include "store/model/description/document.h"
+
+enum fc_card_field {
+    FC_CARD_MODIFIED = 1,
+    FC_CARD_LICENSE,
+    FC_CARD_FORMAT,
+    FC_CARD_VALID_FROM,
+    FC_CARD_VALID_UNTIL,
+    FC_CARD_LIFECYCLE,
+    FC_CARD_PROOF,    /* how it is signed, if it is */
+    FC_CARD_UNSTATED, /* one for each role whose jurisdiction is not stated */
+};
+
+/* Writes a document's card, unless `out` is NULL, and returns its size in bytes. */
+size_t fc_card_pack(const struct fc_document *document, uint8_t *out);
+/* Copies the values that fit, and returns the size of the copy. */
+size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity);
+/* Returns the field's first value, or NULL. */
+const char *fc_card_first(struct fc_span card, enum fc_card_field field);
+/* Returns the field's next value and moves `*rest` past it; NULL after the last. */
+const char *fc_card_next(struct fc_span *rest, enum fc_card_field field);
+
+#endif

@@ -1,0 +1,136 @@
+/* Restricts postings to the documents that have texts in given languages, which search_run.h calls
+ * "spoken". This lets a synonym match only in its own language. */
+#include <stdlib.h>
+
+#include "store/search/read/rows.h"
+
+/* The cache of the documents that have texts in each language. A pointer is NULL until its language
+ * has been read. */
+struct fc_spoken {
+    uint64_t commit;
+    struct fc_docs *docs[FC_STEM_LANGUAGES];
+    struct fc_docs_bits *merged[FC_STEM_LANGUAGES]; /* for each chunk; without pending rows */
+};
+
+void fc_spoken_destroy(struct fc_spoken *spoken)
+{
+    for (unsigned i = 0; spoken && i < FC_STEM_LANGUAGES; i++) {
+        fc_docs_destroy(spoken->docs[i]);
+        free(spoken->merged[i]);
+    }
+    free(spoken);
+}
+
+/* Returns the cache, or NULL if out of memory. It lasts for one commit, or for one search if the
+ * commit may still change. */
+static struct fc_spoken *open_language_cache(struct fc_search_run *run)
+{
+    struct fc_spoken **cache = &run->memory->spoken;
+    const bool is_same_commit = *cache && run->number != 0 && (*cache)->commit == run->number;
+    const bool is_same_search = *cache && run->has_spoken;
+    if (!is_same_commit && !is_same_search) {
+        fc_spoken_destroy(*cache);
+        *cache = calloc(1, sizeof **cache);
+        if (*cache)
+            (*cache)->commit = run->number;
+    }
+    run->has_spoken = true;
+    return *cache;
+}
+
+enum fc_err fc_run_spoken(struct fc_search_run *run, int language, const struct fc_docs **docs)
+{
+    const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
+    struct fc_spoken *spoken = open_language_cache(run);
+    *docs = spoken ? spoken->docs[language] : NULL;
+    if (*docs)
+        return FC_OK;
+    if (!spoken)
+        return FC_E_NOMEM;
+
+    struct fc_docs *loaded = fc_docs_create();
+    if (!loaded)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), loaded);
+    if (err == FC_OK)
+        *docs = spoken->docs[language] = loaded;
+    else
+        fc_docs_destroy(loaded);
+    return err;
+}
+
+/* The merged documents of a language as plain bits, which are much faster to filter by. There is a
+ * set for each of the run's merged chunks. */
+static enum fc_err language_bits(struct fc_search_run *run, int language,
+                                 const struct fc_docs_bits **bits)
+{
+    const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
+    struct fc_spoken *spoken = open_language_cache(run);
+    *bits = spoken ? spoken->merged[language] : NULL;
+    if (*bits)
+        return FC_OK;
+
+    struct fc_docs_bits *loaded = spoken ? calloc(run->merged_count + 1, sizeof *loaded) : NULL;
+    enum fc_err err = loaded ? FC_OK : FC_E_NOMEM;
+    fc_run_prefetch_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), UINT64_MAX);
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
+        struct fc_index_key key =
+            fc_index_key_item(FC_TIER_TEXT, run->merged_chunks[at], fc_span(term, sizeof term));
+        struct fc_span row;
+        err = fc_run_get(run, &key, &row);
+        if (err == FC_OK)
+            err = fc_docs_bits_add(&loaded[at], row);
+        else if (err == FC_E_MISSING)
+            err = FC_OK;
+    }
+    if (err == FC_OK)
+        *bits = spoken->merged[language] = loaded;
+    else
+        free(loaded);
+    return err;
+}
+
+enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_t chunk,
+                                struct fc_span term, uint32_t languages, struct fc_docs *docs)
+{
+    const struct fc_docs_bits *sets[FC_STEM_LANGUAGES];
+    struct fc_span rows[2];
+    size_t count = 0, row_count;
+    for (; languages; languages &= languages - 1) {
+        const struct fc_docs_bits *by_chunk;
+        enum fc_err err = language_bits(run, __builtin_ctz(languages), &by_chunk);
+        if (err != FC_OK)
+            return err;
+        sets[count++] = &by_chunk[fc_run_chunk_position(run, chunk)];
+    }
+
+    enum fc_err err = fc_run_item_rows(run, tier, chunk, term, rows, &row_count);
+    for (size_t i = 0; i < row_count && err == FC_OK; i++)
+        err = fc_docs_unpack_within(docs, chunk, rows[i], sets, count);
+    return err;
+}
+
+enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier, struct fc_span term,
+                                  uint32_t languages, struct fc_docs *docs)
+{
+    struct fc_docs *with_term = fc_docs_create();
+    if (!with_term)
+        return FC_E_NOMEM;
+    fc_run_pending(run, tier, term, false, with_term);
+
+    struct fc_docs *in_other_languages = fc_docs_copy(with_term);
+    enum fc_err err = in_other_languages ? FC_OK : FC_E_NOMEM;
+    for (; languages && err == FC_OK && fc_docs_count(in_other_languages) > 0;
+         languages &= languages - 1) {
+        const struct fc_docs *spoken = NULL;
+        err = fc_run_spoken(run, __builtin_ctz(languages), &spoken);
+        fc_docs_minus(in_other_languages, spoken);
+    }
+    if (err == FC_OK) {
+        fc_docs_minus(with_term, in_other_languages);
+        fc_docs_or(docs, with_term);
+    }
+    fc_docs_destroy(in_other_languages);
+    fc_docs_destroy(with_term);
+    return err;
+}
