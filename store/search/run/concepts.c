@@ -1,12 +1,15 @@
-/* Concept search: finds the documents that mention a concept in any language. */
+/* Concept search: finds the documents that mention a thesaurus concept in any language, and adds
+ * them to a query word's unit. A unit has FC_PLACES sets of documents: one per tier for the word
+ * itself, then one per tier for its synonyms, then two for related concepts. */
 #include "store/search/run/priv.h"
 
-enum side {
-    ITSELF,
-    KIND,   /* the same for a kind of the concept that was asked for */
-    AROUND, /* matches of the concept's ambiguous words */
+enum concept_use {
+    ITSELF,    /* its unambiguous words */
+    NARROWER,  /* the same, for a kind of the concept that was asked for */
+    AMBIGUOUS, /* its ambiguous words */
 };
 
+/* Whether the query excludes this word from expansion. */
 static bool is_declined(const struct fc_search_run *run, struct fc_span word)
 {
     const struct fc_query *query = run->query;
@@ -22,25 +25,26 @@ static bool is_declined(const struct fc_search_run *run, struct fc_span word)
 
 /* -- a concept --------------------------------------------------------------------------------- */
 
-/* One of its words that occurs in documents, with its index terms. */
-static void note_word(struct fc_buf *words, uint32_t number, struct fc_span terms)
+/* A word list has those of a concept's words that occur in documents. Each is stored as a byte for
+ * its number in the concept, a byte for the length of its index terms, and those terms. */
+static void append_word(struct fc_buf *words, uint32_t number, struct fc_span terms)
 {
     const uint8_t head[2] = {(uint8_t)number, (uint8_t)terms.len};
     fc_buf_append(words, head, sizeof head);
     fc_buf_append(words, terms.data, terms.len);
 }
 
-/* The documents that mention it; with `loose`, those with an ambiguous word for it: "Entwicklung"
- * rarely means a trend. */
-static enum fc_err gather(struct fc_search_run *run, uint16_t concept, bool loose,
-                          struct fc_cached_postings *out)
+/* Collects the documents with either the concept's ambiguous words ("Entwicklung" only rarely means
+ * a trend) or its other words. */
+static enum fc_err collect_postings(struct fc_search_run *run, uint16_t concept, bool ambiguous,
+                                    struct fc_cached_postings *out)
 {
     enum fc_err err = FC_OK;
     struct fc_concept_word word;
     for (uint32_t i = 0; err == FC_OK && fc_concept_word(concept, i, &word); i++) {
         struct fc_docs *tiers[FC_TIERS] = {0};
         struct fc_phrase_stems terms;
-        if (word.loose != loose || word.variant)
+        if (word.loose != ambiguous || word.variant)
             continue;
         if (run->query->declined_count > 0 && is_declined(run, word.text))
             continue;
@@ -49,62 +53,67 @@ static enum fc_err gather(struct fc_search_run *run, uint16_t concept, bool loos
             fc_tiers_finish(tiers);
             continue;
         }
-        note_word(&out->words, i, fc_span(terms.text, terms.len));
+        append_word(&out->words, i, fc_span(terms.text, terms.len));
         fc_tiers_merge(out->tiers, tiers);
     }
     return err == FC_OK ? fc_buf_check(&out->words) : err;
 }
 
-/* Borrowed from the cache or, if the query excludes words, collected into `own`, which the caller
- * always frees. */
-static enum fc_err docs_of(struct fc_search_run *run, uint16_t concept, enum side side,
-                           struct fc_cached_postings *own, const struct fc_cached_postings **docs)
+/* Gets a concept's postings. They are borrowed from the cache or, if the query excludes words,
+ * collected in `scratch`, which the caller always finishes. */
+static enum fc_err get_postings(struct fc_search_run *run, uint16_t concept, enum concept_use use,
+                                struct fc_cached_postings *scratch,
+                                const struct fc_cached_postings **postings)
 {
     struct fc_cache *cache = &run->memory->concepts;
-    const uint16_t key[2] = {concept, side == AROUND};
-    bool apart = run->query->declined_count > 0;
-    if (!apart && !run->has_concepts) {
+    const uint16_t key[2] = {concept, use == AMBIGUOUS};
+    bool bypass_cache = run->query->declined_count > 0;
+    if (!bypass_cache && !run->has_concepts) {
         fc_cache_enter(cache, run->number);
         run->has_concepts = true;
     }
-    *docs = apart ? NULL : fc_cache_find(cache, fc_span(key, sizeof key));
-    if (*docs)
+    *postings = bypass_cache ? NULL : fc_cache_find(cache, fc_span(key, sizeof key));
+    if (*postings)
         return FC_OK;
-    enum fc_err err = gather(run, concept, side == AROUND, own);
-    *docs = own;
-    if (err != FC_OK || apart)
+
+    enum fc_err err = collect_postings(run, concept, use == AMBIGUOUS, scratch);
+    *postings = scratch;
+    if (err != FC_OK || bypass_cache)
         return err;
-    *docs = fc_postings_cache_move(cache, fc_span(key, sizeof key), own);
-    return *docs ? FC_OK : FC_E_NOMEM;
+    *postings = fc_postings_cache_move(cache, fc_span(key, sizeof key), scratch);
+    return *postings ? FC_OK : FC_E_NOMEM;
 }
 
 /* Adds the forms that highlight and explain a word's matches. */
-static void mark(struct fc_search_run *run, const struct fc_concept_word *word,
-                 enum fc_query_via via, struct fc_span terms)
+static void add_forms(struct fc_search_run *run, const struct fc_concept_word *word,
+                      enum fc_query_via via, struct fc_span terms)
 {
-    struct fc_origin before = run->origin;
+    struct fc_origin saved_origin = run->origin;
     uint32_t first = run->form_count;
-    run->origin = (struct fc_origin){
-        .expansion = word->text, .via = via, .group = before.group, .language = word->language};
+    run->origin = (struct fc_origin){.expansion = word->text,
+                                     .via = via,
+                                     .group = saved_origin.group,
+                                     .language = word->language};
     while (terms.len > 0)
         fc_run_mark(run, fc_span_take(&terms, ' '), false);
     if (run->form_count > first)
         run->origins[first].following = (uint8_t)(run->form_count - first - 1);
-    run->origin = before;
+    run->origin = saved_origin;
 }
 
-/* Without `typed` the words are only related, and the result does not list them. */
-static void tell_words(struct fc_search_run *run, uint16_t concept, enum side side,
-                       const struct fc_span *typed, struct fc_span words)
+/* Adds the forms of a word list, and lists the words in the result as expansions of `typed`. If
+ * that is NULL, they are only related, and are not listed. */
+static void report_words(struct fc_search_run *run, uint16_t concept, enum concept_use use,
+                         const struct fc_span *typed, struct fc_span words)
 {
     struct fc_concept_word word;
     while (words.len > 0 && fc_concept_word(concept, words.data[0], &word)) {
         struct fc_span terms = fc_span(words.data + 2, words.data[1]);
-        mark(run, &word,
-             side == KIND ? FC_VIA_NARROWER
-             : typed      ? FC_VIA_SYNONYM
-                          : FC_VIA_RELATED,
-             terms);
+        add_forms(run, &word,
+                  use == NARROWER ? FC_VIA_NARROWER
+                  : typed         ? FC_VIA_SYNONYM
+                                  : FC_VIA_RELATED,
+                  terms);
         if (typed)
             fc_run_also(run, *typed, word.text, fc_stem_language_code(word.language));
         words = fc_span(terms.data + terms.len, words.len - 2 - terms.len);
@@ -112,7 +121,7 @@ static void tell_words(struct fc_search_run *run, uint16_t concept, enum side si
 }
 
 /* Adds the words of `more` that `words` lacks. Both are in the order of their numbers. */
-static enum fc_err join_words(struct fc_buf *words, struct fc_span more)
+static enum fc_err merge_word_lists(struct fc_buf *words, struct fc_span more)
 {
     struct fc_buf joined = {0};
     struct fc_span had = fc_buf_span(words);
@@ -131,26 +140,29 @@ static enum fc_err join_words(struct fc_buf *words, struct fc_span more)
 }
 
 /* Adds a concept's documents to a unit: with `typed` as synonyms, and otherwise as related. */
-static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum side side,
+static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum concept_use use,
                                const struct fc_span *typed, struct fc_unit *unit)
 {
-    const unsigned tiers = side == KIND ? FC_TIER_KEYWORD + 1 : typed ? FC_TIERS : FC_TIER_DETAIL;
+    const unsigned tier_count = use == NARROWER ? FC_TIER_KEYWORD + 1
+                                : typed         ? FC_TIERS
+                                                : FC_TIER_DETAIL;
     struct fc_buf words = {0};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
-        struct fc_cached_postings own = {0};
-        const struct fc_cached_postings *docs;
-        err = docs_of(run->parts[i], concept, side, &own, &docs);
-        for (unsigned tier = 0; tier < tiers && err == FC_OK; tier++) {
+        struct fc_cached_postings scratch = {0};
+        const struct fc_cached_postings *postings;
+        err = get_postings(run->parts[i], concept, use, &scratch, &postings);
+        for (unsigned tier = 0; tier < tier_count && err == FC_OK; tier++) {
             unsigned related = tier == FC_TIER_NAME ? FC_PLACE_NEAR : FC_PLACE_FAR;
-            err = fc_part_lift(run->parts[i], docs->tiers[tier],
+            err = fc_part_lift(run->parts[i], postings->tiers[tier],
                                &unit->tiers[typed ? FC_TIERS + tier : related]);
         }
+        /* The words of all parts are reported together, after the last part. */
         if (err == FC_OK && fc_run_is_joint(run))
-            err = join_words(&words, fc_buf_span(&docs->words));
+            err = merge_word_lists(&words, fc_buf_span(&postings->words));
         if (err == FC_OK && i + 1 == run->part_count)
-            tell_words(run, concept, side, typed, fc_buf_span(i > 0 ? &words : &docs->words));
-        fc_cached_postings_finish(&own);
+            report_words(run, concept, use, typed, fc_buf_span(i > 0 ? &words : &postings->words));
+        fc_cached_postings_finish(&scratch);
     }
     fc_buf_finish(&words);
     return err;
@@ -161,7 +173,7 @@ enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept, struct f
 {
     enum fc_err err = add_concept(run, concept, ITSELF, &typed, unit);
     for (uint16_t at = 0; err == FC_OK && fc_concept_kind(concept, &at); at++)
-        err = add_concept(run, at, KIND, &typed, unit);
+        err = add_concept(run, at, NARROWER, &typed, unit);
     return err;
 }
 
@@ -174,7 +186,7 @@ enum fc_err fc_run_synonym(struct fc_search_run *run, const struct fc_concept_wo
         return FC_OK;
     enum fc_err err = fc_run_synonym_docs(run, word, &terms, tiers);
     if (err == FC_OK && !fc_tiers_empty(tiers)) {
-        mark(run, word, FC_VIA_SYNONYM, fc_span(terms.text, terms.len));
+        add_forms(run, word, FC_VIA_SYNONYM, fc_span(terms.text, terms.len));
         fc_run_also(run, typed, word->text, fc_stem_language_code(word->language));
         fc_tiers_merge(unit->tiers + FC_TIERS, tiers);
     }
@@ -198,10 +210,10 @@ enum fc_err fc_run_broader(struct fc_search_run *run, uint16_t concept, uint16_t
 
 /* -- related concepts -------------------------------------------------------------------------- */
 
-static enum fc_err add_related(struct fc_search_run *run, uint16_t concept, enum side side,
+static enum fc_err add_related(struct fc_search_run *run, uint16_t concept, enum concept_use use,
                                struct fc_unit *unit)
 {
-    return add_concept(run, concept, side, NULL, unit);
+    return add_concept(run, concept, use, NULL, unit);
 }
 
 /* Whether another word of the query means a related concept, or is related to it too. One word of a
@@ -221,10 +233,10 @@ static bool is_shared(const struct fc_search_run *run, const struct fc_unit *uni
     return false;
 }
 
-static enum fc_err add_near(struct fc_search_run *run, struct fc_unit *unit)
+static enum fc_err add_near_concepts(struct fc_search_run *run, struct fc_unit *unit)
 {
     struct fc_concept concept = fc_concept(unit->concept);
-    enum fc_err err = add_related(run, unit->concept, AROUND, unit);
+    enum fc_err err = add_related(run, unit->concept, AMBIGUOUS, unit);
     if (err == FC_OK && unit->alone != FC_CONCEPT_NONE)
         err = add_related(run, unit->alone, ITSELF, unit);
     for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX && err == FC_OK; k++)
@@ -233,7 +245,7 @@ static enum fc_err add_near(struct fc_search_run *run, struct fc_unit *unit)
     return err;
 }
 
-/* "Building application" for "building permit". */
+/* Adds more specific concepts, such as "building application" for "building permit". */
 static enum fc_err add_narrower(struct fc_search_run *run, struct fc_unit *unit)
 {
     enum fc_err err = FC_OK;
@@ -252,7 +264,7 @@ enum fc_err fc_run_near(struct fc_search_run *run, bool narrower)
             if (unit->others[k] != FC_CONCEPT_NONE)
                 err = add_related(run, unit->others[k], ITSELF, unit);
         if (err == FC_OK && unit->concept != FC_CONCEPT_NONE)
-            err = add_near(run, unit);
+            err = add_near_concepts(run, unit);
         if (err == FC_OK && unit->concept != FC_CONCEPT_NONE && narrower)
             err = add_narrower(run, unit);
     }

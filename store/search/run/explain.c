@@ -1,22 +1,24 @@
-/* Explains a hit: for each query word, the field and the word that matched it, and the expansion
- * that led there. The index knows the tier; the word is looked for in the hit's texts. */
+/* Explains a hit: for each query word (a unit), the field and the word that matched it, and the
+ * expansion that led there. The index only knows the tier, so the hit's texts are searched for the
+ * word's forms: the stems, prefixes and synonyms that the search looked up. */
 #include <string.h>
 
 #include "store/search/run/priv.h"
 
+/* The search for one query word in one hit. */
 struct search {
     struct fc_search_run *run;
     const struct fc_unit *unit;
-    bool literal; /* the typed word itself gave the score: ignore its synonyms */
-    bool related; /* look for related words too */
-    bool apart;   /* accept the first word of a phrase without the others */
-    bool inside;  /* look inside compounds and run-together words */
+    bool literal;        /* the typed word itself gave the score: ignore its synonyms */
+    bool related;        /* look for related words too */
+    bool partial_phrase; /* accept the first word of a phrase without the others */
+    bool inside;         /* look inside compounds and run-together words */
     struct fc_query_reason *reason;
-    struct fc_firsts firsts; /* of the forms that are looked for */
+    struct fc_firsts firsts; /* the first letters of the wanted forms */
 };
 
-static bool is_form(const struct fc_search_run *run, uint32_t i, int language,
-                    const struct fc_word *word)
+static bool matches_form(const struct fc_search_run *run, uint32_t i, int language,
+                         const struct fc_word *word)
 {
     const struct fc_form *form = &run->forms[i];
     if (run->origins[i].language >= 0)
@@ -30,21 +32,22 @@ static bool is_form(const struct fc_search_run *run, uint32_t i, int language,
            fc_span_eq(fc_stem(run->index->analyser->stemmer, language, text), wanted);
 }
 
-static bool is_inside(const struct fc_search_run *run, uint32_t i, const struct fc_word *word)
+static bool contains_form(const struct fc_search_run *run, uint32_t i, const struct fc_word *word)
 {
     const struct fc_form *form = &run->forms[i];
     return form->len > 2 && run->origins[i].following == 0 &&
            memmem(word->text, word->len, form->text, form->len) != NULL;
 }
 
-/* Where the phrase that starts with form `i` ends in the text; 0: its other words do not follow. */
+/* Returns where the phrase that starts with form `i` ends in the text, or 0 if its other words do
+ * not follow. Stop words may come between them. */
 static size_t phrase_end(const struct fc_search_run *run, uint32_t i, struct fc_word_reader reader,
                          size_t end)
 {
     struct fc_word word;
     uint32_t last = i + run->origins[i].following;
     while (i < last && last < run->form_count && fc_word_next(&reader, &word)) {
-        if (is_form(run, i + 1, -1, &word)) {
+        if (matches_form(run, i + 1, -1, &word)) {
             i++;
             end = word.end;
         } else if (!fc_small_word(fc_span(word.text, word.len))) {
@@ -54,8 +57,8 @@ static size_t phrase_end(const struct fc_search_run *run, uint32_t i, struct fc_
     return i == last ? end : 0;
 }
 
-static void explain(const struct search *search, const struct fc_origin *origin,
-                    struct fc_span word)
+static void set_reason(const struct search *search, const struct fc_origin *origin,
+                       struct fc_span word)
 {
     struct fc_query_reason *reason = search->reason;
     reason->word = fc_run_one_line(search->run, word);
@@ -71,7 +74,7 @@ static bool is_wanted(const struct search *search, const struct fc_origin *origi
            (origin->via != FC_VIA_RELATED || search->related);
 }
 
-static void find_firsts(struct search *search)
+static void collect_first_letters(struct search *search)
 {
     const struct fc_search_run *run = search->run;
     for (uint32_t i = 0; i < run->form_count; i++)
@@ -79,6 +82,7 @@ static void find_firsts(struct search *search)
             fc_firsts_add(&search->firsts, (uint8_t)run->forms[i].text[0]);
 }
 
+/* This and the following find_ functions return true once they have filled in the reason. */
 static bool find_in_text(const struct search *search, struct fc_span text, int language)
 {
     const struct fc_search_run *run = search->run;
@@ -92,12 +96,13 @@ static bool find_in_text(const struct search *search, struct fc_span text, int l
         for (uint32_t i = 0; i < run->form_count; i += 1 + run->origins[i].following) {
             const struct fc_origin *origin = &run->origins[i];
             if (!is_wanted(search, origin) ||
-                !(search->inside ? is_inside(run, i, &word) : is_form(run, i, language, &word))) {
+                !(search->inside ? contains_form(run, i, &word)
+                                 : matches_form(run, i, language, &word))) {
                 continue;
             }
-            size_t end = search->apart ? word.end : phrase_end(run, i, reader, word.end);
+            size_t end = search->partial_phrase ? word.end : phrase_end(run, i, reader, word.end);
             if (end > 0) {
-                explain(search, origin, fc_span(text.data + word.at, end - word.at));
+                set_reason(search, origin, fc_span(text.data + word.at, end - word.at));
                 return true;
             }
         }
@@ -138,27 +143,30 @@ static bool find_property(const struct search *search, uint32_t doc)
     return false;
 }
 
-/* Starts at the tier that gave the score. Less certain matches score as a lower tier than the one
- * they are in, so the others follow. */
-static bool find(struct search *search, const struct fc_cached_hit *cached,
-                 const struct fc_query_hit *hit, uint32_t doc, unsigned place)
+/* Starts at the tier of `place` (see FC_PLACES), which gave the score. Less certain matches score
+ * as a lower tier than the one they are in, so the other tiers are tried next. The last resort is
+ * the first word of a phrase by itself. */
+static bool find_reason(struct search *search, const struct fc_cached_hit *cached,
+                        const struct fc_query_hit *hit, uint32_t doc, unsigned place)
 {
-    unsigned scored = place >= FC_PLACE_NEAR ? (unsigned)FC_TIER_NAME : place % FC_TIERS;
+    unsigned scored_tier = place >= FC_PLACE_NEAR ? (unsigned)FC_TIER_NAME : place % FC_TIERS;
     search->literal = place < FC_TIERS;
     search->related = place >= FC_PLACE_NEAR;
-    find_firsts(search);
-    if (find_in_tier(search, cached, hit, scored) || find_property(search, doc))
+    collect_first_letters(search);
+    if (find_in_tier(search, cached, hit, scored_tier) || find_property(search, doc))
         return true;
+
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
         search->inside = false;
-        if (tier != scored && find_in_tier(search, cached, hit, tier))
+        if (tier != scored_tier && find_in_tier(search, cached, hit, tier))
             return true;
         search->inside = true;
         if (find_in_tier(search, cached, hit, tier))
             return true;
     }
+
     search->inside = false;
-    search->apart = true;
+    search->partial_phrase = true;
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
         if (find_in_tier(search, cached, hit, tier)) {
             search->reason->via = FC_VIA_RELATED;
@@ -168,6 +176,7 @@ static bool find(struct search *search, const struct fc_cached_hit *cached,
     return false;
 }
 
+/* Whether `reasons[count]` equals an earlier reason. */
 static bool is_repeated(const struct fc_query_reason *reasons, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
@@ -185,15 +194,16 @@ void fc_run_reasons(struct fc_search_run *run, const struct fc_cached_hit *cache
 {
     struct fc_query_reason *reasons =
         run->unit_count > 0 ? fc_run_take(run, run->unit_count * sizeof *reasons) : NULL;
-    uint32_t explained = UINT32_MAX; /* the words of a phrase share a group */
+    uint32_t explained_group = UINT32_MAX; /* the words of a phrase share a group */
     hit->reasons = reasons;
     for (uint32_t i = 0; reasons && i < run->unit_count; i++) {
         const struct fc_unit *unit = &run->units[i];
         struct search search = {.run = run, .unit = unit, .reason = &reasons[hit->reason_count]};
-        unsigned place = unit->group == explained ? (unsigned)FC_PLACES : fc_unit_place(unit, doc);
+        unsigned place =
+            unit->group == explained_group ? (unsigned)FC_PLACES : fc_unit_place(unit, doc);
         *search.reason = (struct fc_query_reason){.typed = unit->typed};
-        if (place < FC_PLACES && find(&search, cached, hit, doc, place)) {
-            explained = unit->group;
+        if (place < FC_PLACES && find_reason(&search, cached, hit, doc, place)) {
+            explained_group = unit->group;
             hit->reason_count += !is_repeated(reasons, hit->reason_count);
         }
     }

@@ -1,4 +1,5 @@
-/* Finds the documents that have a filter term. */
+/* Finds the documents that have a filter term (store/index/analyser/filter_values.h). The functions
+ * are described in priv.h. */
 #include "store/index/analyser/filter_values.h"
 #include "store/search/run/priv.h"
 
@@ -34,6 +35,7 @@ enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,
                 scan.err = fc_docs_unpack(docs, chunk, scan.value);
         err = fc_kv_scan_end(&scan);
     }
+
     for (uint32_t i = 0; i < run->pending_count; i++) {
         struct fc_span items = run->pending[i].terms.items, bytes;
         uint8_t tag;

@@ -8,12 +8,12 @@
 #include "store/util/text/theme.h"
 #include "store/util/text/value_name.h"
 
-/* Concepts that stand for a value; an empty value is any. */
+/* Concepts that stand for a filter's value. An empty value stands for any. */
 static const struct {
     const char *concept;
     enum fc_query_field field;
     const char *value;
-} meanings[] = {
+} concept_filters[] = {
     {"certification", FC_QUERY_LABEL, ""},   {"European Union", FC_QUERY_COUNTRY, "EU"},
     {"Europe", FC_QUERY_COUNTRY, "EU"},      {"free of charge", FC_QUERY_PRICE, "free"},
     {"open licence", FC_QUERY_OPEN, "yes"},  {"CSV", FC_QUERY_FORMAT, "CSV"},
@@ -24,7 +24,8 @@ static const struct {
     {"Parquet", FC_QUERY_FORMAT, "PARQUET"},
 };
 
-static enum fc_err labelled_docs(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
+static enum fc_err find_labelled_docs(struct fc_search_run *run, const void *ctx,
+                                      struct fc_docs *docs)
 {
     (void)ctx;
     const uint8_t tag = FC_TAG_FACET + FC_FACET_LABEL;
@@ -38,6 +39,8 @@ static enum fc_err labelled_docs(struct fc_search_run *run, const void *ctx, str
     return err;
 }
 
+/* Makes the documents with the value match the word, ranked like a synonym in their keywords, and
+ * records the value in run->properties. */
 static enum fc_err add_value(struct fc_search_run *run, struct fc_span typed,
                              enum fc_query_field field, const char *value, struct fc_unit *unit)
 {
@@ -48,8 +51,9 @@ static enum fc_err add_value(struct fc_search_run *run, struct fc_span typed,
     if (!docs)
         return FC_E_NOMEM;
     enum fc_err err = value[0] ? fc_run_facet(run, field, fc_span_str(value), docs)
-                               : fc_run_gather(run, labelled_docs, NULL, docs);
+                               : fc_run_gather(run, find_labelled_docs, NULL, docs);
     fc_docs_or(*matches, docs);
+
     if (run->property_count < FC_QUERY_FILTERS && fc_docs_count(docs) > 0) {
         run->properties[run->property_count++] = (struct fc_run_property){
             fc_run_keep(run, typed), field, value, docs, run->origin.group};
@@ -73,7 +77,7 @@ static enum fc_err add_property(struct fc_search_run *run, struct fc_span typed,
 }
 
 struct names {
-    const char *country, *theme, *language, *kind; /* NULL: it is not such a name */
+    const char *country, *theme, *language, *kind; /* what a text names; each may be NULL */
 };
 
 static void find_names(struct fc_span text, struct names *names)
@@ -91,16 +95,17 @@ static void find_names(struct fc_span text, struct names *names)
 enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed, uint16_t concept,
                          struct fc_unit *unit)
 {
-    struct names names = {0}, meant = {0};
+    struct names names = {0}, of_concept = {0};
     struct fc_span name = concept != FC_CONCEPT_NONE ? fc_concept(concept).name : fc_span_str("");
     find_names(typed, &names);
     if (name.len > 0 && !names.country && !names.language && !names.kind) {
-        find_names(name, &meant);
-        meant.theme = names.theme;
-        names = meant;
+        find_names(name, &of_concept);
+        of_concept.theme = names.theme;
+        names = of_concept;
     }
     if (names.kind && !fc_document_is_offer(fc_span_str(names.kind)))
         names.kind = NULL;
+
     const struct {
         enum fc_query_field field;
         const char *value;
@@ -111,9 +116,10 @@ enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed, uint16
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < sizeof found / sizeof found[0] && err == FC_OK; i++)
         err = add_property(run, typed, found[i].field, found[i].value, unit);
-    for (size_t i = 0; i < sizeof meanings / sizeof meanings[0] && err == FC_OK; i++)
-        if (!names.country && fc_span_eq(name, fc_span_str(meanings[i].concept)))
-            err = add_property(run, typed, meanings[i].field, meanings[i].value, unit);
+    for (size_t i = 0; i < sizeof concept_filters / sizeof concept_filters[0] && err == FC_OK; i++)
+        if (!names.country && fc_span_eq(name, fc_span_str(concept_filters[i].concept)))
+            err =
+                add_property(run, typed, concept_filters[i].field, concept_filters[i].value, unit);
     return err;
 }
 
@@ -122,8 +128,8 @@ static bool names_filter(const struct fc_search_run *run, const struct fc_unit *
     struct fc_span name =
         unit->concept != FC_CONCEPT_NONE ? fc_concept(unit->concept).name : fc_span_str("");
     bool names = false;
-    for (size_t i = 0; i < sizeof meanings / sizeof meanings[0]; i++)
-        names = names || fc_span_eq(name, fc_span_str(meanings[i].concept));
+    for (size_t i = 0; i < sizeof concept_filters / sizeof concept_filters[0]; i++)
+        names = names || fc_span_eq(name, fc_span_str(concept_filters[i].concept));
     for (uint32_t i = 0; i < run->property_count; i++)
         names = names || run->properties[i].group == unit->group;
     return names;
@@ -143,7 +149,7 @@ struct fc_docs *fc_run_subject_docs(const struct fc_search_run *run)
     return docs;
 }
 
-static void suggest(struct fc_query_result *result, struct fc_query_filter filter)
+static void add_suggestion(struct fc_query_result *result, struct fc_query_filter filter)
 {
     for (uint32_t i = 0; i < result->filter_count; i++) {
         if (result->filters[i].field == filter.field &&
@@ -155,28 +161,31 @@ static void suggest(struct fc_query_result *result, struct fc_query_filter filte
         result->filters[result->filter_count++] = filter;
 }
 
-/* The hits' most frequent values of a facet, if there are at least `fewest`. */
+/* Suggests the hits' most frequent values of a facet, if there are at least `values_min`. They are
+ * counted with a temporary query, whose facet is then removed from the result. */
 static enum fc_err suggest_values(struct fc_search_run *run, struct fc_span typed,
-                                  enum fc_facet facet, uint32_t fewest)
+                                  enum fc_facet facet, uint32_t values_min)
 {
-    enum { VALUES = 3 };
-    const struct fc_query *asked = run->query;
+    enum { VALUES_MAX = 3 };
+    const struct fc_query *original = run->query;
     struct fc_query *query = malloc(sizeof *query);
     struct fc_query_result *result = run->result;
     if (!query)
         return FC_E_NOMEM;
-    *query = *asked;
+
+    *query = *original;
     query->facets = 1u << facet;
-    query->facet_values = VALUES;
+    query->facet_values = VALUES_MAX;
     run->query = query;
     enum fc_err err = fc_run_facets(run);
-    run->query = asked;
+    run->query = original;
     free(query);
+
     uint32_t count = result->facets[0].value_count;
-    for (uint32_t i = 0; err == FC_OK && count >= fewest && i < count; i++) {
+    for (uint32_t i = 0; err == FC_OK && count >= values_min && i < count; i++) {
         const struct fc_query_value *value = &result->facets[0].values[i];
-        suggest(result,
-                (struct fc_query_filter){typed, fc_facet_field(facet), value->value, value->count});
+        add_suggestion(result, (struct fc_query_filter){typed, fc_facet_field(facet), value->value,
+                                                        value->count});
     }
     result->facets[0] = (struct fc_query_facet){0};
     result->facet_count = 0;
@@ -193,8 +202,8 @@ static enum fc_err suggest_properties(struct fc_search_run *run)
             continue;
         if (property->value[0]) {
             struct fc_span value = fc_run_keep(run, fc_span_str(property->value));
-            suggest(run->result,
-                    (struct fc_query_filter){property->typed, property->field, value, count});
+            add_suggestion(run->result, (struct fc_query_filter){property->typed, property->field,
+                                                                 value, count});
         } else {
             err = suggest_values(run, property->typed, FC_FACET_LABEL, 1);
         }
@@ -208,12 +217,15 @@ enum fc_err fc_run_suggest(struct fc_search_run *run)
     struct fc_docs *found = run->found, *levels[FC_UNITS_MAX + 1];
     if (run->result->total > 0 || run->result->hit_count == 0 || !run->base)
         return suggest_properties(run);
+
     enum fc_err err = fc_run_by_word_count(run, run->base, levels);
-    uint32_t most = run->unit_count;
-    while (err == FC_OK && most > 0 && fc_docs_count(levels[most]) == 0)
-        most--;
-    if (err == FC_OK && most > 0) {
-        run->found = levels[most > 2 ? most - 1 : most];
+    uint32_t words_max = run->unit_count;
+    while (err == FC_OK && words_max > 0 && fc_docs_count(levels[words_max]) == 0)
+        words_max--;
+    if (err == FC_OK && words_max > 0) {
+        /* The best partial hits stand in for the matches. From three words on, those with one word
+         * less do too. */
+        run->found = levels[words_max > 2 ? words_max - 1 : words_max];
         if (!fc_query_has_field(run->query, FC_QUERY_KIND))
             err = suggest_values(run, run->units[0].typed, FC_FACET_KIND, 2);
         err = err == FC_OK ? suggest_properties(run) : err;

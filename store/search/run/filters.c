@@ -1,4 +1,5 @@
-/* Filters on an entry's description: licence, format, place, dates, price and the like. */
+/* Filters on an entry's description: licence, format, place, dates, price and the like. The keep_
+ * functions narrow `docs` to those that match; the others add their matches to it. */
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
@@ -17,8 +18,9 @@ enum fc_err fc_run_label_scheme(struct fc_search_run *run, struct fc_span text,
     return err == FC_OK ? fc_run_attested(run, FC_FACET_ATTESTED, text, docs) : err;
 }
 
-static enum fc_err certified_docs(struct fc_search_run *run, struct fc_span text,
-                                  struct fc_docs *docs)
+/* Adds the documents with a valid certificate of this name, whether claimed or attested. */
+static enum fc_err add_certified(struct fc_search_run *run, struct fc_span text,
+                                 struct fc_docs *docs)
 {
     struct fc_docs *valid = fc_docs_create();
     enum fc_err err = valid ? fc_run_named_value(run, FC_FACET_CERTIFIED, text, valid) : FC_E_NOMEM;
@@ -30,8 +32,6 @@ static enum fc_err certified_docs(struct fc_search_run *run, struct fc_span text
     return err == FC_OK ? fc_run_attested(run, FC_FACET_ATTESTED, text, docs) : err;
 }
 
-/* The functions below keep those of `docs` that match. */
-
 static enum fc_err keep_place_words(struct fc_search_run *run, struct fc_span text,
                                     struct fc_docs *docs)
 {
@@ -39,22 +39,25 @@ static enum fc_err keep_place_words(struct fc_search_run *run, struct fc_span te
     struct fc_word word;
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_word_next(&reader, &word)) {
-        struct fc_docs *having = fc_docs_create();
-        err = having ? fc_run_filter_term(run, FC_FILTER_PLACE_WORD, fc_span(word.text, word.len),
-                                          having)
-                     : FC_E_NOMEM;
-        fc_docs_and(docs, having);
-        fc_docs_destroy(having);
+        struct fc_docs *with_word = fc_docs_create();
+        err = with_word ? fc_run_filter_term(run, FC_FILTER_PLACE_WORD,
+                                             fc_span(word.text, word.len), with_word)
+                        : FC_E_NOMEM;
+        fc_docs_and(docs, with_word);
+        fc_docs_destroy(with_word);
     }
     return err;
 }
 
+/* Whether an FC_FILTER_GAP value contains the range whose first and last day are in `ctx`. */
 static bool gap_contains(struct fc_span gap, const void *ctx)
 {
     const uint32_t *days = ctx;
     return gap.len == 8 && fc_get_be32(gap.data) <= days[0] && fc_get_be32(gap.data + 4) >= days[1];
 }
 
+/* Keeps the documents with a period that overlaps low..high: their overall span does, and the range
+ * does not fall into one of their gaps. */
 static enum fc_err keep_covering(struct fc_search_run *run, uint32_t low, uint32_t high,
                                  struct fc_docs *docs)
 {
@@ -98,17 +101,19 @@ static enum fc_err add_overlapping(struct fc_search_run *run, const struct fc_do
 {
     if (east < 1)
         return FC_OK;
-    struct fc_docs *some = fc_docs_copy(candidates);
-    enum fc_err err =
-        some ? fc_run_narrow(run, FC_COLUMN_EAST, west < 0 ? 0 : (uint32_t)west, UINT32_MAX, some)
-             : FC_E_NOMEM;
+    struct fc_docs *overlapping = fc_docs_copy(candidates);
+    enum fc_err err = overlapping
+                          ? fc_run_narrow(run, FC_COLUMN_EAST, west < 0 ? 0 : (uint32_t)west,
+                                          UINT32_MAX, overlapping)
+                          : FC_E_NOMEM;
     if (err == FC_OK)
-        err = fc_run_narrow(run, FC_COLUMN_WEST, 0, (uint32_t)east, some);
-    fc_docs_or(docs, some);
-    fc_docs_destroy(some);
+        err = fc_run_narrow(run, FC_COLUMN_WEST, 0, (uint32_t)east, overlapping);
+    fc_docs_or(docs, overlapping);
+    fc_docs_destroy(overlapping);
     return err;
 }
 
+/* Whether an FC_FILTER_AREA value intersects the box in `ctx`. */
 static bool area_intersects(struct fc_span area, const void *ctx)
 {
     const struct fc_column_box *box = ctx;
@@ -122,20 +127,20 @@ static bool area_intersects(struct fc_span area, const void *ctx)
     return false;
 }
 
-/* Removes the documents that have the box only between their areas. */
+/* Removes the documents that have several areas, none of which intersects the box. */
 static enum fc_err keep_with_area(struct fc_search_run *run, const struct fc_column_box *box,
                                   struct fc_docs *docs)
 {
-    struct fc_docs *doubtful = fc_docs_create(), *covering = fc_docs_create();
-    enum fc_err err = doubtful && covering
-                          ? fc_run_filter_term(run, FC_FILTER_AREA, (struct fc_span){0}, doubtful)
-                          : FC_E_NOMEM;
-    fc_docs_and(doubtful, docs);
-    if (err == FC_OK && fc_docs_count(doubtful) > 0)
+    struct fc_docs *unconfirmed = fc_docs_create(), *covering = fc_docs_create();
+    enum fc_err err = unconfirmed && covering ? fc_run_filter_term(run, FC_FILTER_AREA,
+                                                                   (struct fc_span){0}, unconfirmed)
+                                              : FC_E_NOMEM;
+    fc_docs_and(unconfirmed, docs);
+    if (err == FC_OK && fc_docs_count(unconfirmed) > 0)
         err = fc_run_tested_terms(run, FC_FILTER_AREA, area_intersects, box, covering);
-    fc_docs_minus(doubtful, covering);
-    fc_docs_minus(docs, doubtful);
-    fc_docs_destroy(doubtful);
+    fc_docs_minus(unconfirmed, covering);
+    fc_docs_minus(docs, unconfirmed);
+    fc_docs_destroy(unconfirmed);
     fc_docs_destroy(covering);
     return err;
 }
@@ -161,8 +166,8 @@ static enum fc_err keep_intersecting(struct fc_search_run *run, struct fc_span t
     return err == FC_OK ? keep_with_area(run, &box, docs) : err;
 }
 
-/* Amounts are never converted. A range without a currency is in euros, and also takes the prices
- * that name none. What is free is so in every currency. */
+/* Amounts are never converted. A range without a currency is in euros, and also matches prices that
+ * name none. Free offers match in every currency. */
 static enum fc_err keep_priced(struct fc_search_run *run, const struct fc_price_range *range,
                                struct fc_docs *docs)
 {
@@ -183,8 +188,10 @@ static enum fc_err keep_priced(struct fc_search_run *run, const struct fc_price_
                : err;
 }
 
-static enum fc_err narrowed_docs(struct fc_search_run *run, const struct fc_query_term *term,
-                                 struct fc_docs *docs)
+/* For the filters that narrow a set: applies one to all visible documents, and adds what
+ * remains. */
+static enum fc_err add_by_narrowing(struct fc_search_run *run, const struct fc_query_term *term,
+                                    struct fc_docs *docs)
 {
     struct fc_span value = fc_run_value(run, term);
     struct fc_price_range range;
@@ -213,7 +220,7 @@ enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
     if (facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING || facet == FC_FACET_JURISDICTION)
         return fc_run_any_place(run, facet, value, docs);
     if (facet == FC_FACET_CERTIFIED)
-        return certified_docs(run, value, docs);
+        return add_certified(run, value, docs);
     if (facet == FC_FACET_ATTESTED || facet == FC_FACET_PROVIDER_ATTESTED)
         return fc_run_attested(run, facet, value, docs);
     return fc_run_named_value(run, facet, value, docs);
@@ -227,11 +234,11 @@ enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term 
     enum fc_facet facet = fc_field_facet(term->field);
     if ((unsigned)facet == FC_FACETS ||
         (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
-        return narrowed_docs(run, term, docs);
+        return add_by_narrowing(run, term, docs);
     if (fc_query_is_set(term->field))
         return fc_run_only_places(run, term, 1, docs);
-    bool words =
+    bool by_words =
         (facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING) && term->match == FC_QUERY_WORD;
     enum fc_err err = fc_run_filter_value(run, facet, value, docs);
-    return err == FC_OK && words ? narrowed_docs(run, term, docs) : err;
+    return err == FC_OK && by_words ? add_by_narrowing(run, term, docs) : err;
 }

@@ -15,7 +15,7 @@ static bool page_has(const uint8_t *page, uint32_t value)
     for (size_t i = 0; i < FC_COLUMN_PAGE; i++) {
         uint32_t stored;
         memcpy(&stored, page + 4 * i, sizeof stored);
-        found |= -(uint32_t)(stored == wanted);
+        found |= -(uint32_t)(stored == wanted); /* all ones if equal, as in a vector comparison */
     }
     return found != 0;
 }
@@ -29,10 +29,12 @@ static void find_in_page(const uint8_t *page, uint32_t first, uint32_t value, st
             fc_docs_add(docs, first + i);
 }
 
-enum fc_err fc_identifiers_find(const struct fc_query_matches *index, enum fc_column column,
+enum fc_err fc_identifiers_find(const struct fc_query_matches *matches, enum fc_column column,
                                 const uint32_t *values, size_t count, struct fc_docs *const *docs)
 {
-    struct fc_search_run *run = index->run;
+    struct fc_search_run *run = matches->run;
+    /* The keys of a column's rows differ only in the page number, which is their last four
+     * bytes. */
     const struct fc_index_key key = fc_index_key_column(column, 0);
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(key.b, key.len - 4));
     while (fc_kv_scan_next(&scan)) {
@@ -46,6 +48,7 @@ enum fc_err fc_identifiers_find(const struct fc_query_matches *index, enum fc_co
         for (size_t i = 0; i < count; i++)
             find_in_page(page, first, values[i], docs[i]);
     }
+
     for (uint32_t k = 0; k < run->pending_count; k++) {
         uint32_t columns[FC_COLUMNS];
         fc_terms_columns(&run->pending[k].terms, columns);
@@ -53,25 +56,26 @@ enum fc_err fc_identifiers_find(const struct fc_query_matches *index, enum fc_co
             if (columns[column] == values[i])
                 fc_docs_add(docs[i], run->pending[k].doc);
     }
+
     for (size_t i = 0; i < count; i++)
         fc_docs_and(docs[i], run->found);
     return fc_kv_scan_end(&scan);
 }
 
-enum fc_err fc_identifiers_issued(const struct fc_query_matches *index, struct fc_span issuer,
+enum fc_err fc_identifiers_issued(const struct fc_query_matches *matches, struct fc_span issuer,
                                   struct fc_docs *docs)
 {
     const struct fc_filter_item item = fc_issuer_item(issuer);
-    enum fc_err err = fc_run_item(index->run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
-    fc_docs_and(docs, index->run->found);
+    enum fc_err err = fc_run_item(matches->run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
+    fc_docs_and(docs, matches->run->found);
     return err;
 }
 
-enum fc_err fc_identifiers_published(const struct fc_query_matches *index,
+enum fc_err fc_identifiers_published(const struct fc_query_matches *matches,
                                      const struct fc_feed *feed, struct fc_docs *docs)
 {
-    enum fc_err err = fc_run_generation(index->run, feed->generation, docs);
-    fc_docs_and(docs, index->run->found);
+    enum fc_err err = fc_run_generation(matches->run, feed->generation, docs);
+    fc_docs_and(docs, matches->run->found);
     return err;
 }
 
@@ -89,6 +93,8 @@ enum fc_err fc_identifiers_keep_gaia_x(struct fc_query_matches *matches, bool ga
     return err;
 }
 
+/* Adds the page's documents that have a value. To avoid a branch, every number is written, but only
+ * theirs are counted. */
 static void add_nonzero(const uint8_t *page, uint32_t first, struct fc_docs *docs)
 {
     uint32_t found[FC_COLUMN_PAGE];
@@ -106,15 +112,15 @@ static enum fc_err check_complete(void *ctx, const struct fc_feed *feed)
     return feed->missing > 0 ? FC_E_MISSING : FC_OK;
 }
 
-/* Only a content has a SHA-256. */
+/* An entry has a value in FC_COLUMN_SHA256 only if its content is present. */
 enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
                                         struct fc_docs **docs)
 {
     struct fc_search_run *run = matches->run;
-    bool all = !fc_replica_withholds(run->replica) &&
-               fc_replica_feeds(run->replica, check_complete, NULL) == FC_OK;
-    *docs = all ? fc_docs_copy(run->found) : fc_docs_create();
-    if (!*docs || all)
+    bool all_have_content = !fc_replica_withholds(run->replica) &&
+                            fc_replica_feeds(run->replica, check_complete, NULL) == FC_OK;
+    *docs = all_have_content ? fc_docs_copy(run->found) : fc_docs_create();
+    if (!*docs || all_have_content)
         return *docs ? FC_OK : FC_E_NOMEM;
     const struct fc_index_key key = fc_index_key_column(FC_COLUMN_SHA256, 0);
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(key.b, key.len - 4));
@@ -126,6 +132,7 @@ enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
         else
             add_nonzero(page, fc_get_be32(scan.key.data + key.len - 4) * FC_COLUMN_PAGE, *docs);
     }
+
     for (uint32_t k = 0; k < run->pending_count; k++) {
         uint32_t columns[FC_COLUMNS];
         fc_terms_columns(&run->pending[k].terms, columns);

@@ -1,6 +1,5 @@
-/* Certificates that are not valid at the time of a search
- * (store/index/analyser/certificate_terms.c).
- */
+/* Finds the documents whose certificates are not valid at the time of a search. The index has a
+ * term for each such period, or lapse (store/index/analyser/certificate_terms.c). */
 #include "store/index/analyser/filter_values.h"
 #include "store/search/run/priv.h"
 
@@ -19,7 +18,7 @@ static int32_t today_of(const struct fc_query *query)
 }
 
 /* Lists the current lapses of the documents that are not merged yet. */
-static enum fc_err list_pending(const struct fc_search_run *run, struct fc_buf *list)
+static enum fc_err list_pending_lapses(const struct fc_search_run *run, struct fc_buf *list)
 {
     const int32_t today = today_of(run->query);
     for (uint32_t i = 0; i < run->pending_count; i++) {
@@ -29,27 +28,29 @@ static enum fc_err list_pending(const struct fc_search_run *run, struct fc_buf *
         while (fc_terms_next(&items, &tag, &bytes)) {
             if (tag == FC_TAG_FILTER && fc_lapse_read(bytes, &lapse) && lapse.first <= today &&
                 today <= lapse.last) {
-                const struct pending_lapse one = {lapse.scheme, run->pending[i].doc};
-                fc_buf_append(list, &one, sizeof one);
+                const struct pending_lapse current = {lapse.scheme, run->pending[i].doc};
+                fc_buf_append(list, &current, sizeof current);
             }
         }
     }
     return fc_buf_check(list);
 }
 
-/* The rows of one kind and scheme are in an order in which those that matter come first. */
-static enum fc_err add_merged(struct fc_search_run *run, uint32_t chunk,
-                              const struct fc_lapse *example, struct fc_docs_bits *bits)
+/* Adds a chunk's documents with a current lapse of the same kind and scheme as `example`. The rows
+ * are sorted so that the scan can stop early (see fc_lapse_item). */
+static enum fc_err add_merged_lapses(struct fc_search_run *run, uint32_t chunk,
+                                     const struct fc_lapse *example, struct fc_docs_bits *bits)
 {
     const int32_t today = today_of(run->query);
     const struct fc_filter_item item = fc_lapse_item(example);
     const struct fc_index_key from =
         fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(item.bytes, FC_LAPSE_PREFIX_BYTES));
-    const size_t head = from.len - FC_LAPSE_PREFIX_BYTES;
+    const size_t item_offset = from.len - FC_LAPSE_PREFIX_BYTES;
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
     struct fc_lapse lapse;
-    while (fc_kv_scan_next(&scan) &&
-           fc_lapse_read(fc_span(scan.key.data + head, scan.key.len - head), &lapse)) {
+    while (
+        fc_kv_scan_next(&scan) &&
+        fc_lapse_read(fc_span(scan.key.data + item_offset, scan.key.len - item_offset), &lapse)) {
         if (lapse.first > today || (lapse.first == INT32_MIN && lapse.last < today))
             break;
         if (today <= lapse.last)
@@ -58,7 +59,8 @@ static enum fc_err add_merged(struct fc_search_run *run, uint32_t chunk,
     return fc_kv_scan_end(&scan);
 }
 
-/* Adds the documents whose certificates of this name are all invalid now. */
+/* Adds the documents whose certificates of this name are all invalid now. `pending` comes from
+ * list_pending_lapses. */
 static enum fc_err add_lapsed(struct fc_search_run *run, struct fc_span name,
                               struct fc_span pending, struct fc_docs *docs)
 {
@@ -69,11 +71,12 @@ static enum fc_err add_lapsed(struct fc_search_run *run, struct fc_span name,
     enum fc_err err = FC_OK;
     for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
         const uint32_t chunk = run->merged_chunks[at];
-        struct fc_docs_bits bits = {0}; /* there is a short row for each day */
-        err =
-            add_merged(run, chunk, &(struct fc_lapse){.scheme = scheme, .first = INT32_MIN}, &bits);
+        struct fc_docs_bits bits = {0}; /* combines many short rows, one for each day */
+        /* First the certificates that have not started yet, then those that have ended. */
+        err = add_merged_lapses(run, chunk,
+                                &(struct fc_lapse){.scheme = scheme, .first = INT32_MIN}, &bits);
         if (err == FC_OK)
-            err = add_merged(run, chunk, &(struct fc_lapse){.scheme = scheme}, &bits);
+            err = add_merged_lapses(run, chunk, &(struct fc_lapse){.scheme = scheme}, &bits);
         if (err == FC_OK)
             err = fc_docs_take(docs, chunk, &bits);
     }
@@ -87,7 +90,7 @@ enum fc_err fc_run_drop_lapsed(struct fc_search_run *run, struct fc_span name, s
 {
     struct fc_buf pending = {0};
     struct fc_docs *lapsed = fc_docs_create();
-    enum fc_err err = lapsed ? list_pending(run, &pending) : FC_E_NOMEM;
+    enum fc_err err = lapsed ? list_pending_lapses(run, &pending) : FC_E_NOMEM;
     if (err == FC_OK)
         err = add_lapsed(run, name, fc_buf_span(&pending), lapsed);
     if (err == FC_OK)
@@ -97,7 +100,8 @@ enum fc_err fc_run_drop_lapsed(struct fc_search_run *run, struct fc_span name, s
     return err;
 }
 
-/* A document may have lapsed under a name that it is counted under in another spelling. */
+/* Counts the lapsed matches that are counted under exactly this name. Lapses are stored by folded
+ * name, so they also cover documents that are counted under another spelling. */
 static enum fc_err count_lapsed(struct fc_search_run *run, struct fc_span name,
                                 struct fc_span pending, uint64_t *count)
 {
@@ -116,7 +120,7 @@ static enum fc_err count_lapsed(struct fc_search_run *run, struct fc_span name,
 enum fc_err fc_run_uncount_lapsed(struct fc_search_run *run, struct fc_tally *tally)
 {
     struct fc_buf pending = {0};
-    enum fc_err err = tally->count > 0 ? list_pending(run, &pending) : FC_OK;
+    enum fc_err err = tally->count > 0 ? list_pending_lapses(run, &pending) : FC_OK;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < tally->count && err == FC_OK; i++) {
         struct fc_counted value = tally->list[i];
@@ -127,6 +131,7 @@ enum fc_err fc_run_uncount_lapsed(struct fc_search_run *run, struct fc_tally *ta
             tally->list[kept++] = value;
         }
     }
+
     tally->count = kept;
     tally->last = 0;
     fc_hash_table_clear(&tally->table); /* the positions have changed */

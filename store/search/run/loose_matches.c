@@ -2,12 +2,13 @@
  * the query asks for. They are left out and counted, unless the query says match:all. */
 #include "store/search/run/priv.h"
 
-/* In a long list, loose matches are far behind the first pages, and not worth the time. */
+/* Whether some word has few matches. In a long list, loose matches are far behind the first pages,
+ * and not worth the time to remove. */
 static bool is_short_list(const struct fc_search_run *run)
 {
-    enum { SHORT = 1000 };
+    enum { SHORT_LIST_MAX = 1000 };
     for (uint32_t i = 0; i < run->need_count; i++)
-        if (fc_docs_count(run->needs[i]) <= SHORT)
+        if (fc_docs_count(run->needs[i]) <= SHORT_LIST_MAX)
             return true;
     return false;
 }
@@ -21,23 +22,24 @@ static enum fc_err count_titled(const struct fc_search_run *run, uint64_t *count
         const struct fc_unit *unit = &run->units[i];
         if (!unit->needed)
             continue;
-        struct fc_docs *named = fc_docs_create();
-        if (!named) {
+        struct fc_docs *with_word = fc_docs_create();
+        if (!with_word) {
             fc_docs_destroy(titled);
             return FC_E_NOMEM;
         }
-        fc_docs_or(named, unit->tiers[FC_TIER_NAME]);
-        fc_docs_or(named, unit->tiers[FC_TIERS + FC_TIER_NAME]);
-        fc_docs_and(named, titled ? titled : run->seen);
+        fc_docs_or(with_word, unit->tiers[FC_TIER_NAME]);
+        fc_docs_or(with_word, unit->tiers[FC_TIERS + FC_TIER_NAME]);
+        fc_docs_and(with_word, titled ? titled : run->seen);
         fc_docs_destroy(titled);
-        titled = named;
+        titled = with_word;
     }
     *count = fc_docs_count(titled);
     fc_docs_destroy(titled);
     return FC_OK;
 }
 
-/* Removes the entries that have a word in one of the first `places`. */
+/* Removes the entries in the unit's first `places` sets. Those are the tiers of the word itself,
+ * followed by those of its synonyms. */
 static void remove_places(struct fc_docs *loose, const struct fc_unit *unit, unsigned places)
 {
     for (unsigned place = 0; place < places; place++)
@@ -77,19 +79,21 @@ static enum fc_err keep_loose(struct fc_search_run *run, struct fc_docs *loose)
 
 enum fc_err fc_run_drop_loose(struct fc_search_run *run)
 {
-    enum { FEWEST = 3 }; /* one or two do not make a list long */
+    enum { LOOSE_MIN = 3 }; /* one or two do not make a list long */
     uint64_t titled = 0, found = fc_docs_count(run->found);
-    if (run->query->loose || run->widened || found <= FEWEST || run->unit_count == FC_UNITS_MAX ||
-        !is_short_list(run)) {
+    if (run->query->loose || run->widened || found <= LOOSE_MIN ||
+        run->unit_count == FC_UNITS_MAX || !is_short_list(run)) {
         return FC_OK;
     }
     enum fc_err err = count_titled(run, &titled);
     if (err != FC_OK || titled == 0)
         return err;
+
+    /* run->open, if set, has the matches before any facet selections. */
     struct fc_docs *loose = fc_docs_copy(run->open ? run->open : run->found);
     err = loose ? keep_loose(run, loose) : FC_E_NOMEM;
     uint64_t count = err == FC_OK ? fc_docs_count_and(loose, run->found) : found;
-    if (count >= FEWEST && count < found) { /* filters may have left nothing better */
+    if (count >= LOOSE_MIN && count < found) { /* filters may have left nothing better */
         run->result->loose = count;
         fc_docs_minus(run->found, loose);
         fc_docs_minus(run->base, loose);
