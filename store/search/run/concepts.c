@@ -106,14 +106,14 @@ static void add_forms(struct fc_search_run *run, const struct fc_concept_word *w
 static void report_words(struct fc_search_run *run, uint16_t concept, enum concept_use use,
                          const struct fc_span *typed, struct fc_span words)
 {
+    enum fc_query_via via = typed ? FC_VIA_SYNONYM : FC_VIA_RELATED;
+    if (use == NARROWER)
+        via = FC_VIA_NARROWER;
+
     struct fc_concept_word word;
     while (words.len > 0 && fc_concept_word(concept, words.data[0], &word)) {
         struct fc_span terms = fc_span(words.data + 2, words.data[1]);
-        add_forms(run, &word,
-                  use == NARROWER ? FC_VIA_NARROWER
-                  : typed         ? FC_VIA_SYNONYM
-                                  : FC_VIA_RELATED,
-                  terms);
+        add_forms(run, &word, via, terms);
         if (typed)
             fc_run_also(run, *typed, word.text, fc_stem_language_code(word.language));
         words = fc_span(terms.data + terms.len, words.len - 2 - terms.len);
@@ -124,13 +124,14 @@ static void report_words(struct fc_search_run *run, uint16_t concept, enum conce
 static enum fc_err merge_word_lists(struct fc_buf *words, struct fc_span more)
 {
     struct fc_buf joined = {0};
-    struct fc_span had = fc_buf_span(words);
-    while (had.len > 0 || more.len > 0) {
-        bool same = had.len > 0 && more.len > 0 && had.data[0] == more.data[0];
-        struct fc_span *next =
-            more.len == 0 || (had.len > 0 && had.data[0] <= more.data[0]) ? &had : &more;
-        size_t len = 2u + next->data[1];
-        if (!same)
+    struct fc_span old = fc_buf_span(words);
+    while (old.len > 0 || more.len > 0) {
+        const bool both_remain = old.len > 0 && more.len > 0;
+        const bool old_is_next = both_remain ? old.data[0] <= more.data[0] : old.len > 0;
+        const bool is_in_both = both_remain && old.data[0] == more.data[0];
+        struct fc_span *next = old_is_next ? &old : &more;
+        const size_t len = 2u + next->data[1];
+        if (!is_in_both) /* otherwise the next round copies it from `more` */
             fc_buf_append(&joined, next->data, len);
         *next = fc_span(next->data + len, next->len - len);
     }
@@ -143,9 +144,11 @@ static enum fc_err merge_word_lists(struct fc_buf *words, struct fc_span more)
 static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum concept_use use,
                                const struct fc_span *typed, struct fc_unit *unit)
 {
-    const unsigned tier_count = use == NARROWER ? FC_TIER_KEYWORD + 1
-                                : typed         ? FC_TIERS
-                                                : FC_TIER_DETAIL;
+    /* Related concepts do not count in details, and narrower ones only in names and keywords. */
+    unsigned tier_count = typed ? FC_TIERS : FC_TIER_DETAIL;
+    if (use == NARROWER)
+        tier_count = FC_TIER_KEYWORD + 1;
+
     struct fc_buf words = {0};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
@@ -201,7 +204,8 @@ enum fc_err fc_run_broader(struct fc_search_run *run, uint16_t concept, uint16_t
     uint32_t missing = run->languages;
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; fc_concept_word(concept, i, &word); i++)
-        missing &= ~((uint32_t)!word.related << word.language);
+        if (!word.related)
+            missing &= ~(1u << word.language);
     for (uint32_t i = 0; missing && err == FC_OK && fc_concept_word(broader, i, &word); i++)
         if (!word.loose && !word.variant && missing & 1u << word.language)
             err = fc_run_synonym(run, &word, typed, unit);

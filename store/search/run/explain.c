@@ -68,10 +68,11 @@ static void set_reason(const struct search *search, const struct fc_origin *orig
 
 static bool is_wanted(const struct search *search, const struct fc_origin *origin)
 {
-    return origin->group == search->unit->group &&
-           ((origin->via != FC_VIA_SYNONYM && origin->via != FC_VIA_NARROWER) ||
-            !search->literal) &&
-           (origin->via != FC_VIA_RELATED || search->related);
+    if (origin->group != search->unit->group)
+        return false;
+    if (origin->via == FC_VIA_SYNONYM || origin->via == FC_VIA_NARROWER)
+        return !search->literal;
+    return origin->via != FC_VIA_RELATED || search->related;
 }
 
 static void collect_first_letters(struct search *search)
@@ -95,11 +96,12 @@ static bool find_in_text(const struct search *search, struct fc_span text, int l
             return false;
         for (uint32_t i = 0; i < run->form_count; i += 1 + run->origins[i].following) {
             const struct fc_origin *origin = &run->origins[i];
-            if (!is_wanted(search, origin) ||
-                !(search->inside ? contains_form(run, i, &word)
-                                 : matches_form(run, i, language, &word))) {
+            if (!is_wanted(search, origin))
                 continue;
-            }
+            const bool matches = search->inside ? contains_form(run, i, &word)
+                                                : matches_form(run, i, language, &word);
+            if (!matches)
+                continue;
             size_t end = search->partial_phrase ? word.end : phrase_end(run, i, reader, word.end);
             if (end > 0) {
                 set_reason(search, origin, fc_span(text.data + word.at, end - word.at));
@@ -199,12 +201,14 @@ void fc_run_reasons(struct fc_search_run *run, const struct fc_cached_hit *cache
     for (uint32_t i = 0; reasons && i < run->unit_count; i++) {
         const struct fc_unit *unit = &run->units[i];
         struct search search = {.run = run, .unit = unit, .reason = &reasons[hit->reason_count]};
-        unsigned place =
-            unit->group == explained_group ? (unsigned)FC_PLACES : fc_unit_place(unit, doc);
         *search.reason = (struct fc_query_reason){.typed = unit->typed};
+        if (unit->group == explained_group)
+            continue;
+        const unsigned place = fc_unit_place(unit, doc);
         if (place < FC_PLACES && find_reason(&search, cached, hit, doc, place)) {
             explained_group = unit->group;
-            hit->reason_count += !is_repeated(reasons, hit->reason_count);
+            if (!is_repeated(reasons, hit->reason_count))
+                hit->reason_count++;
         }
     }
 }

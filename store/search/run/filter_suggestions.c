@@ -45,13 +45,19 @@ static enum fc_err add_value(struct fc_search_run *run, struct fc_span typed,
                              enum fc_query_field field, const char *value, struct fc_unit *unit)
 {
     struct fc_docs **matches = &unit->tiers[FC_TIERS + FC_TIER_KEYWORD];
-    if (!*matches && !(*matches = fc_docs_create()))
+    if (!*matches)
+        *matches = fc_docs_create();
+    if (!*matches)
         return FC_E_NOMEM;
     struct fc_docs *docs = fc_docs_create();
     if (!docs)
         return FC_E_NOMEM;
-    enum fc_err err = value[0] ? fc_run_facet(run, field, fc_span_str(value), docs)
-                               : fc_run_gather(run, find_labelled_docs, NULL, docs);
+
+    enum fc_err err;
+    if (value[0])
+        err = fc_run_facet(run, field, fc_span_str(value), docs);
+    else
+        err = fc_run_gather(run, find_labelled_docs, NULL, docs);
     fc_docs_or(*matches, docs);
 
     if (run->property_count < FC_QUERY_FILTERS && fc_docs_count(docs) > 0) {
@@ -67,8 +73,10 @@ static enum fc_err add_value(struct fc_search_run *run, struct fc_span typed,
 static enum fc_err add_property(struct fc_search_run *run, struct fc_span typed,
                                 enum fc_query_field field, const char *value, struct fc_unit *unit)
 {
-    enum fc_err err = value ? add_value(run, typed, field, value, unit) : FC_OK;
-    if (err == FC_OK && value && field == FC_QUERY_COUNTRY) {
+    if (!value)
+        return FC_OK;
+    enum fc_err err = add_value(run, typed, field, value, unit);
+    if (err == FC_OK && field == FC_QUERY_COUNTRY) {
         err = add_value(run, typed, FC_QUERY_HOSTING, value, unit);
         if (err == FC_OK)
             err = add_value(run, typed, FC_QUERY_PLACE, value, unit);
@@ -127,12 +135,13 @@ static bool names_filter(const struct fc_search_run *run, const struct fc_unit *
 {
     struct fc_span name =
         unit->concept != FC_CONCEPT_NONE ? fc_concept(unit->concept).name : fc_span_str("");
-    bool names = false;
     for (size_t i = 0; i < sizeof concept_filters / sizeof concept_filters[0]; i++)
-        names = names || fc_span_eq(name, fc_span_str(concept_filters[i].concept));
+        if (fc_span_eq(name, fc_span_str(concept_filters[i].concept)))
+            return true;
     for (uint32_t i = 0; i < run->property_count; i++)
-        names = names || run->properties[i].group == unit->group;
-    return names;
+        if (run->properties[i].group == unit->group)
+            return true;
+    return false;
 }
 
 struct fc_docs *fc_run_subject_docs(const struct fc_search_run *run)

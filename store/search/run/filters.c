@@ -23,7 +23,9 @@ static enum fc_err add_certified(struct fc_search_run *run, struct fc_span text,
                                  struct fc_docs *docs)
 {
     struct fc_docs *valid = fc_docs_create();
-    enum fc_err err = valid ? fc_run_named_value(run, FC_FACET_CERTIFIED, text, valid) : FC_E_NOMEM;
+    if (!valid)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_named_value(run, FC_FACET_CERTIFIED, text, valid);
     if (err == FC_OK)
         err = fc_run_drop_lapsed(run, text, valid);
     if (err == FC_OK)
@@ -40,9 +42,11 @@ static enum fc_err keep_place_words(struct fc_search_run *run, struct fc_span te
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_word_next(&reader, &word)) {
         struct fc_docs *with_word = fc_docs_create();
-        err = with_word ? fc_run_filter_term(run, FC_FILTER_PLACE_WORD,
-                                             fc_span(word.text, word.len), with_word)
-                        : FC_E_NOMEM;
+        if (with_word)
+            err = fc_run_filter_term(run, FC_FILTER_PLACE_WORD, fc_span(word.text, word.len),
+                                     with_word);
+        else
+            err = FC_E_NOMEM;
         fc_docs_and(docs, with_word);
         fc_docs_destroy(with_word);
     }
@@ -62,7 +66,9 @@ static enum fc_err keep_covering(struct fc_search_run *run, uint32_t low, uint32
                                  struct fc_docs *docs)
 {
     struct fc_docs *gaps = fc_docs_create();
-    enum fc_err err = gaps ? fc_run_narrow(run, FC_COLUMN_START, 0, high, docs) : FC_E_NOMEM;
+    if (!gaps)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_narrow(run, FC_COLUMN_START, 0, high, docs);
     if (err == FC_OK)
         err = fc_run_narrow(run, FC_COLUMN_END, low, UINT32_MAX, docs);
     if (err == FC_OK)
@@ -102,10 +108,10 @@ static enum fc_err add_overlapping(struct fc_search_run *run, const struct fc_do
     if (east < 1)
         return FC_OK;
     struct fc_docs *overlapping = fc_docs_copy(candidates);
-    enum fc_err err = overlapping
-                          ? fc_run_narrow(run, FC_COLUMN_EAST, west < 0 ? 0 : (uint32_t)west,
-                                          UINT32_MAX, overlapping)
-                          : FC_E_NOMEM;
+    if (!overlapping)
+        return FC_E_NOMEM;
+    enum fc_err err =
+        fc_run_narrow(run, FC_COLUMN_EAST, west < 0 ? 0 : (uint32_t)west, UINT32_MAX, overlapping);
     if (err == FC_OK)
         err = fc_run_narrow(run, FC_COLUMN_WEST, 0, (uint32_t)east, overlapping);
     fc_docs_or(docs, overlapping);
@@ -117,12 +123,14 @@ static enum fc_err add_overlapping(struct fc_search_run *run, const struct fc_do
 static bool area_intersects(struct fc_span area, const void *ctx)
 {
     const struct fc_column_box *box = ctx;
-    if (area.len != 16 || fc_get_be32(area.data + 4) > box->north ||
-        fc_get_be32(area.data + 12) < box->south)
+    if (area.len != 4 * sizeof(uint32_t))
+        return false;
+    const uint32_t west = fc_get_be32(area.data), south = fc_get_be32(area.data + 4);
+    const uint32_t east = fc_get_be32(area.data + 8), north = fc_get_be32(area.data + 12);
+    if (south > box->north || north < box->south)
         return false;
     for (int64_t turn = -FC_COLUMN_TURN; turn <= FC_COLUMN_TURN; turn += FC_COLUMN_TURN)
-        if (fc_get_be32(area.data) <= box->east + turn &&
-            fc_get_be32(area.data + 8) >= box->west + turn)
+        if (west <= box->east + turn && east >= box->west + turn)
             return true;
     return false;
 }
@@ -132,9 +140,9 @@ static enum fc_err keep_with_area(struct fc_search_run *run, const struct fc_col
                                   struct fc_docs *docs)
 {
     struct fc_docs *unconfirmed = fc_docs_create(), *covering = fc_docs_create();
-    enum fc_err err = unconfirmed && covering ? fc_run_filter_term(run, FC_FILTER_AREA,
-                                                                   (struct fc_span){0}, unconfirmed)
-                                              : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (unconfirmed && covering)
+        err = fc_run_filter_term(run, FC_FILTER_AREA, (struct fc_span){0}, unconfirmed);
     fc_docs_and(unconfirmed, docs);
     if (err == FC_OK && fc_docs_count(unconfirmed) > 0)
         err = fc_run_tested_terms(run, FC_FILTER_AREA, area_intersects, box, covering);
@@ -232,8 +240,8 @@ enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term 
     struct fc_span value = fc_run_value(run, term);
     struct fc_price_range range;
     enum fc_facet facet = fc_field_facet(term->field);
-    if ((unsigned)facet == FC_FACETS ||
-        (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
+    const bool is_date_or_bbox = (unsigned)facet == FC_FACETS;
+    if (is_date_or_bbox || (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
         return add_by_narrowing(run, term, docs);
     if (fc_query_is_set(term->field))
         return fc_run_only_places(run, term, 1, docs);

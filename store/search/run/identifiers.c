@@ -83,10 +83,14 @@ enum fc_err fc_identifiers_keep_gaia_x(struct fc_query_matches *matches, bool ga
 {
     const uint8_t item = FC_FILTER_GAIA_X;
     struct fc_docs *docs = fc_docs_create();
-    enum fc_err err =
-        docs ? fc_run_item(matches->run, FC_TAG_FILTER, fc_span(&item, 1), docs) : FC_E_NOMEM;
+    if (!docs)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_item(matches->run, FC_TAG_FILTER, fc_span(&item, 1), docs);
     if (err == FC_OK) {
-        (gaia_x ? fc_docs_and : fc_docs_minus)(matches->run->found, docs);
+        if (gaia_x)
+            fc_docs_and(matches->run->found, docs);
+        else
+            fc_docs_minus(matches->run->found, docs);
         matches->count = fc_docs_count(matches->run->found);
     }
     fc_docs_destroy(docs);
@@ -120,8 +124,11 @@ enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
     bool all_have_content = !fc_replica_withholds(run->replica) &&
                             fc_replica_feeds(run->replica, check_complete, NULL) == FC_OK;
     *docs = all_have_content ? fc_docs_copy(run->found) : fc_docs_create();
-    if (!*docs || all_have_content)
-        return *docs ? FC_OK : FC_E_NOMEM;
+    if (!*docs)
+        return FC_E_NOMEM;
+    if (all_have_content)
+        return FC_OK;
+
     const struct fc_index_key key = fc_index_key_column(FC_COLUMN_SHA256, 0);
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(key.b, key.len - 4));
     while (fc_kv_scan_next(&scan)) {

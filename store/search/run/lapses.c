@@ -90,7 +90,9 @@ enum fc_err fc_run_drop_lapsed(struct fc_search_run *run, struct fc_span name, s
 {
     struct fc_buf pending = {0};
     struct fc_docs *lapsed = fc_docs_create();
-    enum fc_err err = lapsed ? list_pending_lapses(run, &pending) : FC_E_NOMEM;
+    if (!lapsed)
+        return FC_E_NOMEM;
+    enum fc_err err = list_pending_lapses(run, &pending);
     if (err == FC_OK)
         err = add_lapsed(run, name, fc_buf_span(&pending), lapsed);
     if (err == FC_OK)
@@ -120,7 +122,10 @@ static enum fc_err count_lapsed(struct fc_search_run *run, struct fc_span name,
 enum fc_err fc_run_uncount_lapsed(struct fc_search_run *run, struct fc_tally *tally)
 {
     struct fc_buf pending = {0};
-    enum fc_err err = tally->count > 0 ? list_pending_lapses(run, &pending) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (tally->count > 0)
+        err = list_pending_lapses(run, &pending);
+
     uint32_t kept = 0;
     for (uint32_t i = 0; i < tally->count && err == FC_OK; i++) {
         struct fc_counted value = tally->list[i];

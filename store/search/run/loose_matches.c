@@ -81,17 +81,20 @@ enum fc_err fc_run_drop_loose(struct fc_search_run *run)
 {
     enum { LOOSE_MIN = 3 }; /* one or two do not make a list long */
     uint64_t titled = 0, found = fc_docs_count(run->found);
-    if (run->query->loose || run->widened || found <= LOOSE_MIN ||
-        run->unit_count == FC_UNITS_MAX || !is_short_list(run)) {
+    if (run->query->loose || run->widened)
         return FC_OK;
-    }
+    /* If all units are in use, there may be more words, whose tiers are not known. */
+    if (found <= LOOSE_MIN || run->unit_count == FC_UNITS_MAX || !is_short_list(run))
+        return FC_OK;
     enum fc_err err = count_titled(run, &titled);
     if (err != FC_OK || titled == 0)
         return err;
 
     /* run->open, if set, has the matches before any facet selections. */
     struct fc_docs *loose = fc_docs_copy(run->open ? run->open : run->found);
-    err = loose ? keep_loose(run, loose) : FC_E_NOMEM;
+    if (!loose)
+        return FC_E_NOMEM;
+    err = keep_loose(run, loose);
     uint64_t count = err == FC_OK ? fc_docs_count_and(loose, run->found) : found;
     if (count >= LOOSE_MIN && count < found) { /* filters may have left nothing better */
         run->result->loose = count;

@@ -142,16 +142,22 @@ static enum fc_err read_slice(struct fc_search_run *run, const struct fc_query_t
     struct fc_run_text text = {0};
     enum fc_err err = FC_OK;
     uint32_t list[64];
-    size_t count;
     merge_cached(run->slice->checks, key, sets, false);
     fc_docs_minus(docs, sets[CHECKED]);
     if (fc_docs_count(docs) == 0)
         return FC_OK;
-    while (err == FC_OK && (count = fc_docs_up(docs, 0, list, sizeof list / sizeof list[0]))) {
+
+    while (err == FC_OK) {
+        const size_t count = fc_docs_up(docs, 0, list, sizeof list / sizeof list[0]);
+        if (count == 0)
+            break;
         fc_run_prefetch_docs(run, list, count, true);
         for (size_t i = 0; i < count; i++) {
             bool has = false;
-            err = run->slice->bytes_left > 0 ? fc_run_content(run, list[i], &text) : FC_E_AGAIN;
+            if (run->slice->bytes_left > 0)
+                err = fc_run_content(run, list[i], &text);
+            else
+                err = FC_E_AGAIN;
             err = err == FC_OK ? has_phrase(run, list[i], &text, term, &has) : err;
             if (err != FC_OK)
                 break;
@@ -179,8 +185,10 @@ static enum fc_err keep_in_slices(struct fc_search_run *run, struct fc_phrase ph
     } key = {.epoch = run->epoch, .field = term->field};
     struct fc_docs *docs = NULL, *sets[FC_TIERS] = {fc_docs_create(), fc_docs_create()};
     memcpy(key.text, fc_run_value(run, term).data, term->len);
-    enum fc_err err =
-        sets[CHECKED] && sets[MATCHING] ? fc_run_words(run, term, NULL, &docs) : FC_E_NOMEM;
+
+    enum fc_err err = FC_E_NOMEM;
+    if (sets[CHECKED] && sets[MATCHING])
+        err = fc_run_words(run, term, NULL, &docs);
     if (err == FC_OK && field_covers_tier(term->field, FC_TIER_PROVIDER))
         err = fc_run_places_digest(run, &key.providers);
     if (err == FC_OK) {
@@ -188,7 +196,11 @@ static enum fc_err keep_in_slices(struct fc_search_run *run, struct fc_phrase ph
         err = read_slice(run, term, fc_span(&key, sizeof key - sizeof key.text + term->len), docs,
                          sets);
     }
-    (phrase.negated ? fc_docs_minus : fc_docs_and)(run->found, sets[MATCHING]);
+
+    if (phrase.negated)
+        fc_docs_minus(run->found, sets[MATCHING]);
+    else
+        fc_docs_and(run->found, sets[MATCHING]);
     fc_docs_destroy(docs);
     fc_tiers_finish(sets);
     return err;
@@ -206,13 +218,16 @@ enum fc_err fc_run_phrases(struct fc_search_run *run)
     /* Try the larger set first, the matches before facet selections, because facets are counted on
      * it. */
     bool checked = false;
-    enum fc_err err = run->open ? keep_phrases(run, run->open, &checked) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (run->open)
+        err = keep_phrases(run, run->open, &checked);
     if (err == FC_OK && checked) {
         fc_docs_and(run->found, run->open);
         return FC_OK;
     }
     if (err == FC_OK)
         err = keep_phrases(run, run->found, &checked);
-    run->result->at_most = run->result->at_most || (err == FC_OK && !checked);
+    if (err == FC_OK && !checked)
+        run->result->at_most = true;
     return err;
 }
