@@ -73,11 +73,9 @@ static enum fc_err on_context(void *ctx, const struct fc_json_view *list)
          context = fc_json_view_after(list, context)) {
         if (context->kind == FC_JSON_TEXT)
             record_url(builder, context);
-        for (const struct fc_json_view *term = context->kind == FC_JSON_OBJECT ? context->first
-                                                                               : NULL;
-             term; term = term->next) {
-            record_prefix(builder, term);
-        }
+        if (context->kind == FC_JSON_OBJECT)
+            for (const struct fc_json_view *term = context->first; term; term = term->next)
+                record_prefix(builder, term);
     }
     return builder->err;
 }
@@ -129,8 +127,11 @@ static struct fc_stmt_value *find_or_insert(struct fc_stmt_builder *builder,
         const char *datatype = value->datatype ? value->datatype : "";
         key.len = strlen(value->text) + strlen(language) + strlen(datatype) + 3;
         char *joined = fc_stmt_take(builder, key.len);
-        if (joined)
-            (void)stpcpy(stpcpy(stpcpy(joined, value->text) + 1, language) + 1, datatype);
+        if (joined) {
+            char *end = stpcpy(joined, value->text);
+            end = stpcpy(end + 1, language);
+            (void)stpcpy(end + 1, datatype);
+        }
         key.data = (const uint8_t *)joined;
     }
     struct fc_stmt_slot *slot = key.data ? fc_stmt_put(builder, seen, value->kind, key) : NULL;
@@ -154,7 +155,8 @@ static void remove_duplicates(struct fc_stmt_builder *builder, const struct fc_s
         const struct fc_stmt_value *other = first;
         for (size_t i = 0; i < count && i < LINEAR_SEARCH_VALUES && !equal;
              i++, other = other->next)
-            equal = are_equal(other, value) ? writable(other) : NULL;
+            if (are_equal(other, value))
+                equal = writable(other);
         if (!equal && count >= LINEAR_SEARCH_VALUES)
             equal = find_or_insert(builder, &seen, value);
         if (equal) {
@@ -261,7 +263,9 @@ static enum fc_err build_statements(const struct reading *reading,
     enum fc_err err = build_with_cache(reading);
     if (err == FC_E_BOUND || (err == FC_OK && contexts && reading->out->unknown_context_count > 0))
         err = build_with_new_processor(reading, contexts, false);
-    return err == FC_E_BOUND ? build_with_new_processor(reading, NULL, true) : err;
+    if (err == FC_E_BOUND) /* the last resort: ignore all contexts */
+        err = build_with_new_processor(reading, NULL, true);
+    return err;
 }
 
 enum fc_err fc_statements_read(struct fc_span document, const struct fc_statements_options *options,
@@ -292,7 +296,9 @@ static enum fc_err build_isolated(const struct reading *reading, struct fc_isola
 {
     const struct fc_ld_options options = {
         .ctx = reader->ctx, .load = reader->load, .odd = fc_processor_ignore};
-    enum fc_err err = reader->cached ? FC_OK : fc_ld_create(&options, &reader->cached);
+    enum fc_err err = FC_OK;
+    if (!reader->cached)
+        err = fc_ld_create(&options, &reader->cached);
     if (err == FC_OK)
         err = build(reading, reader->cached, (struct fc_ld_lossless){.trial = trial});
     if (err != FC_OK || !trial || !fc_ld_lossless_end(reader->cached))
