@@ -14,7 +14,7 @@ enum { CACHE_MS = 60 * 60 * 1000 }; /* the tools change only with the program */
 
 static const struct fc_mcp_tool *const tools[] = {&fc_mcp_search, &fc_mcp_get_entry,
                                                   &fc_mcp_list_facet_values, &fc_mcp_get_proof};
-enum { TOOLS = 4 };
+enum { TOOL_COUNT = 4 };
 
 static const char instructions[] =
     "This server is a read-only catalogue of datasets and services, published by the members "
@@ -92,7 +92,7 @@ static void begin_result(struct fc_json *json, bool is_stateless)
     }
 }
 
-/* A private node shows even these results only to its readers. */
+/* The scope is private, because a private node shows even these results only to its readers. */
 static void write_cache_hints(struct fc_json *json)
 {
     fc_json_uint(json, "ttlMs", CACHE_MS);
@@ -134,7 +134,7 @@ static void list_tools(struct fc_json *json, const struct fc_json_value *params,
     if (is_stateless)
         write_cache_hints(json);
     fc_json_array(json, "tools");
-    for (size_t i = 0; i < TOOLS; i++)
+    for (size_t i = 0; i < TOOL_COUNT; i++)
         fc_mcp_tool_describe(json, tools[i]);
     fc_json_end(json);
     fc_json_end(json);
@@ -146,11 +146,12 @@ static void call_tool(struct fc_json *json, struct fc_http_call *call,
     const char *name = fc_json_get_text(params, "name");
     const struct fc_json_value *arguments = fc_json_get(params, "arguments");
     size_t i = 0;
-    while (name && i < TOOLS && strcmp(name, tools[i]->name) != 0)
+    while (name && i < TOOL_COUNT && strcmp(name, tools[i]->name) != 0)
         i++;
     if (fc_json_kind(arguments) == FC_JSON_NULL)
         arguments = NULL;
-    if (!name || i == TOOLS) {
+
+    if (!name || i == TOOL_COUNT) {
         write_error(json, FC_MCP_PARAMS,
                     "Unknown tool. Use search, get_entry, list_facet_values or get_proof.");
     } else if (arguments && fc_json_kind(arguments) != FC_JSON_OBJECT) {
@@ -170,15 +171,15 @@ enum message_kind { MESSAGE_INVALID, MESSAGE_REQUEST, MESSAGE_ONE_WAY };
 static enum message_kind classify(const struct fc_json_value *message)
 {
     const char *version = fc_json_get_text(message, "jsonrpc");
-    enum fc_json_kind id = fc_json_kind(fc_json_get(message, "id"));
+    enum fc_json_kind id_kind = fc_json_kind(fc_json_get(message, "id"));
     if (!version || strcmp(version, "2.0") != 0)
         return MESSAGE_INVALID;
     if (!fc_json_get_text(message, "method"))
         return fc_json_get(message, "result") || fc_json_get(message, "error") ? MESSAGE_ONE_WAY
                                                                                : MESSAGE_INVALID;
-    if (id == FC_JSON_NONE)
+    if (id_kind == FC_JSON_NONE)
         return MESSAGE_ONE_WAY;
-    return id == FC_JSON_INT || id == FC_JSON_TEXT ? MESSAGE_REQUEST : MESSAGE_INVALID;
+    return id_kind == FC_JSON_INT || id_kind == FC_JSON_TEXT ? MESSAGE_REQUEST : MESSAGE_INVALID;
 }
 
 /* Writes the response to one message, and returns the HTTP status for it. */
@@ -190,6 +191,7 @@ static unsigned respond(struct fc_json *json, struct fc_http_call *call,
     unsigned status = 200;
     fc_json_object(json, NULL);
     write_envelope(json, fc_json_get(message, "id"));
+
     if (classify(message) == MESSAGE_INVALID) {
         write_error(json, FC_MCP_REQUEST,
                     "A request needs \"jsonrpc\": \"2.0\", a \"method\", and a string or an "
@@ -239,6 +241,7 @@ static void answer_batch(struct fc_http_call *call, const struct fc_json_value *
         refuse(call, FC_MCP_REQUEST, text);
         return;
     }
+
     struct fc_json *json = fc_json_create();
     fc_json_array(json, NULL);
     for (size_t i = 0; i < count; i++) {
@@ -248,6 +251,7 @@ static void answer_batch(struct fc_http_call *call, const struct fc_json_value *
         }
     }
     fc_json_end(json);
+
     if (responses > 0) {
         fc_http_reply_json(call, 200, json);
     } else {
@@ -258,9 +262,10 @@ static void answer_batch(struct fc_http_call *call, const struct fc_json_value *
 
 /* -- HTTP -------------------------------------------------------------------------------------- */
 
-/* False: the call has been answered. A token that does not work is refused on a public node too:
- * an assistant could not tell that its user's restricted offers are missing. */
-static bool admit(struct fc_http_call *call)
+/* Checks the origin and the credentials. Returns false after sending an error response. An invalid
+ * token is refused on a public node too: an assistant could not tell that its user's restricted
+ * offers are missing. */
+static bool check_access(struct fc_http_call *call)
 {
     enum fc_identity_state state = fc_http_identify(call)->state;
     if (!fc_http_origin_is_trusted(call)) {
@@ -313,8 +318,9 @@ static void post_mcp(struct fc_http_call *call)
     struct fc_json_value *body = NULL;
     struct fc_error fault = {0};
     fc_http_set(call, "Cache-Control", "no-store");
-    if (!admit(call))
+    if (!check_access(call))
         return;
+
     enum fc_err err = fc_json_parse(fc_http_body(call), &body, &fault);
     if (err == FC_E_NOMEM) {
         fc_http_fail_err(call, err, "the request cannot be read");

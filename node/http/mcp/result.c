@@ -39,7 +39,7 @@ static void write_properties(struct fc_json *json, const struct fc_mcp_field *fi
 void fc_mcp_result_schema(struct fc_json *json, const char *key,
                           const struct fc_mcp_field *const *tables)
 {
-    static const struct fc_mcp_field cuts[] = {
+    static const struct fc_mcp_field truncated_field[] = {
         {.name = "truncated",
          .type = FC_MCP_NAMES,
          .description = "What was shortened or left out of this result, if anything."},
@@ -49,7 +49,7 @@ void fc_mcp_result_schema(struct fc_json *json, const char *key,
     fc_json_object(json, "properties");
     for (; *tables; tables++)
         write_properties(json, *tables);
-    write_properties(json, cuts);
+    write_properties(json, truncated_field);
     fc_json_end(json);
     fc_json_bool(json, "additionalProperties", false);
     fc_json_end(json);
@@ -60,10 +60,10 @@ void fc_mcp_result_schema(struct fc_json *json, const char *key,
 void fc_mcp_result_cut(struct fc_mcp_result *result, const char *format, ...)
 {
     char text[200];
-    va_list list;
-    va_start(list, format);
-    (void)vsnprintf(text, sizeof text, format, list);
-    va_end(list);
+    va_list args;
+    va_start(args, format);
+    (void)vsnprintf(text, sizeof text, format, args);
+    va_end(args);
     size_t size = strlen(text) + 1;
     if (result->cuts.len == 0 || !memmem(result->cuts.data, result->cuts.len, text, size))
         fc_buf_append(&result->cuts, text, size);
@@ -91,14 +91,14 @@ enum fc_err fc_mcp_result_finish(struct fc_mcp_result *result, struct fc_buf *ou
 struct target {
     struct fc_mcp_result *result;
     const char *key;   /* NULL in a list */
-    const char *label; /* names it in the list of cuts */
+    const char *label; /* names the value in "truncated" */
     size_t text_bytes_max;
-    bool names_only;
+    bool names_only; /* reduce the objects in a list to their names */
 };
 
 static void copy_value(struct target to, const struct fc_json_value *value);
 
-static void join(struct target to, struct fc_span first, const char *second)
+static void write_joined(struct target to, struct fc_span first, const char *second)
 {
     struct fc_buf text = {0};
     fc_buf_put(&text, first);
@@ -110,13 +110,13 @@ static void join(struct target to, struct fc_span first, const char *second)
 
 static void copy_text(struct target to, const char *text)
 {
-    struct fc_span whole = fc_span_str(text);
+    struct fc_span full_text = fc_span_str(text);
     bool is_url = strstr(text, "://") && !strchr(text, ' ');
-    if (whole.len <= to.text_bytes_max || (is_url && whole.len <= MCP_TEXT_BYTES_MAX)) {
-        fc_json_span(to.result->json, to.key, whole);
+    if (full_text.len <= to.text_bytes_max || (is_url && full_text.len <= MCP_TEXT_BYTES_MAX)) {
+        fc_json_span(to.result->json, to.key, full_text);
         return;
     }
-    join(to, fc_span(text, fc_utf8_fit(whole, to.text_bytes_max)), "…");
+    write_joined(to, fc_span(text, fc_utf8_fit(full_text, to.text_bytes_max)), "…");
     fc_mcp_result_cut(to.result, "%s: cut after %zu bytes", to.label, to.text_bytes_max);
 }
 
@@ -127,12 +127,14 @@ static bool same_language(const char *a, const char *b)
     return len == strcspn(b, "-") && strncasecmp(a, b, len) == 0;
 }
 
+/* Returns the language of an item of the form {"text": ..., "language": ...}, or else NULL. */
 static const char *language_of(const struct fc_json_value *item)
 {
     return fc_json_get(item, "text") ? fc_json_get_text(item, "language") : NULL;
 }
 
-/* Of a list of texts: a preferred language that it has, or else its first. NULL: it has none. */
+/* Chooses the translation to keep from a list of texts: a preferred language if the list has one,
+ * or else its first. Returns NULL if no text has a language. */
 static const char *choose_language(const struct fc_mcp_result *result,
                                    const struct fc_json_value *list)
 {
@@ -273,7 +275,7 @@ static void copy_fields(struct fc_mcp_result *result, const struct fc_mcp_field 
         if (!is_worth_copying(field->type, value))
             continue;
         if (field->type == FC_MCP_LINK && fc_json_as_text(value)) {
-            join(to, fc_span_str(result->origin), fc_json_as_text(value));
+            write_joined(to, fc_span_str(result->origin), fc_json_as_text(value));
         } else if (field->type == FC_MCP_PAGE) {
             fc_json_array(result->json, field->name);
             for (size_t i = 0; i < fc_json_count(value); i++) {

@@ -40,10 +40,10 @@ static bool is_name_in_header(const char *header, const char *name)
     fc_buf_text(&encoded, "=?base64?");
     fc_base64_encode(fc_span_str(name), &encoded);
     fc_buf_text(&encoded, "?=");
-    const bool is_there =
+    const bool matches =
         are_equal(header, name) || fc_span_eq(fc_buf_span(&encoded), fc_span_str(header));
     fc_buf_finish(&encoded);
-    return is_there;
+    return matches;
 }
 
 static void check_stateless_request(const struct fc_http_call *call,
@@ -53,6 +53,7 @@ static void check_stateless_request(const struct fc_http_call *call,
     const struct fc_json_value *params = fc_json_get(body, "params");
     const struct fc_json_value *meta = fc_json_get(params, "_meta");
     const char *stated = fc_json_get_text(meta, META_PREFIX "protocolVersion");
+
     out->error = FC_MCP_HEADER_MISMATCH;
     if (!stated ||
         fc_json_kind(fc_json_get(meta, META_PREFIX "clientCapabilities")) != FC_JSON_OBJECT) {
@@ -82,6 +83,7 @@ struct fc_mcp_revision fc_mcp_revision_check(const struct fc_http_call *call,
     struct fc_mcp_revision revision = {.requested = header ? header : stated};
     if (are_equal(method, "initialize")) /* no version has been agreed yet */
         return revision;
+
     if (are_equal(header, stateless_revision) || are_equal(stated, stateless_revision)) {
         revision.is_stateless = true;
         if (fc_json_kind(body) == FC_JSON_ARRAY) {

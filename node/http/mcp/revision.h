@@ -6,6 +6,7 @@
 
 #include "node/http/mcp/tool.h"
 
+/* JSON-RPC error codes. */
 enum fc_mcp_error {
     FC_MCP_NO_ERROR = 0,
     FC_MCP_PARSE = -32700,
@@ -17,14 +18,15 @@ enum fc_mcp_error {
     FC_MCP_UNSUPPORTED_VERSION = -32022,
 };
 
-/* The revision that answers an "initialize" for `wanted`. */
+/* Returns the revision with which to answer "initialize": `wanted` if it can be negotiated, or else
+ * the newest that can. */
 const char *fc_mcp_revision_negotiate(const char *wanted);
 /* Writes the array of all supported revisions. */
 void fc_mcp_revision_list(struct fc_json *json, const char *key);
 
 struct fc_mcp_revision {
     bool is_stateless;
-    const char *requested;   /* borrowed; NULL: the request states none */
+    const char *requested;   /* borrowed from the request; NULL if it states none */
     enum fc_mcp_error error; /* if set, the request is refused with status 400 */
     const char *message;     /* constant; explains the error */
 };

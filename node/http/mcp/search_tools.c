@@ -4,8 +4,11 @@
 
 enum { MCP_HITS_MAX = 50 };
 
-/* The filters are those of the facet table. Only `search` describes them. Two of the table's texts
- * are about typed queries, where words of a name match too. */
+/* These macros turn the rows of the search index's facet and filter tables into arguments. The
+ * BARE_ forms have no description, because only `search` describes the filters.
+ *
+ * The tables' texts for provider and place describe the query syntax, where single words match too.
+ * A filter needs the whole value, so those two are replaced at compile time. */
 #define WHOLE_VALUE(field, values)                                                                 \
     "Filter: " values ". For words of a name, put " field ":word in `query` instead."
 #define FILTER_TEXT(facet, values)                                                                 \
@@ -124,6 +127,7 @@ static void search(struct fc_mcp_run *run)
         return;
     fc_mcp_result_copy(&run->result, count_fields, page);
     fc_mcp_result_copy(&run->result, search_fields, page);
+
     bool has_hits = fc_json_count(fc_json_get(page, "hits")) > 0;
     if (has_hits && fc_json_as_int(fc_json_get(page, "total")) == 0)
         fc_json_text(run->result.json, "hint",
@@ -133,6 +137,7 @@ static void search(struct fc_mcp_run *run)
         fc_json_text(run->result.json, "hint",
                      "Nothing matches. Use fewer or broader words, drop a filter, or call "
                      "list_facet_values to see which values a filter has.");
+
     long long loose = fc_json_as_int(fc_json_get(page, "loose_matches"));
     if (loose > 0)
         fc_mcp_result_cut(&run->result,
@@ -191,10 +196,12 @@ static void list_facet_values(struct fc_mcp_run *run)
     struct fc_json_value *page = fc_mcp_run_fetch_json(run, &request);
     if (!page)
         return;
+
     const struct fc_json_value *facet =
         fc_json_get(fc_json_get(page, "facets"), fc_mcp_run_text(run, "facet"));
     fc_mcp_result_copy(&run->result, count_fields, page);
     fc_mcp_result_copy(&run->result, facet_fields, facet);
+
     long long others = fc_json_as_int(fc_json_get(facet, "others"));
     if (others > 0)
         fc_mcp_result_cut(&run->result,

@@ -44,12 +44,14 @@ void fc_mcp_tool_call(struct fc_json *json, const struct fc_mcp_tool *tool,
                              .tool = tool,
                              .arguments = arguments,
                              .result = {.json = fc_json_create(), .origin = origin}};
-    /* The paths in /v1 responses include the root. */
+    /* Remove the root path from the base URL, because the paths in /v1 responses include it. */
     size_t len = strlen(fc_http_base(call, origin)) - strlen(fc_http_root(call));
     origin[len] = '\0';
+
     fc_json_object(run.result.json, NULL);
     if (fc_mcp_arguments_check(tool->arguments, arguments, &run.error))
         tool->run(&run);
+
     if (fc_mcp_result_finish(&run.result, &text) != FC_OK || run.error.failed)
         write_content(json, fc_span_str("The node is out of memory. Try again later."), true);
     else if (run.error.len > 0)
@@ -73,6 +75,7 @@ bool fc_mcp_run_fetch(struct fc_mcp_run *run, struct fc_http_subrequest *request
     run->status = fc_http_subrequest_run(run->call, request, body);
     if (run->status == 200)
         return true;
+
     const char *detail = fc_json_parse(fc_buf_span(body), &problem, NULL) == FC_OK
                              ? fc_json_get_text(problem, "detail")
                              : NULL;

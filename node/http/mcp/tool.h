@@ -9,7 +9,8 @@ struct fc_mcp_run;
 struct fc_mcp_tool {
     const char *name, *title, *description;
     const struct fc_mcp_argument *arguments;
-    const struct fc_mcp_field *const *fields; /* tables; the last is NULL */
+    /* the tables that describe its result, ending with NULL */
+    const struct fc_mcp_field *const *fields;
     void (*run)(struct fc_mcp_run *run);
 };
 
@@ -17,10 +18,10 @@ struct fc_mcp_tool {
 struct fc_mcp_run {
     struct fc_http_call *call;
     const struct fc_mcp_tool *tool;
-    const struct fc_json_value *arguments; /* checked; NULL: none */
+    const struct fc_json_value *arguments; /* already validated; NULL if the call has none */
     struct fc_mcp_result result;
     struct fc_buf error;
-    unsigned status; /* of the last subrequest */
+    unsigned status; /* the HTTP status of the last subrequest */
 };
 
 extern const struct fc_mcp_tool fc_mcp_search, fc_mcp_list_facet_values; /* search_tools.c */
@@ -34,10 +35,12 @@ void fc_mcp_tool_call(struct fc_json *json, const struct fc_mcp_tool *tool,
 
 /* A string argument; NULL if it is absent or empty. */
 const char *fc_mcp_run_text(const struct fc_mcp_run *run, const char *name);
-/* Runs a subrequest. False: the run has failed with the response's message. */
+/* Runs a subrequest. Unless its status is 200, it appends the response's message to `run->error`
+ * and returns false. */
 bool fc_mcp_run_fetch(struct fc_mcp_run *run, struct fc_http_subrequest *request,
                       struct fc_buf *body);
-/* The same for JSON, which the caller frees. NULL: the run has failed. */
+/* Like fc_mcp_run_fetch, but returns the parsed body, which the caller frees, or NULL on
+ * failure. */
 struct fc_json_value *fc_mcp_run_fetch_json(struct fc_mcp_run *run,
                                             struct fc_http_subrequest *request);
 

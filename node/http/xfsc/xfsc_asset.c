@@ -1,4 +1,6 @@
-/* XFSC assets: loads entries as assets, and finds them by their own id or their subject's. */
+/* Loads entries as XFSC assets, and finds them by id. An id can match an entry in two ways: the
+ * entry is "keyed" by it, or is "about" it, as a credential is about its subject. xfsc.h gives the
+ * order in which each look-up reports the two. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,9 +15,10 @@ enum { READING_MS_MAX = 10 * 1000 }; /* well below the usual client timeout of 3
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
-/* Turns FC_E_MISSING, FC_E_WITHHELD, FC_E_CORRUPT and FC_E_BOUND into a message; returns other
- * errors. */
-static enum fc_err say_lack(struct fc_replica *replica, enum fc_err err, struct fc_xfsc_asset *out)
+/* Turns FC_E_MISSING, FC_E_WITHHELD, FC_E_CORRUPT and FC_E_BOUND into a message for the client in
+ * `out->lack`. Returns any other error. */
+static enum fc_err explain_missing_content(struct fc_replica *replica, enum fc_err err,
+                                           struct fc_xfsc_asset *out)
 {
     if (err == FC_E_WITHHELD)
         fc_withheld_text(replica, &out->participant, &out->entry, out->lack, NULL);
@@ -35,15 +38,17 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
                                const struct fc_entry *entry, bool read, struct fc_buf *hold,
                                struct fc_xfsc_asset *out)
 {
-    struct fc_participant about;
+    struct fc_participant member;
     struct fc_news news;
-    char own[FC_XFSC_URN_BYTES] = "";
-    struct fc_span publisher = fc_span_str(own);
+    char urn[FC_XFSC_URN_BYTES] = "";
+    struct fc_span publisher = fc_span_str(urn);
     *out = (struct fc_xfsc_asset){.participant = *participant, .entry = *entry};
-    if (fc_ledger_participant(fc_replica_ledger(replica), participant, &about) == FC_OK)
-        publisher = fc_xfsc_participant_id(&about, own);
+    if (fc_ledger_participant(fc_replica_ledger(replica), participant, &member) == FC_OK)
+        publisher = fc_xfsc_participant_id(&member, urn);
     if (fc_replica_news_arrival(replica, participant, entry->version, &news) == FC_OK)
         out->changed_ms = news.accepted_ms;
+
+    /* `hold` stores the publisher's id, followed by the content. */
     fc_buf_clear(hold);
     fc_buf_append(hold, publisher.data, publisher.len);
     enum fc_err err =
@@ -53,7 +58,7 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
         out->content = fc_span(hold->data + publisher.len, hold->len - publisher.len);
         return fc_buf_check(hold);
     }
-    return say_lack(replica, err, out);
+    return explain_missing_content(replica, err, out);
 }
 
 /* -- look-up ----------------------------------------------------------------------------------- */
@@ -70,73 +75,76 @@ bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_htt
     return false;
 }
 
-struct by_id {
+struct key_lookup {
     struct fc_replica *replica;
-    const struct fc_hash *first;
-    bool others; /* now collecting feeds other than `first` */
+    const struct fc_hash *first; /* the participant to report first, or NULL */
+    bool others; /* false while reporting `first`, true while reporting the other feeds */
     fc_asset_found *each;
     void *ctx;
 };
 
-static enum fc_err take_holder(void *ctx, const struct fc_hash *participant,
-                               const struct fc_entry *entry)
+static enum fc_err report_holder(void *ctx, const struct fc_hash *participant,
+                                 const struct fc_entry *entry)
 {
-    struct by_id *by = ctx;
-    bool other = !by->first || !fc_hash_eq(by->first, participant);
-    if (other != by->others || fc_restricted_is(entry->key) ||
-        fc_replica_hidden(by->replica, participant, entry->version)) {
+    struct key_lookup *lookup = ctx;
+    bool other = !lookup->first || !fc_hash_eq(lookup->first, participant);
+    if (other != lookup->others || fc_restricted_is(entry->key) ||
+        fc_replica_hidden(lookup->replica, participant, entry->version)) {
         return FC_OK;
     }
-    return by->each(by->ctx, participant, entry);
+    return lookup->each(lookup->ctx, participant, entry);
 }
 
 enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
                           const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
-    struct by_id by = {replica, first, false, each, ctx};
+    struct key_lookup lookup = {replica, first, false, each, ctx};
     struct fc_hash key_hash = fc_key_hash(id);
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
     enum fc_err err = FC_OK;
     if (first) {
-        err = fc_replica_entry(replica, first, &key_hash, &hold, &entry);
-        err = err == FC_OK ? take_holder(&by, first, &entry) : err;
+        err = fc_replica_entry(replica, first, &key_hash, &entry_buf, &entry);
+        err = err == FC_OK ? report_holder(&lookup, first, &entry) : err;
         err = err == FC_E_MISSING ? FC_OK : err;
     }
-    fc_buf_finish(&hold);
-    by.others = true;
-    return err == FC_OK ? fc_precedence_holders(replica, &key_hash, take_holder, &by) : err;
+    fc_buf_finish(&entry_buf);
+    lookup.others = true;
+    return err == FC_OK ? fc_precedence_holders(replica, &key_hash, report_holder, &lookup) : err;
 }
 
 /* -- result order ------------------------------------------------------------------------------ */
 
-enum pass { HELD = 1, WITHHELD = 2, IDENTITIES = 4, ALL = 7 };
-struct mentions {
+/* Bits that select matches: ordinary entries, those that were taken down, and DID documents. */
+enum category { AVAILABLE = 1, WITHHELD = 2, IDENTITIES = 4, ALL_CATEGORIES = 7 };
+struct match_list {
     struct fc_replica *replica;
     struct fc_span id;
     const struct fc_hash *first; /* the participant listed first, or NULL */
-    bool skip_preferred;         /* their entries are already in the list */
-    struct mention {
+    bool skip_preferred;         /* the preferred participants' entries are already in the list */
+    struct match {
         struct fc_precedence precedence;
         struct fc_hash key_hash;
         fc_version version;
-        bool own; /* belongs to the participant listed first */
-        enum pass pass;
-    } *list;
+        bool is_first; /* belongs to the participant listed first */
+        enum category category;
+    } *items;
     size_t count, cap;
 };
 
 /* Entries of the caller and of the owners of the id's domain are preferred. */
-static bool is_preferred(const struct mention *mention)
+static bool is_preferred(const struct match *match)
 {
-    return mention->own || mention->precedence.owner;
+    return match->is_first || match->precedence.owner;
 }
 
-static struct mention mention_of(const struct mentions *mentions, const struct fc_hash *participant)
+static struct match new_match(const struct match_list *match_list,
+                              const struct fc_hash *participant)
 {
-    return (struct mention){.precedence = fc_precedence_of(fc_replica_ledger(mentions->replica),
-                                                           participant, mentions->id),
-                            .own = mentions->first && fc_hash_eq(mentions->first, participant)};
+    return (struct match){
+        .precedence =
+            fc_precedence_of(fc_replica_ledger(match_list->replica), participant, match_list->id),
+        .is_first = match_list->first && fc_hash_eq(match_list->first, participant)};
 }
 
 bool fc_xfsc_is_identity(struct fc_span media_type)
@@ -144,151 +152,161 @@ bool fc_xfsc_is_identity(struct fc_span media_type)
     return fc_span_begins(media_type, fc_span_str("application/did"));
 }
 
-static enum fc_err note_mention(void *ctx, const struct fc_hash *participant,
-                                const struct fc_entry *entry)
+static enum fc_err add_match(void *ctx, const struct fc_hash *participant,
+                             const struct fc_entry *entry)
 {
-    struct mentions *mentions = ctx;
-    struct mention mention = mention_of(mentions, participant);
-    if (fc_replica_hidden(mentions->replica, participant, entry->version) ||
-        (mentions->skip_preferred && is_preferred(&mention))) {
+    struct match_list *match_list = ctx;
+    struct match match = new_match(match_list, participant);
+    if (fc_replica_hidden(match_list->replica, participant, entry->version) ||
+        (match_list->skip_preferred && is_preferred(&match))) {
         return FC_OK;
     }
-    if (!fc_list_room(mentions->list, mentions->count, mentions->cap))
+    if (!fc_list_room(match_list->items, match_list->count, match_list->cap))
         return FC_E_NOMEM;
-    mention.key_hash = entry->key_hash;
-    mention.version = entry->version;
-    mention.pass = fc_xfsc_is_identity(entry->media_type) ? IDENTITIES
-                   : entry->state == FC_CONTENT_REFUSED   ? WITHHELD
-                                                          : HELD;
-    mentions->list[mentions->count++] = mention;
+    match.key_hash = entry->key_hash;
+    match.version = entry->version;
+    match.category = fc_xfsc_is_identity(entry->media_type) ? IDENTITIES
+                     : entry->state == FC_CONTENT_REFUSED   ? WITHHELD
+                                                            : AVAILABLE;
+    match_list->items[match_list->count++] = match;
     return FC_OK;
 }
 
 /* Within a feed, newest first, so a renewed credential precedes the one it replaces. */
-static int compare_mentions(const void *a, const void *b)
+static int compare_matches(const void *a, const void *b)
 {
-    const struct mention *left = a, *right = b;
-    int order = left->own != right->own
-                    ? (right->own ? 1 : -1)
+    const struct match *left = a, *right = b;
+    int order = left->is_first != right->is_first
+                    ? (right->is_first ? 1 : -1)
                     : fc_precedence_compare(&left->precedence, &right->precedence);
     return order ? order : (left->version < right->version) - (left->version > right->version);
 }
 
-enum whose { PREFERRED = 1, OTHERS = 2, ANYONE = 3 };
+/* Bits that select matches by is_preferred. */
+enum publishers { PREFERRED = 1, OTHERS = 2, ANYONE = 3 };
 
-static enum fc_err show(const struct mentions *mentions, unsigned passes, enum whose whose,
-                        fc_asset_found *each, void *ctx)
+/* Calls `each` for the matches that both masks select, in the order of the list. */
+static enum fc_err report_matches(const struct match_list *match_list, unsigned categories,
+                                  enum publishers publishers, fc_asset_found *each, void *ctx)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < mentions->count && err == FC_OK; i++) {
-        const struct mention *mention = &mentions->list[i];
-        const struct fc_hash *participant = &mention->precedence.participant;
-        if ((mention->pass & passes) && (whose & (is_preferred(mention) ? PREFERRED : OTHERS))) {
-            fc_buf_clear(&hold);
-            err =
-                fc_replica_entry(mentions->replica, participant, &mention->key_hash, &hold, &entry);
+    for (size_t i = 0; i < match_list->count && err == FC_OK; i++) {
+        const struct match *match = &match_list->items[i];
+        const struct fc_hash *participant = &match->precedence.participant;
+        if ((match->category & categories) &&
+            (publishers & (is_preferred(match) ? PREFERRED : OTHERS))) {
+            fc_buf_clear(&entry_buf);
+            err = fc_replica_entry(match_list->replica, participant, &match->key_hash, &entry_buf,
+                                   &entry);
             err = err == FC_OK ? each(ctx, participant, &entry) : err;
         }
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err;
 }
 
-/* Gathers and sorts the entries that are about the id. Each preferred participant is searched
- * separately, so that the entries of others cannot use up its limit. FC_E_BOUND: some are missing.
- */
-static enum fc_err gather_about(struct mentions *mentions, enum whose whose)
+/* Collects and sorts the entries that are about the id. Each preferred participant is searched
+ * separately, so that the entries of others cannot use up its limit. Returns FC_E_BOUND if the list
+ * is incomplete. */
+static enum fc_err collect_about(struct match_list *match_list, enum publishers publishers)
 {
-    const struct fc_ledger *ledger = fc_replica_ledger(mentions->replica);
+    const struct fc_ledger *ledger = fc_replica_ledger(match_list->replica);
     size_t participants = fc_ledger_participant_count(ledger);
     enum fc_err err = FC_OK;
     bool truncated = false;
     for (size_t i = 0; i < participants && err == FC_OK; i++) {
         struct fc_participant participant;
         fc_ledger_participant_at(ledger, i, &participant);
-        struct mention mention = mention_of(mentions, &participant.id);
-        if (is_preferred(&mention)) {
-            err = fc_asset_index_subject(mentions->replica, mentions->id, &participant.id,
-                                         note_mention, mentions);
+        struct match match = new_match(match_list, &participant.id);
+        if (is_preferred(&match)) {
+            err = fc_asset_index_subject(match_list->replica, match_list->id, &participant.id,
+                                         add_match, match_list);
             truncated = truncated || err == FC_E_BOUND;
             err = err == FC_E_BOUND ? FC_OK : err;
         }
     }
-    if (err == FC_OK && (whose & OTHERS)) {
-        mentions->skip_preferred = true;
-        err = fc_asset_index_subject(mentions->replica, mentions->id, NULL, note_mention, mentions);
+
+    if (err == FC_OK && (publishers & OTHERS)) {
+        match_list->skip_preferred = true;
+        err = fc_asset_index_subject(match_list->replica, match_list->id, NULL, add_match,
+                                     match_list);
     }
-    if (mentions->count > 1)
-        qsort(mentions->list, mentions->count, sizeof *mentions->list, compare_mentions);
+
+    if (match_list->count > 1)
+        qsort(match_list->items, match_list->count, sizeof *match_list->items, compare_matches);
     return err == FC_OK && truncated ? FC_E_BOUND : err;
 }
 
-static enum fc_err show_about(const struct mentions *asked, enum whose whose, fc_asset_found *each,
-                              void *ctx)
+static enum fc_err report_about(const struct match_list *search, enum publishers publishers,
+                                fc_asset_found *each, void *ctx)
 {
-    struct mentions about = {.replica = asked->replica, .id = asked->id, .first = asked->first};
-    enum fc_err err = gather_about(&about, whose);
+    struct match_list about = {
+        .replica = search->replica, .id = search->id, .first = search->first};
+    enum fc_err err = collect_about(&about, publishers);
     if (err == FC_OK || err == FC_E_BOUND) {
-        enum fc_err shown = show(&about, ALL, whose, each, ctx);
-        err = shown == FC_OK ? err : shown;
+        enum fc_err report_err = report_matches(&about, ALL_CATEGORIES, publishers, each, ctx);
+        err = report_err == FC_OK ? err : report_err;
     }
-    free(about.list);
+    free(about.items);
     return err;
 }
 
 enum fc_err fc_xfsc_about(struct fc_replica *replica, struct fc_span id,
                           const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
-    const struct mentions asked = {.replica = replica, .id = id, .first = first};
-    return show_about(&asked, ANYONE, each, ctx);
+    const struct match_list search = {.replica = replica, .id = id, .first = first};
+    return report_about(&search, ANYONE, each, ctx);
 }
 
 enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
                            const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
-    struct mentions keyed = {.replica = replica, .id = id, .first = first}, about = keyed;
-    enum fc_err err = fc_xfsc_by_id(replica, id, first, note_mention, &keyed);
+    struct match_list keyed = {.replica = replica, .id = id, .first = first}, about = keyed;
+    enum fc_err err = fc_xfsc_by_id(replica, id, first, add_match, &keyed);
     if (err == FC_OK)
-        err = gather_about(&about, ANYONE);
+        err = collect_about(&about, ANYONE);
     bool truncated = err == FC_E_BOUND;
     err = truncated ? FC_OK : err;
-    for (enum whose whose = PREFERRED; whose <= OTHERS && err == FC_OK; whose++) {
-        err = show(&keyed, HELD | WITHHELD, whose, each, ctx);
+
+    for (enum publishers publishers = PREFERRED; publishers <= OTHERS && err == FC_OK;
+         publishers++) {
+        err = report_matches(&keyed, AVAILABLE | WITHHELD, publishers, each, ctx);
         if (err == FC_OK)
-            err = show(&about, ALL, whose, each, ctx);
+            err = report_matches(&about, ALL_CATEGORIES, publishers, each, ctx);
     }
     if (err == FC_OK)
-        err = show(&keyed, IDENTITIES, ANYONE, each, ctx);
-    free(keyed.list);
-    free(about.list);
+        err = report_matches(&keyed, IDENTITIES, ANYONE, each, ctx);
+
+    free(keyed.items);
+    free(about.items);
     return err == FC_OK && truncated ? FC_E_BOUND : err;
 }
 
 /* -- the asset in a request -------------------------------------------------------------------- */
 
-struct finding {
+struct counter {
     unsigned count;
     fc_asset_found *each;
     void *ctx;
 };
 
-static enum fc_err count_and_show(void *ctx, const struct fc_hash *participant,
-                                  const struct fc_entry *entry)
+static enum fc_err count_and_report(void *ctx, const struct fc_hash *participant,
+                                    const struct fc_entry *entry)
 {
-    struct finding *finding = ctx;
-    finding->count++;
-    return finding->each(finding->ctx, participant, entry);
+    struct counter *counter = ctx;
+    counter->count++;
+    return counter->each(counter->ctx, participant, entry);
 }
 
 /* Whether only third parties use the id as a key although its domain has an owner, whose
  * credentials about the id must then come first. */
-static bool is_squatted(const struct mentions *keyed)
+static bool is_squatted(const struct match_list *keyed)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(keyed->replica);
     for (size_t i = 0; i < keyed->count; i++)
-        if (keyed->list[i].pass != IDENTITIES && is_preferred(&keyed->list[i]))
+        if (keyed->items[i].category != IDENTITIES && is_preferred(&keyed->items[i]))
             return false;
     for (size_t i = 0; keyed->count > 0 && i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant participant;
@@ -299,10 +317,10 @@ static bool is_squatted(const struct mentions *keyed)
     return false;
 }
 
-static bool has_asset(const struct mentions *keyed)
+static bool has_asset(const struct match_list *keyed)
 {
     for (size_t i = 0; i < keyed->count; i++)
-        if (keyed->list[i].pass != IDENTITIES)
+        if (keyed->items[i].category != IDENTITIES)
             return true;
     return false;
 }
@@ -310,24 +328,27 @@ static bool has_asset(const struct mentions *keyed)
 bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
                   fc_asset_found *each, void *ctx, struct fc_xfsc_found *found)
 {
-    struct finding finding = {.each = each, .ctx = ctx};
+    struct counter counter = {.each = each, .ctx = ctx};
     struct fc_hash caller;
-    struct mentions keyed = {.replica = replica,
-                             .id = fc_http_param(call, "id"),
-                             .first = fc_xfsc_caller(call, replica, &caller) ? &caller : NULL};
+    struct match_list keyed = {.replica = replica,
+                               .id = fc_http_param(call, "id"),
+                               .first = fc_xfsc_caller(call, replica, &caller) ? &caller : NULL};
     *found = (struct fc_xfsc_found){.about = false};
-    enum fc_err err = fc_xfsc_by_id(replica, keyed.id, keyed.first, note_mention, &keyed);
+    enum fc_err err = fc_xfsc_by_id(replica, keyed.id, keyed.first, add_match, &keyed);
     if (err == FC_OK && (!has_asset(&keyed) || is_squatted(&keyed))) {
         if (!fc_xfsc_ready(call, replica, again)) {
-            free(keyed.list);
+            free(keyed.items);
             return false;
         }
-        err = show_about(&keyed, has_asset(&keyed) ? PREFERRED : ANYONE, count_and_show, &finding);
-        found->about = finding.count > 0;
+        err = report_about(&keyed, has_asset(&keyed) ? PREFERRED : ANYONE, count_and_report,
+                           &counter);
+        found->about = counter.count > 0;
     }
-    for (unsigned pass = HELD; pass <= IDENTITIES && err == FC_OK; pass <<= 1)
-        err = show(&keyed, pass, ANYONE, count_and_show, &finding);
-    free(keyed.list);
+
+    for (unsigned category = AVAILABLE; category <= IDENTITIES && err == FC_OK; category <<= 1)
+        err = report_matches(&keyed, category, ANYONE, count_and_report, &counter);
+    free(keyed.items);
+
     found->truncated = err == FC_E_BOUND;
     if (err == FC_OK || err == FC_E_BOUND)
         return true;
