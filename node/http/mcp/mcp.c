@@ -140,25 +140,30 @@ static void list_tools(struct fc_json *json, const struct fc_json_value *params,
     fc_json_end(json);
 }
 
+static const struct fc_mcp_tool *find_tool(const char *name)
+{
+    for (size_t i = 0; name && i < TOOL_COUNT; i++)
+        if (strcmp(name, tools[i]->name) == 0)
+            return tools[i];
+    return NULL;
+}
+
 static void call_tool(struct fc_json *json, struct fc_http_call *call,
                       const struct fc_json_value *params, bool is_stateless)
 {
-    const char *name = fc_json_get_text(params, "name");
+    const struct fc_mcp_tool *tool = find_tool(fc_json_get_text(params, "name"));
     const struct fc_json_value *arguments = fc_json_get(params, "arguments");
-    size_t i = 0;
-    while (name && i < TOOL_COUNT && strcmp(name, tools[i]->name) != 0)
-        i++;
     if (fc_json_kind(arguments) == FC_JSON_NULL)
         arguments = NULL;
 
-    if (!name || i == TOOL_COUNT) {
+    if (!tool) {
         write_error(json, FC_MCP_PARAMS,
                     "Unknown tool. Use search, get_entry, list_facet_values or get_proof.");
     } else if (arguments && fc_json_kind(arguments) != FC_JSON_OBJECT) {
         write_error(json, FC_MCP_PARAMS, "\"arguments\" must be an object.");
     } else {
         begin_result(json, is_stateless);
-        fc_mcp_tool_call(json, tools[i], call, arguments);
+        fc_mcp_tool_call(json, tool, call, arguments);
         fc_json_end(json);
     }
 }
@@ -174,9 +179,10 @@ static enum message_kind classify(const struct fc_json_value *message)
     enum fc_json_kind id_kind = fc_json_kind(fc_json_get(message, "id"));
     if (!version || strcmp(version, "2.0") != 0)
         return MESSAGE_INVALID;
-    if (!fc_json_get_text(message, "method"))
-        return fc_json_get(message, "result") || fc_json_get(message, "error") ? MESSAGE_ONE_WAY
-                                                                               : MESSAGE_INVALID;
+    if (!fc_json_get_text(message, "method")) {
+        bool is_response = fc_json_get(message, "result") || fc_json_get(message, "error");
+        return is_response ? MESSAGE_ONE_WAY : MESSAGE_INVALID;
+    }
     if (id_kind == FC_JSON_NONE)
         return MESSAGE_ONE_WAY;
     return id_kind == FC_JSON_INT || id_kind == FC_JSON_TEXT ? MESSAGE_REQUEST : MESSAGE_INVALID;

@@ -14,8 +14,12 @@ enum { MCP_TEXT_BYTES_MAX = 4000, MCP_ITEM_TEXT_BYTES_MAX = 400, MCP_LIST_MAX = 
 
 static void write_properties(struct fc_json *json, const struct fc_mcp_field *field)
 {
-    static const char *const types[] = {"string",  "string",  "string",  "array",  "array",
-                                        "integer", "boolean", "boolean", "object", "array"};
+    static const char *const types[] = {
+        [FC_MCP_ID] = "string",    [FC_MCP_LINK] = "string",  [FC_MCP_TEXT] = "string",
+        [FC_MCP_NAMES] = "array",  [FC_MCP_URLS] = "array",   [FC_MCP_NUMBER] = "integer",
+        [FC_MCP_FLAG] = "boolean", [FC_MCP_BOOL] = "boolean", [FC_MCP_OBJECT] = "object",
+        [FC_MCP_PAGE] = "array",
+    };
     for (; field->name; field++) {
         fc_json_object(json, field->name);
         fc_json_text(json, "type", types[field->type]);
@@ -172,11 +176,17 @@ static void copy_list(struct target to, const struct fc_json_value *list)
             fc_mcp_result_cut(to.result, "translations: left out; choose a language with \"lang\"");
             continue;
         }
-        item = fc_json_get(item, "text") ? fc_json_get(item, "text")
-               : to.names_only           ? name_of(item)
-                                         : item;
-        if ((!to.names_only || fc_json_as_text(item)) && count++ < MCP_LIST_MAX)
+
+        if (fc_json_get(item, "text"))
+            item = fc_json_get(item, "text");
+        else if (to.names_only)
+            item = name_of(item);
+        if (to.names_only && !fc_json_as_text(item))
+            continue;
+
+        if (count < MCP_LIST_MAX)
             copy_value(to, item);
+        count++;
     }
     fc_json_end(to.result->json);
     if (count > MCP_LIST_MAX)
@@ -261,7 +271,9 @@ static bool is_worth_copying(enum fc_mcp_field_type type, const struct fc_json_v
         return fc_json_as_bool(value);
     if (type == FC_MCP_NUMBER)
         return fc_json_kind(value) == FC_JSON_INT;
-    return type == FC_MCP_URLS ? fc_json_count(value) > 1 : value != NULL;
+    if (type == FC_MCP_URLS)
+        return fc_json_count(value) > 1;
+    return value != NULL;
 }
 
 static void copy_fields(struct fc_mcp_result *result, const struct fc_mcp_field *field,
@@ -269,9 +281,11 @@ static void copy_fields(struct fc_mcp_result *result, const struct fc_mcp_field 
 {
     for (; field->name; field++) {
         const struct fc_json_value *value = find_source(field, response);
-        struct target to = {result, field->name, field->name,
-                            field->type == FC_MCP_ID ? SIZE_MAX : text_bytes_max,
-                            field->type == FC_MCP_NAMES};
+        struct target to = {.result = result,
+                            .key = field->name,
+                            .label = field->name,
+                            .text_bytes_max = field->type == FC_MCP_ID ? SIZE_MAX : text_bytes_max,
+                            .names_only = field->type == FC_MCP_NAMES};
         if (!is_worth_copying(field->type, value))
             continue;
         if (field->type == FC_MCP_LINK && fc_json_as_text(value)) {

@@ -11,11 +11,15 @@ enum { MCP_HITS_MAX = 50 };
  * A filter needs the whole value, so those two are replaced at compile time. */
 #define WHOLE_VALUE(field, values)                                                                 \
     "Filter: " values ". For words of a name, put " field ":word in `query` instead."
+#define PROVIDER_TEXT WHOLE_VALUE("provider", "the whole IRI or name")
+#define PLACE_TEXT                                                                                 \
+    WHOLE_VALUE("place", "a country, whole name or IRI of a place that the data covers")
+#define PLACE_OR_TABLE_TEXT(facet, values)                                                         \
+    __builtin_choose_expr((facet) == FC_FACET_PLACE, PLACE_TEXT, "Filter: " values ".")
 #define FILTER_TEXT(facet, values)                                                                 \
-    ((facet) == FC_FACET_PROVIDER ? WHOLE_VALUE("provider", "the whole IRI or name")               \
-     : (facet) == FC_FACET_PLACE                                                                   \
-         ? WHOLE_VALUE("place", "a country, whole name or IRI of a place that the data covers")    \
-         : "Filter: " values ".")
+    __builtin_choose_expr((facet) == FC_FACET_PROVIDER, PROVIDER_TEXT,                             \
+                          PLACE_OR_TABLE_TEXT(facet, values))
+
 #define FILTER(id, field, alias, values, ...)                                                      \
     {.name = (field),                                                                              \
      .type = FC_MCP_ARG_TEXTS,                                                                     \

@@ -76,9 +76,9 @@ bool fc_mcp_run_fetch(struct fc_mcp_run *run, struct fc_http_subrequest *request
     if (run->status == 200)
         return true;
 
-    const char *detail = fc_json_parse(fc_buf_span(body), &problem, NULL) == FC_OK
-                             ? fc_json_get_text(problem, "detail")
-                             : NULL;
+    const char *detail = NULL;
+    if (fc_json_parse(fc_buf_span(body), &problem, NULL) == FC_OK)
+        detail = fc_json_get_text(problem, "detail");
     fc_mcp_arguments_reword(run->tool->arguments, detail ? detail : "The request failed.",
                             &run->error);
     if (run->status == 503)

@@ -51,8 +51,9 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
     /* `hold` stores the publisher's id, followed by the content. */
     fc_buf_clear(hold);
     fc_buf_append(hold, publisher.data, publisher.len);
-    enum fc_err err =
-        read ? fc_replica_content(replica, participant, &entry->key_hash, hold) : FC_E_BOUND;
+    enum fc_err err = FC_E_BOUND;
+    if (read)
+        err = fc_replica_content(replica, participant, &entry->key_hash, hold);
     out->publisher = fc_span(hold->data, publisher.len);
     if (err == FC_OK) {
         out->content = fc_span(hold->data + publisher.len, hold->len - publisher.len);
@@ -165,9 +166,12 @@ static enum fc_err add_match(void *ctx, const struct fc_hash *participant,
         return FC_E_NOMEM;
     match.key_hash = entry->key_hash;
     match.version = entry->version;
-    match.category = fc_xfsc_is_identity(entry->media_type) ? IDENTITIES
-                     : entry->state == FC_CONTENT_REFUSED   ? WITHHELD
-                                                            : AVAILABLE;
+    if (fc_xfsc_is_identity(entry->media_type))
+        match.category = IDENTITIES;
+    else if (entry->state == FC_CONTENT_REFUSED)
+        match.category = WITHHELD;
+    else
+        match.category = AVAILABLE;
     match_list->items[match_list->count++] = match;
     return FC_OK;
 }
@@ -176,10 +180,12 @@ static enum fc_err add_match(void *ctx, const struct fc_hash *participant,
 static int compare_matches(const void *a, const void *b)
 {
     const struct match *left = a, *right = b;
-    int order = left->is_first != right->is_first
-                    ? (right->is_first ? 1 : -1)
-                    : fc_precedence_compare(&left->precedence, &right->precedence);
-    return order ? order : (left->version < right->version) - (left->version > right->version);
+    if (left->is_first != right->is_first)
+        return left->is_first ? -1 : 1;
+    int order = fc_precedence_compare(&left->precedence, &right->precedence);
+    if (order != 0)
+        return order;
+    return (left->version < right->version) - (left->version > right->version);
 }
 
 /* Bits that select matches by is_preferred. */
@@ -195,8 +201,8 @@ static enum fc_err report_matches(const struct match_list *match_list, unsigned 
     for (size_t i = 0; i < match_list->count && err == FC_OK; i++) {
         const struct match *match = &match_list->items[i];
         const struct fc_hash *participant = &match->precedence.participant;
-        if ((match->category & categories) &&
-            (publishers & (is_preferred(match) ? PREFERRED : OTHERS))) {
+        enum publishers group = is_preferred(match) ? PREFERRED : OTHERS;
+        if ((match->category & categories) && (group & publishers)) {
             fc_buf_clear(&entry_buf);
             err = fc_replica_entry(match_list->replica, participant, &match->key_hash, &entry_buf,
                                    &entry);
