@@ -112,9 +112,9 @@ static struct fc_span prefix_before(struct fc_span text, const char *stops)
 }
 
 enum {
-    PRECISION = 15,
-    EXPONENT_CAP = 400
-}; /* a little beyond this, a double tells no difference */
+    PRECISION = 15,     /* further significant digits are ignored */
+    EXPONENT_CAP = 400, /* beyond the range of a double */
+};
 
 /* Reads the signed integer at `*at`, which must be within the text, and moves past it. */
 static int read_exponent(struct fc_span text, size_t *at)

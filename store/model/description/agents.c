@@ -88,7 +88,7 @@ static struct fc_desc_texts organisation_of(struct fc_describer *d, const struct
     for (; value && value->text && !fc_iri_ok(value->text) && d->budget > 0; value = value->next) {
         struct fc_desc_object name = {
             .text = value->text, .language = value->language, .len = (uint32_t)strlen(value->text)};
-        d->budget -= 1 + (name.len / 32); /* as in fc_desc_all */
+        d->budget -= fc_desc_object_cost(&name);
         fc_desc_add_texts(d, &names, (struct fc_desc_objects){&name, 1});
     }
     return fc_desc_texts_of(d, &names);

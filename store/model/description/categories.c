@@ -21,7 +21,7 @@ static void add_value(struct fc_describer *d, struct fc_desc_list *categories,
                       const struct fc_desc_value *value)
 {
     add_category(d, categories, value->iri);
-    for (uint32_t i = 0; i < value->labels.count && d->budget-- > 0; i++)
+    for (uint32_t i = 0; i < value->labels.count && fc_desc_spend_budget(d); i++)
         add_category(d, categories, value->labels.items[i].text);
 }
 

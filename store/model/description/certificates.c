@@ -76,7 +76,7 @@ static bool add_scheme_list(struct fc_describer *d, struct claims *claims,
         if (item.len == 0)
             continue;
         certificate.scheme = find_scheme(d, item);
-        if (!certificate.scheme || d->budget-- <= 0) {
+        if (!certificate.scheme || !fc_desc_spend_budget(d)) {
             claims->certificates.count = count_before;
             return false;
         }

@@ -125,7 +125,7 @@ bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int li
     if (node && node->value && node->value_list == list) {
         *out = *node->value;
         if (out->labels.count > 0 && !out->iri)
-            d->budget -= (int64_t)strlen(out->labels.items[0].text) / 32;
+            d->budget -= (int64_t)strlen(out->labels.items[0].text) / FC_DESC_BYTES_PER_COST;
     } else {
         *out = read_value(d, object, node, list);
         struct fc_desc_value *cached = node ? fc_desc_take(d, sizeof *cached) : NULL;
@@ -226,7 +226,7 @@ static void add_license(struct fc_describer *d, struct fc_desc_list *values,
                         struct fc_desc_value value)
 {
     struct fc_desc_value *items = values->items;
-    for (uint32_t i = 0; i < values->count && d->budget-- > 0; i++) {
+    for (uint32_t i = 0; i < values->count && fc_desc_spend_budget(d); i++) {
         const struct fc_code *known = items[i].code;
         if (known && fc_code_narrows(value.code, known))
             items[i] = value;

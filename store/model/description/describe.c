@@ -32,7 +32,7 @@ static void add_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
         struct fc_desc_object *object = &objects.items[i];
         struct fc_desc_value value;
         if (object->node && fc_desc_value(d, object, FC_DESC_NO_CODES, &value))
-            for (uint32_t k = 0; k < value.labels.count && d->budget-- > 0; k++)
+            for (uint32_t k = 0; k < value.labels.count && fc_desc_spend_budget(d); k++)
                 fc_desc_append(d, keywords, &value.labels.items[k], sizeof(struct fc_desc_text));
         else if (property == FC_PROP_KEYWORD_LIST && objects.count == 1)
             split_keywords(d, keywords, object);

@@ -86,13 +86,20 @@ struct fc_describer {
     bool failed; /* out of memory */
 };
 
+enum { FC_DESC_BYTES_PER_COST = 32 }; /* reading this much text spends one unit of the budget */
+
+static inline int64_t fc_desc_object_cost(const struct fc_desc_object *object)
+{
+    return 1 + (object->len / FC_DESC_BYTES_PER_COST);
+}
+
 /* Spends one unit of the budget. Returns false if none was left. */
 static inline bool fc_desc_spend_budget(struct fc_describer *d)
 {
     return d->budget-- > 0;
 }
 
-/* -- memory and lists (lists.c) -- */
+/* -- memory and lists (lists.c) ---------------------------------------------------------------- */
 
 void *fc_desc_take(struct fc_describer *d, size_t bytes);
 char *fc_desc_copy(struct fc_describer *d, const char *text, size_t len);
@@ -117,7 +124,7 @@ struct fc_desc_strings fc_desc_strings_of(struct fc_describer *d, struct fc_desc
 struct fc_desc_texts fc_desc_texts_of(struct fc_describer *d, struct fc_desc_list *list);
 struct fc_desc_values fc_desc_values_of(struct fc_describer *d, struct fc_desc_list *list);
 
-/* -- nodes (nodes.c, node_lookup.c) -- */
+/* -- nodes (nodes.c, node_lookup.c) ------------------------------------------------------------ */
 
 /* Builds `nodes` from the statements, and sets the budget. */
 void fc_desc_map_nodes(struct fc_describer *d);
@@ -157,7 +164,7 @@ bool fc_desc_search(struct fc_describer *d, struct fc_desc_node *node,
  * 2024, a Gaia-X offering did not refer to its resources. */
 void fc_desc_search_resources(struct fc_describer *d, const struct fc_desc_search *search);
 
-/* -- texts (texts.c). Reading a literal marks it as used. -- */
+/* -- texts (texts.c). Reading a literal marks it as used. -------------------------------------- */
 
 /* Returns a literal as trimmed plain text, or NULL if it is empty or the object is a node. */
 const char *fc_desc_text(struct fc_describer *d, struct fc_desc_object *object);
@@ -188,7 +195,7 @@ bool fc_desc_names_context(const struct fc_statements *statements, const char *p
 /* Parses "true", "yes", "1" and their opposites. `text` may be NULL. */
 enum fc_desc_flag fc_desc_flag(const char *text);
 
-/* -- coded values (coded_values.c) -- */
+/* -- coded values (coded_values.c) ------------------------------------------------------------- */
 
 /* Below, `list` is an enum fc_code_list or this. */
 enum { FC_DESC_NO_CODES = -1 };
@@ -205,7 +212,7 @@ struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct f
 struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_desc_node *node);
 struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_desc_node *node);
 
-/* -- readers that several steps share -- */
+/* -- readers that several steps share ---------------------------------------------------------- */
 
 /* Returns the earliest or the latest date of the preferred synonym. Warns of values that are not
  * dates. */
@@ -238,7 +245,7 @@ void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_
 /* Reads the amount as a number, and derives what the document leaves implicit. */
 void fc_desc_charge_complete(struct fc_describer *d, struct fc_desc_charge *charge);
 
-/* -- the steps, mostly in files of the same names -- */
+/* -- the steps, mostly in files of the same names ---------------------------------------------- */
 
 /* The kind by which signed rules validate an entry, with the subject that has it (subject.c). All
  * releases must agree on it, so corrections go into fc_describe_subject. */
@@ -263,7 +270,7 @@ void fc_describe_warnings(struct fc_describer *d);   /* last */
 /* Maps the nodes and runs all the steps. */
 void fc_describe(struct fc_describer *d);
 
-/* -- the flat summary in struct fc_document (summary.c, facts.c) -- */
+/* -- the flat summary in struct fc_document (summary.c, facts.c) ------------------------------- */
 
 enum {
     FC_SUMMARY_WORD_BYTES_MAX = 256,

@@ -13,13 +13,7 @@ _Static_assert(FC_PROP_COUNT <= UINT8_MAX, "an object has one byte for its prope
 enum {
     BUDGET_BASE = 100000,
     BUDGET_FACTOR = 16, /* how often each object can be read, on average */
-    BYTES_PER_COST = 32,
 };
-
-static int64_t cost_of(const struct fc_desc_object *object)
-{
-    return 1 + (object->len / BYTES_PER_COST);
-}
 
 static uint64_t hash_text(uint64_t hash, const char *text)
 {
@@ -201,7 +195,7 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
                                               .len = text ? (uint32_t)strlen(text) : 0,
                                               .rank = mapping->meaning.rank,
                                               .property = (uint8_t)mapping->meaning.property};
-            mapping->d->budget += BUDGET_FACTOR * cost_of(object);
+            mapping->d->budget += BUDGET_FACTOR * fc_desc_object_cost(object);
             mapping->node->properties[object->property / 64] |= (uint64_t)1
                                                                 << (object->property % 64);
         }
@@ -360,7 +354,7 @@ struct fc_desc_objects fc_desc_all(struct fc_describer *d, const struct fc_desc_
     size_t first = fc_lower_bound(i, node->objects.count, items[i].property < property);
     size_t end = first;
     while (end < node->objects.count && items[end].property == property && d->budget > 0)
-        d->budget -= cost_of(&items[end++]);
+        d->budget -= fc_desc_object_cost(&items[end++]);
     return (struct fc_desc_objects){items + first, (uint32_t)(end - first)};
 }
 

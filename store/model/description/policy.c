@@ -206,7 +206,7 @@ static struct fc_desc_policy policy_in_text(struct fc_describer *d, const char *
     if (!text || (text[0] != '{' && text[0] != '['))
         return (struct fc_desc_policy){0};
 
-    d->budget -= (int64_t)strlen(text) / 4;
+    d->budget -= (int64_t)strlen(text) / 4; /* parsing a text costs more than reading it */
     enum fc_err err = fc_statements_read(fc_span_str(text), &(struct fc_statements_options){0},
                                          d->arena, &statements, NULL);
     if (err == FC_OK) {
@@ -218,7 +218,7 @@ static struct fc_desc_policy policy_in_text(struct fc_describer *d, const char *
     for (uint32_t i = 0; err == FC_OK && !inner.failed && i < statements.subject_count; i++) {
         const struct fc_desc_policy part =
             policy_of(&inner, &inner.nodes[statements.subjects[i].node->number]);
-        for (uint32_t k = 0; k < part.count && inner.budget-- > 0; k++)
+        for (uint32_t k = 0; k < part.count && fc_desc_spend_budget(&inner); k++)
             fc_desc_append(d, &rules, &part.rules[k], sizeof *part.rules);
     }
     d->budget -= initial_budget - inner.budget;
@@ -267,7 +267,7 @@ struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, struct fc_desc
             const struct fc_desc_strings conditions = policies.items[i].rules[k].texts;
             for (uint32_t n = 0; n < conditions.count; n++) {
                 fc_desc_add_string(d, &texts, conditions.items[n]);
-                d->budget -= 1 + ((int64_t)strlen(conditions.items[n]) / 32);
+                d->budget -= 1 + ((int64_t)strlen(conditions.items[n]) / FC_DESC_BYTES_PER_COST);
             }
         }
     }

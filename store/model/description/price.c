@@ -100,7 +100,7 @@ static void add_charge(struct fc_describer *d, struct fc_desc_list *charges,
 {
     fc_desc_charge_complete(d, &charge);
     fc_desc_append(d, charges, &charge, sizeof charge);
-    d->budget -= 4;
+    d->budget -= 4; /* a charge costs as much as four short objects */
 }
 
 /* Whether one of the charges has the wanted amount, and also its type and unit if it has a type: a
