@@ -1,4 +1,4 @@
-/* Reads a sheet of offers from start to end. */
+/* The entry points for recognising and reading a sheet of offers. reading.h describes the steps. */
 #include <stdlib.h>
 
 #include "node/formats/sheet/reading.h"
@@ -7,14 +7,15 @@
 
 enum { SAMPLE_BYTES = 64 * 1024 };
 
-/* As JSON, XML and most Turtle do. */
+/* Whether the text is empty, or starts as JSON, XML and most Turtle do. */
 static bool begins_like_a_document(struct fc_span text)
 {
     text = fc_ascii_trim(text);
     return text.len == 0 || (text.data[0] != 0 && strchr("{[<@", text.data[0]));
 }
 
-/* Turtle may also begin with comments, or with PREFIX or BASE. A heading may be "#" or "Prefix". */
+/* Recognises Turtle that begins with comments, PREFIX or BASE. It requires an IRI, because "#" and
+ * "Prefix" could also be headings. */
 static bool begins_like_turtle(struct fc_span text)
 {
     struct fc_span line = {0};
@@ -34,10 +35,11 @@ bool fc_sheet_is(struct fc_span bytes)
         return true;
     if (bytes.len > SAMPLE_BYTES)
         bytes.len = SAMPLE_BYTES;
-    if (begins_like_a_document(bytes) ||
-        begins_like_turtle(bytes)) /* looking for headings is slow */
+    /* Rule out other formats first, because looking for headings is slow. */
+    if (begins_like_a_document(bytes) || begins_like_turtle(bytes))
         return false;
-    /* The rows before an error count, for the sample may end anywhere. */
+
+    /* The sample may be cut anywhere, so use the rows that were read before any error. */
     enum fc_err err =
         fc_workbook_read(bytes, &(struct fc_workbook_options){.is_heading = fc_heading_is}, &book);
     if (err != FC_E_NOMEM && book.is_csv && book.row_count > 0 &&
@@ -47,8 +49,9 @@ bool fc_sheet_is(struct fc_span bytes)
     return fields > 1;
 }
 
-/* The first text beyond ASCII, by which the user can check a code page. */
-static struct fc_sheet_cell first_accented(const struct fc_workbook *book)
+/* Finds the first word that is not ASCII, from which the user can tell whether the guessed code
+ * page is right. */
+static struct fc_sheet_cell first_non_ascii_word(const struct fc_workbook *book)
 {
     for (size_t row = 0; row < book->row_count; row++) {
         for (size_t i = 0; i < book->rows[row].count; i++) {
@@ -61,7 +64,8 @@ static struct fc_sheet_cell first_accented(const struct fc_workbook *book)
     return (struct fc_sheet_cell){0};
 }
 
-/* The language of the headings helps to tell code pages apart, so such a file is read again. */
+/* Reads the file's cells. If the code page had to be guessed, the file is read again with the
+ * language of its headings, which improves the guess. */
 static enum fc_err read_workbook(struct fc_sheet_reading *reading, struct fc_span bytes)
 {
     struct fc_workbook *book = &reading->book;
@@ -76,8 +80,9 @@ static enum fc_err read_workbook(struct fc_sheet_reading *reading, struct fc_spa
     }
     if (err != FC_OK && book->error.code)
         fc_sheet_report(reading, NULL, book->error.code, false, "%s", book->error.message);
-    const struct fc_sheet_cell sample =
-        err == FC_OK && book->guessed_encoding ? first_accented(book) : (struct fc_sheet_cell){0};
+    const struct fc_sheet_cell sample = err == FC_OK && book->guessed_encoding
+                                            ? first_non_ascii_word(book)
+                                            : (struct fc_sheet_cell){0};
     if (sample.text)
         fc_sheet_report(reading, &sample, "encoding", true,
                         "the file is not UTF-8 and was read as %s. If \"%.40s\" looks wrong, save "
@@ -103,6 +108,7 @@ enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *o
         fc_resident_step();
         err = fc_sheet_read_offer(reading, &reading->groups[i]);
     }
+
     fc_sheet_report_warnings(reading);
     for (size_t i = 0; i < reading->book.worksheet_count; i++)
         free(reading->layouts[i].columns);

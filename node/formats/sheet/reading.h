@@ -1,7 +1,9 @@
 /* The state of fc_sheet_read, shared by its steps: finding the columns (layout.c), grouping rows
- * into offers (keys.c), checking their tokens (row_token.c), and applying their cells to entries
- * (offer.c, distributions.c, patch.c, values.c, and the files of service.h).
- */
+ * into offers (keys.c), checking their export tokens (row_token.c), and applying their cells to
+ * entries (offer.c and the files that it calls).
+ *
+ * Rows are given as indexes into the workbook's `rows`. The model owns the current offer's cells,
+ * and the strings that these functions allocate. */
 #ifndef FC_NODE_FORMATS_SHEET_READING_H
 #define FC_NODE_FORMATS_SHEET_READING_H
 
@@ -18,13 +20,16 @@ enum {
     FC_SHEET_ITEMS_MAX = 2000,      /* new values in one list */
 };
 
-/* A field in one language. Several columns may fill it. */
+/* A slot is a field in one language, such as the German title. Several columns may fill the same
+ * slot. */
 struct fc_sheet_slot {
     enum fc_sheet_field_id field;
     char language[FC_HEADING_NOTE_BYTES];
     const char *heading; /* of its first column */
 };
-/* The two ways to read a date or number, as enum fc_sheet_dates and enum fc_sheet_decimal count. */
+/* The two conventions for a date or a number. The first is day first or a decimal point, and the
+ * second is month first or a decimal comma. The values equal those of enum fc_sheet_dates and enum
+ * fc_sheet_decimal, and also serve as bits. */
 enum { FC_FIRST_READING = 1, FC_SECOND_READING = 2 };
 struct fc_sheet_column {
     const char *heading; /* NULL: it has none */
@@ -35,17 +40,19 @@ struct fc_sheet_column {
     uint8_t evidence; /* a bit for each reading that is the only one for some cell */
     uint8_t reading;  /* 0: not settled */
 };
-struct fc_sheet_layout {             /* of a worksheet */
-    struct fc_sheet_column *columns; /* NULL: it is not read */
+/* The columns of a worksheet. */
+struct fc_sheet_layout {
+    struct fc_sheet_column *columns; /* NULL if the worksheet is not imported */
     size_t column_count;
-    size_t heading_row, end_row;
-    const char *language; /* of the headings */
-    bool present[FC_SHEET_SLOTS_MAX];
+    size_t heading_row, end_row;      /* the data rows lie strictly between these */
+    const char *language;             /* of the headings */
+    bool present[FC_SHEET_SLOTS_MAX]; /* whether a column fills the slot */
 };
 
-struct fc_sheet_cell {                    /* not empty */
+/* A non-empty cell. It also serves as the place of a reported problem. */
+struct fc_sheet_cell {
     struct fc_sheet_cell *next;           /* of the same slot */
-    const struct fc_sheet_column *column; /* NULL: the text is a default */
+    const struct fc_sheet_column *column; /* NULL if the text is a default */
     size_t row;                           /* in the workbook's rows */
     const char *text, *link;
     enum fc_cell_kind kind;
@@ -55,13 +62,14 @@ struct fc_sheet_cell {                    /* not empty */
 };
 struct fc_sheet_row {
     size_t index;
-    const bool *present;          /* by slot */
-    struct fc_sheet_cell **cells; /* by slot */
+    const bool *present;          /* by slot: whether the row's worksheet has a column for it */
+    struct fc_sheet_cell **cells; /* by slot: a list of cells, or NULL */
 };
 
-struct fc_sheet_group { /* the rows of one offer */
+/* The rows of one offer, linked through `next_rows`. */
+struct fc_sheet_group {
     uint32_t first, last, count;
-    uint32_t key; /* in `keys`; 0: none */
+    uint32_t key; /* offset in `keys`, or 0 if it has no key */
 };
 
 struct fc_sheet_reading {
@@ -73,10 +81,11 @@ struct fc_sheet_reading {
     size_t slot_count;
     struct fc_sheet_group *groups;
     size_t group_count, group_cap;
-    uint32_t *next_rows; /* by row: the next one of its offer, or 0 */
-    struct fc_spill_text keys;
-    struct fc_buf current, document;
-    struct fc_buf warnings; /* about rows, until fc_sheet_report_warnings */
+    uint32_t *next_rows;             /* by row: the next one of its offer, or 0 */
+    struct fc_spill_text keys;       /* the groups' keys, each NUL-terminated */
+    struct fc_buf current, document; /* the offer's published document, and its new one */
+    struct fc_buf warnings;          /* about rows, until fc_sheet_report_warnings */
+
     /* The offer being read. */
     struct fc_sheet_model model;
     struct fc_sheet_row *rows, merged;
@@ -84,7 +93,7 @@ struct fc_sheet_reading {
     bool is_new, withheld, failed, skipped;
     bool silent;       /* the rows are only being tried out: report nothing */
     uint64_t exported; /* as in struct fc_sheet_offer */
-    const char *changes[FC_SHEET_SLOTS_MAX + 1];
+    const char *changes[FC_SHEET_SLOTS_MAX + 1]; /* the headings of the columns that changed it */
     size_t change_count;
 };
 
@@ -101,7 +110,8 @@ static inline struct fc_sheet_layout *fc_sheet_layout_of(struct fc_sheet_reading
     return &reading->layouts[reading->book.rows[row].worksheet];
 }
 
-/* A place for a report: the row's first column for a field, if it has one. */
+/* Returns the place for a report about a field: the row, and its first column for that field if
+ * there is one. */
 static inline struct fc_sheet_cell fc_sheet_cell_at(struct fc_sheet_reading *reading, size_t row,
                                                     enum fc_sheet_field_id field)
 {
@@ -113,6 +123,7 @@ static inline struct fc_sheet_cell fc_sheet_cell_at(struct fc_sheet_reading *rea
     return place;
 }
 
+/* Returns the text that the cell's number format shows beside the number, such as "€", or "". */
 static inline const char *fc_sheet_unit_of(const struct fc_sheet_reading *reading,
                                            const struct fc_sheet_cell *cell)
 {
@@ -122,19 +133,21 @@ static inline const char *fc_sheet_unit_of(const struct fc_sheet_reading *readin
 /* Finds a worksheet's row of headings and their language; returns how many fields it names. */
 size_t fc_sheet_find_headings(const struct fc_workbook *book, size_t worksheet, size_t *row,
                               const char **language);
-/* FC_E_FORMAT and FC_E_BOUND after a report; FC_E_NOMEM. */
+/* Fills `layouts` and `slots`. Returns FC_E_FORMAT or FC_E_BOUND after reporting the problem, or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_lay_out(struct fc_sheet_reading *reading);
-/* Fills `groups` and gives each its key. Errors of the sink; FC_E_NOMEM. */
+/* Fills `groups` and gives each its key. Returns the sink's errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading);
-/* Whether an identifier is a key as it stands. */
+/* Whether an ID is an HTTP(S) URL, a URN or a DID, and so serves as a key unchanged. */
 bool fc_sheet_is_iri(const char *text);
-/* Applies an offer's rows to its entry and calls the sink. Errors of the sink; FC_E_NOMEM. */
+/* Applies an offer's rows to its entry and calls the sink. Returns the sink's errors, or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
                                             const struct fc_sheet_group *group);
 /* Applies the offer's rows without reporting their problems. Returns whether there was no error. */
 typedef bool fc_sheet_trial(struct fc_sheet_reading *reading);
-/* Fails or skips an offer whose rows would undo a change made after their export. Returns whether
- * it has tried the rows out, after which they and the model must be loaded again. */
+/* Fails or skips an offer whose rows would undo a change made after their export. Returns true if
+ * it called `try_rows`, after which the cells and the model must be loaded again. */
 bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_rows);
 /* Appends a token in two steps, because the version is known only at the end of an export. */
 void fc_sheet_token_begin(struct fc_sheet_model *model, const struct fc_sheet_text *texts,
@@ -143,13 +156,14 @@ void fc_sheet_token_end(uint64_t version, struct fc_buf *token);
 /* Applies the columns for files and the licence. */
 void fc_sheet_patch_files(struct fc_sheet_reading *reading);
 
-/* The slot of a field that has no languages; -1: no column has it. */
+/* Returns the index of a field's first slot, or -1 if no column has the field. */
 int fc_sheet_slot_of(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field);
-/* A row's cells for a field, in the first language that has any; NULL. */
+/* Returns a row's cells for a field, in the first language that has any, or NULL. */
 struct fc_sheet_cell *fc_sheet_cells_of(const struct fc_sheet_reading *reading,
                                         const struct fc_sheet_row *row,
                                         enum fc_sheet_field_id field);
-/* The language of the node's values that a slot stands for. */
+/* Returns the language tag of the node's values that a slot stands for, or "" for untagged ones.
+ * `filled` says whether the slot has a cell. */
 const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
                                    const struct fc_sheet_node *node,
                                    const struct fc_sheet_slot *slot, bool filled);
@@ -157,25 +171,28 @@ const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
  * whether that changed it. */
 bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                     const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells);
+/* Adds a heading to `changes`, unless it is there already. */
 void fc_sheet_note_change(struct fc_sheet_reading *reading, const char *heading);
 
-/* Converts an item of a cell. False after an error was reported. */
+/* Converts one item of a cell to an RDF value. Returns false after reporting an error. */
 bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
                     const struct fc_sheet_cell *cell, const char *item,
                     struct fc_sheet_statement *value);
-/* Reads a part of a cell as the date or number that `field` has. NULL after an error was reported.
- */
+/* Parses a part of a cell as the kind of date or number that `field` holds. Returns NULL after
+ * reporting an error. */
 const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                                enum fc_sheet_field_id field, const char *text);
-/* NULL if the text is not a URL. */
+/* Returns the text as a valid URL, or NULL if it is not one. */
 const char *fc_sheet_url(struct fc_sheet_model *model, const char *text);
-/* Translates the text of a cell that shows an entry, unless it would then be read differently. */
+/* Translates an exported cell into the locale's language, unless it would then be read back
+ * differently. */
 const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
                               enum fc_sheet_field_id field, const char *text);
-/* The reverse, for one item in any language. */
+/* Translates one item from any language back into the form that an English export has. */
 const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                                 const char *item);
-/* Parses a date or number in both ways; returns a bit for each that is valid. */
+/* Parses a date or number under both conventions, into out[0] and out[1]. Returns a bit for each
+ * convention under which it is valid. */
 unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
                            char out[2][FC_LOCAL_BYTES]);
 /* Returns a form of an item that stays the same when a spreadsheet program reformats it: `out`, or

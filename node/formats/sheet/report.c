@@ -1,4 +1,5 @@
-/* Problems with their place in the sheet. */
+/* Reports problems with their place in the sheet. Errors go to the sink at once. Warnings that may
+ * recur in many rows are deferred and merged. */
 #include <stdarg.h>
 
 #include "node/formats/sheet/reading.h"
@@ -7,21 +8,23 @@
 enum {
     VALUE_BYTES = 120,
     MESSAGE_BYTES = 512,
-    VALUES_NAMED = 10, /* in the warnings of one kind and column; one more stands for the rest */
-    WARNINGS_HELD = 1000,
+    /* For each kind of warning and each column, this many values get their own warning. One more
+     * warning stands for the rest. */
+    VALUES_NAMED = 10,
+    DEFERRED_MAX = 1000,
 };
 
 struct report {
-    const char *code, *format;
+    const char *code, *format; /* the format's address identifies the kind of problem */
     bool warning;
-    struct fc_sheet_cell cell; /* its texts are not used */
+    struct fc_sheet_cell cell; /* only for the place; its strings may no longer be valid */
     size_t last_row;
-    uint32_t more_rows;
-    bool other_values; /* in those rows */
+    uint32_t more_rows; /* further rows that were merged into this warning */
+    bool other_values;  /* some of those rows had a different message */
     char value[VALUE_BYTES], published[VALUE_BYTES], message[MESSAGE_BYTES];
 };
 
-/* Formatting may have cut a character in two. */
+/* This also replaces invalid UTF-8, since a truncated message may end within a character. */
 const char *fc_sheet_printable(char *text)
 {
     for (size_t at = 0, len; text[at]; at += len) {
@@ -37,9 +40,9 @@ const char *fc_sheet_printable(char *text)
 
 static const char *excerpt(const char *text, char out[VALUE_BYTES])
 {
-    struct fc_span whole = fc_span_str(text ? text : "");
-    size_t len = fc_utf8_fit(whole, VALUE_BYTES - 1);
-    memcpy(out, whole.data, len);
+    struct fc_span full_text = fc_span_str(text ? text : "");
+    size_t len = fc_utf8_fit(full_text, VALUE_BYTES - 1);
+    memcpy(out, full_text.data, len);
     out[len] = '\0';
     return fc_sheet_printable(out);
 }
@@ -61,6 +64,7 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
                                        .published = report->published,
                                        .more_rows = report->more_rows,
                                        .note = strcmp(report->code, "skipped_row") == 0};
+
     if (report->more_rows > 0) {
         (void)snprintf(message, sizeof message, "%s (%u rows%s, the last is row %u)",
                        report->message, report->more_rows + 1,
@@ -68,6 +72,7 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
                        book->rows[report->last_row].number);
         problem.message = message;
     }
+
     if (cell) {
         const struct fc_workbook_row *row = &book->rows[cell->row];
         const enum fc_sheet_field_id field = cell->column ? cell->column->about.field : cell->field;
@@ -84,27 +89,30 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
         reading->sink->problem(reading->sink->ctx, &problem);
 }
 
-/* Keeps a warning, or counts it with an earlier one. False: it must be delivered now. */
-static bool hold(struct fc_sheet_reading *reading, const struct report *report)
+/* Stores a warning for later, or merges it into an earlier one. Returns false if it cannot be
+ * stored and must be delivered now. */
+static bool defer_warning(struct fc_sheet_reading *reading, const struct report *report)
 {
     const struct fc_workbook_row *rows = reading->book.rows;
-    struct report *held = (struct report *)(void *)reading->warnings.data;
-    size_t count = reading->warnings.len / sizeof *held, alike = 0, row = report->cell.row;
+    struct report *deferred = (struct report *)(void *)reading->warnings.data;
+    size_t count = reading->warnings.len / sizeof *deferred, other_messages = 0,
+           row = report->cell.row;
     for (size_t i = 0; i < count; i++) {
-        if (held[i].format != report->format || held[i].cell.column != report->cell.column ||
-            rows[held[i].cell.row].worksheet != rows[row].worksheet)
+        if (deferred[i].format != report->format ||
+            deferred[i].cell.column != report->cell.column ||
+            rows[deferred[i].cell.row].worksheet != rows[row].worksheet)
             continue;
-        bool same = strcmp(held[i].message, report->message) == 0;
-        if (!same && alike++ < VALUES_NAMED)
+        bool same = strcmp(deferred[i].message, report->message) == 0;
+        if (!same && other_messages++ < VALUES_NAMED)
             continue;
-        held[i].other_values = held[i].other_values || !same;
-        held[i].more_rows += held[i].last_row != row;
-        held[i].last_row = row;
+        deferred[i].other_values = deferred[i].other_values || !same;
+        deferred[i].more_rows += deferred[i].last_row != row;
+        deferred[i].last_row = row;
         return true;
     }
-    if (count < WARNINGS_HELD)
+    if (count < DEFERRED_MAX)
         fc_buf_append(&reading->warnings, report, sizeof *report);
-    return count < WARNINGS_HELD && !reading->warnings.failed;
+    return count < DEFERRED_MAX && !reading->warnings.failed;
 }
 
 void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
@@ -123,18 +131,19 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
         excerpt(cell->published, report.published);
     }
     reading->failed = reading->failed || !warning;
-    /* Warnings about the layout come once anyway. Every replaced or skipped offer is named. */
+    /* Warnings about the layout, which come before `next_rows` is set, occur only once. Those about
+     * replaced or skipped offers are not merged, so that each offer is named. */
     const bool may_repeat = warning && cell && reading->next_rows &&
                             strcmp(code, "title_replaced") != 0 && strcmp(code, "outdated") != 0;
-    if (!reading->silent && (!may_repeat || !hold(reading, &report)))
+    if (!reading->silent && (!may_repeat || !defer_warning(reading, &report)))
         deliver(reading, &report, cell);
 }
 
 void fc_sheet_report_warnings(struct fc_sheet_reading *reading)
 {
-    const struct report *held = (const struct report *)(void *)reading->warnings.data;
-    for (size_t i = 0; i < reading->warnings.len / sizeof *held; i++)
-        deliver(reading, &held[i], &held[i].cell);
+    const struct report *deferred = (const struct report *)(void *)reading->warnings.data;
+    for (size_t i = 0; i < reading->warnings.len / sizeof *deferred; i++)
+        deliver(reading, &deferred[i], &deferred[i].cell);
     fc_buf_finish(&reading->warnings);
 }
 

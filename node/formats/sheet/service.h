@@ -1,6 +1,6 @@
-/* The cells that describe a service. A certificate, a company or a price plan is a node in the
- * entry, and one item of text in a cell. Strings live in the model. A parser returns false after it
- * has reported an error. */
+/* Parses and renders the cells that describe a service. A certificate, a company or a price plan is
+ * a node in the entry, and one item of text in a cell. The model owns all strings that are
+ * allocated here. The fc_sheet_parse_* functions return false after reporting an error. */
 #ifndef FC_NODE_FORMATS_SHEET_SERVICE_H
 #define FC_NODE_FORMATS_SHEET_SERVICE_H
 
@@ -23,11 +23,12 @@ struct fc_sheet_item {
 
 /* -- service_nodes.c --------------------------------------------------------------------------- */
 
-/* Whether the predicate has one of the local names, which are each between spaces. */
+/* Whether the predicate's local name is in `names`, a list such as " name title ". */
 bool fc_sheet_has_name(const struct fc_sheet_statement *statement, const char *names);
 /* The text of a literal, else a node's name or IRI, else "". */
 const char *fc_sheet_text_of(const struct fc_sheet_statement *value);
-/* That text of a node's first statement with one of the names; "". `node` may be NULL. */
+/* Returns fc_sheet_text_of the node's first statement whose predicate is in `names`, or "". `node`
+ * may be NULL. */
 const char *fc_sheet_text_named(const struct fc_sheet_node *node, const char *names);
 /* The text with ordinary spaces in place of no-break spaces. */
 const char *fc_sheet_plain_spaces(struct fc_sheet_model *model, const char *text);
@@ -40,27 +41,33 @@ void fc_sheet_report_unclear(const struct fc_sheet_item *item, const char *cause
 
 /* -- price_units.c ----------------------------------------------------------------------------- */
 
-/* Writes "month" for "pro Monat", or "GB-month" for "€/GB/mois". False: a word is unknown. */
+/* Writes a unit's standard form: "month" for "pro Monat", or "GB-month" for "€/GB/mois". Returns
+ * false if a word is unknown. */
 bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES]);
 /* Writes the part of "250 €/month" before its unit, and returns the unit; "" if there is none. */
 const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES]);
+/* Whether the text means "on request", in any language. */
 bool fc_sheet_is_on_request(const char *text);
+/* Whether a unit means that the price is due only once. */
 bool fc_sheet_is_once(const char *text);
 
 /* -- service_lists.c --------------------------------------------------------------------------- */
 
-/* The length of a list's next item, and of the separator after it. Separators in brackets do not
- * count. A comma, a slash or "and" separates only items that the list's type knows. */
+/* Returns the length of a list's next item, and sets `*separator` to the length of the separator
+ * after it. Separators in brackets do not count. A comma, a slash or "and" counts only between
+ * recognised values. */
 size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator);
-/* Splits "NAME (DETAILS)". False: the text does not end with brackets. */
+/* Splits "NAME (DETAILS)". Returns false if the text does not end with brackets. */
 bool fc_sheet_split_brackets(struct fc_span text, struct fc_span *name, struct fc_span *details);
-/* The code of a country, or "EU" or "EEA"; NULL. */
+/* Returns the code of the country that the text names, or "EU" or "EEA". Returns NULL if it names
+ * none. */
 const char *fc_sheet_country(struct fc_span text);
 /* Whether the text is like "Inc." or "GmbH", which may follow a comma within a name. */
 bool fc_sheet_is_legal_form(struct fc_span text);
 struct fc_sheet_company {
     struct fc_span name, countries; /* either may be empty */
 };
+/* Splits "Acme (US, DE)" or "Acme, Germany" into spans of `text`. */
 struct fc_sheet_company fc_sheet_split_company(struct fc_span text);
 
 /* -- service_meanings.c ------------------------------------------------------------------------ */
@@ -69,13 +76,14 @@ struct fc_sheet_company fc_sheet_split_company(struct fc_span text);
 bool fc_sheet_is_none(enum fc_sheet_field_id field, const char *text);
 /* Whether an item says that the field has no value: "n/a", or "active" as a status. */
 bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *item);
-/* NULL: the text is not in the list. */
+/* These find a status or a usage rule by its name in any language, or return NULL. */
 const struct fc_code *fc_sheet_find_status(const char *text);
 const struct fc_service_rule *fc_sheet_find_rule(const char *text);
-/* The same for one item as fc_sheet_to_local, or NULL; and as fc_sheet_from_local. */
+/* Translates one item into the locale's language. Returns NULL if it has no translation. */
 const char *fc_sheet_service_value_to_local(struct fc_sheet_model *model,
                                             const struct fc_sheet_locale *locale,
                                             enum fc_sheet_field_id field, const char *item);
+/* Translates one item back into English. Returns `item` if it has no translation. */
 const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
                                               enum fc_sheet_field_id field, const char *item);
 
@@ -86,7 +94,8 @@ const char *fc_sheet_show_service_value(struct fc_sheet_model *model, enum fc_sh
                                         const struct fc_sheet_statement *value);
 /* The amount of a price specification that is due once; otherwise "". `node` may be NULL. */
 const char *fc_sheet_show_fee(const struct fc_sheet_node *node);
-/* The plan that an export shows under "Price": the first without a name, else the first; NULL. */
+/* Returns the link to the plan that an export shows under "Price": the first without a name, or
+ * else the first. Returns NULL if there is no plan. */
 struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subject);
 
 /* -- certificates.c, countries.c, price_plans.c ------------------------------------------------ */
@@ -96,7 +105,8 @@ bool fc_sheet_parse_country(const struct fc_sheet_item *item, struct fc_sheet_st
 bool fc_sheet_parse_company(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
 bool fc_sheet_parse_fee(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
 bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
-/* The listed form of the item, which is a unit; or else, with a warning, its text. */
+/* Returns the standard form of a price unit. For an unknown one, it warns and returns the item's
+ * text. */
 const char *fc_sheet_read_unit(const struct fc_sheet_item *item);
 /* Whether the columns for the price may stand for this plan, given the cells of "Other plans". */
 bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_sheet_cell *others,

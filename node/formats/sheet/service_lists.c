@@ -1,5 +1,7 @@
-/* Splits the lists in a service's cells. "ISO 27001, in progress" must not become a claim, nor
- * "Acme, Inc." two companies, so weak separators count only between known items. */
+/* Splits the lists in a service's cells. Strong separators (semicolons, bars and line breaks)
+ * always end an item. Weak ones (commas, slashes, "&", "+" and "and") do so only between known
+ * items, because "ISO 27001, in progress" must not become a claim, nor "Acme, Inc." two
+ * companies. */
 #include <stdio.h>
 
 #include "node/formats/sheet/service.h"
@@ -7,12 +9,12 @@
 #include "store/util/ascii.h"
 
 enum {
-    WEAK_LIST_BYTES = 2000, /* longer text is neither such a list nor in brackets */
+    WEAK_LIST_BYTES = 2000, /* the longest weakly separated list, or text in brackets */
     COUNTRY_BYTES = 64,
 };
 
 /* The position after a character, or after the brackets that it opens. */
-static size_t skip(struct fc_span text, size_t at)
+static size_t skip_char_or_brackets(struct fc_span text, size_t at)
 {
     if (text.data[at] != '(')
         return at + 1;
@@ -30,7 +32,7 @@ static size_t skip(struct fc_span text, size_t at)
 bool fc_sheet_split_brackets(struct fc_span text, struct fc_span *name, struct fc_span *details)
 {
     for (size_t at = 0, next; at < text.len; at = next) {
-        next = skip(text, at);
+        next = skip_char_or_brackets(text, at);
         if (next == text.len && next > at + 1) {
             *name = fc_ascii_strip(fc_span(text.data, at));
             *details = fc_ascii_strip(fc_span(text.data + at + 1, next - at - 2));
@@ -86,7 +88,8 @@ static bool are_countries(struct fc_span text)
     return text.len > 0;
 }
 
-/* After a comma only a country's name counts, for "Acme, SA" is not in Saudi Arabia. */
+/* After a comma, a two-letter code does not count as a country: "Acme, SA" is not in Saudi
+ * Arabia. */
 struct fc_sheet_company fc_sheet_split_company(struct fc_span text)
 {
     struct fc_sheet_company company = {0};
@@ -106,8 +109,8 @@ struct fc_sheet_company fc_sheet_split_company(struct fc_span text)
     return (struct fc_sheet_company){.name = text};
 }
 
-/* The length of the comma, slash or "and" at the start of the text; 0: there is none. */
-static size_t weak_separator(struct fc_span text)
+/* Returns the length of the weak separator that the text starts with, or 0. */
+static size_t weak_separator_length(struct fc_span text)
 {
     if (strchr(",/&+", text.data[0]))
         return 1;
@@ -115,7 +118,7 @@ static size_t weak_separator(struct fc_span text)
         return 0;
     struct fc_span rest = fc_span_from(text, 1);
     const struct fc_span word = fc_span_take(&rest, ' ');
-    return rest.len > 0 && fc_service_word_joins(word) ? word.len + 2 : 0;
+    return rest.len > 0 && fc_service_word_joins(word) ? word.len + 2 : 0; /* with both spaces */
 }
 
 static bool is_known(enum fc_sheet_value_type type, struct fc_span item)
@@ -128,24 +131,25 @@ static bool is_known(enum fc_sheet_value_type type, struct fc_span item)
     return type == FC_VALUE_COUNTRY && fc_sheet_country(item);
 }
 
-/* The length of the known item that the text starts with; 0: there is none. It is the shortest,
- * except for countries: "Bosnia" and "Bosnia and Herzegovina" are both known. */
+/* Returns the length of the known item that the text starts with, or 0, and sets `*separator` to
+ * that of the weak separator after it. It takes the shortest such item, but the longest country,
+ * since "Bosnia" and "Bosnia and Herzegovina" are both known. */
 static size_t known_length(enum fc_sheet_value_type type, struct fc_span text, size_t *separator)
 {
     size_t found = 0;
     *separator = 0;
     if (type == FC_VALUE_COUNTRY && text.len <= COUNTRY_BYTES && is_known(type, text))
         return text.len;
-    for (size_t at = 0; at < text.len; at = skip(text, at)) {
+    for (size_t at = 0; at < text.len; at = skip_char_or_brackets(text, at)) {
         if (type == FC_VALUE_COUNTRY ? at > COUNTRY_BYTES : found > 0)
             break;
-        const size_t len = weak_separator(fc_span_from(text, at));
+        const size_t len = weak_separator_length(fc_span_from(text, at));
         if (len == 0 || at < found + *separator || !is_known(type, fc_span(text.data, at)))
             continue;
         found = at;
         *separator = len;
         if (fc_span_has_at(text, at, ", ")) /* "A, B, and C" */
-            *separator += weak_separator(fc_span_from(text, at + 1));
+            *separator += weak_separator_length(fc_span_from(text, at + 1));
     }
     return found == 0 && is_known(type, text) ? text.len : found;
 }
@@ -166,7 +170,7 @@ static struct fc_span before_strong_separator(const char *text)
 {
     size_t len = strcspn(text, ";|\n(");
     while (text[len] == '(') {
-        len += skip(fc_span(text + len, strnlen(text + len, WEAK_LIST_BYTES)), 0);
+        len += skip_char_or_brackets(fc_span(text + len, strnlen(text + len, WEAK_LIST_BYTES)), 0);
         len += strcspn(text + len, ";|\n(");
     }
     return fc_span(text, len);
@@ -176,19 +180,19 @@ size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator)
 {
     const struct fc_span text = before_strong_separator(items->at);
     const bool is_company = items->type == FC_VALUE_COMPANY;
-    size_t weak = 0;
+    size_t weak_len = 0;
     *separator = 1;
     if (text.len > WEAK_LIST_BYTES || (!is_company && is_known(items->type, text)))
         return text.len;
-    const size_t first = known_length(items->type, text, &weak);
-    if (weak == 0)
+    const size_t first_len = known_length(items->type, text, &weak_len);
+    if (weak_len == 0)
         return text.len;
     /* A company ends with its country, whatever follows. */
-    if (!(is_company && memchr(text.data, ')', first)) && items->at >= items->known_end) {
+    if (!(is_company && memchr(text.data, ')', first_len)) && items->at >= items->known_end) {
         if (!are_all_known(items->type, text))
             return text.len;
         items->known_end = items->at + text.len;
     }
-    *separator = weak;
-    return first;
+    *separator = weak_len;
+    return first_len;
 }

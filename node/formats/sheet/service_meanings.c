@@ -2,8 +2,9 @@
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
 
-/* "NO" is Norway. */
-static bool says_none(const char *text)
+/* Whether the text is a word for "none". Two capitals are a country code instead: "NO" is
+ * Norway. */
+static bool means_none(const char *text)
 {
     const bool is_code = strlen(text) == 2 && fc_span_is_made_of(fc_span_str(text), FC_ASCII_UPPER);
     return !is_code && fc_service_word_is(fc_span_str(text), "none");
@@ -11,15 +12,15 @@ static bool says_none(const char *text)
 
 bool fc_sheet_is_none(enum fc_sheet_field_id field, const char *text)
 {
-    return fc_sheet_takes_none(field) && says_none(text);
+    return fc_sheet_takes_none(field) && means_none(text);
 }
 
 bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *item)
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
-    if (says_none(item) && (fc_sheet_takes_none(field) || type == FC_VALUE_NOTE))
+    if (means_none(item) && (fc_sheet_takes_none(field) || type == FC_VALUE_NOTE))
         return false;
-    if (says_none(item) && type != FC_VALUE_COUNTRY)
+    if (means_none(item) && type != FC_VALUE_COUNTRY)
         return true;
     return fc_local_is_nothing(item) ||
            (type == FC_VALUE_STATUS && fc_service_word_is(fc_span_str(item), "active"));
@@ -43,7 +44,7 @@ const struct fc_service_rule *fc_sheet_find_rule(const char *text)
     return NULL;
 }
 
-/* The meaning in service_words.txt of an item in any language; NULL. */
+/* Returns the meaning under which service_words.txt lists an item in any language, or NULL. */
 static const char *meaning_of(enum fc_sheet_field_id field, const char *item)
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
