@@ -56,9 +56,13 @@ static struct fc_sheet_cell first_non_ascii_word(const struct fc_workbook *book)
     for (size_t row = 0; row < book->row_count; row++) {
         for (size_t i = 0; i < book->rows[row].count; i++) {
             const char *text = fc_workbook_text(book, book->cells[book->rows[row].first + i].text);
-            for (const char *at = text, *word = text; *at; word = *at++ == ' ' ? at : word)
+            const char *word = text;
+            for (const char *at = text; *at; at++) {
                 if ((uint8_t)*at >= 0x80)
                     return (struct fc_sheet_cell){.row = row, .text = word};
+                if (*at == ' ')
+                    word = at + 1;
+            }
         }
     }
     return (struct fc_sheet_cell){0};
@@ -80,9 +84,10 @@ static enum fc_err read_workbook(struct fc_sheet_reading *reading, struct fc_spa
     }
     if (err != FC_OK && book->error.code)
         fc_sheet_report(reading, NULL, book->error.code, false, "%s", book->error.message);
-    const struct fc_sheet_cell sample = err == FC_OK && book->guessed_encoding
-                                            ? first_non_ascii_word(book)
-                                            : (struct fc_sheet_cell){0};
+    if (err != FC_OK || !book->guessed_encoding)
+        return err;
+
+    const struct fc_sheet_cell sample = first_non_ascii_word(book);
     if (sample.text)
         fc_sheet_report(reading, &sample, "encoding", true,
                         "the file is not UTF-8 and was read as %s. If \"%.40s\" looks wrong, save "

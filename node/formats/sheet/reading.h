@@ -32,13 +32,14 @@ struct fc_sheet_slot {
  * fc_sheet_decimal, and also serve as bits. */
 enum { FC_FIRST_READING = 1, FC_SECOND_READING = 2 };
 struct fc_sheet_column {
-    const char *heading; /* NULL: it has none */
-    bool used, reported;
-    enum fc_audience_label label; /* of an unknown heading */
+    const char *heading;          /* NULL if it has none */
+    bool used;                    /* the column is imported */
+    bool reported;                /* its missing heading has been reported */
+    enum fc_audience_label label; /* whether the heading is about who may see an offer */
     uint16_t slot;
-    struct fc_heading about;
-    uint8_t evidence; /* a bit for each reading that is the only one for some cell */
-    uint8_t reading;  /* 0: not settled */
+    struct fc_heading about; /* the parsed heading */
+    uint8_t evidence; /* a bit for each convention that is the only valid one for some cell */
+    uint8_t reading;  /* the chosen convention, or 0 if undecided */
 };
 /* The columns of a worksheet. */
 struct fc_sheet_layout {
@@ -88,9 +89,13 @@ struct fc_sheet_reading {
 
     /* The offer being read. */
     struct fc_sheet_model model;
-    struct fc_sheet_row *rows, merged;
+    struct fc_sheet_row *rows;
+    struct fc_sheet_row merged; /* the distinct cells of all its rows, except those for files */
     size_t row_count;
-    bool is_new, withheld, failed, skipped;
+    bool is_new;       /* no document is published under its key */
+    bool withheld;     /* that is because a block deleted the document */
+    bool failed;       /* an error was reported */
+    bool skipped;      /* its rows are unedited and outdated */
     bool silent;       /* the rows are only being tried out: report nothing */
     uint64_t exported; /* as in struct fc_sheet_offer */
     const char *changes[FC_SHEET_SLOTS_MAX + 1]; /* the headings of the columns that changed it */

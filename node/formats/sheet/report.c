@@ -24,12 +24,21 @@ struct report {
     char value[VALUE_BYTES], published[VALUE_BYTES], message[MESSAGE_BYTES];
 };
 
+static size_t utf8_sequence_length(uint8_t first)
+{
+    if (first < 0xc0)
+        return 1;
+    if (first < 0xe0)
+        return 2;
+    return first < 0xf0 ? 3 : 4;
+}
+
 /* This also replaces invalid UTF-8, since a truncated message may end within a character. */
 const char *fc_sheet_printable(char *text)
 {
     for (size_t at = 0, len; text[at]; at += len) {
         uint8_t first = (uint8_t)text[at];
-        len = strnlen(text + at, first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4);
+        len = strnlen(text + at, utf8_sequence_length(first));
         if (!fc_text_valid(fc_span(text + at, len), 1, len)) {
             text[at] = first < 0x80 ? ' ' : '.';
             len = 1;
@@ -103,10 +112,14 @@ static bool defer_warning(struct fc_sheet_reading *reading, const struct report 
             rows[deferred[i].cell.row].worksheet != rows[row].worksheet)
             continue;
         bool same = strcmp(deferred[i].message, report->message) == 0;
-        if (!same && other_messages++ < VALUES_NAMED)
+        if (!same && other_messages < VALUES_NAMED) {
+            other_messages++;
             continue;
-        deferred[i].other_values = deferred[i].other_values || !same;
-        deferred[i].more_rows += deferred[i].last_row != row;
+        }
+        if (!same)
+            deferred[i].other_values = true;
+        if (deferred[i].last_row != row)
+            deferred[i].more_rows++;
         deferred[i].last_row = row;
         return true;
     }
@@ -130,12 +143,16 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
         excerpt(cell->text, report.value);
         excerpt(cell->published, report.published);
     }
-    reading->failed = reading->failed || !warning;
+    if (!warning)
+        reading->failed = true;
+    if (reading->silent)
+        return;
+
     /* Warnings about the layout, which come before `next_rows` is set, occur only once. Those about
      * replaced or skipped offers are not merged, so that each offer is named. */
     const bool may_repeat = warning && cell && reading->next_rows &&
                             strcmp(code, "title_replaced") != 0 && strcmp(code, "outdated") != 0;
-    if (!reading->silent && (!may_repeat || !defer_warning(reading, &report)))
+    if (!may_repeat || !defer_warning(reading, &report))
         deliver(reading, &report, cell);
 }
 

@@ -21,9 +21,13 @@ enum {
     PREFIX_CHARS = OWNER_CHARS + sizeof "12345678-" - 1,
     CHECKSUM_CHARS = sizeof "-123456z" - 1,
     COLUMN_BYTES = 5,
+};
+
+enum {
     FC_SHEET_HASH_MASK = 0xffffff,
-    FC_SHEET_FIELD_NUMBERS = 64,
-    /* Not a column: it changes if two files exchange values. */
+    FC_SHEET_FIELD_NUMBERS = 64, /* a column's number modulo this is its field */
+    /* A pseudo-column that hashes each file as a whole, so that it changes if two files exchange
+       values. It uses the number of the ID, which is not hashed. */
     FC_SHEET_FILES_COLUMN = FC_COL_ID,
 };
 _Static_assert((int)FC_COLS <= (int)FC_SHEET_FIELD_NUMBERS,
@@ -51,8 +55,9 @@ static uint16_t column_number(enum fc_sheet_field_id field, const char *language
 {
     uint64_t hash = FC_FNV_BASIS;
     for (const char *at = language; *at; at++)
-        hash = fc_fnv_byte(hash, (uint8_t)(*at | 0x20));
-    return (uint16_t)(field + (language[0] ? FC_SHEET_FIELD_NUMBERS * (1 + hash % 1023) : 0));
+        hash = fc_fnv_byte(hash, (uint8_t)(*at | 0x20)); /* in lower case */
+    const uint64_t language_number = language[0] ? 1 + hash % 1023 : 0;
+    return (uint16_t)(field + FC_SHEET_FIELD_NUMBERS * language_number);
 }
 
 /* Returns a column's index, or `digest->count` if it is absent. */
@@ -70,7 +75,8 @@ static void add_hash(struct fc_sheet_digest *digest, uint16_t column, uint32_t h
     const size_t i = index_of(digest, column);
     if (i == FC_SHEET_SLOTS_MAX)
         return;
-    digest->count += i == digest->count;
+    if (i == digest->count)
+        digest->count++;
     digest->columns[i].column = column;
     digest->columns[i].hash = (digest->columns[i].hash + hash) & FC_SHEET_HASH_MASK;
 }
@@ -96,11 +102,14 @@ static uint32_t hash_cell(struct fc_sheet_model *model, enum fc_sheet_field_id f
     struct fc_sheet_items items = fc_sheet_items(field, text);
     char normal[FC_LOCAL_BYTES];
     uint32_t sum = 0;
-    for (const char *item; (item = fc_sheet_next_item(model, &items));)
-        sum += short_hash(fc_span_str(
-            translate
-                ? fc_sheet_normal(field, NULL, fc_sheet_from_local(model, field, item), normal)
-                : fc_sheet_normal(field, column, item, normal)));
+    for (const char *item = fc_sheet_next_item(model, &items); item;
+         item = fc_sheet_next_item(model, &items)) {
+        if (translate)
+            item = fc_sheet_normal(field, NULL, fc_sheet_from_local(model, field, item), normal);
+        else
+            item = fc_sheet_normal(field, column, item, normal);
+        sum += short_hash(fc_span_str(item));
+    }
     return sum;
 }
 
@@ -108,11 +117,12 @@ static uint32_t hash_cell(struct fc_sheet_model *model, enum fc_sheet_field_id f
 static void digest_entry(struct fc_sheet_model *model, const struct fc_sheet_text *cell,
                          struct fc_sheet_digest *digest)
 {
-    for (uint32_t file_hash = 0; cell; cell = cell->next) {
+    uint32_t file_hash = 0;
+    for (; cell; cell = cell->next) {
         const uint32_t hash = hash_cell(model, cell->field, NULL, cell->text, false);
         add_hash(digest, column_number(cell->field, cell->language), hash);
-        file_hash +=
-            fc_sheet_is_file_field(cell->field) || cell->field == FC_COL_LICENCE ? hash : 0;
+        if (fc_sheet_is_file_field(cell->field) || cell->field == FC_COL_LICENCE)
+            file_hash += hash;
         if (cell->next && cell->next->row == cell->row)
             continue;
 
@@ -125,6 +135,19 @@ static void digest_entry(struct fc_sheet_model *model, const struct fc_sheet_tex
     }
 }
 
+static uint32_t hash_slot(struct fc_sheet_reading *reading, size_t slot, bool translate)
+{
+    const enum fc_sheet_field_id field = reading->slots[slot].field;
+    const bool by_row = fc_sheet_is_file_field(field) || field == FC_COL_LICENCE;
+    const struct fc_sheet_row *rows = by_row ? reading->rows : &reading->merged;
+    const size_t row_count = by_row ? reading->row_count : 1;
+    uint32_t sum = 0;
+    for (size_t i = 0; i < row_count; i++)
+        for (const struct fc_sheet_cell *cell = rows[i].cells[slot]; cell; cell = cell->next)
+            sum += hash_cell(&reading->model, field, cell->column, cell->text, translate);
+    return sum & FC_SHEET_HASH_MASK;
+}
+
 /* Adds the cells of the offer being read to `digest`. A column gets its hash from `exported` if the
  * sheet lacks it, or holds only a translation of what was exported. */
 static void digest_rows(struct fc_sheet_reading *reading, const struct fc_sheet_digest *exported,
@@ -132,19 +155,12 @@ static void digest_rows(struct fc_sheet_reading *reading, const struct fc_sheet_
 {
     for (size_t i = 0; i < reading->slot_count; i++) {
         const struct fc_sheet_slot *slot = &reading->slots[i];
-        const bool by_row = fc_sheet_is_file_field(slot->field) || slot->field == FC_COL_LICENCE;
         const uint16_t column = column_number(slot->field, slot->language);
-        uint32_t sums[2] = {0};
         if (!reading->merged.present[i] || slot->field == FC_COL_ID || slot->field == FC_COL_TOKEN)
             continue;
-        for (size_t row = 0; row < (by_row ? reading->row_count : 1); row++)
-            for (const struct fc_sheet_cell *cell = by_row ? reading->rows[row].cells[i]
-                                                           : reading->merged.cells[i];
-                 cell; cell = cell->next)
-                for (int translate = 0; translate < 2; translate++)
-                    sums[translate] += hash_cell(&reading->model, slot->field, cell->column,
-                                                 cell->text, translate);
-        add_hash(digest, column, sums[(sums[1] & FC_SHEET_HASH_MASK) == hash_of(exported, column)]);
+        const uint32_t as_written = hash_slot(reading, i, false);
+        const uint32_t translated = hash_slot(reading, i, true);
+        add_hash(digest, column, translated == hash_of(exported, column) ? translated : as_written);
     }
     for (size_t i = 0; i < exported->count; i++)
         if (index_of(digest, exported->columns[i].column) == digest->count)
@@ -245,7 +261,10 @@ static enum token_status find_token(struct fc_sheet_reading *reading,
 }
 
 struct comparison {
-    struct fc_sheet_digest exported, current, rows, result;
+    struct fc_sheet_digest exported; /* the entry when it was exported */
+    struct fc_sheet_digest current;  /* the entry as it is published now */
+    struct fc_sheet_digest rows;     /* the sheet's cells */
+    struct fc_sheet_digest result;   /* the current entry with the rows applied */
     const struct fc_sheet_text *current_texts, *result_texts;
 };
 
@@ -256,10 +275,13 @@ static const char *join(struct fc_sheet_model *model, const struct fc_sheet_loca
 {
     struct fc_buf text = {0};
     for (; cell && text.len <= FC_SHEET_SHOWN_BYTES; cell = cell->next) {
-        if (column == FC_SHEET_FILES_COLUMN ? !fc_sheet_is_file_field(cell->field)
-                                            : column_number(cell->field, cell->language) != column)
+        const bool is_selected = column == FC_SHEET_FILES_COLUMN
+                                     ? fc_sheet_is_file_field(cell->field)
+                                     : column_number(cell->field, cell->language) == column;
+        if (!is_selected)
             continue;
-        fc_buf_text(&text, text.len > 0 ? "; " : "");
+        if (text.len > 0)
+            fc_buf_text(&text, "; ");
         fc_buf_text(&text, fc_sheet_to_local(model, locale, cell->field, cell->text));
     }
     return fc_sheet_keep(model, &text);
@@ -353,23 +375,29 @@ static size_t count_overwritten(struct fc_sheet_reading *reading,
                                 const struct comparison *comparison, bool report)
 {
     const struct fc_sheet_digest *current = &comparison->current, *result = &comparison->result;
-    size_t count = 0, changed = 0;
+    size_t count = 0;
+    bool file_column_changed = false;
+    /* Visit the columns of `current`, and then those that only `result` has. */
     for (size_t i = 0; i < current->count + result->count; i++) {
-        const uint16_t column = i < current->count ? current->columns[i].column
-                                                   : result->columns[i - current->count].column;
-        if (column == FC_SHEET_FILES_COLUMN ||
-            (i >= current->count && index_of(current, column) < current->count))
+        const bool is_current = i < current->count;
+        const uint16_t column =
+            is_current ? current->columns[i].column : result->columns[i - current->count].column;
+        const bool was_visited = !is_current && index_of(current, column) < current->count;
+        if (column == FC_SHEET_FILES_COLUMN || was_visited)
             continue;
-        const bool overwritten = is_overwritten(comparison, column);
-        changed +=
-            fc_sheet_is_file_field(column % FC_SHEET_FIELD_NUMBERS) || column == FC_COL_LICENCE
-                ? differ(current, &comparison->exported, column)
-                : 0;
-        count += overwritten;
-        if (overwritten && report)
+        const bool is_of_file =
+            fc_sheet_is_file_field(column % FC_SHEET_FIELD_NUMBERS) || column == FC_COL_LICENCE;
+        if (is_of_file && differ(current, &comparison->exported, column))
+            file_column_changed = true;
+        if (!is_overwritten(comparison, column))
+            continue;
+        count++;
+        if (report)
             report_conflict(reading, comparison, column);
     }
-    if (count > 0 || changed > 0 || !is_overwritten(comparison, FC_SHEET_FILES_COLUMN))
+
+    /* If no column explains a change in the files, they have exchanged values. */
+    if (count > 0 || file_column_changed || !is_overwritten(comparison, FC_SHEET_FILES_COLUMN))
         return count;
     if (report)
         report_conflict(reading, comparison, FC_SHEET_FILES_COLUMN);
@@ -408,9 +436,11 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_sink *sink = reading->sink;
     const char *key = model->subject->iri;
-    const char *removal = reading->is_new                                            ? "deleted"
-                          : sink->would_expose && sink->would_expose(sink->ctx, key) ? "restricted"
-                                                                                     : NULL;
+    const char *removal = NULL; /* why the offer is no longer public */
+    if (reading->is_new)
+        removal = "deleted";
+    else if (sink->would_expose && sink->would_expose(sink->ctx, key))
+        removal = "restricted";
     comparison->current_texts = fc_sheet_show_entry(model);
     digest_entry(model, comparison->current_texts, &comparison->current);
     if (!removal && is_unchanged(comparison))
@@ -425,8 +455,10 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     digest_entry(model, comparison->result_texts, &comparison->result);
 
     const bool edited = is_edited(comparison, valid && !removal);
-    if (!removal && (valid ? count_overwritten(reading, comparison, edited) == 0 : edited))
+    if (!removal && valid && count_overwritten(reading, comparison, edited) == 0)
         return true;
+    if (!removal && !valid && edited)
+        return true; /* applying the rows again reports their errors */
     reading->skipped = !edited;
     if (!edited)
         fc_sheet_report(

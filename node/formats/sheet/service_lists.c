@@ -21,8 +21,10 @@ static size_t skip_char_or_brackets(struct fc_span text, size_t at)
     const size_t end = text.len - at > WEAK_LIST_BYTES ? at + WEAK_LIST_BYTES : text.len;
     size_t depth = 0;
     for (size_t i = at; i < end; i++) {
-        depth += text.data[i] == '(';
-        depth -= text.data[i] == ')';
+        if (text.data[i] == '(')
+            depth++;
+        else if (text.data[i] == ')')
+            depth--;
         if (depth == 0)
             return i + 1;
     }
@@ -54,7 +56,9 @@ const char *fc_sheet_country(struct fc_span text)
     if (text.len == 0)
         return NULL;
     const char *code = fc_country_of_site(text);
-    const uint8_t *word = code ? NULL : memmem(text.data, text.len, " and ", strlen(" and "));
+    if (code)
+        return code;
+    const uint8_t *word = memmem(text.data, text.len, " and ", strlen(" and "));
     if (word && text.len < COUNTRY_BYTES) { /* the table has "Bosnia & Herzegovina" */
         char name[COUNTRY_BYTES];
         const struct fc_span rest = fc_span_from(text, (size_t)(word - text.data) + strlen(" and"));
@@ -141,7 +145,8 @@ static size_t known_length(enum fc_sheet_value_type type, struct fc_span text, s
     if (type == FC_VALUE_COUNTRY && text.len <= COUNTRY_BYTES && is_known(type, text))
         return text.len;
     for (size_t at = 0; at < text.len; at = skip_char_or_brackets(text, at)) {
-        if (type == FC_VALUE_COUNTRY ? at > COUNTRY_BYTES : found > 0)
+        const bool is_done = type == FC_VALUE_COUNTRY ? at > COUNTRY_BYTES : found > 0;
+        if (is_done)
             break;
         const size_t len = weak_separator_length(fc_span_from(text, at));
         if (len == 0 || at < found + *separator || !is_known(type, fc_span(text.data, at)))
@@ -156,8 +161,9 @@ static size_t known_length(enum fc_sheet_value_type type, struct fc_span text, s
 
 static bool are_all_known(enum fc_sheet_value_type type, struct fc_span text)
 {
-    for (size_t len, separator; fc_ascii_trim(text).len > 0;) {
-        len = known_length(type, text, &separator);
+    while (fc_ascii_trim(text).len > 0) {
+        size_t separator;
+        const size_t len = known_length(type, text, &separator);
         if (len == 0)
             return false;
         text = fc_span_from(text, len + separator);
@@ -187,8 +193,11 @@ size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator)
     const size_t first_len = known_length(items->type, text, &weak_len);
     if (weak_len == 0)
         return text.len;
-    /* A company ends with its country, whatever follows. */
-    if (!(is_company && memchr(text.data, ')', first_len)) && items->at >= items->known_end) {
+
+    /* A company ends with its country in brackets, whatever follows. Any other item ends here only
+     * if the rest of the list is known too, which is checked once. */
+    const bool ends_with_country = is_company && memchr(text.data, ')', first_len);
+    if (!ends_with_country && items->at >= items->known_end) {
         if (!are_all_known(items->type, text))
             return text.len;
         items->known_end = items->at + text.len;

@@ -28,8 +28,9 @@ bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *i
 
 const struct fc_code *fc_sheet_find_status(const char *text)
 {
-    const struct fc_code *code;
-    for (size_t at = 0; (code = fc_code_each(FC_CODES_LIFECYCLE, &at));)
+    size_t at = 0;
+    for (const struct fc_code *code = fc_code_each(FC_CODES_LIFECYCLE, &at); code;
+         code = fc_code_each(FC_CODES_LIFECYCLE, &at))
         if (fc_service_word_is(fc_span_str(text), code->code))
             return code;
     return fc_code_find(FC_CODES_LIFECYCLE, fc_span_str(text));
@@ -37,10 +38,11 @@ const struct fc_code *fc_sheet_find_status(const char *text)
 
 const struct fc_service_rule *fc_sheet_find_rule(const char *text)
 {
-    const struct fc_service_rule *rule;
-    for (size_t i = 0; (rule = fc_service_rule_at(i)); i++)
+    for (size_t i = 0; fc_service_rule_at(i); i++) {
+        const struct fc_service_rule *rule = fc_service_rule_at(i);
         if (fc_service_word_is(fc_span_str(text), rule->action))
             return rule;
+    }
     return NULL;
 }
 
@@ -74,9 +76,10 @@ const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
     const char *meaning = meaning_of(field, item);
+    if (meaning && type == FC_VALUE_RULE)
+        return fc_sheet_copy(model, fc_service_word("en", meaning));
     if (meaning)
-        return type == FC_VALUE_RULE ? fc_sheet_copy(model, fc_service_word("en", meaning))
-                                     : meaning;
+        return meaning;
     const char *country = type == FC_VALUE_COUNTRY ? fc_sheet_country(fc_span_str(item)) : NULL;
     return country ? country : item;
 }

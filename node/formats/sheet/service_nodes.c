@@ -6,7 +6,9 @@ bool fc_sheet_has_name(const struct fc_sheet_statement *statement, const char *n
 {
     const char *local = fc_iri_local(statement->predicate);
     const size_t len = strlen(local);
-    for (const char *at = names; local[0] > ' ' && (at = strstr(at, local)); at += len)
+    if (local[0] <= ' ')
+        return false;
+    for (const char *at = strstr(names, local); at; at = strstr(at + len, local))
         if (at[-1] == ' ' && at[len] == ' ')
             return true;
     return false;
