@@ -8,7 +8,8 @@
 #include "node/os/address.h"
 #include "store/util/url.h"
 
-static bool is_proxy(const struct fc_config_http *config, const struct fc_http_address *address)
+static bool is_trusted_proxy(const struct fc_config_http *config,
+                             const struct fc_http_address *address)
 {
     struct fc_ip_network network;
     for (uint32_t i = 0; i < config->proxies_count; i++) {
@@ -20,24 +21,26 @@ static bool is_proxy(const struct fc_config_http *config, const struct fc_http_a
     return false;
 }
 
+/* Reads what a trusted proxy says in the X-Forwarded-* `header` or, without that, in the parameter
+ * `name` of the standard Forwarded header. Returns false if there is nothing. */
 bool fc_http_forwarded(const struct fc_http_call *call, const char *header, const char *name,
                        struct fc_span *value)
 {
     struct fc_http_address address;
-    const char *told = fc_http_connection_last(call, header);
-    const char *standard = told ? NULL : fc_http_connection_last(call, "Forwarded");
-    if ((!told && !standard) || !fc_http_connection_address(call->link, &address) ||
-        !is_proxy(call->server->setup.config, &address)) {
+    const char *x_header = fc_http_connection_last(call, header);
+    const char *standard = x_header ? NULL : fc_http_connection_last(call, "Forwarded");
+    if ((!x_header && !standard) || !fc_http_connection_address(call->link, &address) ||
+        !is_trusted_proxy(call->server->setup.config, &address)) {
         return false;
     }
     if (standard)
         return fc_forwarded_value(fc_span_str(standard), name, value);
-    *value = fc_forwarded_last(fc_span_str(told));
+    *value = fc_forwarded_last(fc_span_str(x_header));
     return value->len > 0;
 }
 
 /* Validates a Host value (RFC 9110, 7.2): it must not contain URL delimiters. */
-static bool host_fits(struct fc_span host)
+static bool is_valid_host(struct fc_span host)
 {
     static const char allowed[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._:[]";
@@ -49,18 +52,20 @@ static bool host_fits(struct fc_span host)
 
 char *fc_http_base(const struct fc_http_call *call, char out[FC_HTTP_BASE_BYTES])
 {
-    const char *own = call->server->url, *named = fc_http_header(call, "Host");
+    const char *listen_url = call->server->url, *host_header = fc_http_header(call, "Host");
     const char *public_url = call->server->setup.config->public_url;
-    struct fc_span host = call->authority.len ? call->authority : fc_span_str(named ? named : "");
-    struct fc_span scheme = fc_span_str(strncmp(own, "https:", 6) == 0 ? "https" : "http");
+    struct fc_span host =
+        call->authority.len ? call->authority : fc_span_str(host_header ? host_header : "");
+    struct fc_span scheme = fc_span_str(strncmp(listen_url, "https:", 6) == 0 ? "https" : "http");
     if (public_url[0]) {
         snprintf(out, FC_HTTP_BASE_BYTES, "%s", public_url);
         return out;
     }
+
     (void)fc_http_forwarded(call, "X-Forwarded-Host", "host", &host);
     (void)fc_http_forwarded(call, "X-Forwarded-Proto", "proto", &scheme);
-    if (!host_fits(host)) {
-        snprintf(out, FC_HTTP_BASE_BYTES, "%s%s", own, call->root);
+    if (!is_valid_host(host)) {
+        snprintf(out, FC_HTTP_BASE_BYTES, "%s%s", listen_url, call->root);
         return out;
     }
     snprintf(out, FC_HTTP_BASE_BYTES, "http%s://%.*s%s",
@@ -70,14 +75,14 @@ char *fc_http_base(const struct fc_http_call *call, char out[FC_HTTP_BASE_BYTES]
 }
 
 /* Accepts only an absolute path of plain segments, so that no response can link to another host. */
-static bool prefix_fits(struct fc_span prefix)
+static bool is_valid_prefix(struct fc_span prefix)
 {
     static const char allowed[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~/";
     for (size_t i = 0; i < prefix.len; i++) {
-        bool name = i > 0 && prefix.data[i - 1] == '/';
+        bool starts_segment = i > 0 && prefix.data[i - 1] == '/';
         if (!memchr(allowed, prefix.data[i], sizeof allowed - 1) ||
-            (name && memchr("/.", prefix.data[i], 2))) {
+            (starts_segment && memchr("/.", prefix.data[i], 2))) {
             return false;
         }
     }
@@ -90,7 +95,7 @@ void fc_http_find_root(struct fc_http_call *call)
     struct fc_span prefix = fc_span_str(fc_url_path(url));
     if (!url[0] && fc_http_forwarded(call, "X-Forwarded-Prefix", "prefix", &prefix)) {
         prefix.len -= prefix.len > 0 && prefix.data[prefix.len - 1] == '/';
-        prefix.len = prefix_fits(prefix) ? prefix.len : 0;
+        prefix.len = is_valid_prefix(prefix) ? prefix.len : 0;
     }
     snprintf(call->root, sizeof call->root, "%.*s", (int)prefix.len, (const char *)prefix.data);
 }

@@ -5,19 +5,21 @@
 #include "node/control/rpc/precedence.h"
 #include "node/state/restricted/links.h"
 
-/* A view lags behind the replica, so the encrypted entry decides whether an offer still exists. */
+/* A view lags behind the replica, so the encrypted ("outer") entry decides whether the decrypted
+ * ("inner") offer still exists. */
 enum fc_err fc_readable_entry(const struct fc_readable *readable, const struct fc_hash *participant,
-                              const struct fc_hash *key_hash, struct fc_buf *hold,
+                              const struct fc_hash *key_hash, struct fc_buf *entry_buf,
                               struct fc_entry *entry, struct fc_replica **from)
 {
     *from = readable->replica;
-    enum fc_err err = fc_replica_entry(*from, participant, key_hash, hold, entry);
+    enum fc_err err = fc_replica_entry(*from, participant, key_hash, entry_buf, entry);
     for (size_t i = 0; i < readable->view_count && err == FC_E_MISSING; i++) {
-        struct fc_hash outer;
-        err = fc_opened_outer(readable->views[i], readable->replica, participant, key_hash, &outer);
+        struct fc_hash outer_hash;
+        err = fc_opened_outer(readable->views[i], readable->replica, participant, key_hash,
+                              &outer_hash);
         if (err == FC_OK) {
             *from = readable->views[i];
-            err = fc_replica_entry(*from, participant, key_hash, hold, entry);
+            err = fc_replica_entry(*from, participant, key_hash, entry_buf, entry);
         }
     }
     return err;
@@ -27,31 +29,33 @@ enum fc_err fc_readable_holders(const struct fc_readable *readable, const struct
                                 fc_readable_holder *each, void *ctx)
 {
     struct fc_holders holders = {.ledger = fc_replica_ledger(readable->replica)};
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     enum fc_err err = fc_holders_add(&holders, readable->replica, key_hash);
     for (size_t i = 0; i < readable->view_count && err == FC_OK; i++)
         err = fc_holders_add(&holders, readable->views[i], key_hash);
+
     for (size_t i = 0; i < holders.count && err == FC_OK; i++) {
         const struct fc_hash *participant = &holders.list[i].participant;
         struct fc_replica *from;
         struct fc_entry entry;
         if (i > 0 && fc_hash_eq(participant, &holders.list[i - 1].participant))
             continue;
-        fc_buf_clear(&hold);
-        err = fc_readable_entry(readable, participant, key_hash, &hold, &entry, &from);
+        fc_buf_clear(&entry_buf);
+        err = fc_readable_entry(readable, participant, key_hash, &entry_buf, &entry, &from);
         if (err == FC_OK)
             err = each(ctx, from, participant, &entry);
         else if (err == FC_E_MISSING)
             err = FC_OK;
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     free(holders.list);
     return err;
 }
 
 /* -- restricted offers ------------------------------------------------------------------------- */
 
-static enum fc_err take_first(void *ctx, const struct fc_entry *entry)
+/* Stops the listing at the first entry, with FC_E_KNOWN. */
+static enum fc_err copy_first_key_hash(void *ctx, const struct fc_entry *entry)
 {
     *(struct fc_hash *)ctx = entry->key_hash;
     return FC_E_KNOWN;
@@ -65,7 +69,7 @@ enum fc_err fc_readable_next_restricted(const struct fc_readable *readable,
     for (size_t i = 0; i < readable->view_count; i++) {
         struct fc_hash first;
         enum fc_err err =
-            fc_replica_entries(readable->views[i], participant, after, take_first, &first);
+            fc_replica_entries(readable->views[i], participant, after, copy_first_key_hash, &first);
         if (err == FC_OK || err == FC_E_MISSING)
             continue;
         if (err != FC_E_KNOWN)
@@ -79,12 +83,13 @@ enum fc_err fc_readable_next_restricted(const struct fc_readable *readable,
 
 enum fc_err fc_readable_encrypted(const struct fc_readable *readable, struct fc_replica *from,
                                   const struct fc_hash *participant, const struct fc_hash *key_hash,
-                                  struct fc_buf *hold, struct fc_entry *encrypted)
+                                  struct fc_buf *entry_buf, struct fc_entry *encrypted)
 {
-    struct fc_hash outer;
-    enum fc_err err = fc_opened_outer(from, readable->replica, participant, key_hash, &outer);
-    return err == FC_OK ? fc_replica_entry(readable->replica, participant, &outer, hold, encrypted)
-                        : err;
+    struct fc_hash outer_hash;
+    enum fc_err err = fc_opened_outer(from, readable->replica, participant, key_hash, &outer_hash);
+    return err == FC_OK
+               ? fc_replica_entry(readable->replica, participant, &outer_hash, entry_buf, encrypted)
+               : err;
 }
 
 bool fc_readable_decrypted(const struct fc_readable *readable, const struct fc_hash *participant,
@@ -92,10 +97,10 @@ bool fc_readable_decrypted(const struct fc_readable *readable, const struct fc_h
 {
     for (size_t i = 0; i < readable->view_count; i++) {
         struct fc_replica *view = readable->views[i];
-        struct fc_hash outer;
+        struct fc_hash outer_hash;
         if (fc_opened_inner(view, participant, encrypted_hash, key_hash) == FC_OK &&
-            fc_opened_outer(view, readable->replica, participant, key_hash, &outer) == FC_OK &&
-            fc_hash_eq(&outer, encrypted_hash))
+            fc_opened_outer(view, readable->replica, participant, key_hash, &outer_hash) == FC_OK &&
+            fc_hash_eq(&outer_hash, encrypted_hash))
             return true;
     }
     return false;

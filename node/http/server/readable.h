@@ -11,39 +11,43 @@ struct fc_readable {
     size_t view_count;
 };
 
-/* Like fc_replica_entry. `*from` is the replica that has the entry and its content: the public
- * one, or else the first view whose copy is current. */
+/* Looks up an entry like fc_replica_entry; `*entry` points into `entry_buf`. `*from` is set to the
+ * replica that has the entry and its content: the public one, or else the first view whose copy is
+ * current. */
 FC_MUST_USE enum fc_err fc_readable_entry(const struct fc_readable *readable,
                                           const struct fc_hash *participant,
-                                          const struct fc_hash *key_hash, struct fc_buf *hold,
+                                          const struct fc_hash *key_hash, struct fc_buf *entry_buf,
                                           struct fc_entry *entry, struct fc_replica **from);
 
-/* Like fc_precedence_holders; each participant is reported once. */
 typedef enum fc_err fc_readable_holder(void *ctx, struct fc_replica *from,
                                        const struct fc_hash *participant,
                                        const struct fc_entry *entry);
+/* Calls `each` once for every participant that has an entry with this key, like
+ * fc_precedence_holders, but including the views. */
 FC_MUST_USE enum fc_err fc_readable_holders(const struct fc_readable *readable,
                                             const struct fc_hash *key_hash,
                                             fc_readable_holder *each, void *ctx);
 
-/* The least key hash above `after` (NULL: the least of all) that a view has for this participant.
- * FC_E_MISSING: there is none; store errors. */
+/* Finds the smallest key hash above `after` that any view has for this participant; `after` may be
+ * NULL. Returns FC_E_MISSING if there is none, or the store's errors. */
 FC_MUST_USE enum fc_err fc_readable_next_restricted(const struct fc_readable *readable,
                                                     const struct fc_hash *participant,
                                                     const struct fc_hash *after,
                                                     struct fc_hash *next);
 
-/* The stored, encrypted entry of an offer in the view `from`. FC_E_MISSING, store errors. */
+/* Finds the encrypted entry in the public replica that an offer in the view `from` was decrypted
+ * from. Returns FC_E_MISSING or the store's errors. */
 FC_MUST_USE enum fc_err fc_readable_encrypted(const struct fc_readable *readable,
                                               struct fc_replica *from,
                                               const struct fc_hash *participant,
-                                              const struct fc_hash *key_hash, struct fc_buf *hold,
-                                              struct fc_entry *encrypted);
-/* The reverse: the hash of the real key. False: the caller cannot read this entry's offer. */
+                                              const struct fc_hash *key_hash,
+                                              struct fc_buf *entry_buf, struct fc_entry *encrypted);
+/* The reverse: finds the hash of an offer's real key from that of its encrypted entry. Returns
+ * false if the caller cannot read the offer. */
 bool fc_readable_decrypted(const struct fc_readable *readable, const struct fc_hash *participant,
                            const struct fc_hash *encrypted_hash, struct fc_hash *key_hash);
 
-/* fc_query_run_with. */
+/* Searches the public replica and the views together; see fc_query_run_with. */
 FC_MUST_USE enum fc_err fc_readable_search(const struct fc_readable *readable,
                                            const struct fc_query *query,
                                            struct fc_query_result **result);

@@ -1,4 +1,5 @@
-/* Handler interface: request parameters, node state, and calls to the daemon. */
+/* A handler's access to the request's parameters and to the node's state. The functions are
+ * documented in http.h. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +10,7 @@
 #include "node/os/clock.h"
 #include "store/util/ascii.h"
 
-enum { STILL_US = 20 * 1000 * 1000 }; /* query the daemon if its snapshot is older */
+enum { SNAPSHOT_FRESH_US = 20 * 1000 * 1000 }; /* query the daemon if its snapshot is older */
 
 bool fc_http_is_head(const struct fc_http_call *call)
 {
@@ -102,7 +103,8 @@ bool fc_http_query_bool(struct fc_http_call *call, const char *name, bool *out)
     return false;
 }
 
-static void refuse_name(struct fc_http_call *call, struct fc_span name, const char *const names[])
+static void refuse_unknown_parameter(struct fc_http_call *call, struct fc_span name,
+                                     const char *const names[])
 {
     char known[900] = "";
     size_t len = 0;
@@ -121,7 +123,7 @@ bool fc_http_query_only(struct fc_http_call *call, const char *const names[])
         while (names[k] && !fc_span_eq(name, fc_span_str(names[k])))
             k++;
         if (!names[k]) {
-            refuse_name(call, name, names);
+            refuse_unknown_parameter(call, name, names);
             return false;
         }
     }
@@ -207,6 +209,7 @@ struct fc_interop *fc_http_interop(const struct fc_http_call *call)
     return call->server->setup.interop;
 }
 
+/* Sends a request to the daemon thread. */
 void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span arguments,
                  fc_http_then *then)
 {
@@ -220,17 +223,18 @@ void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span ar
     call->outcome = FC_HTTP_QUESTION;
 }
 
-/* Responds from the daemon's last snapshot; FC_E_AGAIN: it is too old. */
-static enum fc_err look(struct fc_http_call *call, enum fc_verb verb, struct fc_span arguments,
-                        struct fc_buf *response)
+/* Computes the response from the daemon's last status snapshot. Returns FC_E_AGAIN if there is no
+ * recent one. */
+static enum fc_err answer_from_snapshot(struct fc_http_call *call, enum fc_verb verb,
+                                        struct fc_span arguments, struct fc_buf *response)
 {
     struct fc_snapshots *snapshots = call->server->setup.snapshots;
     struct fc_snapshot snapshot = {0};
     struct fc_service service;
     struct fc_buf request = {0};
-    enum fc_err err =
-        snapshots ? fc_snapshots_take(snapshots, fc_clock_mono_us(), STILL_US, &service, &snapshot)
-                  : FC_E_AGAIN;
+    enum fc_err err = snapshots ? fc_snapshots_take(snapshots, fc_clock_mono_us(),
+                                                    SNAPSHOT_FRESH_US, &service, &snapshot)
+                                : FC_E_AGAIN;
     if (err == FC_OK) {
         service.replica = call->replica;
         fc_service_request(verb, arguments, &request);
@@ -243,21 +247,22 @@ static enum fc_err look(struct fc_http_call *call, enum fc_verb verb, struct fc_
     return err;
 }
 
+/* Answers a status request from the snapshot if possible, and otherwise asks the daemon. */
 void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *then)
 {
-    const struct fc_span none = fc_span("\x90", 1); /* an empty array */
+    const struct fc_span no_arguments = fc_span("\x90", 1); /* an empty MessagePack array */
     struct fc_buf response = {0};
     struct fc_span text, body;
     enum fc_err code;
     if (!fc_http_replica(call))
         return;
-    enum fc_err err = look(call, verb, none, &response);
+    enum fc_err err = answer_from_snapshot(call, verb, no_arguments, &response);
     if (err == FC_OK)
         err = fc_service_read(fc_buf_span(&response), &code, &text, &body);
     if (err == FC_OK)
         then(call, code, text, body);
     else if (err == FC_E_AGAIN)
-        fc_http_ask(call, verb, none, then);
+        fc_http_ask(call, verb, no_arguments, then);
     else
         fc_http_fail_err(call, err, "the node's state cannot be read");
     fc_buf_finish(&response);
@@ -272,6 +277,7 @@ void fc_http_wait(struct fc_http_call *call, struct fc_arrival_mark after, uint6
     call->outcome = FC_HTTP_WAITING;
 }
 
+/* Yields to other requests, by waiting for a millisecond. */
 void fc_http_pause(struct fc_http_call *call, fc_http_handler *then)
 {
     fc_http_wait(call, fc_replica_arrival_mark(call->replica), 1, then);
@@ -279,7 +285,8 @@ void fc_http_pause(struct fc_http_call *call, fc_http_handler *then)
 
 void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then)
 {
-    call->job = (struct fc_background_call){NULL, work, call->kept}; /* its kind is the caller's */
+    /* Without a kind, the server picks the queue by whether the caller is signed in. */
+    call->job = (struct fc_background_call){NULL, work, call->kept};
     call->next = then;
     call->outcome = FC_HTTP_WORKING;
 }
@@ -298,6 +305,7 @@ bool fc_http_stopping(const struct fc_http_call *call)
     return fc_http_is_stopping(call->server);
 }
 
+/* Attaches the handler's own state to the call, and destroys any earlier state. */
 void fc_http_keep(struct fc_http_call *call, void *kept, void (*destroy)(void *kept))
 {
     if (call->kept_destroy)

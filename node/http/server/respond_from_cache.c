@@ -1,5 +1,8 @@
 /* Serving from the response cache. Responses are stored compressed, even if they were sent
- * uncompressed, so that many more fit. */
+ * uncompressed, so that many more fit.
+ *
+ * `call->again` is the call's cache state: `question` is the cache key, `given` means that the
+ * response came from the cache, and `keeps` that it is to be stored. */
 #include <string.h>
 
 #include "node/http/server/inside.h"
@@ -13,11 +16,11 @@ static void add_part(struct fc_hasher *hasher, struct fc_span part)
     fc_hasher_add(hasher, part);
 }
 
-static struct fc_hash question_of(const struct fc_http_call *call)
+static struct fc_hash cache_key(const struct fc_http_call *call)
 {
     const char *language = fc_http_header(call, "Accept-Language");
     struct fc_hasher hasher;
-    uint8_t head[9];
+    uint8_t head[9]; /* the commit number and the content coding */
     fc_put_be64(head, fc_replica_commit_number(call->replica));
     head[8] = (uint8_t)fc_coding_choose(fc_http_header(call, "Accept-Encoding"));
     fc_hasher_init(&hasher, "fedcat.asked.1");
@@ -29,29 +32,31 @@ static struct fc_hash question_of(const struct fc_http_call *call)
     return fc_hasher_end(&hasher);
 }
 
-/* The handler, or the access check, knows who asks. */
+/* Whether the handler or the access check has identified the caller, so that the response may be
+ * specific to them. */
 static bool is_personal(const struct fc_http_call *call)
 {
     return call->identity.caller.method != FC_CALLER_ANONYMOUS;
 }
 
-static bool find(struct fc_http_call *call, struct fc_buf *body)
+static bool load_cached(struct fc_http_call *call, struct fc_buf *body)
 {
-    struct fc_buf kept = {0};
+    struct fc_buf cached = {0};
     unsigned coding = FC_CODING_NONE;
     bool found = fc_response_cache_find(call->server->answers, &call->again.question,
-                                        fc_clock_mono_us(), &kept, &coding);
+                                        fc_clock_mono_us(), &cached, &coding);
     call->coding = (enum fc_coding)coding;
     if (found && coding != FC_CODING_NONE) {
-        *body = kept;
+        *body = cached;
         return true;
     }
-    found = found && fc_block_unpack(call->tools->codec, fc_buf_span(&kept), FC_ANSWER_BYTES_MAX,
+    found = found && fc_block_unpack(call->tools->codec, fc_buf_span(&cached), FC_ANSWER_BYTES_MAX,
                                      body) == FC_OK;
-    fc_buf_finish(&kept);
+    fc_buf_finish(&cached);
     return found;
 }
 
+/* Answers the call from the cache if possible. Returns true if the call has been answered. */
 bool fc_http_again(struct fc_http_call *call, const char *media_type)
 {
     const char *control = fc_http_header(call, "Cache-Control");
@@ -60,8 +65,9 @@ bool fc_http_again(struct fc_http_call *call, const char *media_type)
         return true;
     if ((control && strcasestr(control, "no-cache")) || is_personal(call) || call->is_subrequest)
         return false;
-    call->again.question = question_of(call);
-    call->again.given = find(call, &body);
+
+    call->again.question = cache_key(call);
+    call->again.given = load_cached(call, &body);
     call->again.keeps =
         !call->again.given && fc_response_cache_asked(call->server->answers, &call->again.question);
     if (call->again.given)
@@ -70,6 +76,7 @@ bool fc_http_again(struct fc_http_call *call, const char *media_type)
     return call->again.given;
 }
 
+/* Prevents caching if the response could still be in the cache when it changes at `until_ms`. */
 void fc_http_again_until(struct fc_http_call *call, uint64_t until_ms)
 {
     /* Twice the lifetime, because the answer is not cached at once. */
@@ -77,15 +84,19 @@ void fc_http_again_until(struct fc_http_call *call, uint64_t until_ms)
         call->again.keeps = false;
 }
 
+/* Stores the finished response, if fc_http_again has marked it for that. */
 void fc_http_again_keep(const struct fc_http_call *call)
 {
     struct fc_buf packed = {0};
-    bool plain = call->coding == FC_CODING_NONE;
+    bool is_uncompressed = call->coding == FC_CODING_NONE;
     if (!call->again.keeps || is_personal(call) || call->status != 200 ||
         call->answer.len > FC_ANSWER_BYTES_MAX)
         return;
-    if (!plain || fc_block_pack(call->tools->codec, fc_buf_span(&call->answer), &packed) == FC_OK)
+
+    if (!is_uncompressed ||
+        fc_block_pack(call->tools->codec, fc_buf_span(&call->answer), &packed) == FC_OK)
         fc_response_cache_keep(call->server->answers, &call->again.question, fc_clock_mono_us(),
-                               fc_buf_span(plain ? &packed : &call->answer), call->coding);
+                               fc_buf_span(is_uncompressed ? &packed : &call->answer),
+                               call->coding);
     fc_buf_finish(&packed);
 }

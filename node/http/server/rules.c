@@ -34,6 +34,7 @@ bool fc_http_judge(struct fc_http_call *call, const struct fc_judge_input *input
         err = fc_judge_create(rules, &out->judge);
         fc_ruleset_release(rules);
     }
+
     out->judgement = (struct fc_judgement){FC_JUDGED_NO_RULE, "", "", ""};
     if (err == FC_OK && out->judge)
         err = fc_judge_document(out->judge, input, &out->judgement);
@@ -42,26 +43,29 @@ bool fc_http_judge(struct fc_http_call *call, const struct fc_judge_input *input
     return err == FC_OK;
 }
 
-void fc_http_judged_finish(struct fc_http_judged *judged)
+void fc_http_judged_finish(struct fc_http_judged *validation)
 {
-    fc_judge_destroy(judged->judge);
-    *judged = (struct fc_http_judged){0};
+    fc_judge_destroy(validation->judge);
+    *validation = (struct fc_http_judged){0};
 }
 
-char *fc_http_judged_text(const struct fc_judgement *judgement, char out[FC_HTTP_JUDGED_TEXT_BYTES])
+char *fc_http_judged_text(const struct fc_judgement *result, char out[FC_HTTP_JUDGED_TEXT_BYTES])
 {
-    enum { ROOM = FC_HTTP_JUDGED_TEXT_BYTES - 32 }; /* the rest is for the count */
-    const bool unchecked = judgement->outcome == FC_JUDGED_UNCHECKED;
-    const uint32_t count = unchecked ? 1 : judgement->violations;
+    enum { LIST_BYTES = FC_HTTP_JUDGED_TEXT_BYTES - 32 }; /* the rest is for the count */
+    const bool unchecked = result->outcome == FC_JUDGED_UNCHECKED;
+    /* An unchecked document has one item to list: the reason. */
+    const uint32_t count = unchecked ? 1 : result->violations;
     uint32_t shown = 0;
-    size_t len = (size_t)snprintf(out, ROOM, "The document %s the federation's rules",
+
+    size_t len = (size_t)snprintf(out, LIST_BYTES, "The document %s the federation's rules",
                                   unchecked ? "cannot be checked against" : "does not conform to");
-    for (; shown < count && (unchecked || shown < judgement->result_count); shown++) {
-        const char *text = unchecked ? judgement->detail : judgement->results[shown].problem;
-        if (len + strlen(text) + 2 >= ROOM)
+    for (; shown < count && (unchecked || shown < result->result_count); shown++) {
+        const char *text = unchecked ? result->detail : result->results[shown].problem;
+        if (len + strlen(text) + 2 >= LIST_BYTES)
             break;
-        len += (size_t)snprintf(out + len, ROOM - len, "%s %s", shown ? ";" : ":", text);
+        len += (size_t)snprintf(out + len, LIST_BYTES - len, "%s %s", shown ? ";" : ":", text);
     }
+
     if (shown < count && !unchecked)
         len += (size_t)snprintf(out + len, FC_HTTP_JUDGED_TEXT_BYTES - len,
                                 " (%" PRIu32 " violations in all)", count);
@@ -69,7 +73,7 @@ char *fc_http_judged_text(const struct fc_judgement *judgement, char out[FC_HTTP
     return out;
 }
 
-static void refuse(struct fc_http_call *call, const struct fc_http_judged *judged)
+static void refuse_nonconforming(struct fc_http_call *call, const struct fc_http_judged *validation)
 {
     char text[FC_HTTP_JUDGED_TEXT_BYTES];
     struct fc_buf body = {0};
@@ -79,12 +83,13 @@ static void refuse(struct fc_http_call *call, const struct fc_http_judged *judge
     fc_json_text(json, "title", "Unprocessable Content");
     fc_json_uint(json, "status", 422);
     fc_json_text(json, "code", "NONCONFORMING");
-    fc_json_text(json, "detail", fc_http_judged_text(&judged->judgement, text));
+    fc_json_text(json, "detail", fc_http_judged_text(&validation->judgement, text));
     fc_json_object(json, "validation");
-    fc_json_hash(json, "rules", &judged->rules);
-    fc_judgement_json(json, &judged->judgement);
+    fc_json_hash(json, "rules", &validation->rules);
+    fc_judgement_json(json, &validation->judgement);
     fc_json_end(json);
     fc_json_end(json);
+
     enum fc_err err = fc_json_write(json, &body);
     if (err == FC_OK)
         fc_http_reply(call, 422, "application/problem+json", &body);
@@ -94,20 +99,21 @@ static void refuse(struct fc_http_call *call, const struct fc_http_judged *judge
     fc_buf_finish(&body);
 }
 
-static bool conforms(struct fc_http_call *call, struct fc_span document)
+static bool check_conformance(struct fc_http_call *call, struct fc_span document)
 {
-    struct fc_http_judged judged = {0};
-    bool passes = fc_http_judge(call, &(struct fc_judge_input){.content = document}, &judged);
-    if (passes && fc_judgement_fails(&judged.judgement)) {
-        refuse(call, &judged);
+    struct fc_http_judged validation = {0};
+    bool passes = fc_http_judge(call, &(struct fc_judge_input){.content = document}, &validation);
+    if (passes && fc_judgement_fails(&validation.judgement)) {
+        refuse_nonconforming(call, &validation);
         passes = false;
     }
-    fc_http_judged_finish(&judged);
+    fc_http_judged_finish(&validation);
     return passes;
 }
 
 bool fc_http_conforms_if_strict(struct fc_http_call *call, struct fc_span document)
 {
     bool strict = false;
-    return fc_http_query_bool(call, "strict", &strict) && (!strict || conforms(call, document));
+    return fc_http_query_bool(call, "strict", &strict) &&
+           (!strict || check_conformance(call, document));
 }

@@ -25,7 +25,8 @@ static const struct fc_http_route *find_route(struct fc_http_call *sub)
     return NULL;
 }
 
-/* False: `sub` has been answered. */
+/* Points the subrequest's query fields into `query`. Returns false if it has answered `sub` with an
+ * error. */
 static bool set_fields(struct fc_http_call *sub, const struct fc_buf *query)
 {
     if (query->failed) {
@@ -72,6 +73,7 @@ unsigned fc_http_subrequest_run(struct fc_http_call *call, struct fc_http_subreq
     sub.route = find_route(&sub);
     assert(sub.route && (sub.route->flags & ~call->route->flags) == 0 &&
            (call->route->flags & FC_HTTP_ACCESS_MASK) == FC_HTTP_READER);
+
     pass_snapshots(call, &sub);
     if (set_fields(&sub, &request->query))
         sub.route->handle(&sub);
@@ -80,7 +82,7 @@ unsigned fc_http_subrequest_run(struct fc_http_call *call, struct fc_http_subreq
 
     fc_buf_finish(body);
     *body = sub.answer;
-    if (sub.still.data)
+    if (sub.still.data) /* the handler replied with static bytes */
         fc_buf_append(body, sub.still.data, sub.still.len);
     for (size_t i = 0; i < sub.header_count; i++)
         free(sub.headers[i].value);

@@ -10,6 +10,7 @@ struct fc_http_subrequest {
     struct fc_buf query; /* each parameter's name and value, unescaped and each followed by a NUL */
 };
 
+/* Adds a query parameter. Both strings are copied. */
 void fc_http_subrequest_add(struct fc_http_subrequest *request, const char *name,
                             const char *value);
 /* Returns the status, and replaces `body` with the uncompressed response; that of an error is a

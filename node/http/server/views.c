@@ -2,8 +2,8 @@
 
 #include "node/http/server/inside.h"
 
-/* A reader never silently gets the public answer instead. */
-static void refuse(struct fc_http_call *call, enum fc_err err)
+/* If the views cannot be opened, a reader gets an error, and never silently the public response. */
+static void reply_views_unavailable(struct fc_http_call *call, enum fc_err err)
 {
     if (err == FC_E_BOUND) {
         fc_http_fail(call, 403, "VIEWS",
@@ -29,13 +29,14 @@ bool fc_http_readable(struct fc_http_call *call, struct fc_readable *readable)
     *readable = (struct fc_readable){.replica = fc_http_replica(call)};
     if (!readable->replica || !fc_http_is_reader(call))
         return readable->replica != NULL;
+
     call->touched_views = true;
     if (!call->has_views) {
         enum fc_err err =
             fc_private_snapshot_begin(call->server->setup.private_views, readable->replica,
                                       caller->reads_for, caller->reads_for_count, &call->views);
         if (err != FC_OK) {
-            refuse(call, err);
+            reply_views_unavailable(call, err);
             return false;
         }
         call->has_views = true;
@@ -48,13 +49,15 @@ bool fc_http_readable(struct fc_http_call *call, struct fc_readable *readable)
 bool fc_http_readable_for(struct fc_http_call *call, const struct fc_hash *participant,
                           const struct fc_hash *key_hash, struct fc_readable *readable)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
     *readable = (struct fc_readable){.replica = fc_http_replica(call)};
     if (!readable->replica || !fc_http_is_reader(call))
         return readable->replica != NULL;
-    enum fc_err err = fc_replica_entry(readable->replica, participant, key_hash, &hold, &entry);
-    fc_buf_finish(&hold);
+
+    enum fc_err err =
+        fc_replica_entry(readable->replica, participant, key_hash, &entry_buf, &entry);
+    fc_buf_finish(&entry_buf);
     return err != FC_E_MISSING || fc_http_readable(call, readable);
 }
 

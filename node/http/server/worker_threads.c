@@ -15,20 +15,22 @@
 #include "store/util/list.h"
 #include "store/util/thread.h"
 
-enum { FILES_MS = 100 }; /* delay before retrying accept() after running out of descriptors */
+enum {
+    ACCEPT_RETRY_MS = 100
+}; /* delay before retrying accept() after running out of descriptors */
 
-struct newcomer {
+struct accepted_socket {
     int fd;
-    socklen_t len;
-    struct sockaddr_storage from;
+    socklen_t address_len;
+    struct sockaddr_storage address;
 };
-struct newcomers {
-    struct newcomer *list;
+struct socket_list {
+    struct accepted_socket *list;
     size_t count, cap;
 };
 
 struct fc_http_loop {
-    struct fc_http_loops *all;
+    struct fc_http_loops *pool;
     struct MHD_Daemon *server;
     struct fc_thread thread;
     atomic_bool ended;
@@ -36,16 +38,16 @@ struct fc_http_loop {
     int wake_fd;
     uint32_t connections_max;
     /* Protected by the shared mutex: */
-    uint32_t load; /* its connections, including newly assigned ones */
-    struct newcomers given;
+    uint32_t load;               /* its connections, including newly assigned ones */
+    struct socket_list assigned; /* accepted for this loop, but not yet added to its server */
     struct fc_http_loop *next;
 };
 
 struct fc_http_loops {
     struct fc_http_loop *first;
     /* Never held while libmicrohttpd runs. */
-    pthread_mutex_t mutex; /* guards `listening`, and each loop's `load` and `given` */
-    int listening;         /* -1: no longer accepting */
+    pthread_mutex_t mutex; /* guards `listen_fd`, and each loop's `load` and `assigned` */
+    int listen_fd;         /* -1: no longer accepting */
 };
 
 enum fc_err fc_http_loops_create(struct fc_http_loops **out)
@@ -54,7 +56,7 @@ enum fc_err fc_http_loops_create(struct fc_http_loops **out)
     if (!*out)
         return FC_E_NOMEM;
     pthread_mutex_init(&(*out)->mutex, NULL); /* cannot fail */
-    (*out)->listening = -1;
+    (*out)->listen_fd = -1;
     return FC_OK;
 }
 
@@ -73,115 +75,121 @@ enum fc_err fc_http_loops_add(struct fc_http_loops *loops, void *server, uint32_
     loop->server = server;
     loop->epoll_fd = info->epoll_fd;
     loop->wake_fd = wake_fd;
-    loop->all = loops;
+    loop->pool = loops;
     loop->connections_max = connections_max;
     loop->next = loops->first;
     loops->first = loop;
     return FC_OK;
 }
 
-static uint32_t connections(const struct fc_http_loop *loop)
+static uint32_t count_connections(const struct fc_http_loop *loop)
 {
     const union MHD_DaemonInfo *info =
         MHD_get_daemon_info(loop->server, MHD_DAEMON_INFO_CURRENT_CONNECTIONS);
     return info ? info->num_connections : loop->connections_max;
 }
 
-static bool has_room(const struct fc_http_loop *loop)
+static bool has_capacity(const struct fc_http_loop *loop)
 {
     return loop->load < loop->connections_max;
 }
 
-/* NULL: all loops are full. Ties go to the loop that is awake. */
-static struct fc_http_loop *least_loaded(struct fc_http_loop *awake)
+/* Returns the loop with the fewest connections, or NULL if all are full. Ties go to `self`, which
+ * is already awake. */
+static struct fc_http_loop *least_loaded(struct fc_http_loop *self)
 {
-    struct fc_http_loop *best = has_room(awake) ? awake : NULL;
-    for (struct fc_http_loop *loop = awake->all->first; loop; loop = loop->next)
-        if (has_room(loop) && (!best || loop->load < best->load))
+    struct fc_http_loop *best = has_capacity(self) ? self : NULL;
+    for (struct fc_http_loop *loop = self->pool->first; loop; loop = loop->next)
+        if (has_capacity(loop) && (!best || loop->load < best->load))
             best = loop;
     return best;
 }
 
-/* Accepts and assigns pending connections while there is capacity. False: the system ran out of
- * descriptors or memory. */
-static bool deal_newcomers(struct fc_http_loop *awake)
+/* Accepts and assigns pending connections while there is capacity, with the mutex held. Returns
+ * false if the system ran out of descriptors or memory. */
+static bool accept_connections(struct fc_http_loop *self)
 {
     struct fc_http_loop *loop;
-    while ((loop = least_loaded(awake))) {
-        struct newcomers *given = &loop->given;
-        if (!fc_list_room(given->list, given->count, given->cap))
+    while ((loop = least_loaded(self))) {
+        struct socket_list *assigned = &loop->assigned;
+        if (!fc_list_room(assigned->list, assigned->count, assigned->cap))
             return false;
-        struct newcomer *one = &given->list[given->count];
-        one->len = sizeof one->from;
-        one->fd = accept4(loop->all->listening, (struct sockaddr *)&one->from, &one->len,
-                          SOCK_CLOEXEC | SOCK_NONBLOCK);
-        if (one->fd < 0)
+        struct accepted_socket *accepted = &assigned->list[assigned->count];
+        accepted->address_len = sizeof accepted->address;
+        accepted->fd = accept4(loop->pool->listen_fd, (struct sockaddr *)&accepted->address,
+                               &accepted->address_len, SOCK_CLOEXEC | SOCK_NONBLOCK);
+        if (accepted->fd < 0)
             return errno != EMFILE && errno != ENFILE && errno != ENOBUFS;
         loop->load++;
-        if (++given->count == 1 && loop != awake)
+        if (++assigned->count == 1 && loop != self)
             fc_http_loop_wake(loop);
     }
     return true;
 }
 
-/* False: as for deal_newcomers. */
-static bool take_newcomers(struct fc_http_loop *loop, bool some_wait)
+/* Accepts connections if `listener_ready`, and adds those assigned to this loop to its server.
+ * Returns false if accepting ran out of descriptors or memory. */
+static bool adopt_connections(struct fc_http_loop *loop, bool listener_ready)
 {
-    pthread_mutex_lock(&loop->all->mutex);
-    bool dealt = !some_wait || loop->all->listening < 0 || deal_newcomers(loop);
-    struct newcomers given = loop->given;
-    loop->given = (struct newcomers){0};
-    pthread_mutex_unlock(&loop->all->mutex);
-    for (size_t i = 0; i < given.count; i++) { /* closed on failure */
-        (void)MHD_add_connection(loop->server, given.list[i].fd,
-                                 (struct sockaddr *)&given.list[i].from, given.list[i].len);
+    pthread_mutex_lock(&loop->pool->mutex);
+    bool can_accept = !listener_ready || loop->pool->listen_fd < 0 || accept_connections(loop);
+    struct socket_list assigned = loop->assigned;
+    loop->assigned = (struct socket_list){0};
+    pthread_mutex_unlock(&loop->pool->mutex);
+
+    /* MHD_add_connection closes the socket if it fails. */
+    for (size_t i = 0; i < assigned.count; i++) {
+        (void)MHD_add_connection(loop->server, assigned.list[i].fd,
+                                 (struct sockaddr *)&assigned.list[i].address,
+                                 assigned.list[i].address_len);
     }
-    free(given.list);
-    return dealt;
+    free(assigned.list);
+    return can_accept;
 }
 
-enum { TO_DO, WOKEN, NEWCOMERS, FDS };
+enum { POLL_MHD, POLL_WAKEUP, POLL_LISTENER, POLL_COUNT };
 
 /* Does the pending work and sets up `fds`. Returns the timeout for poll(2). */
-static int work(struct fc_http_loop *loop, struct pollfd fds[FDS])
+static int run_once(struct fc_http_loop *loop, struct pollfd fds[POLL_COUNT])
 {
     MHD_UNSIGNED_LONG_LONG wait_ms = INT32_MAX;
-    bool dealt = take_newcomers(loop, fds[NEWCOMERS].revents != 0);
+    bool can_accept = adopt_connections(loop, fds[POLL_LISTENER].revents != 0);
     MHD_run(loop->server);
-    bool timed = MHD_get_timeout(loop->server, &wait_ms) == MHD_YES;
-    if (!dealt && (!timed || wait_ms > FILES_MS)) {
-        wait_ms = FILES_MS;
-        timed = true;
+    bool has_timeout = MHD_get_timeout(loop->server, &wait_ms) == MHD_YES;
+    if (!can_accept && (!has_timeout || wait_ms > ACCEPT_RETRY_MS)) {
+        wait_ms = ACCEPT_RETRY_MS;
+        has_timeout = true;
     }
-    uint32_t held = connections(loop);
-    pthread_mutex_lock(&loop->all->mutex);
-    loop->load = held + (uint32_t)loop->given.count;
-    fds[NEWCOMERS].fd = has_room(loop) && dealt ? loop->all->listening : -1;
-    pthread_mutex_unlock(&loop->all->mutex);
-    return !timed ? -1 : wait_ms < INT32_MAX ? (int)wait_ms : INT32_MAX;
+
+    uint32_t open_count = count_connections(loop);
+    pthread_mutex_lock(&loop->pool->mutex);
+    loop->load = open_count + (uint32_t)loop->assigned.count;
+    fds[POLL_LISTENER].fd = has_capacity(loop) && can_accept ? loop->pool->listen_fd : -1;
+    pthread_mutex_unlock(&loop->pool->mutex);
+    return !has_timeout ? -1 : wait_ms < INT32_MAX ? (int)wait_ms : INT32_MAX;
 }
 
-static void *run(void *arg)
+static void *run_loop(void *arg)
 {
     struct fc_http_loop *loop = arg;
-    struct pollfd fds[FDS] = {[TO_DO] = {.fd = loop->epoll_fd, .events = POLLIN},
-                              [WOKEN] = {.fd = loop->wake_fd, .events = POLLIN},
-                              [NEWCOMERS] = {.fd = -1, .events = POLLIN}};
+    struct pollfd fds[POLL_COUNT] = {[POLL_MHD] = {.fd = loop->epoll_fd, .events = POLLIN},
+                                     [POLL_WAKEUP] = {.fd = loop->wake_fd, .events = POLLIN},
+                                     [POLL_LISTENER] = {.fd = -1, .events = POLLIN}};
     while (!atomic_load(&loop->ended)) {
         eventfd_t count;
-        if (fds[WOKEN].revents)
+        if (fds[POLL_WAKEUP].revents)
             (void)eventfd_read(loop->wake_fd, &count); /* reset before doing the work it signals */
-        int wait_ms = work(loop, fds);
-        (void)poll(fds, FDS, wait_ms);
+        int wait_ms = run_once(loop, fds);
+        (void)poll(fds, POLL_COUNT, wait_ms);
     }
     return NULL;
 }
 
-enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listening)
+enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listen_fd)
 {
-    loops->listening = listening;
+    loops->listen_fd = listen_fd;
     for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next)
-        if (!fc_thread_start(&loop->thread, "http", FC_THREAD_READER, run, loop))
+        if (!fc_thread_start(&loop->thread, "http", FC_THREAD_READER, run_loop, loop))
             return FC_E_NOMEM;
     return FC_OK;
 }
@@ -189,7 +197,7 @@ enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listening)
 void fc_http_loops_yield(struct fc_http_loops *loops)
 {
     pthread_mutex_lock(&loops->mutex);
-    loops->listening = -1;
+    loops->listen_fd = -1;
     pthread_mutex_unlock(&loops->mutex);
     for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next)
         fc_http_loop_wake(loop);
@@ -208,9 +216,9 @@ void fc_http_loops_destroy(struct fc_http_loops *loops)
     }
     for (struct fc_http_loop *loop = loops->first, *next; loop; loop = next) {
         next = loop->next;
-        for (size_t i = 0; i < loop->given.count; i++)
-            close(loop->given.list[i].fd);
-        free(loop->given.list);
+        for (size_t i = 0; i < loop->assigned.count; i++)
+            close(loop->assigned.list[i].fd);
+        free(loop->assigned.list);
         MHD_stop_daemon(loop->server);
         close(loop->wake_fd);
         free(loop);
@@ -219,10 +227,10 @@ void fc_http_loops_destroy(struct fc_http_loops *loops)
     free(loops);
 }
 
-struct fc_http_loop *fc_http_loop_of(const struct fc_http_loops *loops, void *link)
+struct fc_http_loop *fc_http_loop_of(const struct fc_http_loops *loops, void *connection)
 {
     const union MHD_ConnectionInfo *info =
-        MHD_get_connection_info(link, MHD_CONNECTION_INFO_DAEMON);
+        MHD_get_connection_info(connection, MHD_CONNECTION_INFO_DAEMON);
     struct fc_http_loop *loop = loops->first;
     while (loop->next && loop->server != info->daemon)
         loop = loop->next;

@@ -7,13 +7,14 @@
 #include "store/util/text/audience_words.h"
 #include "store/util/text/words.h"
 
-static bool has_access(const struct fc_http_call *call, enum fc_http_access access)
+static bool is_write_with_access(const struct fc_http_call *call, enum fc_http_access access)
 {
     return call->method != FC_HTTP_GET && (call->route->flags & FC_HTTP_ACCESS_MASK) == access;
 }
 
-/* Its value would name a group, even if that is "public". Letters alone count, so that "for[]" and
- * an "&amp;for" from HTML are recognised too. */
+/* Whether a parameter's name looks like a mistake for "for". Its value is then meant as a group,
+ * even if it is "public". Only letters count, so that "for[]" and an "&amp;for" from HTML are
+ * recognised too. */
 static bool resembles_for(struct fc_span name)
 {
     static const char *const words[] = {"group",  "groups", "forgroup", "groupname",
@@ -27,7 +28,7 @@ static bool resembles_for(struct fc_span name)
            fc_word_edits(fc_span(letters, len), fc_span_str("for"), 1) <= 1;
 }
 
-static void refuse_secrecy(struct fc_http_call *call, struct fc_span name)
+static void refuse_parameter(struct fc_http_call *call, struct fc_span name)
 {
     fc_http_fail(call, 400, "QUERY",
                  "\"%.*s\" does not restrict an offer; nothing was changed. To publish to a group, "
@@ -41,7 +42,7 @@ bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span 
     if (fc_span_eq(name, fc_span_str("for")) ||
         !(resembles_for(name) || fc_audience_asks_secrecy(fc_audience_label_of(name), value)))
         return false;
-    refuse_secrecy(call, name);
+    refuse_parameter(call, name);
     return true;
 }
 
@@ -54,14 +55,14 @@ bool fc_http_refuse_public_false(struct fc_http_call *call)
     return false;
 }
 
-/* Returns what is wrong, or NULL. */
+/* Reads the group from the path or from "for". Returns an error message, or NULL. */
 static const char *read_group(struct fc_http_call *call, struct fc_api_audience *out)
 {
     struct fc_span group = fc_http_param(call, "group"), other;
     const bool in_path = group.len > 0;
     if (!in_path && !fc_http_query(call, "for", &group))
         return NULL;
-    if (has_access(call, FC_HTTP_SIGNED_BODY))
+    if (is_write_with_access(call, FC_HTTP_SIGNED_BODY))
         return "\"for\" cannot restrict what is already signed; nothing was changed.";
     if (group.len == 0 || group.len >= sizeof out->group || memchr(group.data, 0, group.len) ||
         fc_http_query_at(call, "for", in_path ? 0 : 1, &other))
@@ -71,17 +72,18 @@ static const char *read_group(struct fc_http_call *call, struct fc_api_audience 
     return out->is_public ? "\"public\" cannot be combined with a group." : NULL;
 }
 
-/* A valid "public=false" is left to fc_http_refuse_public_false: it is right for a deletion, and
- * for an edit of a restricted offer. */
+/* Answers 400 and returns true if any parameter looks like a mistake for "for". A valid
+ * "public=false" is left to fc_http_refuse_public_false: it is right for a deletion, and for an
+ * edit of a restricted offer. */
 static bool refuse_mistakes(struct fc_http_call *call)
 {
     for (size_t i = 0; i < call->field_count; i++) {
         const struct fc_span name = call->fields[i].name, value = call->fields[i].value;
         bool is_public;
-        const bool is_valid = fc_span_eq(name, fc_span_str("public")) &&
-                              fc_http_parse_bool(value, &is_public) &&
-                              has_access(call, FC_HTTP_PUBLISHER) && !call->audience.is_public;
-        if (!is_valid && fc_http_refuse_mistake_for_group(call, name, value))
+        const bool is_public_false =
+            fc_span_eq(name, fc_span_str("public")) && fc_http_parse_bool(value, &is_public) &&
+            is_write_with_access(call, FC_HTTP_PUBLISHER) && !call->audience.is_public;
+        if (!is_public_false && fc_http_refuse_mistake_for_group(call, name, value))
             return true;
     }
     return false;
@@ -91,9 +93,11 @@ void fc_http_check_write_query(struct fc_http_call *call)
 {
     struct fc_api_audience *audience = &call->audience;
     struct fc_span value;
-    if ((!has_access(call, FC_HTTP_PUBLISHER) && !has_access(call, FC_HTTP_SIGNED_BODY)) ||
+    if ((!is_write_with_access(call, FC_HTTP_PUBLISHER) &&
+         !is_write_with_access(call, FC_HTTP_SIGNED_BODY)) ||
         call->outcome != FC_HTTP_NOTHING)
         return;
+
     if (fc_http_query(call, "public", &value))
         (void)fc_http_parse_bool(value, &audience->is_public); /* an error is reported below */
     const char *problem = read_group(call, audience);
@@ -104,12 +108,16 @@ void fc_http_check_write_query(struct fc_http_call *call)
     if ((!audience->group[0] && refuse_mistakes(call)) ||
         !fc_http_query_bool(call, "public", &audience->is_public))
         return;
-    call->is_read = call->field_marks; /* "for" has an effect only if the handler asks for it */
+
+    /* From here on, record which parameters the handler reads: "for" has an effect only if it
+     * does. */
+    call->is_read = call->field_marks;
 }
 
 const struct fc_api_audience *fc_http_audience(struct fc_http_call *call)
 {
     struct fc_span value;
+    /* Mark both parameters as read. */
     (void)fc_http_query(call, "for", &value);
     (void)fc_http_query(call, "public", &value);
     return &call->audience;
@@ -118,28 +126,29 @@ const struct fc_api_audience *fc_http_audience(struct fc_http_call *call)
 void fc_http_resulting_group(struct fc_http_call *call, struct fc_span former,
                              char out[FC_RESTRICTED_NAME_BYTES_MAX + 1])
 {
-    const struct fc_api_audience *named = fc_http_audience(call);
-    const bool keeps = former.len > 0 && !named->group[0] && !named->is_public;
-    const struct fc_span group = keeps ? former : fc_span_str(named->group);
-    (void)snprintf(out, sizeof named->group, "%.*s", (int)group.len, (const char *)group.data);
+    const struct fc_api_audience *requested = fc_http_audience(call);
+    const bool keeps_group = former.len > 0 && !requested->group[0] && !requested->is_public;
+    const struct fc_span group = keeps_group ? former : fc_span_str(requested->group);
+    (void)snprintf(out, sizeof requested->group, "%.*s", (int)group.len, (const char *)group.data);
 }
 
+/* Looks up the first operation's key in the public replica. Returns FC_OK if it is there. */
 static enum fc_err find_public_entry(struct fc_http_call *call, const struct fc_write *write)
 {
     const struct fc_hash key_hash = fc_key_hash(write->ops[0].key);
     struct fc_replica *replica = fc_http_replica_if_readable(call);
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
     if (!replica)
         return FC_E_AGAIN;
-    enum fc_err err = fc_replica_entry(replica, &write->participant, &key_hash, &hold, &entry);
-    fc_buf_finish(&hold);
+    enum fc_err err = fc_replica_entry(replica, &write->participant, &key_hash, &entry_buf, &entry);
+    fc_buf_finish(&entry_buf);
     return err;
 }
 
-/* The hash of a restricted offer's real key would confirm a guess, so only public entries are
- * named. */
-static void audit(struct fc_http_call *call, const struct fc_write *write)
+/* Tells the audit log what the write changes. Only public entries are named, because the hash of a
+ * restricted offer's real key would confirm a guess. */
+static void set_audit_subject(struct fc_http_call *call, const struct fc_write *write)
 {
     fc_http_audit(call, &write->participant, fc_span(NULL, 0));
     if (write->op_count == 0 || write->content_count > 1 || write->audience.group)
@@ -166,13 +175,14 @@ void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_the
                                                                    : FC_ASKER_PUBLISHER;
     write.audience = (struct fc_audience){.otherwise = write.audience.otherwise};
     if (write.content_count > 0) {
-        const struct fc_api_audience *named = fc_http_audience(call);
-        write.audience.group = named->group[0] ? named->group : NULL;
-        write.audience.is_public = named->is_public;
+        const struct fc_api_audience *requested = fc_http_audience(call);
+        write.audience.group = requested->group[0] ? requested->group : NULL;
+        write.audience.is_public = requested->is_public;
         if (!edits_restricted_offer(call, &write) && fc_http_refuse_public_false(call))
             return;
     }
-    audit(call, &write);
+
+    set_audit_subject(call, &write);
     const enum fc_verb verb = fc_write_pack(&write, &arguments);
     if (fc_buf_check(&arguments) == FC_OK)
         fc_http_ask(call, verb, fc_buf_span(&arguments), then);
