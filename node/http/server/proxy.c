@@ -54,8 +54,9 @@ char *fc_http_base(const struct fc_http_call *call, char out[FC_HTTP_BASE_BYTES]
 {
     const char *listen_url = call->server->url, *host_header = fc_http_header(call, "Host");
     const char *public_url = call->server->setup.config->public_url;
-    struct fc_span host =
-        call->authority.len ? call->authority : fc_span_str(host_header ? host_header : "");
+    struct fc_span host = call->authority;
+    if (host.len == 0)
+        host = fc_span_str(host_header ? host_header : "");
     struct fc_span scheme = fc_span_str(strncmp(listen_url, "https:", 6) == 0 ? "https" : "http");
     if (public_url[0]) {
         snprintf(out, FC_HTTP_BASE_BYTES, "%s", public_url);
@@ -94,8 +95,10 @@ void fc_http_find_root(struct fc_http_call *call)
     const char *url = call->server->setup.config->public_url;
     struct fc_span prefix = fc_span_str(fc_url_path(url));
     if (!url[0] && fc_http_forwarded(call, "X-Forwarded-Prefix", "prefix", &prefix)) {
-        prefix.len -= prefix.len > 0 && prefix.data[prefix.len - 1] == '/';
-        prefix.len = is_valid_prefix(prefix) ? prefix.len : 0;
+        if (prefix.len > 0 && prefix.data[prefix.len - 1] == '/')
+            prefix.len--;
+        if (!is_valid_prefix(prefix))
+            prefix.len = 0;
     }
     snprintf(call->root, sizeof call->root, "%.*s", (int)prefix.len, (const char *)prefix.data);
 }

@@ -39,12 +39,15 @@ bool fc_http_query_at(const struct fc_http_call *call, const char *name, size_t 
                       struct fc_span *value)
 {
     for (size_t i = 0; i < call->field_count; i++) {
-        if (fc_span_eq(call->fields[i].name, fc_span_str(name)) && index-- == 0) {
+        if (!fc_span_eq(call->fields[i].name, fc_span_str(name)))
+            continue;
+        if (index == 0) {
             if (call->is_read)
                 call->is_read[i] = true;
             *value = call->fields[i].value;
             return true;
         }
+        index--;
     }
     return false;
 }
@@ -110,9 +113,10 @@ static void refuse_unknown_parameter(struct fc_http_call *call, struct fc_span n
     size_t len = 0;
     for (size_t i = 0; names[i] && len < sizeof known; i++)
         len += (size_t)snprintf(known + len, sizeof known - len, "%s%s", i ? ", " : "", names[i]);
+    const int quoted_len =
+        name.len < FC_HTTP_QUOTED_NAME_BYTES ? (int)name.len : FC_HTTP_QUOTED_NAME_BYTES;
     fc_http_fail(call, 400, "QUERY", "Unknown parameter \"%.*s\". Supported parameters: %s.",
-                 (int)(name.len < 40 ? name.len : 40), (const char *)name.data,
-                 names[0] ? known : "none");
+                 quoted_len, (const char *)name.data, names[0] ? known : "none");
 }
 
 bool fc_http_query_only(struct fc_http_call *call, const char *const names[])
@@ -130,14 +134,22 @@ bool fc_http_query_only(struct fc_http_call *call, const char *const names[])
     return true;
 }
 
+/* Tells the user where to find the hash that this path parameter takes. */
+static const char *hash_source_hint(const char *name)
+{
+    if (strcmp(name, "participant") == 0)
+        return "listed by /v1/participants";
+    if (strcmp(name, "key") == 0)
+        return "in an entry's \"key_hash\"";
+    return "in the \"record\" field of /v1/changes";
+}
+
 bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_hash *out)
 {
     if (fc_span_unhex(fc_http_param(call, name), out->b, 32))
         return true;
     fc_http_fail(call, 400, "PATH", "\"%s\" must be 64 hexadecimal digits, as %s.", name,
-                 strcmp(name, "participant") == 0 ? "listed by /v1/participants"
-                 : strcmp(name, "key") == 0       ? "in an entry's \"key_hash\""
-                                                  : "in the \"record\" field of /v1/changes");
+                 hash_source_hint(name));
     return false;
 }
 
@@ -232,9 +244,10 @@ static enum fc_err answer_from_snapshot(struct fc_http_call *call, enum fc_verb 
     struct fc_snapshot snapshot = {0};
     struct fc_service service;
     struct fc_buf request = {0};
-    enum fc_err err = snapshots ? fc_snapshots_take(snapshots, fc_clock_mono_us(),
-                                                    SNAPSHOT_FRESH_US, &service, &snapshot)
-                                : FC_E_AGAIN;
+    enum fc_err err = FC_E_AGAIN;
+    if (snapshots)
+        err = fc_snapshots_take(snapshots, fc_clock_mono_us(), SNAPSHOT_FRESH_US, &service,
+                                &snapshot);
     if (err == FC_OK) {
         service.replica = call->replica;
         fc_service_request(verb, arguments, &request);

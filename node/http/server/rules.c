@@ -114,6 +114,7 @@ static bool check_conformance(struct fc_http_call *call, struct fc_span document
 bool fc_http_conforms_if_strict(struct fc_http_call *call, struct fc_span document)
 {
     bool strict = false;
-    return fc_http_query_bool(call, "strict", &strict) &&
-           (!strict || check_conformance(call, document));
+    if (!fc_http_query_bool(call, "strict", &strict))
+        return false;
+    return !strict || check_conformance(call, document);
 }

@@ -100,8 +100,9 @@ uint64_t fc_tls_files_expiry_ms(const struct fc_tls_files *files)
 {
     struct tm end = {0};
     X509 *certificate = parse_certificate(files->certificate);
-    time_t seconds =
-        certificate && ASN1_TIME_to_tm(X509_get0_notAfter(certificate), &end) ? timegm(&end) : 0;
+    time_t seconds = 0;
+    if (certificate && ASN1_TIME_to_tm(X509_get0_notAfter(certificate), &end))
+        seconds = timegm(&end);
     X509_free(certificate);
     ERR_clear_error();
     return seconds > 0 ? (uint64_t)seconds * 1000 : 0;

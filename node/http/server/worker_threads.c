@@ -109,8 +109,7 @@ static struct fc_http_loop *least_loaded(struct fc_http_loop *self)
  * false if the system ran out of descriptors or memory. */
 static bool accept_connections(struct fc_http_loop *self)
 {
-    struct fc_http_loop *loop;
-    while ((loop = least_loaded(self))) {
+    for (struct fc_http_loop *loop = least_loaded(self); loop; loop = least_loaded(self)) {
         struct socket_list *assigned = &loop->assigned;
         if (!fc_list_room(assigned->list, assigned->count, assigned->cap))
             return false;
@@ -121,7 +120,8 @@ static bool accept_connections(struct fc_http_loop *self)
         if (accepted->fd < 0)
             return errno != EMFILE && errno != ENFILE && errno != ENOBUFS;
         loop->load++;
-        if (++assigned->count == 1 && loop != self)
+        assigned->count++;
+        if (assigned->count == 1 && loop != self)
             fc_http_loop_wake(loop);
     }
     return true;
@@ -132,7 +132,9 @@ static bool accept_connections(struct fc_http_loop *self)
 static bool adopt_connections(struct fc_http_loop *loop, bool listener_ready)
 {
     pthread_mutex_lock(&loop->pool->mutex);
-    bool can_accept = !listener_ready || loop->pool->listen_fd < 0 || accept_connections(loop);
+    bool can_accept = true;
+    if (listener_ready && loop->pool->listen_fd >= 0)
+        can_accept = accept_connections(loop);
     struct socket_list assigned = loop->assigned;
     loop->assigned = (struct socket_list){0};
     pthread_mutex_unlock(&loop->pool->mutex);
@@ -166,7 +168,10 @@ static int run_once(struct fc_http_loop *loop, struct pollfd fds[POLL_COUNT])
     loop->load = open_count + (uint32_t)loop->assigned.count;
     fds[POLL_LISTENER].fd = has_capacity(loop) && can_accept ? loop->pool->listen_fd : -1;
     pthread_mutex_unlock(&loop->pool->mutex);
-    return !has_timeout ? -1 : wait_ms < INT32_MAX ? (int)wait_ms : INT32_MAX;
+
+    if (!has_timeout)
+        return -1;
+    return wait_ms < INT32_MAX ? (int)wait_ms : INT32_MAX;
 }
 
 static void *run_loop(void *arg)
