@@ -1,0 +1,131 @@
+/* How a handler continues later: after a request to the daemon, a wait or a job. These functions
+ * record the choice in `call->outcome`, and the server acts on it when the handler returns. They
+ * are documented in http.h. */
+#include <stdlib.h>
+
+#include "node/control/rpc/status_snapshot.h"
+#include "node/http/server/inside.h"
+#include "node/os/clock.h"
+
+enum { SNAPSHOT_FRESH_US = 20 * 1000 * 1000 }; /* query the daemon if its snapshot is older */
+
+/* Sends a request to the daemon thread. */
+void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span arguments,
+                 fc_http_then *then)
+{
+    fc_buf_clear(&call->question);
+    fc_service_request(verb, arguments, &call->question);
+    if (call->question.failed) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    call->then = then;
+    call->outcome = FC_HTTP_QUESTION;
+}
+
+/* Computes the response from the daemon's last status snapshot. Returns FC_E_AGAIN if there is no
+ * recent one. */
+static enum fc_err answer_from_snapshot(struct fc_http_call *call, enum fc_verb verb,
+                                        struct fc_span arguments, struct fc_buf *response)
+{
+    struct fc_snapshots *snapshots = call->server->setup.snapshots;
+    struct fc_snapshot snapshot = {0};
+    struct fc_service service;
+    struct fc_buf request = {0};
+    enum fc_err err = FC_E_AGAIN;
+    if (snapshots)
+        err = fc_snapshots_take(snapshots, fc_clock_mono_us(), SNAPSHOT_FRESH_US, &service,
+                                &snapshot);
+    if (err == FC_OK) {
+        service.replica = call->replica;
+        fc_service_request(verb, arguments, &request);
+        err = fc_buf_check(&request);
+    }
+    if (err == FC_OK)
+        err = fc_service_look(&service, fc_buf_span(&request), call->now_ms, response);
+    fc_buf_finish(&request);
+    fc_snapshot_finish(&snapshot);
+    return err;
+}
+
+/* Answers a status request from the snapshot if possible, and otherwise asks the daemon. */
+void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *then)
+{
+    const struct fc_span no_arguments = fc_span("\x90", 1); /* an empty MessagePack array */
+    struct fc_buf response = {0};
+    struct fc_span text, body;
+    enum fc_err code;
+    if (!fc_http_replica(call))
+        return;
+    enum fc_err err = answer_from_snapshot(call, verb, no_arguments, &response);
+    if (err == FC_OK)
+        err = fc_service_read(fc_buf_span(&response), &code, &text, &body);
+    if (err == FC_OK)
+        then(call, code, text, body);
+    else if (err == FC_E_AGAIN)
+        fc_http_ask(call, verb, no_arguments, then);
+    else
+        fc_http_fail_err(call, err, "the node's state cannot be read");
+    fc_buf_finish(&response);
+}
+
+void fc_http_wait(struct fc_http_call *call, struct fc_arrival_mark after, uint64_t wait_ms,
+                  fc_http_handler *then)
+{
+    call->after = after;
+    call->wait_ms = wait_ms;
+    call->next = then;
+    call->outcome = FC_HTTP_WAITING;
+}
+
+/* Yields to other requests, by waiting for a millisecond. */
+void fc_http_pause(struct fc_http_call *call, fc_http_handler *then)
+{
+    fc_http_wait(call, fc_replica_arrival_mark(call->replica), 1, then);
+}
+
+void fc_http_work(struct fc_http_call *call, void (*work)(void *kept), fc_http_handler *then)
+{
+    /* Without a kind, the server picks the queue by whether the caller is signed in. */
+    call->job = (struct fc_background_call){NULL, work, call->kept};
+    call->next = then;
+    call->outcome = FC_HTTP_WORKING;
+}
+
+void fc_http_call_provider(struct fc_http_call *call, void (*work)(void *arg), void *arg,
+                           fc_http_handler *then)
+{
+    static const struct fc_call_kind kind = {"sign-in", FC_THREAD_BLOCKING, FC_HTTP_JOB_THREADS,
+                                             FC_HTTP_JOBS_MAX};
+    fc_http_work(call, work, then);
+    call->job = (struct fc_background_call){&kind, work, arg};
+}
+
+bool fc_http_stopping(const struct fc_http_call *call)
+{
+    return fc_http_is_stopping(call->server);
+}
+
+/* Attaches the handler's own state to the call, and destroys any earlier state. */
+void fc_http_keep(struct fc_http_call *call, void *kept, void (*destroy)(void *kept))
+{
+    if (call->kept_destroy)
+        call->kept_destroy(call->kept);
+    call->kept = kept;
+    call->kept_destroy = destroy;
+}
+
+void *fc_http_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept))
+{
+    void *kept = calloc(1, size);
+    if (kept)
+        fc_http_keep(call, kept, destroy);
+    else
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    return kept;
+}
+
+void *fc_http_kept(const struct fc_http_call *call)
+{
+    return call->kept;
+}
