@@ -10,11 +10,10 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "node/formats/sheet/digest.h"
 #include "node/formats/sheet/reading.h"
 #include "store/util/append.h"
 #include "store/util/crypto.h"
-#include "store/util/json/json.h"
-#include "store/util/quick_hash.h"
 
 enum {
     OWNER_CHARS = sizeof "fc1-12345678-" - 1,
@@ -22,150 +21,6 @@ enum {
     CHECKSUM_CHARS = sizeof "-123456z" - 1,
     COLUMN_BYTES = 5,
 };
-
-enum {
-    FC_SHEET_HASH_MASK = 0xffffff,
-    FC_SHEET_FIELD_NUMBERS = 64, /* a column's number modulo this is its field */
-    /* A pseudo-column that hashes each file as a whole, so that it changes if two files exchange
-       values. It uses the number of the ID, which is not hashed. */
-    FC_SHEET_FILES_COLUMN = FC_COL_ID,
-};
-_Static_assert((int)FC_COLS <= (int)FC_SHEET_FIELD_NUMBERS,
-               "a token has no number for every field");
-
-/* A zeroed digest is empty. */
-struct fc_sheet_digest {
-    struct {
-        uint16_t column;
-        uint32_t hash; /* the sum of its items' hashes */
-    } columns[FC_SHEET_SLOTS_MAX];
-    size_t count;
-};
-
-/* Returns a 24-bit hash. */
-static uint32_t short_hash(struct fc_span bytes)
-{
-    const struct fc_hash hash = fc_hash("fedcat.row.1", bytes);
-    return (uint32_t)hash.b[0] << 16 | (uint32_t)hash.b[1] << 8 | hash.b[2];
-}
-
-/* Returns the number that identifies a column: its field in the low 6 bits, and above them a hash
- * of its language, or 0 if that is "". */
-static uint16_t column_number(enum fc_sheet_field_id field, const char *language)
-{
-    uint64_t hash = FC_FNV_BASIS;
-    for (const char *at = language; *at; at++)
-        hash = fc_fnv_byte(hash, (uint8_t)(*at | 0x20)); /* in lower case */
-    const uint64_t language_number = language[0] ? 1 + hash % 1023 : 0;
-    return (uint16_t)(field + FC_SHEET_FIELD_NUMBERS * language_number);
-}
-
-/* Returns a column's index, or `digest->count` if it is absent. */
-static size_t index_of(const struct fc_sheet_digest *digest, uint16_t column)
-{
-    size_t i = 0;
-    while (i < digest->count && digest->columns[i].column != column)
-        i++;
-    return i;
-}
-
-/* Adds `hash` to a column's sum. A new column is appended, unless the digest is full. */
-static void add_hash(struct fc_sheet_digest *digest, uint16_t column, uint32_t hash)
-{
-    const size_t i = index_of(digest, column);
-    if (i == FC_SHEET_SLOTS_MAX)
-        return;
-    if (i == digest->count)
-        digest->count++;
-    digest->columns[i].column = column;
-    digest->columns[i].hash = (digest->columns[i].hash + hash) & FC_SHEET_HASH_MASK;
-}
-
-static uint32_t hash_of(const struct fc_sheet_digest *digest, uint16_t column)
-{
-    const size_t i = index_of(digest, column);
-    return i < digest->count ? digest->columns[i].hash : 0;
-}
-
-/* Whether a column's hashes differ. An absent column has the hash 0. */
-static bool differ(const struct fc_sheet_digest *a, const struct fc_sheet_digest *b,
-                   uint16_t column)
-{
-    return hash_of(a, column) != hash_of(b, column);
-}
-
-/* Sums the hashes of a cell's normalised items. With `translate`, they are first translated back
- * into English. */
-static uint32_t hash_cell(struct fc_sheet_model *model, enum fc_sheet_field_id field,
-                          const struct fc_sheet_column *column, const char *text, bool translate)
-{
-    struct fc_sheet_items items = fc_sheet_items(field, text);
-    char normal[FC_LOCAL_BYTES];
-    uint32_t sum = 0;
-    for (const char *item = fc_sheet_next_item(model, &items); item;
-         item = fc_sheet_next_item(model, &items)) {
-        if (translate)
-            item = fc_sheet_normal(field, NULL, fc_sheet_from_local(model, field, item), normal);
-        else
-            item = fc_sheet_normal(field, column, item, normal);
-        sum += short_hash(fc_span_str(item));
-    }
-    return sum;
-}
-
-/* Adds the list of an entry's rendered cells to `digest`. */
-static void digest_entry(struct fc_sheet_model *model, const struct fc_sheet_text *cell,
-                         struct fc_sheet_digest *digest)
-{
-    uint32_t file_hash = 0;
-    for (; cell; cell = cell->next) {
-        const uint32_t hash = hash_cell(model, cell->field, NULL, cell->text, false);
-        add_hash(digest, column_number(cell->field, cell->language), hash);
-        if (fc_sheet_is_file_field(cell->field) || cell->field == FC_COL_LICENCE)
-            file_hash += hash;
-        if (cell->next && cell->next->row == cell->row)
-            continue;
-
-        /* The row ends here. If the entry has several, hash this file as a whole. */
-        char text[16];
-        (void)snprintf(text, sizeof text, "%" PRIx32, file_hash);
-        if (cell->row > 0 || cell->next)
-            add_hash(digest, FC_SHEET_FILES_COLUMN, short_hash(fc_span_str(text)));
-        file_hash = 0;
-    }
-}
-
-static uint32_t hash_slot(struct fc_sheet_reading *reading, size_t slot, bool translate)
-{
-    const enum fc_sheet_field_id field = reading->slots[slot].field;
-    const bool by_row = fc_sheet_is_file_field(field) || field == FC_COL_LICENCE;
-    const struct fc_sheet_row *rows = by_row ? reading->rows : &reading->merged;
-    const size_t row_count = by_row ? reading->row_count : 1;
-    uint32_t sum = 0;
-    for (size_t i = 0; i < row_count; i++)
-        for (const struct fc_sheet_cell *cell = rows[i].cells[slot]; cell; cell = cell->next)
-            sum += hash_cell(&reading->model, field, cell->column, cell->text, translate);
-    return sum & FC_SHEET_HASH_MASK;
-}
-
-/* Adds the cells of the offer being read to `digest`. A column gets its hash from `exported` if the
- * sheet lacks it, or holds only a translation of what was exported. */
-static void digest_rows(struct fc_sheet_reading *reading, const struct fc_sheet_digest *exported,
-                        struct fc_sheet_digest *digest)
-{
-    for (size_t i = 0; i < reading->slot_count; i++) {
-        const struct fc_sheet_slot *slot = &reading->slots[i];
-        const uint16_t column = column_number(slot->field, slot->language);
-        if (!reading->merged.present[i] || slot->field == FC_COL_ID || slot->field == FC_COL_TOKEN)
-            continue;
-        const uint32_t as_written = hash_slot(reading, i, false);
-        const uint32_t translated = hash_slot(reading, i, true);
-        add_hash(digest, column, translated == hash_of(exported, column) ? translated : as_written);
-    }
-    for (size_t i = 0; i < exported->count; i++)
-        if (index_of(digest, exported->columns[i].column) == digest->count)
-            add_hash(digest, exported->columns[i].column, exported->columns[i].hash);
-}
 
 static char *write_prefix(const struct fc_hash *participant, const char *key,
                           char out[PREFIX_CHARS + 1])
@@ -181,7 +36,7 @@ static char *write_prefix(const struct fc_hash *participant, const char *key,
 static char *write_checksum(struct fc_span token, char out[CHECKSUM_CHARS + 1])
 {
     (void)snprintf(out, CHECKSUM_CHARS + 1, "-%06" PRIx32 "z",
-                   short_hash(token) & FC_SHEET_HASH_MASK);
+                   fc_sheet_short_hash(token) & FC_SHEET_HASH_MASK);
     return out;
 }
 
@@ -190,7 +45,7 @@ void fc_sheet_token_begin(struct fc_sheet_model *model, const struct fc_sheet_te
 {
     struct fc_sheet_digest digest = {0};
     char text[PREFIX_CHARS + 1];
-    digest_entry(model, texts, &digest);
+    fc_sheet_digest_entry(model, texts, &digest);
     fc_buf_text(token, write_prefix(participant, model->subject->iri, text));
     for (size_t i = 0; i < digest.count; i++) {
         (void)snprintf(text, sizeof text, "%04x%06" PRIx32, digest.columns[i].column,
@@ -223,8 +78,8 @@ static bool parse_token(const char *token, struct fc_sheet_digest *digest, uint6
         memcpy(hex, at, sizeof hex - 1);
         if (fc_unhex(hex, bytes, sizeof bytes) != FC_OK)
             return false;
-        add_hash(digest, (uint16_t)(bytes[0] << 8 | bytes[1]),
-                 (uint32_t)bytes[2] << 16 | (uint32_t)bytes[3] << 8 | bytes[4]);
+        fc_sheet_digest_add(digest, (uint16_t)(bytes[0] << 8 | bytes[1]),
+                            (uint32_t)bytes[2] << 16 | (uint32_t)bytes[3] << 8 | bytes[4]);
     }
     *version = *end ? strtoull(end + 1, NULL, 16) : 0;
     return true;
@@ -268,70 +123,6 @@ struct comparison {
     const struct fc_sheet_text *current_texts, *result_texts;
 };
 
-/* Joins the translated text of one column in a list of rendered cells, for display.
- * FC_SHEET_FILES_COLUMN selects all columns for files. The model owns the result. */
-static const char *join(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
-                        const struct fc_sheet_text *cell, uint16_t column)
-{
-    struct fc_buf text = {0};
-    for (; cell && text.len <= FC_SHEET_SHOWN_BYTES; cell = cell->next) {
-        const bool is_selected = column == FC_SHEET_FILES_COLUMN
-                                     ? fc_sheet_is_file_field(cell->field)
-                                     : column_number(cell->field, cell->language) == column;
-        if (!is_selected)
-            continue;
-        if (text.len > 0)
-            fc_buf_text(&text, "; ");
-        fc_buf_text(&text, fc_sheet_to_local(model, locale, cell->field, cell->text));
-    }
-    return fc_sheet_keep(model, &text);
-}
-
-enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
-                                      const struct fc_span versions[2],
-                                      const struct fc_sheet_locale *locale)
-{
-    struct fc_sheet_model models[2] = {0};
-    const struct fc_sheet_text *texts[2];
-    struct fc_sheet_digest digests[2] = {0}, seen = {0};
-    char heading[FC_HEADING_BYTES];
-    for (size_t i = 0; i < 2; i++) {
-        fc_sheet_model_load(&models[i], key, &versions[i]);
-        texts[i] = fc_sheet_show_entry(&models[i]);
-        digest_entry(&models[i], texts[i], &digests[i]);
-    }
-
-    fc_json_array(json, "differences");
-    for (size_t i = 0; i < 2; i++) {
-        for (const struct fc_sheet_text *cell = texts[i]; cell; cell = cell->next) {
-            const uint16_t column = column_number(cell->field, cell->language);
-            const size_t count = seen.count;
-            add_hash(&seen, column, 0);
-            if (seen.count == count)
-                continue; /* the column has been compared already */
-            const char *before = join(models, locale, texts[0], column);
-            const char *after = join(models, locale, texts[1], column);
-            /* The hashes ignore the order of a list, but also take 1.1 for 1.10, so compare the
-             * lengths too. */
-            if (!differ(&digests[0], &digests[1], column) && strlen(before) == strlen(after))
-                continue;
-            fc_heading_write(cell->field, fc_heading_language(locale->language), cell->language,
-                             heading);
-            fc_json_object(json, NULL);
-            fc_json_text(json, "heading", heading);
-            fc_json_text(json, "before", before);
-            fc_json_text(json, "after", after);
-            fc_json_end(json);
-        }
-    }
-    fc_json_end(json);
-
-    const enum fc_err err = models[0].err != FC_OK ? models[0].err : models[1].err;
-    fc_sheet_model_finish(&models[0]);
-    fc_sheet_model_finish(&models[1]);
-    return err;
-}
-
 static void report_conflict(struct fc_sheet_reading *reading, const struct comparison *comparison,
                             uint16_t column)
 {
@@ -340,11 +131,13 @@ static void report_conflict(struct fc_sheet_reading *reading, const struct compa
     const struct fc_sheet_locale *locale = &reading->options->locale;
     struct fc_sheet_cell place = {
         .row = reading->merged.index,
-        .text = join(&reading->model, locale, comparison->result_texts, column),
-        .published = join(&reading->model, locale, comparison->current_texts, column)};
+        .text = fc_sheet_column_text(&reading->model, locale, comparison->result_texts, column),
+        .published =
+            fc_sheet_column_text(&reading->model, locale, comparison->current_texts, column)};
     for (size_t i = 0; i < layout->column_count && column != FC_SHEET_FILES_COLUMN; i++)
         if (layout->columns[i].used &&
-            column_number(layout->columns[i].about.field, layout->columns[i].about.tag) == column)
+            fc_sheet_column_number(layout->columns[i].about.field, layout->columns[i].about.tag) ==
+                column)
             place.column = &layout->columns[i];
 
     /* Long texts are shown from a word shortly before they differ. */
@@ -365,8 +158,8 @@ static void report_conflict(struct fc_sheet_reading *reading, const struct compa
 /* Whether a column has changed since the export, and the rows would change it again. */
 static bool is_overwritten(const struct comparison *comparison, uint16_t column)
 {
-    return differ(&comparison->current, &comparison->exported, column) &&
-           differ(&comparison->current, &comparison->result, column);
+    return fc_sheet_digests_differ(&comparison->current, &comparison->exported, column) &&
+           fc_sheet_digests_differ(&comparison->current, &comparison->result, column);
 }
 
 /* Counts the columns in which the rows would overwrite a change made since the export, and reports
@@ -382,12 +175,13 @@ static size_t count_overwritten(struct fc_sheet_reading *reading,
         const bool is_current = i < current->count;
         const uint16_t column =
             is_current ? current->columns[i].column : result->columns[i - current->count].column;
-        const bool was_visited = !is_current && index_of(current, column) < current->count;
+        const bool was_visited =
+            !is_current && fc_sheet_digest_find(current, column) < current->count;
         if (column == FC_SHEET_FILES_COLUMN || was_visited)
             continue;
         const bool is_of_file =
             fc_sheet_is_file_field(column % FC_SHEET_FIELD_NUMBERS) || column == FC_COL_LICENCE;
-        if (is_of_file && differ(current, &comparison->exported, column))
+        if (is_of_file && fc_sheet_digests_differ(current, &comparison->exported, column))
             file_column_changed = true;
         if (!is_overwritten(comparison, column))
             continue;
@@ -410,8 +204,9 @@ static bool is_edited(const struct comparison *comparison, bool applied)
 {
     for (size_t i = 0; i < comparison->rows.count; i++) {
         const uint16_t column = comparison->rows.columns[i].column;
-        if (differ(&comparison->rows, &comparison->exported, column) &&
-            (!applied || differ(&comparison->result, &comparison->current, column)))
+        if (fc_sheet_digests_differ(&comparison->rows, &comparison->exported, column) &&
+            (!applied ||
+             fc_sheet_digests_differ(&comparison->result, &comparison->current, column)))
             return true;
     }
     return false;
@@ -421,8 +216,8 @@ static bool is_edited(const struct comparison *comparison, bool applied)
 static bool is_unchanged(const struct comparison *comparison)
 {
     for (size_t i = 0; i < comparison->current.count; i++)
-        if (differ(&comparison->current, &comparison->exported,
-                   comparison->current.columns[i].column))
+        if (fc_sheet_digests_differ(&comparison->current, &comparison->exported,
+                                    comparison->current.columns[i].column))
             return false;
     return comparison->current.count == comparison->exported.count;
 }
@@ -442,17 +237,17 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     else if (sink->would_expose && sink->would_expose(sink->ctx, key))
         removal = "restricted";
     comparison->current_texts = fc_sheet_show_entry(model);
-    digest_entry(model, comparison->current_texts, &comparison->current);
+    fc_sheet_digest_entry(model, comparison->current_texts, &comparison->current);
     if (!removal && is_unchanged(comparison))
         return false;
 
-    digest_rows(reading, &comparison->exported, &comparison->rows);
+    fc_sheet_digest_rows(reading, &comparison->exported, &comparison->rows);
     const struct fc_sheet_cell *title = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TITLE);
     const struct fc_sheet_cell place = {.row = reading->merged.index,
                                         .text = title ? title->text : key};
     const bool valid = try_rows(reading);
     comparison->result_texts = fc_sheet_show_entry(model);
-    digest_entry(model, comparison->result_texts, &comparison->result);
+    fc_sheet_digest_entry(model, comparison->result_texts, &comparison->result);
 
     const bool edited = is_edited(comparison, valid && !removal);
     if (!removal && valid && count_overwritten(reading, comparison, edited) == 0)

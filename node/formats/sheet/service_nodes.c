@@ -24,6 +24,14 @@ const char *fc_sheet_text_of(const struct fc_sheet_statement *value)
     return value->node->iri ? value->node->iri : "";
 }
 
+const char *fc_sheet_text_named(const struct fc_sheet_node *node, const char *names)
+{
+    const struct fc_sheet_statement *each = node ? node->first : NULL;
+    while (each && !fc_sheet_has_name(each, names))
+        each = each->next;
+    return each ? fc_sheet_text_of(each) : "";
+}
+
 const char *fc_sheet_plain_spaces(struct fc_sheet_model *model, const char *text)
 {
     struct fc_buf plain = {0};
@@ -47,12 +55,4 @@ void fc_sheet_report_unclear(const struct fc_sheet_item *item, const char *cause
 {
     fc_sheet_report(item->reading, item->cell, "unclear_value", true,
                     "\"%.80s\" %s, and is kept as text: %s", item->text, cause, remedy);
-}
-
-const char *fc_sheet_text_named(const struct fc_sheet_node *node, const char *names)
-{
-    const struct fc_sheet_statement *each = node ? node->first : NULL;
-    while (each && !fc_sheet_has_name(each, names))
-        each = each->next;
-    return each ? fc_sheet_text_of(each) : "";
 }

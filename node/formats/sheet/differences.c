@@ -1,0 +1,50 @@
+/* Lists the columns in which two versions of an entry differ. */
+
+#include "node/formats/sheet/digest.h"
+#include "store/util/json/json.h"
+
+enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
+                                      const struct fc_span versions[2],
+                                      const struct fc_sheet_locale *locale)
+{
+    struct fc_sheet_model models[2] = {0};
+    const struct fc_sheet_text *texts[2];
+    struct fc_sheet_digest digests[2] = {0}, seen = {0};
+    char heading[FC_HEADING_BYTES];
+    for (size_t i = 0; i < 2; i++) {
+        fc_sheet_model_load(&models[i], key, &versions[i]);
+        texts[i] = fc_sheet_show_entry(&models[i]);
+        fc_sheet_digest_entry(&models[i], texts[i], &digests[i]);
+    }
+
+    fc_json_array(json, "differences");
+    for (size_t i = 0; i < 2; i++) {
+        for (const struct fc_sheet_text *cell = texts[i]; cell; cell = cell->next) {
+            const uint16_t column = fc_sheet_column_number(cell->field, cell->language);
+            const size_t count = seen.count;
+            fc_sheet_digest_add(&seen, column, 0);
+            if (seen.count == count)
+                continue; /* the column has been compared already */
+            const char *before = fc_sheet_column_text(models, locale, texts[0], column);
+            const char *after = fc_sheet_column_text(models, locale, texts[1], column);
+            /* The hashes ignore the order of a list, but also take 1.1 for 1.10, so compare the
+             * lengths too. */
+            if (!fc_sheet_digests_differ(&digests[0], &digests[1], column) &&
+                strlen(before) == strlen(after))
+                continue;
+            fc_heading_write(cell->field, fc_heading_language(locale->language), cell->language,
+                             heading);
+            fc_json_object(json, NULL);
+            fc_json_text(json, "heading", heading);
+            fc_json_text(json, "before", before);
+            fc_json_text(json, "after", after);
+            fc_json_end(json);
+        }
+    }
+    fc_json_end(json);
+
+    const enum fc_err err = models[0].err != FC_OK ? models[0].err : models[1].err;
+    fc_sheet_model_finish(&models[0]);
+    fc_sheet_model_finish(&models[1]);
+    return err;
+}
