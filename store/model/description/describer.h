@@ -265,7 +265,10 @@ void fc_describe_policy(struct fc_describer *d);
 void fc_describe_price(struct fc_describer *d);
 void fc_describe_fees(struct fc_describer *d);       /* after the price and the distributions */
 void fc_describe_supporting(struct fc_describer *d); /* after the titles and certificates */
-void fc_describe_warnings(struct fc_describer *d);   /* last */
+
+void fc_describe_other_texts(struct fc_describer *d);
+
+void fc_describe_warnings(struct fc_describer *d); /* last */
 
 /* Maps the nodes and runs all the steps. */
 void fc_describe(struct fc_describer *d);

@@ -1,0 +1,117 @@
+/* Collects the texts that no field of the description has used, so that they are searched too. */
+#include <stdlib.h>
+
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+
+/* Whether it is a number, a date, a hash or a signature: all digits, or long and without blanks. */
+static bool is_opaque_token(const char *text)
+{
+    enum { SHORTEST_HASH = 32, SHORTEST_HEX = 24 /* 96 bits, as in generated ids */ };
+    size_t len = 0;
+    size_t digits = 0;
+    size_t letters = 0;
+    for (; text[len]; len++) {
+        uint8_t c = (uint8_t)text[len];
+        if (c >= 0x80 || (c == ' ' && letters > 0))
+            return false;
+        const bool is_timestamp_letter = digits > 0 && (c == 'T' || c == 'Z');
+        if (fc_ascii_digit(c))
+            digits++;
+        else if (fc_ascii_letter(c) && !is_timestamp_letter)
+            letters++;
+    }
+    bool hex = len >= SHORTEST_HEX && strspn(text, "0123456789abcdefABCDEF") == len;
+    return letters == 0 || hex || (len >= SHORTEST_HASH && digits > 0);
+}
+
+static bool is_prose(const char *text)
+{
+    bool is_json = text[0] == '{' || (text[0] == '[' && text[1] && strchr("{[\"", text[1]));
+    bool is_geometry = strncmp(text, "POLYGON", 7) == 0 || strncmp(text, "MULTIPOLYGON", 12) == 0;
+    return !is_json && !is_geometry && !fc_iri_ok(text) && !is_opaque_token(text) &&
+           strcmp(text, "true") != 0 && strcmp(text, "false") != 0;
+}
+
+/* Hides what is stated about a proof, a checksum or a key. */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static void hide_from_search(struct fc_desc_node *node, unsigned levels)
+{
+    if (!node || node->subject || node->hidden)
+        return;
+    node->hidden = true;
+    for (uint32_t i = 0; levels > 0 && i < node->objects.count; i++) {
+        struct fc_desc_node *inner = node->objects.items[i].node;
+        if (inner && !inner->source->id)
+            hide_from_search(inner, levels - 1);
+    }
+}
+
+static bool is_searched(enum fc_property property)
+{
+    return property != FC_PROP_IGNORED && property != FC_PROP_STATUS &&
+           property != FC_PROP_GEOMETRY && property != FC_PROP_CENTROID &&
+           property != FC_PROP_ROLE && property != FC_PROP_EXPORT_REQUEST &&
+           property != FC_PROP_EXPORT_FORMAT;
+}
+
+static void add_prose(struct fc_describer *d, struct fc_desc_list *texts, const char *text)
+{
+    if (text && is_prose(text))
+        fc_desc_append(d, texts, &(struct fc_desc_text){text, NULL}, sizeof(struct fc_desc_text));
+}
+
+/* Free text in fields that are meant for codes and numbers, which the index does not read as text.
+ */
+static void add_free_texts(struct fc_describer *d, struct fc_desc_list *texts)
+{
+    const struct fc_description *about = d->about;
+    const struct fc_desc_values lists[] = {about->formats, about->frequencies, about->languages};
+    add_prose(d, texts, about->version);
+    add_prose(d, texts, about->price.amount);
+    for (uint32_t i = 0; i < about->hosting.count; i++) {
+        const char *place = about->hosting.items[i];
+        if (strlen(place) > 2) /* not a country code */
+            add_prose(d, texts, place);
+    }
+    for (uint32_t i = 0; i < about->site_codes.count; i++)
+        add_prose(d, texts, about->site_codes.items[i]);
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        for (uint32_t k = 0; k < lists[i].count; k++) {
+            const struct fc_desc_value *value = &lists[i].items[k];
+            if (!value->code)
+                add_prose(d, texts, fc_desc_value_name(value, NULL, about->language));
+        }
+    }
+}
+
+void fc_describe_other_texts(struct fc_describer *d)
+{
+    enum { HIDDEN_LEVELS = 4 };
+    struct fc_desc_list texts = {0};
+    for (uint32_t i = 0; i < d->statements->node_count; i++) {
+        for (const enum fc_property *property = FC_PROPS(FC_PROP_IGNORED, FC_PROP_STATUS);
+             *property; property++) {
+            struct fc_desc_objects ignored = fc_desc_all(d, &d->nodes[i], *property);
+            for (uint32_t k = 0; k < ignored.count; k++)
+                hide_from_search(ignored.items[k].node, HIDDEN_LEVELS);
+        }
+    }
+
+    for (uint32_t i = 0; i < d->statements->node_count; i++) {
+        const struct fc_desc_node *node = &d->nodes[i];
+        for (uint32_t k = 0; !node->hidden && !node->owner && k < node->objects.count; k++) {
+            struct fc_desc_object *object = &node->objects.items[k];
+            if (!object->taken && object->text && is_searched(object->property) &&
+                is_prose(object->text)) {
+                fc_desc_add_texts(d, &texts, (struct fc_desc_objects){object, 1});
+            }
+        }
+    }
+
+    add_free_texts(d, &texts);
+    if (texts.count > 1)
+        qsort(texts.items, texts.count, sizeof(struct fc_desc_text), fc_desc_compare_texts);
+    d->about->other_texts = fc_desc_texts_of(d, &texts);
+}
