@@ -6,14 +6,17 @@
 #include "sim/results/wording.h"
 #include "store/util/append.h"
 
-/* Pixels. Scaled to one column of a paper (85 mm), the text is about 7.5 points. */
-enum { WIDTH = 420, PLOT_HEIGHT = 240, FONT = 13, ROW = 18, INSET = 12, SAMPLE = 28, MARGIN = 8 };
+/* Sizes in pixels. Scaled to one column of a paper (85 mm), the text is about 7.5 points. ROW is
+ * the height of a line of text, INSET the space between the ends of the x axis and the data, and
+ * SWATCH the length of a line in the legend. */
+enum { WIDTH = 420, PLOT_HEIGHT = 240, FONT = 13, ROW = 18, INSET = 12, SWATCH = 28, MARGIN = 8 };
 
 /* Okabe and Ito's colours, which colour-blind readers can tell apart. Dashes and markers keep the
  * lines apart in greyscale. */
 static const char *const colours[] = {"#0072b2", "#d55e00", "#009e73", "#cc79a7",
                                       "#e69f00", "#56b4e9", "#000000"};
 static const char *const dashes[] = {"none", "6 3", "2 2.5", "8 3 2 3"};
+/* Relative SVG paths: a circle, a square, a triangle, a diamond and an inverted triangle. */
 static const char *const markers[] = {"m-3.4 0a3.4 3.4 0 1 0 6.8 0a3.4 3.4 0 1 0-6.8 0z",
                                       "m-3-3h6v6h-6z", "m0-4.4 4 7.2h-8z",
                                       "m0-4.4 4 4.4-4 4.4-4-4.4z", "m0 4.4 4-7.2h-8z"};
@@ -57,7 +60,7 @@ static void put_text(struct fc_buf *out, double x, double y, const char *anchor,
     fc_buf_text(out, "</text>\n");
 }
 
-static void put_rule(struct fc_buf *out, double x, double y, double dx, double dy, bool faint)
+static void put_segment(struct fc_buf *out, double x, double y, double dx, double dy, bool faint)
 {
     fc_buf_format(out, "<path d=\"M%.1f %.1fl%.1f %.1f\" stroke=\"%s\" stroke-width=\"0.8\"/>\n", x,
                   y, dx, dy, faint ? "#dddddd" : "#000000");
@@ -97,6 +100,7 @@ static void tick_at_values(struct canvas *canvas)
 {
     const struct fc_plot *plot = canvas->plot;
     struct fc_axis axis = {.log = canvas->x.log};
+    /* Collect the distinct x values in ascending order. */
     for (double last = -INFINITY;;) {
         double next = INFINITY;
         for (uint32_t i = 0; i < plot->point_count; i++)
@@ -109,6 +113,7 @@ static void tick_at_values(struct canvas *canvas)
     }
     if (axis.tick_count < 2)
         return;
+
     axis.min = plot->x_scale == FC_PLOT_LINEAR ? fmin(0, axis.ticks[0]) : axis.ticks[0];
     axis.max = axis.ticks[axis.tick_count - 1];
     for (uint32_t i = 1; i < axis.tick_count; i++) {
@@ -121,18 +126,18 @@ static void tick_at_values(struct canvas *canvas)
     canvas->x = axis;
 }
 
-static void put_marker(struct fc_buf *out, uint32_t line, double x, double y)
+static void put_marker(struct fc_buf *out, uint32_t style, double x, double y)
 {
-    fc_buf_format(out, "<path d=\"M%.1f %.1f%s\" fill=\"%s\"/>\n", x, y, STYLE(markers, line),
-                  STYLE(colours, line));
+    fc_buf_format(out, "<path d=\"M%.1f %.1f%s\" fill=\"%s\"/>\n", x, y, STYLE(markers, style),
+                  STYLE(colours, style));
 }
 
 /* Ends a path's `d` attribute. */
-static void end_line(struct fc_buf *out, uint32_t line)
+static void end_line(struct fc_buf *out, uint32_t style)
 {
     fc_buf_format(out,
                   "\" fill=\"none\" stroke=\"%s\" stroke-width=\"1.6\" stroke-dasharray=\"%s\"/>\n",
-                  STYLE(colours, line), STYLE(dashes, line));
+                  STYLE(colours, style), STYLE(dashes, style));
 }
 
 /* Draws the title and the legend in rows, and returns their height. Widens the sheet if needed. */
@@ -145,30 +150,32 @@ static double draw_heading(const struct fc_plot_sheet *sheet, double *width, str
     }
     if (sheet->legend_count < 2)
         return y;
+
     y += ROW;
     if (sheet->legend_title) {
         put_text(out, x, y, "start", 0, sheet->legend_title);
         x += text_width(sheet->legend_title) + MARGIN;
         *width = fmax(*width, x);
     }
-    double all = x;
+
+    double one_row_width = x;
     for (uint32_t i = 0; i < sheet->legend_count; i++)
-        all += SAMPLE + 4 + text_width(sheet->legend[i]) + MARGIN;
+        one_row_width += SWATCH + 4 + text_width(sheet->legend[i]) + MARGIN;
     for (uint32_t i = 0; i < sheet->legend_count; i++) {
-        double item = SAMPLE + 4 + text_width(sheet->legend[i]) + MARGIN;
+        double item_width = SWATCH + 4 + text_width(sheet->legend[i]) + MARGIN;
         if (sheet->legend[i][0] == 0)
             continue;
-        if (x > MARGIN && (i == 0 ? all : x + item) > *width) {
+        if (x > MARGIN && (i == 0 ? one_row_width : x + item_width) > *width) {
             x = MARGIN;
             y += ROW;
         }
         if (sheet->joined) {
-            fc_buf_format(out, "<path d=\"M%.1f %.1fh%d", x, y - 4, SAMPLE);
+            fc_buf_format(out, "<path d=\"M%.1f %.1fh%d", x, y - 4, SWATCH);
             end_line(out, i);
         }
-        put_marker(out, i, x + SAMPLE / 2.0, y - 4);
-        put_text(out, x + SAMPLE + 4, y, "start", 0, sheet->legend[i]);
-        x += item;
+        put_marker(out, i, x + SWATCH / 2.0, y - 4);
+        put_text(out, x + SWATCH + 4, y, "start", 0, sheet->legend[i]);
+        x += item_width;
         *width = fmax(*width, x);
     }
     return y;
@@ -188,6 +195,7 @@ static double draw_note(const char *note, double width, double y, struct fc_buf 
     return y;
 }
 
+/* Also sets the left edge of the plot area, to make space for the widest number. */
 static void draw_y_axis(struct canvas *canvas)
 {
     char text[FC_AXIS_TEXT_SIZE];
@@ -198,15 +206,16 @@ static void draw_y_axis(struct canvas *canvas)
     for (uint32_t i = 0; i < canvas->y.tick_count; i++) {
         double y = y_of(canvas, canvas->y.ticks[i]);
         fc_axis_number(canvas->y.ticks[i], text);
-        put_rule(canvas->out, canvas->left, y, canvas->right - canvas->left, 0, true);
-        put_rule(canvas->out, canvas->left, y, -4, 0, false);
+        put_segment(canvas->out, canvas->left, y, canvas->right - canvas->left, 0, true);
+        put_segment(canvas->out, canvas->left, y, -4, 0, false);
         put_text(canvas->out, canvas->left - 7, y + 4.5, "end", 0, text);
     }
-    put_rule(canvas->out, canvas->left, canvas->top, 0, canvas->bottom - canvas->top, false);
+    put_segment(canvas->out, canvas->left, canvas->top, 0, canvas->bottom - canvas->top, false);
     put_text(canvas->out, ROW, (canvas->top + canvas->bottom) / 2, "middle", -90,
              canvas->plot->y_label);
 }
 
+/* Turns the labels by 90 degrees if they do not fit. Also sets the canvas's height. */
 static void draw_x_axis(struct canvas *canvas)
 {
     const struct fc_plot *plot = canvas->plot;
@@ -215,21 +224,23 @@ static void draw_x_axis(struct canvas *canvas)
         tick_at_values(canvas);
     for (uint32_t i = 0; plot->categories && i < plot->category_count; i++)
         widest = fmax(widest, text_width(plot->categories[i]));
-    bool upright = widest * plot->category_count <= width;
+    bool horizontal = widest * plot->category_count <= width;
+
     uint32_t count = plot->categories ? plot->category_count : canvas->x.tick_count;
     for (uint32_t i = 0; i < count; i++) {
         char number[FC_AXIS_TEXT_SIZE];
         double value = plot->categories ? i : canvas->x.ticks[i], x = x_of(canvas, value);
         fc_axis_number(value, number);
         const char *text = plot->categories ? plot->categories[i] : number;
-        put_rule(canvas->out, x, canvas->bottom, 0, 4, false);
-        if (upright)
+        put_segment(canvas->out, x, canvas->bottom, 0, 4, false);
+        if (horizontal)
             put_text(canvas->out, x, canvas->bottom + ROW, "middle", 0, text);
         else
             put_text(canvas->out, x + 4, canvas->bottom + MARGIN, "end", -90, text);
     }
-    put_rule(canvas->out, canvas->left, canvas->bottom, width, 0, false);
-    canvas->height = canvas->bottom + (upright ? ROW : widest + MARGIN) + ROW + 2 + MARGIN;
+
+    put_segment(canvas->out, canvas->left, canvas->bottom, width, 0, false);
+    canvas->height = canvas->bottom + (horizontal ? ROW : widest + MARGIN) + ROW + 2 + MARGIN;
     put_text(canvas->out, canvas->left + width / 2, canvas->height - MARGIN, "middle", 0,
              plot->x_label);
 }
@@ -242,6 +253,7 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
     uint32_t line = plot->styles[points[0].line];
     double shift = 0;
     if (plot->categories) {
+        /* spread over 60 % of a category's width */
         shift = 0.6 * ((points[0].line + 0.5) / plot->line_count - 0.5);
     } else {
         fc_buf_text(canvas->out, "<path d=\"");
@@ -250,6 +262,7 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
                           y_of(canvas, points[i].y));
         end_line(canvas->out, line);
     }
+
     for (uint32_t i = 0; i < count; i++) {
         double x = x_of(canvas, points[i].x + shift);
         if (!isnan(points[i].low)) {
@@ -274,12 +287,14 @@ void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot)
     canvas.right = canvas.width - 2 * MARGIN;
     draw_y_axis(&canvas);
     draw_x_axis(&canvas);
+
     for (uint32_t first = 0, end = 0; first < plot->point_count; first = end) {
         while (end < plot->point_count && plot->points[end].line == plot->points[first].line)
             end++;
         draw_line(&canvas, plot->points + first, end - first);
     }
     fc_buf_text(&sheet->body, "</g>\n");
+
     fc_buf_text(&sheet->description, sheet->width > 0 ? ". " : "");
     put_escaped(&sheet->description, plot->description);
     sheet->joined = !plot->categories;
@@ -314,10 +329,9 @@ void fc_plot_sheet_finish(struct fc_plot_sheet *sheet)
     fc_buf_finish(&sheet->description);
 }
 
-/* -- axis -------------------------------------------------------------------------------------- */
+static const double tolerance = 1e-9; /* for rounding errors */
 
-static const double slack = 1e-9; /* for rounding errors */
-
+/* Divides the range into about six round steps. A single value gets a margin first. */
 static struct fc_axis linear_axis(double min, double max)
 {
     if (max - min <= fabs(max) * 1e-6) {
@@ -326,8 +340,8 @@ static struct fc_axis linear_axis(double min, double max)
         max += margin;
     }
     double rough = (max - min) / 6, power = pow(10, floor(log10(rough))), lead = rough / power;
-    double step = power * (lead <= 1 + slack ? 1 : lead <= 2 ? 2 : lead <= 5 ? 5 : 10);
-    double first = floor(min / step + slack), last = ceil(max / step - slack);
+    double step = power * (lead <= 1 + tolerance ? 1 : lead <= 2 ? 2 : lead <= 5 ? 5 : 10);
+    double first = floor(min / step + tolerance), last = ceil(max / step - tolerance);
     struct fc_axis axis = {.min = first * step, .max = last * step};
     for (; first + axis.tick_count <= last && axis.tick_count < FC_AXIS_TICKS; axis.tick_count++)
         axis.ticks[axis.tick_count] = (first + axis.tick_count) * step;
@@ -342,15 +356,18 @@ static double round_number(int index)
     return leads[lead] * pow(10, decade);
 }
 
+/* `first`, `last` and `step` are indices of round_number, which has three per decade. Up to three
+ * decades get all these ticks. Wider ranges get only powers of ten, and at most about ten. */
 static struct fc_axis log_axis(double min, double max)
 {
-    int first = 3 * (int)floor(log10(min) + slack), last = 3 * (int)ceil(log10(max) - slack);
+    int first = 3 * (int)floor(log10(min) + tolerance),
+        last = 3 * (int)ceil(log10(max) - tolerance);
     int step = 3 * (1 + (last - first) / 30);
     if (max / min <= 1000) {
         step = 1;
-        while (round_number(first + 1) <= min * (1 + slack))
+        while (round_number(first + 1) <= min * (1 + tolerance))
             first++;
-        while (round_number(last - 1) >= max * (1 - slack))
+        while (round_number(last - 1) >= max * (1 - tolerance))
             last--;
     }
     last = last > first ? last : first + 1;

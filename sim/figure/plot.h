@@ -27,15 +27,16 @@ struct fc_plot_sheet { /* plots side by side, under one title and one legend; ze
     const char *title, *legend_title, *note; /* may be NULL */
     const char *const *legend;               /* empty names are left out, and so is a single one */
     uint32_t legend_count;
-    bool joined; /* the points of a line are joined */
+    /* The remaining members are set by fc_plot_add. `joined` says that the points of a line are
+     * joined. */
+    bool joined;
     struct fc_buf body, description;
     double width, height;
 };
+/* Draws a plot to the right of the sheet's earlier ones. Keeps no pointer into `plot`. */
 void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot);
 void fc_plot_write_svg(const struct fc_plot_sheet *sheet, struct fc_buf *out);
 void fc_plot_sheet_finish(struct fc_plot_sheet *sheet);
-
-/* Axes of plots: their range and ticks. */
 
 enum { FC_AXIS_TICKS = 24, FC_AXIS_TEXT_SIZE = 48 };
 struct fc_axis {

@@ -55,8 +55,8 @@ const char *fc_sample_value(const struct fc_sample *sample, const char *key)
     return value_of(sample->set, sample->scenario, key);
 }
 
-/* Values match as text or as quantities: 5% is 0.05. */
-static bool matches(const struct fc_run_row *row, const char *where)
+/* Whether a run matches "key=value". Values match as text or as quantities: 5% is 0.05. */
+static bool matches_where(const struct fc_run_row *row, const char *where)
 {
     char key[FC_SUMMARY_NAME_MAX];
     size_t len = strcspn(where, "=");
@@ -80,7 +80,9 @@ static const struct fc_json_value *find_measure(const struct fc_json_value *summ
     return fc_json_get(fc_json_get(summary, "measures"), name);
 }
 
-static struct fc_sample *find_sample(struct reader *reader, const struct fc_run_row *row)
+/* A sample is identified by the JSON text of its overrides, followed by its scenario's name.
+ * Returns NULL when out of memory. */
+static struct fc_sample *find_or_add_sample(struct reader *reader, const struct fc_run_row *row)
 {
     struct fc_samples *samples = reader->samples;
     const struct fc_json_value *set = fc_json_get(row->json, "set");
@@ -102,7 +104,7 @@ static struct fc_sample *find_sample(struct reader *reader, const struct fc_run_
     return ok && at < samples->count ? &samples->list[at] : NULL;
 }
 
-static void read_context(struct reader *reader, const struct fc_run_row *row)
+static void read_warnings_and_classes(struct reader *reader, const struct fc_run_row *row)
 {
     struct fc_summary run;
     if (fc_summary_parse(row->text, &run) != FC_OK)
@@ -123,13 +125,16 @@ static bool add_row(void *ctx, const struct fc_run_row *row)
     if (row->sweep && !fc_coverage_add(&reader->coverage, row, &sweep))
         return false;
     for (uint32_t i = 0; i < spec->where_count; i++)
-        if (!matches(row, spec->where[i]))
+        if (!matches_where(row, spec->where[i]))
             return true;
-    struct fc_sample *sample = find_sample(reader, row);
+
+    struct fc_sample *sample = find_or_add_sample(reader, row);
     if (!sample)
         return fc_fail_memory();
+    /* Samples are ordered by sweep, then by their first run; outside sweeps, as they appear. */
     uint64_t order = (uint64_t)sweep << 32 | (row->sweep ? row->run : reader->samples->count);
     sample->order = order < sample->order ? order : sample->order;
+
     for (uint32_t i = 0; i < spec->measure_count; i++) {
         const struct fc_json_value *value = find_measure(row->json, spec->measures[i]);
         enum fc_json_kind kind = fc_json_kind(value);
@@ -140,7 +145,7 @@ static bool add_row(void *ctx, const struct fc_run_row *row)
         reader->known[i] = reader->known[i] || !isnan(number) || kind == FC_JSON_NULL;
     }
     sample->runs++;
-    read_context(reader, row);
+    read_warnings_and_classes(reader, row);
     return true;
 }
 
@@ -177,7 +182,7 @@ static int by_order(const void *a, const void *b)
     return (left > right) - (left < right);
 }
 
-static bool conclude(struct reader *reader)
+static bool check_and_sort(struct reader *reader)
 {
     const struct fc_figure_spec *spec = reader->spec;
     struct fc_samples *samples = reader->samples;
@@ -190,6 +195,7 @@ static bool conclude(struct reader *reader)
             return fc_fail("the runs have no measure '%s'; `fedcat-sim figure FILE --list` shows "
                            "those they have",
                            spec->measures[i]);
+
     if (fc_coverage_missing(&reader->coverage, missing, sizeof missing))
         (void)fc_fail("warning: %s", missing);
     if (reader->failures > 0)
@@ -208,7 +214,7 @@ bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths
     *out = (struct fc_samples){0};
     for (uint32_t i = 0; ok && i < count; i++)
         ok = fc_rows_read(paths[i], false, add_row, &reader);
-    ok = ok && conclude(&reader);
+    ok = ok && check_and_sort(&reader);
     fc_strings_finish(&reader.settings);
     fc_coverage_finish(&reader.coverage);
     return ok;

@@ -5,17 +5,19 @@
 #include "sim/figure/figure.h"
 #include "sim/report/labels.h"
 
-struct fc_strings { /* distinct strings in the order of their first use; owned */
+/* A set of strings in the order of their first use. It owns copies of them, and is empty when
+ * zeroed. */
+struct fc_strings {
     char **list;
     uint32_t count;
 };
-/* The index of a name, which is added if it is new. UINT32_MAX: out of memory. */
+/* Returns the index of a name, which is added if it is new, or UINT32_MAX when out of memory. */
 uint32_t fc_strings_add(struct fc_strings *names, const char *name);
 uint32_t fc_strings_find(const struct fc_strings *names, const char *name); /* `count` if absent */
 void fc_strings_finish(struct fc_strings *names);
 
-struct fc_sample { /* runs that differ only in their seeds */
-    struct fc_json_value *set;
+struct fc_sample {             /* runs that differ only in their seeds */
+    struct fc_json_value *set; /* the scenario keys that were overridden, or NULL */
     char *scenario;
     uint64_t order;                        /* its place in its sweep, however shards are joined */
     double *values[FC_FIGURE_OPTIONS_MAX]; /* of each measure and run; NAN: none */
@@ -24,11 +26,12 @@ struct fc_sample { /* runs that differ only in their seeds */
 struct fc_samples {
     struct fc_sample *list; /* by `order` */
     uint32_t count;
-    struct fc_strings keys; /* those with more than one value; "scenario" is one of them */
+    struct fc_strings keys; /* those with more than one value, which may include "scenario" */
     struct fc_class_names classes;
     const char *traffic_note; /* NULL: no run needs one */
 };
-/* Reads the runs that match `spec->where`, and prints their warnings. False: with a message. */
+/* Reads the runs that match `spec->where`, and prints their warnings. On failure, prints an error
+ * and returns false. The caller finishes `out` in either case. */
 bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count,
                      struct fc_samples *out);
 /* The value that a key has in a setting; "default" if it was not set. */

@@ -6,8 +6,10 @@
 
 #include "sim/scenario/fields.h"
 
-/* Each list is in descending order. */
-static const struct fc_axis_unit times[] = {{3.6e9, "h"}, {1e6, "s"}, {1e3, "ms"}, {1, "µs"}, {0}};
+/* Each list is in descending order. Sizes are in the unit that fc_quantity_parse returns, such as
+ * millionths for shares. */
+static const struct fc_axis_unit durations[] = {
+    {3.6e9, "h"}, {1e6, "s"}, {1e3, "ms"}, {1, "µs"}, {0}};
 static const struct fc_axis_unit offsets[] = {{3.6e6, "h"}, {1e3, "s"}, {1, "ms"}, {0}};
 static const struct fc_axis_unit sizes[] = {
     {1e9, "GB"}, {1e6, "MB"}, {1e3, "kB"}, {1, "bytes"}, {0}};
@@ -22,7 +24,7 @@ static const struct {
     enum fc_quantity_kind kind;
     const struct fc_axis_unit *units;
 } kinds[] = {
-    {FC_QUANTITY_SHARE, shares},     {FC_QUANTITY_DURATION, times},
+    {FC_QUANTITY_SHARE, shares},     {FC_QUANTITY_DURATION, durations},
     {FC_QUANTITY_OFFSET, offsets},   {FC_QUANTITY_SIZE, sizes},
     {FC_QUANTITY_RATE, rates},       {FC_QUANTITY_TURNOVER, turnovers},
     {FC_QUANTITY_BANDWIDTH, speeds},
@@ -45,7 +47,7 @@ static struct fc_axis_unit unit_for(const struct fc_axis_unit *units, const doub
 struct fc_axis_unit fc_unit_of_measure(const char *base, const double *values, uint32_t count)
 {
     if (strcmp(base, "us") == 0)
-        return unit_for(times, values, count);
+        return unit_for(durations, values, count);
     if (strcmp(base, "B") == 0)
         return unit_for(sizes, values, count);
     return strcmp(base, "share") == 0 ? (struct fc_axis_unit){0.01, "%"}
@@ -76,6 +78,7 @@ static bool read_plain(const char *const *texts, uint32_t count, double *out)
     return true;
 }
 
+/* Reads all values as quantities of `kinds[at]`, and scales them to a common unit. */
 static bool read_kind(size_t at, const char *const *texts, uint32_t count, double *out,
                       struct fc_axis_unit *unit)
 {
@@ -93,6 +96,7 @@ static bool read_kind(size_t at, const char *const *texts, uint32_t count, doubl
     return true;
 }
 
+/* Tries the key's own kind first, then plain numbers, and then every kind. */
 bool fc_unit_read_values(const char *key, const char *const *texts, uint32_t count, double *out,
                          struct fc_axis_unit *unit)
 {

@@ -15,10 +15,10 @@
 
 struct fc_archive {
     const char *path;
-    char folder[128];
+    char folder[128]; /* the one folder in the archive, named after its file */
     struct fc_file_draft draft;
     struct archive *tar;
-    struct fc_buf sums;
+    struct fc_buf sums; /* the text of SHA256SUMS so far */
     uint32_t files;
 };
 
@@ -39,6 +39,7 @@ struct fc_archive *fc_archive_create(const char *path)
         free(archive);
         return NULL;
     }
+
     const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
     archive->path = path;
     fc_portable_name(name, archive->folder, sizeof archive->folder);
@@ -90,6 +91,8 @@ bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span
     fc_buf_format(sums, "%s  %s\n", sum.hex, name);
     if (sums->failed)
         return fc_fail_memory();
+
+    /* Search the earlier lines for the part of the new one that follows the checksum. */
     const uint8_t *same_name =
         memmem(sums->data, start, sums->data + start + digits, sums->len - start - digits);
     if (!same_name) {
@@ -122,6 +125,7 @@ struct unpacker {
     uint64_t bytes_left;
 };
 
+/* Creates the folders of a path that lie beyond its first `from` bytes. */
 static bool make_parents(char *path, size_t from)
 {
     for (char *slash = path + from; (slash = strchr(slash + 1, '/'));) {
@@ -164,6 +168,7 @@ static bool unpack_entry(struct unpacker *unpacker, struct archive_entry *entry)
         return fc_fail("%s: refused: '%s' is a link or a special file", unpacker->path, name);
     if (type == AE_IFDIR)
         return archive_entry_size(entry) == 0 || fail_tar(unpacker->tar, unpacker->path);
+
     const char *inside = strchr(name, '/');
     if (!inside)
         return fc_fail("%s: not an archive of `fedcat-sim pack`: '%s' is not in a folder",

@@ -6,12 +6,14 @@
 
 enum { FC_ARCHIVE_FORMAT = 1, FC_ARCHIVE_FILES_MAX = 200000 };
 
-/* All functions print a message when they fail. */
+/* An archive being written. The fc_archive_ functions print a message when they fail. */
 struct fc_archive;
-struct fc_archive *fc_archive_create(const char *path); /* NULL on failure */
+/* Returns NULL on failure. `path` is borrowed until the archive is closed. */
+struct fc_archive *fc_archive_create(const char *path);
 /* Adds a file, unless there is one with this name and content. */
 bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span bytes);
-/* Frees the writer, and puts the archive in place if it is `complete`. True if it did. */
+/* Frees the writer, and puts the archive in place if it is `complete`. Returns whether that
+ * succeeded. */
 bool fc_archive_close(struct fc_archive *archive, bool complete);
 
 /* Unpacks the archive's folder into the empty folder `into`. Refuses anything but regular files and

@@ -18,15 +18,15 @@
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
-struct kept_row {
+struct stored_row {
     uint32_t sweep, run;
     char *path, *text;
 };
 
 struct pack {
     const struct fc_pack_spec *spec;
-    bool is_folder;
-    struct kept_row *rows;
+    bool is_folder; /* the results are one run's folder, not files of sweeps */
+    struct stored_row *rows;
     uint32_t row_count, scenario_count;
     struct fc_sweep_coverage coverage;
     char **bases; /* the base scenario of each sweep; NULL until it is found */
@@ -46,6 +46,7 @@ static const char *base_name(const char *path)
     return slash ? slash + 1 : path;
 }
 
+/* Adds the buffer to the archive as a file, and frees it. */
 static bool add_buffer(struct pack *pack, const char *name, struct fc_buf *bytes)
 {
     bool ok =
@@ -54,7 +55,7 @@ static bool add_buffer(struct pack *pack, const char *name, struct fc_buf *bytes
     return ok;
 }
 
-/* Copies a file into a folder of the archive, and adds its name there to `names`. */
+/* Copies a file into a folder of the archive. Adds its name there to `names`, at `*index`. */
 static bool pack_file(struct fc_archive *archive, const char *folder, const char *path,
                       struct fc_strings *names, uint32_t *index)
 {
@@ -75,35 +76,38 @@ static const char *recorded_checksum(const struct fc_run_row *row, const char *p
 {
     const struct fc_json_value *inputs = fc_json_get(row->sweep, "inputs");
     for (size_t i = 0; i < fc_json_count(inputs); i++) {
-        const char *own = fc_json_get_text(fc_json_at(inputs, i), "path");
-        if (own && strcmp(own, path) == 0)
+        const char *input_path = fc_json_get_text(fc_json_at(inputs, i), "path");
+        if (input_path && strcmp(input_path, path) == 0)
             return fc_json_get_text(fc_json_at(inputs, i), "sha256");
     }
     return NULL;
 }
 
-/* Finds the file that the run read, which may have moved together with the results. */
-static bool locate(void *ctx, struct fc_input *input)
+/* Finds the file that the run read, which may have moved together with the results. Tries its path
+ * relative to the results, then its path as given, then its base name beside the results. */
+static bool locate_input(void *ctx, struct fc_input *input)
 {
     const struct fc_run_row *row = ((const struct pack *)ctx)->row;
     const char *wanted = recorded_checksum(row, input->path);
     int folder_len = (int)(base_name(row->path) - row->path);
-    char places[3][PATH_MAX];
+    char candidates[3][PATH_MAX];
     bool changed = false;
-    snprintf(places[0], PATH_MAX, "%.*s%s", input->path[0] == '/' ? 0 : folder_len, row->path,
+    snprintf(candidates[0], PATH_MAX, "%.*s%s", input->path[0] == '/' ? 0 : folder_len, row->path,
              input->path);
-    snprintf(places[1], PATH_MAX, "%s", input->path);
-    snprintf(places[2], PATH_MAX, "%.*s%s", folder_len, row->path, base_name(input->path));
+    snprintf(candidates[1], PATH_MAX, "%s", input->path);
+    snprintf(candidates[2], PATH_MAX, "%.*s%s", folder_len, row->path, base_name(input->path));
+
     for (int i = 0; i < 3; i++) {
         struct fc_checksum sum;
-        if (fc_checksum_file(places[i], &sum) != FC_OK)
+        if (fc_checksum_file(candidates[i], &sum) != FC_OK)
             continue;
         changed = wanted && strcmp(wanted, sum.hex) != 0;
         if (changed)
             continue;
-        input->new_path = strdup(places[i]);
+        input->new_path = strdup(candidates[i]);
         return input->new_path || fc_fail_memory();
     }
+
     if (changed)
         return fc_fail("%s has changed since the sweep; restore it, or run the sweep again",
                        input->path);
@@ -112,6 +116,7 @@ static bool locate(void *ctx, struct fc_input *input)
                    input->path, row->path);
 }
 
+/* Copies an input into a folder named after its checksum, and points the scenario to the copy. */
 static bool copy_input(void *ctx, struct fc_input *input)
 {
     struct pack *pack = ctx;
@@ -122,15 +127,16 @@ static bool copy_input(void *ctx, struct fc_input *input)
     enum fc_err err = fc_checksum_file(input->path, &sum);
     if (err != FC_OK)
         return fc_fail_file(input->path, err);
+
     snprintf(folder, sizeof folder, "%s/%.12s", input->module ? "modules" : "inputs", sum.hex);
-    uint32_t known = names->count;
+    uint32_t count_before = names->count;
     if (!pack_file(pack->archive, folder, input->path, names, &index))
         return false;
     if (input->source && !pack_file(pack->archive, folder, input->source, &pack->sources, &unused))
         return false;
-    if (input->module && !input->source && index == known)
+    if (input->module && !input->source && index == count_before)
         (void)fc_fail("warning: found no source beside %s; include it with --add", input->path);
-    if (input->stale && index == known)
+    if (input->stale && index == count_before)
         (void)fc_fail("warning: %s is newer than %s, so the packed source may not be what ran; "
                       "rebuild the module and repeat the runs",
                       input->source, input->path);
@@ -138,6 +144,7 @@ static bool copy_input(void *ctx, struct fc_input *input)
     return input->new_path || fc_fail_memory();
 }
 
+/* Applies the varied values and the module paths that the row recorded. */
 static bool apply_sweep(const struct fc_run_row *row, struct fc_scenario *scenario)
 {
     const struct fc_json_value *vary = fc_json_get(row->sweep, "vary");
@@ -157,12 +164,12 @@ static bool apply_sweep(const struct fc_run_row *row, struct fc_scenario *scenar
         if (module && path && !fc_inputs_set_module(scenario, module, path))
             return false;
     }
-    /* These are applied already, and may name files by their old paths. */
+    /* The overrides in `small` are applied already, and may name files by their old paths. */
     return fc_scenario_set(scenario, "small=[]", &error) == FC_OK || fc_fail("%s", error.text);
 }
 
-/* `yaml` is the scenario before the values of the row's sweep are applied. Its files are looked for
- * near `row->path` and in the working directory. False: with a message. */
+/* Packs a run's scenario and its input files. `yaml` is the scenario before the values of the row's
+ * sweep are applied. Its files are looked for near `row->path` and in the working directory. */
 static bool pack_scenario(struct pack *pack, const char *name, struct fc_span yaml,
                           const struct fc_run_row *row)
 {
@@ -174,8 +181,9 @@ static bool pack_scenario(struct pack *pack, const char *name, struct fc_span ya
     bool ok = fc_scenario_read_text(&source, "packed", yaml, &root, &scenario) == FC_OK ||
               fc_fail("%s", error.text);
     fc_yaml_finish(&root);
+
     pack->row = row;
-    ok = ok && apply_sweep(row, &scenario) && fc_inputs_each(&scenario, locate, pack) &&
+    ok = ok && apply_sweep(row, &scenario) && fc_inputs_each(&scenario, locate_input, pack) &&
          fc_inputs_each(&scenario, copy_input, pack);
     if (ok)
         fc_scenario_write(&scenario, &text);
@@ -187,7 +195,9 @@ static bool pack_scenario(struct pack *pack, const char *name, struct fc_span ya
 
 /* -- reading the results ---------------------------------------------------------------------- */
 
-static bool keep_base(struct pack *pack, uint32_t sweep, const char *yaml)
+/* Stores a sweep's base scenario from the first row that has it; `yaml` may be NULL. Returns false
+ * when out of memory. */
+static bool store_base_scenario(struct pack *pack, uint32_t sweep, const char *yaml)
 {
     if (sweep == pack->base_count) {
         if (!fc_list_room_of(pack->bases, pack->base_count))
@@ -199,7 +209,7 @@ static bool keep_base(struct pack *pack, uint32_t sweep, const char *yaml)
     return !yaml || pack->bases[sweep];
 }
 
-static bool keep_row(void *ctx, const struct fc_run_row *row)
+static bool store_row(void *ctx, const struct fc_run_row *row)
 {
     struct pack *pack = ctx;
     const char *version = fc_json_get_text(row->json, "version");
@@ -212,24 +222,25 @@ static bool keep_row(void *ctx, const struct fc_run_row *row)
                        row->path);
     if (row->sweep && !fc_coverage_add(&pack->coverage, row, &sweep))
         return false;
+
     snprintf(build, sizeof build, "fedcat-sim %s, commit %s", version ? version : "unknown",
              commit && commit[0] ? commit : "unknown");
-    if (!keep_base(pack, sweep, fc_json_get_text(row->json, "scenario")) ||
+    if (!store_base_scenario(pack, sweep, fc_json_get_text(row->json, "scenario")) ||
         fc_strings_add(&pack->builds, build) == UINT32_MAX ||
         !fc_list_room_of(pack->rows, pack->row_count))
         return fc_fail_memory();
-    struct kept_row *kept = &pack->rows[pack->row_count++];
-    *kept = (struct kept_row){sweep, row->run, strdup(row->path),
-                              strndup((const char *)row->text.data, row->text.len)};
-    if (!kept->path || !kept->text)
+    struct stored_row *stored = &pack->rows[pack->row_count++];
+    *stored = (struct stored_row){sweep, row->run, strdup(row->path),
+                                  strndup((const char *)row->text.data, row->text.len)};
+    if (!stored->path || !stored->text)
         return fc_fail_memory();
-    kept->text[strcspn(kept->text, "\r\n")] = 0;
+    stored->text[strcspn(stored->text, "\r\n")] = 0;
     return true;
 }
 
 static int by_sweep_and_run(const void *a, const void *b)
 {
-    const struct kept_row *left = a, *right = b;
+    const struct stored_row *left = a, *right = b;
     if (left->sweep != right->sweep)
         return left->sweep < right->sweep ? -1 : 1;
     return (left->run > right->run) - (left->run < right->run);
@@ -241,9 +252,9 @@ static bool read_folder_scenario(struct pack *pack)
     char *path = fc_path_join(pack->spec->results[0], "scenario.yaml");
     enum fc_err err = path ? fc_file_read(path, FC_SCENARIO_BYTES_MAX, &yaml) : FC_E_NOMEM;
     fc_buf_append(&yaml, "", 1);
-    bool ok = err == FC_OK
-                  ? (!yaml.failed && keep_base(pack, 0, (char *)yaml.data)) || fc_fail_memory()
-                  : fc_fail_file(path ? path : "scenario.yaml", err);
+    bool ok = err == FC_OK ? (!yaml.failed && store_base_scenario(pack, 0, (char *)yaml.data)) ||
+                                 fc_fail_memory()
+                           : fc_fail_file(path ? path : "scenario.yaml", err);
     fc_buf_finish(&yaml);
     free(path);
     return ok;
@@ -252,13 +263,14 @@ static bool read_folder_scenario(struct pack *pack)
 static bool read_results(struct pack *pack)
 {
     const struct fc_pack_spec *spec = pack->spec;
-    struct stat about;
+    struct stat info;
     char missing[160];
     pack->is_folder =
-        spec->result_count == 1 && stat(spec->results[0], &about) == 0 && S_ISDIR(about.st_mode);
+        spec->result_count == 1 && stat(spec->results[0], &info) == 0 && S_ISDIR(info.st_mode);
     for (uint32_t i = 0; i < spec->result_count; i++)
-        if (!fc_rows_read(spec->results[i], false, keep_row, pack))
+        if (!fc_rows_read(spec->results[i], false, store_row, pack))
             return false;
+
     if (pack->row_count == 0 || (pack->is_folder && pack->row_count > 1))
         return fc_fail("%s contains %s", spec->results[0],
                        pack->row_count == 0 ? "no runs" : "more than one summary");
@@ -277,29 +289,32 @@ static bool read_results(struct pack *pack)
 
 /* -- writing the archive ---------------------------------------------------------------------- */
 
-/* Runs that differ only in their seed follow each other, and share a scenario file. `setting`
- * identifies that of the previous run. */
-static bool add_run(struct pack *pack, const struct kept_row *kept, struct fc_buf *setting)
+/* Enters a run's scenario file into the manifest, and packs it if it is new. Runs that differ only
+ * in their seed follow each other, and share that file. */
+static bool add_run(struct pack *pack, const struct stored_row *stored,
+                    struct fc_buf *previous_setting)
 {
     struct fc_json_value *json = NULL;
-    struct fc_buf own = {0};
+    struct fc_buf setting = {0};
     char name[48];
-    bool ok = fc_json_parse(fc_span_str(kept->text), &json, NULL) == FC_OK;
-    struct fc_run_row row = {.path = kept->path, .json = json, .sweep = fc_json_get(json, "sweep")};
-    fc_buf_append(&own, &kept->sweep, sizeof kept->sweep);
+    bool ok = fc_json_parse(fc_span_str(stored->text), &json, NULL) == FC_OK;
+    struct fc_run_row row = {
+        .path = stored->path, .json = json, .sweep = fc_json_get(json, "sweep")};
+    fc_buf_append(&setting, &stored->sweep, sizeof stored->sweep);
     for (int i = 0; ok && i < 2; i++) {
         const struct fc_json_value *part = fc_json_get(row.sweep, i == 0 ? "vary" : "inputs");
-        ok = !part || fc_json_dump(part, &own) == FC_OK;
+        ok = !part || fc_json_dump(part, &setting) == FC_OK;
     }
-    ok = (ok && !own.failed) || fc_fail_memory();
-    bool is_new = ok && !fc_span_eq(fc_buf_span(&own), fc_buf_span(setting));
+    ok = (ok && !setting.failed) || fc_fail_memory();
+    bool is_new = ok && !fc_span_eq(fc_buf_span(&setting), fc_buf_span(previous_setting));
     pack->scenario_count += is_new;
     snprintf(name, sizeof name, "scenarios/%u.yaml", pack->scenario_count);
     fc_json_text(pack->manifest, NULL, name);
     if (is_new)
-        ok = pack_scenario(pack, name, fc_span_str(pack->bases[kept->sweep]), &row);
-    fc_buf_finish(setting);
-    *setting = own;
+        ok = pack_scenario(pack, name, fc_span_str(pack->bases[stored->sweep]), &row);
+
+    fc_buf_finish(previous_setting);
+    *previous_setting = setting;
     fc_json_free(json);
     return ok;
 }
@@ -385,7 +400,7 @@ static void put_names(struct fc_json *json, const char *key, const struct fc_str
     fc_json_end(json);
 }
 
-static bool fill(struct pack *pack)
+static bool write_contents(struct pack *pack)
 {
     struct fc_buf text = {0};
     uint32_t index;
@@ -397,6 +412,7 @@ static bool fill(struct pack *pack)
     for (uint32_t i = 0; i < pack->spec->extra_count; i++)
         if (!pack_file(pack->archive, "extra", pack->spec->extras[i], &pack->extras, &index))
             return false;
+
     put_names(pack->manifest, "modules", &pack->modules);
     put_names(pack->manifest, "results", &pack->results);
     fc_json_end(pack->manifest);
@@ -419,7 +435,7 @@ static void print_outcome(const struct pack *pack)
         (void)fc_fail("warning: the runs were made by %u different builds", pack->builds.count);
 }
 
-static void finish(struct pack *pack)
+static void pack_finish(struct pack *pack)
 {
     struct fc_strings *lists[] = {&pack->files,  &pack->modules, &pack->sources,
                                   &pack->builds, &pack->results, &pack->extras};
@@ -443,10 +459,10 @@ bool fc_pack(const struct fc_pack_spec *spec)
     fc_module_confine(""); /* packing copies modules, and never runs them */
     if (read_results(&pack))
         pack.archive = fc_archive_create(spec->output);
-    bool ok = pack.archive && fc_archive_close(pack.archive, fill(&pack));
+    bool ok = pack.archive && fc_archive_close(pack.archive, write_contents(&pack));
     fc_module_confine(NULL);
     if (ok)
         print_outcome(&pack);
-    finish(&pack);
+    pack_finish(&pack);
     return ok;
 }

@@ -13,7 +13,8 @@ struct fc_pack_spec {
     uint32_t result_count, extra_count;
     bool partial; /* accept a sweep with missing runs */
 };
-/* Prints what was packed. False: with a message, and nothing is written. */
+/* Writes the archive and prints what was packed. On failure, prints an error, writes nothing and
+ * returns false. */
 bool fc_pack(const struct fc_pack_spec *spec);
 
 #endif
