@@ -39,13 +39,20 @@ static void put_escaped(struct fc_buf *out, const char *text)
             fc_buf_append(out, (unsigned char)*text < ' ' ? " " : text, 1);
 }
 
+static double char_width_em(char c)
+{
+    if (strchr("ijlft.,:;()/ ", c))
+        return 0.32;
+    return strchr("mwMW%", c) ? 0.9 : 0.6;
+}
+
 /* An estimate, since the font is the viewer's. */
 static double text_width(const char *text)
 {
     double ems = 0;
     for (; *text; text++)
-        if ((*text & 0xc0) != 0x80)
-            ems += strchr("ijlft.,:;()/ ", *text) ? 0.32 : strchr("mwMW%", *text) ? 0.9 : 0.6;
+        if ((*text & 0xc0) != 0x80) /* not a UTF-8 continuation byte */
+            ems += char_width_em(*text);
     return ems * FONT;
 }
 
@@ -109,7 +116,8 @@ static void tick_at_values(struct canvas *canvas)
             break;
         if (axis.tick_count == FC_AXIS_TICKS)
             return;
-        last = axis.ticks[axis.tick_count++] = next;
+        axis.ticks[axis.tick_count++] = next;
+        last = next;
     }
     if (axis.tick_count < 2)
         return;
@@ -146,7 +154,8 @@ static double draw_heading(const struct fc_plot_sheet *sheet, double *width, str
     double x = MARGIN, y = 0;
     if (sheet->title) {
         *width = fmax(*width, text_width(sheet->title) + 2 * MARGIN);
-        put_text(out, *width / 2, y += ROW, "middle", 0, sheet->title);
+        y += ROW;
+        put_text(out, *width / 2, y, "middle", 0, sheet->title);
     }
     if (sheet->legend_count < 2)
         return y;
@@ -165,7 +174,9 @@ static double draw_heading(const struct fc_plot_sheet *sheet, double *width, str
         double item_width = SWATCH + 4 + text_width(sheet->legend[i]) + MARGIN;
         if (sheet->legend[i][0] == 0)
             continue;
-        if (x > MARGIN && (i == 0 ? one_row_width : x + item_width) > *width) {
+        /* The items start beside the legend's title only if all of them fit there. */
+        double right = i == 0 ? one_row_width : x + item_width;
+        if (x > MARGIN && right > *width) {
             x = MARGIN;
             y += ROW;
         }
@@ -189,8 +200,11 @@ static double draw_note(const char *note, double width, double y, struct fc_buf 
         snprintf(row, sizeof row, "%s", note);
         while (text_width(row) > width - 2 * MARGIN && strchr(row, ' '))
             *strrchr(row, ' ') = 0;
-        put_text(out, MARGIN, (y += ROW) - MARGIN, "start", 0, row);
-        note += strlen(row) + (note[strlen(row)] == ' ');
+        y += ROW;
+        put_text(out, MARGIN, y - MARGIN, "start", 0, row);
+        note += strlen(row);
+        if (*note == ' ')
+            note++;
     }
     return y;
 }
@@ -331,16 +345,28 @@ void fc_plot_sheet_finish(struct fc_plot_sheet *sheet)
 
 static const double tolerance = 1e-9; /* for rounding errors */
 
+/* Rounds a number from 1 to 10 up to 1, 2, 5 or 10. */
+static double round_up_mantissa(double mantissa)
+{
+    if (mantissa <= 1 + tolerance)
+        return 1;
+    if (mantissa <= 2)
+        return 2;
+    return mantissa <= 5 ? 5 : 10;
+}
+
 /* Divides the range into about six round steps. A single value gets a margin first. */
 static struct fc_axis linear_axis(double min, double max)
 {
     if (max - min <= fabs(max) * 1e-6) {
         double margin = max != 0 ? fabs(max) / 10 : 1;
-        min -= max != 0 ? margin : 0;
+        if (max != 0)
+            min -= margin;
         max += margin;
     }
-    double rough = (max - min) / 6, power = pow(10, floor(log10(rough))), lead = rough / power;
-    double step = power * (lead <= 1 + tolerance ? 1 : lead <= 2 ? 2 : lead <= 5 ? 5 : 10);
+
+    double rough_step = (max - min) / 6, power = pow(10, floor(log10(rough_step)));
+    double step = power * round_up_mantissa(rough_step / power);
     double first = floor(min / step + tolerance), last = ceil(max / step - tolerance);
     struct fc_axis axis = {.min = first * step, .max = last * step};
     for (; first + axis.tick_count <= last && axis.tick_count < FC_AXIS_TICKS; axis.tick_count++)

@@ -34,7 +34,10 @@ uint32_t fc_strings_add(struct fc_strings *names, const char *name)
     if (!fc_list_room_of(names->list, names->count))
         return UINT32_MAX;
     names->list[at] = strdup(name);
-    return names->list[at] ? names->count++ : UINT32_MAX;
+    if (!names->list[at])
+        return UINT32_MAX;
+    names->count++;
+    return at;
 }
 
 void fc_strings_finish(struct fc_strings *names)
@@ -92,8 +95,10 @@ static struct fc_sample *find_or_add_sample(struct reader *reader, const struct 
     size_t set_len = text.len;
     fc_buf_text(&text, name ? name : "");
     fc_buf_append(&text, "", 1);
-    uint32_t at =
-        ok && !text.failed ? fc_strings_add(&reader->settings, (char *)text.data) : UINT32_MAX;
+
+    uint32_t at = UINT32_MAX;
+    if (ok && !text.failed)
+        at = fc_strings_add(&reader->settings, (char *)text.data);
     if (at == samples->count && fc_list_room_of(samples->list, samples->count)) {
         struct fc_sample *added = &samples->list[samples->count++];
         *added = (struct fc_sample){.scenario = strdup(name ? name : ""), .order = UINT64_MAX};
@@ -109,7 +114,8 @@ static void read_warnings_and_classes(struct reader *reader, const struct fc_run
     struct fc_summary run;
     if (fc_summary_parse(row->text, &run) != FC_OK)
         return; /* the measures are enough for a figure */
-    reader->failures += run.failure[0] != 0;
+    if (run.failure[0] != 0)
+        reader->failures++;
     for (uint32_t i = 0; i < run.warnings.count; i++)
         fc_warn(&reader->warnings, run.warnings.list[i].code, 1, "%s", run.warnings.list[i].text);
     fc_class_names_add(&reader->samples->classes, &run);

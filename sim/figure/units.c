@@ -35,10 +35,13 @@ static struct fc_axis_unit unit_for(const struct fc_axis_unit *units, const doub
                                     uint32_t count)
 {
     for (; units[1].name; units++) {
-        int64_t majority = 0;
+        uint32_t reaching = 0, below = 0;
         for (uint32_t i = 0; i < count; i++)
-            majority += fabs(values[i]) >= units->size ? 1 : -(values[i] != 0);
-        if (majority > 0)
+            if (fabs(values[i]) >= units->size)
+                reaching++;
+            else if (values[i] != 0)
+                below++;
+        if (reaching > below)
             break;
     }
     return *units;

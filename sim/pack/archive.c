@@ -44,9 +44,13 @@ struct fc_archive *fc_archive_create(const char *path)
     archive->path = path;
     fc_portable_name(name, archive->folder, sizeof archive->folder);
     char *ending = strstr(archive->folder, ".tar.gz");
-    if (ending || (ending = strstr(archive->folder, ".tgz")))
+    if (!ending)
+        ending = strstr(archive->folder, ".tgz");
+    if (ending)
         *ending = 0;
-    struct archive *tar = archive->tar = archive_write_new();
+
+    struct archive *tar = archive_write_new();
+    archive->tar = tar;
     /* Without times, the same results give the same bytes. */
     if (tar && archive_write_set_format_pax_restricted(tar) == ARCHIVE_OK &&
         archive_write_add_filter_gzip(tar) == ARCHIVE_OK &&
@@ -54,7 +58,11 @@ struct fc_archive *fc_archive_create(const char *path)
         archive_write_set_bytes_in_last_block(tar, 1) == ARCHIVE_OK &&
         archive_write_open_FILE(tar, archive->draft.stream) == ARCHIVE_OK)
         return archive;
-    (void)(tar ? fail_tar(tar, path) : fc_fail_memory());
+
+    if (tar)
+        (void)fail_tar(tar, path);
+    else
+        (void)fc_fail_memory();
     (void)fc_archive_close(archive, false);
     return NULL;
 }
@@ -70,10 +78,11 @@ static bool put_file(struct fc_archive *archive, const char *name, struct fc_spa
         archive_entry_set_mode(entry, AE_IFREG | 0644);
         archive_entry_set_size(entry, (la_int64_t)bytes.len);
         archive_entry_set_mtime(entry, YEAR_2000, 0);
-        ok = (archive_write_header(archive->tar, entry) == ARCHIVE_OK &&
-              (bytes.len == 0 ||
-               archive_write_data(archive->tar, bytes.data, bytes.len) == (la_ssize_t)bytes.len)) ||
-             fail_tar(archive->tar, archive->path);
+        ok = archive_write_header(archive->tar, entry) == ARCHIVE_OK;
+        if (ok && bytes.len > 0)
+            ok = archive_write_data(archive->tar, bytes.data, bytes.len) == (la_ssize_t)bytes.len;
+        if (!ok)
+            (void)fail_tar(archive->tar, archive->path);
     }
     archive_entry_free(entry);
     free(path);
@@ -99,19 +108,21 @@ bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span
         archive->files++;
         return put_file(archive, name, bytes);
     }
-    sums->len = start;
-    return memcmp(same_name - digits, sum.hex, digits) == 0 ||
-           fc_fail("two different files would be stored as %s; rename one", name);
+    sums->len = start; /* take the new line back */
+    if (memcmp(same_name - digits, sum.hex, digits) != 0)
+        return fc_fail("two different files would be stored as %s; rename one", name);
+    return true;
 }
 
 bool fc_archive_close(struct fc_archive *archive, bool complete)
 {
-    bool ok =
-        complete && put_file(archive, "SHA256SUMS", fc_buf_span(&archive->sums)) &&
-        (archive_write_close(archive->tar) == ARCHIVE_OK || fail_tar(archive->tar, archive->path));
+    bool ok = complete && put_file(archive, "SHA256SUMS", fc_buf_span(&archive->sums));
+    if (ok && archive_write_close(archive->tar) != ARCHIVE_OK)
+        ok = fail_tar(archive->tar, archive->path);
     archive_write_free(archive->tar);
     enum fc_err err = fc_file_draft_close(&archive->draft, 0644, ok);
-    ok = ok && (err == FC_OK || fc_fail_file(archive->path, err));
+    if (ok && err != FC_OK)
+        ok = fc_fail_file(archive->path, err);
     fc_buf_finish(&archive->sums);
     free(archive);
     return ok;
@@ -155,12 +166,28 @@ static bool copy_content(struct unpacker *unpacker, int fd, const char *target)
     return len == 0 || fail_tar(unpacker->tar, unpacker->path);
 }
 
+/* Writes the current entry, which is called `name`, to the new file `target`. */
+static bool extract_file(struct unpacker *unpacker, const char *name, const char *target)
+{
+    int fd = open(target, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
+    if (fd < 0)
+        return fc_fail_file(name, FC_E_IO);
+    bool ok = copy_content(unpacker, fd, target);
+    if (close(fd) != 0 && ok)
+        ok = fc_fail_file(target, FC_E_IO);
+    return ok;
+}
+
 static bool unpack_entry(struct unpacker *unpacker, struct archive_entry *entry)
 {
     enum { NAME_LEN = 400 }; /* which also limits the folders that one entry creates */
     const char *name = archive_entry_pathname(entry);
     mode_t type = archive_entry_filetype(entry);
-    name = !name ? "" : strncmp(name, "./", 2) == 0 && name[2] != 0 ? name + 2 : name;
+    if (!name)
+        name = "";
+    else if (strncmp(name, "./", 2) == 0 && name[2] != 0)
+        name += 2;
+
     if (!fc_path_stays_inside(name) || strlen(name) > NAME_LEN)
         return fc_fail("%s: refused: the path '%s' leaves the archive's folder or is too long",
                        unpacker->path, name);
@@ -176,11 +203,7 @@ static bool unpack_entry(struct unpacker *unpacker, struct archive_entry *entry)
     char *target = fc_path_join(unpacker->into, inside + 1);
     if (!target)
         return fc_fail_memory();
-    bool ok = make_parents(target, strlen(unpacker->into));
-    int fd = ok ? open(target, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644) : -1;
-    ok = ok && (fd >= 0 || fc_fail_file(name, FC_E_IO)) && copy_content(unpacker, fd, target);
-    if (fd >= 0 && close(fd) != 0 && ok)
-        ok = fc_fail_file(target, FC_E_IO);
+    bool ok = make_parents(target, strlen(unpacker->into)) && extract_file(unpacker, name, target);
     free(target);
     return ok;
 }
@@ -191,11 +214,15 @@ bool fc_archive_unpack(const char *path, const char *into, uint64_t bytes_max)
     struct archive *tar = unpacker.tar;
     if (!tar)
         return fc_fail_memory();
-    bool ok = (access(path, R_OK) == 0 || fc_fail_file(path, FC_E_IO)) &&
-              ((archive_read_support_format_tar(tar) == ARCHIVE_OK &&
-                archive_read_support_filter_gzip(tar) == ARCHIVE_OK &&
-                archive_read_open_filename(tar, path, 1 << 16) == ARCHIVE_OK) ||
-               fail_tar(tar, path));
+
+    bool ok = true;
+    if (access(path, R_OK) != 0)
+        ok = fc_fail_file(path, FC_E_IO);
+    else if (archive_read_support_format_tar(tar) != ARCHIVE_OK ||
+             archive_read_support_filter_gzip(tar) != ARCHIVE_OK ||
+             archive_read_open_filename(tar, path, 1 << 16) != ARCHIVE_OK)
+        ok = fail_tar(tar, path);
+
     for (uint32_t entries = 0; ok; entries++) {
         struct archive_entry *entry;
         int status = archive_read_next_header(tar, &entry);
@@ -203,8 +230,10 @@ bool fc_archive_unpack(const char *path, const char *into, uint64_t bytes_max)
             break;
         if (entries == FC_ARCHIVE_FILES_MAX)
             ok = fc_fail("%s: refused: more than %d files", path, FC_ARCHIVE_FILES_MAX);
+        else if (status != ARCHIVE_OK)
+            ok = fail_tar(tar, path);
         else
-            ok = status == ARCHIVE_OK ? unpack_entry(&unpacker, entry) : fail_tar(tar, path);
+            ok = unpack_entry(&unpacker, entry);
     }
     archive_read_free(tar);
     return ok;
@@ -226,8 +255,13 @@ bool fc_path_stays_inside(const char *path)
 {
     if (path[0] == '/' || path[0] == 0)
         return false;
-    for (; *path; path += strcspn(path, "/"), path += *path == '/')
-        if (strcspn(path, "/") == 2 && strncmp(path, "..", 2) == 0)
+    while (*path) {
+        size_t len = strcspn(path, "/");
+        if (len == 2 && strncmp(path, "..", 2) == 0)
             return false;
+        path += len;
+        if (*path == '/')
+            path++;
+    }
     return true;
 }

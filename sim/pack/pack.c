@@ -49,8 +49,11 @@ static const char *base_name(const char *path)
 /* Adds the buffer to the archive as a file, and frees it. */
 static bool add_buffer(struct pack *pack, const char *name, struct fc_buf *bytes)
 {
-    bool ok =
-        bytes->failed ? fc_fail_memory() : fc_archive_add(pack->archive, name, fc_buf_span(bytes));
+    bool ok;
+    if (bytes->failed)
+        ok = fc_fail_memory();
+    else
+        ok = fc_archive_add(pack->archive, name, fc_buf_span(bytes));
     fc_buf_finish(bytes);
     return ok;
 }
@@ -64,11 +67,19 @@ static bool pack_file(struct fc_archive *archive, const char *folder, const char
     fc_portable_name(base_name(path), base, sizeof base);
     snprintf(name, sizeof name, "%s/%s", folder, base);
     enum fc_err err = fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, &bytes);
-    bool ok =
-        err == FC_OK ? fc_archive_add(archive, name, fc_buf_span(&bytes)) : fc_fail_file(path, err);
+    bool ok;
+    if (err == FC_OK)
+        ok = fc_archive_add(archive, name, fc_buf_span(&bytes));
+    else
+        ok = fc_fail_file(path, err);
     fc_buf_finish(&bytes);
-    *index = ok ? fc_strings_add(names, name) : 0;
-    return ok && (*index != UINT32_MAX || fc_fail_memory());
+    if (!ok)
+        return false;
+
+    *index = fc_strings_add(names, name);
+    if (*index == UINT32_MAX)
+        return fc_fail_memory();
+    return true;
 }
 
 /* The checksum that the sweep recorded for a path; NULL if there is none. */
@@ -134,9 +145,11 @@ static bool copy_input(void *ctx, struct fc_input *input)
         return false;
     if (input->source && !pack_file(pack->archive, folder, input->source, &pack->sources, &unused))
         return false;
-    if (input->module && !input->source && index == count_before)
+
+    bool is_new = index == count_before;
+    if (input->module && !input->source && is_new)
         (void)fc_fail("warning: found no source beside %s; include it with --add", input->path);
-    if (input->stale && index == count_before)
+    if (input->stale && is_new)
         (void)fc_fail("warning: %s is newer than %s, so the packed source may not be what ran; "
                       "rebuild the module and repeat the runs",
                       input->source, input->path);
@@ -252,9 +265,11 @@ static bool read_folder_scenario(struct pack *pack)
     char *path = fc_path_join(pack->spec->results[0], "scenario.yaml");
     enum fc_err err = path ? fc_file_read(path, FC_SCENARIO_BYTES_MAX, &yaml) : FC_E_NOMEM;
     fc_buf_append(&yaml, "", 1);
-    bool ok = err == FC_OK ? (!yaml.failed && store_base_scenario(pack, 0, (char *)yaml.data)) ||
-                                 fc_fail_memory()
-                           : fc_fail_file(path ? path : "scenario.yaml", err);
+    bool ok = true;
+    if (err != FC_OK)
+        ok = fc_fail_file(path ? path : "scenario.yaml", err);
+    else if (yaml.failed || !store_base_scenario(pack, 0, (char *)yaml.data))
+        ok = fc_fail_memory();
     fc_buf_finish(&yaml);
     free(path);
     return ok;
@@ -289,6 +304,20 @@ static bool read_results(struct pack *pack)
 
 /* -- writing the archive ---------------------------------------------------------------------- */
 
+/* Appends what identifies a run's setting: its sweep, its varied values and its inputs. Returns
+ * false when out of memory. */
+static bool identify_setting(uint32_t sweep, const struct fc_run_row *row, struct fc_buf *out)
+{
+    const struct fc_json_value *vary = fc_json_get(row->sweep, "vary");
+    const struct fc_json_value *inputs = fc_json_get(row->sweep, "inputs");
+    fc_buf_append(out, &sweep, sizeof sweep);
+    if (vary && fc_json_dump(vary, out) != FC_OK)
+        return false;
+    if (inputs && fc_json_dump(inputs, out) != FC_OK)
+        return false;
+    return !out->failed;
+}
+
 /* Enters a run's scenario file into the manifest, and packs it if it is new. Runs that differ only
  * in their seed follow each other, and share that file. */
 static bool add_run(struct pack *pack, const struct stored_row *stored,
@@ -300,14 +329,12 @@ static bool add_run(struct pack *pack, const struct stored_row *stored,
     bool ok = fc_json_parse(fc_span_str(stored->text), &json, NULL) == FC_OK;
     struct fc_run_row row = {
         .path = stored->path, .json = json, .sweep = fc_json_get(json, "sweep")};
-    fc_buf_append(&setting, &stored->sweep, sizeof stored->sweep);
-    for (int i = 0; ok && i < 2; i++) {
-        const struct fc_json_value *part = fc_json_get(row.sweep, i == 0 ? "vary" : "inputs");
-        ok = !part || fc_json_dump(part, &setting) == FC_OK;
-    }
-    ok = (ok && !setting.failed) || fc_fail_memory();
+    if (!ok || !identify_setting(stored->sweep, &row, &setting))
+        ok = fc_fail_memory();
+
     bool is_new = ok && !fc_span_eq(fc_buf_span(&setting), fc_buf_span(previous_setting));
-    pack->scenario_count += is_new;
+    if (is_new)
+        pack->scenario_count++;
     snprintf(name, sizeof name, "scenarios/%u.yaml", pack->scenario_count);
     fc_json_text(pack->manifest, NULL, name);
     if (is_new)
@@ -459,7 +486,11 @@ bool fc_pack(const struct fc_pack_spec *spec)
     fc_module_confine(""); /* packing copies modules, and never runs them */
     if (read_results(&pack))
         pack.archive = fc_archive_create(spec->output);
-    bool ok = pack.archive && fc_archive_close(pack.archive, write_contents(&pack));
+    bool ok = false;
+    if (pack.archive) {
+        bool complete = write_contents(&pack);
+        ok = fc_archive_close(pack.archive, complete);
+    }
     fc_module_confine(NULL);
     if (ok)
         print_outcome(&pack);
