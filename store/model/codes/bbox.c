@@ -1,9 +1,10 @@
 /* Bounding boxes of geometries. The notations differ in little but their axis order, so one scanner
  * reads the numbers of all of them. */
+#include "store/model/codes/bbox.h"
+
 #include <math.h>
 #include <stdio.h>
 
-#include "store/model/codes/codes.h"
 #include "store/util/ascii.h"
 
 enum axes { LONGITUDE_FIRST, LATITUDE_FIRST, NOT_DEGREES };

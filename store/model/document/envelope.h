@@ -46,18 +46,6 @@ FC_MUST_USE enum fc_err fc_envelope_open(struct fc_span document, bool strict,
 FC_MUST_USE enum fc_err fc_envelope_identify(const struct fc_envelope *envelope,
                                              struct fc_arena *arena, struct fc_statements *out);
 
-/* The subject whose type has the lowest rank gives the entry its key. */
-struct fc_key_rank {
-    const char *type; /* a local name, in any case */
-    uint8_t rank;
-    bool suffix; /* `type` is only the end of the name */
-    bool dcat;   /* a catalogue can list it */
-};
-enum { FC_KEY_RANK_COMPLIANCE = 8, FC_KEY_RANK_OTHER = 9 };
-/* Returns NULL if the type is not ranked. */
-const struct fc_key_rank *fc_key_rank_of_type(const char *local);
-/* Returns the best of an object's types. An unranked one counts as FC_KEY_RANK_OTHER, and gives
- * NULL, as does an object without types. */
-const struct fc_key_rank *fc_key_rank_of(const struct fc_json_view *object);
+#include "store/model/document/key_rank.h" /* until its users include it */
 
 #endif

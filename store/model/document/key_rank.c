@@ -1,9 +1,11 @@
 /* This table decides which subject gives an entry its key, so it must never change: publishing a
  * document again has to replace the entry that a release made of it. */
+#include "store/model/document/key_rank.h"
+
 #include <string.h>
 #include <strings.h>
 
-#include "store/model/document/envelope.h"
+#include "store/model/document/json_members.h"
 #include "store/model/document/text.h"
 
 /* The columns are: type, rank, whether the type is a suffix, and whether a catalogue can list

@@ -408,39 +408,6 @@ static uint32_t issuer_bit(struct fc_stmt_builder *builder, const struct fc_ld_i
     return 1U << number;
 }
 
-uint32_t fc_stmt_issuer_bit(const struct fc_stmt_node *credential)
-{
-    return credential ? ((const struct fc_stmt_draft *)credential)->issuer_bit : 0;
-}
-
-uint32_t fc_stmt_issuers_of(const struct fc_stmt_node *node)
-{
-    uint32_t bits = 0;
-    for (const struct fc_stmt_property *property = node->properties; property;
-         property = property->next)
-        for (const struct fc_stmt_value *value = property->values; value; value = value->next)
-            bits |= value->issuers;
-    return bits;
-}
-
-/* Unlinks the other values, and then any property that has none left. The casts remove const. */
-void fc_stmt_keep_issuer(const struct fc_stmt_node *node, uint32_t bit)
-{
-    const struct fc_stmt_property **link = &((struct fc_stmt_node *)(uintptr_t)node)->properties;
-    while (*link) {
-        struct fc_stmt_property *property = (struct fc_stmt_property *)(uintptr_t)*link;
-        for (const struct fc_stmt_value **at = &property->values; *at;)
-            if ((*at)->issuers & bit)
-                at = &((struct fc_stmt_value *)(uintptr_t)*at)->next;
-            else
-                *at = (*at)->next;
-        if (property->values)
-            link = &property->next;
-        else
-            *link = property->next;
-    }
-}
-
 static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
                                       const struct fc_ld_item *item)
 {

@@ -5,25 +5,8 @@
 #define FC_STORE_MODEL_DOCUMENT_NODES_H
 
 #include "store/model/document/envelope.h"
+#include "store/model/document/stmt_table.h"
 #include "store/rdf/jsonld/jsonld.h"
-
-struct fc_stmt_slot {
-    const uint8_t *text; /* NULL if the slot is free */
-    uint32_t len, scope, hash;
-    void *value;
-};
-/* Initialise it with zeros. */
-struct fc_stmt_table {
-    struct fc_stmt_slot *slots;
-    uint32_t count, cap;
-};
-/* Returns the key's value, or NULL. */
-void *fc_stmt_table_get(const struct fc_stmt_table *table, uint32_t scope, struct fc_span text);
-/* Finds the key, or adds it with a NULL value; its text must outlive all lookups. Fails with
- * FC_E_BOUND if the keys were crafted to collide, or with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_stmt_table_put(struct fc_stmt_table *table, struct fc_arena *arena,
-                                          uint32_t scope, struct fc_span text,
-                                          struct fc_stmt_slot **slot);
 
 /* This many prefixes and URLs are kept without a hash table, which suffices for most documents. */
 enum { FC_STMT_FEW_TERMS = 48 };
@@ -106,5 +89,9 @@ void fc_stmt_expect_parts(struct fc_stmt_builder *builder, const struct fc_envel
 /* Sets the subjects, credentials and presentation. Call it after the texts are added. */
 void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_envelope *envelope,
                            struct fc_statements *out);
+
+/* Makes a statement that the document repeats count once, with all its issuers. Lists are never
+ * equal, as in RDF. */
+void fc_stmt_merge_duplicates(struct fc_stmt_builder *builder);
 
 #endif

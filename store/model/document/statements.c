@@ -99,88 +99,6 @@ static bool is_wrapper(const struct fc_envelope *envelope, const struct fc_envel
                                          !fc_member_named(text->json, "credentialSubject"));
 }
 
-/* This many values of a property are compared one by one; the rest go into a hash table. */
-enum { LINEAR_SEARCH_VALUES = 16 };
-
-static bool same_text(const char *a, const char *b)
-{
-    return a == b || (a && b && a[0] == b[0] && strcmp(a, b) == 0);
-}
-
-static bool are_equal(const struct fc_stmt_value *a, const struct fc_stmt_value *b)
-{
-    return a->kind == b->kind && a->kind != FC_STMT_LIST && a->node == b->node &&
-           same_text(a->text, b->text) && same_text(a->language, b->language) &&
-           same_text(a->datatype, b->datatype);
-}
-
-/* Returns an equal value from the table, or else inserts this one and returns NULL. A literal's key
- * is its text, language and datatype, each with its NUL. */
-static struct fc_stmt_value *find_or_insert(struct fc_stmt_builder *builder,
-                                            struct fc_stmt_table *seen, struct fc_stmt_value *value)
-{
-    struct fc_span key = {0};
-    if (value->node) {
-        key = fc_span(&value->node->number, sizeof value->node->number);
-    } else if (value->text) {
-        const char *language = value->language ? value->language : "";
-        const char *datatype = value->datatype ? value->datatype : "";
-        key.len = strlen(value->text) + strlen(language) + strlen(datatype) + 3;
-        char *joined = fc_stmt_take(builder, key.len);
-        if (joined) {
-            char *end = stpcpy(joined, value->text);
-            end = stpcpy(end + 1, language);
-            (void)stpcpy(end + 1, datatype);
-        }
-        key.data = (const uint8_t *)joined;
-    }
-    struct fc_stmt_slot *slot = key.data ? fc_stmt_put(builder, seen, value->kind, key) : NULL;
-    struct fc_stmt_value *equal = slot ? slot->value : NULL;
-    if (slot && !equal)
-        slot->value = value;
-    return equal;
-}
-
-static struct fc_stmt_value *writable(const struct fc_stmt_value *value)
-{
-    return (struct fc_stmt_value *)(uintptr_t)value;
-}
-
-static void remove_duplicates(struct fc_stmt_builder *builder, const struct fc_stmt_value *first)
-{
-    struct fc_stmt_table seen = {0};
-    struct fc_stmt_value *last = writable(first);
-    for (size_t count = 1; last->next;) {
-        struct fc_stmt_value *value = writable(last->next), *equal = NULL;
-        const struct fc_stmt_value *other = first;
-        for (size_t i = 0; i < count && i < LINEAR_SEARCH_VALUES && !equal;
-             i++, other = other->next)
-            if (are_equal(other, value))
-                equal = writable(other);
-        if (!equal && count >= LINEAR_SEARCH_VALUES)
-            equal = find_or_insert(builder, &seen, value);
-        if (equal) {
-            equal->issuers |= value->issuers;
-            last->next = value->next;
-        } else {
-            last = value;
-            count++;
-        }
-    }
-}
-
-/* Makes a statement that the document repeats count once, with all its issuers. Lists are never
- * equal, as in RDF. */
-static void stmt_merge_values(struct fc_stmt_builder *builder)
-{
-    for (uint32_t i = 0; i < builder->nodes.count; i++) {
-        const struct fc_stmt_node *node = builder->nodes.items[i];
-        for (const struct fc_stmt_property *p = node->properties; p; p = p->next)
-            if (p->values->next)
-                remove_duplicates(builder, p->values);
-    }
-}
-
 /* Makes one attempt to build the statements. It fills in the callbacks of `mode` itself. */
 static enum fc_err build(const struct reading *reading, struct fc_ld *ld,
                          struct fc_ld_lossless mode)
@@ -214,7 +132,7 @@ static enum fc_err build(const struct reading *reading, struct fc_ld *ld,
     if (builder.err == FC_OK) {
         builder.text = 1;
         builder.wrapper = false;
-        stmt_merge_values(&builder);
+        fc_stmt_merge_duplicates(&builder);
         fc_stmt_list_subjects(&builder, &reading->envelope, out);
     }
 

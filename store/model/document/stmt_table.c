@@ -1,6 +1,8 @@
+#include "store/model/document/stmt_table.h"
+
 #include <string.h>
 
-#include "store/model/document/nodes.h"
+#include "store/util/json/view.h"
 
 enum {
     SLOTS_FIRST = 8,
