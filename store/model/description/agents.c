@@ -12,119 +12,123 @@ static const char *country_named(const char *text)
 
 enum { ADDRESS_LEVELS = 2 }; /* how deeply addresses may be nested */
 
-static const char *country_within(struct fc_describer *d, const struct fc_desc_node *node,
+static const char *country_within(struct fc_describer *describer, const struct fc_desc_node *node,
                                   unsigned levels);
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static const char *country_of(struct fc_describer *d, struct fc_desc_object *object,
+static const char *country_of(struct fc_describer *describer, struct fc_desc_object *object,
                               unsigned levels)
 {
-    const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(d, object) : NULL;
-    const char *country = inner ? country_within(d, inner, levels - 1) : NULL;
+    const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(describer, object) : NULL;
+    const char *country = inner ? country_within(describer, inner, levels - 1) : NULL;
     if (!country &&
         (object->property == FC_PROP_COUNTRY || object->property == FC_PROP_JURISDICTION))
-        country = country_named(fc_desc_first(d, inner, FC_PROP_TITLE));
+        country = country_named(fc_desc_first(describer, inner, FC_PROP_TITLE));
     if (!country)
-        country = country_named(fc_desc_scalar(d, object));
+        country = country_named(fc_desc_scalar(describer, object));
     object->taken = country != NULL;
     return country;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static const char *country_within(struct fc_describer *d, const struct fc_desc_node *node,
+static const char *country_within(struct fc_describer *describer, const struct fc_desc_node *node,
                                   unsigned levels)
 {
     const char *country = NULL;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_ADDRESS, FC_PROP_COUNTRY, FC_PROP_HEADQUARTERS, FC_PROP_LOCATION);
          *property; property++) {
-        struct fc_desc_objects objects = fc_desc_all(d, node, *property);
+        struct fc_desc_objects objects = fc_desc_all(describer, node, *property);
         for (uint32_t i = 0; !country && i < objects.count; i++)
-            country = country_of(d, &objects.items[i], levels);
+            country = country_of(describer, &objects.items[i], levels);
     }
     return country;
 }
 
-const char *fc_desc_country(struct fc_describer *d, const struct fc_desc_node *node)
+const char *fc_desc_country(struct fc_describer *describer, const struct fc_desc_node *node)
 {
-    return country_within(d, node, ADDRESS_LEVELS);
+    return country_within(describer, node, ADDRESS_LEVELS);
 }
 
-const char *fc_desc_country_of(struct fc_describer *d, struct fc_desc_object *object)
+const char *fc_desc_country_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
-    return country_of(d, object, ADDRESS_LEVELS);
+    return country_of(describer, object, ADDRESS_LEVELS);
 }
 
 /* Returns a copy of an e-mail address or phone number as `normalise` writes it, or NULL if it is
  * invalid. */
-static const char *normalise_contact(struct fc_describer *d, const char *text,
+static const char *normalise_contact(struct fc_describer *describer, const char *text,
                                      const char *(*normalise)(const char *, char *))
 {
     char out[FC_CONTACT_BYTES];
-    return text && normalise(text, out) ? fc_desc_copy(d, out, strlen(out)) : NULL;
+    return text && normalise(text, out) ? fc_desc_copy(describer, out, strlen(out)) : NULL;
 }
 
 /* Returns the first value of the property that `normalise` accepts, or NULL. */
-static const char *first_valid_contact(struct fc_describer *d, const struct fc_desc_node *node,
-                                       enum fc_property property,
+static const char *first_valid_contact(struct fc_describer *describer,
+                                       const struct fc_desc_node *node, enum fc_property property,
                                        const char *(*normalise)(const char *, char *))
 {
-    struct fc_desc_objects objects = fc_desc_all(d, node, property);
+    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
     const char *found = NULL;
     for (uint32_t i = 0; !found && i < objects.count; i++)
-        found = normalise_contact(d, fc_desc_scalar(d, &objects.items[i]), normalise);
+        found =
+            normalise_contact(describer, fc_desc_scalar(describer, &objects.items[i]), normalise);
     return found;
 }
 
 /* The names of the organisation that a person or a vCard belongs to. */
-static struct fc_desc_texts organisation_of(struct fc_describer *d, const struct fc_stmt_node *node)
+static struct fc_desc_texts organisation_of(struct fc_describer *describer,
+                                            const struct fc_stmt_node *node)
 {
     const struct fc_stmt_value *value = fc_stmt_values_named(node, "organization-name");
     struct fc_desc_list names = {0};
     if (!value && fc_stmt_has_type_named(node, "Person"))
         value = fc_stmt_values_named(node, "memberOf");
     if (value && value->kind == FC_STMT_NODE && !value->next)
-        return fc_desc_names(d, &d->nodes[value->node->number]);
-    for (; value && value->text && !fc_iri_ok(value->text) && d->budget > 0; value = value->next) {
+        return fc_desc_names(describer, &describer->nodes[value->node->number]);
+    for (; value && value->text && !fc_iri_ok(value->text) && describer->budget > 0;
+         value = value->next) {
         struct fc_desc_object name = {
             .text = value->text, .language = value->language, .len = (uint32_t)strlen(value->text)};
-        d->budget -= fc_desc_object_cost(&name);
-        fc_desc_add_texts(d, &names, (struct fc_desc_objects){&name, 1});
+        describer->budget -= fc_desc_object_cost(&name);
+        fc_desc_add_texts(describer, &names, (struct fc_desc_objects){&name, 1});
     }
-    return fc_desc_texts_of(d, &names);
+    return fc_desc_texts_of(describer, &names);
 }
 
 /* Authors and contacts go by their own names; providers and publishers go by their
  * organisation's. */
-static void read_agent_node(struct fc_describer *d, const struct fc_desc_node *node,
+static void read_agent_node(struct fc_describer *describer, const struct fc_desc_node *node,
                             enum fc_property role, struct fc_desc_agent *agent)
 {
     struct fc_desc_list names = {0};
     struct fc_desc_list urls = {0};
     if (role != FC_PROP_CREATOR && role != FC_PROP_CONTACT)
-        agent->names = organisation_of(d, node->source);
-    agent->names = agent->names.count > 0 ? agent->names : fc_desc_names(d, node);
+        agent->names = organisation_of(describer, node->source);
+    agent->names = agent->names.count > 0 ? agent->names : fc_desc_names(describer, node);
     if (agent->names.count == 0) {
-        fc_desc_add_texts(d, &names, fc_desc_best(d, node, FC_PROP_CONTACT_NAME));
-        agent->names = fc_desc_texts_of(d, &names);
+        fc_desc_add_texts(describer, &names, fc_desc_best(describer, node, FC_PROP_CONTACT_NAME));
+        agent->names = fc_desc_texts_of(describer, &names);
     }
-    agent->country = fc_desc_country(d, node);
-    agent->email = first_valid_contact(d, node, FC_PROP_EMAIL, fc_contact_email);
-    agent->phone = first_valid_contact(d, node, FC_PROP_PHONE, fc_contact_phone);
-    fc_desc_add_addresses(d, &urls, node, FC_PROPS(FC_PROP_URL, FC_PROP_HOMEPAGE, FC_PROP_PAGE),
-                          true);
+    agent->country = fc_desc_country(describer, node);
+    agent->email = first_valid_contact(describer, node, FC_PROP_EMAIL, fc_contact_email);
+    agent->phone = first_valid_contact(describer, node, FC_PROP_PHONE, fc_contact_phone);
+    fc_desc_add_addresses(describer, &urls, node,
+                          FC_PROPS(FC_PROP_URL, FC_PROP_HOMEPAGE, FC_PROP_PAGE), true);
     agent->url = urls.count > 0 ? *(const char **)urls.items : NULL;
 }
 
 /* Returns the node that describes an agent. A reference may name the agent's credential, whose
  * subject is then used. */
-static const struct fc_desc_node *agent_node(struct fc_describer *d, struct fc_desc_object *object)
+static const struct fc_desc_node *agent_node(struct fc_describer *describer,
+                                             struct fc_desc_object *object)
 {
-    const struct fc_desc_node *node = fc_desc_node_of(d, object);
+    const struct fc_desc_node *node = fc_desc_node_of(describer, object);
     if (fc_desc_has(node, FC_PROP_TITLE) || fc_desc_has(node, FC_PROP_LEGAL_NAME))
         return node;
-    struct fc_desc_objects inner = fc_desc_all(d, node, FC_PROP_CREDENTIAL_SUBJECT);
-    if (inner.count == 1 && inner.items[0].node && inner.items[0].node != d->main)
+    struct fc_desc_objects inner = fc_desc_all(describer, node, FC_PROP_CREDENTIAL_SUBJECT);
+    if (inner.count == 1 && inner.items[0].node && inner.items[0].node != describer->main)
         return inner.items[0].node;
     return node;
 }
@@ -136,62 +140,67 @@ static bool is_identified(const struct fc_desc_agent *agent)
 
 /* Gaia-X offerings and DCAT catalogues often have their provider's id, so that one node describes
  * both. The provider's name is then the legal name, or a name besides the preferred title. */
-static void read_shared_node(struct fc_describer *d, struct fc_desc_agent *agent)
+static void read_shared_node(struct fc_describer *describer, struct fc_desc_agent *agent)
 {
-    struct fc_desc_objects titles = fc_desc_all(d, d->main, FC_PROP_TITLE);
+    struct fc_desc_objects titles = fc_desc_all(describer, describer->main, FC_PROP_TITLE);
     struct fc_desc_list names = {0};
-    fc_desc_add_texts(d, &names, fc_desc_best(d, d->main, FC_PROP_LEGAL_NAME));
+    fc_desc_add_texts(describer, &names,
+                      fc_desc_best(describer, describer->main, FC_PROP_LEGAL_NAME));
     bool has_legal_name = names.count > 0;
     for (uint32_t i = 1; !has_legal_name && i < titles.count; i++)
         if (titles.items[i].rank != titles.items[0].rank)
-            fc_desc_add_texts(d, &names, (struct fc_desc_objects){&titles.items[i], 1});
-    agent->names = fc_desc_texts_of(d, &names);
-    agent->country = fc_desc_country(d, d->main);
+            fc_desc_add_texts(describer, &names, (struct fc_desc_objects){&titles.items[i], 1});
+    agent->names = fc_desc_texts_of(describer, &names);
+    agent->country = fc_desc_country(describer, describer->main);
 }
 
-static struct fc_desc_agent read_agent(struct fc_describer *d, struct fc_desc_object *object)
+static struct fc_desc_agent read_agent(struct fc_describer *describer,
+                                       struct fc_desc_object *object)
 {
-    struct fc_desc_agent agent = {.iri = fc_desc_iri(d, object)};
-    const struct fc_desc_node *node = agent_node(d, object);
+    struct fc_desc_agent agent = {.iri = fc_desc_iri(describer, object)};
+    const struct fc_desc_node *node = agent_node(describer, object);
     agent.node = node ? node->source : NULL;
-    if (node == d->main && d->class != FC_CLASS_PARTICIPANT)
-        read_shared_node(d, &agent);
+    if (node == describer->main && describer->class != FC_CLASS_PARTICIPANT)
+        read_shared_node(describer, &agent);
     else if (node)
-        read_agent_node(d, node, object->property, &agent);
+        read_agent_node(describer, node, object->property, &agent);
 
     if (object->property == FC_PROP_CONTACT) { /* it may be nothing but an address */
-        const char *text = fc_desc_scalar(d, object);
-        agent.email = agent.email ? agent.email : normalise_contact(d, text, fc_contact_email);
-        agent.phone = agent.phone ? agent.phone : normalise_contact(d, text, fc_contact_phone);
+        const char *text = fc_desc_scalar(describer, object);
+        agent.email =
+            agent.email ? agent.email : normalise_contact(describer, text, fc_contact_email);
+        agent.phone =
+            agent.phone ? agent.phone : normalise_contact(describer, text, fc_contact_phone);
         agent.url = !node && fc_desc_is_web(text) ? text : agent.url;
     }
     if (!is_identified(&agent) && object->text) {
         struct fc_desc_list names = {0};
-        fc_desc_add_texts(d, &names, (struct fc_desc_objects){object, 1});
-        agent.names = fc_desc_texts_of(d, &names);
+        fc_desc_add_texts(describer, &names, (struct fc_desc_objects){object, 1});
+        agent.names = fc_desc_texts_of(describer, &names);
     }
     return agent;
 }
 
 /* Finds providers among TM Forum's related parties and GeoDCAT-AP's attributions. The first of
  * `roles` that any party has wins. */
-static struct fc_desc_agents responsible_parties(struct fc_describer *d)
+static struct fc_desc_agents responsible_parties(struct fc_describer *describer)
 {
     static const char *const roles[] = {"seller",           "publisher",   "provider",
                                         "resourceProvider", "owner",       "supplier",
                                         "vendor",           "distributor", "custodian"};
-    struct fc_desc_objects parties = fc_desc_all(d, d->main, FC_PROP_PARTY);
+    struct fc_desc_objects parties = fc_desc_all(describer, describer->main, FC_PROP_PARTY);
     struct fc_desc_list agents = {0};
     for (size_t k = 0; agents.count == 0 && k < sizeof roles / sizeof roles[0]; k++) {
         for (uint32_t i = 0; i < parties.count; i++) {
-            const char *role = fc_desc_first(d, parties.items[i].node, FC_PROP_ROLE);
+            const char *role = fc_desc_first(describer, parties.items[i].node, FC_PROP_ROLE);
             if (!role || strcasecmp(fc_iri_local(role), roles[k]) != 0)
                 continue;
-            struct fc_desc_objects inner = fc_desc_all(d, parties.items[i].node, FC_PROP_VALUE);
+            struct fc_desc_objects inner =
+                fc_desc_all(describer, parties.items[i].node, FC_PROP_VALUE);
             struct fc_desc_agent agent =
-                read_agent(d, inner.count > 0 ? inner.items : &parties.items[i]);
+                read_agent(describer, inner.count > 0 ? inner.items : &parties.items[i]);
             if (is_identified(&agent))
-                fc_desc_append(d, &agents, &agent, sizeof agent);
+                fc_desc_append(describer, &agents, &agent, sizeof agent);
         }
     }
     return (struct fc_desc_agents){agents.items, agents.count};
@@ -209,10 +218,11 @@ static int compare_agents(const void *a, const void *b)
 }
 
 /* RDF has no order, so authors are listed as schema:creditText names them: "A; B". */
-static void order_authors(struct fc_describer *d, struct fc_desc_agent *agents, uint32_t count)
+static void order_authors(struct fc_describer *describer, struct fc_desc_agent *agents,
+                          uint32_t count)
 {
     enum { CREDITED_NAMES = 256 }; /* further ones are ignored */
-    const char *text = fc_stmt_text(fc_stmt_values_named(d->main->source, "creditText"));
+    const char *text = fc_stmt_text(fc_stmt_values_named(describer->main->source, "creditText"));
     for (uint32_t placed = 0, part = 0; text && *text && part < CREDITED_NAMES; part++) {
         const struct fc_span name = fc_span(text, strcspn(text, ";"));
         for (uint32_t i = placed; i < count; i++) {
@@ -227,25 +237,26 @@ static void order_authors(struct fc_describer *d, struct fc_desc_agent *agents, 
     }
 }
 
-static struct fc_desc_agents read_agents(struct fc_describer *d, enum fc_property property)
+static struct fc_desc_agents read_agents(struct fc_describer *describer, enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
+    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, property);
     struct fc_desc_list agents = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
-        struct fc_desc_agent agent = read_agent(d, &objects.items[i]);
+        struct fc_desc_agent agent = read_agent(describer, &objects.items[i]);
         if (is_identified(&agent))
-            fc_desc_append(d, &agents, &agent, sizeof agent);
+            fc_desc_append(describer, &agents, &agent, sizeof agent);
     }
     if (property == FC_PROP_CONTACT) { /* the subject's own addresses */
-        struct fc_desc_agent own = {
-            .email = first_valid_contact(d, d->main, FC_PROP_EMAIL, fc_contact_email),
-            .phone = first_valid_contact(d, d->main, FC_PROP_PHONE, fc_contact_phone)};
+        struct fc_desc_agent own = {.email = first_valid_contact(describer, describer->main,
+                                                                 FC_PROP_EMAIL, fc_contact_email),
+                                    .phone = first_valid_contact(describer, describer->main,
+                                                                 FC_PROP_PHONE, fc_contact_phone)};
         if (is_identified(&own))
-            fc_desc_append(d, &agents, &own, sizeof own);
+            fc_desc_append(describer, &agents, &own, sizeof own);
     }
-    fc_desc_unique(d, &agents, sizeof(struct fc_desc_agent), compare_agents);
+    fc_desc_unique(describer, &agents, sizeof(struct fc_desc_agent), compare_agents);
     if (property == FC_PROP_CREATOR && agents.count > 1)
-        order_authors(d, agents.items, agents.count);
+        order_authors(describer, agents.items, agents.count);
     return (struct fc_desc_agents){agents.items, agents.count};
 }
 
@@ -282,9 +293,9 @@ static bool are_different_parties(const struct fc_desc_agent *a, const struct fc
 }
 
 /* Merges the agents into one provider, unless their IRIs or names tell them apart. */
-static void choose_provider(struct fc_describer *d, struct fc_desc_agents agents)
+static void choose_provider(struct fc_describer *describer, struct fc_desc_agents agents)
 {
-    struct fc_description *about = d->about;
+    struct fc_description *about = describer->about;
     struct fc_desc_agent chosen = agents.items[0];
     struct fc_desc_list names = {0};
     bool several = false;
@@ -294,9 +305,9 @@ static void choose_provider(struct fc_describer *d, struct fc_desc_agents agents
         chosen.iri = chosen.iri ? chosen.iri : agent->iri;
         chosen.names = chosen.names.count > 0 ? chosen.names : agent->names;
         for (uint32_t k = 0; agents.count > 1 && k < agent->names.count; k++)
-            fc_desc_append(d, &names, &agent->names.items[k], sizeof agent->names.items[k]);
+            fc_desc_append(describer, &names, &agent->names.items[k], sizeof agent->names.items[k]);
     }
-    chosen.names = agents.count > 1 ? fc_desc_texts_of(d, &names) : chosen.names;
+    chosen.names = agents.count > 1 ? fc_desc_texts_of(describer, &names) : chosen.names;
 
     about->several_providers = several || !is_one_name(chosen.names);
     if (!about->several_providers)
@@ -305,44 +316,45 @@ static void choose_provider(struct fc_describer *d, struct fc_desc_agents agents
         about->provider = (struct fc_desc_agent){.iri = chosen.iri, .country = chosen.country};
 }
 
-static const char *address_part(struct fc_describer *d, enum fc_property property)
+static const char *address_part(struct fc_describer *describer, enum fc_property property)
 {
-    struct fc_desc_objects addresses = fc_desc_all(d, d->main, FC_PROP_ADDRESS);
+    struct fc_desc_objects addresses = fc_desc_all(describer, describer->main, FC_PROP_ADDRESS);
     const char *text = NULL;
     if (addresses.count == 0)
-        addresses = fc_desc_all(d, d->main, FC_PROP_HEADQUARTERS);
+        addresses = fc_desc_all(describer, describer->main, FC_PROP_HEADQUARTERS);
     for (uint32_t i = 0; !text && i < addresses.count; i++)
-        text = fc_desc_first(d, fc_desc_node_of(d, &addresses.items[i]), property);
+        text = fc_desc_first(describer, fc_desc_node_of(describer, &addresses.items[i]), property);
     return text;
 }
 
-static void describe_participant(struct fc_describer *d)
+static void describe_participant(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_REGISTRATION);
+    struct fc_description *about = describer->about;
+    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_REGISTRATION);
     struct fc_desc_list numbers = {0};
-    about->street = address_part(d, FC_PROP_STREET);
-    about->postcode = address_part(d, FC_PROP_POSTCODE);
-    about->locality = address_part(d, FC_PROP_LOCALITY);
+    about->street = address_part(describer, FC_PROP_STREET);
+    about->postcode = address_part(describer, FC_PROP_POSTCODE);
+    about->locality = address_part(describer, FC_PROP_LOCALITY);
     for (uint32_t i = 0; i < objects.count; i++) {
-        const struct fc_desc_node *node = fc_desc_node_of(d, &objects.items[i]);
-        const char *number = node ? fc_desc_first(d, node, FC_PROP_REGISTRATION)
-                                  : fc_desc_text(d, &objects.items[i]);
-        fc_desc_add_string(d, &numbers, number ? number : fc_desc_first(d, node, FC_PROP_VALUE));
+        const struct fc_desc_node *node = fc_desc_node_of(describer, &objects.items[i]);
+        const char *number = node ? fc_desc_first(describer, node, FC_PROP_REGISTRATION)
+                                  : fc_desc_text(describer, &objects.items[i]);
+        fc_desc_add_string(describer, &numbers,
+                           number ? number : fc_desc_first(describer, node, FC_PROP_VALUE));
     }
-    about->registration_numbers = fc_desc_strings_of(d, &numbers);
+    about->registration_numbers = fc_desc_strings_of(describer, &numbers);
 }
 
 /* A service without a contact is reached through its provider. */
-static void use_provider_as_contact(struct fc_describer *d)
+static void use_provider_as_contact(struct fc_describer *describer)
 {
-    const struct fc_desc_agent *provider = &d->about->provider;
-    if (d->about->contacts.count > 0 || !(provider->email || provider->phone))
+    const struct fc_desc_agent *provider = &describer->about->provider;
+    if (describer->about->contacts.count > 0 || !(provider->email || provider->phone))
         return;
-    struct fc_desc_agent *contact = fc_desc_take(d, sizeof *contact);
+    struct fc_desc_agent *contact = fc_desc_take(describer, sizeof *contact);
     if (contact) {
         *contact = (struct fc_desc_agent){.email = provider->email, .phone = provider->phone};
-        d->about->contacts = (struct fc_desc_agents){contact, 1};
+        describer->about->contacts = (struct fc_desc_agents){contact, 1};
     }
 }
 
@@ -352,31 +364,31 @@ static bool is_linked(const struct fc_stmt_node *node)
     return node && node->properties && node->properties->values->issuers == FC_STMT_GRAFTED;
 }
 
-void fc_describe_agents(struct fc_describer *d)
+void fc_describe_agents(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
-    struct fc_desc_agents publishers = read_agents(d, FC_PROP_PUBLISHER);
+    struct fc_description *about = describer->about;
+    struct fc_desc_agents publishers = read_agents(describer, FC_PROP_PUBLISHER);
     if (publishers.count > 0)
         about->publisher = publishers.items[0];
-    about->creators = read_agents(d, FC_PROP_CREATOR);
-    about->contacts = read_agents(d, FC_PROP_CONTACT);
+    about->creators = read_agents(describer, FC_PROP_CREATOR);
+    about->contacts = read_agents(describer, FC_PROP_CONTACT);
 
-    about->providers = read_agents(d, FC_PROP_PROVIDER);
+    about->providers = read_agents(describer, FC_PROP_PROVIDER);
     if (about->providers.count == 0)
-        about->providers = publishers.count > 0 ? publishers : responsible_parties(d);
+        about->providers = publishers.count > 0 ? publishers : responsible_parties(describer);
     if (about->providers.count == 0)
-        about->providers = read_agents(d, FC_PROP_OWNER);
+        about->providers = read_agents(describer, FC_PROP_OWNER);
     if (about->providers.count == 0)
         about->providers = about->creators;
     if (about->providers.count > 0)
-        choose_provider(d, about->providers);
+        choose_provider(describer, about->providers);
     if (strcmp(about->kind, "service") == 0)
-        use_provider_as_contact(d);
+        use_provider_as_contact(describer);
 
-    about->country = fc_desc_country(d, d->main);
+    about->country = fc_desc_country(describer, describer->main);
     about->name_is_linked = about->provider.names.count > 0 && is_linked(about->provider.node);
     about->country_is_linked =
         !about->country && about->provider.country && is_linked(about->provider.node);
     if (!fc_document_is_offer(fc_span_str(about->kind)))
-        describe_participant(d);
+        describe_participant(describer);
 }

@@ -4,68 +4,71 @@
 #include "store/model/document/text.h"
 #include "store/model/vocabulary/tables.h"
 
-static void add_category(struct fc_describer *d, struct fc_desc_list *categories, const char *text)
+static void add_category(struct fc_describer *describer, struct fc_desc_list *categories,
+                         const char *text)
 {
     if (!text)
         return;
     struct fc_desc_value value = {
-        .code = fc_desc_cache_code(d->cache, FC_CODES_CATEGORY, fc_span_str(text))};
+        .code = fc_desc_cache_code(describer->cache, FC_CODES_CATEGORY, fc_span_str(text))};
     if (!value.code && fc_iri_ok(text))
-        value.code =
-            fc_desc_cache_code(d->cache, FC_CODES_CATEGORY, fc_span_str(fc_iri_local(text)));
+        value.code = fc_desc_cache_code(describer->cache, FC_CODES_CATEGORY,
+                                        fc_span_str(fc_iri_local(text)));
     if (value.code)
-        fc_desc_append(d, categories, &value, sizeof value);
+        fc_desc_append(describer, categories, &value, sizeof value);
 }
 
-static void add_value(struct fc_describer *d, struct fc_desc_list *categories,
+static void add_value(struct fc_describer *describer, struct fc_desc_list *categories,
                       const struct fc_desc_value *value)
 {
-    add_category(d, categories, value->iri);
-    for (uint32_t i = 0; i < value->labels.count && fc_desc_spend_budget(d); i++)
-        add_category(d, categories, value->labels.items[i].text);
+    add_category(describer, categories, value->iri);
+    for (uint32_t i = 0; i < value->labels.count && fc_desc_spend_budget(describer); i++)
+        add_category(describer, categories, value->labels.items[i].text);
 }
 
 /* Categories come from a service's classes, from the categories that it states, and from those of
  * its themes that are exactly a category. */
-void fc_describe_categories(struct fc_describer *d)
+void fc_describe_categories(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
+    struct fc_description *about = describer->about;
     struct fc_desc_list categories = {0};
     if (strcmp(about->kind, "service") != 0)
         return;
 
-    for (uint32_t i = 0; i < d->main->source->type_count; i++)
-        add_category(d, &categories, d->main->source->types[i].local);
+    for (uint32_t i = 0; i < describer->main->source->type_count; i++)
+        add_category(describer, &categories, describer->main->source->types[i].local);
     for (uint32_t i = 0; about->credential && i < about->credential->type_count; i++)
-        add_category(d, &categories, about->credential->types[i].local); /* as in Gaia-X Loire */
+        add_category(describer, &categories,
+                     about->credential->types[i].local); /* as in Gaia-X Loire */
 
-    struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_CATEGORY);
+    struct fc_desc_objects stated = fc_desc_all(describer, describer->main, FC_PROP_CATEGORY);
     for (uint32_t i = 0; i < stated.count; i++) {
         struct fc_desc_value value;
-        if (fc_desc_value(d, &stated.items[i], FC_DESC_NO_CODES, &value))
-            add_value(d, &categories, &value);
+        if (fc_desc_value(describer, &stated.items[i], FC_DESC_NO_CODES, &value))
+            add_value(describer, &categories, &value);
         stated.items[i].taken = false; /* its own words are searched too */
     }
 
     for (uint32_t i = 0; i < about->themes.count; i++)
-        add_value(d, &categories, &about->themes.items[i]);
-    about->categories = fc_desc_values_of(d, &categories);
+        add_value(describer, &categories, &about->themes.items[i]);
+    about->categories = fc_desc_values_of(describer, &categories);
 }
 
-const struct fc_code *fc_desc_lifecycle(struct fc_describer *d, const struct fc_desc_node *node)
+const struct fc_code *fc_desc_lifecycle(struct fc_describer *describer,
+                                        const struct fc_desc_node *node)
 {
-    if (d->dialect == &fc_vocabulary_ocean && node && node == d->main)
+    if (describer->dialect == &fc_vocabulary_ocean && node && node == describer->main)
         return fc_ocean_lifecycle(node->source);
-    struct fc_desc_objects objects = fc_desc_best(d, node, FC_PROP_LIFECYCLE);
+    struct fc_desc_objects objects = fc_desc_best(describer, node, FC_PROP_LIFECYCLE);
     const struct fc_code *found = NULL;
     for (uint32_t i = 0; !found && i < objects.count; i++) {
-        const char *text = fc_desc_scalar(d, &objects.items[i]);
+        const char *text = fc_desc_scalar(describer, &objects.items[i]);
         objects.items[i].taken = false;
         if (text)
-            found = fc_desc_cache_code(d->cache, FC_CODES_LIFECYCLE, fc_span_str(text));
+            found = fc_desc_cache_code(describer->cache, FC_CODES_LIFECYCLE, fc_span_str(text));
         if (text && !found && fc_iri_ok(text))
-            found =
-                fc_desc_cache_code(d->cache, FC_CODES_LIFECYCLE, fc_span_str(fc_iri_local(text)));
+            found = fc_desc_cache_code(describer->cache, FC_CODES_LIFECYCLE,
+                                       fc_span_str(fc_iri_local(text)));
     }
     return found;
 }

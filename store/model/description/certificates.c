@@ -11,14 +11,14 @@ struct claims {
     struct fc_desc_list certificates; /* struct fc_desc_certificate; one name may list several */
 };
 
-static const struct fc_code *find_scheme(struct fc_describer *d, struct fc_span text)
+static const struct fc_code *find_scheme(struct fc_describer *describer, struct fc_span text)
 {
-    return fc_desc_cache_code(d->cache, FC_CODES_SCHEME, text);
+    return fc_desc_cache_code(describer->cache, FC_CODES_SCHEME, text);
 }
 
-static struct fc_desc_value value_named(struct fc_describer *d, const char *text)
+static struct fc_desc_value value_named(struct fc_describer *describer, const char *text)
 {
-    struct fc_desc_text *label = text ? fc_desc_take(d, sizeof *label) : NULL;
+    struct fc_desc_text *label = text ? fc_desc_take(describer, sizeof *label) : NULL;
     if (!label)
         return (struct fc_desc_value){0};
     *label = (struct fc_desc_text){text, NULL};
@@ -26,25 +26,26 @@ static struct fc_desc_value value_named(struct fc_describer *d, const char *text
 }
 
 /* A certificate's IRI counts only if it has no name, which could contradict it. */
-static const struct fc_code *scheme_of(struct fc_describer *d, const struct fc_desc_value *name)
+static const struct fc_code *scheme_of(struct fc_describer *describer,
+                                       const struct fc_desc_value *name)
 {
     const struct fc_code *scheme = NULL;
     for (uint32_t i = 0; !scheme && i < name->labels.count; i++)
-        scheme = find_scheme(d, fc_span_str(name->labels.items[i].text));
+        scheme = find_scheme(describer, fc_span_str(name->labels.items[i].text));
     if (name->labels.count > 0 || !name->iri)
         return scheme;
-    scheme = find_scheme(d, fc_span_str(name->iri));
-    return scheme ? scheme : find_scheme(d, fc_span_str(fc_iri_local(name->iri)));
+    scheme = find_scheme(describer, fc_span_str(name->iri));
+    return scheme ? scheme : find_scheme(describer, fc_span_str(fc_iri_local(name->iri)));
 }
 
-static void append_certificate(struct fc_describer *d, struct claims *claims,
+static void append_certificate(struct fc_describer *describer, struct claims *claims,
                                struct fc_desc_certificate certificate)
 {
     if (!fc_desc_day(certificate.valid_from, false, &certificate.first_day))
         certificate.first_day = INT32_MIN;
     if (!fc_desc_day(certificate.valid_until, true, &certificate.last_day))
         certificate.last_day = INT32_MAX;
-    fc_desc_append(d, &claims->certificates, &certificate, sizeof certificate);
+    fc_desc_append(describer, &claims->certificates, &certificate, sizeof certificate);
 }
 
 /* Returns the length of the first item of "A, B and C". Sets `*separator_len` to the length of the
@@ -64,7 +65,7 @@ static size_t item_length(const char *text, size_t *separator_len)
 
 /* Adds each scheme of a name such as "ISO 27001, 27017 and 27018". Adds nothing and returns false
  * unless every item is a scheme, because any other item could be "in progress". */
-static bool add_scheme_list(struct fc_describer *d, struct claims *claims,
+static bool add_scheme_list(struct fc_describer *describer, struct claims *claims,
                             struct fc_desc_certificate certificate)
 {
     const uint32_t count_before = claims->certificates.count;
@@ -75,49 +76,50 @@ static bool add_scheme_list(struct fc_describer *d, struct claims *claims,
         const struct fc_span item = fc_ascii_trim(fc_span(text, len));
         if (item.len == 0)
             continue;
-        certificate.scheme = find_scheme(d, item);
-        if (!certificate.scheme || !fc_desc_spend_budget(d)) {
+        certificate.scheme = find_scheme(describer, item);
+        if (!certificate.scheme || !fc_desc_spend_budget(describer)) {
             claims->certificates.count = count_before;
             return false;
         }
-        certificate.name = value_named(d, certificate.scheme->name);
-        append_certificate(d, claims, certificate);
+        certificate.name = value_named(describer, certificate.scheme->name);
+        append_certificate(describer, claims, certificate);
     }
     return claims->certificates.count > count_before;
 }
 
 /* Adds the certificate, or one for each scheme if its name lists several. Skips it if it is
  * unnamed. */
-static void add_claim(struct fc_describer *d, struct claims *claims,
+static void add_claim(struct fc_describer *describer, struct claims *claims,
                       struct fc_desc_certificate certificate)
 {
     if (!certificate.name.iri && certificate.name.labels.count == 0)
         return;
-    fc_desc_append(d, &claims->names, &certificate.name, sizeof certificate.name);
+    fc_desc_append(describer, &claims->names, &certificate.name, sizeof certificate.name);
     if (!certificate.scheme)
-        certificate.scheme = scheme_of(d, &certificate.name);
-    if (certificate.scheme || !add_scheme_list(d, claims, certificate))
-        append_certificate(d, claims, certificate);
+        certificate.scheme = scheme_of(describer, &certificate.name);
+    if (certificate.scheme || !add_scheme_list(describer, claims, certificate))
+        append_certificate(describer, claims, certificate);
 }
 
-static const char *auditor_of(struct fc_describer *d, const struct fc_desc_node *node)
+static const char *auditor_of(struct fc_describer *describer, const struct fc_desc_node *node)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, node, FC_PROP_AUDITOR);
+    struct fc_desc_objects objects = fc_desc_all(describer, node, FC_PROP_AUDITOR);
     if (objects.count == 0)
-        objects = fc_desc_all(d, node, FC_PROP_ISSUER);
+        objects = fc_desc_all(describer, node, FC_PROP_ISSUER);
     if (objects.count == 0)
         return NULL;
-    const struct fc_desc_texts names = fc_desc_names(d, fc_desc_node_of(d, objects.items));
-    return names.count > 0 ? names.items[0].text : fc_desc_scalar(d, objects.items);
+    const struct fc_desc_texts names =
+        fc_desc_names(describer, fc_desc_node_of(describer, objects.items));
+    return names.count > 0 ? names.items[0].text : fc_desc_scalar(describer, objects.items);
 }
 
-static bool is_inactive(struct fc_describer *d, const struct fc_desc_node *node)
+static bool is_inactive(struct fc_describer *describer, const struct fc_desc_node *node)
 {
     static const char *const words[] = {"CertificationInactive", "inactive", "expired", "revoked",
                                         "suspended"};
-    const char *status = fc_desc_first(d, node, FC_PROP_CERTIFICATE_STATUS);
+    const char *status = fc_desc_first(describer, node, FC_PROP_CERTIFICATE_STATUS);
     if (!status)
-        status = fc_desc_first(d, node, FC_PROP_LIFECYCLE);
+        status = fc_desc_first(describer, node, FC_PROP_LIFECYCLE);
     if (!status)
         return false;
     const char *colon = strrchr(fc_iri_local(status), ':');
@@ -128,82 +130,84 @@ static bool is_inactive(struct fc_describer *d, const struct fc_desc_node *node)
     return fc_code_find(FC_CODES_LIFECYCLE, fc_span_str(status)) != NULL;
 }
 
-static void read_dates(struct fc_describer *d, const struct fc_desc_node *node,
+static void read_dates(struct fc_describer *describer, const struct fc_desc_node *node,
                        struct fc_desc_certificate *out)
 {
-    struct fc_desc_objects periods = fc_desc_all(d, node, FC_PROP_VALIDITY);
+    struct fc_desc_objects periods = fc_desc_all(describer, node, FC_PROP_VALIDITY);
     const struct fc_desc_node *period = periods.count > 0 ? periods.items[0].node : node;
-    out->valid_from = fc_desc_read_date(d, node, FC_PROP_VALID_FROM, false);
-    out->valid_until = fc_desc_read_date(d, node, FC_PROP_VALID_UNTIL, true);
+    out->valid_from = fc_desc_read_date(describer, node, FC_PROP_VALID_FROM, false);
+    out->valid_until = fc_desc_read_date(describer, node, FC_PROP_VALID_UNTIL, true);
     if (!out->valid_from)
-        out->valid_from = fc_desc_read_date(d, period, FC_PROP_START, false);
+        out->valid_from = fc_desc_read_date(describer, period, FC_PROP_START, false);
     if (!out->valid_until)
-        out->valid_until = fc_desc_read_date(d, period, FC_PROP_END, true);
+        out->valid_until = fc_desc_read_date(describer, period, FC_PROP_END, true);
 }
 
-static void add_stated(struct fc_describer *d, struct claims *claims, struct fc_desc_object *object)
+static void add_stated(struct fc_describer *describer, struct claims *claims,
+                       struct fc_desc_object *object)
 {
-    const struct fc_desc_node *node = fc_desc_node_of(d, object);
+    const struct fc_desc_node *node = fc_desc_node_of(describer, object);
     struct fc_desc_certificate certificate = {0};
-    if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &certificate.name))
+    if (!fc_desc_value(describer, object, FC_DESC_NO_CODES, &certificate.name))
         return;
-    if (node && node != d->main) {
-        certificate.url = fc_desc_first(d, node, FC_PROP_URL);
-        certificate.auditor = auditor_of(d, node);
-        certificate.inactive = is_inactive(d, node);
-        read_dates(d, node, &certificate);
+    if (node && node != describer->main) {
+        certificate.url = fc_desc_first(describer, node, FC_PROP_URL);
+        certificate.auditor = auditor_of(describer, node);
+        certificate.inactive = is_inactive(describer, node);
+        read_dates(describer, node, &certificate);
     }
     if (!fc_desc_is_web(certificate.url))
         certificate.url = fc_desc_is_web(certificate.name.iri) ? certificate.name.iri : NULL;
-    add_claim(d, claims, certificate);
+    add_claim(describer, claims, certificate);
 }
 
 /* Gaia-X writes a level as "L2". */
-static void add_label_level(struct fc_describer *d, struct claims *claims,
+static void add_label_level(struct fc_describer *describer, struct claims *claims,
                             struct fc_desc_object *object)
 {
     struct fc_desc_certificate certificate = {0};
-    const char *level = fc_desc_scalar(d, object);
-    const char *name = level ? fc_desc_printf(d, "Gaia-X Label Level %.40s", level) : NULL;
-    if (name && fc_desc_value(d, object, FC_DESC_NO_CODES, &certificate.name)) {
-        certificate.scheme = find_scheme(d, fc_span_str(name));
-        add_claim(d, claims, certificate);
+    const char *level = fc_desc_scalar(describer, object);
+    const char *name = level ? fc_desc_printf(describer, "Gaia-X Label Level %.40s", level) : NULL;
+    if (name && fc_desc_value(describer, object, FC_DESC_NO_CODES, &certificate.name)) {
+        certificate.scheme = find_scheme(describer, fc_span_str(name));
+        add_claim(describer, claims, certificate);
     }
 }
 
 /* DOME gives a certificate as a characteristic that is named after the scheme, with the address of
  * its PDF as the value. */
-static void add_characteristic(struct fc_describer *d, struct claims *claims,
+static void add_characteristic(struct fc_describer *describer, struct claims *claims,
                                const struct fc_desc_node *node)
 {
     static const char prefix[] = "Compliance:";
-    struct fc_desc_objects titles = fc_desc_all(d, node, FC_PROP_TITLE);
-    struct fc_desc_objects values = fc_desc_all(d, node, FC_PROP_CHARACTERISTIC_VALUE);
+    struct fc_desc_objects titles = fc_desc_all(describer, node, FC_PROP_TITLE);
+    struct fc_desc_objects values = fc_desc_all(describer, node, FC_PROP_CHARACTERISTIC_VALUE);
     const char *name = titles.count > 0 ? titles.items[0].text : NULL;
     if (!name || values.count == 0)
         return;
     if (strncmp(name, prefix, strlen(prefix)) == 0)
         name += strlen(prefix);
-    struct fc_desc_certificate certificate = {.scheme = find_scheme(d, fc_span_str(name))};
-    const char *value = certificate.scheme ? fc_desc_scalar(d, values.items) : NULL;
+    struct fc_desc_certificate certificate = {.scheme = find_scheme(describer, fc_span_str(name))};
+    const char *value = certificate.scheme ? fc_desc_scalar(describer, values.items) : NULL;
     if (!fc_desc_is_web(value) && fc_desc_flag(value) != FC_DESC_YES)
         return;
-    certificate.name = value_named(d, name);
+    certificate.name = value_named(describer, name);
     certificate.url = fc_desc_is_web(value) ? value : NULL;
-    read_dates(d, node, &certificate);
-    add_claim(d, claims, certificate);
+    read_dates(describer, node, &certificate);
+    add_claim(describer, claims, certificate);
 }
 
-static const char *gcloud_answer(struct fc_describer *d, const char *question, const char *suffix)
+static const char *gcloud_answer(struct fc_describer *describer, const char *question,
+                                 const char *suffix)
 {
     char name[64];
     (void)snprintf(name, sizeof name, "%s%s", question, suffix);
-    return fc_stmt_text(fc_stmt_values_named(d->main->source, name));
+    return fc_stmt_text(fc_stmt_values_named(describer->main->source, name));
 }
 
 /* G-Cloud asks a yes-or-no question for each scheme, and then who issued the certificate and when.
  */
-static void add_gcloud_answers(struct fc_describer *d, struct claims *claims)
+static void add_gcloud_answers(struct fc_describer *describer, struct claims *claims)
 {
     static const char *const questions[][2] = {
         {"standardsISOIEC27001", "ISO/IEC 27001"},
@@ -214,13 +218,14 @@ static void add_gcloud_answers(struct fc_describer *d, struct claims *claims)
         {"standardsCyberEssentialsPlus", "Cyber Essentials Plus"}};
     for (size_t i = 0; i < sizeof questions / sizeof questions[0]; i++) {
         const char *question = questions[i][0];
-        if (fc_desc_flag(gcloud_answer(d, question, "")) != FC_DESC_YES)
+        if (fc_desc_flag(gcloud_answer(describer, question, "")) != FC_DESC_YES)
             continue;
-        add_claim(d, claims,
+        add_claim(describer, claims,
                   (struct fc_desc_certificate){
-                      .name = value_named(d, questions[i][1]),
-                      .auditor = gcloud_answer(d, question, "Who"),
-                      .valid_from = fc_desc_iso_date(d, gcloud_answer(d, question, "When"))});
+                      .name = value_named(describer, questions[i][1]),
+                      .auditor = gcloud_answer(describer, question, "Who"),
+                      .valid_from =
+                          fc_desc_iso_date(describer, gcloud_answer(describer, question, "When"))});
     }
 }
 
@@ -245,30 +250,32 @@ static int compare_certificates(const void *a, const void *b)
     return order != 0 ? order : (int)left->inactive - (int)right->inactive;
 }
 
-void fc_describe_certificates(struct fc_describer *d)
+void fc_describe_certificates(struct fc_describer *describer)
 {
     struct claims claims = {0};
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_LABEL_LEVEL);
+    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_LABEL_LEVEL);
     for (uint32_t i = 0; i < objects.count; i++)
-        add_label_level(d, &claims, &objects.items[i]);
-    objects = fc_desc_all(d, d->main, FC_PROP_CERTIFICATION);
+        add_label_level(describer, &claims, &objects.items[i]);
+    objects = fc_desc_all(describer, describer->main, FC_PROP_CERTIFICATION);
     for (uint32_t i = 0; i < objects.count; i++)
-        add_stated(d, &claims, &objects.items[i]);
-    objects = fc_desc_all(d, d->main, FC_PROP_CHARACTERISTIC);
+        add_stated(describer, &claims, &objects.items[i]);
+    objects = fc_desc_all(describer, describer->main, FC_PROP_CHARACTERISTIC);
     for (uint32_t i = 0; i < objects.count; i++)
-        add_characteristic(d, &claims, fc_desc_node_of(d, &objects.items[i]));
-    if (fc_desc_has(d->main, FC_PROP_CERTIFIED_FLAG))
-        add_gcloud_answers(d, &claims);
+        add_characteristic(describer, &claims, fc_desc_node_of(describer, &objects.items[i]));
+    if (fc_desc_has(describer->main, FC_PROP_CERTIFIED_FLAG))
+        add_gcloud_answers(describer, &claims);
 
-    if (fc_stmt_has_type_named(d->main->source, "Certification") && is_inactive(d, d->main))
-        d->about->lifecycle = fc_code_find(FC_CODES_LIFECYCLE, fc_span_str("withdrawn"));
-    if (d->failed)
+    if (fc_stmt_has_type_named(describer->main->source, "Certification") &&
+        is_inactive(describer, describer->main))
+        describer->about->lifecycle = fc_code_find(FC_CODES_LIFECYCLE, fc_span_str("withdrawn"));
+    if (describer->failed)
         return;
 
-    fc_desc_unique(d, &claims.names, sizeof(struct fc_desc_value), compare_names);
-    fc_desc_unique(d, &claims.certificates, sizeof(struct fc_desc_certificate),
+    fc_desc_unique(describer, &claims.names, sizeof(struct fc_desc_value), compare_names);
+    fc_desc_unique(describer, &claims.certificates, sizeof(struct fc_desc_certificate),
                    compare_certificates);
-    d->about->certifications = (struct fc_desc_values){claims.names.items, claims.names.count};
-    d->about->certificates =
+    describer->about->certifications =
+        (struct fc_desc_values){claims.names.items, claims.names.count};
+    describer->about->certificates =
         (struct fc_desc_certificates){claims.certificates.items, claims.certificates.count};
 }

@@ -157,36 +157,36 @@ enum fc_price_unit fc_price_unit_find(struct fc_span text)
 
 /* Returns the property's text. A quantity such as {"amount": 100, "units": "GB"} becomes "100
  * GB". */
-static const char *quantity_of(struct fc_describer *d, const struct fc_desc_node *node,
+static const char *quantity_of(struct fc_describer *describer, const struct fc_desc_node *node,
                                enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, node, property);
+    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
     const struct fc_desc_node *quantity = objects.count > 0 ? objects.items[0].node : NULL;
-    const char *unit = fc_desc_first(d, quantity, FC_PROP_PRICE_UNIT);
+    const char *unit = fc_desc_first(describer, quantity, FC_PROP_PRICE_UNIT);
     if (!unit)
-        unit = fc_desc_first(d, quantity, FC_PROP_UNIT);
+        unit = fc_desc_first(describer, quantity, FC_PROP_UNIT);
     if (!unit)
-        return fc_desc_first(d, node, property);
-    const char *count = fc_desc_first(d, quantity, FC_PROP_VALUE);
+        return fc_desc_first(describer, node, property);
+    const char *count = fc_desc_first(describer, quantity, FC_PROP_VALUE);
     double number = 1;
     if (!count || (fc_decimal_read(fc_span_str(count), &number) && number == 1))
         return unit;
-    return fc_desc_printf(d, "%.*s %.*s", UNIT_BYTES, count, UNIT_BYTES, unit);
+    return fc_desc_printf(describer, "%.*s %.*s", UNIT_BYTES, count, UNIT_BYTES, unit);
 }
 
 /* The unit and the period as one text, which several properties may state between them. */
-static const char *written_unit_of(struct fc_describer *d, const struct fc_desc_node *node)
+static const char *written_unit_of(struct fc_describer *describer, const struct fc_desc_node *node)
 {
-    const char *unit = quantity_of(d, node, FC_PROP_PRICE_UNIT);
-    const char *quantity = quantity_of(d, node, FC_PROP_PRICE_QUANTITY);
-    const char *period = quantity_of(d, node, FC_PROP_PRICE_PERIOD);
-    const char *periods = fc_desc_first(d, node, FC_PROP_PRICE_PERIODS);
+    const char *unit = quantity_of(describer, node, FC_PROP_PRICE_UNIT);
+    const char *quantity = quantity_of(describer, node, FC_PROP_PRICE_QUANTITY);
+    const char *period = quantity_of(describer, node, FC_PROP_PRICE_PERIOD);
+    const char *periods = fc_desc_first(describer, node, FC_PROP_PRICE_PERIODS);
 
     if (period &&
         parse_period_count(fc_span_str(period)) > 0) /* the length of a contract, in `unit` */
         period = NULL;
     if (period && periods && parse_period_count(fc_span_str(periods)) > 1)
-        period = fc_desc_printf(d, "%s %.*s", periods, UNIT_BYTES, period);
+        period = fc_desc_printf(describer, "%s %.*s", periods, UNIT_BYTES, period);
 
     /* The quantity supplies whichever of unit and period is missing. If `unit` is really a period
      * and the quantity is not, the quantity is the unit. */
@@ -204,27 +204,28 @@ static const char *written_unit_of(struct fc_describer *d, const struct fc_desc_
         return unit ? unit : period;
     if (read_unit(fc_span_str(unit)).period)
         return unit;
-    return fc_desc_printf(d, "%.*s/%.*s", UNIT_BYTES, unit, UNIT_BYTES, period);
+    return fc_desc_printf(describer, "%.*s/%.*s", UNIT_BYTES, unit, UNIT_BYTES, period);
 }
 
 /* A number, {"value": 5, "unit": "EUR"}, or TM Forum's {"taxIncludedAmount": {...}}. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void read_amount(struct fc_describer *d, const struct fc_desc_node *node, unsigned levels,
-                        struct fc_desc_charge *out)
+static void read_amount(struct fc_describer *describer, const struct fc_desc_node *node,
+                        unsigned levels, struct fc_desc_charge *out)
 {
-    struct fc_desc_objects amounts = fc_desc_all(d, node, FC_PROP_PRICE);
+    struct fc_desc_objects amounts = fc_desc_all(describer, node, FC_PROP_PRICE);
     for (uint32_t i = 0; !out->amount && i < amounts.count; i++) {
         const struct fc_desc_node *money = amounts.items[i].node;
         if (!money) {
-            out->amount = fc_desc_text(d, &amounts.items[i]);
+            out->amount = fc_desc_text(describer, &amounts.items[i]);
             continue;
         }
-        out->amount = fc_desc_first(d, money, FC_PROP_VALUE);
-        out->currency = fc_desc_first(
-            d, money, fc_desc_has(money, FC_PROP_CURRENCY) ? FC_PROP_CURRENCY : FC_PROP_UNIT);
-        out->written_unit = written_unit_of(d, money);
+        out->amount = fc_desc_first(describer, money, FC_PROP_VALUE);
+        out->currency =
+            fc_desc_first(describer, money,
+                          fc_desc_has(money, FC_PROP_CURRENCY) ? FC_PROP_CURRENCY : FC_PROP_UNIT);
+        out->written_unit = written_unit_of(describer, money);
         if (!out->amount && levels > 0)
-            read_amount(d, money, levels - 1, out);
+            read_amount(describer, money, levels - 1, out);
     }
 }
 
@@ -241,21 +242,22 @@ static bool is_on_request(const struct fc_code *term)
     return term && strcmp(term->code, "on-request") == 0;
 }
 
-struct fc_desc_charge fc_desc_read_charge(struct fc_describer *d, const struct fc_desc_node *node)
+struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
+                                          const struct fc_desc_node *node)
 {
     struct fc_desc_charge charge = {0};
-    read_amount(d, node, AMOUNT_LEVELS, &charge);
-    const char *type = fc_desc_first(d, node, FC_PROP_PRICE_TYPE);
+    read_amount(describer, node, AMOUNT_LEVELS, &charge);
+    const char *type = fc_desc_first(describer, node, FC_PROP_PRICE_TYPE);
     const struct fc_code *term = type ? find_price_term(fc_span_str(type)) : NULL;
-    const struct fc_desc_charge own = {.currency = fc_desc_first(d, node, FC_PROP_CURRENCY),
-                                       .written_unit = written_unit_of(d, node),
+    const struct fc_desc_charge own = {.currency = fc_desc_first(describer, node, FC_PROP_CURRENCY),
+                                       .written_unit = written_unit_of(describer, node),
                                        .type = type_of(term)};
     fc_desc_charge_inherit(&charge, &own);
     const bool has_nonzero_amount = charge.amount && strpbrk(charge.amount, "123456789");
     if (is_on_request(term) && !has_nonzero_amount)
         charge.amount = "on request";
-    if (node != d->main && charge.amount)
-        charge.name = fc_desc_first(d, node, FC_PROP_TITLE);
+    if (node != describer->main && charge.amount)
+        charge.name = fc_desc_first(describer, node, FC_PROP_TITLE);
     return charge;
 }
 
@@ -302,7 +304,7 @@ static enum fc_charge_type implied_type(const struct unit *unit)
     return unit->period ? FC_CHARGE_RECURRING : FC_CHARGE_UNSTATED;
 }
 
-void fc_desc_charge_complete(struct fc_describer *d, struct fc_desc_charge *charge)
+void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_charge *charge)
 {
     const struct unit unit =
         read_unit(fc_span_str(charge->written_unit ? charge->written_unit : ""));
@@ -322,5 +324,5 @@ void fc_desc_charge_complete(struct fc_describer *d, struct fc_desc_charge *char
     if (is_in_family(unit.term, "measure") || (unit.term && strcmp(unit.term->code, "user") == 0))
         charge->unit = unit.term->code;
     else if (unit.counted.len > 0 && !is_in_family(unit.term, "type"))
-        charge->unit = fc_desc_copy(d, (const char *)unit.counted.data, unit.counted.len);
+        charge->unit = fc_desc_copy(describer, (const char *)unit.counted.data, unit.counted.len);
 }

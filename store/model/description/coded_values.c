@@ -2,17 +2,17 @@
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 
-static const struct fc_code *find_code(struct fc_describer *d, int list, const char *text)
+static const struct fc_code *find_code(struct fc_describer *describer, int list, const char *text)
 {
     if (!text || list == FC_DESC_NO_CODES)
         return NULL;
-    return fc_desc_cache_code(d->cache, (enum fc_code_list)list, fc_span_str(text));
+    return fc_desc_cache_code(describer->cache, (enum fc_code_list)list, fc_span_str(text));
 }
 
-static struct fc_desc_texts one_label(struct fc_describer *d, const char *text,
+static struct fc_desc_texts one_label(struct fc_describer *describer, const char *text,
                                       const char *language)
 {
-    struct fc_desc_text *label = text ? fc_desc_take(d, sizeof *label) : NULL;
+    struct fc_desc_text *label = text ? fc_desc_take(describer, sizeof *label) : NULL;
     if (!label)
         return (struct fc_desc_texts){0};
     *label = (struct fc_desc_text){text, language};
@@ -20,30 +20,31 @@ static struct fc_desc_texts one_label(struct fc_describer *d, const char *text,
 }
 
 /* A node that describes a value may identify it by another IRI, a code or only a text. */
-static void read_value_node(struct fc_describer *d, const struct fc_desc_node *node, int list,
-                            struct fc_desc_value *out)
+static void read_value_node(struct fc_describer *describer, const struct fc_desc_node *node,
+                            int list, struct fc_desc_value *out)
 {
     const enum fc_property *property =
         FC_PROPS(FC_PROP_URL, FC_PROP_IDENTIFIER, FC_PROP_VALUE, FC_PROP_ALTERNATIVE_TITLE,
                  FC_PROP_AUDIENCE, FC_PROP_CERTIFICATION, FC_PROP_COUNTRY, FC_PROP_LOCALITY);
-    out->labels = fc_desc_names(d, node);
+    out->labels = fc_desc_names(describer, node);
     for (; *property; property++) {
-        struct fc_desc_objects objects = fc_desc_best(d, node, *property);
-        const char *text = objects.count > 0 ? fc_desc_scalar(d, objects.items) : NULL;
-        out->code = out->code ? out->code : find_code(d, list, text);
+        struct fc_desc_objects objects = fc_desc_best(describer, node, *property);
+        const char *text = objects.count > 0 ? fc_desc_scalar(describer, objects.items) : NULL;
+        out->code = out->code ? out->code : find_code(describer, list, text);
         if (text && fc_iri_ok(text))
             out->iri = out->iri ? out->iri : text;
         else if (text && out->labels.count == 0)
-            out->labels = one_label(d, text, objects.items[0].language);
+            out->labels = one_label(describer, text, objects.items[0].language);
         else if (text)
             objects.items[0].taken = false;
     }
     if (out->labels.count == 0 && !out->iri)
-        out->labels = fc_desc_descriptions(d, node);
+        out->labels = fc_desc_descriptions(describer, node);
 }
 
 /* The code of a frequency that is a duration of OWL-Time, as in Spain's NTI-RISP. */
-static const struct fc_code *duration_code(struct fc_describer *d, const struct fc_desc_node *node)
+static const struct fc_code *duration_code(struct fc_describer *describer,
+                                           const struct fc_desc_node *node)
 {
     static const struct {
         enum fc_property property;
@@ -53,82 +54,86 @@ static const struct fc_code *duration_code(struct fc_describer *d, const struct 
                  {FC_PROP_WEEKS, "P", "W"},
                  {FC_PROP_DAYS, "P", "D"},
                  {FC_PROP_HOURS, "PT", "H"}};
-    struct fc_desc_objects inner = fc_desc_all(d, node, FC_PROP_VALUE);
+    struct fc_desc_objects inner = fc_desc_all(describer, node, FC_PROP_VALUE);
     node = inner.count > 0 && inner.items[0].node ? inner.items[0].node : node;
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
-        const char *count = fc_desc_first(d, node, units[i].property);
+        const char *count = fc_desc_first(describer, node, units[i].property);
         size_t integer_len = count ? strcspn(count, ".") : 0;
         /* Only a positive whole number will do: "3" or "3.0". */
         if (integer_len > 0 && count[0] != '0' &&
             count[integer_len + strspn(count + integer_len, ".0")] == '\0') {
-            return find_code(d, FC_CODES_FREQUENCY,
-                             fc_desc_printf(d, "%s%.*s%s", units[i].before, (int)integer_len, count,
-                                            units[i].after));
+            return find_code(describer, FC_CODES_FREQUENCY,
+                             fc_desc_printf(describer, "%s%.*s%s", units[i].before,
+                                            (int)integer_len, count, units[i].after));
         }
     }
     return NULL;
 }
 
 /* Some portals name a licence as the type of a licence document. A closed one prevails. */
-static const struct fc_code *license_by_type(struct fc_describer *d,
+static const struct fc_code *license_by_type(struct fc_describer *describer,
                                              const struct fc_desc_node *node)
 {
-    const struct fc_desc_objects types = fc_desc_all(d, node, FC_PROP_NATURE);
+    const struct fc_desc_objects types = fc_desc_all(describer, node, FC_PROP_NATURE);
     const struct fc_code *found = NULL;
     for (uint32_t i = 0; i < types.count && (!found || found->open); i++) {
         const struct fc_code *code =
-            find_code(d, FC_CODES_LICENSE, fc_desc_iri(d, &types.items[i]));
+            find_code(describer, FC_CODES_LICENSE, fc_desc_iri(describer, &types.items[i]));
         found = code ? code : found;
     }
     return found;
 }
 
 /* A format may also be named at the end of its label: "Carte au format PDF". */
-static const struct fc_code *code_of_label(struct fc_describer *d, int list, const char *label)
+static const struct fc_code *code_of_label(struct fc_describer *describer, int list,
+                                           const char *label)
 {
-    const struct fc_code *code = find_code(d, list, label);
+    const struct fc_code *code = find_code(describer, list, label);
     if (code || list != FC_CODES_FORMAT)
         return code;
     const char *word = strcasestr(label, " format");
-    return word ? find_code(d, list, strchr(word + 1, ' ')) : NULL;
+    return word ? find_code(describer, list, strchr(word + 1, ' ')) : NULL;
 }
 
-static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_object *object,
+static struct fc_desc_value read_value(struct fc_describer *describer,
+                                       struct fc_desc_object *object,
                                        const struct fc_desc_node *node, int list)
 {
-    struct fc_desc_value value = {.iri = fc_desc_iri(d, object)};
-    value.code = find_code(d, list, value.iri);
-    if (node && node != d->main)
-        read_value_node(d, node, list, &value);
+    struct fc_desc_value value = {.iri = fc_desc_iri(describer, object)};
+    value.code = find_code(describer, list, value.iri);
+    if (node && node != describer->main)
+        read_value_node(describer, node, list, &value);
     if (!value.code && list == FC_CODES_LICENSE)
-        value.code = license_by_type(d, node);
+        value.code = license_by_type(describer, node);
     if (!value.code && list == FC_CODES_FREQUENCY)
-        value.code = duration_code(d, node);
+        value.code = duration_code(describer, node);
     if (!value.iri && value.labels.count == 0) {
-        const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
-        value.labels = one_label(d, text, object->language);
+        const char *text =
+            object->node ? fc_desc_id(object->node) : fc_desc_text(describer, object);
+        value.labels = one_label(describer, text, object->language);
     }
 
     /* If a licence's IRI and name disagree, it is not taken for open. */
     for (uint32_t i = 0; (!value.code || value.code->open) && i < value.labels.count; i++) {
-        const struct fc_code *code = code_of_label(d, list, value.labels.items[i].text);
+        const struct fc_code *code = code_of_label(describer, list, value.labels.items[i].text);
         if (code && (!value.code || !code->open))
             value.code = code;
     }
     return value;
 }
 
-bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int list,
+bool fc_desc_value(struct fc_describer *describer, struct fc_desc_object *object, int list,
                    struct fc_desc_value *out)
 {
-    struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(d, object);
+    struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(describer, object);
     if (node && node->value && node->value_list == list) {
         *out = *node->value;
         if (out->labels.count > 0 && !out->iri)
-            d->budget -= (int64_t)strlen(out->labels.items[0].text) / FC_DESC_BYTES_PER_COST;
+            describer->budget -=
+                (int64_t)strlen(out->labels.items[0].text) / FC_DESC_BYTES_PER_COST;
     } else {
-        *out = read_value(d, object, node, list);
-        struct fc_desc_value *cached = node ? fc_desc_take(d, sizeof *cached) : NULL;
+        *out = read_value(describer, object, node, list);
+        struct fc_desc_value *cached = node ? fc_desc_take(describer, sizeof *cached) : NULL;
         if (cached) {
             *cached = *out;
             node->value = cached;
@@ -140,7 +145,7 @@ bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int li
 
 /* Adds the parts of "CSV, JSON" or "de;en". Adds nothing and returns false unless the text has a
  * separator and each part has a code. */
-static bool add_parts(struct fc_describer *d, struct fc_desc_list *values, const char *text,
+static bool add_parts(struct fc_describer *describer, struct fc_desc_list *values, const char *text,
                       int list)
 {
     uint32_t before = values->count;
@@ -149,50 +154,52 @@ static bool add_parts(struct fc_describer *d, struct fc_desc_list *values, const
     for (text += strspn(text, ",; "); *text; text += strspn(text, ",; ")) {
         size_t len = strcspn(text, ",;");
         struct fc_desc_value value = {
-            .code = fc_desc_cache_code(d->cache, (enum fc_code_list)list, fc_span(text, len))};
+            .code =
+                fc_desc_cache_code(describer->cache, (enum fc_code_list)list, fc_span(text, len))};
         if (!value.code) {
             values->count = before;
             return false;
         }
-        fc_desc_append(d, values, &value, sizeof value);
+        fc_desc_append(describer, values, &value, sizeof value);
         text += len;
     }
     return true;
 }
 
-void fc_desc_add_values(struct fc_describer *d, struct fc_desc_list *values,
+void fc_desc_add_values(struct fc_describer *describer, struct fc_desc_list *values,
                         struct fc_desc_objects objects, int list)
 {
     bool may_be_list = list == FC_CODES_FORMAT || list == FC_CODES_LANGUAGE;
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_value value;
-        const char *text = may_be_list ? fc_desc_text(d, &objects.items[i]) : NULL;
-        if (!fc_desc_value(d, &objects.items[i], list, &value))
+        const char *text = may_be_list ? fc_desc_text(describer, &objects.items[i]) : NULL;
+        if (!fc_desc_value(describer, &objects.items[i], list, &value))
             continue;
         if (may_be_list && !value.code && value.labels.count > 0)
             text = value.labels.items[0].text;
-        if (!(text && add_parts(d, values, text, list)))
-            fc_desc_append(d, values, &value, sizeof value);
+        if (!(text && add_parts(describer, values, text, list)))
+            fc_desc_append(describer, values, &value, sizeof value);
     }
 }
 
-struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct fc_desc_node *node,
+struct fc_desc_values fc_desc_read_values(struct fc_describer *describer,
+                                          const struct fc_desc_node *node,
                                           enum fc_property property, int list)
 {
     if (!fc_desc_has(node, property))
         return (struct fc_desc_values){0};
     struct fc_desc_list values = {0};
-    fc_desc_add_values(d, &values, fc_desc_all(d, node, property), list);
-    return fc_desc_values_of(d, &values);
+    fc_desc_add_values(describer, &values, fc_desc_all(describer, node, property), list);
+    return fc_desc_values_of(describer, &values);
 }
 
-void fc_desc_add_coded(struct fc_describer *d, struct fc_desc_list *values,
+void fc_desc_add_coded(struct fc_describer *describer, struct fc_desc_list *values,
                        struct fc_desc_objects objects, int list)
 {
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_value value;
-        if (fc_desc_value(d, &objects.items[i], list, &value) && value.code)
-            fc_desc_append(d, values, &value, sizeof value);
+        if (fc_desc_value(describer, &objects.items[i], list, &value) && value.code)
+            fc_desc_append(describer, values, &value, sizeof value);
     }
 }
 
@@ -207,102 +214,106 @@ static bool has_code(const struct fc_desc_list *values)
 
 /* Several properties often state one fact, such as a format and a media type. Takes the values of
  * the first property that has a code, else those of the first that has any. */
-static void add_preferred(struct fc_describer *d, struct fc_desc_list *values,
+static void add_preferred(struct fc_describer *describer, struct fc_desc_list *values,
                           struct fc_desc_objects objects, int list)
 {
     for (uint32_t i = 0, end = 0; i < objects.count && !has_code(values); i = end) {
         struct fc_desc_list candidates = {0};
         while (end < objects.count && objects.items[end].rank == objects.items[i].rank)
             end++;
-        fc_desc_add_values(d, &candidates, (struct fc_desc_objects){objects.items + i, end - i},
-                           list);
+        fc_desc_add_values(describer, &candidates,
+                           (struct fc_desc_objects){objects.items + i, end - i}, list);
         if (values->count == 0 || has_code(&candidates))
             *values = candidates;
     }
 }
 
 /* Adds a licence, unless the list has it or one of its versions. */
-static void add_license(struct fc_describer *d, struct fc_desc_list *values,
+static void add_license(struct fc_describer *describer, struct fc_desc_list *values,
                         struct fc_desc_value value)
 {
     struct fc_desc_value *items = values->items;
-    for (uint32_t i = 0; i < values->count && fc_desc_spend_budget(d); i++) {
+    for (uint32_t i = 0; i < values->count && fc_desc_spend_budget(describer); i++) {
         const struct fc_code *known = items[i].code;
         if (known && fc_code_narrows(value.code, known))
             items[i] = value;
         if (known && (items[i].code == value.code || fc_code_narrows(known, value.code)))
             return;
     }
-    fc_desc_append(d, values, &value, sizeof value);
+    fc_desc_append(describer, values, &value, sizeof value);
 }
 
 /* Adds the licence that a value is, and those that its labels mention. Returns false if there are
  * none. */
-static bool add_named_licenses(struct fc_describer *d, struct fc_desc_list *values,
+static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_list *values,
                                struct fc_desc_value value)
 {
     struct fc_license_mentions found = {0};
-    for (uint32_t i = 0; i < value.labels.count && d->budget > 0; i++) {
+    for (uint32_t i = 0; i < value.labels.count && describer->budget > 0; i++) {
         const struct fc_span text = fc_span_str(value.labels.items[i].text);
-        d->budget -= (int64_t)text.len / 8; /* scanning a text costs more than reading it */
-        if (!value.code || !find_code(d, FC_CODES_LICENSE, value.labels.items[i].text))
+        describer->budget -= (int64_t)text.len / 8; /* scanning a text costs more than reading it */
+        if (!value.code || !find_code(describer, FC_CODES_LICENSE, value.labels.items[i].text))
             fc_licenses_in(text, &found);
     }
-    d->restriction = found.restriction ? found.restriction : d->restriction;
+    describer->restriction = found.restriction ? found.restriction : describer->restriction;
     if (value.code)
-        add_license(d, values, value);
+        add_license(describer, values, value);
     for (unsigned i = 0; i < found.count; i++) {
         /* Only the first licence keeps the value's labels, so that they are searched. */
         struct fc_desc_value named = value.code || i > 0 ? (struct fc_desc_value){0} : value;
         named.code = found.codes[i];
         named.iri = found.count == 1 ? named.iri : NULL;
-        add_license(d, values, named);
+        add_license(describer, values, named);
     }
     return value.code || found.count > 0;
 }
 
 /* Every licence that is named counts, so that a closed one cannot hide behind an open one. */
-struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_desc_node *node)
+struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
+                                       const struct fc_desc_node *node)
 {
-    struct fc_desc_objects stated = fc_desc_all(d, node, FC_PROP_LICENSE);
-    struct fc_desc_objects rights = fc_desc_all(d, node, FC_PROP_RIGHTS);
+    struct fc_desc_objects stated = fc_desc_all(describer, node, FC_PROP_LICENSE);
+    struct fc_desc_objects rights = fc_desc_all(describer, node, FC_PROP_RIGHTS);
     struct fc_desc_list preferred = {0};
     struct fc_desc_list values = {0};
     struct fc_desc_value value;
-    add_preferred(d, &preferred, stated, FC_CODES_LICENSE);
+    add_preferred(describer, &preferred, stated, FC_CODES_LICENSE);
     for (uint32_t i = 0; i < preferred.count; i++) {
         value = ((const struct fc_desc_value *)preferred.items)[i];
-        if (!add_named_licenses(d, &values, value))
-            fc_desc_append(d, &values, &value, sizeof value);
+        if (!add_named_licenses(describer, &values, value))
+            fc_desc_append(describer, &values, &value, sizeof value);
     }
 
     /* The less preferred properties count only where they name a known licence. */
     for (uint32_t i = 0; stated.count > preferred.count && i < stated.count; i++)
-        if (fc_desc_value(d, &stated.items[i], FC_CODES_LICENSE, &value))
-            add_named_licenses(d, &values, value);
+        if (fc_desc_value(describer, &stated.items[i], FC_CODES_LICENSE, &value))
+            add_named_licenses(describer, &values, value);
 
     /* Dublin Core's elements have no licence property, and many portals follow them. */
     for (uint32_t i = 0; i < rights.count; i++) {
-        if (fc_desc_value(d, &rights.items[i], FC_CODES_LICENSE, &value)) {
+        if (fc_desc_value(describer, &rights.items[i], FC_CODES_LICENSE, &value)) {
             value.iri = value.code ? value.iri : NULL;
-            add_named_licenses(d, &values, value);
+            add_named_licenses(describer, &values, value);
         }
     }
-    return fc_desc_values_of(d, &values);
+    return fc_desc_values_of(describer, &values);
 }
 
-struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_desc_node *node)
+struct fc_desc_values fc_desc_formats(struct fc_describer *describer,
+                                      const struct fc_desc_node *node)
 {
     struct fc_desc_list values = {0};
-    add_preferred(d, &values, fc_desc_all(d, node, FC_PROP_FORMAT), FC_CODES_FORMAT);
+    add_preferred(describer, &values, fc_desc_all(describer, node, FC_PROP_FORMAT),
+                  FC_CODES_FORMAT);
     if (!has_code(&values)) {
         /* A named format is more exact than a media type such as application/zip. */
         struct fc_desc_list types = {0};
-        add_preferred(d, &types, fc_desc_all(d, node, FC_PROP_MEDIA_TYPE), FC_CODES_FORMAT);
+        add_preferred(describer, &types, fc_desc_all(describer, node, FC_PROP_MEDIA_TYPE),
+                      FC_CODES_FORMAT);
         const struct fc_desc_value *items = types.items;
         for (uint32_t i = 0, format_count = values.count; i < types.count; i++)
             if (format_count == 0 || items[i].code)
-                fc_desc_append(d, &values, &items[i], sizeof *items);
+                fc_desc_append(describer, &values, &items[i], sizeof *items);
     }
-    return fc_desc_values_of(d, &values);
+    return fc_desc_values_of(describer, &values);
 }

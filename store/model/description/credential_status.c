@@ -6,11 +6,11 @@
 #include "store/model/document/text.h"
 
 /* Only one-bit statuses are supported. A wider one gets no index, so that it cannot be misread. */
-static const char *index_of(struct fc_describer *d, const struct fc_desc_node *entry)
+static const char *index_of(struct fc_describer *describer, const struct fc_desc_node *entry)
 {
     enum { INDEX_DIGITS = 31 };
-    const char *index = fc_desc_first(d, entry, FC_PROP_STATUS_INDEX);
-    const char *size = fc_desc_first(d, entry, FC_PROP_STATUS_SIZE);
+    const char *index = fc_desc_first(describer, entry, FC_PROP_STATUS_INDEX);
+    const char *size = fc_desc_first(describer, entry, FC_PROP_STATUS_SIZE);
     bool is_number =
         index && index[strspn(index, "0123456789")] == '\0' && strlen(index) <= INDEX_DIGITS;
     return is_number && (!size || strcmp(size, "1") == 0) ? index : "-";
@@ -18,7 +18,7 @@ static const char *index_of(struct fc_describer *d, const struct fc_desc_node *e
 
 /* Adds the fact for a status entry, and skips unsupported kinds of entry. Returns false if a
  * supported one is ambiguous or too long. */
-static bool add_entry(struct fc_describer *d, struct fc_desc_list *texts,
+static bool add_entry(struct fc_describer *describer, struct fc_desc_list *texts,
                       const struct fc_desc_node *entry, const char *issuer)
 {
     if (!entry || !(fc_stmt_has_type_named(entry->source, "BitstringStatusListEntry") ||
@@ -30,45 +30,48 @@ static bool add_entry(struct fc_describer *d, struct fc_desc_list *texts,
     for (const enum fc_property *property = FC_PROPS(FC_PROP_STATUS_PURPOSE, FC_PROP_STATUS_LIST,
                                                      FC_PROP_STATUS_INDEX, FC_PROP_STATUS_SIZE);
          *property; property++) {
-        if (fc_desc_all(d, entry, *property).count > 1)
+        if (fc_desc_all(describer, entry, *property).count > 1)
             return false;
     }
 
-    const char *purpose = fc_desc_first(d, entry, FC_PROP_STATUS_PURPOSE);
-    const char *list = fc_desc_first(d, entry, FC_PROP_STATUS_LIST);
+    const char *purpose = fc_desc_first(describer, entry, FC_PROP_STATUS_PURPOSE);
+    const char *list = fc_desc_first(describer, entry, FC_PROP_STATUS_LIST);
     if (!purpose || (strcmp(purpose, "revocation") != 0 && strcmp(purpose, "suspension") != 0))
         return true;
     if (!list || !fc_iri_ok(list) || !issuer || !fc_iri_ok(issuer))
         return true;
 
-    const char *text = fc_desc_printf(d, "%s %s %s %s", purpose, index_of(d, entry), list, issuer);
+    const char *text =
+        fc_desc_printf(describer, "%s %s %s %s", purpose, index_of(describer, entry), list, issuer);
     if (!text || strlen(text) >= FC_SUMMARY_FIELD_BYTES_MAX)
         return false;
-    fc_desc_add_string(d, texts, text);
+    fc_desc_add_string(describer, texts, text);
     return true;
 }
 
-struct fc_desc_strings fc_summary_statuses(struct fc_describer *d)
+struct fc_desc_strings fc_summary_statuses(struct fc_describer *describer)
 {
     struct fc_desc_list texts = {0};
     bool complete = true;
-    for (uint32_t i = 0; i < d->statements->credential_count; i++) {
-        const struct fc_desc_node *credential = &d->nodes[d->statements->credentials[i]->number];
+    for (uint32_t i = 0; i < describer->statements->credential_count; i++) {
+        const struct fc_desc_node *credential =
+            &describer->nodes[describer->statements->credentials[i]->number];
         if (!fc_desc_has(credential, FC_PROP_STATUS))
             continue;
-        struct fc_desc_objects entries = fc_desc_all(d, credential, FC_PROP_STATUS);
-        const char *issuer = fc_desc_first(d, credential, FC_PROP_ISSUER);
+        struct fc_desc_objects entries = fc_desc_all(describer, credential, FC_PROP_STATUS);
+        const char *issuer = fc_desc_first(describer, credential, FC_PROP_ISSUER);
         for (uint32_t k = 0; k < entries.count; k++) {
             bool fits = i < FC_DOCUMENT_SUBJECTS_MAX && texts.count < FC_STATUS_ENTRIES_MAX;
-            if (!fits || !add_entry(d, &texts, entries.items[k].node, issuer))
+            if (!fits || !add_entry(describer, &texts, entries.items[k].node, issuer))
                 complete = false;
         }
         /* Without budget, entries may have been missed. With several issuers, they are ambiguous.
          */
-        if (complete && (d->budget <= 0 || fc_desc_all(d, credential, FC_PROP_ISSUER).count > 1))
+        if (complete && (describer->budget <= 0 ||
+                         fc_desc_all(describer, credential, FC_PROP_ISSUER).count > 1))
             complete = false;
     }
     if (!complete)
-        fc_desc_add_string(d, &texts, FC_STATUS_INCOMPLETE);
+        fc_desc_add_string(describer, &texts, FC_STATUS_INCOMPLETE);
     return (struct fc_desc_strings){(const char *const *)texts.items, texts.count};
 }
