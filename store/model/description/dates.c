@@ -14,7 +14,7 @@ static size_t digits_at(const char *text)
 
 /* Converts "31.03.2026", "31/03/2026" or "2026/3/31"; returns NULL for other forms. If the year is
  * last, the day is taken to come first, unless the middle number is too large for a month. */
-static const char *from_numbers(struct fc_describer *d, const char *text)
+static const char *from_numbers(struct fc_describer *describer, const char *text)
 {
     unsigned numbers[3];
     const bool year_first = digits_at(text) == 4;
@@ -47,63 +47,63 @@ static const char *from_numbers(struct fc_describer *d, const char *text)
     }
     if (!fc_date_valid(year, month, day))
         return NULL;
-    return fc_desc_printf(d, "%04u-%02u-%02u", year, month, day);
+    return fc_desc_printf(describer, "%04u-%02u-%02u", year, month, day);
 }
 
 /* Converts Unix time in seconds (10 digits) or milliseconds (13), as ArcGIS and Socrata write
  * it. */
-static const char *from_unix_time(struct fc_describer *d, const char *text, size_t len)
+static const char *from_unix_time(struct fc_describer *describer, const char *text, size_t len)
 {
     char out[FC_DATE_TEXT_BYTES];
     if (digits_at(text) != len || (len != 10 && len != 13))
         return NULL;
     fc_time_text(strtoll(text, NULL, 10) / (len == 13 ? 1000 : 1), out);
-    return fc_desc_copy(d, out, strlen(out));
+    return fc_desc_copy(describer, out, strlen(out));
 }
 
-const char *fc_desc_iso_date(struct fc_describer *d, const char *text)
+const char *fc_desc_iso_date(struct fc_describer *describer, const char *text)
 {
     size_t len = text ? strnlen(text, DATE_BYTES) : 0;
     struct fc_date date;
     if (len < 4 || len == DATE_BYTES)
         return NULL;
     if (!fc_date_parse(fc_span(text, len), FC_DATE_ISO8601, &date)) {
-        const char *other = from_numbers(d, text);
-        return other ? other : from_unix_time(d, text, len);
+        const char *other = from_numbers(describer, text);
+        return other ? other : from_unix_time(describer, text, len);
     }
     if (len >= 8 && digits_at(text) >= 8) /* "20260331" */
-        return fc_desc_printf(d, "%04u-%02u-%02u", date.year, date.month, date.day);
+        return fc_desc_printf(describer, "%04u-%02u-%02u", date.year, date.month, date.day);
     if (date.precision == FC_DATE_TIME && text[10] != 'T') /* "2026-03-31 10:00" */
-        return fc_desc_printf(d, "%.10sT%s", text, text + 11);
+        return fc_desc_printf(describer, "%.10sT%s", text, text + 11);
     return text;
 }
 
 /* Returns the text of a literal, or of an OWL-Time instant. */
-static const char *date_text(struct fc_describer *d, struct fc_desc_object *object)
+static const char *date_text(struct fc_describer *describer, struct fc_desc_object *object)
 {
-    const char *text = fc_desc_first(d, object->node, FC_PROP_INSTANT);
-    return text ? text : fc_desc_scalar(d, object);
+    const char *text = fc_desc_first(describer, object->node, FC_PROP_INSTANT);
+    return text ? text : fc_desc_scalar(describer, object);
 }
 
-static void warn_no_date(struct fc_describer *d, const char *text)
+static void warn_no_date(struct fc_describer *describer, const char *text)
 {
-    fc_desc_add_string(d, &d->warnings,
-                       fc_desc_printf(d, "\"%s\" is not a date; write dates as YYYY-MM-DD",
-                                      fc_summary_text(d, text, DATE_BYTES)));
+    fc_desc_add_string(describer, &describer->warnings,
+                       fc_desc_printf(describer, "\"%s\" is not a date; write dates as YYYY-MM-DD",
+                                      fc_summary_text(describer, text, DATE_BYTES)));
 }
 
-const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node *node,
+const char *fc_desc_read_date(struct fc_describer *describer, const struct fc_desc_node *node,
                               enum fc_property property, bool latest)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, node, property);
+    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
     const char *best = NULL;
     for (uint32_t i = 0; i < objects.count; i++) {
         if (best && objects.items[i].rank != objects.items[i - 1].rank)
             break; /* the remaining properties are less preferred */
-        const char *text = date_text(d, &objects.items[i]);
-        const char *date = fc_desc_iso_date(d, text);
-        if (text && !date && !d->failed)
-            warn_no_date(d, text);
+        const char *text = date_text(describer, &objects.items[i]);
+        const char *date = fc_desc_iso_date(describer, text);
+        if (text && !date && !describer->failed)
+            warn_no_date(describer, text);
         if (!date)
             continue;
         if (!best || (latest ? strcmp(date, best) > 0 : strcmp(date, best) <= 0))
@@ -114,9 +114,9 @@ const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node 
 
 /* Parses "2019/2021-06", "2019/..", "2019-2021" or "2019 - 2021". A single date becomes both
  * ends. */
-static struct fc_desc_period parse_period(struct fc_describer *d, const char *text)
+static struct fc_desc_period parse_period(struct fc_describer *describer, const char *text)
 {
-    const char *date = fc_desc_iso_date(d, text);
+    const char *date = fc_desc_iso_date(describer, text);
     if (!text || date)
         return (struct fc_desc_period){date, date};
     const char *separator = strstr(text, " - ");
@@ -127,21 +127,23 @@ static struct fc_desc_period parse_period(struct fc_describer *d, const char *te
     if (!separator || separator - text >= DATE_BYTES)
         return (struct fc_desc_period){0};
     return (struct fc_desc_period){
-        fc_desc_iso_date(d, fc_desc_copy(d, text, (size_t)(separator - text))),
-        fc_desc_iso_date(d, separator + separator_len)};
+        fc_desc_iso_date(describer, fc_desc_copy(describer, text, (size_t)(separator - text))),
+        fc_desc_iso_date(describer, separator + separator_len)};
 }
 
-static struct fc_desc_period period_of_node(struct fc_describer *d, const struct fc_desc_node *node)
+static struct fc_desc_period period_of_node(struct fc_describer *describer,
+                                            const struct fc_desc_node *node)
 {
-    const char *start = fc_desc_read_date(d, node, FC_PROP_START, false);
-    return (struct fc_desc_period){start, fc_desc_read_date(d, node, FC_PROP_END, true)};
+    const char *start = fc_desc_read_date(describer, node, FC_PROP_START, false);
+    return (struct fc_desc_period){start, fc_desc_read_date(describer, node, FC_PROP_END, true)};
 }
 
-static struct fc_desc_period period_of(struct fc_describer *d, struct fc_desc_object *object)
+static struct fc_desc_period period_of(struct fc_describer *describer,
+                                       struct fc_desc_object *object)
 {
-    struct fc_desc_period period = period_of_node(d, object->node);
+    struct fc_desc_period period = period_of_node(describer, object->node);
     if (!period.start && !period.end) {
-        period = parse_period(d, fc_desc_scalar(d, object));
+        period = parse_period(describer, fc_desc_scalar(describer, object));
         object->taken = period.start || period.end;
     }
     return period;
@@ -157,55 +159,56 @@ static int compare_periods(const void *a, const void *b)
 
 /* Collects the periods that the entry covers. `own` is the start and end that a dataset states
  * directly. */
-static void describe_periods(struct fc_describer *d, struct fc_desc_period own)
+static void describe_periods(struct fc_describer *describer, struct fc_desc_period own)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PERIOD);
+    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_PERIOD);
     struct fc_desc_list periods = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
-        struct fc_desc_period period = period_of(d, &objects.items[i]);
+        struct fc_desc_period period = period_of(describer, &objects.items[i]);
         if (period.start || period.end)
-            fc_desc_append(d, &periods, &period, sizeof period);
+            fc_desc_append(describer, &periods, &period, sizeof period);
     }
     if (own.start || own.end)
-        fc_desc_append(d, &periods, &own, sizeof own);
+        fc_desc_append(describer, &periods, &own, sizeof own);
 
     if (periods.count > 1) {
         qsort(periods.items, periods.count, sizeof own, compare_periods);
-        fc_desc_unique(d, &periods, sizeof own, compare_periods);
+        fc_desc_unique(describer, &periods, sizeof own, compare_periods);
     }
-    d->about->periods = periods.items;
-    d->about->period_count = periods.count;
+    describer->about->periods = periods.items;
+    describer->about->period_count = periods.count;
 }
 
 /* The credential's date is preferred to the subject's. */
-static const char *read_validity_date(struct fc_describer *d, enum fc_property property,
+static const char *read_validity_date(struct fc_describer *describer, enum fc_property property,
                                       const char *fallback)
 {
     bool latest = property == FC_PROP_VALID_UNTIL;
-    const char *date = fc_desc_read_date(d, d->credential, property, latest);
-    date = date ? date : fc_desc_read_date(d, d->main, property, latest);
+    const char *date = fc_desc_read_date(describer, describer->credential, property, latest);
+    date = date ? date : fc_desc_read_date(describer, describer->main, property, latest);
     return date ? date : fallback;
 }
 
-void fc_describe_dates(struct fc_describer *d)
+void fc_describe_dates(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
-    bool is_dataset = d->class == FC_CLASS_DATASET;
+    struct fc_description *about = describer->about;
+    bool is_dataset = describer->class == FC_CLASS_DATASET;
     /* A dataset's own start and end are the time that it covers; any other subject's are its
      * validity. */
-    struct fc_desc_period own = period_of_node(d, d->main);
+    struct fc_desc_period own = period_of_node(describer, describer->main);
     struct fc_desc_period valid = is_dataset ? (struct fc_desc_period){0} : own;
-    struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_VALIDITY);
+    struct fc_desc_objects stated = fc_desc_all(describer, describer->main, FC_PROP_VALIDITY);
     if (stated.count > 0) {
-        valid = period_of(d, stated.items);
+        valid = period_of(describer, stated.items);
         valid.start = valid.start == valid.end ? NULL : valid.start; /* one date is the end */
     }
-    describe_periods(d, is_dataset ? own : (struct fc_desc_period){0});
+    describe_periods(describer, is_dataset ? own : (struct fc_desc_period){0});
 
-    about->issued = fc_desc_read_date(d, d->main, FC_PROP_ISSUED, false);
-    about->issued =
-        about->issued ? about->issued : fc_desc_read_date(d, d->main, FC_PROP_RELEASED, false);
-    about->modified = fc_desc_read_date(d, d->main, FC_PROP_MODIFIED, true);
-    about->valid_from = read_validity_date(d, FC_PROP_VALID_FROM, valid.start);
-    about->valid_until = read_validity_date(d, FC_PROP_VALID_UNTIL, valid.end);
+    about->issued = fc_desc_read_date(describer, describer->main, FC_PROP_ISSUED, false);
+    about->issued = about->issued
+                        ? about->issued
+                        : fc_desc_read_date(describer, describer->main, FC_PROP_RELEASED, false);
+    about->modified = fc_desc_read_date(describer, describer->main, FC_PROP_MODIFIED, true);
+    about->valid_from = read_validity_date(describer, FC_PROP_VALID_FROM, valid.start);
+    about->valid_until = read_validity_date(describer, FC_PROP_VALID_UNTIL, valid.end);
 }

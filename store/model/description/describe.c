@@ -6,131 +6,140 @@
 #include "store/util/ascii.h"
 
 /* Adds "water, rivers" as two keywords. */
-static void split_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
+static void split_keywords(struct fc_describer *describer, struct fc_desc_list *keywords,
                            struct fc_desc_object *object)
 {
-    const char *text = fc_desc_text(d, object);
+    const char *text = fc_desc_text(describer, object);
     while (text && *text) {
         size_t len = strcspn(text, ",");
         struct fc_span word = fc_ascii_trim(fc_span(text, len));
-        struct fc_desc_text keyword = {fc_desc_copy(d, (const char *)word.data, word.len),
+        struct fc_desc_text keyword = {fc_desc_copy(describer, (const char *)word.data, word.len),
                                        object->language};
         if (keyword.text && word.len > 0)
-            fc_desc_append(d, keywords, &keyword, sizeof keyword);
+            fc_desc_append(describer, keywords, &keyword, sizeof keyword);
         text += len;
         if (*text == ',')
             text++;
     }
 }
 
-static void add_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
+static void add_keywords(struct fc_describer *describer, struct fc_desc_list *keywords,
                          enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
+    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, property);
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_object *object = &objects.items[i];
         struct fc_desc_value value;
-        if (object->node && fc_desc_value(d, object, FC_DESC_NO_CODES, &value))
-            for (uint32_t k = 0; k < value.labels.count && fc_desc_spend_budget(d); k++)
-                fc_desc_append(d, keywords, &value.labels.items[k], sizeof(struct fc_desc_text));
+        if (object->node && fc_desc_value(describer, object, FC_DESC_NO_CODES, &value))
+            for (uint32_t k = 0; k < value.labels.count && fc_desc_spend_budget(describer); k++)
+                fc_desc_append(describer, keywords, &value.labels.items[k],
+                               sizeof(struct fc_desc_text));
         else if (property == FC_PROP_KEYWORD_LIST && objects.count == 1)
-            split_keywords(d, keywords, object);
+            split_keywords(describer, keywords, object);
         else
-            fc_desc_add_texts(d, keywords, (struct fc_desc_objects){object, 1});
+            fc_desc_add_texts(describer, keywords, (struct fc_desc_objects){object, 1});
     }
 }
 
 /* An offer prefers its title to a legal name, which belongs to a provider that shares its id. */
-static struct fc_desc_texts titles_of(struct fc_describer *d)
+static struct fc_desc_texts titles_of(struct fc_describer *describer)
 {
-    struct fc_desc_objects legal_names = fc_desc_all(d, d->main, FC_PROP_LEGAL_NAME);
+    struct fc_desc_objects legal_names =
+        fc_desc_all(describer, describer->main, FC_PROP_LEGAL_NAME);
     struct fc_desc_list titles = {0};
-    if (legal_names.count > 0 && fc_document_is_offer(fc_span_str(d->about->kind))) {
-        fc_desc_add_texts(d, &titles, fc_desc_best(d, d->main, FC_PROP_TITLE));
+    if (legal_names.count > 0 && fc_document_is_offer(fc_span_str(describer->about->kind))) {
+        fc_desc_add_texts(describer, &titles,
+                          fc_desc_best(describer, describer->main, FC_PROP_TITLE));
         if (titles.count > 0 || legal_names.items[0].taken)
-            return fc_desc_texts_of(d, &titles);
+            return fc_desc_texts_of(describer, &titles);
     }
-    return fc_desc_names(d, d->main);
+    return fc_desc_names(describer, describer->main);
 }
 
 /* Call it after the agents, whose names are not alternative titles. */
-static void describe_texts(struct fc_describer *d)
+static void describe_texts(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
+    struct fc_description *about = describer->about;
     struct fc_desc_list names = {0};
     struct fc_desc_list keywords = {0};
-    about->titles = titles_of(d);
-    about->titles = about->titles.count > 0 ? about->titles : fc_desc_names(d, d->credential);
-    about->descriptions = fc_desc_descriptions(d, d->main);
+    about->titles = titles_of(describer);
+    about->titles =
+        about->titles.count > 0 ? about->titles : fc_desc_names(describer, describer->credential);
+    about->descriptions = fc_desc_descriptions(describer, describer->main);
     if (about->descriptions.count == 0)
-        about->descriptions = fc_desc_descriptions(d, d->credential);
+        about->descriptions = fc_desc_descriptions(describer, describer->credential);
 
     /* The titles come first, so that removing duplicates leaves the other names after them. */
     for (uint32_t i = 0; i < about->titles.count; i++)
-        fc_desc_append(d, &names, &about->titles.items[i], sizeof(struct fc_desc_text));
+        fc_desc_append(describer, &names, &about->titles.items[i], sizeof(struct fc_desc_text));
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_ALTERNATIVE_TITLE, FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL);
          *property; property++) {
-        struct fc_desc_objects objects = fc_desc_all(d, d->main, *property);
+        struct fc_desc_objects objects = fc_desc_all(describer, describer->main, *property);
         for (uint32_t i = 0; i < objects.count; i++)
             if (!objects.items[i].taken)
-                fc_desc_add_texts(d, &names, (struct fc_desc_objects){&objects.items[i], 1});
+                fc_desc_add_texts(describer, &names,
+                                  (struct fc_desc_objects){&objects.items[i], 1});
     }
-    struct fc_desc_texts all = fc_desc_texts_of(d, &names);
+    struct fc_desc_texts all = fc_desc_texts_of(describer, &names);
     if (all.count > about->titles.count) {
         about->alternative_titles = (struct fc_desc_texts){all.items + about->titles.count,
                                                            all.count - about->titles.count};
     }
 
-    add_keywords(d, &keywords, FC_PROP_KEYWORD);
-    add_keywords(d, &keywords, FC_PROP_KEYWORD_LIST);
-    about->keywords = fc_desc_texts_of(d, &keywords);
+    add_keywords(describer, &keywords, FC_PROP_KEYWORD);
+    add_keywords(describer, &keywords, FC_PROP_KEYWORD_LIST);
+    about->keywords = fc_desc_texts_of(describer, &keywords);
 }
 
-static struct fc_desc_strings read_scalars(struct fc_describer *d, enum fc_property property)
+static struct fc_desc_strings read_scalars(struct fc_describer *describer,
+                                           enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
+    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, property);
     struct fc_desc_list list = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_object *object = &objects.items[i];
-        const char *text = object->node ? NULL : fc_desc_iri(d, object);
-        text = text ? text : fc_desc_scalar(d, object);
-        fc_desc_add_string(d, &list, text ? text : fc_desc_first(d, object->node, FC_PROP_URL));
+        const char *text = object->node ? NULL : fc_desc_iri(describer, object);
+        text = text ? text : fc_desc_scalar(describer, object);
+        fc_desc_add_string(describer, &list,
+                           text ? text : fc_desc_first(describer, object->node, FC_PROP_URL));
     }
-    return fc_desc_strings_of(d, &list);
+    return fc_desc_strings_of(describer, &list);
 }
 
 /* An offer contains personal data if any of its resources does: yes overrides no, and no overrides
  * unknown. */
-static bool find_personal_data(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+static bool find_personal_data(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     enum fc_desc_flag *result = ctx;
-    enum fc_desc_flag flag = fc_desc_flag(fc_desc_first(d, node, FC_PROP_PERSONAL_DATA));
+    enum fc_desc_flag flag = fc_desc_flag(fc_desc_first(describer, node, FC_PROP_PERSONAL_DATA));
     *result = flag > *result ? flag : *result;
     return flag != FC_DESC_UNKNOWN;
 }
 
 /* Returns the subject's values, else those of its distributions. Legislation is taken from both,
  * because an act that applies to a file also applies to the dataset. */
-static struct fc_desc_values inherited_values(struct fc_describer *d, enum fc_property property,
-                                              int list)
+static struct fc_desc_values inherited_values(struct fc_describer *describer,
+                                              enum fc_property property, int list)
 {
     struct fc_desc_list values = {0};
-    fc_desc_add_values(d, &values, fc_desc_all(d, d->main, property), list);
+    fc_desc_add_values(describer, &values, fc_desc_all(describer, describer->main, property), list);
     bool own_values_suffice = values.count > 0 && property != FC_PROP_LEGISLATION;
-    for (uint32_t i = 0; !own_values_suffice && i < d->about->distribution_count; i++) {
-        const struct fc_stmt_node *node = d->about->distributions[i].node;
+    for (uint32_t i = 0; !own_values_suffice && i < describer->about->distribution_count; i++) {
+        const struct fc_stmt_node *node = describer->about->distributions[i].node;
         if (node)
-            fc_desc_add_values(d, &values, fc_desc_all(d, &d->nodes[node->number], property), list);
+            fc_desc_add_values(describer, &values,
+                               fc_desc_all(describer, &describer->nodes[node->number], property),
+                               list);
     }
-    return fc_desc_values_of(d, &values);
+    return fc_desc_values_of(describer, &values);
 }
 
 /* Statements of rights are often a licence or access rights, which have fields of their own. */
-static void describe_rights(struct fc_describer *d)
+static void describe_rights(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
-    struct fc_desc_values stated = inherited_values(d, FC_PROP_RIGHTS, FC_DESC_NO_CODES);
+    struct fc_description *about = describer->about;
+    struct fc_desc_values stated = inherited_values(describer, FC_PROP_RIGHTS, FC_DESC_NO_CODES);
     struct fc_desc_list access = {0};
     struct fc_desc_list others = {0};
     for (uint32_t i = 0; i < stated.count; i++) {
@@ -139,81 +148,84 @@ static void describe_rights(struct fc_describer *d)
         if (name && strcmp(fc_iri_local(name), "otherRestrictions") == 0)
             continue; /* ISO 19115's code for "see the text" */
         struct fc_span iri = fc_span_str(value.iri ? value.iri : "");
-        value.code = value.iri ? fc_desc_cache_code(d->cache, FC_CODES_ACCESS, iri) : NULL;
+        value.code = value.iri ? fc_desc_cache_code(describer->cache, FC_CODES_ACCESS, iri) : NULL;
         const struct fc_code *license =
-            value.iri ? fc_desc_cache_code(d->cache, FC_CODES_LICENSE, iri) : NULL;
+            value.iri ? fc_desc_cache_code(describer->cache, FC_CODES_LICENSE, iri) : NULL;
         const bool repeats_license =
             license && about->licenses.count == 1 && about->licenses.items[0].code == license;
         if (value.code)
-            fc_desc_append(d, &access, &value, sizeof value);
+            fc_desc_append(describer, &access, &value, sizeof value);
         else if (!repeats_license)
-            fc_desc_append(d, &others, &value, sizeof value);
+            fc_desc_append(describer, &others, &value, sizeof value);
     }
 
-    about->rights = fc_desc_values_of(d, &others);
-    about->access_rights = inherited_values(d, FC_PROP_ACCESS_RIGHTS, FC_CODES_ACCESS);
+    about->rights = fc_desc_values_of(describer, &others);
+    about->access_rights = inherited_values(describer, FC_PROP_ACCESS_RIGHTS, FC_CODES_ACCESS);
     if (about->access_rights.count == 0)
-        about->access_rights = fc_desc_values_of(d, &access);
+        about->access_rights = fc_desc_values_of(describer, &access);
 }
 
 /* Germany's access point for mobility data wraps the standard in a node. The value "other" names no
  * standard. */
-static void add_data_standards(struct fc_describer *d, struct fc_desc_list *standards,
+static void add_data_standards(struct fc_describer *describer, struct fc_desc_list *standards,
                                const struct fc_desc_node *node)
 {
-    const struct fc_desc_objects stated = fc_desc_all(d, node, FC_PROP_DATA_STANDARD);
+    const struct fc_desc_objects stated = fc_desc_all(describer, node, FC_PROP_DATA_STANDARD);
     for (uint32_t i = 0; i < stated.count; i++) {
-        const struct fc_desc_objects inner = fc_desc_all(d, stated.items[i].node, FC_PROP_STANDARD);
+        const struct fc_desc_objects inner =
+            fc_desc_all(describer, stated.items[i].node, FC_PROP_STANDARD);
         struct fc_desc_object *standard = inner.count > 0 ? inner.items : &stated.items[i];
         struct fc_desc_value value;
-        if (!fc_desc_value(d, standard, FC_CODES_FORMAT, &value))
+        if (!fc_desc_value(describer, standard, FC_CODES_FORMAT, &value))
             continue;
         if (!value.iri || strcmp(fc_iri_local(value.iri), "other") != 0)
-            fc_desc_append(d, standards, &value, sizeof value);
+            fc_desc_append(describer, standards, &value, sizeof value);
     }
 }
 
 /* Returns the subject's standards, and the data standards of its distributions
  * (mobilityDCAT-AP). */
-static struct fc_desc_values standards_of(struct fc_describer *d)
+static struct fc_desc_values standards_of(struct fc_describer *describer)
 {
     struct fc_desc_list standards = {0};
-    fc_desc_add_values(d, &standards, fc_desc_all(d, d->main, FC_PROP_STANDARD), FC_DESC_NO_CODES);
-    add_data_standards(d, &standards, d->main);
-    for (uint32_t i = 0; i < d->about->distribution_count; i++) {
-        const struct fc_stmt_node *node = d->about->distributions[i].node;
+    fc_desc_add_values(describer, &standards,
+                       fc_desc_all(describer, describer->main, FC_PROP_STANDARD), FC_DESC_NO_CODES);
+    add_data_standards(describer, &standards, describer->main);
+    for (uint32_t i = 0; i < describer->about->distribution_count; i++) {
+        const struct fc_stmt_node *node = describer->about->distributions[i].node;
         if (node)
-            add_data_standards(d, &standards, &d->nodes[node->number]);
+            add_data_standards(describer, &standards, &describer->nodes[node->number]);
     }
-    return fc_desc_values_of(d, &standards);
+    return fc_desc_values_of(describer, &standards);
 }
 
-static void describe_values(struct fc_describer *d)
+static void describe_values(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
-    const struct fc_desc_node *node = d->main;
-    about->identifiers = read_scalars(d, FC_PROP_IDENTIFIER);
-    about->sources = read_scalars(d, FC_PROP_SOURCE);
-    about->version = fc_desc_first(d, node, FC_PROP_VERSION);
-    describe_rights(d);
-    about->languages = inherited_values(d, FC_PROP_LANGUAGE, FC_CODES_LANGUAGE);
-    about->legislation = inherited_values(d, FC_PROP_LEGISLATION, FC_CODES_LEGISLATION);
-    about->themes = fc_desc_read_values(d, node, FC_PROP_THEME, FC_DESC_NO_CODES);
+    struct fc_description *about = describer->about;
+    const struct fc_desc_node *node = describer->main;
+    about->identifiers = read_scalars(describer, FC_PROP_IDENTIFIER);
+    about->sources = read_scalars(describer, FC_PROP_SOURCE);
+    about->version = fc_desc_first(describer, node, FC_PROP_VERSION);
+    describe_rights(describer);
+    about->languages = inherited_values(describer, FC_PROP_LANGUAGE, FC_CODES_LANGUAGE);
+    about->legislation = inherited_values(describer, FC_PROP_LEGISLATION, FC_CODES_LEGISLATION);
+    about->themes = fc_desc_read_values(describer, node, FC_PROP_THEME, FC_DESC_NO_CODES);
     about->hvd_categories =
-        fc_desc_read_values(d, node, FC_PROP_HVD_CATEGORY, FC_CODES_HVD_CATEGORY);
-    about->frequencies = fc_desc_read_values(d, node, FC_PROP_FREQUENCY, FC_CODES_FREQUENCY);
+        fc_desc_read_values(describer, node, FC_PROP_HVD_CATEGORY, FC_CODES_HVD_CATEGORY);
+    about->frequencies =
+        fc_desc_read_values(describer, node, FC_PROP_FREQUENCY, FC_CODES_FREQUENCY);
     if (!about->lifecycle) /* fc_describe_certificates may have set it */
-        about->lifecycle = fc_desc_lifecycle(d, node);
-    about->standards = standards_of(d);
-    about->audiences = fc_desc_read_values(d, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
+        about->lifecycle = fc_desc_lifecycle(describer, node);
+    about->standards = standards_of(describer);
+    about->audiences = fc_desc_read_values(describer, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
     about->data_protection =
-        fc_desc_read_values(d, node, FC_PROP_DATA_PROTECTION, FC_DESC_NO_CODES);
+        fc_desc_read_values(describer, node, FC_PROP_DATA_PROTECTION, FC_DESC_NO_CODES);
     const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_PART),
                                           .read = find_personal_data,
                                           .ctx = &about->personal_data,
                                           .hops = 3,
                                           .all = true};
-    fc_desc_search_resources(d, &search);
+    fc_desc_search_resources(describer, &search);
 }
 
 static bool has_language(struct fc_desc_texts texts, const char *code)
@@ -229,14 +241,15 @@ static bool has_language(struct fc_desc_texts texts, const char *code)
 
 /* A machine translation names its source: "en-t-nl" (RFC 6497). Call it before the titles are read,
  * which normalises their tags. */
-static const char *translated_from(struct fc_describer *d)
+static const char *translated_from(struct fc_describer *describer)
 {
-    struct fc_desc_objects titles = fc_desc_all(d, d->main, FC_PROP_TITLE);
+    struct fc_desc_objects titles = fc_desc_all(describer, describer->main, FC_PROP_TITLE);
     for (uint32_t i = 0; i < titles.count; i++) {
         const char *source =
             titles.items[i].language ? strstr(titles.items[i].language, "-t-") : NULL;
         if (source)
-            return fc_desc_language_tag(d, fc_desc_copy(d, source + 3, strcspn(source + 3, "-")));
+            return fc_desc_language_tag(
+                describer, fc_desc_copy(describer, source + 3, strcspn(source + 3, "-")));
     }
     return NULL;
 }
@@ -255,13 +268,13 @@ static unsigned original_language_score(const char *code)
 /* Guesses the document's language. Among the declared languages, one that a title has wins; then
  * the first, if they are ordered, or else the likeliest. If none is declared, it is the language of
  * the texts. */
-static const char *own_language(struct fc_describer *d)
+static const char *own_language(struct fc_describer *describer)
 {
-    const struct fc_description *about = d->about;
+    const struct fc_description *about = describer->about;
     struct fc_desc_texts texts = about->titles;
     if (texts.count == 0 || !texts.items[0].language)
         texts = about->descriptions;
-    struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_LANGUAGE);
+    struct fc_desc_objects stated = fc_desc_all(describer, describer->main, FC_PROP_LANGUAGE);
     bool ordered = stated.count > 0 && stated.items[0].position > 0;
     const char *best = NULL;
     unsigned best_score = 0;
@@ -286,34 +299,34 @@ static const char *own_language(struct fc_describer *d)
     return text->language ? text->language : texts.items[0].language;
 }
 
-void fc_describe(struct fc_describer *d)
+void fc_describe(struct fc_describer *describer)
 {
-    fc_desc_map_nodes(d);
-    if (d->failed)
+    fc_desc_map_nodes(describer);
+    if (describer->failed)
         return;
-    fc_describe_subject(d);
-    if (d->main)
-        fc_describe_links(d);
-    if (d->main) { /* following links clears it if memory runs out */
-        fc_desc_merge_sections(d, d->main);
-        const char *source_language = translated_from(d);
-        fc_describe_agents(d);
-        describe_texts(d);
-        fc_describe_dates(d);
-        fc_describe_places(d);
-        fc_describe_hosting(d);
-        fc_describe_certificates(d);
-        fc_describe_jurisdictions(d);
-        fc_describe_exit_terms(d);
-        fc_describe_policy(d);
-        fc_describe_price(d);
-        fc_describe_distributions(d);
-        fc_describe_fees(d);
-        describe_values(d);
-        fc_describe_categories(d);
-        fc_describe_supporting(d);
-        d->about->language = source_language ? source_language : own_language(d);
+    fc_describe_subject(describer);
+    if (describer->main)
+        fc_describe_links(describer);
+    if (describer->main) { /* following links clears it if memory runs out */
+        fc_desc_merge_sections(describer, describer->main);
+        const char *source_language = translated_from(describer);
+        fc_describe_agents(describer);
+        describe_texts(describer);
+        fc_describe_dates(describer);
+        fc_describe_places(describer);
+        fc_describe_hosting(describer);
+        fc_describe_certificates(describer);
+        fc_describe_jurisdictions(describer);
+        fc_describe_exit_terms(describer);
+        fc_describe_policy(describer);
+        fc_describe_price(describer);
+        fc_describe_distributions(describer);
+        fc_describe_fees(describer);
+        describe_values(describer);
+        fc_describe_categories(describer);
+        fc_describe_supporting(describer);
+        describer->about->language = source_language ? source_language : own_language(describer);
     }
-    fc_describe_other_texts(d);
-    fc_describe_warnings(d);
+    fc_describe_other_texts(describer);
+    fc_describe_warnings(describer);
 }

@@ -94,56 +94,58 @@ static inline int64_t fc_desc_object_cost(const struct fc_desc_object *object)
 }
 
 /* Spends one unit of the budget. Returns false if none was left. */
-static inline bool fc_desc_spend_budget(struct fc_describer *d)
+static inline bool fc_desc_spend_budget(struct fc_describer *describer)
 {
-    return d->budget-- > 0;
+    return describer->budget-- > 0;
 }
 
 /* -- memory and lists (lists.c) ---------------------------------------------------------------- */
 
-void *fc_desc_take(struct fc_describer *d, size_t bytes);
-char *fc_desc_copy(struct fc_describer *d, const char *text, size_t len);
-char *fc_desc_printf(struct fc_describer *d, const char *format, ...)
+void *fc_desc_take(struct fc_describer *describer, size_t bytes);
+char *fc_desc_copy(struct fc_describer *describer, const char *text, size_t len);
+char *fc_desc_printf(struct fc_describer *describer, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* `bytes` is the size of one item. */
-void fc_desc_append(struct fc_describer *d, struct fc_desc_list *list, const void *item,
+void fc_desc_append(struct fc_describer *describer, struct fc_desc_list *list, const void *item,
                     size_t bytes);
 /* Appends the pointer, not a copy. Skips NULL. */
-void fc_desc_add_string(struct fc_describer *d, struct fc_desc_list *list, const char *text);
+void fc_desc_add_string(struct fc_describer *describer, struct fc_desc_list *list,
+                        const char *text);
 /* Removes duplicates; the first of each keeps its place. */
-void fc_desc_unique(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
+void fc_desc_unique(struct fc_describer *describer, struct fc_desc_list *list, size_t bytes,
                     int (*compare)(const void *, const void *));
 int fc_desc_compare(const char *a, const char *b); /* strcmp, with NULL last */
 /* Compares two struct fc_desc_text. */
 int fc_desc_compare_texts(const void *a, const void *b);
 /* Returns NULL if there are no strings. */
-const char *fc_desc_join(struct fc_describer *d, struct fc_desc_strings strings,
+const char *fc_desc_join(struct fc_describer *describer, struct fc_desc_strings strings,
                          const char *separator);
 /* These remove duplicates from a list, and return its items with their type. */
-struct fc_desc_strings fc_desc_strings_of(struct fc_describer *d, struct fc_desc_list *list);
-struct fc_desc_texts fc_desc_texts_of(struct fc_describer *d, struct fc_desc_list *list);
-struct fc_desc_values fc_desc_values_of(struct fc_describer *d, struct fc_desc_list *list);
+struct fc_desc_strings fc_desc_strings_of(struct fc_describer *describer,
+                                          struct fc_desc_list *list);
+struct fc_desc_texts fc_desc_texts_of(struct fc_describer *describer, struct fc_desc_list *list);
+struct fc_desc_values fc_desc_values_of(struct fc_describer *describer, struct fc_desc_list *list);
 
 /* -- nodes (nodes.c, node_lookup.c) ------------------------------------------------------------ */
 
 /* Builds `nodes` from the statements, and sets the budget. */
-void fc_desc_map_nodes(struct fc_describer *d);
+void fc_desc_map_nodes(struct fc_describer *describer);
 /* The same after the statements have changed. On failure there is no main subject. */
-void fc_desc_map_again(struct fc_describer *d);
+void fc_desc_map_again(struct fc_describer *describer);
 /* Adds to a node the objects of its sections: nested nodes whose members count as its own. */
-void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node);
+void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node *node);
 static inline bool fc_desc_has(const struct fc_desc_node *node, enum fc_property property)
 {
     return node && (node->properties[property / 64] >> (property % 64) & 1);
 }
 /* Returns the node's objects with this meaning, those of the preferred synonym first. */
-struct fc_desc_objects fc_desc_all(struct fc_describer *d, const struct fc_desc_node *node,
+struct fc_desc_objects fc_desc_all(struct fc_describer *describer, const struct fc_desc_node *node,
                                    enum fc_property property);
 /* Returns only the objects of the most preferred synonym that is not empty. */
-struct fc_desc_objects fc_desc_best(struct fc_describer *d, const struct fc_desc_node *node,
+struct fc_desc_objects fc_desc_best(struct fc_describer *describer, const struct fc_desc_node *node,
                                     enum fc_property property);
 /* The node that an object is, or that its text is the id of. NULL if nothing is stated about it. */
-struct fc_desc_node *fc_desc_node_of(struct fc_describer *d, struct fc_desc_object *object);
+struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_desc_object *object);
 
 /* An array of properties that ends with FC_PROP_OTHER, which is 0. */
 #define FC_PROPS(...) ((const enum fc_property[]){__VA_ARGS__, FC_PROP_OTHER})
@@ -152,42 +154,43 @@ struct fc_desc_node *fc_desc_node_of(struct fc_describer *d, struct fc_desc_obje
  * properties `via`, up to `hops` away. With `all` it goes on to the other nodes after a success. */
 struct fc_desc_search {
     const enum fc_property *via;
-    bool (*read)(struct fc_describer *d, struct fc_desc_node *node, void *ctx);
+    bool (*read)(struct fc_describer *describer, struct fc_desc_node *node, void *ctx);
     void *ctx;
     unsigned hops;
     bool all;
 };
 /* Returns whether `read` returned true for any node. */
-bool fc_desc_search(struct fc_describer *d, struct fc_desc_node *node,
+bool fc_desc_search(struct fc_describer *describer, struct fc_desc_node *node,
                     const struct fc_desc_search *search);
 /* Searches from the main subject, else from the resources that its issuer states beside it: before
  * 2024, a Gaia-X offering did not refer to its resources. */
-void fc_desc_search_resources(struct fc_describer *d, const struct fc_desc_search *search);
+void fc_desc_search_resources(struct fc_describer *describer, const struct fc_desc_search *search);
 
 /* -- texts (texts.c). Reading a literal marks it as used. -------------------------------------- */
 
 /* Returns a literal as trimmed plain text, or NULL if it is empty or the object is a node. */
-const char *fc_desc_text(struct fc_describer *d, struct fc_desc_object *object);
+const char *fc_desc_text(struct fc_describer *describer, struct fc_desc_object *object);
 /* Returns a literal's text, else a node's value (such as rdf:value), else its id. */
-const char *fc_desc_scalar(struct fc_describer *d, struct fc_desc_object *object);
+const char *fc_desc_scalar(struct fc_describer *describer, struct fc_desc_object *object);
 /* Returns the first scalar that the property has. */
-const char *fc_desc_first(struct fc_describer *d, const struct fc_desc_node *node,
+const char *fc_desc_first(struct fc_describer *describer, const struct fc_desc_node *node,
                           enum fc_property property);
 const char *fc_desc_id(const struct fc_desc_node *node); /* NULL for a blank node */
 /* Returns the object as an IRI, with any prefix expanded, or NULL if it is not one. */
-const char *fc_desc_iri(struct fc_describer *d, struct fc_desc_object *object);
+const char *fc_desc_iri(struct fc_describer *describer, struct fc_desc_object *object);
 bool fc_desc_is_web(const char *text);
 /* Normalises a language tag: "DEU" becomes "de", and "PT-br" becomes "pt-BR". At most one subtag is
  * kept. Returns NULL for NULL, "und" or an invalid tag. */
-const char *fc_desc_language_tag(struct fc_describer *d, const char *tag);
+const char *fc_desc_language_tag(struct fc_describer *describer, const char *tag);
 /* Appends a struct fc_desc_text for each text in the objects. */
-void fc_desc_add_texts(struct fc_describer *d, struct fc_desc_list *texts,
+void fc_desc_add_texts(struct fc_describer *describer, struct fc_desc_list *texts,
                        struct fc_desc_objects objects);
 /* Returns the node's legal names, else its titles, else its labels. */
-struct fc_desc_texts fc_desc_names(struct fc_describer *d, const struct fc_desc_node *node);
-struct fc_desc_texts fc_desc_descriptions(struct fc_describer *d, const struct fc_desc_node *node);
+struct fc_desc_texts fc_desc_names(struct fc_describer *describer, const struct fc_desc_node *node);
+struct fc_desc_texts fc_desc_descriptions(struct fc_describer *describer,
+                                          const struct fc_desc_node *node);
 /* Appends the URL or other address that each object of the properties is or contains. */
-void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
+void fc_desc_add_addresses(struct fc_describer *describer, struct fc_desc_list *strings,
                            const struct fc_desc_node *node, const enum fc_property *properties,
                            bool web_only);
 /* Whether the URL of one of the document's contexts or namespaces contains `part`. */
@@ -200,78 +203,85 @@ enum fc_desc_flag fc_desc_flag(const char *text);
 /* Below, `list` is an enum fc_code_list or this. */
 enum { FC_DESC_NO_CODES = -1 };
 /* Reads an object's code, IRI and labels. Returns false if it has none of them. */
-bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int list,
+bool fc_desc_value(struct fc_describer *describer, struct fc_desc_object *object, int list,
                    struct fc_desc_value *out);
-void fc_desc_add_values(struct fc_describer *d, struct fc_desc_list *values,
+void fc_desc_add_values(struct fc_describer *describer, struct fc_desc_list *values,
                         struct fc_desc_objects objects, int list);
 /* Appends only the values that are in the code list. */
-void fc_desc_add_coded(struct fc_describer *d, struct fc_desc_list *values,
+void fc_desc_add_coded(struct fc_describer *describer, struct fc_desc_list *values,
                        struct fc_desc_objects objects, int list);
-struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct fc_desc_node *node,
+struct fc_desc_values fc_desc_read_values(struct fc_describer *describer,
+                                          const struct fc_desc_node *node,
                                           enum fc_property property, int list);
-struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_desc_node *node);
-struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_desc_node *node);
+struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
+                                       const struct fc_desc_node *node);
+struct fc_desc_values fc_desc_formats(struct fc_describer *describer,
+                                      const struct fc_desc_node *node);
 
 /* -- readers that several steps share ---------------------------------------------------------- */
 
 /* Returns the earliest or the latest date of the preferred synonym. Warns of values that are not
  * dates. */
-const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node *node,
+const char *fc_desc_read_date(struct fc_describer *describer, const struct fc_desc_node *node,
                               enum fc_property property, bool latest);
 
 /* Converts a date to ISO 8601. Returns NULL if the text is not a date. */
-const char *fc_desc_iso_date(struct fc_describer *d, const char *text);
+const char *fc_desc_iso_date(struct fc_describer *describer, const char *text);
 
-struct fc_desc_policies fc_desc_read_policies(struct fc_describer *d,
+struct fc_desc_policies fc_desc_read_policies(struct fc_describer *describer,
                                               const struct fc_desc_node *node);
 /* The rules of all the policies, as one list of short texts. */
-struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, struct fc_desc_policies policies);
+struct fc_desc_strings fc_desc_conditions(struct fc_describer *describer,
+                                          struct fc_desc_policies policies);
 
 /* Returns the country code of the node's address. */
-const char *fc_desc_country(struct fc_describer *d, const struct fc_desc_node *node);
+const char *fc_desc_country(struct fc_describer *describer, const struct fc_desc_node *node);
 /* Returns the country code of an object that is an address or a country's name. */
-const char *fc_desc_country_of(struct fc_describer *d, struct fc_desc_object *object);
+const char *fc_desc_country_of(struct fc_describer *describer, struct fc_desc_object *object);
 
 /* Returns the node's lifecycle status if it is no longer current, else NULL. */
-const struct fc_code *fc_desc_lifecycle(struct fc_describer *d, const struct fc_desc_node *node);
+const struct fc_code *fc_desc_lifecycle(struct fc_describer *describer,
+                                        const struct fc_desc_node *node);
 
 /* Whether the main subject is an address, a price or the like. */
-bool fc_desc_is_part_of_offer(const struct fc_describer *d);
+bool fc_desc_is_part_of_offer(const struct fc_describer *describer);
 
 /* Reads the price that the node itself states. Its amount may be missing. */
-struct fc_desc_charge fc_desc_read_charge(struct fc_describer *d, const struct fc_desc_node *node);
+struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
+                                          const struct fc_desc_node *node);
 /* Gives a charge the currency, unit and type of another, where it has none. */
 void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_charge *from);
 /* Reads the amount as a number, and derives what the document leaves implicit. */
-void fc_desc_charge_complete(struct fc_describer *d, struct fc_desc_charge *charge);
+void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_charge *charge);
 
 /* -- the steps, mostly in files of the same names ---------------------------------------------- */
 
 /* The kind by which signed rules validate an entry, with the subject that has it (subject.c). All
  * releases must agree on it, so corrections go into fc_describe_subject. */
-void fc_describe_kind(struct fc_describer *d);
-void fc_describe_subject(struct fc_describer *d); /* chooses the main subject and its issuer */
-void fc_describe_links(struct fc_describer *d);   /* before all that follows */
-void fc_describe_agents(struct fc_describer *d);
-void fc_describe_distributions(struct fc_describer *d);
-void fc_describe_places(struct fc_describer *d);
-void fc_describe_hosting(struct fc_describer *d);
-void fc_describe_certificates(struct fc_describer *d);
-void fc_describe_jurisdictions(struct fc_describer *d); /* after the agents */
-void fc_describe_exit_terms(struct fc_describer *d);
-void fc_describe_categories(struct fc_describer *d); /* after the themes */
-void fc_describe_dates(struct fc_describer *d);
-void fc_describe_policy(struct fc_describer *d);
-void fc_describe_price(struct fc_describer *d);
-void fc_describe_fees(struct fc_describer *d);       /* after the price and the distributions */
-void fc_describe_supporting(struct fc_describer *d); /* after the titles and certificates */
+void fc_describe_kind(struct fc_describer *describer);
+void fc_describe_subject(
+    struct fc_describer *describer); /* chooses the main subject and its issuer */
+void fc_describe_links(struct fc_describer *describer); /* before all that follows */
+void fc_describe_agents(struct fc_describer *describer);
+void fc_describe_distributions(struct fc_describer *describer);
+void fc_describe_places(struct fc_describer *describer);
+void fc_describe_hosting(struct fc_describer *describer);
+void fc_describe_certificates(struct fc_describer *describer);
+void fc_describe_jurisdictions(struct fc_describer *describer); /* after the agents */
+void fc_describe_exit_terms(struct fc_describer *describer);
+void fc_describe_categories(struct fc_describer *describer); /* after the themes */
+void fc_describe_dates(struct fc_describer *describer);
+void fc_describe_policy(struct fc_describer *describer);
+void fc_describe_price(struct fc_describer *describer);
+void fc_describe_fees(struct fc_describer *describer); /* after the price and the distributions */
+void fc_describe_supporting(struct fc_describer *describer); /* after the titles and certificates */
 
-void fc_describe_other_texts(struct fc_describer *d);
+void fc_describe_other_texts(struct fc_describer *describer);
 
-void fc_describe_warnings(struct fc_describer *d); /* last */
+void fc_describe_warnings(struct fc_describer *describer); /* last */
 
 /* Maps the nodes and runs all the steps. */
-void fc_describe(struct fc_describer *d);
+void fc_describe(struct fc_describer *describer);
 
 /* -- the flat summary in struct fc_document (summary.c, facts.c) ------------------------------- */
 
@@ -281,16 +291,17 @@ enum {
     FC_SUMMARY_DESCRIPTION_BYTES_MAX = 16 * 1024,
 };
 /* Returns the text itself, or a truncated copy if it is too long. Accepts NULL. */
-char *fc_summary_text(struct fc_describer *d, const char *text, size_t bytes_max);
+char *fc_summary_text(struct fc_describer *describer, const char *text, size_t bytes_max);
 /* Returns a value's label, preferably in English, else its IRI, else its code. */
-const char *fc_summary_label(const struct fc_describer *d, const struct fc_desc_value *value);
+const char *fc_summary_label(const struct fc_describer *describer,
+                             const struct fc_desc_value *value);
 /* These fill in the members that the index needs, and the remaining ones. */
-void fc_summary_fill_indexed(struct fc_describer *d, struct fc_document *out);
-void fc_summary_fill_rest(struct fc_describer *d, struct fc_document *out);
+void fc_summary_fill_indexed(struct fc_describer *describer, struct fc_document *out);
+void fc_summary_fill_rest(struct fc_describer *describer, struct fc_document *out);
 /* Sets `out->facts`. For a `stored` entry, they include those that only search results and status
  * checks use. */
-void fc_summary_facts(struct fc_describer *d, struct fc_document *out, bool stored);
+void fc_summary_facts(struct fc_describer *describer, struct fc_document *out, bool stored);
 /* Returns the texts of the FC_FIELD_STATUS facts (credential_status.c). */
-struct fc_desc_strings fc_summary_statuses(struct fc_describer *d);
+struct fc_desc_strings fc_summary_statuses(struct fc_describer *describer);
 
 #endif

@@ -44,67 +44,69 @@ static uint64_t parse_size(const char *text)
     return size < 9e18 ? (uint64_t)((2 * size) + 1) / 2 : 0;
 }
 
-static struct fc_desc_strings read_addresses(struct fc_describer *d,
+static struct fc_desc_strings read_addresses(struct fc_describer *describer,
                                              const struct fc_desc_node *node,
                                              const enum fc_property *properties, bool web_only)
 {
     struct fc_desc_list list = {0};
-    fc_desc_add_addresses(d, &list, node, properties, web_only);
-    return fc_desc_strings_of(d, &list);
+    fc_desc_add_addresses(describer, &list, node, properties, web_only);
+    return fc_desc_strings_of(describer, &list);
 }
 
-static struct fc_desc_distribution read_distribution(struct fc_describer *d,
+static struct fc_desc_distribution read_distribution(struct fc_describer *describer,
                                                      const struct fc_desc_node *node,
                                                      const char *iri, bool service)
 {
     struct fc_desc_distribution out = {
         .service = service, .iri = iri, .node = node ? node->source : NULL};
-    out.titles = fc_desc_names(d, node);
-    out.descriptions = fc_desc_descriptions(d, node);
-    out.download_urls = read_addresses(d, node, FC_PROPS(FC_PROP_DOWNLOAD_URL), false);
+    out.titles = fc_desc_names(describer, node);
+    out.descriptions = fc_desc_descriptions(describer, node);
+    out.download_urls = read_addresses(describer, node, FC_PROPS(FC_PROP_DOWNLOAD_URL), false);
     out.access_urls =
-        read_addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
+        read_addresses(describer, node, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
     if (out.access_urls.count == 0)
-        out.access_urls = read_addresses(d, node, FC_PROPS(FC_PROP_URL), false);
+        out.access_urls = read_addresses(describer, node, FC_PROPS(FC_PROP_URL), false);
     out.documentation = read_addresses(
-        d, node, FC_PROPS(FC_PROP_DOCUMENTATION, FC_PROP_API_DESCRIPTION, FC_PROP_PAGE), true);
-    out.formats = fc_desc_formats(d, node);
+        describer, node, FC_PROPS(FC_PROP_DOCUMENTATION, FC_PROP_API_DESCRIPTION, FC_PROP_PAGE),
+        true);
+    out.formats = fc_desc_formats(describer, node);
     if (out.formats.count == 0) { /* a service names its protocol, such as WMS, as a standard */
         struct fc_desc_list protocols = {0};
-        fc_desc_add_coded(d, &protocols, fc_desc_all(d, node, FC_PROP_STANDARD), FC_CODES_FORMAT);
-        out.formats = fc_desc_values_of(d, &protocols);
+        fc_desc_add_coded(describer, &protocols, fc_desc_all(describer, node, FC_PROP_STANDARD),
+                          FC_CODES_FORMAT);
+        out.formats = fc_desc_values_of(describer, &protocols);
     }
-    out.licenses = fc_desc_licenses(d, node);
-    out.policies = fc_desc_read_policies(d, node);
-    out.conditions = fc_desc_conditions(d, out.policies);
-    out.lifecycle = fc_desc_lifecycle(d, node);
-    out.bytes = parse_size(fc_desc_first(d, node, FC_PROP_SIZE));
-    out.modified = fc_desc_read_date(d, node, FC_PROP_MODIFIED, true);
+    out.licenses = fc_desc_licenses(describer, node);
+    out.policies = fc_desc_read_policies(describer, node);
+    out.conditions = fc_desc_conditions(describer, out.policies);
+    out.lifecycle = fc_desc_lifecycle(describer, node);
+    out.bytes = parse_size(fc_desc_first(describer, node, FC_PROP_SIZE));
+    out.modified = fc_desc_read_date(describer, node, FC_PROP_MODIFIED, true);
     return out;
 }
 
-static void add_distributions(struct fc_describer *d, struct fc_desc_list *list,
+static void add_distributions(struct fc_describer *describer, struct fc_desc_list *list,
                               struct fc_desc_objects objects, bool service)
 {
     for (uint32_t i = 0; i < objects.count; i++) {
-        struct fc_desc_node *node = fc_desc_node_of(d, &objects.items[i]);
+        struct fc_desc_node *node = fc_desc_node_of(describer, &objects.items[i]);
         struct fc_desc_node *marked = node ? node : objects.items[i].node;
-        const char *iri = fc_desc_iri(d, &objects.items[i]);
+        const char *iri = fc_desc_iri(describer, &objects.items[i]);
         objects.items[i].taken = iri != NULL;
-        const bool is_usable = node ? node != d->main : iri != NULL;
+        const bool is_usable = node ? node != describer->main : iri != NULL;
         if (!is_usable || (marked && marked->listed))
             continue;
         if (marked)
             marked->listed = true;
-        struct fc_desc_distribution distribution = read_distribution(d, node, iri, service);
-        fc_desc_append(d, list, &distribution, sizeof distribution);
+        struct fc_desc_distribution distribution = read_distribution(describer, node, iri, service);
+        fc_desc_append(describer, list, &distribution, sizeof distribution);
     }
 }
 
 /* How directly a distribution leads to the data; the most direct is listed first. */
 enum { RANK_DOWNLOAD, RANK_LINK, RANK_DATA_SERVICE, RANK_VIEWER, RANK_DOCUMENT, RANK_NO_ADDRESS };
 
-static uint32_t rank_of(struct fc_describer *d, const struct fc_desc_distribution *file)
+static uint32_t rank_of(struct fc_describer *describer, const struct fc_desc_distribution *file)
 {
     /* The formats of RANK_DATA_SERVICE, RANK_VIEWER and RANK_DOCUMENT, which includes media. */
     static const char *const formats[] = {
@@ -119,8 +121,8 @@ static uint32_t rank_of(struct fc_describer *d, const struct fc_desc_distributio
         return RANK_DOCUMENT;
 
     if (!code && dot && !strchr(dot, '/'))
-        code = fc_desc_cache_code(d->cache, FC_CODES_FORMAT, fc_span_str(dot + 1));
-    const char *word = code ? fc_desc_printf(d, " %s ", code->code) : NULL;
+        code = fc_desc_cache_code(describer->cache, FC_CODES_FORMAT, fc_span_str(dot + 1));
+    const char *word = code ? fc_desc_printf(describer, " %s ", code->code) : NULL;
     for (uint32_t i = 0; word && i < sizeof formats / sizeof formats[0]; i++)
         if (strstr(formats[i], word))
             return RANK_DATA_SERVICE + i;
@@ -143,18 +145,19 @@ static int compare_sort_keys(const void *a, const void *b)
 
 /* Sorts stably by rank. Without `by_rank`, sorts by title and address, those without an address
  * last, so that blank nodes too have a fixed order. */
-static void sort_distributions(struct fc_describer *d, struct fc_desc_distribution *items,
+static void sort_distributions(struct fc_describer *describer, struct fc_desc_distribution *items,
                                uint32_t count, bool by_rank)
 {
-    struct sort_key *order = count > 1 ? fc_desc_take(d, count * sizeof *order) : NULL;
-    struct fc_desc_distribution *sorted = order ? fc_desc_take(d, count * sizeof *sorted) : NULL;
+    struct sort_key *order = count > 1 ? fc_desc_take(describer, count * sizeof *order) : NULL;
+    struct fc_desc_distribution *sorted =
+        order ? fc_desc_take(describer, count * sizeof *sorted) : NULL;
     if (!sorted)
         return;
     for (uint32_t i = 0; i < count; i++) {
         const char *url = fc_desc_distribution_url(&items[i]);
         const char *title = items[i].titles.count > 0 ? items[i].titles.items[0].text : NULL;
         if (by_rank)
-            order[i] = (struct sort_key){.rank = rank_of(d, &items[i]), .index = i};
+            order[i] = (struct sort_key){.rank = rank_of(describer, &items[i]), .index = i};
         else
             order[i] =
                 (struct sort_key){.rank = url ? 0 : 1, .index = i, .title = title, .url = url};
@@ -167,42 +170,44 @@ static void sort_distributions(struct fc_describer *d, struct fc_desc_distributi
 
 /* Returns the node that has the distributions. That is the main subject, except in a part of a
  * large dataset, which states them of the whole dataset (store/core/record/part.h). */
-static const struct fc_desc_node *dataset_of(struct fc_describer *d)
+static const struct fc_desc_node *dataset_of(struct fc_describer *describer)
 {
-    const char *key = d->statements->key;
+    const char *key = describer->statements->key;
     struct fc_span dataset_key = key ? fc_part_whole(fc_span_str(key)) : (struct fc_span){0};
     const char *id = dataset_key.len > 0
-                         ? fc_desc_copy(d, (const char *)dataset_key.data, dataset_key.len)
+                         ? fc_desc_copy(describer, (const char *)dataset_key.data, dataset_key.len)
                          : NULL;
-    const struct fc_stmt_node *node = id ? fc_statements_find(d->statements, id) : NULL;
-    return node ? &d->nodes[node->number] : d->main;
+    const struct fc_stmt_node *node = id ? fc_statements_find(describer->statements, id) : NULL;
+    return node ? &describer->nodes[node->number] : describer->main;
 }
 
 /* The services that name the dataset, instead of being named by it. */
-static void add_services_serving(struct fc_describer *d, struct fc_desc_list *list,
+static void add_services_serving(struct fc_describer *describer, struct fc_desc_list *list,
                                  const struct fc_desc_node *dataset)
 {
     struct fc_desc_list services = {0};
-    for (uint32_t i = 0; i < d->statements->node_count; i++) {
-        struct fc_desc_objects served = fc_desc_all(d, &d->nodes[i], FC_PROP_SERVES);
+    for (uint32_t i = 0; i < describer->statements->node_count; i++) {
+        struct fc_desc_objects served =
+            fc_desc_all(describer, &describer->nodes[i], FC_PROP_SERVES);
         for (uint32_t k = 0; k < served.count; k++) {
-            struct fc_desc_object service = {.node = &d->nodes[i]};
+            struct fc_desc_object service = {.node = &describer->nodes[i]};
             if (served.items[k].node == dataset)
-                add_distributions(d, &services, (struct fc_desc_objects){&service, 1}, true);
+                add_distributions(describer, &services, (struct fc_desc_objects){&service, 1},
+                                  true);
         }
     }
-    sort_distributions(d, services.items, services.count, false);
+    sort_distributions(describer, services.items, services.count, false);
     for (uint32_t i = 0; i < services.count; i++) {
-        fc_desc_append(d, list, (struct fc_desc_distribution *)services.items + i,
+        fc_desc_append(describer, list, (struct fc_desc_distribution *)services.items + i,
                        sizeof(struct fc_desc_distribution));
     }
 }
 
-static void add_values(struct fc_describer *d, struct fc_desc_list *list,
+static void add_values(struct fc_describer *describer, struct fc_desc_list *list,
                        struct fc_desc_values values)
 {
     for (uint32_t i = 0; i < values.count; i++)
-        fc_desc_append(d, list, &values.items[i], sizeof values.items[i]);
+        fc_desc_append(describer, list, &values.items[i], sizeof values.items[i]);
 }
 
 static bool service_repeats_file(const struct fc_desc_distribution *service,
@@ -221,81 +226,84 @@ static bool service_repeats_file(const struct fc_desc_distribution *service,
 
 /* Adds the services of the file at index `number`. GeoNetwork wraps each service in a distribution
  * with the same title and URL; such a pair becomes one item. */
-static void add_services_of(struct fc_describer *d, struct fc_desc_list *list, uint32_t number)
+static void add_services_of(struct fc_describer *describer, struct fc_desc_list *list,
+                            uint32_t number)
 {
     const struct fc_stmt_node *node = ((struct fc_desc_distribution *)list->items)[number].node;
     uint32_t before = list->count;
     if (node)
-        add_distributions(d, list, fc_desc_all(d, &d->nodes[node->number], FC_PROP_SERVICE), true);
+        add_distributions(describer, list,
+                          fc_desc_all(describer, &describer->nodes[node->number], FC_PROP_SERVICE),
+                          true);
     struct fc_desc_distribution *items = list->items;
     if (list->count == before + 1 && service_repeats_file(&items[before], &items[number])) {
         struct fc_desc_list formats = {0};
-        add_values(d, &formats, items[number].formats);
-        add_values(d, &formats, items[before].formats);
-        items[number].formats = fc_desc_values_of(d, &formats);
+        add_values(describer, &formats, items[number].formats);
+        add_values(describer, &formats, items[before].formats);
+        items[number].formats = fc_desc_values_of(describer, &formats);
         list->count = before;
     }
 }
 
-static void warn_of_relative_urls(struct fc_describer *d)
+static void warn_of_relative_urls(struct fc_describer *describer)
 {
-    for (uint32_t i = 0; i < d->about->distribution_count; i++) {
-        const struct fc_desc_distribution *file = &d->about->distributions[i];
+    for (uint32_t i = 0; i < describer->about->distribution_count; i++) {
+        const struct fc_desc_distribution *file = &describer->about->distributions[i];
         const char *url = file->service ? NULL : fc_desc_distribution_url(file);
         if (url && !strchr(url, ':')) {
             fc_desc_add_string(
-                d, &d->warnings,
-                fc_desc_printf(d,
+                describer, &describer->warnings,
+                fc_desc_printf(describer,
                                "the file URL \"%s\" is relative, so nobody can download it; "
                                "write all file URLs in full, as https://...",
-                               fc_summary_text(d, url, FC_SUMMARY_WORD_BYTES_MAX)));
+                               fc_summary_text(describer, url, FC_SUMMARY_WORD_BYTES_MAX)));
             return;
         }
     }
 }
 
-static void list_distributions(struct fc_describer *d)
+static void list_distributions(struct fc_describer *describer)
 {
-    const struct fc_desc_node *dataset = dataset_of(d);
-    struct fc_desc_objects files = fc_desc_all(d, dataset, FC_PROP_DISTRIBUTION);
+    const struct fc_desc_node *dataset = dataset_of(describer);
+    struct fc_desc_objects files = fc_desc_all(describer, dataset, FC_PROP_DISTRIBUTION);
     struct fc_desc_list list = {0};
-    add_distributions(d, &list, files, false);
+    add_distributions(describer, &list, files, false);
     if (list.count > 1 && files.items[0].position == 0)
-        sort_distributions(d, list.items, list.count, false);
+        sort_distributions(describer, list.items, list.count, false);
     if (list.count == 0 && fc_desc_has(dataset, FC_PROP_DOWNLOAD_URL)) { /* it is its own file */
-        struct fc_desc_distribution own = read_distribution(d, dataset, NULL, false);
+        struct fc_desc_distribution own = read_distribution(describer, dataset, NULL, false);
         own.titles = own.descriptions = (struct fc_desc_texts){0};
-        fc_desc_append(d, &list, &own, sizeof own);
+        fc_desc_append(describer, &list, &own, sizeof own);
     }
 
     uint32_t file_count = list.count;
-    if (!d->statements->did || d->dialect)
-        add_distributions(d, &list, fc_desc_all(d, dataset, FC_PROP_SERVICE), true);
+    if (!describer->statements->did || describer->dialect)
+        add_distributions(describer, &list, fc_desc_all(describer, dataset, FC_PROP_SERVICE), true);
     for (uint32_t i = 0; i < file_count; i++)
-        add_services_of(d, &list, i);
-    add_services_serving(d, &list, dataset);
+        add_services_of(describer, &list, i);
+    add_services_serving(describer, &list, dataset);
 
     struct fc_desc_distribution *items = list.items;
     for (uint32_t i = 0; i < list.count; i++)
         items[i].number = i;
-    sort_distributions(d, items, file_count, true);
-    d->about->distributions = items;
-    d->about->distribution_count = list.count;
+    sort_distributions(describer, items, file_count, true);
+    describer->about->distributions = items;
+    describer->about->distribution_count = list.count;
 }
 
-static bool add_licenses(struct fc_describer *d, struct fc_desc_node *node, void *list)
+static bool add_licenses(struct fc_describer *describer, struct fc_desc_node *node, void *list)
 {
-    struct fc_desc_values licenses = fc_desc_licenses(d, node);
-    add_values(d, list, licenses);
+    struct fc_desc_values licenses = fc_desc_licenses(describer, node);
+    add_values(describer, list, licenses);
     return licenses.count > 0;
 }
 
-static bool add_documentation(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+static bool add_documentation(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     struct fc_desc_list *list = ctx;
     uint32_t before = list->count;
-    fc_desc_add_addresses(d, list, node, FC_PROPS(FC_PROP_DOCUMENTATION, FC_PROP_API_DESCRIPTION),
-                          true);
+    fc_desc_add_addresses(describer, list, node,
+                          FC_PROPS(FC_PROP_DOCUMENTATION, FC_PROP_API_DESCRIPTION), true);
     return list->count > before;
 }
 
@@ -305,10 +313,10 @@ static bool names_dataspace(const char *text)
                     (strchr(text, ' ') && strcasestr(text, "dataspace protocol")));
 }
 
-static bool claims_dataspace(struct fc_describer *d, const struct fc_desc_node *node)
+static bool claims_dataspace(struct fc_describer *describer, const struct fc_desc_node *node)
 {
     struct fc_desc_values standards =
-        fc_desc_read_values(d, node, FC_PROP_STANDARD, FC_DESC_NO_CODES);
+        fc_desc_read_values(describer, node, FC_PROP_STANDARD, FC_DESC_NO_CODES);
     bool claims = node->class == FC_CLASS_CONNECTOR;
     for (uint32_t i = 0; i < standards.count; i++) {
         const struct fc_desc_value *standard = &standards.items[i];
@@ -318,55 +326,58 @@ static bool claims_dataspace(struct fc_describer *d, const struct fc_desc_node *
     return claims;
 }
 
-static bool find_connector(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+static bool find_connector(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     const bool *is_dataspace_document = ctx;
-    if (*is_dataspace_document || claims_dataspace(d, node)) {
-        struct fc_desc_strings urls = read_addresses(d, node, FC_PROPS(FC_PROP_ENDPOINT), false);
+    if (*is_dataspace_document || claims_dataspace(describer, node)) {
+        struct fc_desc_strings urls =
+            read_addresses(describer, node, FC_PROPS(FC_PROP_ENDPOINT), false);
         if (urls.count == 0 && !*is_dataspace_document)
-            urls = read_addresses(d, node, FC_PROPS(FC_PROP_ACCESS_URL), false);
-        d->about->connector = urls.count > 0 ? urls.items[0] : NULL;
+            urls = read_addresses(describer, node, FC_PROPS(FC_PROP_ACCESS_URL), false);
+        describer->about->connector = urls.count > 0 ? urls.items[0] : NULL;
     }
-    return d->about->connector != NULL;
+    return describer->about->connector != NULL;
 }
 
-static void describe_addresses(struct fc_describer *d)
+static void describe_addresses(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
+    struct fc_description *about = describer->about;
     const enum fc_property *via = FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_SERVICE, FC_PROP_DISTRIBUTION);
     struct fc_desc_list documentation = {0};
-    bool is_dataspace_document = fc_desc_names_context(d->statements, "w3id.org/dspace");
-    about->endpoints =
-        read_addresses(d, d->main, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
+    bool is_dataspace_document = fc_desc_names_context(describer->statements, "w3id.org/dspace");
+    about->endpoints = read_addresses(describer, describer->main,
+                                      FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
     about->homepages = read_addresses(
-        d, d->main, FC_PROPS(FC_PROP_LANDING_PAGE, FC_PROP_HOMEPAGE, FC_PROP_URL, FC_PROP_PAGE),
-        true);
+        describer, describer->main,
+        FC_PROPS(FC_PROP_LANDING_PAGE, FC_PROP_HOMEPAGE, FC_PROP_URL, FC_PROP_PAGE), true);
 
     const struct fc_desc_search for_documentation = {
         .via = via, .read = add_documentation, .ctx = &documentation, .hops = 3, .all = true};
-    fc_desc_search(d, d->main, &for_documentation);
-    about->documentation = fc_desc_strings_of(d, &documentation);
+    fc_desc_search(describer, describer->main, &for_documentation);
+    about->documentation = fc_desc_strings_of(describer, &documentation);
 
     const struct fc_desc_search for_connector = {
         .via = via, .read = find_connector, .ctx = &is_dataspace_document, .hops = 3};
-    fc_desc_search(d, d->main, &for_connector);
+    fc_desc_search(describer, describer->main, &for_connector);
 }
 
 /* Always returns false, so that a search continues below the node. */
-static bool add_closed_licenses(struct fc_describer *d, struct fc_desc_node *node, void *list)
+static bool add_closed_licenses(struct fc_describer *describer, struct fc_desc_node *node,
+                                void *list)
 {
-    if (node == d->main)
+    if (node == describer->main)
         return false;
-    struct fc_desc_values licenses = fc_desc_licenses(d, node);
+    struct fc_desc_values licenses = fc_desc_licenses(describer, node);
     for (uint32_t i = 0; i < licenses.count; i++)
         if (!licenses.items[i].code || !licenses.items[i].code->open)
-            fc_desc_append(d, list, &licenses.items[i], sizeof licenses.items[i]);
+            fc_desc_append(describer, list, &licenses.items[i], sizeof licenses.items[i]);
     return false;
 }
 
 /* Keeps an entry from looking more open than it is. If all its licences are open, adds the closed
  * licences of its parts, or else the code of a restriction that was stated in words. */
-static void add_restrictions_if_all_open(struct fc_describer *d, struct fc_desc_list *licenses)
+static void add_restrictions_if_all_open(struct fc_describer *describer,
+                                         struct fc_desc_list *licenses)
 {
     const struct fc_desc_value *items = licenses->items;
     const uint32_t count = licenses->count;
@@ -376,41 +387,43 @@ static void add_restrictions_if_all_open(struct fc_describer *d, struct fc_desc_
         if (!items[i].code || !items[i].code->open)
             return;
 
-    if (d->class != FC_CLASS_CATALOG) {
+    if (describer->class != FC_CLASS_CATALOG) {
         const struct fc_desc_search search = {
             .via = FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),
             .read = add_closed_licenses,
             .ctx = licenses,
             .hops = 2,
             .all = true};
-        fc_desc_search(d, d->main, &search);
+        fc_desc_search(describer, describer->main, &search);
     }
-    for (uint32_t i = 0; i < d->statements->node_count; i++) {
-        const char *id =
-            fc_desc_has(&d->nodes[i], FC_PROP_LICENSE) ? fc_desc_id(&d->nodes[i]) : NULL;
+    for (uint32_t i = 0; i < describer->statements->node_count; i++) {
+        const char *id = fc_desc_has(&describer->nodes[i], FC_PROP_LICENSE)
+                             ? fc_desc_id(&describer->nodes[i])
+                             : NULL;
         if (id && fc_part_is(fc_span_str(id)))
-            add_closed_licenses(d, &d->nodes[i], licenses);
+            add_closed_licenses(describer, &describer->nodes[i], licenses);
     }
-    if (licenses->count == count && d->restriction)
-        fc_desc_append(d, licenses, &(struct fc_desc_value){.code = d->restriction}, sizeof *items);
+    if (licenses->count == count && describer->restriction)
+        fc_desc_append(describer, licenses, &(struct fc_desc_value){.code = describer->restriction},
+                       sizeof *items);
 }
 
-void fc_describe_distributions(struct fc_describer *d)
+void fc_describe_distributions(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
+    struct fc_description *about = describer->about;
     struct fc_desc_list licenses = {0};
     struct fc_desc_list formats = {0};
-    list_distributions(d);
-    warn_of_relative_urls(d);
+    list_distributions(describer);
+    warn_of_relative_urls(describer);
 
     /* A catalogue only lists its services, so their licences are not its own. */
-    uint32_t count = d->class == FC_CLASS_CATALOG ? 0 : about->distribution_count;
-    about->own_licenses = fc_desc_licenses(d, d->main);
-    add_values(d, &licenses, about->own_licenses);
-    add_values(d, &formats, fc_desc_formats(d, d->main));
+    uint32_t count = describer->class == FC_CLASS_CATALOG ? 0 : about->distribution_count;
+    about->own_licenses = fc_desc_licenses(describer, describer->main);
+    add_values(describer, &licenses, about->own_licenses);
+    add_values(describer, &formats, fc_desc_formats(describer, describer->main));
     for (uint32_t i = 0; i < count; i++) {
-        add_values(d, &licenses, about->distributions[i].licenses);
-        add_values(d, &formats, about->distributions[i].formats);
+        add_values(describer, &licenses, about->distributions[i].licenses);
+        add_values(describer, &formats, about->distributions[i].formats);
     }
     if (licenses.count == 0) {
         const struct fc_desc_search search = {
@@ -419,12 +432,12 @@ void fc_describe_distributions(struct fc_describer *d)
             .ctx = &licenses,
             .hops = 2,
             .all = true};
-        if (!fc_desc_search(d, d->main, &search))
-            add_licenses(d, d->credential, &licenses);
+        if (!fc_desc_search(describer, describer->main, &search))
+            add_licenses(describer, describer->credential, &licenses);
     }
-    add_restrictions_if_all_open(d, &licenses);
+    add_restrictions_if_all_open(describer, &licenses);
 
-    about->licenses = fc_desc_values_of(d, &licenses);
-    about->formats = fc_desc_values_of(d, &formats);
-    describe_addresses(d);
+    about->licenses = fc_desc_values_of(describer, &licenses);
+    about->formats = fc_desc_values_of(describer, &formats);
+    describe_addresses(describer);
 }

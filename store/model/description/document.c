@@ -70,31 +70,31 @@ static enum fc_err check_key(const struct fc_statements *statements, struct fc_e
 static enum fc_err describe(const struct request *request, struct fc_document *out,
                             struct fc_error *fault)
 {
-    struct fc_describer d = {.arena = &out->arena,
-                             .cache = request->cache,
-                             .statements = &out->statements,
-                             .extras = request->extras,
-                             .about = &out->about};
-    out->key = fc_summary_text(&d, out->statements.key, FC_CONTENT_BYTES_MAX);
+    struct fc_describer describer = {.arena = &out->arena,
+                                     .cache = request->cache,
+                                     .statements = &out->statements,
+                                     .extras = request->extras,
+                                     .about = &out->about};
+    out->key = fc_summary_text(&describer, out->statements.key, FC_CONTENT_BYTES_MAX);
     out->id_bytes = out->statements.id_bytes;
-    fc_describe(&d);
+    fc_describe(&describer);
     if (request->extras && fc_attestations_unpack(request->extras->attestations, &out->arena,
                                                   &out->about.attestations) == FC_E_NOMEM)
-        d.failed = true;
+        describer.failed = true;
 
     if (request->summary == IDENTITY_ONLY) {
         out->media_type =
-            fc_summary_text(&d, out->statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
+            fc_summary_text(&describer, out->statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
         out->proof = out->statements.proof;
-    } else if (!d.failed) {
-        fc_summary_fill_indexed(&d, out);
+    } else if (!describer.failed) {
+        fc_summary_fill_indexed(&describer, out);
     }
-    if (!d.failed && request->summary == FULL_SUMMARY)
-        fc_summary_fill_rest(&d, out);
-    if (!d.failed && request->with_facts)
-        fc_summary_facts(&d, out, request->stored);
+    if (!describer.failed && request->summary == FULL_SUMMARY)
+        fc_summary_fill_rest(&describer, out);
+    if (!describer.failed && request->with_facts)
+        fc_summary_facts(&describer, out, request->stored);
 
-    if (d.failed)
+    if (describer.failed)
         return fc_error_set(fault, fc_arena_fault(&out->arena), "out of memory");
     if (request->each)
         fc_desc_each_search_text(&out->about, request->each, request->ctx);
@@ -141,10 +141,11 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
         return err;
     }
 
-    struct fc_describer d = {.arena = &out->arena};
-    out->key = fc_summary_text(&d, statements.key, FC_KEY_BYTES_MAX);
+    struct fc_describer describer = {.arena = &out->arena};
+    out->key = fc_summary_text(&describer, statements.key, FC_KEY_BYTES_MAX);
     out->id_bytes = statements.id_bytes;
-    out->media_type = fc_summary_text(&d, statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
+    out->media_type =
+        fc_summary_text(&describer, statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
     out->proof = statements.proof;
     return FC_OK;
 }
