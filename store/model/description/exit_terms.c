@@ -23,41 +23,41 @@ static const struct {
     {FC_PROP_URL, FC_EXIT_TERM_DOCUMENTATION, true},
 };
 
-static void add_terms(struct fc_describer *d, const struct fc_desc_node *node,
+static void add_terms(struct fc_describer *describer, const struct fc_desc_node *node,
                       struct fc_desc_list terms[FC_EXIT_TERMS])
 {
     for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++)
         if (fc_desc_has(node, sources[i].property) &&
-            !(node == d->main && sources[i].only_in_terms_node))
-            fc_desc_add_addresses(d, &terms[sources[i].term], node, FC_PROPS(sources[i].property),
-                                  false);
+            !(node == describer->main && sources[i].only_in_terms_node))
+            fc_desc_add_addresses(describer, &terms[sources[i].term], node,
+                                  FC_PROPS(sources[i].property), false);
 }
 
 /* The terms may also be one text, or a link to them. A bare "yes" or "no" is ignored. */
-static void add_text(struct fc_describer *d, struct fc_desc_object *object,
+static void add_text(struct fc_describer *describer, struct fc_desc_object *object,
                      struct fc_desc_list terms[FC_EXIT_TERMS])
 {
-    const char *text = fc_desc_text(d, object);
+    const char *text = fc_desc_text(describer, object);
     if (fc_desc_is_web(text))
-        fc_desc_add_string(d, &terms[FC_EXIT_TERM_DOCUMENTATION], text);
-    else if (text && fc_desc_flag(text) == FC_DESC_UNKNOWN && !fc_desc_iri(d, object))
-        fc_desc_add_string(d, &terms[FC_EXIT_TERM_MEANS], text);
+        fc_desc_add_string(describer, &terms[FC_EXIT_TERM_DOCUMENTATION], text);
+    else if (text && fc_desc_flag(text) == FC_DESC_UNKNOWN && !fc_desc_iri(describer, object))
+        fc_desc_add_string(describer, &terms[FC_EXIT_TERM_MEANS], text);
 }
 
-void fc_describe_exit_terms(struct fc_describer *d)
+void fc_describe_exit_terms(struct fc_describer *describer)
 {
     struct fc_desc_list terms[FC_EXIT_TERMS] = {0};
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PORTABILITY);
-    if (objects.count == 0 && strcmp(d->about->kind, "service") != 0)
+    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_PORTABILITY);
+    if (objects.count == 0 && strcmp(describer->about->kind, "service") != 0)
         return;
-    add_terms(d, d->main, terms);
+    add_terms(describer, describer->main, terms);
     for (uint32_t i = 0; i < objects.count; i++) {
-        const struct fc_desc_node *node = fc_desc_node_of(d, &objects.items[i]);
+        const struct fc_desc_node *node = fc_desc_node_of(describer, &objects.items[i]);
         if (node)
-            add_terms(d, node, terms);
+            add_terms(describer, node, terms);
         else
-            add_text(d, &objects.items[i], terms);
+            add_text(describer, &objects.items[i], terms);
     }
     for (size_t i = 0; i < FC_EXIT_TERMS; i++)
-        d->about->exit_terms[i] = fc_desc_strings_of(d, &terms[i]);
+        describer->about->exit_terms[i] = fc_desc_strings_of(describer, &terms[i]);
 }

@@ -5,7 +5,7 @@
 #include "store/util/text/theme.h"
 
 struct facts {
-    struct fc_describer *d;
+    struct fc_describer *describer;
     struct fc_desc_list list;
 };
 
@@ -15,10 +15,10 @@ static void add_tagged_fact(struct facts *facts, enum fc_document_field field, c
     size_t bytes_max = field == FC_FACT_DESCRIPTIONS ? FC_SUMMARY_DESCRIPTION_BYTES_MAX
                                                      : FC_SUMMARY_FIELD_BYTES_MAX;
     struct fc_document_fact fact = {.field = (int)field,
-                                    .text = fc_summary_text(facts->d, text, bytes_max)};
+                                    .text = fc_summary_text(facts->describer, text, bytes_max)};
     if (fact.text && fact.text[0]) {
         memcpy(fact.language, language, strnlen(language, sizeof fact.language - 1));
-        fc_desc_append(facts->d, &facts->list, &fact, sizeof fact);
+        fc_desc_append(facts->describer, &facts->list, &fact, sizeof fact);
     }
 }
 
@@ -53,8 +53,8 @@ static void add_texts(struct facts *facts, enum fc_document_field field, struct 
     struct fc_desc_list tagged = {0};
     for (uint32_t i = 0; i < texts.count; i++)
         if (texts.items[i].language)
-            fc_desc_append(facts->d, &tagged, &texts.items[i], sizeof texts.items[i]);
-    fc_desc_unique(facts->d, &tagged, sizeof *texts.items, compare_languages);
+            fc_desc_append(facts->describer, &tagged, &texts.items[i], sizeof texts.items[i]);
+    fc_desc_unique(facts->describer, &tagged, sizeof *texts.items, compare_languages);
     const struct fc_desc_text *items = tagged.items;
     for (uint32_t i = 0; i < tagged.count; i++)
         add_tagged_fact(facts, field, items[i].language, items[i].text);
@@ -66,10 +66,10 @@ static const char *local_name(const char *text)
 }
 
 /* Returns how a value is written in a fact of this field, or NULL to leave it out. */
-static const char *fact_text_of(const struct fc_describer *d, enum fc_document_field field,
+static const char *fact_text_of(const struct fc_describer *describer, enum fc_document_field field,
                                 const struct fc_desc_value *value)
 {
-    const char *label = fc_summary_label(d, value);
+    const char *label = fc_summary_label(describer, value);
     if (value->code)
         return value->code->code;
     if (field == FC_FACT_COVERAGE && value->labels.count > 0) {
@@ -87,8 +87,9 @@ static void add_values(struct facts *facts, enum fc_document_field field,
 {
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < values.count; i++)
-        fc_desc_add_string(facts->d, &names, fact_text_of(facts->d, field, &values.items[i]));
-    struct fc_desc_strings strings = fc_desc_strings_of(facts->d, &names);
+        fc_desc_add_string(facts->describer, &names,
+                           fact_text_of(facts->describer, field, &values.items[i]));
+    struct fc_desc_strings strings = fc_desc_strings_of(facts->describer, &names);
     const bool is_single_valued = field == FC_FACT_ACCESS || field == FC_FACT_FREQUENCY;
     add_strings(facts, field, is_single_valued ? first_of(strings) : strings);
 }
@@ -103,12 +104,13 @@ static void add_flag(struct facts *facts, enum fc_document_field field, enum fc_
 static void add_date(struct facts *facts, enum fc_document_field field, const char *date,
                      enum fc_property property)
 {
-    add_fact(facts, field, date ? date : fc_desc_first(facts->d, facts->d->main, property));
+    add_fact(facts, field,
+             date ? date : fc_desc_first(facts->describer, facts->describer->main, property));
 }
 
 static void add_contact(struct facts *facts)
 {
-    const struct fc_description *about = facts->d->about;
+    const struct fc_description *about = facts->describer->about;
     struct fc_desc_agent first = {0};
     const char *name = NULL;
     const char *page = NULL;
@@ -132,8 +134,8 @@ static void add_jurisdictions(struct facts *facts, struct fc_desc_jurisdictions 
 {
     struct fc_desc_list countries = {0};
     for (uint32_t i = 0; i < all.count; i++)
-        fc_desc_add_string(facts->d, &countries, all.items[i].country);
-    add_strings(facts, FC_FACT_JURISDICTIONS, fc_desc_strings_of(facts->d, &countries));
+        fc_desc_add_string(facts->describer, &countries, all.items[i].country);
+    add_strings(facts, FC_FACT_JURISDICTIONS, fc_desc_strings_of(facts->describer, &countries));
 }
 
 /* In the order of FC_FACT_TABLE. */
@@ -181,21 +183,22 @@ static void add_themes(struct facts *facts, const struct fc_document *document)
     for (uint32_t i = 0; i < document->theme_count; i++) {
         const char *theme = local_name(document->themes[i]);
         const char *code = fc_theme_find(fc_span_str(theme));
-        fc_desc_add_string(facts->d, &names, code ? fc_theme_english(fc_span_str(code)) : theme);
+        fc_desc_add_string(facts->describer, &names,
+                           code ? fc_theme_english(fc_span_str(code)) : theme);
     }
-    add_strings(facts, FC_FIELD_THEMES, fc_desc_strings_of(facts->d, &names));
+    add_strings(facts, FC_FIELD_THEMES, fc_desc_strings_of(facts->describer, &names));
 }
 
-void fc_summary_facts(struct fc_describer *d, struct fc_document *out, bool stored)
+void fc_summary_facts(struct fc_describer *describer, struct fc_document *out, bool stored)
 {
-    struct facts facts = {.d = d};
+    struct facts facts = {.describer = describer};
     if (stored)
-        add_strings(&facts, FC_FIELD_STATUS, fc_summary_statuses(d));
-    add_table_facts(&facts, d->about);
+        add_strings(&facts, FC_FIELD_STATUS, fc_summary_statuses(describer));
+    add_table_facts(&facts, describer->about);
     if (stored) {
         add_fact(&facts, FC_FIELD_LICENSE, out->license);
-        add_strings(&facts, FC_FIELD_IDENTIFIER, first_of(d->about->identifiers));
-        add_strings(&facts, FC_FIELD_SOURCE, d->about->sources);
+        add_strings(&facts, FC_FIELD_IDENTIFIER, first_of(describer->about->identifiers));
+        add_strings(&facts, FC_FIELD_SOURCE, describer->about->sources);
         add_themes(&facts, out);
         add_fact(&facts, FC_FIELD_ENDPOINT, out->endpoint);
     }

@@ -10,15 +10,16 @@ struct fees {
 
 /* The conditions of access are given as types of a statement of rights. Older terms combine two
  * conditions, as in "licence-provided-free-of-charge". */
-static void read_fees(struct fc_describer *d, const struct fc_desc_node *node, struct fees *fees)
+static void read_fees(struct fc_describer *describer, const struct fc_desc_node *node,
+                      struct fees *fees)
 {
-    const struct fc_desc_objects rights = fc_desc_all(d, node, FC_PROP_RIGHTS);
+    const struct fc_desc_objects rights = fc_desc_all(describer, node, FC_PROP_RIGHTS);
     for (uint32_t i = 0; i < rights.count; i++) {
-        struct fc_desc_objects types = fc_desc_all(d, rights.items[i].node, FC_PROP_NATURE);
+        struct fc_desc_objects types = fc_desc_all(describer, rights.items[i].node, FC_PROP_NATURE);
         if (types.count == 0)
             types = (struct fc_desc_objects){&rights.items[i], 1};
         for (uint32_t k = 0; k < types.count; k++) {
-            const char *iri = fc_desc_iri(d, &types.items[k]);
+            const char *iri = fc_desc_iri(describer, &types.items[k]);
             if (!iri || !strstr(iri, "/mobilitydcat-ap/conditions-for-access-and-usage"))
                 continue;
             fees->is_free |= fc_span_ends(fc_span_str(iri), "free-of-charge");
@@ -27,16 +28,16 @@ static void read_fees(struct fc_describer *d, const struct fc_desc_node *node, s
     }
 }
 
-void fc_describe_fees(struct fc_describer *d)
+void fc_describe_fees(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
+    struct fc_description *about = describer->about;
     struct fees fees = {false, false};
     if (about->free != FC_DESC_UNKNOWN || about->plans.count > 0)
         return;
-    read_fees(d, d->main, &fees);
+    read_fees(describer, describer->main, &fees);
     for (uint32_t i = 0; i < about->distribution_count; i++)
         if (about->distributions[i].node)
-            read_fees(d, &d->nodes[about->distributions[i].node->number], &fees);
+            read_fees(describer, &describer->nodes[about->distributions[i].node->number], &fees);
     about->is_partly_free = fees.is_free && fees.is_paid;
     if (fees.is_free != fees.is_paid)
         about->free = fees.is_free ? FC_DESC_YES : FC_DESC_NO;

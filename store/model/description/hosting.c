@@ -47,7 +47,7 @@ static const char *country_of_text(const char *text, bool is_country_field)
 
 /* Adds each country of "Germany, France". Adds nothing and returns false unless all are
  * countries. */
-static bool add_countries(struct fc_describer *d, struct sites *sites, const char *text)
+static bool add_countries(struct fc_describer *describer, struct sites *sites, const char *text)
 {
     const uint32_t before = sites->places.count;
     for (text += strspn(text, ",; "); *text; text += strspn(text, ",; ")) {
@@ -57,59 +57,61 @@ static bool add_countries(struct fc_describer *d, struct sites *sites, const cha
             sites->places.count = before;
             return false;
         }
-        fc_desc_add_string(d, &sites->places, code);
+        fc_desc_add_string(describer, &sites->places, code);
         text += len;
     }
     return sites->places.count > before;
 }
 
-static const char *text_of(struct fc_describer *d, struct fc_desc_object *object,
+static const char *text_of(struct fc_describer *describer, struct fc_desc_object *object,
                            const struct fc_desc_node *node)
 {
-    const char *text = node ? NULL : fc_desc_scalar(d, object);
+    const char *text = node ? NULL : fc_desc_scalar(describer, object);
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_COUNTRY, FC_PROP_LOCALITY, FC_PROP_TITLE);
          !text && *property; property++)
-        text = fc_desc_first(d, node, *property);
+        text = fc_desc_first(describer, node, *property);
     return text ? text : fc_desc_id(node);
 }
 
-static void add_site(struct fc_describer *d, struct sites *sites, struct fc_desc_object *object)
+static void add_site(struct fc_describer *describer, struct sites *sites,
+                     struct fc_desc_object *object)
 {
-    const struct fc_desc_node *node = fc_desc_node_of(d, object);
-    const char *text = text_of(d, object, node);
+    const struct fc_desc_node *node = fc_desc_node_of(describer, object);
+    const char *text = text_of(describer, object, node);
     const char *code = text ? country_of_text(text, object->property == FC_PROP_COUNTRY) : NULL;
     /* fc_country_named takes "Europe" for the EU, which country_of_text refuses to do. */
     const bool is_continent = text && !code && fc_country_named(fc_span_str(fc_iri_local(text)));
-    const char *stated = node && !is_continent ? fc_desc_country(d, node) : NULL;
+    const char *stated = node && !is_continent ? fc_desc_country(describer, node) : NULL;
 
     if (stated || code) {
-        fc_desc_add_string(d, &sites->places, stated ? stated : code);
+        fc_desc_add_string(describer, &sites->places, stated ? stated : code);
     } else if (!text || fc_iri_ok(text)) {
         sites->incomplete = true;
-    } else if (!add_countries(d, sites, text)) {
+    } else if (!add_countries(describer, sites, text)) {
         sites->incomplete = true;
         if (is_sentence(text))
             object->taken = false; /* leave it to the full-text search */
         else
-            fc_desc_add_string(d, is_site_code(text) ? &sites->codes : &sites->places, text);
+            fc_desc_add_string(describer, is_site_code(text) ? &sites->codes : &sites->places,
+                               text);
     }
 }
 
 /* Returns false if the node does not say where it is. A postal address counts only for a resource,
  * because an offer's is that of its provider. */
-static bool add_sites_of(struct fc_describer *d, struct sites *sites,
+static bool add_sites_of(struct fc_describer *describer, struct sites *sites,
                          const struct fc_desc_node *node)
 {
-    const bool is_resource = node != d->main && node->class != FC_CLASS_PARTICIPANT;
+    const bool is_resource = node != describer->main && node->class != FC_CLASS_PARTICIPANT;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTING, FC_PROP_LOCATION, FC_PROP_COUNTRY, FC_PROP_ADDRESS);
          *property; property++) {
-        struct fc_desc_objects objects = fc_desc_all(d, node, *property);
+        struct fc_desc_objects objects = fc_desc_all(describer, node, *property);
         if (objects.count == 0 || (*property == FC_PROP_ADDRESS && !is_resource))
             continue;
         for (uint32_t i = 0; i < objects.count; i++)
-            add_site(d, sites, &objects.items[i]);
+            add_site(describer, sites, &objects.items[i]);
         return true;
     }
     return false;
@@ -125,18 +127,18 @@ static bool is_physical(const struct fc_desc_node *node)
     return false;
 }
 
-static bool visit_node(struct fc_describer *d, struct sites *sites, struct fc_desc_node *node,
-                       unsigned hops);
+static bool visit_node(struct fc_describer *describer, struct sites *sites,
+                       struct fc_desc_node *node, unsigned hops);
 
 /* Adds the sites behind a link, and returns whether it leads to a location. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
-static bool follow_link(struct fc_describer *d, struct sites *sites, struct fc_desc_object *link,
-                        unsigned hops)
+static bool follow_link(struct fc_describer *describer, struct sites *sites,
+                        struct fc_desc_object *link, unsigned hops)
 {
-    struct fc_desc_node *node = fc_desc_node_of(d, link);
+    struct fc_desc_node *node = fc_desc_node_of(describer, link);
     const bool is_host = link->property == FC_PROP_HOSTED_ON;
     if (!node && is_host && link->text && !fc_iri_ok(link->text)) {
-        add_site(d, sites, link);
+        add_site(describer, sites, link);
         return true;
     }
     if (!node || hops == 0) { /* what it links may be anywhere */
@@ -144,9 +146,9 @@ static bool follow_link(struct fc_describer *d, struct sites *sites, struct fc_d
             sites->incomplete = true;
         return false;
     }
-    if (node->visit == d->visit) /* counted already */
-        return node != d->main;
-    const bool located = visit_node(d, sites, node, hops - 1);
+    if (node->visit == describer->visit) /* counted already */
+        return node != describer->main;
+    const bool located = visit_node(describer, sites, node, hops - 1);
     if (!located && (is_host || is_physical(node)))
         sites->incomplete = true;
     return located;
@@ -155,50 +157,52 @@ static bool follow_link(struct fc_describer *d, struct sites *sites, struct fc_d
 /* Returns whether the node, or something that it links, has a location. What lies inside a located
  * resource is at the same place. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
-static bool visit_node(struct fc_describer *d, struct sites *sites, struct fc_desc_node *node,
-                       unsigned hops)
+static bool visit_node(struct fc_describer *describer, struct sites *sites,
+                       struct fc_desc_node *node, unsigned hops)
 {
-    node->visit = d->visit;
-    bool located = add_sites_of(d, sites, node);
-    if (located && node != d->main)
+    node->visit = describer->visit;
+    bool located = add_sites_of(describer, sites, node);
+    if (located && node != describer->main)
         return true;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTED_ON, FC_PROP_PART, FC_PROP_SERVICE);
          *property; property++) {
-        struct fc_desc_objects links = fc_desc_all(d, node, *property);
+        struct fc_desc_objects links = fc_desc_all(describer, node, *property);
         for (uint32_t i = 0; i < links.count; i++)
-            located |= follow_link(d, sites, &links.items[i], hops);
+            located |= follow_link(describer, sites, &links.items[i], hops);
     }
     return located;
 }
 
 /* Before 2024, a Gaia-X offering did not refer to the resources that its issuer states beside it.
  */
-static void visit_unlinked(struct fc_describer *d, struct sites *sites)
+static void visit_unlinked(struct fc_describer *describer, struct sites *sites)
 {
-    const uint32_t issuer = fc_stmt_issuer_bit(d->credential ? d->credential->source : NULL);
-    for (uint32_t i = 0; i < d->statements->subject_count; i++) {
-        const struct fc_stmt_subject *subject = &d->statements->subjects[i];
-        struct fc_desc_node *node = &d->nodes[subject->node->number];
+    const uint32_t issuer =
+        fc_stmt_issuer_bit(describer->credential ? describer->credential->source : NULL);
+    for (uint32_t i = 0; i < describer->statements->subject_count; i++) {
+        const struct fc_stmt_subject *subject = &describer->statements->subjects[i];
+        struct fc_desc_node *node = &describer->nodes[subject->node->number];
         const bool is_resource =
             node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT;
-        if (!is_resource || node->visit == d->visit ||
+        if (!is_resource || node->visit == describer->visit ||
             fc_stmt_issuer_bit(subject->credential) != issuer)
             continue;
-        if (!visit_node(d, sites, node, SITE_HOPS_MAX) && is_physical(node))
+        if (!visit_node(describer, sites, node, SITE_HOPS_MAX) && is_physical(node))
             sites->incomplete = true;
     }
 }
 
-void fc_describe_hosting(struct fc_describer *d)
+void fc_describe_hosting(struct fc_describer *describer)
 {
     struct sites sites = {0};
-    if (!fc_document_is_offer(fc_span_str(d->about->kind)))
+    if (!fc_document_is_offer(fc_span_str(describer->about->kind)))
         return;
-    d->visit++;
-    if (!visit_node(d, &sites, d->main, SITE_HOPS_MAX))
-        visit_unlinked(d, &sites);
-    d->about->hosting = fc_desc_strings_of(d, &sites.places);
-    d->about->site_codes = fc_desc_strings_of(d, &sites.codes);
-    d->about->hosting_incomplete = sites.incomplete || d->budget <= 0 || d->about->links_cut;
+    describer->visit++;
+    if (!visit_node(describer, &sites, describer->main, SITE_HOPS_MAX))
+        visit_unlinked(describer, &sites);
+    describer->about->hosting = fc_desc_strings_of(describer, &sites.places);
+    describer->about->site_codes = fc_desc_strings_of(describer, &sites.codes);
+    describer->about->hosting_incomplete =
+        sites.incomplete || describer->budget <= 0 || describer->about->links_cut;
 }

@@ -9,14 +9,14 @@
 enum { CHAIN_HOPS_MAX = 6 }; /* of parents' parents and subcontractors' subcontractors */
 
 struct collector {
-    struct fc_describer *d;
+    struct fc_describer *describer;
     struct fc_desc_list list; /* struct fc_desc_jurisdiction */
     uint8_t none;             /* a bit for each role that the document explicitly denies */
 };
 
 static void add_jurisdiction(struct collector *collector, struct fc_desc_jurisdiction jurisdiction)
 {
-    fc_desc_append(collector->d, &collector->list, &jurisdiction, sizeof jurisdiction);
+    fc_desc_append(collector->describer, &collector->list, &jurisdiction, sizeof jurisdiction);
 }
 
 /* Whether the object is the word "none" or an empty RDF list. */
@@ -27,7 +27,7 @@ static bool is_none(const struct fc_desc_object *object)
            (strcasecmp(text, "none") == 0 || fc_span_ends(fc_span_str(text), "rdf-syntax-ns#nil"));
 }
 
-static const char *country_of(struct fc_describer *d, struct fc_desc_object *object)
+static const char *country_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
     const char *text = object->node ? NULL : object->text;
     const char *code = text ? fc_country_of_site(fc_span_str(text)) : NULL;
@@ -35,7 +35,7 @@ static const char *country_of(struct fc_describer *d, struct fc_desc_object *obj
         object->taken = code != NULL;
         return code;
     }
-    return fc_desc_country_of(d, object);
+    return fc_desc_country_of(describer, object);
 }
 
 /* Adds a copy of `jurisdiction` for each country that the properties give. Returns whether the node
@@ -46,14 +46,14 @@ static bool add_countries(struct collector *collector, const struct fc_desc_node
 {
     bool stated = false;
     for (; *properties; properties++) {
-        struct fc_desc_objects objects = fc_desc_all(collector->d, node, *properties);
+        struct fc_desc_objects objects = fc_desc_all(collector->describer, node, *properties);
         for (uint32_t i = 0; i < objects.count; i++) {
             stated = true;
             if (is_none(&objects.items[i]) && !jurisdiction.party) {
                 collector->none |= 1U << jurisdiction.role;
                 objects.items[i].taken = true;
             } else {
-                jurisdiction.country = country_of(collector->d, &objects.items[i]);
+                jurisdiction.country = country_of(collector->describer, &objects.items[i]);
                 add_jurisdiction(collector, jurisdiction);
             }
         }
@@ -61,13 +61,13 @@ static bool add_countries(struct collector *collector, const struct fc_desc_node
     return stated;
 }
 
-static const char *name_of(struct fc_describer *d, struct fc_desc_object *link,
+static const char *name_of(struct fc_describer *describer, struct fc_desc_object *link,
                            const struct fc_desc_node *node)
 {
-    const struct fc_desc_texts names = fc_desc_names(d, node);
+    const struct fc_desc_texts names = fc_desc_names(describer, node);
     if (names.count > 0)
         return names.items[0].text;
-    return node ? fc_desc_id(node) : fc_desc_scalar(d, link);
+    return node ? fc_desc_id(node) : fc_desc_scalar(describer, link);
 }
 
 /* Adds the parties that `property` leads to, and those behind them. */
@@ -75,26 +75,26 @@ static const char *name_of(struct fc_describer *d, struct fc_desc_object *link,
 static void add_parties(struct collector *collector, const struct fc_desc_node *from,
                         enum fc_property property, enum fc_jurisdiction_role role, unsigned hops)
 {
-    struct fc_describer *d = collector->d;
-    struct fc_desc_objects links = fc_desc_all(d, from, property);
+    struct fc_describer *describer = collector->describer;
+    struct fc_desc_objects links = fc_desc_all(describer, from, property);
     for (uint32_t i = 0; i < links.count; i++) {
-        struct fc_desc_node *node = fc_desc_node_of(d, &links.items[i]);
+        struct fc_desc_node *node = fc_desc_node_of(describer, &links.items[i]);
         if (is_none(&links.items[i])) {
             collector->none |= 1U << role;
             links.items[i].taken = true;
             continue;
         }
-        if (node && node->visit == d->visit)
+        if (node && node->visit == describer->visit)
             continue;
 
         const struct fc_desc_jurisdiction jurisdiction = {
-            .role = role, .party = name_of(d, &links.items[i], node)};
+            .role = role, .party = name_of(describer, &links.items[i], node)};
         if (!node || hops == 0) {
             add_jurisdiction(collector, jurisdiction);
             continue;
         }
 
-        node->visit = d->visit;
+        node->visit = describer->visit;
         const bool located = add_countries(
             collector, node,
             FC_PROPS(FC_PROP_JURISDICTION, FC_PROP_ADDRESS, FC_PROP_HEADQUARTERS, FC_PROP_COUNTRY),
@@ -112,7 +112,7 @@ static void add_parties(struct collector *collector, const struct fc_desc_node *
 static void add_chain(struct collector *collector, const struct fc_desc_node *from,
                       enum fc_property property, enum fc_jurisdiction_role role)
 {
-    collector->d->visit++;
+    collector->describer->visit++;
     add_parties(collector, from, property, role, CHAIN_HOPS_MAX);
 }
 
@@ -128,7 +128,7 @@ static void add_provider(struct collector *collector, const struct fc_desc_node 
     if (!add_countries(collector, node, FC_PROPS(FC_PROP_HEADQUARTERS), headquarters))
         add_jurisdiction(collector, headquarters);
     add_chain(collector, node, FC_PROP_PARENT, FC_JURISDICTION_PARENT);
-    if (node != collector->d->main)
+    if (node != collector->describer->main)
         add_chain(collector, node, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
 }
 
@@ -137,48 +137,50 @@ static bool has_headquarters_or_parent(const struct fc_desc_node *node)
     return fc_desc_has(node, FC_PROP_HEADQUARTERS) || fc_desc_has(node, FC_PROP_PARENT);
 }
 
-static const struct fc_desc_node *provider_node(const struct fc_describer *d, uint32_t index)
+static const struct fc_desc_node *provider_node(const struct fc_describer *describer,
+                                                uint32_t index)
 {
-    const struct fc_stmt_node *source = d->about->providers.items[index].node;
-    return source ? &d->nodes[source->number] : NULL;
+    const struct fc_stmt_node *source = describer->about->providers.items[index].node;
+    return source ? &describer->nodes[source->number] : NULL;
 }
 
 static void add_providers(struct collector *collector)
 {
-    const struct fc_describer *d = collector->d;
-    const bool is_participant = d->class == FC_CLASS_PARTICIPANT;
-    if (is_participant || has_headquarters_or_parent(d->main))
-        add_provider(collector, d->main);
-    for (uint32_t i = 0; !is_participant && i < d->about->providers.count; i++) {
-        const struct fc_desc_node *node = provider_node(d, i);
-        if (node || !has_headquarters_or_parent(d->main))
+    const struct fc_describer *describer = collector->describer;
+    const bool is_participant = describer->class == FC_CLASS_PARTICIPANT;
+    if (is_participant || has_headquarters_or_parent(describer->main))
+        add_provider(collector, describer->main);
+    for (uint32_t i = 0; !is_participant && i < describer->about->providers.count; i++) {
+        const struct fc_desc_node *node = provider_node(describer, i);
+        if (node || !has_headquarters_or_parent(describer->main))
             add_provider(collector, node);
     }
 }
 
 static void add_governing_law(struct collector *collector)
 {
-    struct fc_describer *d = collector->d;
+    struct fc_describer *describer = collector->describer;
     const struct fc_desc_jurisdiction law = {.role = FC_JURISDICTION_LAW};
-    add_countries(collector, d->main, FC_PROPS(FC_PROP_JURISDICTION), law);
+    add_countries(collector, describer->main, FC_PROPS(FC_PROP_JURISDICTION), law);
     for (const enum fc_property *property = FC_PROPS(FC_PROP_LEGAL_DOCUMENT, FC_PROP_TERMS);
          *property; property++) {
-        struct fc_desc_objects documents = fc_desc_all(d, d->main, *property);
+        struct fc_desc_objects documents = fc_desc_all(describer, describer->main, *property);
         for (uint32_t i = 0; i < documents.count; i++)
-            add_countries(collector, fc_desc_node_of(d, &documents.items[i]),
+            add_countries(collector, fc_desc_node_of(describer, &documents.items[i]),
                           FC_PROPS(FC_PROP_JURISDICTION), law);
     }
 }
 
 /* A dataset whose publisher merely has an address says nothing about foreign law. */
-static bool is_relevant(const struct fc_describer *d)
+static bool is_relevant(const struct fc_describer *describer)
 {
-    if (strcmp(d->about->kind, "service") == 0 || d->class == FC_CLASS_PARTICIPANT)
+    if (strcmp(describer->about->kind, "service") == 0 || describer->class == FC_CLASS_PARTICIPANT)
         return true;
-    for (uint32_t i = 0; i < d->about->providers.count; i++)
-        if (has_headquarters_or_parent(provider_node(d, i)))
+    for (uint32_t i = 0; i < describer->about->providers.count; i++)
+        if (has_headquarters_or_parent(provider_node(describer, i)))
             return true;
-    return fc_desc_has(d->main, FC_PROP_SUBCONTRACTOR) || fc_desc_has(d->main, FC_PROP_TRANSFER);
+    return fc_desc_has(describer->main, FC_PROP_SUBCONTRACTOR) ||
+           fc_desc_has(describer->main, FC_PROP_TRANSFER);
 }
 
 static int compare_jurisdictions(const void *a, const void *b)
@@ -198,7 +200,8 @@ static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *colle
     struct fc_desc_jurisdiction *items = collector->list.items;
     unsigned roles_with_country = 0, stated_roles = 0;
     uint32_t count = 0;
-    bool complete = collector->d->budget > 0 && !collector->d->about->law_unresolved;
+    bool complete =
+        collector->describer->budget > 0 && !collector->describer->about->law_unresolved;
     for (uint32_t i = 0; i < collector->list.count; i++)
         if (items[i].country)
             roles_with_country |= 1U << items[i].role;
@@ -214,7 +217,7 @@ static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *colle
 
     const unsigned none = collector->none & ~stated_roles & ~required;
     const unsigned all = (1U << FC_JURISDICTION_ROLES) - 1;
-    const bool is_offer = fc_document_is_offer(fc_span_str(collector->d->about->kind));
+    const bool is_offer = fc_document_is_offer(fc_span_str(collector->describer->about->kind));
     return (struct fc_desc_jurisdictions){
         .items = items,
         .count = count,
@@ -223,19 +226,20 @@ static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *colle
         .complete = complete && (stated_roles & required) == required};
 }
 
-void fc_describe_jurisdictions(struct fc_describer *d)
+void fc_describe_jurisdictions(struct fc_describer *describer)
 {
-    struct collector collector = {.d = d};
-    if (!is_relevant(d))
+    struct collector collector = {.describer = describer};
+    if (!is_relevant(describer))
         return;
     add_providers(&collector);
-    add_chain(&collector, d->main, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
-    add_chain(&collector, d->main, FC_PROP_TRANSFER, FC_JURISDICTION_TRANSFER);
+    add_chain(&collector, describer->main, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
+    add_chain(&collector, describer->main, FC_PROP_TRANSFER, FC_JURISDICTION_TRANSFER);
     add_governing_law(&collector);
 
     if (collector.list.count > 1)
         qsort(collector.list.items, collector.list.count, sizeof(struct fc_desc_jurisdiction),
               compare_jurisdictions);
-    fc_desc_unique(d, &collector.list, sizeof(struct fc_desc_jurisdiction), compare_jurisdictions);
-    d->about->jurisdictions = finish_jurisdictions(&collector);
+    fc_desc_unique(describer, &collector.list, sizeof(struct fc_desc_jurisdiction),
+                   compare_jurisdictions);
+    describer->about->jurisdictions = finish_jurisdictions(&collector);
 }

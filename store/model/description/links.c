@@ -53,7 +53,7 @@ struct link {
 
 /* The state while one offer is assembled from its linked entries. */
 struct assembly {
-    struct fc_describer *d;
+    struct fc_describer *describer;
     bool services_only;          /* follow only distributions and services */
     struct fc_desc_list pending; /* the struct link items of the current step */
     struct fc_desc_list tried;   /* the IRIs looked up so far */
@@ -93,12 +93,12 @@ static bool is_linkable_iri(const char *text)
 }
 
 /* The key that the linked entry would have (store/model/document/identity.c). */
-static const char *target_of(struct fc_describer *d, const struct fc_stmt_node *node)
+static const char *target_of(struct fc_describer *describer, const struct fc_stmt_node *node)
 {
     if (is_linkable_iri(node->id))
         return node->id;
     if (node->id && fc_ascii_is_uuid(node->id))
-        return fc_desc_printf(d, "urn:uuid:%s", node->id);
+        return fc_desc_printf(describer, "urn:uuid:%s", node->id);
     const char *address = fc_stmt_text(fc_stmt_values_named(node, "href"));
     if (!address)
         address = fc_stmt_text(fc_stmt_values_named(node, "object"));
@@ -131,11 +131,11 @@ static void queue_link(struct assembly *assembly, const struct fc_desc_object *o
                         .property = object->property,
                         .report_if_missing = should_report_missing(object, node)};
     if (node && is_reference(node))
-        link.iri = target_of(assembly->d, node->source);
+        link.iri = target_of(assembly->describer, node->source);
     else if (!node && is_linkable_iri(object->text))
         link.iri = object->text;
     if (link.iri && !is_place(&link))
-        fc_desc_append(assembly->d, &assembly->pending, &link, sizeof link);
+        fc_desc_append(assembly->describer, &assembly->pending, &link, sizeof link);
 }
 
 static bool should_follow(const struct assembly *assembly, enum fc_property property)
@@ -149,14 +149,15 @@ static bool should_follow(const struct assembly *assembly, enum fc_property prop
 static void find_links(struct assembly *assembly, struct fc_desc_node *from, unsigned depth)
 {
     enum { DEPTH_MAX = 32 };
-    struct fc_describer *d = assembly->d;
-    from->visit = d->visit;
+    struct fc_describer *describer = assembly->describer;
+    from->visit = describer->visit;
     for (uint32_t i = 0; i < from->objects.count && depth < DEPTH_MAX; i++) {
         struct fc_desc_object *object = &from->objects.items[i];
         if (!should_follow(assembly, object->property))
             continue;
-        struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(d, object);
-        if (node && node->visit == d->visit)
+        struct fc_desc_node *node =
+            object->node ? object->node : fc_desc_node_of(describer, object);
+        if (node && node->visit == describer->visit)
             continue;
         if (rules[object->property] != PASS_THROUGH)
             queue_link(assembly, object, node);
@@ -184,17 +185,18 @@ static bool find_entry(const struct fc_document_extras *extras, const char *iri,
     return find_in_supplement(extras->supplement, iri, out);
 }
 
-static void add_copy(struct fc_describer *d, struct fc_desc_list *list, struct fc_span text)
+static void add_copy(struct fc_describer *describer, struct fc_desc_list *list, struct fc_span text)
 {
     if (text.len > 0)
-        fc_desc_add_string(d, list, fc_desc_copy(d, (const char *)text.data, text.len));
+        fc_desc_add_string(describer, list,
+                           fc_desc_copy(describer, (const char *)text.data, text.len));
 }
 
 static void leave_unresolved(struct assembly *assembly, const struct link *link, bool hit_limit)
 {
-    struct fc_description *about = assembly->d->about;
+    struct fc_description *about = assembly->describer->about;
     if (link->report_if_missing || hit_limit)
-        fc_desc_add_string(assembly->d, &assembly->unresolved, link->iri);
+        fc_desc_add_string(assembly->describer, &assembly->unresolved, link->iri);
     about->links_cut |= hit_limit;
     about->law_unresolved |=
         hit_limit || (link->report_if_missing && link->property == FC_PROP_LEGAL_DOCUMENT);
@@ -203,25 +205,25 @@ static void leave_unresolved(struct assembly *assembly, const struct link *link,
 static void graft_entry(struct assembly *assembly, const struct link *link,
                         const struct fc_linked_entry *entry)
 {
-    struct fc_describer *d = assembly->d;
+    struct fc_describer *describer = assembly->describer;
     /* The describer only reads the statements elsewhere, so const is cast away here. */
-    struct fc_statements *statements = (struct fc_statements *)(uintptr_t)d->statements;
+    struct fc_statements *statements = (struct fc_statements *)(uintptr_t)describer->statements;
     const enum fc_err err =
-        fc_graft(statements, d->arena, link->node, link->iri, entry->statements);
-    d->failed |= err == FC_E_NOMEM;
+        fc_graft(statements, describer->arena, link->node, link->iri, entry->statements);
+    describer->failed |= err == FC_E_NOMEM;
     assembly->graft_count++;
     assembly->grafted_bytes += entry->statements.len;
     if (err != FC_OK) {
         leave_unresolved(assembly, link, true);
         return;
     }
-    add_copy(d, &assembly->keys, entry->key);
-    add_copy(d, &assembly->issuers, entry->issuer);
+    add_copy(describer, &assembly->keys, entry->key);
+    add_copy(describer, &assembly->issuers, entry->issuer);
 }
 
 static void follow_link(struct assembly *assembly, const struct link *link, unsigned step)
 {
-    const struct fc_document_extras *extras = assembly->d->extras;
+    const struct fc_document_extras *extras = assembly->describer->extras;
     struct fc_linked_entry entry;
     if (!find_entry(extras, link->iri, &entry)) {
         leave_unresolved(assembly, link, false);
@@ -265,16 +267,16 @@ static bool was_tried(const struct assembly *assembly, uint32_t count, const cha
  * have further links. */
 static bool take_step(struct assembly *assembly, unsigned step)
 {
-    struct fc_describer *d = assembly->d;
+    struct fc_describer *describer = assembly->describer;
     const uint32_t grafts_before = assembly->graft_count, tried_before = assembly->tried.count;
     assembly->pending.count = 0;
-    d->visit++;
-    find_links(assembly, d->main, 0);
+    describer->visit++;
+    find_links(assembly, describer->main, 0);
     struct link *links = assembly->pending.items;
     if (assembly->pending.count > 1)
         qsort(links, assembly->pending.count, sizeof *links, compare_links);
 
-    for (uint32_t i = 0; i < assembly->pending.count && !d->failed; i++) {
+    for (uint32_t i = 0; i < assembly->pending.count && !describer->failed; i++) {
         const struct link *link = &links[i];
         const bool repeated = i > 0 && !link->node && strcmp(link[-1].iri, link->iri) == 0;
         if (repeated || was_tried(assembly, tried_before, link->iri))
@@ -283,36 +285,37 @@ static bool take_step(struct assembly *assembly, unsigned step)
             leave_unresolved(assembly, link, true);
             break;
         }
-        fc_desc_add_string(d, &assembly->tried, link->iri);
+        fc_desc_add_string(describer, &assembly->tried, link->iri);
         follow_link(assembly, link, step);
     }
 
     if (assembly->graft_count > grafts_before)
-        fc_desc_map_again(d);
-    return assembly->graft_count > grafts_before && d->main;
+        fc_desc_map_again(describer);
+    return assembly->graft_count > grafts_before && describer->main;
 }
 
 static void add_linked_issuers(struct assembly *assembly)
 {
-    struct fc_describer *d = assembly->d;
-    const char *own = fc_desc_first(d, d->credential, FC_PROP_ISSUER);
-    const struct fc_desc_strings linked = fc_desc_strings_of(d, &assembly->issuers);
+    struct fc_describer *describer = assembly->describer;
+    const char *own = fc_desc_first(describer, describer->credential, FC_PROP_ISSUER);
+    const struct fc_desc_strings linked = fc_desc_strings_of(describer, &assembly->issuers);
     struct fc_desc_list all = {0};
-    for (uint32_t i = 0; i < d->about->other_issuers.count; i++)
-        fc_desc_add_string(d, &all, d->about->other_issuers.items[i]);
+    for (uint32_t i = 0; i < describer->about->other_issuers.count; i++)
+        fc_desc_add_string(describer, &all, describer->about->other_issuers.items[i]);
     for (uint32_t i = 0; i < linked.count; i++)
         if (fc_desc_compare(linked.items[i], own) != 0)
-            fc_desc_add_string(d, &all, linked.items[i]);
-    d->about->other_issuers = fc_desc_strings_of(d, &all);
+            fc_desc_add_string(describer, &all, linked.items[i]);
+    describer->about->other_issuers = fc_desc_strings_of(describer, &all);
 }
 
-void fc_describe_links(struct fc_describer *d)
+void fc_describe_links(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
+    struct fc_description *about = describer->about;
     const bool is_catalogued =
-        d->class == FC_CLASS_DATA_SERVICE || strcmp(about->kind, "dataset") == 0;
-    struct assembly assembly = {.d = d, .services_only = is_catalogued && !d->credential};
-    if (!fc_document_is_offer(fc_span_str(about->kind)) && d->class != FC_CLASS_PARTICIPANT)
+        describer->class == FC_CLASS_DATA_SERVICE || strcmp(about->kind, "dataset") == 0;
+    struct assembly assembly = {.describer = describer,
+                                .services_only = is_catalogued && !describer->credential};
+    if (!fc_document_is_offer(fc_span_str(about->kind)) && describer->class != FC_CLASS_PARTICIPANT)
         return;
 
     unsigned step = 1;
@@ -322,9 +325,9 @@ void fc_describe_links(struct fc_describer *d)
     about->has_links = assembly.tried.count > 0;
     if (!about->has_links)
         return;
-    about->links = fc_desc_strings_of(d, &assembly.tried);
-    about->assembled_from = fc_desc_strings_of(d, &assembly.keys);
-    about->unresolved = fc_desc_strings_of(d, &assembly.unresolved);
+    about->links = fc_desc_strings_of(describer, &assembly.tried);
+    about->assembled_from = fc_desc_strings_of(describer, &assembly.keys);
+    about->unresolved = fc_desc_strings_of(describer, &assembly.unresolved);
     if (assembly.issuers.count > 0)
         add_linked_issuers(&assembly);
 }

@@ -8,21 +8,21 @@
 
 enum { BYTES_PER_COST = 16 }; /* composing this much text spends one unit of the budget */
 
-void *fc_desc_take(struct fc_describer *d, size_t bytes)
+void *fc_desc_take(struct fc_describer *describer, size_t bytes)
 {
-    void *memory = fc_arena_take(d->arena, bytes);
-    d->failed = d->failed || !memory;
+    void *memory = fc_arena_take(describer->arena, bytes);
+    describer->failed = describer->failed || !memory;
     return memory;
 }
 
-char *fc_desc_copy(struct fc_describer *d, const char *text, size_t len)
+char *fc_desc_copy(struct fc_describer *describer, const char *text, size_t len)
 {
-    char *copy = fc_arena_copy(d->arena, fc_span(text, len));
-    d->failed = d->failed || !copy;
+    char *copy = fc_arena_copy(describer->arena, fc_span(text, len));
+    describer->failed = describer->failed || !copy;
     return copy;
 }
 
-char *fc_desc_printf(struct fc_describer *d, const char *format, ...)
+char *fc_desc_printf(struct fc_describer *describer, const char *format, ...)
 {
     char short_text[256];
     va_list args;
@@ -30,12 +30,12 @@ char *fc_desc_printf(struct fc_describer *d, const char *format, ...)
     int len = vsnprintf(short_text, sizeof short_text, format, args);
     va_end(args);
     if (len >= 0 && (size_t)len < sizeof short_text) {
-        d->budget -= len / BYTES_PER_COST;
-        return fc_desc_copy(d, short_text, (size_t)len);
+        describer->budget -= len / BYTES_PER_COST;
+        return fc_desc_copy(describer, short_text, (size_t)len);
     }
-    char *text = len < 0 ? NULL : fc_desc_take(d, (size_t)len + 1);
+    char *text = len < 0 ? NULL : fc_desc_take(describer, (size_t)len + 1);
     if (text) {
-        d->budget -= len / BYTES_PER_COST;
+        describer->budget -= len / BYTES_PER_COST;
         va_start(args, format);
         vsnprintf(text, (size_t)len + 1, format, args);
         va_end(args);
@@ -43,12 +43,12 @@ char *fc_desc_printf(struct fc_describer *d, const char *format, ...)
     return text;
 }
 
-void fc_desc_append(struct fc_describer *d, struct fc_desc_list *list, const void *item,
+void fc_desc_append(struct fc_describer *describer, struct fc_desc_list *list, const void *item,
                     size_t bytes)
 {
     if (list->count == list->room) {
         uint32_t capacity = list->room ? list->room * 2 : 2;
-        void *items = fc_desc_take(d, capacity * bytes);
+        void *items = fc_desc_take(describer, capacity * bytes);
         if (!items)
             return;
         if (list->count > 0)
@@ -60,10 +60,10 @@ void fc_desc_append(struct fc_describer *d, struct fc_desc_list *list, const voi
     list->count++;
 }
 
-void fc_desc_add_string(struct fc_describer *d, struct fc_desc_list *list, const char *text)
+void fc_desc_add_string(struct fc_describer *describer, struct fc_desc_list *list, const char *text)
 {
     if (text)
-        fc_desc_append(d, list, (const void *)&text, sizeof text);
+        fc_desc_append(describer, list, (const void *)&text, sizeof text);
 }
 
 struct comparison {
@@ -88,10 +88,11 @@ static int compare_positions(const void *a, const void *b, void *ctx)
 
 /* Returns a flag for each item: whether an equal one precedes it. It sorts, because crafted input
  * could make a hash table slow. */
-static bool *find_repeats(struct fc_describer *d, struct comparison *comparison, uint32_t count)
+static bool *find_repeats(struct fc_describer *describer, struct comparison *comparison,
+                          uint32_t count)
 {
-    uint32_t *order = fc_desc_take(d, count * sizeof *order);
-    bool *repeats = fc_desc_take(d, count * sizeof *repeats);
+    uint32_t *order = fc_desc_take(describer, count * sizeof *order);
+    bool *repeats = fc_desc_take(describer, count * sizeof *repeats);
     if (!order || !repeats)
         return NULL;
     for (uint32_t i = 0; i < count; i++)
@@ -102,15 +103,15 @@ static bool *find_repeats(struct fc_describer *d, struct comparison *comparison,
     return repeats;
 }
 
-static void remove_repeats(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
+static void remove_repeats(struct fc_describer *describer, struct fc_desc_list *list, size_t bytes,
                            int (*compare)(const void *, const void *))
 {
     enum { SHORT_LIST = 16 }; /* up to this length, items are compared in pairs */
     char *items = list->items;
     struct comparison comparison = {items, bytes, compare};
     const bool *repeats =
-        list->count > SHORT_LIST ? find_repeats(d, &comparison, list->count) : NULL;
-    if (d->failed)
+        list->count > SHORT_LIST ? find_repeats(describer, &comparison, list->count) : NULL;
+    if (describer->failed)
         return;
     uint32_t kept = 1;
     for (uint32_t i = 1; i < list->count; i++) {
@@ -126,11 +127,11 @@ static void remove_repeats(struct fc_describer *d, struct fc_desc_list *list, si
     list->count = kept;
 }
 
-void fc_desc_unique(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
+void fc_desc_unique(struct fc_describer *describer, struct fc_desc_list *list, size_t bytes,
                     int (*compare)(const void *, const void *))
 {
     if (list->count > 1)
-        remove_repeats(d, list, bytes, compare);
+        remove_repeats(describer, list, bytes, compare);
 }
 
 int fc_desc_compare(const char *a, const char *b)
@@ -163,25 +164,25 @@ static int compare_values(const void *a, const void *b)
     return fc_desc_compare(identity_of(a), identity_of(b));
 }
 
-struct fc_desc_strings fc_desc_strings_of(struct fc_describer *d, struct fc_desc_list *list)
+struct fc_desc_strings fc_desc_strings_of(struct fc_describer *describer, struct fc_desc_list *list)
 {
-    fc_desc_unique(d, list, sizeof(const char *), fc_compare_strings);
+    fc_desc_unique(describer, list, sizeof(const char *), fc_compare_strings);
     return (struct fc_desc_strings){(const char *const *)list->items, list->count};
 }
 
-struct fc_desc_texts fc_desc_texts_of(struct fc_describer *d, struct fc_desc_list *list)
+struct fc_desc_texts fc_desc_texts_of(struct fc_describer *describer, struct fc_desc_list *list)
 {
-    fc_desc_unique(d, list, sizeof(struct fc_desc_text), fc_desc_compare_texts);
+    fc_desc_unique(describer, list, sizeof(struct fc_desc_text), fc_desc_compare_texts);
     return (struct fc_desc_texts){list->items, list->count};
 }
 
-struct fc_desc_values fc_desc_values_of(struct fc_describer *d, struct fc_desc_list *list)
+struct fc_desc_values fc_desc_values_of(struct fc_describer *describer, struct fc_desc_list *list)
 {
-    fc_desc_unique(d, list, sizeof(struct fc_desc_value), compare_values);
+    fc_desc_unique(describer, list, sizeof(struct fc_desc_value), compare_values);
     return (struct fc_desc_values){list->items, list->count};
 }
 
-const char *fc_desc_join(struct fc_describer *d, struct fc_desc_strings strings,
+const char *fc_desc_join(struct fc_describer *describer, struct fc_desc_strings strings,
                          const char *separator)
 {
     size_t bytes = 1;
@@ -189,13 +190,13 @@ const char *fc_desc_join(struct fc_describer *d, struct fc_desc_strings strings,
         return strings.count > 0 ? strings.items[0] : NULL;
     for (uint32_t i = 0; i < strings.count; i++)
         bytes += strlen(strings.items[i]) + strlen(separator);
-    char *text = fc_desc_take(d, bytes);
+    char *text = fc_desc_take(describer, bytes);
     char *end = text;
     for (uint32_t i = 0; text && i < strings.count; i++) {
         if (i > 0)
             end = stpcpy(end, separator);
         end = stpcpy(end, strings.items[i]);
     }
-    d->budget -= (int64_t)bytes / BYTES_PER_COST;
+    describer->budget -= (int64_t)bytes / BYTES_PER_COST;
     return text;
 }

@@ -3,7 +3,7 @@
 #include "store/model/description/describer.h"
 #include "store/util/sorted.h"
 
-struct fc_desc_objects fc_desc_all(struct fc_describer *d, const struct fc_desc_node *node,
+struct fc_desc_objects fc_desc_all(struct fc_describer *describer, const struct fc_desc_node *node,
                                    enum fc_property property)
 {
     if (!fc_desc_has(node, property))
@@ -11,15 +11,15 @@ struct fc_desc_objects fc_desc_all(struct fc_describer *d, const struct fc_desc_
     struct fc_desc_object *items = node->objects.items;
     size_t first = fc_lower_bound(i, node->objects.count, items[i].property < property);
     size_t end = first;
-    while (end < node->objects.count && items[end].property == property && d->budget > 0)
-        d->budget -= fc_desc_object_cost(&items[end++]);
+    while (end < node->objects.count && items[end].property == property && describer->budget > 0)
+        describer->budget -= fc_desc_object_cost(&items[end++]);
     return (struct fc_desc_objects){items + first, (uint32_t)(end - first)};
 }
 
-struct fc_desc_objects fc_desc_best(struct fc_describer *d, const struct fc_desc_node *node,
+struct fc_desc_objects fc_desc_best(struct fc_describer *describer, const struct fc_desc_node *node,
                                     enum fc_property property)
 {
-    struct fc_desc_objects all = fc_desc_all(d, node, property);
+    struct fc_desc_objects all = fc_desc_all(describer, node, property);
     while (all.count > 0 && !all.items[0].node && all.items[0].len == 0)
         all = (struct fc_desc_objects){all.items + 1, all.count - 1};
     while (all.count > 1 && all.items[all.count - 1].rank != all.items[0].rank)
@@ -27,51 +27,54 @@ struct fc_desc_objects fc_desc_best(struct fc_describer *d, const struct fc_desc
     return all;
 }
 
-struct fc_desc_node *fc_desc_node_of(struct fc_describer *d, struct fc_desc_object *object)
+struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
     if (object->node)
         return object->node->source->properties ? object->node : NULL;
     if (object->len == 0 || !strchr(object->text, ':'))
         return NULL;
-    const struct fc_stmt_node *found = fc_statements_find(d->statements, object->text);
-    return found && found->properties ? &d->nodes[found->number] : NULL;
+    const struct fc_stmt_node *found = fc_statements_find(describer->statements, object->text);
+    return found && found->properties ? &describer->nodes[found->number] : NULL;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
-static bool search_from(struct fc_describer *d, struct fc_desc_node *node,
+static bool search_from(struct fc_describer *describer, struct fc_desc_node *node,
                         const struct fc_desc_search *search, unsigned hops)
 {
-    if (!node || node->visit == d->visit)
+    if (!node || node->visit == describer->visit)
         return false;
-    node->visit = d->visit;
-    if (search->read(d, node, search->ctx))
+    node->visit = describer->visit;
+    if (search->read(describer, node, search->ctx))
         return true;
     bool found = false;
     for (const enum fc_property *via = search->via; hops > 0 && *via; via++) {
-        struct fc_desc_objects objects = fc_desc_all(d, node, *via);
+        struct fc_desc_objects objects = fc_desc_all(describer, node, *via);
         for (uint32_t i = 0; i < objects.count && (search->all || !found); i++)
-            if (search_from(d, fc_desc_node_of(d, &objects.items[i]), search, hops - 1))
+            if (search_from(describer, fc_desc_node_of(describer, &objects.items[i]), search,
+                            hops - 1))
                 found = true;
     }
     return found;
 }
 
-bool fc_desc_search(struct fc_describer *d, struct fc_desc_node *node,
+bool fc_desc_search(struct fc_describer *describer, struct fc_desc_node *node,
                     const struct fc_desc_search *search)
 {
-    d->visit++;
-    return search_from(d, node, search, search->hops);
+    describer->visit++;
+    return search_from(describer, node, search, search->hops);
 }
 
-void fc_desc_search_resources(struct fc_describer *d, const struct fc_desc_search *search)
+void fc_desc_search_resources(struct fc_describer *describer, const struct fc_desc_search *search)
 {
-    if (fc_desc_search(d, d->main, search))
+    if (fc_desc_search(describer, describer->main, search))
         return;
-    for (uint32_t i = 0; i < d->statements->subject_count; i++) {
-        struct fc_desc_node *node = &d->nodes[d->statements->subjects[i].node->number];
-        const uint32_t issuer = fc_stmt_issuer_bit(d->statements->subjects[i].credential);
+    for (uint32_t i = 0; i < describer->statements->subject_count; i++) {
+        struct fc_desc_node *node =
+            &describer->nodes[describer->statements->subjects[i].node->number];
+        const uint32_t issuer = fc_stmt_issuer_bit(describer->statements->subjects[i].credential);
         if ((node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT) &&
-            issuer == fc_stmt_issuer_bit(d->credential ? d->credential->source : NULL))
-            search_from(d, node, search, 1);
+            issuer ==
+                fc_stmt_issuer_bit(describer->credential ? describer->credential->source : NULL))
+            search_from(describer, node, search, 1);
     }
 }

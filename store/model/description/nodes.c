@@ -19,20 +19,20 @@ static uint64_t hash_text(uint64_t hash, const char *text)
     return fc_fnv_byte(text ? fc_fnv(hash, fc_span_str(text)) : hash, 0);
 }
 
-static uint64_t fingerprint(struct fc_describer *d, const struct fc_stmt_node *source,
+static uint64_t fingerprint(struct fc_describer *describer, const struct fc_stmt_node *source,
                             unsigned level);
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the level and by the nesting of JSON */
-static uint64_t hash_values(struct fc_describer *d, uint64_t name_hash,
+static uint64_t hash_values(struct fc_describer *describer, uint64_t name_hash,
                             const struct fc_stmt_value *value, unsigned level)
 {
     uint64_t sum = 0; /* a sum does not depend on the order */
     for (; value; value = value->next) {
         uint64_t hash = hash_text(hash_text(name_hash, value->text), value->language);
         if (value->kind == FC_STMT_LIST)
-            hash += hash_values(d, name_hash, value->items, level);
+            hash += hash_values(describer, name_hash, value->items, level);
         else if (value->kind == FC_STMT_NODE && (level > 0 || value->node->id))
-            hash += fingerprint(d, value->node, value->node->id ? 0 : level - 1);
+            hash += fingerprint(describer, value->node, value->node->id ? 0 : level - 1);
         sum += fc_quick_hash_fold(hash, FC_FNV_BASIS);
     }
     return sum;
@@ -40,14 +40,14 @@ static uint64_t hash_values(struct fc_describer *d, uint64_t name_hash,
 
 /* A hash of the node's id, or of a blank node's statements down to `level` further blank nodes. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the level */
-static uint64_t fingerprint(struct fc_describer *d, const struct fc_stmt_node *source,
+static uint64_t fingerprint(struct fc_describer *describer, const struct fc_stmt_node *source,
                             unsigned level)
 {
-    uint64_t *cached = &d->nodes[source->number].fingerprints[level];
+    uint64_t *cached = &describer->nodes[source->number].fingerprints[level];
     if (*cached == 0) {
         uint64_t sum = hash_text(FC_FNV_BASIS, source->id);
         for (const struct fc_stmt_property *p = source->properties; p && !source->id; p = p->next)
-            sum += hash_values(d, hash_text(FC_FNV_BASIS, p->name.local), p->values, level);
+            sum += hash_values(describer, hash_text(FC_FNV_BASIS, p->name.local), p->values, level);
         *cached = sum | 1; /* never 0, which means "not computed" */
     }
     return *cached;
@@ -83,11 +83,11 @@ static int compare_objects(const void *a, const void *b, void *ctx)
     return (first > second) - (first < second);
 }
 
-static void sort_objects(struct fc_describer *d, struct fc_desc_objects objects)
+static void sort_objects(struct fc_describer *describer, struct fc_desc_objects objects)
 {
     enum { SHORT_LIST = 48 };
     if (objects.count > SHORT_LIST) {
-        qsort_r(objects.items, objects.count, sizeof *objects.items, compare_objects, d);
+        qsort_r(objects.items, objects.count, sizeof *objects.items, compare_objects, describer);
         return;
     }
 
@@ -98,7 +98,7 @@ static void sort_objects(struct fc_describer *d, struct fc_desc_objects objects)
         for (; at > 0 && objects.items[at - 1].property > object.property; at--)
             objects.items[at] = objects.items[at - 1];
         for (; at > 0 && objects.items[at - 1].property == object.property &&
-               compare_objects(&objects.items[at - 1], &object, d) > 0;
+               compare_objects(&objects.items[at - 1], &object, describer) > 0;
              at--) {
             objects.items[at] = objects.items[at - 1];
         }
@@ -152,7 +152,7 @@ static const struct fc_stmt_value *wrapped_values(const struct fc_stmt_node *nod
 
 /* A node is mapped in two passes: the first counts its objects, and the second stores them. */
 struct mapping {
-    struct fc_describer *d;
+    struct fc_describer *describer;
     struct fc_desc_node *node;          /* NULL in the first pass */
     struct fc_property_meaning meaning; /* of the current property */
     uint32_t count, position;
@@ -166,7 +166,7 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
 {
     for (; value; value = value->next) {
         struct fc_desc_node *node =
-            value->kind == FC_STMT_NODE ? &mapping->d->nodes[value->node->number] : NULL;
+            value->kind == FC_STMT_NODE ? &mapping->describer->nodes[value->node->number] : NULL;
         if (value->kind == FC_STMT_LIST) {
             add_objects(mapping, value->items, language, true);
         } else if (node && node->language_map && !language &&
@@ -194,152 +194,157 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
                                               .len = text ? (uint32_t)strlen(text) : 0,
                                               .rank = mapping->meaning.rank,
                                               .property = (uint8_t)mapping->meaning.property};
-            mapping->d->budget += BUDGET_FACTOR * fc_desc_object_cost(object);
+            mapping->describer->budget += BUDGET_FACTOR * fc_desc_object_cost(object);
             mapping->node->properties[object->property / 64] |= (uint64_t)1
                                                                 << (object->property % 64);
         }
     }
 }
 
-static void warn_misspelt(struct fc_describer *d, const char *iri, enum fc_property property)
+static void warn_misspelt(struct fc_describer *describer, const char *iri,
+                          enum fc_property property)
 {
 #define NAME(id, name) name,
     static const char *const names[] = {FC_PROPERTY_TABLE(NAME)};
 #undef NAME
     fc_desc_add_string(
-        d, &d->warnings,
+        describer, &describer->warnings,
         fc_desc_printf(
-            d,
+            describer,
             "%.200s is not in its vocabulary and was read as \"%s\"; check its spelling and prefix",
             iri, names[property]));
 }
 
-static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
+static void map_properties(struct fc_describer *describer, struct fc_desc_node *node)
 {
-    struct mapping mapping = {.d = d};
+    struct mapping mapping = {.describer = describer};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next)
         if (p->values->text && !p->values->next)
             mapping.count++;
         else
             add_objects(&mapping, p->values, NULL, false);
     node->objects.items =
-        mapping.count ? fc_desc_take(d, mapping.count * sizeof *node->objects.items) : NULL;
+        mapping.count ? fc_desc_take(describer, mapping.count * sizeof *node->objects.items) : NULL;
     if (!node->objects.items)
         return;
 
-    mapping = (struct mapping){.d = d, .node = node};
+    mapping = (struct mapping){.describer = describer, .node = node};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
-        mapping.meaning = d->dialect ? fc_vocabulary_dialect_property(d->dialect, &p->name)
-                                     : fc_desc_cache_property(d->cache, &p->name);
+        mapping.meaning = describer->dialect
+                              ? fc_vocabulary_dialect_property(describer->dialect, &p->name)
+                              : fc_desc_cache_property(describer->cache, &p->name);
         mapping.position = 0;
         if (mapping.meaning.misspelt)
-            warn_misspelt(d, p->name.iri, mapping.meaning.property);
+            warn_misspelt(describer, p->name.iri, mapping.meaning.property);
         const bool is_plain_json = !p->name.iri; /* its arrays are ordered */
         add_objects(&mapping, p->values, NULL, is_plain_json);
     }
     node->objects.count = mapping.count;
-    sort_objects(d, node->objects);
+    sort_objects(describer, node->objects);
 }
 
 /* Of several classes, a node keeps the one that comes first in FC_CLASS_TABLE. */
-static void add_class(struct fc_describer *d, struct fc_desc_node *node,
+static void add_class(struct fc_describer *describer, struct fc_desc_node *node,
                       const struct fc_stmt_name *name)
 {
-    enum fc_term_class class = fc_desc_cache_class(d->cache, name);
+    enum fc_term_class class = fc_desc_cache_class(describer->cache, name);
     node->class = class < node->class ? class : node->class;
 }
 
-static void map_classes(struct fc_describer *d, struct fc_desc_node *node)
+static void map_classes(struct fc_describer *describer, struct fc_desc_node *node)
 {
     const struct fc_stmt_node *source = node->source;
     for (uint32_t i = 0; i < source->type_count; i++)
-        add_class(d, node, &source->types[i]);
-    struct fc_desc_objects types = fc_desc_all(d, node, FC_PROP_TYPE);
+        add_class(describer, node, &source->types[i]);
+    struct fc_desc_objects types = fc_desc_all(describer, node, FC_PROP_TYPE);
     for (uint32_t i = 0; i < types.count; i++) {
         const char *iri = id_or_text(&types.items[i]);
         types.items[i].taken = true;
         if (iri)
-            add_class(d, node, &(struct fc_stmt_name){iri, fc_iri_local(iri)});
+            add_class(describer, node, &(struct fc_stmt_name){iri, fc_iri_local(iri)});
     }
 }
 
-void fc_desc_map_nodes(struct fc_describer *d)
+void fc_desc_map_nodes(struct fc_describer *describer)
 {
-    uint32_t count = d->statements->node_count;
-    d->budget = BUDGET_BASE;
-    d->nodes = fc_desc_take(d, (count + 1) * sizeof *d->nodes);
-    if (!d->nodes)
+    uint32_t count = describer->statements->node_count;
+    describer->budget = BUDGET_BASE;
+    describer->nodes = fc_desc_take(describer, (count + 1) * sizeof *describer->nodes);
+    if (!describer->nodes)
         return;
-    memset(d->nodes, 0, count * sizeof *d->nodes);
+    memset(describer->nodes, 0, count * sizeof *describer->nodes);
     for (uint32_t i = 0; i < count; i++) {
-        struct fc_desc_node *node = &d->nodes[i];
-        node->source = d->statements->nodes[i];
+        struct fc_desc_node *node = &describer->nodes[i];
+        node->source = describer->statements->nodes[i];
         node->class = FC_CLASS_UNKNOWN;
         node->language_map = is_language_map(node->source);
         node->wrapped = wrapped_values(node->source);
     }
 
-    for (uint32_t i = 0; i < d->statements->subject_count; i++)
-        d->nodes[d->statements->subjects[i].node->number].subject = true;
-    for (uint32_t i = 0; !d->failed && i < count; i++)
-        if (d->nodes[i].source->properties)
-            map_properties(d, &d->nodes[i]);
-    for (uint32_t i = 0; !d->failed && i < count; i++)
-        if (d->nodes[i].source->properties || d->nodes[i].source->type_count > 0)
-            map_classes(d, &d->nodes[i]);
+    for (uint32_t i = 0; i < describer->statements->subject_count; i++)
+        describer->nodes[describer->statements->subjects[i].node->number].subject = true;
+    for (uint32_t i = 0; !describer->failed && i < count; i++)
+        if (describer->nodes[i].source->properties)
+            map_properties(describer, &describer->nodes[i]);
+    for (uint32_t i = 0; !describer->failed && i < count; i++)
+        if (describer->nodes[i].source->properties || describer->nodes[i].source->type_count > 0)
+            map_classes(describer, &describer->nodes[i]);
 }
 
-void fc_desc_map_again(struct fc_describer *d)
+void fc_desc_map_again(struct fc_describer *describer)
 {
-    const struct fc_stmt_node *main = d->main->source;
-    const struct fc_stmt_node *credential = d->credential ? d->credential->source : NULL;
-    d->warnings.count = 0;
-    fc_desc_map_nodes(d);
-    d->main = d->failed ? NULL : &d->nodes[main->number];
-    d->credential = d->failed || !credential ? NULL : &d->nodes[credential->number];
+    const struct fc_stmt_node *main = describer->main->source;
+    const struct fc_stmt_node *credential =
+        describer->credential ? describer->credential->source : NULL;
+    describer->warnings.count = 0;
+    fc_desc_map_nodes(describer);
+    describer->main = describer->failed ? NULL : &describer->nodes[main->number];
+    describer->credential =
+        describer->failed || !credential ? NULL : &describer->nodes[credential->number];
 }
 
 /* Appends the objects of `from` to `list`, which will become the objects of `to`. The originals are
  * marked as used. */
-static void move_objects(struct fc_describer *d, struct fc_desc_list *list, struct fc_desc_node *to,
-                         struct fc_desc_node *from, uint16_t rank_offset)
+static void move_objects(struct fc_describer *describer, struct fc_desc_list *list,
+                         struct fc_desc_node *to, struct fc_desc_node *from, uint16_t rank_offset)
 {
     for (uint32_t i = 0; i < from->objects.count; i++) {
         struct fc_desc_object object = from->objects.items[i];
         object.rank = (uint16_t)(object.rank + rank_offset);
-        fc_desc_append(d, list, &object, sizeof object);
+        fc_desc_append(describer, list, &object, sizeof object);
         from->objects.items[i].taken = true;
     }
     for (size_t i = 0; i < FC_DESC_PROPERTY_WORDS; i++)
         to->properties[i] |= from->properties[i];
-    from->visit = d->visit;
+    from->visit = describer->visit;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void move_sections(struct fc_describer *d, struct fc_desc_list *list,
+static void move_sections(struct fc_describer *describer, struct fc_desc_list *list,
                           struct fc_desc_node *to, struct fc_desc_objects sections, unsigned levels)
 {
     enum { SECTION_RANK = 0x4000 }; /* after all of the node's own */
     for (uint32_t i = 0; i < sections.count; i++) {
         struct fc_desc_node *section = sections.items[i].node;
-        if (!section || section->visit == d->visit)
+        if (!section || section->visit == describer->visit)
             continue;
-        move_objects(d, list, to, section, SECTION_RANK);
+        move_objects(describer, list, to, section, SECTION_RANK);
         if (levels > 1)
-            move_sections(d, list, to, fc_desc_all(d, section, FC_PROP_SECTION), levels - 1);
+            move_sections(describer, list, to, fc_desc_all(describer, section, FC_PROP_SECTION),
+                          levels - 1);
     }
 }
 
-void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node)
+void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node *node)
 {
-    const unsigned levels = d->dialect ? 2 : 1; /* ENVITED-X has sections within sections */
-    struct fc_desc_objects sections = fc_desc_all(d, node, FC_PROP_SECTION);
+    const unsigned levels = describer->dialect ? 2 : 1; /* ENVITED-X has sections within sections */
+    struct fc_desc_objects sections = fc_desc_all(describer, node, FC_PROP_SECTION);
     struct fc_desc_list list = {0};
     if (sections.count == 0)
         return;
-    d->visit++;
-    move_objects(d, &list, node, node, 0);
-    move_sections(d, &list, node, sections, levels);
+    describer->visit++;
+    move_objects(describer, &list, node, node, 0);
+    move_sections(describer, &list, node, sections, levels);
     node->objects = (struct fc_desc_objects){list.items, list.count};
-    sort_objects(d, node->objects);
+    sort_objects(describer, node->objects);
 }
