@@ -61,25 +61,25 @@ static const char *currency_of(const struct fc_stmt_node *price, struct base_tok
 
 /* Charges the budget for a lookup in the node, and returns whether any is left. Looking up a name
  * reads all of a node's properties, and many values may share one node. */
-static bool spend_budget_on(struct fc_describer *d, const struct fc_stmt_node *node)
+static bool spend_budget_on(struct fc_describer *describer, const struct fc_stmt_node *node)
 {
-    d->budget -= 1 + (node ? (int64_t)d->nodes[node->number].objects.count : 0);
-    return d->budget > 0;
+    describer->budget -= 1 + (node ? (int64_t)describer->nodes[node->number].objects.count : 0);
+    return describer->budget > 0;
 }
 
-struct fc_desc_list fc_ocean_service_prices(struct fc_describer *d)
+struct fc_desc_list fc_ocean_service_prices(struct fc_describer *describer)
 {
-    const struct base_token base = base_token_of(d->main->source);
+    const struct base_token base = base_token_of(describer->main->source);
     struct fc_desc_list charges = {0};
-    for (const struct fc_stmt_value *service = indexed_values(d->main->source, "stats");
-         service && spend_budget_on(d, service->node); service = service->next) {
+    for (const struct fc_stmt_value *service = indexed_values(describer->main->source, "stats");
+         service && spend_budget_on(describer, service->node); service = service->next) {
         for (const struct fc_stmt_value *price = fc_stmt_values_named(service->node, "prices");
-             price && spend_budget_on(d, price->node); price = price->next) {
+             price && spend_budget_on(describer, price->node); price = price->next) {
             const struct fc_desc_charge charge = {.amount = text_named(price->node, "price"),
                                                   .currency = currency_of(price->node, base)};
             if (charge.amount && charge.amount[0]) {
-                d->budget -= (int64_t)(strlen(charge.amount) + strlen(charge.currency));
-                fc_desc_append(d, &charges, &charge, sizeof charge);
+                describer->budget -= (int64_t)(strlen(charge.amount) + strlen(charge.currency));
+                fc_desc_append(describer, &charges, &charge, sizeof charge);
             }
         }
     }

@@ -56,62 +56,64 @@ static bool is_searched(enum fc_property property)
            property != FC_PROP_EXPORT_FORMAT;
 }
 
-static void add_prose(struct fc_describer *d, struct fc_desc_list *texts, const char *text)
+static void add_prose(struct fc_describer *describer, struct fc_desc_list *texts, const char *text)
 {
     if (text && is_prose(text))
-        fc_desc_append(d, texts, &(struct fc_desc_text){text, NULL}, sizeof(struct fc_desc_text));
+        fc_desc_append(describer, texts, &(struct fc_desc_text){text, NULL},
+                       sizeof(struct fc_desc_text));
 }
 
 /* Free text in fields that are meant for codes and numbers, which the index does not read as text.
  */
-static void add_free_texts(struct fc_describer *d, struct fc_desc_list *texts)
+static void add_free_texts(struct fc_describer *describer, struct fc_desc_list *texts)
 {
-    const struct fc_description *about = d->about;
+    const struct fc_description *about = describer->about;
     const struct fc_desc_values lists[] = {about->formats, about->frequencies, about->languages};
-    add_prose(d, texts, about->version);
-    add_prose(d, texts, about->price.amount);
+    add_prose(describer, texts, about->version);
+    add_prose(describer, texts, about->price.amount);
     for (uint32_t i = 0; i < about->hosting.count; i++) {
         const char *place = about->hosting.items[i];
         if (strlen(place) > 2) /* not a country code */
-            add_prose(d, texts, place);
+            add_prose(describer, texts, place);
     }
     for (uint32_t i = 0; i < about->site_codes.count; i++)
-        add_prose(d, texts, about->site_codes.items[i]);
+        add_prose(describer, texts, about->site_codes.items[i]);
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         for (uint32_t k = 0; k < lists[i].count; k++) {
             const struct fc_desc_value *value = &lists[i].items[k];
             if (!value->code)
-                add_prose(d, texts, fc_desc_value_name(value, NULL, about->language));
+                add_prose(describer, texts, fc_desc_value_name(value, NULL, about->language));
         }
     }
 }
 
-void fc_describe_other_texts(struct fc_describer *d)
+void fc_describe_other_texts(struct fc_describer *describer)
 {
     enum { HIDDEN_LEVELS = 4 };
     struct fc_desc_list texts = {0};
-    for (uint32_t i = 0; i < d->statements->node_count; i++) {
+    for (uint32_t i = 0; i < describer->statements->node_count; i++) {
         for (const enum fc_property *property = FC_PROPS(FC_PROP_IGNORED, FC_PROP_STATUS);
              *property; property++) {
-            struct fc_desc_objects ignored = fc_desc_all(d, &d->nodes[i], *property);
+            struct fc_desc_objects ignored =
+                fc_desc_all(describer, &describer->nodes[i], *property);
             for (uint32_t k = 0; k < ignored.count; k++)
                 hide_from_search(ignored.items[k].node, HIDDEN_LEVELS);
         }
     }
 
-    for (uint32_t i = 0; i < d->statements->node_count; i++) {
-        const struct fc_desc_node *node = &d->nodes[i];
+    for (uint32_t i = 0; i < describer->statements->node_count; i++) {
+        const struct fc_desc_node *node = &describer->nodes[i];
         for (uint32_t k = 0; !node->hidden && !node->owner && k < node->objects.count; k++) {
             struct fc_desc_object *object = &node->objects.items[k];
             if (!object->taken && object->text && is_searched(object->property) &&
                 is_prose(object->text)) {
-                fc_desc_add_texts(d, &texts, (struct fc_desc_objects){object, 1});
+                fc_desc_add_texts(describer, &texts, (struct fc_desc_objects){object, 1});
             }
         }
     }
 
-    add_free_texts(d, &texts);
+    add_free_texts(describer, &texts);
     if (texts.count > 1)
         qsort(texts.items, texts.count, sizeof(struct fc_desc_text), fc_desc_compare_texts);
-    d->about->other_texts = fc_desc_texts_of(d, &texts);
+    describer->about->other_texts = fc_desc_texts_of(describer, &texts);
 }

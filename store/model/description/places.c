@@ -9,43 +9,47 @@ enum { GEOMETRY_LEVELS = 2 }; /* how deeply a geometry may be nested within a pl
 
 /* Adds a box for each part of a geometry. Like the three functions below, it returns false if the
  * input is not a geometry. */
-static bool add_geometry(struct fc_describer *d, struct fc_desc_list *areas, const char *text)
+static bool add_geometry(struct fc_describer *describer, struct fc_desc_list *areas,
+                         const char *text)
 {
     struct fc_bbox single;
     const size_t count = text ? fc_bbox_parts(fc_span_str(text), &single, 1) : 0;
-    struct fc_bbox *parts = count > 1 ? fc_desc_take(d, count * sizeof *parts) : &single;
+    struct fc_bbox *parts = count > 1 ? fc_desc_take(describer, count * sizeof *parts) : &single;
     if (count > 1 && parts)
         (void)fc_bbox_parts(fc_span_str(text), parts, count);
     for (size_t i = 0; parts && i < count; i++)
-        fc_desc_append(d, areas, &parts[i], sizeof *parts);
-    d->budget -= (int64_t)count;
+        fc_desc_append(describer, areas, &parts[i], sizeof *parts);
+    describer->budget -= (int64_t)count;
     return count > 0;
 }
 
-static bool add_point(struct fc_describer *d, struct fc_desc_list *areas, const char *longitude,
-                      const char *latitude)
+static bool add_point(struct fc_describer *describer, struct fc_desc_list *areas,
+                      const char *longitude, const char *latitude)
 {
     return longitude && latitude &&
-           add_geometry(d, areas, fc_desc_printf(d, "POINT(%s %s)", longitude, latitude));
+           add_geometry(describer, areas,
+                        fc_desc_printf(describer, "POINT(%s %s)", longitude, latitude));
 }
 
 /* Adds a DCAT-US box as ArcGIS writes it: "west,south,east,north". */
-static bool add_corners(struct fc_describer *d, struct fc_desc_list *areas, const char *text)
+static bool add_corners(struct fc_describer *describer, struct fc_desc_list *areas,
+                        const char *text)
 {
     const char *parts[4];
     if (!text || text[strspn(text, "-.0123456789, ")] != '\0')
         return false;
     for (size_t i = 0; i < 4; i++) {
         size_t len = strcspn(text, ",");
-        parts[i] = fc_desc_copy(d, text, len);
+        parts[i] = fc_desc_copy(describer, text, len);
         const char terminator = i < 3 ? ',' : '\0';
         if (!parts[i] || text[len] != terminator)
             return false;
         text += len + 1;
     }
     /* Rewrite it as a schema.org box: "south west north east". */
-    return add_geometry(d, areas,
-                        fc_desc_printf(d, "%s %s %s %s", parts[1], parts[0], parts[3], parts[2]));
+    return add_geometry(
+        describer, areas,
+        fc_desc_printf(describer, "%s %s %s %s", parts[1], parts[0], parts[3], parts[2]));
 }
 
 static bool is_number(const struct fc_desc_object *object)
@@ -55,19 +59,19 @@ static bool is_number(const struct fc_desc_object *object)
 }
 
 /* GeoJSON's arrays arrive as one list of numbers, in which only a closed ring ends a part. */
-static bool add_coordinates(struct fc_describer *d, struct fc_desc_list *areas,
+static bool add_coordinates(struct fc_describer *describer, struct fc_desc_list *areas,
                             struct fc_desc_objects numbers)
 {
     struct fc_desc_list positions = {0};
     for (uint32_t i = 0; numbers.count % 2 == 0 && i < numbers.count; i += 2) {
         const struct fc_desc_object *pair = &numbers.items[i];
         if (pair->position > 0) /* only ordered numbers can be paired */
-            fc_desc_add_string(d, &positions,
-                               fc_desc_printf(d, "%s %s", pair[0].text, pair[1].text));
+            fc_desc_add_string(describer, &positions,
+                               fc_desc_printf(describer, "%s %s", pair[0].text, pair[1].text));
     }
     const char *list =
-        fc_desc_join(d, (struct fc_desc_strings){positions.items, positions.count}, ",");
-    return list && add_geometry(d, areas, fc_desc_printf(d, "BOX(%s)", list));
+        fc_desc_join(describer, (struct fc_desc_strings){positions.items, positions.count}, ",");
+    return list && add_geometry(describer, areas, fc_desc_printf(describer, "BOX(%s)", list));
 }
 
 /* A place often has both a geometry of several parts and the box around them. */
@@ -81,24 +85,24 @@ static bool is_box_around(const struct fc_desc_list *box, const struct fc_desc_l
            outer->west <= inner.west + rounding && outer->east >= inner.east - rounding;
 }
 
-static void add_areas(struct fc_describer *d, struct fc_desc_list *areas,
+static void add_areas(struct fc_describer *describer, struct fc_desc_list *areas,
                       const struct fc_desc_list *more)
 {
     const struct fc_bbox *boxes = more->items;
     for (uint32_t i = 0; i < more->count; i++)
-        fc_desc_append(d, areas, &boxes[i], sizeof *boxes);
+        fc_desc_append(describer, areas, &boxes[i], sizeof *boxes);
 }
 
 /* Adds the areas of a node, and returns whether it has any. Its geometries are read one synonym
  * (rank) at a time, so that a box that only encloses the parts of another can be dropped. The
  * centroid is the last resort. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static bool add_node_geometry(struct fc_describer *d, struct fc_desc_list *areas,
+static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_list *areas,
                               const struct fc_desc_node *node, unsigned levels)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, node, FC_PROP_GEOMETRY);
+    struct fc_desc_objects objects = fc_desc_all(describer, node, FC_PROP_GEOMETRY);
     struct fc_desc_list kept = {0};
-    for (uint32_t i = 0, end; i < objects.count && d->budget > 0; i = end) {
+    for (uint32_t i = 0, end; i < objects.count && describer->budget > 0; i = end) {
         struct fc_desc_list found = {0};
         uint32_t numbers = 0;
         for (end = i; end < objects.count && objects.items[end].rank == objects.items[i].rank;
@@ -108,24 +112,26 @@ static bool add_node_geometry(struct fc_describer *d, struct fc_desc_list *areas
             if (is_number(object))
                 numbers++;
             else if (!object->node)
-                add_geometry(d, &found, object->text);
+                add_geometry(describer, &found, object->text);
             else if (levels > 0)
-                add_node_geometry(d, &found, object->node, levels - 1);
+                add_node_geometry(describer, &found, object->node, levels - 1);
         }
         if (numbers == end - i)
-            add_coordinates(d, &found, (struct fc_desc_objects){objects.items + i, numbers});
+            add_coordinates(describer, &found,
+                            (struct fc_desc_objects){objects.items + i, numbers});
 
         if (is_box_around(&kept, &found))
             kept.count = 0;
         if (!is_box_around(&found, &kept))
-            add_areas(d, &kept, &found);
+            add_areas(describer, &kept, &found);
     }
-    add_areas(d, areas, &kept);
+    add_areas(describer, areas, &kept);
 
-    const bool has_point = add_point(d, areas, fc_desc_first(d, node, FC_PROP_LONGITUDE),
-                                     fc_desc_first(d, node, FC_PROP_LATITUDE));
-    const char *centroid = fc_desc_first(d, node, FC_PROP_CENTROID);
-    return kept.count > 0 || has_point || add_geometry(d, areas, centroid);
+    const bool has_point =
+        add_point(describer, areas, fc_desc_first(describer, node, FC_PROP_LONGITUDE),
+                  fc_desc_first(describer, node, FC_PROP_LATITUDE));
+    const char *centroid = fc_desc_first(describer, node, FC_PROP_CENTROID);
+    return kept.count > 0 || has_point || add_geometry(describer, areas, centroid);
 }
 
 static int compare_areas(const void *a, const void *b)
@@ -134,12 +140,13 @@ static int compare_areas(const void *a, const void *b)
 }
 
 /* Puts the code of a country before its labels, and names a known city that has no label. */
-static void complete_labels(struct fc_describer *d, struct fc_desc_value *place)
+static void complete_labels(struct fc_describer *describer, struct fc_desc_value *place)
 {
     struct fc_gazetteer_place known =
         place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){0};
     if (known.name) {
-        struct fc_desc_text *name = place->labels.count == 0 ? fc_desc_take(d, sizeof *name) : NULL;
+        struct fc_desc_text *name =
+            place->labels.count == 0 ? fc_desc_take(describer, sizeof *name) : NULL;
         if (name) {
             *name = (struct fc_desc_text){known.name, NULL};
             place->labels = (struct fc_desc_texts){name, 1};
@@ -159,30 +166,33 @@ static void complete_labels(struct fc_describer *d, struct fc_desc_value *place)
 
     struct fc_desc_list labels = {0};
     if (code) {
-        fc_desc_append(d, &labels, &(struct fc_desc_text){code, NULL}, sizeof(struct fc_desc_text));
+        fc_desc_append(describer, &labels, &(struct fc_desc_text){code, NULL},
+                       sizeof(struct fc_desc_text));
         for (uint32_t i = 0; i < place->labels.count; i++)
-            fc_desc_append(d, &labels, &place->labels.items[i], sizeof(struct fc_desc_text));
-        d->budget -= place->labels.count;
-        place->labels = fc_desc_texts_of(d, &labels);
+            fc_desc_append(describer, &labels, &place->labels.items[i],
+                           sizeof(struct fc_desc_text));
+        describer->budget -= place->labels.count;
+        place->labels = fc_desc_texts_of(describer, &labels);
     }
 }
 
-static void add_place(struct fc_describer *d, struct fc_desc_object *object,
+static void add_place(struct fc_describer *describer, struct fc_desc_object *object,
                       struct fc_desc_list *places, struct fc_desc_list *areas)
 {
-    const struct fc_desc_node *node = fc_desc_node_of(d, object);
+    const struct fc_desc_node *node = fc_desc_node_of(describer, object);
     struct fc_desc_value place;
-    if (!node && (add_corners(d, areas, object->text) || add_geometry(d, areas, object->text))) {
+    if (!node && (add_corners(describer, areas, object->text) ||
+                  add_geometry(describer, areas, object->text))) {
         object->taken = true;
         return;
     }
-    bool has_geometry = node && add_node_geometry(d, areas, node, GEOMETRY_LEVELS);
-    if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &place))
+    bool has_geometry = node && add_node_geometry(describer, areas, node, GEOMETRY_LEVELS);
+    if (!fc_desc_value(describer, object, FC_DESC_NO_CODES, &place))
         return;
-    complete_labels(d, &place);
+    complete_labels(describer, &place);
     /* The IRI that a portal gives to a mere geometry names no place. */
     if (place.labels.count > 0 || !has_geometry)
-        fc_desc_append(d, places, &place, sizeof place);
+        fc_desc_append(describer, places, &place, sizeof place);
 }
 
 /* Gaia-X's scope is an address, or prose that only sometimes is a country's name. */
@@ -191,26 +201,26 @@ static bool scope_is_place(const struct fc_desc_object *scope)
     return scope->node || (scope->text && fc_country_of_site(fc_span_str(scope->text)));
 }
 
-void fc_describe_places(struct fc_describer *d)
+void fc_describe_places(struct fc_describer *describer)
 {
-    const struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PLACE);
-    const struct fc_desc_objects scopes = fc_desc_all(d, d->main, FC_PROP_SCOPE);
+    const struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_PLACE);
+    const struct fc_desc_objects scopes = fc_desc_all(describer, describer->main, FC_PROP_SCOPE);
     struct fc_desc_list places = {0};
     struct fc_desc_list areas = {0};
-    for (uint32_t i = 0; i < objects.count && d->budget > 0; i++)
-        add_place(d, &objects.items[i], &places, &areas);
-    for (uint32_t i = 0; i < scopes.count && d->budget > 0; i++)
+    for (uint32_t i = 0; i < objects.count && describer->budget > 0; i++)
+        add_place(describer, &objects.items[i], &places, &areas);
+    for (uint32_t i = 0; i < scopes.count && describer->budget > 0; i++)
         if (scope_is_place(&scopes.items[i]))
-            add_place(d, &scopes.items[i], &places, &areas);
+            add_place(describer, &scopes.items[i], &places, &areas);
     if (areas.count == 0)
-        add_node_geometry(d, &areas, d->main, GEOMETRY_LEVELS);
+        add_node_geometry(describer, &areas, describer->main, GEOMETRY_LEVELS);
 
-    fc_desc_unique(d, &areas, sizeof(struct fc_bbox), compare_areas);
-    struct fc_bbox *box = areas.count > 0 ? fc_desc_take(d, sizeof *box) : NULL;
+    fc_desc_unique(describer, &areas, sizeof(struct fc_bbox), compare_areas);
+    struct fc_bbox *box = areas.count > 0 ? fc_desc_take(describer, sizeof *box) : NULL;
     if (box)
         *box = fc_bbox_around(areas.items, areas.count);
-    d->about->areas = areas.items;
-    d->about->area_count = areas.count;
-    d->about->bbox = box;
-    d->about->places = fc_desc_values_of(d, &places);
+    describer->about->areas = areas.items;
+    describer->about->area_count = areas.count;
+    describer->about->bbox = box;
+    describer->about->places = fc_desc_values_of(describer, &places);
 }

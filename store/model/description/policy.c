@@ -18,10 +18,10 @@ static const char *blank_name(const struct fc_desc_object *object)
 }
 
 /* The local name of "odrl:use" or "urn:iso:std:iso:3166:EU". Other texts are unchanged. */
-static const char *name_of(struct fc_describer *d, struct fc_desc_object *object)
+static const char *name_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
     const char *text = blank_name(object);
-    text = text ? text : fc_desc_scalar(d, object);
+    text = text ? text : fc_desc_scalar(describer, object);
     if (!text || !fc_iri_ok(text))
         return text;
     text = fc_iri_local(text);
@@ -29,51 +29,52 @@ static const char *name_of(struct fc_describer *d, struct fc_desc_object *object
     return colon ? colon + 1 : text;
 }
 
-static const char *first_name(struct fc_describer *d, const struct fc_desc_node *node,
+static const char *first_name(struct fc_describer *describer, const struct fc_desc_node *node,
                               enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, node, property);
-    return objects.count > 0 ? name_of(d, objects.items) : NULL;
+    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
+    return objects.count > 0 ? name_of(describer, objects.items) : NULL;
 }
 
 /* -- constraints ------------------------------------------------------------------------------- */
 
-static struct fc_desc_strings right_operand(struct fc_describer *d,
+static struct fc_desc_strings right_operand(struct fc_describer *describer,
                                             const struct fc_desc_node *constraint)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, constraint, FC_PROP_RIGHT_OPERAND);
+    struct fc_desc_objects objects = fc_desc_all(describer, constraint, FC_PROP_RIGHT_OPERAND);
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < objects.count; i++)
-        fc_desc_add_string(d, &names, name_of(d, &objects.items[i]));
-    return fc_desc_strings_of(d, &names);
+        fc_desc_add_string(describer, &names, name_of(describer, &objects.items[i]));
+    return fc_desc_strings_of(describer, &names);
 }
 
 /* Adds a constraint to a group with the given logic, flattening it where that keeps the meaning: "a
  * and (b and c)" becomes "a and b and c". */
-static void add_operand(struct fc_describer *d, struct fc_desc_list *operands,
+static void add_operand(struct fc_describer *describer, struct fc_desc_list *operands,
                         enum fc_constraint_logic logic, const struct fc_desc_constraint *constraint)
 {
     const bool is_group = constraint->logic != FC_CONSTRAINT_SIMPLE;
     const bool is_associative = constraint->logic == logic && logic != FC_CONSTRAINT_XONE;
     if (is_group && (constraint->count <= 1 || is_associative))
         for (uint32_t i = 0; i < constraint->count; i++)
-            fc_desc_append(d, operands, &constraint->operands[i], sizeof *constraint);
+            fc_desc_append(describer, operands, &constraint->operands[i], sizeof *constraint);
     else
-        fc_desc_append(d, operands, constraint, sizeof *constraint);
+        fc_desc_append(describer, operands, constraint, sizeof *constraint);
 }
 
-static struct fc_desc_constraint read_constraint(struct fc_describer *d,
+static struct fc_desc_constraint read_constraint(struct fc_describer *describer,
                                                  const struct fc_desc_node *node, unsigned levels);
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static struct fc_desc_constraint read_group(struct fc_describer *d, struct fc_desc_objects members,
+static struct fc_desc_constraint read_group(struct fc_describer *describer,
+                                            struct fc_desc_objects members,
                                             enum fc_constraint_logic logic, unsigned levels)
 {
     struct fc_desc_list operands = {0};
-    for (uint32_t i = 0; i < members.count && d->budget > 0; i++) {
+    for (uint32_t i = 0; i < members.count && describer->budget > 0; i++) {
         const struct fc_desc_constraint constraint =
-            read_constraint(d, fc_desc_node_of(d, &members.items[i]), levels);
-        add_operand(d, &operands, logic, &constraint);
+            read_constraint(describer, fc_desc_node_of(describer, &members.items[i]), levels);
+        add_operand(describer, &operands, logic, &constraint);
     }
     return (struct fc_desc_constraint){
         .logic = logic, .operands = operands.items, .count = operands.count};
@@ -82,7 +83,7 @@ static struct fc_desc_constraint read_group(struct fc_describer *d, struct fc_de
 /* Adds the constraints that a rule, an action or a logical constraint has. All of them must hold.
  */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void add_constraints(struct fc_describer *d, struct fc_desc_list *operands,
+static void add_constraints(struct fc_describer *describer, struct fc_desc_list *operands,
                             const struct fc_desc_node *node, unsigned levels)
 {
     static const struct {
@@ -92,33 +93,34 @@ static void add_constraints(struct fc_describer *d, struct fc_desc_list *operand
                   {FC_PROP_ANY_OF, FC_CONSTRAINT_OR},
                   {FC_PROP_ONE_OF, FC_CONSTRAINT_XONE}};
     for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++) {
-        const struct fc_desc_constraint group =
-            read_group(d, fc_desc_all(d, node, groups[i].property), groups[i].logic, levels);
-        add_operand(d, operands, FC_CONSTRAINT_AND, &group);
+        const struct fc_desc_constraint group = read_group(
+            describer, fc_desc_all(describer, node, groups[i].property), groups[i].logic, levels);
+        add_operand(describer, operands, FC_CONSTRAINT_AND, &group);
     }
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static struct fc_desc_constraint read_constraint(struct fc_describer *d,
+static struct fc_desc_constraint read_constraint(struct fc_describer *describer,
                                                  const struct fc_desc_node *node, unsigned levels)
 {
     struct fc_desc_list operands = {0};
-    const char *left = first_name(d, node, FC_PROP_LEFT_OPERAND);
+    const char *left = first_name(describer, node, FC_PROP_LEFT_OPERAND);
     if (left) {
-        const char *relation = first_name(d, node, FC_PROP_OPERATOR);
-        return (struct fc_desc_constraint){
-            .left = left, .relation = relation ? relation : "eq", .right = right_operand(d, node)};
+        const char *relation = first_name(describer, node, FC_PROP_OPERATOR);
+        return (struct fc_desc_constraint){.left = left,
+                                           .relation = relation ? relation : "eq",
+                                           .right = right_operand(describer, node)};
     }
     if (levels == 0) /* a rule must not look unconditional because it is nested too deep */
         return (struct fc_desc_constraint){.left = "?", .relation = "eq"};
-    add_constraints(d, &operands, node, levels - 1);
+    add_constraints(describer, &operands, node, levels - 1);
     return (struct fc_desc_constraint){
         .logic = FC_CONSTRAINT_AND, .operands = operands.items, .count = operands.count};
 }
 
 /* "purpose eq research", or "purpose eq research or (a eq b and c eq d)". */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels of reading */
-static const char *constraint_text(struct fc_describer *d,
+static const char *constraint_text(struct fc_describer *describer,
                                    const struct fc_desc_constraint *constraint, bool nested)
 {
     static const char *const separators[] = {[FC_CONSTRAINT_AND] = " and ",
@@ -126,69 +128,77 @@ static const char *constraint_text(struct fc_describer *d,
                                              [FC_CONSTRAINT_XONE] = " xone "};
     if (constraint->logic == FC_CONSTRAINT_SIMPLE) {
         /* A rule must not look unconditional because its operand cannot be named. */
-        const char *right = fc_desc_join(d, constraint->right, ",");
+        const char *right = fc_desc_join(describer, constraint->right, ",");
         const char *const words[] = {constraint->left, constraint->relation, right ? right : "?"};
-        return fc_desc_join(d, (struct fc_desc_strings){words, 3}, " ");
+        return fc_desc_join(describer, (struct fc_desc_strings){words, 3}, " ");
     }
     struct fc_desc_list parts = {0};
     for (uint32_t i = 0; i < constraint->count; i++)
-        fc_desc_add_string(d, &parts, constraint_text(d, &constraint->operands[i], true));
-    const char *text = fc_desc_join(d, (struct fc_desc_strings){parts.items, parts.count},
+        fc_desc_add_string(describer, &parts,
+                           constraint_text(describer, &constraint->operands[i], true));
+    const char *text = fc_desc_join(describer, (struct fc_desc_strings){parts.items, parts.count},
                                     separators[constraint->logic]);
-    return text && nested ? fc_desc_printf(d, "(%s)", text) : text;
+    return text && nested ? fc_desc_printf(describer, "(%s)", text) : text;
 }
 
 /* -- rules ------------------------------------------------------------------------------------- */
 
-static struct fc_desc_strings rule_texts(struct fc_describer *d, const struct fc_desc_rule *rule)
+static struct fc_desc_strings rule_texts(struct fc_describer *describer,
+                                         const struct fc_desc_rule *rule)
 {
     struct fc_desc_list texts = {0};
     const char *words[] = {rule->kind, rule->action, NULL};
     if (rule->constraint.count == 0)
-        fc_desc_add_string(d, &texts, fc_desc_join(d, (struct fc_desc_strings){words, 2}, " "));
+        fc_desc_add_string(describer, &texts,
+                           fc_desc_join(describer, (struct fc_desc_strings){words, 2}, " "));
     for (uint32_t i = 0; i < rule->constraint.count; i++) {
-        words[2] = constraint_text(d, &rule->constraint.operands[i], false);
+        words[2] = constraint_text(describer, &rule->constraint.operands[i], false);
         if (words[2])
-            fc_desc_add_string(d, &texts, fc_desc_join(d, (struct fc_desc_strings){words, 3}, " "));
+            fc_desc_add_string(describer, &texts,
+                               fc_desc_join(describer, (struct fc_desc_strings){words, 3}, " "));
     }
-    return fc_desc_strings_of(d, &texts);
+    return fc_desc_strings_of(describer, &texts);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void add_rules(struct fc_describer *d, struct fc_desc_list *list, const char *kind,
+static void add_rules(struct fc_describer *describer, struct fc_desc_list *list, const char *kind,
                       struct fc_desc_objects rules, unsigned levels)
 {
     for (uint32_t i = 0; i < rules.count; i++) {
         const struct fc_desc_node *node = rules.items[i].node;
-        struct fc_desc_objects actions = fc_desc_all(d, node, FC_PROP_ACTION);
-        for (uint32_t k = 0; k < actions.count && d->budget > 0; k++) {
-            struct fc_desc_rule rule = {.kind = kind, .action = name_of(d, &actions.items[k])};
+        struct fc_desc_objects actions = fc_desc_all(describer, node, FC_PROP_ACTION);
+        for (uint32_t k = 0; k < actions.count && describer->budget > 0; k++) {
+            struct fc_desc_rule rule = {.kind = kind,
+                                        .action = name_of(describer, &actions.items[k])};
             struct fc_desc_list operands = {0};
             if (!rule.action)
                 continue;
-            add_constraints(d, &operands, node, NESTED_LEVELS_MAX);
-            add_constraints(d, &operands, actions.items[k].node, NESTED_LEVELS_MAX);
+            add_constraints(describer, &operands, node, NESTED_LEVELS_MAX);
+            add_constraints(describer, &operands, actions.items[k].node, NESTED_LEVELS_MAX);
             rule.constraint = (struct fc_desc_constraint){
                 .logic = FC_CONSTRAINT_AND, .operands = operands.items, .count = operands.count};
-            rule.texts = rule_texts(d, &rule);
-            fc_desc_append(d, list, &rule, sizeof rule);
+            rule.texts = rule_texts(describer, &rule);
+            fc_desc_append(describer, list, &rule, sizeof rule);
         }
         if (levels > 0)
-            add_rules(d, list, "obligation", fc_desc_all(d, node, FC_PROP_OBLIGATION), levels - 1);
+            add_rules(describer, list, "obligation",
+                      fc_desc_all(describer, node, FC_PROP_OBLIGATION), levels - 1);
     }
 }
 
-static struct fc_desc_policy policy_of(struct fc_describer *d, struct fc_desc_node *node)
+static struct fc_desc_policy policy_of(struct fc_describer *describer, struct fc_desc_node *node)
 {
     struct fc_desc_list rules = {0};
     if (node->policy)
         return *node->policy;
-    add_rules(d, &rules, "permission", fc_desc_all(d, node, FC_PROP_PERMISSION), NESTED_LEVELS_MAX);
-    add_rules(d, &rules, "prohibition", fc_desc_all(d, node, FC_PROP_PROHIBITION),
+    add_rules(describer, &rules, "permission", fc_desc_all(describer, node, FC_PROP_PERMISSION),
               NESTED_LEVELS_MAX);
-    add_rules(d, &rules, "obligation", fc_desc_all(d, node, FC_PROP_OBLIGATION), NESTED_LEVELS_MAX);
+    add_rules(describer, &rules, "prohibition", fc_desc_all(describer, node, FC_PROP_PROHIBITION),
+              NESTED_LEVELS_MAX);
+    add_rules(describer, &rules, "obligation", fc_desc_all(describer, node, FC_PROP_OBLIGATION),
+              NESTED_LEVELS_MAX);
     const struct fc_desc_policy policy = {.rules = rules.items, .count = rules.count};
-    struct fc_desc_policy *cached = fc_desc_take(d, sizeof *cached);
+    struct fc_desc_policy *cached = fc_desc_take(describer, sizeof *cached);
     if (cached) {
         *cached = policy;
         node->policy = cached;
@@ -198,20 +208,20 @@ static struct fc_desc_policy policy_of(struct fc_describer *d, struct fc_desc_no
 
 /* Gaia-X and Simpl also write a policy as JSON within a string. That is read as a document of its
  * own, whose cost is charged to the outer budget. */
-static struct fc_desc_policy policy_in_text(struct fc_describer *d, const char *text)
+static struct fc_desc_policy policy_in_text(struct fc_describer *describer, const char *text)
 {
     struct fc_statements statements;
-    struct fc_describer inner = {.arena = d->arena, .statements = &statements};
+    struct fc_describer inner = {.arena = describer->arena, .statements = &statements};
     struct fc_desc_list rules = {0};
     if (!text || (text[0] != '{' && text[0] != '['))
         return (struct fc_desc_policy){0};
 
-    d->budget -= (int64_t)strlen(text) / 4; /* parsing a text costs more than reading it */
+    describer->budget -= (int64_t)strlen(text) / 4; /* parsing a text costs more than reading it */
     enum fc_err err = fc_statements_read(fc_span_str(text), &(struct fc_statements_options){0},
-                                         d->arena, &statements, NULL);
+                                         describer->arena, &statements, NULL);
     if (err == FC_OK) {
         fc_desc_map_nodes(&inner);
-        inner.budget = inner.budget < d->budget ? inner.budget : d->budget;
+        inner.budget = inner.budget < describer->budget ? inner.budget : describer->budget;
     }
 
     int64_t initial_budget = inner.budget;
@@ -219,10 +229,10 @@ static struct fc_desc_policy policy_in_text(struct fc_describer *d, const char *
         const struct fc_desc_policy part =
             policy_of(&inner, &inner.nodes[statements.subjects[i].node->number]);
         for (uint32_t k = 0; k < part.count && fc_desc_spend_budget(&inner); k++)
-            fc_desc_append(d, &rules, &part.rules[k], sizeof *part.rules);
+            fc_desc_append(describer, &rules, &part.rules[k], sizeof *part.rules);
     }
-    d->budget -= initial_budget - inner.budget;
-    d->failed = d->failed || inner.failed || err == FC_E_NOMEM;
+    describer->budget -= initial_budget - inner.budget;
+    describer->failed = describer->failed || inner.failed || err == FC_E_NOMEM;
     return (struct fc_desc_policy){.rules = rules.items, .count = rules.count};
 }
 
@@ -235,21 +245,21 @@ static bool is_offer(const struct fc_desc_node *asset, const struct fc_desc_node
            (policy->source->type_count == 0 && fc_stmt_values_named(asset->source, "hasPolicy"));
 }
 
-struct fc_desc_policies fc_desc_read_policies(struct fc_describer *d,
+struct fc_desc_policies fc_desc_read_policies(struct fc_describer *describer,
                                               const struct fc_desc_node *node)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, node, FC_PROP_POLICY);
+    struct fc_desc_objects objects = fc_desc_all(describer, node, FC_PROP_POLICY);
     struct fc_desc_list list = {0};
     uint32_t offer_count = 0;
-    for (uint32_t i = 0; i < objects.count && d->budget > 0; i++) {
-        struct fc_desc_node *inner = fc_desc_node_of(d, &objects.items[i]);
+    for (uint32_t i = 0; i < objects.count && describer->budget > 0; i++) {
+        struct fc_desc_node *inner = fc_desc_node_of(describer, &objects.items[i]);
         struct fc_desc_policy policy =
-            inner ? policy_of(d, inner) : policy_in_text(d, objects.items[i].text);
+            inner ? policy_of(describer, inner) : policy_in_text(describer, objects.items[i].text);
         policy.alternative = is_offer(node, inner);
         if (policy.alternative)
             offer_count++;
         if (policy.count > 0 || policy.alternative)
-            fc_desc_append(d, &list, &policy, sizeof policy);
+            fc_desc_append(describer, &list, &policy, sizeof policy);
     }
 
     /* A single offer leaves no choice. */
@@ -259,32 +269,34 @@ struct fc_desc_policies fc_desc_read_policies(struct fc_describer *d,
     return (struct fc_desc_policies){items, list.count};
 }
 
-struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, struct fc_desc_policies policies)
+struct fc_desc_strings fc_desc_conditions(struct fc_describer *describer,
+                                          struct fc_desc_policies policies)
 {
     struct fc_desc_list texts = {0};
     for (uint32_t i = 0; i < policies.count; i++) {
-        for (uint32_t k = 0; k < policies.items[i].count && d->budget > 0; k++) {
+        for (uint32_t k = 0; k < policies.items[i].count && describer->budget > 0; k++) {
             const struct fc_desc_strings conditions = policies.items[i].rules[k].texts;
             for (uint32_t n = 0; n < conditions.count; n++) {
-                fc_desc_add_string(d, &texts, conditions.items[n]);
-                d->budget -= 1 + ((int64_t)strlen(conditions.items[n]) / FC_DESC_BYTES_PER_COST);
+                fc_desc_add_string(describer, &texts, conditions.items[n]);
+                describer->budget -=
+                    1 + ((int64_t)strlen(conditions.items[n]) / FC_DESC_BYTES_PER_COST);
             }
         }
     }
-    return fc_desc_strings_of(d, &texts);
+    return fc_desc_strings_of(describer, &texts);
 }
 
 /* -- terms ------------------------------------------------------------------------------------- */
 
-static const char *offer_id(struct fc_describer *d)
+static const char *offer_id(struct fc_describer *describer)
 {
-    struct fc_desc_objects policies = fc_desc_all(d, d->main, FC_PROP_POLICY);
+    struct fc_desc_objects policies = fc_desc_all(describer, describer->main, FC_PROP_POLICY);
     for (uint32_t i = 0; i < policies.count; i++) {
         struct fc_desc_object *policy = &policies.items[i];
-        const char *id = fc_desc_first(d, policy->node, FC_PROP_POLICY_ID);
-        id = id ? id : fc_desc_iri(d, policy);
+        const char *id = fc_desc_first(describer, policy->node, FC_PROP_POLICY_ID);
+        id = id ? id : fc_desc_iri(describer, policy);
         /* Connectors also make ids of three Base64 words, which are not IRIs. */
-        id = id ? id : fc_desc_scalar(d, policy);
+        id = id ? id : fc_desc_scalar(describer, policy);
         if (id && strchr(id, ':') && !strpbrk(id, " \n{"))
             return id;
         policy->taken = false;
@@ -299,27 +311,31 @@ static bool is_hash(const char *text)
     return strspn(text, "0123456789abcdefABCDEF") == SHA256_HEX_LEN && text[SHA256_HEX_LEN] == '\0';
 }
 
-static struct fc_desc_strings terms_of(struct fc_describer *d, const struct fc_desc_node *node)
+static struct fc_desc_strings terms_of(struct fc_describer *describer,
+                                       const struct fc_desc_node *node)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, node, FC_PROP_TERMS);
+    struct fc_desc_objects objects = fc_desc_all(describer, node, FC_PROP_TERMS);
     struct fc_desc_list stated = {0};
     struct fc_desc_list terms = {0};
-    fc_desc_add_addresses(d, &stated, node, FC_PROPS(FC_PROP_TERMS), false);
+    fc_desc_add_addresses(describer, &stated, node, FC_PROPS(FC_PROP_TERMS), false);
     for (uint32_t i = 0; i < stated.count; i++) {
         const char *text = ((const char **)stated.items)[i];
         if (!is_hash(text))
-            fc_desc_add_string(d, &terms, text);
+            fc_desc_add_string(describer, &terms, text);
     }
     for (uint32_t i = 0; stated.count == 0 && i < objects.count; i++)
-        fc_desc_add_string(d, &terms, fc_desc_first(d, objects.items[i].node, FC_PROP_DESCRIPTION));
-    return fc_desc_strings_of(d, &terms);
+        fc_desc_add_string(describer, &terms,
+                           fc_desc_first(describer, objects.items[i].node, FC_PROP_DESCRIPTION));
+    return fc_desc_strings_of(describer, &terms);
 }
 
-void fc_describe_policy(struct fc_describer *d)
+void fc_describe_policy(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
-    about->terms = terms_of(d, fc_desc_has(d->main, FC_PROP_TERMS) ? d->main : d->credential);
-    about->policies = fc_desc_read_policies(d, d->main);
-    about->conditions = fc_desc_conditions(d, about->policies);
-    about->offer_id = offer_id(d);
+    struct fc_description *about = describer->about;
+    about->terms =
+        terms_of(describer, fc_desc_has(describer->main, FC_PROP_TERMS) ? describer->main
+                                                                        : describer->credential);
+    about->policies = fc_desc_read_policies(describer, describer->main);
+    about->conditions = fc_desc_conditions(describer, about->policies);
+    about->offer_id = offer_id(describer);
 }

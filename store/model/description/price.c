@@ -16,14 +16,14 @@ struct prices {
 };
 
 /* Adds a plan, unless none of its charges has an amount. */
-static void add_plan(struct fc_describer *d, struct fc_desc_list *plans, const char *name,
+static void add_plan(struct fc_describer *describer, struct fc_desc_list *plans, const char *name,
                      struct fc_desc_list charges)
 {
     const struct fc_desc_plan plan = {name, charges.items, charges.count};
-    d->budget -= charges.count;
+    describer->budget -= charges.count;
     for (uint32_t i = 0; i < plan.count; i++) {
         if (plan.charges[i].amount) {
-            fc_desc_append(d, plans, &plan, sizeof plan);
+            fc_desc_append(describer, plans, &plan, sizeof plan);
             return;
         }
     }
@@ -62,32 +62,33 @@ static int compare_charges(const void *a, const void *b)
 
 /* The first plan has the cheapest charge of each kind. Every other charge makes one more plan, in
  * which it replaces the charge of its kind: listing all combinations could take for ever. */
-static void plan_loose_charges(struct fc_describer *d, struct fc_desc_list *loose, const char *name,
-                               struct fc_desc_list *plans)
+static void plan_loose_charges(struct fc_describer *describer, struct fc_desc_list *loose,
+                               const char *name, struct fc_desc_list *plans)
 {
     struct fc_desc_list cheapest = {0};
     if (loose->count > 1)
         qsort(loose->items, loose->count, sizeof(struct fc_desc_charge), compare_charges);
-    fc_desc_unique(d, loose, sizeof(struct fc_desc_charge), compare_charges);
+    fc_desc_unique(describer, loose, sizeof(struct fc_desc_charge), compare_charges);
 
     const struct fc_desc_charge *all = loose->items;
     for (uint32_t i = 0; i < loose->count; i++)
         if (i == 0 || compare_kinds(&all[i - 1], &all[i]) != 0)
-            fc_desc_append(d, &cheapest, &all[i], sizeof *all);
-    add_plan(d, plans, name, cheapest);
+            fc_desc_append(describer, &cheapest, &all[i], sizeof *all);
+    add_plan(describer, plans, name, cheapest);
 
-    for (uint32_t i = 1, kind = 0; i < loose->count && d->budget > 0 && !d->failed; i++) {
+    for (uint32_t i = 1, kind = 0; i < loose->count && describer->budget > 0 && !describer->failed;
+         i++) {
         if (compare_kinds(&all[i - 1], &all[i]) != 0) {
             kind++;
             continue;
         }
         if (!all[i].amount || !cheapest.items)
             continue;
-        struct fc_desc_charge *charges = fc_desc_take(d, cheapest.count * sizeof *charges);
+        struct fc_desc_charge *charges = fc_desc_take(describer, cheapest.count * sizeof *charges);
         if (charges) {
             memcpy(charges, cheapest.items, cheapest.count * sizeof *charges);
             charges[kind] = all[i];
-            add_plan(d, plans, name,
+            add_plan(describer, plans, name,
                      (struct fc_desc_list){.items = charges, .count = cheapest.count});
         }
     }
@@ -95,12 +96,12 @@ static void plan_loose_charges(struct fc_describer *d, struct fc_desc_list *loos
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-static void add_charge(struct fc_describer *d, struct fc_desc_list *charges,
+static void add_charge(struct fc_describer *describer, struct fc_desc_list *charges,
                        struct fc_desc_charge charge)
 {
-    fc_desc_charge_complete(d, &charge);
-    fc_desc_append(d, charges, &charge, sizeof charge);
-    d->budget -= 4; /* a charge costs as much as four short objects */
+    fc_desc_charge_complete(describer, &charge);
+    fc_desc_append(describer, charges, &charge, sizeof charge);
+    describer->budget -= 4; /* a charge costs as much as four short objects */
 }
 
 /* Whether one of the charges has the wanted amount, and also its type and unit if it has a type: a
@@ -119,131 +120,136 @@ static bool has_amount(const struct fc_desc_charge *charges, uint32_t count,
 }
 
 /* Whether an offer's own price only repeats one of its detailed prices, as it often does. */
-static bool is_repeated(struct fc_describer *d, const struct prices *inner,
+static bool is_repeated(struct fc_describer *describer, const struct prices *inner,
                         struct fc_desc_charge own)
 {
     const struct fc_desc_plan *plans = inner->plans.items;
-    fc_desc_charge_complete(d, &own);
+    fc_desc_charge_complete(describer, &own);
     bool repeated = own.is_number && has_amount(inner->loose.items, inner->loose.count, &own);
     for (uint32_t i = 0; own.is_number && !repeated && i < inner->plans.count; i++)
         repeated = has_amount(plans[i].charges, plans[i].count, &own);
     return repeated;
 }
 
-static void read_prices(struct fc_describer *d, const struct fc_desc_node *node,
+static void read_prices(struct fc_describer *describer, const struct fc_desc_node *node,
                         const struct fc_desc_charge *outer, unsigned levels, struct prices *out);
 
 /* Reads the nodes that a property leads to. Those without an amount complete `own`, or else are
  * charges whose amount is in another document. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void read_linked(struct fc_describer *d, struct fc_desc_objects links,
+static void read_linked(struct fc_describer *describer, struct fc_desc_objects links,
                         struct fc_desc_charge *own, unsigned levels, struct prices *out)
 {
-    for (uint32_t i = 0; i < links.count && d->budget > 0; i++) {
+    for (uint32_t i = 0; i < links.count && describer->budget > 0; i++) {
         const enum fc_property property = links.items[i].property;
-        const struct fc_desc_node *node = fc_desc_node_of(d, &links.items[i]);
+        const struct fc_desc_node *node = fc_desc_node_of(describer, &links.items[i]);
         const uint32_t count_before = out->plans.count + out->loose.count;
-        if (node == d->main || fc_desc_lifecycle(d, node))
+        if (node == describer->main || fc_desc_lifecycle(describer, node))
             continue;
 
         if (node && levels > 0 && property == FC_PROP_PLAN) {
             struct prices offer = {.plans = out->plans};
-            read_prices(d, node, own, levels - 1, &offer);
+            read_prices(describer, node, own, levels - 1, &offer);
             if (offer.loose.count > 0)
-                plan_loose_charges(d, &offer.loose, fc_desc_first(d, node, FC_PROP_TITLE),
-                                   &offer.plans);
+                plan_loose_charges(describer, &offer.loose,
+                                   fc_desc_first(describer, node, FC_PROP_TITLE), &offer.plans);
             out->plans = offer.plans;
         } else if (node && levels > 0) {
-            read_prices(d, node, own, levels - 1, out);
+            read_prices(describer, node, own, levels - 1, out);
         }
         if (out->plans.count + out->loose.count > count_before)
             continue;
 
         /* The link gave no price. */
         if (own->amount && node) {
-            const struct fc_desc_charge details = fc_desc_read_charge(d, node);
+            const struct fc_desc_charge details = fc_desc_read_charge(describer, node);
             fc_desc_charge_inherit(own, &details);
         } else if (!own->amount &&
                    (property == FC_PROP_OFFER || property == FC_PROP_PRICE_COMPONENT)) {
-            add_charge(d, &out->loose, (struct fc_desc_charge){0});
+            add_charge(describer, &out->loose, (struct fc_desc_charge){0});
         }
     }
 }
 
-static void append_all(struct fc_describer *d, struct fc_desc_list *to, const void *items,
+static void append_all(struct fc_describer *describer, struct fc_desc_list *to, const void *items,
                        uint32_t count, size_t bytes)
 {
     for (uint32_t i = 0; i < count; i++)
-        fc_desc_append(d, to, (const char *)items + (i * bytes), bytes);
+        fc_desc_append(describer, to, (const char *)items + (i * bytes), bytes);
 }
 
 /* Adds to `out` the node's own price and those of the nodes below it. `outer` is the parent's
  * price. The node inherits its currency, and also its unit and type unless the parent has a
  * different amount. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void read_prices(struct fc_describer *d, const struct fc_desc_node *node,
+static void read_prices(struct fc_describer *describer, const struct fc_desc_node *node,
                         const struct fc_desc_charge *outer, unsigned levels, struct prices *out)
 {
-    struct fc_desc_charge own = fc_desc_read_charge(d, node);
+    struct fc_desc_charge own = fc_desc_read_charge(describer, node);
     struct prices inner = {0}, bundle = {0};
     const struct fc_desc_charge currency_only = {.currency = outer->currency};
     const bool repeats_outer = !outer->amount || fc_desc_compare(outer->amount, own.amount) == 0;
     fc_desc_charge_inherit(&own, repeats_outer ? outer : &currency_only);
 
     /* The components of a bundle are all due, so they form one plan. */
-    read_linked(d, fc_desc_all(d, node, FC_PROP_PRICE_COMPONENT), &own, levels, &bundle);
+    read_linked(describer, fc_desc_all(describer, node, FC_PROP_PRICE_COMPONENT), &own, levels,
+                &bundle);
     const struct fc_desc_plan *nested = bundle.plans.items;
     for (uint32_t i = 0; i < bundle.plans.count; i++)
-        append_all(d, &bundle.loose, nested[i].charges, nested[i].count, sizeof own);
+        append_all(describer, &bundle.loose, nested[i].charges, nested[i].count, sizeof own);
     if (bundle.loose.count > 0)
-        add_plan(d, &inner.plans, fc_desc_first(d, node, FC_PROP_TITLE), bundle.loose);
+        add_plan(describer, &inner.plans, fc_desc_first(describer, node, FC_PROP_TITLE),
+                 bundle.loose);
     const bool is_bundle = inner.plans.count > 0; /* its own price is a total at best */
 
     for (const enum fc_property *property = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER, FC_PROP_PRICING);
          *property; property++)
-        read_linked(d, fc_desc_all(d, node, *property), &own, levels, &inner);
-    if (own.amount && !is_bundle && !is_repeated(d, &inner, own))
-        add_charge(d, &inner.loose, own);
+        read_linked(describer, fc_desc_all(describer, node, *property), &own, levels, &inner);
+    if (own.amount && !is_bundle && !is_repeated(describer, &inner, own))
+        add_charge(describer, &inner.loose, own);
 
-    append_all(d, &out->plans, inner.plans.items, inner.plans.count, sizeof *nested);
-    append_all(d, &out->loose, inner.loose.items, inner.loose.count, sizeof own);
+    append_all(describer, &out->plans, inner.plans.items, inner.plans.count, sizeof *nested);
+    append_all(describer, &out->loose, inner.loose.items, inner.loose.count, sizeof own);
 }
 
 /* "payAmount" of a duty to pay (ODRL 2.2, section 3.3), with its unit. */
-static bool find_payment(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+static bool find_payment(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
-    const char *left = fc_desc_first(d, node, FC_PROP_LEFT_OPERAND);
+    const char *left = fc_desc_first(describer, node, FC_PROP_LEFT_OPERAND);
     if (!left || strcmp(fc_iri_local(left), "payAmount") != 0)
         return false;
-    struct fc_desc_charge charge = {.amount = fc_desc_first(d, node, FC_PROP_RIGHT_OPERAND),
-                                    .currency = fc_desc_first(d, d->main, FC_PROP_CURRENCY)};
+    struct fc_desc_charge charge = {
+        .amount = fc_desc_first(describer, node, FC_PROP_RIGHT_OPERAND),
+        .currency = fc_desc_first(describer, describer->main, FC_PROP_CURRENCY)};
     if (!charge.currency)
-        charge.currency = fc_desc_first(d, node, FC_PROP_UNIT);
+        charge.currency = fc_desc_first(describer, node, FC_PROP_UNIT);
     if (charge.amount)
-        add_charge(d, ctx, charge);
+        add_charge(describer, ctx, charge);
     return charge.amount != NULL;
 }
 
-static struct fc_desc_list read_plans(struct fc_describer *d)
+static struct fc_desc_list read_plans(struct fc_describer *describer)
 {
     struct prices prices = {0};
-    read_prices(d, d->main, &(struct fc_desc_charge){0}, PRICE_LEVELS_MAX, &prices);
-    if (prices.plans.count + prices.loose.count == 0 && d->dialect == &fc_vocabulary_ocean) {
-        const struct fc_desc_list listed = fc_ocean_service_prices(d);
+    read_prices(describer, describer->main, &(struct fc_desc_charge){0}, PRICE_LEVELS_MAX, &prices);
+    if (prices.plans.count + prices.loose.count == 0 &&
+        describer->dialect == &fc_vocabulary_ocean) {
+        const struct fc_desc_list listed = fc_ocean_service_prices(describer);
         const struct fc_desc_charge *charges = listed.items;
         for (uint32_t i = 0; i < listed.count; i++)
-            add_charge(d, &prices.loose, charges[i]);
+            add_charge(describer, &prices.loose, charges[i]);
     }
-    if (prices.plans.count + prices.loose.count == 0 && fc_desc_has(d->main, FC_PROP_POLICY)) {
+    if (prices.plans.count + prices.loose.count == 0 &&
+        fc_desc_has(describer->main, FC_PROP_POLICY)) {
         const enum fc_property *via =
             FC_PROPS(FC_PROP_POLICY, FC_PROP_PERMISSION, FC_PROP_OBLIGATION, FC_PROP_CONSTRAINT,
                      FC_PROP_ACTION);
         const struct fc_desc_search search = {
             .via = via, .read = find_payment, .ctx = &prices.loose, .hops = 6, .all = true};
-        fc_desc_search(d, d->main, &search);
+        fc_desc_search(describer, describer->main, &search);
     }
     if (prices.loose.count > 0)
-        plan_loose_charges(d, &prices.loose, NULL, &prices.plans);
+        plan_loose_charges(describer, &prices.loose, NULL, &prices.plans);
     return prices.plans;
 }
 
@@ -316,38 +322,42 @@ static struct fc_desc_plans sort_plans(struct fc_desc_list plans)
 
 /* Sets the flag at `ctx`, and returns whether the node states it. If the main subject's price type
  * is "free", its prices are dropped with a warning. */
-static bool read_free_flag(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+static bool read_free_flag(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
-    struct fc_description *about = d->about;
+    struct fc_description *about = describer->about;
     enum fc_desc_flag *flag = ctx;
-    const char *type = fc_desc_first(d, node, FC_PROP_PRICE_TYPE);
+    const char *type = fc_desc_first(describer, node, FC_PROP_PRICE_TYPE);
     const char *amount = about->main_charge ? about->main_charge->amount : NULL;
     bool has_cost = amount && strpbrk(amount, "123456789");
     bool is_free = type && strcasecmp(type, "free") == 0;
-    if (is_free && has_cost && node == d->main) { /* Simpl's form requires an amount in any case */
-        fc_desc_add_string(
-            d, &d->warnings,
-            fc_desc_printf(d, "the price type is \"free\", so the price %s is ignored", amount));
+    if (is_free && has_cost &&
+        node == describer->main) { /* Simpl's form requires an amount in any case */
+        fc_desc_add_string(describer, &describer->warnings,
+                           fc_desc_printf(describer,
+                                          "the price type is \"free\", so the price %s is ignored",
+                                          amount));
         about->plans = (struct fc_desc_plans){0};
         about->main_charge = NULL;
         has_cost = false;
     }
-    *flag = is_free && !has_cost ? FC_DESC_YES : fc_desc_flag(fc_desc_first(d, node, FC_PROP_FREE));
+    *flag = is_free && !has_cost ? FC_DESC_YES
+                                 : fc_desc_flag(fc_desc_first(describer, node, FC_PROP_FREE));
     return *flag != FC_DESC_UNKNOWN;
 }
 
 /* Returns the URL or text of the pricing information, or NULL. */
-static const char *details_of(struct fc_describer *d)
+static const char *details_of(struct fc_describer *describer)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PRICING);
+    struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_PRICING);
     struct fc_desc_list addresses = {0};
-    fc_desc_add_addresses(d, &addresses, d->main, FC_PROPS(FC_PROP_PRICING), false);
+    fc_desc_add_addresses(describer, &addresses, describer->main, FC_PROPS(FC_PROP_PRICING), false);
     if (addresses.count > 0 && objects.count > 0) {
         const char *address = *(const char **)addresses.items;
         if (fc_iri_ok(address) || !fc_desc_has(objects.items[0].node, FC_PROP_URL))
             return address;
     }
-    return objects.count > 0 ? fc_desc_first(d, objects.items[0].node, FC_PROP_DESCRIPTION) : NULL;
+    return objects.count > 0 ? fc_desc_first(describer, objects.items[0].node, FC_PROP_DESCRIPTION)
+                             : NULL;
 }
 
 static bool mentions_price(const struct fc_desc_node *node)
@@ -361,22 +371,22 @@ static bool mentions_price(const struct fc_desc_node *node)
     return false;
 }
 
-void fc_describe_price(struct fc_describer *d)
+void fc_describe_price(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
-    if (!mentions_price(d->main) && d->dialect != &fc_vocabulary_ocean)
+    struct fc_description *about = describer->about;
+    if (!mentions_price(describer->main) && describer->dialect != &fc_vocabulary_ocean)
         return;
-    about->plans = sort_plans(read_plans(d));
+    about->plans = sort_plans(read_plans(describer));
     about->main_charge = main_charge_of(about->plans);
     const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER),
                                           .read = read_free_flag,
                                           .ctx = &about->free,
                                           .hops = 2};
-    fc_desc_search(d, d->main, &search);
+    fc_desc_search(describer, describer->main, &search);
 
     const struct fc_desc_charge *charge = about->main_charge;
     if (charge)
         about->price =
             (struct fc_desc_price){charge->amount, charge->currency, charge->written_unit, NULL};
-    about->price.details = details_of(d);
+    about->price.details = details_of(describer);
 }

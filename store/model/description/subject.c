@@ -34,87 +34,93 @@ static enum fc_term_class class_of(const struct fc_desc_node *node,
     return node->class;
 }
 
-static bool has_entry_key(const struct fc_describer *d, const struct fc_desc_node *node)
+static bool has_entry_key(const struct fc_describer *describer, const struct fc_desc_node *node)
 {
-    return node && d->statements->key && fc_desc_compare(fc_desc_id(node), d->statements->key) == 0;
+    return node && describer->statements->key &&
+           fc_desc_compare(fc_desc_id(node), describer->statements->key) == 0;
 }
 
 /* Ranks a candidate for the main subject; lower is better. Having the entry's key breaks a tie.
  * Outside credentials, it also lifts a node of unknown class to the rank of a participant. */
-static unsigned rank_of(const struct fc_describer *d, const struct fc_desc_node *node,
+static unsigned rank_of(const struct fc_describer *describer, const struct fc_desc_node *node,
                         const struct fc_desc_node *credential, enum fc_term_class class)
 {
     unsigned rank = classes[class].rank;
-    if (!credential && has_entry_key(d, node) && class == FC_CLASS_UNKNOWN)
+    if (!credential && has_entry_key(describer, node) && class == FC_CLASS_UNKNOWN)
         rank = classes[FC_CLASS_PARTICIPANT].rank;
-    const bool matches_key = has_entry_key(d, node) || has_entry_key(d, credential);
+    const bool matches_key = has_entry_key(describer, node) || has_entry_key(describer, credential);
     return (2 * rank) + (matches_key ? 0 : 1);
 }
 
-void fc_describe_kind(struct fc_describer *d)
+void fc_describe_kind(struct fc_describer *describer)
 {
-    const struct fc_statements *statements = d->statements;
+    const struct fc_statements *statements = describer->statements;
     unsigned best = UINT32_MAX;
-    assert(d->nodes);
-    d->class = FC_CLASS_UNKNOWN;
+    assert(describer->nodes);
+    describer->class = FC_CLASS_UNKNOWN;
     for (uint32_t i = 0; i < statements->subject_count; i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
-        struct fc_desc_node *node = &d->nodes[subject->node->number];
+        struct fc_desc_node *node = &describer->nodes[subject->node->number];
         struct fc_desc_node *credential =
-            subject->credential ? &d->nodes[subject->credential->number] : NULL;
+            subject->credential ? &describer->nodes[subject->credential->number] : NULL;
         enum fc_term_class class = class_of(node, credential);
-        unsigned rank = rank_of(d, node, credential, class);
+        unsigned rank = rank_of(describer, node, credential, class);
         if (rank < best) {
             best = rank;
-            d->main = node;
-            d->credential = credential;
-            d->class = class;
+            describer->main = node;
+            describer->credential = credential;
+            describer->class = class;
         }
     }
 
     /* Plain JSON, as from the API of a portal, has files but no class. */
-    if (d->class == FC_CLASS_UNKNOWN && !d->credential &&
-        fc_desc_has(d->main, FC_PROP_DISTRIBUTION) && d->main->source->type_count == 0) {
-        d->class = FC_CLASS_DATA_PRODUCT;
+    if (describer->class == FC_CLASS_UNKNOWN && !describer->credential &&
+        fc_desc_has(describer->main, FC_PROP_DISTRIBUTION) &&
+        describer->main->source->type_count == 0) {
+        describer->class = FC_CLASS_DATA_PRODUCT;
     }
 
-    d->about->kind = classes[d->class].kind;
-    const bool is_credential = d->main ? d->credential != NULL : statements->credential_count > 0;
+    describer->about->kind = classes[describer->class].kind;
+    const bool is_credential =
+        describer->main ? describer->credential != NULL : statements->credential_count > 0;
     if (statements->did)
-        d->about->kind = "did";
-    else if (d->class == FC_CLASS_UNKNOWN && is_credential)
-        d->about->kind = "credential";
+        describer->about->kind = "did";
+    else if (describer->class == FC_CLASS_UNKNOWN && is_credential)
+        describer->about->kind = "credential";
 }
 
 /* An offer's document may also describe what the offer refers to, such as its catalogue or a
  * dataset that it serves. The offer that has the entry's key is then the main subject. */
-static void prefer_own_subject(struct fc_describer *d)
+static void prefer_own_subject(struct fc_describer *describer)
 {
-    const struct fc_statements *statements = d->statements;
-    for (uint32_t i = 0; !d->credential && i < statements->subject_count; i++) {
-        struct fc_desc_node *node = &d->nodes[statements->subjects[i].node->number];
+    const struct fc_statements *statements = describer->statements;
+    for (uint32_t i = 0; !describer->credential && i < statements->subject_count; i++) {
+        struct fc_desc_node *node = &describer->nodes[statements->subjects[i].node->number];
         const char *kind = classes[node->class].kind;
-        if (has_entry_key(d, node) && !statements->subjects[i].credential && !statements->did &&
-            fc_document_is_offer(fc_span_str(kind))) {
-            d->main = node;
-            d->class = node->class;
-            d->about->kind = kind;
+        if (has_entry_key(describer, node) && !statements->subjects[i].credential &&
+            !statements->did && fc_document_is_offer(fc_span_str(kind))) {
+            describer->main = node;
+            describer->class = node->class;
+            describer->about->kind = kind;
             return;
         }
     }
 }
 
 /* Scores a credential by what its issuer states about the main subject; higher is better. */
-static unsigned credential_score(struct fc_describer *d, const struct fc_stmt_node *credential)
+static unsigned credential_score(struct fc_describer *describer,
+                                 const struct fc_stmt_node *credential)
 {
     enum { STATES_ANYTHING = 1, IS_HOLDER = 2, STATES_PROVIDER = 4, STATES_NAME = 8 };
     const uint32_t bit = fc_stmt_issuer_bit(credential);
-    const char *holder = fc_stmt_text(fc_stmt_values_named(d->statements->presentation, "holder"));
+    const char *holder =
+        fc_stmt_text(fc_stmt_values_named(describer->statements->presentation, "holder"));
     const char *issuer = fc_stmt_text(fc_stmt_values_named(credential, "issuer"));
     unsigned score = 0;
-    for (const struct fc_stmt_property *property = d->main->source->properties; property;
+    for (const struct fc_stmt_property *property = describer->main->source->properties; property;
          property = property->next) {
-        const enum fc_property meaning = fc_desc_cache_property(d->cache, &property->name).property;
+        const enum fc_property meaning =
+            fc_desc_cache_property(describer->cache, &property->name).property;
         for (const struct fc_stmt_value *value = property->values; value; value = value->next) {
             if (!(value->issuers & bit))
                 continue;
@@ -131,34 +137,34 @@ static unsigned credential_score(struct fc_describer *d, const struct fc_stmt_no
 }
 
 /* Several credentials may be about the main subject. Chooses the one with the best score. */
-static void choose_credential(struct fc_describer *d)
+static void choose_credential(struct fc_describer *describer)
 {
     enum { CREDENTIALS_TRIED = 64 };
-    const struct fc_statements *statements = d->statements;
-    unsigned best = credential_score(d, d->credential->source);
+    const struct fc_statements *statements = describer->statements;
+    unsigned best = credential_score(describer, describer->credential->source);
     for (uint32_t i = 0, tried = 0; i < statements->subject_count && tried < CREDENTIALS_TRIED;
          i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
-        if (subject->node != d->main->source || !subject->credential)
+        if (subject->node != describer->main->source || !subject->credential)
             continue;
-        if (class_of(&d->nodes[subject->node->number], &d->nodes[subject->credential->number]) !=
-            d->class)
+        if (class_of(&describer->nodes[subject->node->number],
+                     &describer->nodes[subject->credential->number]) != describer->class)
             continue;
-        const unsigned score = credential_score(d, subject->credential);
+        const unsigned score = credential_score(describer, subject->credential);
         tried++;
         if (score > best) {
             best = score;
-            d->credential = &d->nodes[subject->credential->number];
+            describer->credential = &describer->nodes[subject->credential->number];
         }
     }
 }
 
 /* If the chosen credential's issuer states anything about a node, removes what others state about
  * it. The issuers of the remaining nodes, credentials aside, are listed in `other_issuers`. */
-static void keep_to_one_issuer(struct fc_describer *d)
+static void keep_to_one_issuer(struct fc_describer *describer)
 {
-    const struct fc_statements *statements = d->statements;
-    const uint32_t own_issuer = fc_stmt_issuer_bit(d->credential->source);
+    const struct fc_statements *statements = describer->statements;
+    const uint32_t own_issuer = fc_stmt_issuer_bit(describer->credential->source);
     uint32_t other_issuers = 0;
     for (uint32_t i = 0; i < statements->node_count; i++) {
         const uint32_t issuers = fc_stmt_issuers_of(statements->nodes[i]);
@@ -171,9 +177,9 @@ static void keep_to_one_issuer(struct fc_describer *d)
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < statements->issuer_count; i++)
         if ((other_issuers & (1U << i)) && statements->issuers[i][0])
-            fc_desc_add_string(d, &names, statements->issuers[i]);
-    d->about->other_issuers = fc_desc_strings_of(d, &names);
-    fc_desc_map_again(d);
+            fc_desc_add_string(describer, &names, statements->issuers[i]);
+    describer->about->other_issuers = fc_desc_strings_of(describer, &names);
+    fc_desc_map_again(describer);
 }
 
 /* -- kinds that signed rules do not know ------------------------------------------------------- */
@@ -216,22 +222,22 @@ static enum fc_term_class envited_x_class(const struct fc_desc_node *asset)
 }
 
 /* Sets the dialect, and returns the class that it gives the subject. */
-static enum fc_term_class recognise_dialect(struct fc_describer *d)
+static enum fc_term_class recognise_dialect(struct fc_describer *describer)
 {
-    enum fc_term_class class = ocean_class(d->main->source);
+    enum fc_term_class class = ocean_class(describer->main->source);
     if (class != FC_CLASS_UNKNOWN) {
-        d->dialect = &fc_vocabulary_ocean;
+        describer->dialect = &fc_vocabulary_ocean;
         return class;
     }
-    class = envited_x_class(d->main);
+    class = envited_x_class(describer->main);
     if (class != FC_CLASS_UNKNOWN)
-        d->dialect = &fc_vocabulary_envited_x;
+        describer->dialect = &fc_vocabulary_envited_x;
     return class;
 }
 
 /* Guesses the class of a subject that has no known one, from the name of its class in any
  * namespace, or from its members. */
-static enum fc_term_class guess_class(const struct fc_describer *d)
+static enum fc_term_class guess_class(const struct fc_describer *describer)
 {
     static const struct {
         const char *name;
@@ -244,12 +250,13 @@ static enum fc_term_class guess_class(const struct fc_describer *d)
                  {"SoftwareSourceCode", FC_CLASS_PRODUCT}, /* CodeMeta */
                  {"WebAPI", FC_CLASS_API},
                  {"Offering", FC_CLASS_RESOURCE}}; /* SEDIMARK */
-    const struct fc_stmt_node *subject = d->main->source;
-    if (d->statements->is_product_offering)
+    const struct fc_stmt_node *subject = describer->main->source;
+    if (describer->statements->is_product_offering)
         return FC_CLASS_SERVICE;
-    if (!d->credential && fc_stmt_values_named(subject, "serviceName")) /* the UK's G-Cloud */
+    if (!describer->credential &&
+        fc_stmt_values_named(subject, "serviceName")) /* the UK's G-Cloud */
         return FC_CLASS_SERVICE;
-    if (!fc_desc_has(d->main, FC_PROP_TITLE))
+    if (!fc_desc_has(describer->main, FC_PROP_TITLE))
         return FC_CLASS_UNKNOWN;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         if (fc_stmt_has_type_named(subject, names[i].name))
@@ -258,36 +265,37 @@ static enum fc_term_class guess_class(const struct fc_describer *d)
 }
 
 /* Refines the result of fc_describe_kind, which must stay the same in all releases. */
-static void correct_kind(struct fc_describer *d)
+static void correct_kind(struct fc_describer *describer)
 {
-    const bool is_unknown = d->class == FC_CLASS_UNKNOWN;
+    const bool is_unknown = describer->class == FC_CLASS_UNKNOWN;
     enum fc_term_class class = FC_CLASS_UNKNOWN;
-    if (is_unknown || d->class == FC_CLASS_SERVICE)
-        class = recognise_dialect(d);
-    if (is_unknown && !d->dialect && !d->statements->did)
-        class = guess_class(d);
+    if (is_unknown || describer->class == FC_CLASS_SERVICE)
+        class = recognise_dialect(describer);
+    if (is_unknown && !describer->dialect && !describer->statements->did)
+        class = guess_class(describer);
     if (is_unknown && class != FC_CLASS_UNKNOWN) {
-        d->class = class;
-        d->about->kind = classes[class].kind;
+        describer->class = class;
+        describer->about->kind = classes[class].kind;
     }
-    if (d->dialect)
-        fc_desc_map_again(d);
+    if (describer->dialect)
+        fc_desc_map_again(describer);
 }
 
-void fc_describe_subject(struct fc_describer *d)
+void fc_describe_subject(struct fc_describer *describer)
 {
-    const struct fc_statements *statements = d->statements;
-    fc_describe_kind(d);
-    if (d->main)
-        prefer_own_subject(d);
-    if (d->main && d->credential && (statements->issuer_count > 1 || statements->presentation)) {
-        choose_credential(d);
-        keep_to_one_issuer(d);
+    const struct fc_statements *statements = describer->statements;
+    fc_describe_kind(describer);
+    if (describer->main)
+        prefer_own_subject(describer);
+    if (describer->main && describer->credential &&
+        (statements->issuer_count > 1 || statements->presentation)) {
+        choose_credential(describer);
+        keep_to_one_issuer(describer);
     }
-    if (d->main)
-        correct_kind(d);
-    d->about->node = d->main ? d->main->source : NULL;
-    d->about->credential = d->credential ? d->credential->source : NULL;
+    if (describer->main)
+        correct_kind(describer);
+    describer->about->node = describer->main ? describer->main->source : NULL;
+    describer->about->credential = describer->credential ? describer->credential->source : NULL;
 }
 
 bool fc_document_is_offer(struct fc_span kind)
