@@ -3,138 +3,147 @@
 #include "store/model/document/text.h"
 #include "store/util/text.h"
 
-char *fc_summary_text(struct fc_describer *d, const char *text, size_t bytes_max)
+char *fc_summary_text(struct fc_describer *describer, const char *text, size_t bytes_max)
 {
     size_t len = text ? strnlen(text, bytes_max + 1) : 0;
     if (len > bytes_max)
-        return fc_desc_copy(d, text, fc_utf8_fit(fc_span(text, len), bytes_max));
+        return fc_desc_copy(describer, text, fc_utf8_fit(fc_span(text, len), bytes_max));
     /* NOLINTNEXTLINE(performance-no-int-to-ptr): the summary shares the description's strings */
     return (char *)(uintptr_t)text;
 }
 
-static char *field_text(struct fc_describer *d, const char *text)
+static char *field_text(struct fc_describer *describer, const char *text)
 {
-    return fc_summary_text(d, text, FC_SUMMARY_FIELD_BYTES_MAX);
+    return fc_summary_text(describer, text, FC_SUMMARY_FIELD_BYTES_MAX);
 }
 
-static const char *text_in_own_language(const struct fc_describer *d, struct fc_desc_texts texts)
+static const char *text_in_own_language(const struct fc_describer *describer,
+                                        struct fc_desc_texts texts)
 {
-    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, d->about->language);
+    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, describer->about->language);
     return text ? text->text : NULL;
 }
 
-const char *fc_summary_label(const struct fc_describer *d, const struct fc_desc_value *value)
+const char *fc_summary_label(const struct fc_describer *describer,
+                             const struct fc_desc_value *value)
 {
-    const struct fc_desc_text *label = fc_desc_text_for(value->labels, "en", d->about->language);
+    const struct fc_desc_text *label =
+        fc_desc_text_for(value->labels, "en", describer->about->language);
     if (label)
         return label->text;
     return value->iri ? value->iri : value->code->code;
 }
 
-static void add_word(struct fc_describer *d, struct fc_desc_list *words, const char *text)
+static void add_word(struct fc_describer *describer, struct fc_desc_list *words, const char *text)
 {
     bool is_iri = text && fc_iri_ok(text);
     fc_desc_add_string(
-        d, words,
-        fc_summary_text(d, text, is_iri ? FC_SUMMARY_FIELD_BYTES_MAX : FC_SUMMARY_WORD_BYTES_MAX));
+        describer, words,
+        fc_summary_text(describer, text,
+                        is_iri ? FC_SUMMARY_FIELD_BYTES_MAX : FC_SUMMARY_WORD_BYTES_MAX));
 }
 
-static char **finish_words(struct fc_describer *d, struct fc_desc_list *words, uint32_t *count)
+static char **finish_words(struct fc_describer *describer, struct fc_desc_list *words,
+                           uint32_t *count)
 {
-    *count = fc_desc_strings_of(d, words).count;
+    *count = fc_desc_strings_of(describer, words).count;
     return (char **)words->items;
 }
 
-static void fill_lists(struct fc_describer *d, struct fc_document *out)
+static void fill_lists(struct fc_describer *describer, struct fc_document *out)
 {
-    const struct fc_description *about = d->about;
+    const struct fc_description *about = describer->about;
     struct fc_desc_list themes = {0};
     struct fc_desc_list labels = {0};
     for (uint32_t i = 0; i < about->themes.count; i++)
-        add_word(d, &themes, fc_summary_label(d, &about->themes.items[i]));
+        add_word(describer, &themes, fc_summary_label(describer, &about->themes.items[i]));
     for (uint32_t i = 0; i < about->hvd_categories.count; i++)
-        add_word(d, &themes, fc_summary_label(d, &about->hvd_categories.items[i]));
+        add_word(describer, &themes, fc_summary_label(describer, &about->hvd_categories.items[i]));
     for (uint32_t i = 0; i < about->certifications.count; i++)
-        add_word(d, &labels, fc_summary_label(d, &about->certifications.items[i]));
-    out->themes = finish_words(d, &themes, &out->theme_count);
-    out->labels = finish_words(d, &labels, &out->label_count);
+        add_word(describer, &labels, fc_summary_label(describer, &about->certifications.items[i]));
+    out->themes = finish_words(describer, &themes, &out->theme_count);
+    out->labels = finish_words(describer, &labels, &out->label_count);
 }
 
 /* The subject's own licences, else all those of its distributions, separated by commas. */
-static const char *license_of(struct fc_describer *d)
+static const char *license_of(struct fc_describer *describer)
 {
-    const struct fc_description *about = d->about;
+    const struct fc_description *about = describer->about;
     struct fc_desc_values licenses =
         about->own_licenses.count > 0 ? about->own_licenses : about->licenses;
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < licenses.count; i++) {
         const struct fc_desc_value *license = &licenses.items[i];
-        fc_desc_add_string(d, &names, license->iri ? license->iri : fc_summary_label(d, license));
+        fc_desc_add_string(describer, &names,
+                           license->iri ? license->iri : fc_summary_label(describer, license));
     }
-    return fc_desc_join(d, fc_desc_strings_of(d, &names), ", ");
+    return fc_desc_join(describer, fc_desc_strings_of(describer, &names), ", ");
 }
 
-static bool find_address(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
+static bool find_address(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     struct fc_desc_list *list = ctx;
     const enum fc_property *property =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_API_DESCRIPTION, FC_PROP_ACCESS_URL,
                  FC_PROP_DOWNLOAD_URL, FC_PROP_LANDING_PAGE);
-    if (node != d->main && fc_desc_lifecycle(d, node)) /* a file that is no longer current */
+    if (node != describer->main &&
+        fc_desc_lifecycle(describer, node)) /* a file that is no longer current */
         return false;
     for (; *property && list->count == 0; property++) {
         const bool web_only = *property == FC_PROP_API_DESCRIPTION;
-        fc_desc_add_addresses(d, list, node, FC_PROPS(*property), web_only);
+        fc_desc_add_addresses(describer, list, node, FC_PROPS(*property), web_only);
     }
     return list->count > 0;
 }
 
 /* Any address at which the offer can be reached. */
-static const char *endpoint_of(struct fc_describer *d)
+static const char *endpoint_of(struct fc_describer *describer)
 {
     struct fc_desc_list list = {0};
     const struct fc_desc_search search = {.via = FC_PROPS(FC_PROP_SERVICE, FC_PROP_DISTRIBUTION),
                                           .read = find_address,
                                           .ctx = &list,
                                           .hops = 2};
-    fc_desc_search(d, d->main, &search);
+    fc_desc_search(describer, describer->main, &search);
     return list.count > 0 ? *(const char **)list.items : NULL;
 }
 
 /* Returns the node's IRI, unless that is a data: URL with an enveloped credential. */
-static const char *iri_of(struct fc_describer *d, struct fc_desc_node *node)
+static const char *iri_of(struct fc_describer *describer, struct fc_desc_node *node)
 {
-    const char *iri = fc_desc_iri(d, &(struct fc_desc_object){.node = node});
+    const char *iri = fc_desc_iri(describer, &(struct fc_desc_object){.node = node});
     return iri && fc_jwt_in_data_url(iri).len == 0 ? iri : NULL;
 }
 
-static void fill_subjects(struct fc_describer *d, struct fc_document *out)
+static void fill_subjects(struct fc_describer *describer, struct fc_document *out)
 {
     for (uint32_t i = 0;
-         i < d->statements->subject_count && out->subject_count < FC_DOCUMENT_SUBJECTS_MAX; i++) {
-        const char *iri = iri_of(d, &d->nodes[d->statements->subjects[i].node->number]);
+         i < describer->statements->subject_count && out->subject_count < FC_DOCUMENT_SUBJECTS_MAX;
+         i++) {
+        const char *iri =
+            iri_of(describer, &describer->nodes[describer->statements->subjects[i].node->number]);
         bool skip = !iri || strlen(iri) > FC_KEY_BYTES_MAX;
         for (uint32_t k = 0; !skip && k < out->subject_count; k++)
             skip = strcmp(out->subjects[k], iri) == 0;
         if (!skip)
-            out->subjects[out->subject_count++] = field_text(d, iri);
+            out->subjects[out->subject_count++] = field_text(describer, iri);
     }
 }
 
 /* "tagus" and "loire" are the older and the newer release of Gaia-X. */
-static const char *format_of(const struct fc_describer *d)
+static const char *format_of(const struct fc_describer *describer)
 {
 #define IS_DCAT(id, kind, rank, dcat) dcat,
     static const bool is_dcat[] = {FC_CLASS_TABLE(IS_DCAT)};
 #undef IS_DCAT
-    const struct fc_statements *statements = d->statements;
+    const struct fc_statements *statements = describer->statements;
     if (statements->did)
         return "did";
-    if (!d->main)
+    if (!describer->main)
         return "json";
-    if (d->credential)
+    if (describer->credential)
         return fc_desc_names_context(statements, "2018/credentials/v1") ? "tagus" : "loire";
-    if (is_dcat[d->class] || fc_desc_names_context(statements, "ns/dcat#") ||
+    if (is_dcat[describer->class] || fc_desc_names_context(statements, "ns/dcat#") ||
         fc_desc_names_context(statements, "w3id.org/dspace")) {
         return "dcat";
     }
@@ -143,60 +152,64 @@ static const char *format_of(const struct fc_describer *d)
         return "tagus";
     }
     bool is_gaia_x = fc_desc_names_context(statements, "w3id.org/gaia-x");
-    for (uint32_t i = 0; i < d->main->source->type_count; i++) {
-        const char *iri = d->main->source->types[i].iri;
+    for (uint32_t i = 0; i < describer->main->source->type_count; i++) {
+        const char *iri = describer->main->source->types[i].iri;
         is_gaia_x = is_gaia_x || (iri && strstr(iri, "w3id.org/gaia-x"));
     }
     return is_gaia_x ? "loire" : "json";
 }
 
 /* A date that cannot be read is shown as it is written. */
-static char *validity_of(struct fc_describer *d, const char *date,
+static char *validity_of(struct fc_describer *describer, const char *date,
                          const enum fc_property *properties)
 {
     for (; !date && *properties; properties++) {
-        date = fc_desc_first(d, d->credential, *properties);
-        date = date ? date : fc_desc_first(d, d->main, *properties);
+        date = fc_desc_first(describer, describer->credential, *properties);
+        date = date ? date : fc_desc_first(describer, describer->main, *properties);
     }
-    return field_text(d, date);
+    return field_text(describer, date);
 }
 
-void fc_summary_fill_indexed(struct fc_describer *d, struct fc_document *out)
+void fc_summary_fill_indexed(struct fc_describer *describer, struct fc_document *out)
 {
-    const struct fc_description *about = d->about;
+    const struct fc_description *about = describer->about;
     const char *country = about->country ? about->country : about->provider.country;
-    out->kind = field_text(d, about->kind);
-    out->format = field_text(d, format_of(d));
-    if (!d->main)
+    out->kind = field_text(describer, about->kind);
+    out->format = field_text(describer, format_of(describer));
+    if (!describer->main)
         return;
-    out->subject = fc_summary_text(d, iri_of(d, d->main), FC_CONTENT_BYTES_MAX);
-    out->name = field_text(d, text_in_own_language(d, about->titles));
-    out->language = field_text(d, about->language);
-    out->issuer = field_text(d, fc_desc_first(d, d->credential, FC_PROP_ISSUER));
-    out->provider = field_text(d, about->provider.iri);
-    out->provider_name = field_text(d, text_in_own_language(d, about->provider.names));
-    out->country = field_text(d, country ? country : about->publisher.country);
+    out->subject =
+        fc_summary_text(describer, iri_of(describer, describer->main), FC_CONTENT_BYTES_MAX);
+    out->name = field_text(describer, text_in_own_language(describer, about->titles));
+    out->language = field_text(describer, about->language);
+    out->issuer =
+        field_text(describer, fc_desc_first(describer, describer->credential, FC_PROP_ISSUER));
+    out->provider = field_text(describer, about->provider.iri);
+    out->provider_name =
+        field_text(describer, text_in_own_language(describer, about->provider.names));
+    out->country = field_text(describer, country ? country : about->publisher.country);
     out->valid_from =
-        validity_of(d, about->valid_from, FC_PROPS(FC_PROP_VALID_FROM, FC_PROP_ISSUED));
-    out->valid_until = validity_of(d, about->valid_until, FC_PROPS(FC_PROP_VALID_UNTIL));
-    fill_lists(d, out);
+        validity_of(describer, about->valid_from, FC_PROPS(FC_PROP_VALID_FROM, FC_PROP_ISSUED));
+    out->valid_until = validity_of(describer, about->valid_until, FC_PROPS(FC_PROP_VALID_UNTIL));
+    fill_lists(describer, out);
 }
 
-void fc_summary_fill_rest(struct fc_describer *d, struct fc_document *out)
+void fc_summary_fill_rest(struct fc_describer *describer, struct fc_document *out)
 {
-    const struct fc_description *about = d->about;
+    const struct fc_description *about = describer->about;
     struct fc_desc_list keywords = {0};
-    out->media_type = field_text(d, d->statements->media_type);
-    out->proof = d->statements->proof;
-    fill_subjects(d, out);
-    if (!d->main)
+    out->media_type = field_text(describer, describer->statements->media_type);
+    out->proof = describer->statements->proof;
+    fill_subjects(describer, out);
+    if (!describer->main)
         return;
-    out->description = fc_summary_text(d, text_in_own_language(d, about->descriptions),
-                                       FC_SUMMARY_DESCRIPTION_BYTES_MAX);
-    out->terms = field_text(d, about->terms.count > 0 ? about->terms.items[0] : NULL);
-    out->endpoint = field_text(d, endpoint_of(d));
-    out->license = field_text(d, license_of(d));
+    out->description =
+        fc_summary_text(describer, text_in_own_language(describer, about->descriptions),
+                        FC_SUMMARY_DESCRIPTION_BYTES_MAX);
+    out->terms = field_text(describer, about->terms.count > 0 ? about->terms.items[0] : NULL);
+    out->endpoint = field_text(describer, endpoint_of(describer));
+    out->license = field_text(describer, license_of(describer));
     for (uint32_t i = 0; i < about->keywords.count; i++)
-        add_word(d, &keywords, about->keywords.items[i].text);
-    out->keywords = finish_words(d, &keywords, &out->keyword_count);
+        add_word(describer, &keywords, about->keywords.items[i].text);
+    out->keywords = finish_words(describer, &keywords, &out->keyword_count);
 }

@@ -14,7 +14,7 @@ static const char *type_among(const struct fc_stmt_node *node, const char *const
     return NULL;
 }
 
-bool fc_desc_is_part_of_offer(const struct fc_describer *d)
+bool fc_desc_is_part_of_offer(const struct fc_describer *describer)
 {
     static const char *const types[] = {"Address",
                                         "PostalAddress",
@@ -34,33 +34,34 @@ bool fc_desc_is_part_of_offer(const struct fc_describer *d)
                                         "DataTransfer",
                                         "Certification",
                                         NULL};
-    const char *id = d->main->source->id;
-    if (type_among(d->main->source, types) || type_among(d->about->credential, types))
+    const char *id = describer->main->source->id;
+    if (type_among(describer->main->source, types) ||
+        type_among(describer->about->credential, types))
         return true;
-    return d->class == FC_CLASS_UNKNOWN &&
-           (fc_desc_has(d->main, FC_PROP_PRICE_TYPE) ||
-            fc_desc_has(d->main, FC_PROP_CHARACTERISTIC) ||
+    return describer->class == FC_CLASS_UNKNOWN &&
+           (fc_desc_has(describer->main, FC_PROP_PRICE_TYPE) ||
+            fc_desc_has(describer->main, FC_PROP_CHARACTERISTIC) ||
             (id && fc_ascii_begins(fc_span_str(id), "urn:ngsi-ld:product-")));
 }
 
-static bool is_supporting(const struct fc_describer *d)
+static bool is_supporting(const struct fc_describer *describer)
 {
     static const char *const kinds[] = {"credential", "compliance", NULL};
     /* The classes before FC_CLASS_RESOURCE are services and datasets. */
-    if (d->class < FC_CLASS_RESOURCE || d->class == FC_CLASS_PARTICIPANT)
+    if (describer->class < FC_CLASS_RESOURCE || describer->class == FC_CLASS_PARTICIPANT)
         return false;
-    return fc_is_one_of(d->about->kind, kinds) || fc_desc_is_part_of_offer(d);
+    return fc_is_one_of(describer->about->kind, kinds) || fc_desc_is_part_of_offer(describer);
 }
 
 /* Whether the document has a credential that is a label or a status list. */
-static bool has_evidence(const struct fc_describer *d)
+static bool has_evidence(const struct fc_describer *describer)
 {
     static const char *const types[] = {
         "LabelCredential", "ComplianceCredential",       "compliance", "BitstringStatusList",
         "StatusList2021",  "ServiceOfferingLabelLevel1", NULL};
-    const struct fc_statements *statements = d->statements;
+    const struct fc_statements *statements = describer->statements;
     /* The classes before FC_CLASS_COMPLIANCE are offers and participants. */
-    if (statements->subject_count == 1 && d->class < FC_CLASS_COMPLIANCE)
+    if (statements->subject_count == 1 && describer->class < FC_CLASS_COMPLIANCE)
         return false;
     for (uint32_t i = 0; i < statements->subject_count; i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
@@ -71,14 +72,16 @@ static bool has_evidence(const struct fc_describer *d)
     return false;
 }
 
-static const char *address_text(struct fc_describer *d)
+static const char *address_text(struct fc_describer *describer)
 {
     struct fc_desc_list parts = {0};
-    fc_desc_add_string(d, &parts, fc_desc_first(d, d->main, FC_PROP_STREET));
-    fc_desc_add_string(d, &parts, fc_desc_first(d, d->main, FC_PROP_LOCALITY));
+    fc_desc_add_string(describer, &parts,
+                       fc_desc_first(describer, describer->main, FC_PROP_STREET));
+    fc_desc_add_string(describer, &parts,
+                       fc_desc_first(describer, describer->main, FC_PROP_LOCALITY));
     if (parts.count > 0)
-        fc_desc_add_string(d, &parts, d->about->country);
-    return fc_desc_join(d, fc_desc_strings_of(d, &parts), ", ");
+        fc_desc_add_string(describer, &parts, describer->about->country);
+    return fc_desc_join(describer, fc_desc_strings_of(describer, &parts), ", ");
 }
 
 /* Returns the node's first type other than VerifiableCredential and the like, or NULL. */
@@ -92,17 +95,17 @@ static const char *specific_type(const struct fc_stmt_node *node)
 
 /* Makes a title from the class and the country, if any: "Data portability, DE" for
  * gx:DataPortability. */
-static const char *class_text(struct fc_describer *d)
+static const char *class_text(struct fc_describer *describer)
 {
     enum { NAME_BYTES = 80 };
     char name[NAME_BYTES + 2];
     size_t len = 0;
-    const bool is_label = d->class == FC_CLASS_COMPLIANCE; /* its subject may be an offer */
-    const char *type = is_label ? specific_type(d->about->credential) : NULL;
+    const bool is_label = describer->class == FC_CLASS_COMPLIANCE; /* its subject may be an offer */
+    const char *type = is_label ? specific_type(describer->about->credential) : NULL;
     if (!type)
-        type = specific_type(d->main->source);
+        type = specific_type(describer->main->source);
     if (!type)
-        type = specific_type(d->about->credential);
+        type = specific_type(describer->about->credential);
 
     for (const char *at = type; at && *at && len < NAME_BYTES; at++) {
         const unsigned char c = (unsigned char)*at;
@@ -115,31 +118,32 @@ static const char *class_text(struct fc_describer *d)
         name[len++] = (char)(to_lower ? tolower(c) : c);
     }
 
-    const char *country = d->about->country;
+    const char *country = describer->about->country;
     if (len == 0)
         return NULL;
-    return fc_desc_printf(d, "%.*s%s%s", (int)len, name, country ? ", " : "",
+    return fc_desc_printf(describer, "%.*s%s%s", (int)len, name, country ? ", " : "",
                           country ? country : "");
 }
 
-static const char *substitute_title(struct fc_describer *d)
+static const char *substitute_title(struct fc_describer *describer)
 {
-    const struct fc_desc_certificates *certificates = &d->about->certificates;
-    if (d->class == FC_CLASS_COMPLIANCE && certificates->count == 1 && certificates->items->scheme)
+    const struct fc_desc_certificates *certificates = &describer->about->certificates;
+    if (describer->class == FC_CLASS_COMPLIANCE && certificates->count == 1 &&
+        certificates->items->scheme)
         return certificates->items->scheme->name;
-    const char *address = address_text(d);
-    return address ? address : class_text(d);
+    const char *address = address_text(describer);
+    return address ? address : class_text(describer);
 }
 
-void fc_describe_supporting(struct fc_describer *d)
+void fc_describe_supporting(struct fc_describer *describer)
 {
-    struct fc_description *about = d->about;
-    about->has_evidence = has_evidence(d);
-    about->is_supporting = is_supporting(d);
+    struct fc_description *about = describer->about;
+    about->has_evidence = has_evidence(describer);
+    about->is_supporting = is_supporting(describer);
     if (!about->is_supporting || about->titles.count > 0)
         return;
-    const char *text = substitute_title(d);
-    struct fc_desc_text *title = text ? fc_desc_take(d, sizeof *title) : NULL;
+    const char *text = substitute_title(describer);
+    struct fc_desc_text *title = text ? fc_desc_take(describer, sizeof *title) : NULL;
     if (title) {
         *title = (struct fc_desc_text){text, NULL};
         about->titles = (struct fc_desc_texts){title, 1};

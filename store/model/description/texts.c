@@ -14,11 +14,11 @@ static bool is_blank_label(const char *text)
 }
 
 /* Converts HTML and trims white space. Returns "" for a blank node's label, or if out of memory. */
-static const char *plain_text(struct fc_describer *d, const char *text, size_t len)
+static const char *plain_text(struct fc_describer *describer, const char *text, size_t len)
 {
     struct fc_span span = fc_span(text, len);
     if (fc_html_may_be(span) && !fc_iri_ok(text)) {
-        char *copy = fc_desc_copy(d, text, len);
+        char *copy = fc_desc_copy(describer, text, len);
         if (!copy)
             return "";
         bool has_escaped_tags = !memchr(text, '<', len) && memmem(text, len, "&lt;/", 5);
@@ -30,24 +30,24 @@ static const char *plain_text(struct fc_describer *d, const char *text, size_t l
     }
     span = fc_ascii_strip(span);
     text = (const char *)span.data;
-    text = text[span.len] == '\0' ? text : fc_desc_copy(d, text, span.len);
+    text = text[span.len] == '\0' ? text : fc_desc_copy(describer, text, span.len);
     return text && !is_blank_label(text) ? text : "";
 }
 
-const char *fc_desc_text(struct fc_describer *d, struct fc_desc_object *object)
+const char *fc_desc_text(struct fc_describer *describer, struct fc_desc_object *object)
 {
     if (!object->text)
         return NULL;
     if (!object->plain) {
-        object->text = plain_text(d, object->text, object->len);
-        object->language = fc_desc_language_tag(d, object->language);
+        object->text = plain_text(describer, object->text, object->len);
+        object->language = fc_desc_language_tag(describer, object->language);
         object->plain = true;
     }
     object->taken = true;
     return object->text[0] ? object->text : NULL;
 }
 
-const char *fc_desc_language_tag(struct fc_describer *d, const char *tag)
+const char *fc_desc_language_tag(struct fc_describer *describer, const char *tag)
 {
     char out[FC_DOCUMENT_LANGUAGE_BYTES];
     size_t len = 0;
@@ -83,7 +83,7 @@ const char *fc_desc_language_tag(struct fc_describer *d, const char *tag)
     out[len] = '\0';
     if (strcmp(out, "und") == 0)
         return NULL;
-    return strcmp(out, tag) == 0 ? tag : fc_desc_copy(d, out, len);
+    return strcmp(out, tag) == 0 ? tag : fc_desc_copy(describer, out, len);
 }
 
 const char *fc_desc_id(const struct fc_desc_node *node)
@@ -92,34 +92,34 @@ const char *fc_desc_id(const struct fc_desc_node *node)
     return id && id[0] && !is_blank_label(id) ? id : NULL;
 }
 
-const char *fc_desc_iri(struct fc_describer *d, struct fc_desc_object *object)
+const char *fc_desc_iri(struct fc_describer *describer, struct fc_desc_object *object)
 {
-    const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
+    const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(describer, object);
     const char *colon = text ? strchr(text, ':') : NULL;
     if (!colon || !fc_iri_ok(text))
         return NULL;
     const char *expanded =
-        colon[1] == '/' ? NULL : fc_statements_iri(d->statements, d->arena, text);
+        colon[1] == '/' ? NULL : fc_statements_iri(describer->statements, describer->arena, text);
     return expanded ? expanded : text;
 }
 
-const char *fc_desc_scalar(struct fc_describer *d, struct fc_desc_object *object)
+const char *fc_desc_scalar(struct fc_describer *describer, struct fc_desc_object *object)
 {
     for (unsigned level = 0; level < NESTING_LEVELS && fc_desc_has(object->node, FC_PROP_VALUE);
          level++) {
-        struct fc_desc_objects values = fc_desc_all(d, object->node, FC_PROP_VALUE);
+        struct fc_desc_objects values = fc_desc_all(describer, object->node, FC_PROP_VALUE);
         object = values.count > 0 ? values.items : object;
     }
-    return object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
+    return object->node ? fc_desc_id(object->node) : fc_desc_text(describer, object);
 }
 
-const char *fc_desc_first(struct fc_describer *d, const struct fc_desc_node *node,
+const char *fc_desc_first(struct fc_describer *describer, const struct fc_desc_node *node,
                           enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, node, property);
+    struct fc_desc_objects objects = fc_desc_all(describer, node, property);
     const char *text = NULL;
     for (uint32_t i = 0; !text && i < objects.count; i++)
-        text = fc_desc_scalar(d, &objects.items[i]);
+        text = fc_desc_scalar(describer, &objects.items[i]);
     return text;
 }
 
@@ -128,45 +128,47 @@ bool fc_desc_is_web(const char *text)
     return text && fc_url_is_web(fc_span_str(text));
 }
 
-static void add_literals(struct fc_describer *d, struct fc_desc_list *texts,
+static void add_literals(struct fc_describer *describer, struct fc_desc_list *texts,
                          struct fc_desc_objects objects, const char *language)
 {
     for (uint32_t i = 0; i < objects.count; i++) {
-        struct fc_desc_text text = {.text = fc_desc_text(d, &objects.items[i])};
+        struct fc_desc_text text = {.text = fc_desc_text(describer, &objects.items[i])};
         text.language = language ? language : objects.items[i].language;
         if (text.text)
-            fc_desc_append(d, texts, &text, sizeof text);
+            fc_desc_append(describer, texts, &text, sizeof text);
     }
 }
 
-void fc_desc_add_texts(struct fc_describer *d, struct fc_desc_list *texts,
+void fc_desc_add_texts(struct fc_describer *describer, struct fc_desc_list *texts,
                        struct fc_desc_objects objects)
 {
     for (uint32_t i = 0; i < objects.count; i++) {
         const struct fc_desc_node *node = objects.items[i].node;
         if (node) { /* {"value": "Rivers", "language": "en"} */
-            add_literals(d, texts, fc_desc_best(d, node, FC_PROP_VALUE),
-                         fc_desc_language_tag(d, fc_desc_first(d, node, FC_PROP_LANGUAGE)));
+            add_literals(
+                describer, texts, fc_desc_best(describer, node, FC_PROP_VALUE),
+                fc_desc_language_tag(describer, fc_desc_first(describer, node, FC_PROP_LANGUAGE)));
         } else {
-            add_literals(d, texts, (struct fc_desc_objects){&objects.items[i], 1}, NULL);
+            add_literals(describer, texts, (struct fc_desc_objects){&objects.items[i], 1}, NULL);
         }
     }
 }
 
-struct fc_desc_texts fc_desc_names(struct fc_describer *d, const struct fc_desc_node *node)
+struct fc_desc_texts fc_desc_names(struct fc_describer *describer, const struct fc_desc_node *node)
 {
     static const enum fc_property properties[] = {FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL};
     struct fc_desc_list texts = {0};
     for (size_t i = 0; texts.count == 0 && i < sizeof properties / sizeof properties[0]; i++)
-        fc_desc_add_texts(d, &texts, fc_desc_best(d, node, properties[i]));
-    return fc_desc_texts_of(d, &texts);
+        fc_desc_add_texts(describer, &texts, fc_desc_best(describer, node, properties[i]));
+    return fc_desc_texts_of(describer, &texts);
 }
 
-struct fc_desc_texts fc_desc_descriptions(struct fc_describer *d, const struct fc_desc_node *node)
+struct fc_desc_texts fc_desc_descriptions(struct fc_describer *describer,
+                                          const struct fc_desc_node *node)
 {
     struct fc_desc_list texts = {0};
-    fc_desc_add_texts(d, &texts, fc_desc_best(d, node, FC_PROP_DESCRIPTION));
-    return fc_desc_texts_of(d, &texts);
+    fc_desc_add_texts(describer, &texts, fc_desc_best(describer, node, FC_PROP_DESCRIPTION));
+    return fc_desc_texts_of(describer, &texts);
 }
 
 /* An object of these properties describes an address, whereas others are the address. */
@@ -177,37 +179,38 @@ static bool has_address_inside(enum fc_property property)
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static const char *address_of(struct fc_describer *d, struct fc_desc_object *object,
+static const char *address_of(struct fc_describer *describer, struct fc_desc_object *object,
                               unsigned levels)
 {
-    const char *address = fc_desc_iri(d, object);
+    const char *address = fc_desc_iri(describer, object);
     if (!object->node)
-        return address ? address : fc_desc_text(d, object);
+        return address ? address : fc_desc_text(describer, object);
     const enum fc_property *property =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_URL, FC_PROP_API_DESCRIPTION, FC_PROP_HOST,
                  FC_PROP_ACCESS_URL, FC_PROP_VALUE);
-    bool look_inside =
-        levels > 0 && object->node != d->main && (!address || has_address_inside(object->property));
+    bool look_inside = levels > 0 && object->node != describer->main &&
+                       (!address || has_address_inside(object->property));
     for (; look_inside && *property; property++) {
-        struct fc_desc_objects objects = fc_desc_best(d, object->node, *property);
-        const char *found = objects.count > 0 ? address_of(d, objects.items, levels - 1) : NULL;
+        struct fc_desc_objects objects = fc_desc_best(describer, object->node, *property);
+        const char *found =
+            objects.count > 0 ? address_of(describer, objects.items, levels - 1) : NULL;
         if (found)
             return found;
     }
     return address ? address : fc_desc_id(object->node);
 }
 
-void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
+void fc_desc_add_addresses(struct fc_describer *describer, struct fc_desc_list *strings,
                            const struct fc_desc_node *node, const enum fc_property *properties,
                            bool web_only)
 {
     for (; *properties; properties++) {
-        struct fc_desc_objects objects = fc_desc_all(d, node, *properties);
+        struct fc_desc_objects objects = fc_desc_all(describer, node, *properties);
         for (uint32_t i = 0; i < objects.count; i++) {
-            const char *address = address_of(d, &objects.items[i], NESTING_LEVELS);
+            const char *address = address_of(describer, &objects.items[i], NESTING_LEVELS);
             objects.items[i].taken = !web_only || fc_desc_is_web(address);
             if (objects.items[i].taken)
-                fc_desc_add_string(d, strings, address);
+                fc_desc_add_string(describer, strings, address);
         }
     }
 }

@@ -17,12 +17,12 @@ bool fc_desc_warning_is_void_if_linked(const char *warning)
     return strcmp(warning, no_title) == 0 || strcmp(warning, no_kind) == 0;
 }
 
-static void warn_of_substitute_key(struct fc_describer *d)
+static void warn_of_substitute_key(struct fc_describer *describer)
 {
-    const struct fc_statements *statements = d->statements;
+    const struct fc_statements *statements = describer->statements;
     if (statements->key_substitute)
-        fc_desc_add_string(d, &d->warnings,
-                           fc_desc_printf(d,
+        fc_desc_add_string(describer, &describer->warnings,
+                           fc_desc_printf(describer,
                                           "no id that is an IRI, so its %s is its key: %s; add "
                                           "\"@id\" to choose another",
                                           statements->key_substitute, statements->key));
@@ -30,85 +30,90 @@ static void warn_of_substitute_key(struct fc_describer *d)
 
 /* Whether it is a part of a dataset, a DID document or a JSON-LD context. These describe no
  * offer. */
-static bool is_technical(const struct fc_describer *d)
+static bool is_technical(const struct fc_describer *describer)
 {
-    const struct fc_statements *statements = d->statements;
-    const struct fc_stmt_node *subject = d->main ? d->main->source : NULL;
+    const struct fc_statements *statements = describer->statements;
+    const struct fc_stmt_node *subject = describer->main ? describer->main->source : NULL;
     const bool is_context = statements->context_url_count > 0 && statements->node_count <= 1 &&
                             !(subject && (subject->properties || subject->type_count > 0));
-    return is_context || strcmp(d->about->kind, "did") == 0 ||
+    return is_context || strcmp(describer->about->kind, "did") == 0 ||
            (statements->key && fc_part_is(fc_span_str(statements->key)));
 }
 
-static void warn_of_empty_entry(struct fc_describer *d)
+static void warn_of_empty_entry(struct fc_describer *describer)
 {
-    const struct fc_description *about = d->about;
-    const bool is_part = d->main && fc_desc_is_part_of_offer(d) && about->is_supporting;
-    if (is_technical(d) || is_part)
+    const struct fc_description *about = describer->about;
+    const bool is_part =
+        describer->main && fc_desc_is_part_of_offer(describer) && about->is_supporting;
+    if (is_technical(describer) || is_part)
         return;
     if (about->titles.count == 0)
-        fc_desc_add_string(d, &d->warnings, no_title);
-    if (d->class == FC_CLASS_CATALOG_PART || (d->class == FC_CLASS_UNKNOWN && !about->has_evidence))
-        fc_desc_add_string(d, &d->warnings, no_kind);
+        fc_desc_add_string(describer, &describer->warnings, no_title);
+    if (describer->class == FC_CLASS_CATALOG_PART ||
+        (describer->class == FC_CLASS_UNKNOWN && !about->has_evidence))
+        fc_desc_add_string(describer, &describer->warnings, no_kind);
 }
 
 /* IDS is the International Data Spaces information model. */
-static void warn_of_ids_model(struct fc_describer *d)
+static void warn_of_ids_model(struct fc_describer *describer)
 {
-    const struct fc_stmt_node *subject = d->main->source;
+    const struct fc_stmt_node *subject = describer->main->source;
     const char *class = subject->type_count > 0 ? subject->types[0].iri : NULL;
     const bool uses_ids = class ? strstr(class, "//w3id.org/idsa/") != NULL
-                                : fc_desc_names_context(d->statements, "w3id.org/idsa");
+                                : fc_desc_names_context(describer->statements, "w3id.org/idsa");
     if (uses_ids)
-        fc_desc_add_string(d, &d->warnings,
+        fc_desc_add_string(describer, &describer->warnings,
                            "the IDS information model is not a known vocabulary, so its licence, "
                            "formats, coverage, endpoints and contracts are not read; add "
                            "dct:license and dcat:endpointURL, or describe it in DCAT");
 }
 
-static bool is_like_main(const struct fc_describer *d, const struct fc_desc_node *node)
+static bool is_like_main(const struct fc_describer *describer, const struct fc_desc_node *node)
 {
-    return node != d->main && node->class == d->main->class && fc_desc_has(node, FC_PROP_TITLE);
+    return node != describer->main && node->class == describer->main->class &&
+           fc_desc_has(node, FC_PROP_TITLE);
 }
 
 /* Counts the other subjects of the main one's class that this visit has not marked. */
-static uint32_t count_unmarked_offers(const struct fc_describer *d)
+static uint32_t count_unmarked_offers(const struct fc_describer *describer)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < d->statements->node_count; i++) {
-        const struct fc_desc_node *node = &d->nodes[i];
-        if (node->subject && node->visit != d->visit && is_like_main(d, node))
+    for (uint32_t i = 0; i < describer->statements->node_count; i++) {
+        const struct fc_desc_node *node = &describer->nodes[i];
+        if (node->subject && node->visit != describer->visit && is_like_main(describer, node))
             count++;
     }
     return count;
 }
 
 /* Marks the nodes that this one refers to, and the node itself if it refers to the main subject. */
-static void mark_related(struct fc_describer *d, struct fc_desc_node *node)
+static void mark_related(struct fc_describer *describer, struct fc_desc_node *node)
 {
     for (uint32_t i = 0; i < node->objects.count; i++) {
         struct fc_desc_object *object = &node->objects.items[i];
-        struct fc_desc_node *target = fc_desc_node_of(d, object);
-        if (target == d->main)
-            node->visit = d->visit;
+        struct fc_desc_node *target = fc_desc_node_of(describer, object);
+        if (target == describer->main)
+            node->visit = describer->visit;
         else if (target && target != node && object->property != FC_PROP_CREDENTIAL_SUBJECT)
-            target->visit = d->visit;
+            target->visit = describer->visit;
     }
 }
 
 /* An entry shows one offer. Others in its document are lost, unless they only add to that one. */
-static void warn_of_further_offers(struct fc_describer *d)
+static void warn_of_further_offers(struct fc_describer *describer)
 {
-    if (d->statements->subject_count < 2 || !fc_document_is_offer(fc_span_str(d->about->kind)))
+    if (describer->statements->subject_count < 2 ||
+        !fc_document_is_offer(fc_span_str(describer->about->kind)))
         return;
-    d->visit++;
-    if (count_unmarked_offers(d) == 0)
+    describer->visit++;
+    if (count_unmarked_offers(describer) == 0)
         return;
-    for (uint32_t i = 0; i < d->statements->node_count; i++)
-        if (d->nodes[i].class != FC_CLASS_CATALOG || &d->nodes[i] == d->main)
-            mark_related(d, &d->nodes[i]);
-    if (count_unmarked_offers(d) > 0)
-        fc_desc_add_string(d, &d->warnings,
+    for (uint32_t i = 0; i < describer->statements->node_count; i++)
+        if (describer->nodes[i].class != FC_CLASS_CATALOG ||
+            &describer->nodes[i] == describer->main)
+            mark_related(describer, &describer->nodes[i]);
+    if (count_unmarked_offers(describer) > 0)
+        fc_desc_add_string(describer, &describer->warnings,
                            "it describes several offers, but an entry lists only one; publish "
                            "each as a document with its own \"@id\", or use fedcat import for "
                            "datasets");
@@ -152,59 +157,63 @@ static bool looks_standard(const char *text)
     return false;
 }
 
-static void warn_of_licenses(struct fc_describer *d)
+static void warn_of_licenses(struct fc_describer *describer)
 {
-    const struct fc_description *about = d->about;
-    const char *unread = about->licenses.count == 0 ? unread_license(d->main->source) : NULL;
+    const struct fc_description *about = describer->about;
+    const char *unread =
+        about->licenses.count == 0 ? unread_license(describer->main->source) : NULL;
     for (uint32_t i = 0; !unread && i < about->distribution_count; i++)
         if (about->distributions[i].licenses.count == 0)
             unread = unread_license(about->distributions[i].node);
     if (unread)
-        fc_desc_add_string(d, &d->warnings,
-                           fc_desc_printf(d,
-                                          "no licence was understood in \"%s\"; write dct:license "
-                                          "with the licence's URL or name",
-                                          fc_summary_text(d, unread, FC_SUMMARY_WORD_BYTES_MAX)));
+        fc_desc_add_string(
+            describer, &describer->warnings,
+            fc_desc_printf(describer,
+                           "no licence was understood in \"%s\"; write dct:license "
+                           "with the licence's URL or name",
+                           fc_summary_text(describer, unread, FC_SUMMARY_WORD_BYTES_MAX)));
 
     for (uint32_t i = 0; i < about->licenses.count; i++) {
         const struct fc_desc_value *license = &about->licenses.items[i];
         const char *text = license->iri ? license->iri : fc_desc_value_name(license, NULL, NULL);
         if (license->code || !text || !looks_standard(text))
             continue;
-        fc_desc_add_string(d, &d->warnings,
-                           fc_desc_printf(d,
-                                          "the licence \"%s\" is not recognised, so license:open "
-                                          "does not find it; check its spelling, or use its SPDX "
-                                          "identifier",
-                                          fc_summary_text(d, text, FC_SUMMARY_WORD_BYTES_MAX)));
+        fc_desc_add_string(
+            describer, &describer->warnings,
+            fc_desc_printf(describer,
+                           "the licence \"%s\" is not recognised, so license:open "
+                           "does not find it; check its spelling, or use its SPDX "
+                           "identifier",
+                           fc_summary_text(describer, text, FC_SUMMARY_WORD_BYTES_MAX)));
         return;
     }
 }
 
-void fc_describe_warnings(struct fc_describer *d)
+void fc_describe_warnings(struct fc_describer *describer)
 {
-    const struct fc_statements *statements = d->statements;
-    struct fc_desc_list *warnings = &d->warnings;
-    if (d->budget <= 0) {
-        fc_desc_add_string(d, warnings,
+    const struct fc_statements *statements = describer->statements;
+    struct fc_desc_list *warnings = &describer->warnings;
+    if (describer->budget <= 0) {
+        fc_desc_add_string(describer, warnings,
                            "the description is incomplete, because too many nodes refer to the "
                            "same large nodes; split the document");
     }
-    warn_of_substitute_key(d);
-    warn_of_empty_entry(d);
-    if (d->main) {
-        warn_of_ids_model(d);
-        warn_of_further_offers(d);
-        warn_of_licenses(d);
+    warn_of_substitute_key(describer);
+    warn_of_empty_entry(describer);
+    if (describer->main) {
+        warn_of_ids_model(describer);
+        warn_of_further_offers(describer);
+        warn_of_licenses(describer);
     }
     for (uint32_t i = 0; i < statements->unknown_context_count; i++) {
         fc_desc_add_string(
-            d, warnings,
-            fc_desc_printf(d, "the context %s is unknown, so its terms were read by their names",
+            describer, warnings,
+            fc_desc_printf(describer,
+                           "the context %s is unknown, so its terms were read by their names",
                            statements->unknown_contexts[i]));
     }
 
     if (warnings->count > 1)
         qsort(warnings->items, warnings->count, sizeof(const char *), fc_compare_strings);
-    d->about->warnings = fc_desc_strings_of(d, warnings);
+    describer->about->warnings = fc_desc_strings_of(describer, warnings);
 }
