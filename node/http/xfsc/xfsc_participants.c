@@ -16,59 +16,65 @@ enum {
 
 /* -- self-descriptions ------------------------------------------------------------------------- */
 
-struct self {
+/* A participant's self-description, while it is being searched for and afterwards. */
+struct self_description {
     struct fc_replica *replica;
-    struct fc_buf credential, key; /* empty: no self-description */
+    struct fc_buf credential, key; /* both are empty if there is none */
     fc_version version;
-    struct fc_span subject; /* required subject; empty: the caller checked */
+    struct fc_span subject; /* the subject that a candidate must have; empty accepts any */
 };
 
-static void self_finish(struct self *self)
+static void description_finish(struct self_description *description)
 {
-    fc_buf_finish(&self->credential);
-    fc_buf_finish(&self->key);
+    fc_buf_finish(&description->credential);
+    fc_buf_finish(&description->key);
 }
 
-static enum fc_err keep(struct self *self, const struct fc_entry *entry, struct fc_buf *credential)
+/* Takes over the contents of `credential`. */
+static enum fc_err set_description(struct self_description *description,
+                                   const struct fc_entry *entry, struct fc_buf *credential)
 {
-    self_finish(self);
-    self->credential = *credential;
+    description_finish(description);
+    description->credential = *credential;
     *credential = (struct fc_buf){0};
-    self->version = entry->version;
-    fc_buf_append(&self->key, entry->key.data, entry->key.len);
-    return fc_buf_check(&self->key);
+    description->version = entry->version;
+    fc_buf_append(&description->key, entry->key.data, entry->key.len);
+    return fc_buf_check(&description->key);
 }
 
-/* Keeps the newest participant credential. */
-static enum fc_err take_self(void *ctx, const struct fc_hash *participant,
-                             const struct fc_entry *entry)
+/* Keeps the entry if it is a participant credential, and newer than the best one so far. */
+static enum fc_err consider_credential(void *ctx, const struct fc_hash *participant,
+                                       const struct fc_entry *entry)
 {
-    struct self *self = ctx;
+    struct self_description *description = ctx;
     struct fc_document document;
     struct fc_buf credential = {0};
     enum fc_err err = FC_OK;
-    if (entry->version > self->version &&
-        fc_replica_content(self->replica, participant, &entry->key_hash, &credential) == FC_OK &&
+    if (entry->version > description->version &&
+        fc_replica_content(description->replica, participant, &entry->key_hash, &credential) ==
+            FC_OK &&
         fc_document_index(fc_buf_span(&credential), &document, NULL, NULL) == FC_OK) {
         const char *about = document.subject ? document.subject : "";
-        bool fits = document.kind && strcmp(document.kind, "participant") == 0 &&
-                    (self->subject.len == 0 || fc_span_eq(self->subject, fc_span_str(about)));
+        bool describes_participant =
+            document.kind && strcmp(document.kind, "participant") == 0 &&
+            (description->subject.len == 0 || fc_span_eq(description->subject, fc_span_str(about)));
         fc_document_finish(&document);
-        err = fits ? keep(self, entry, &credential) : FC_OK;
+        err = describes_participant ? set_description(description, entry, &credential) : FC_OK;
     }
     fc_buf_finish(&credential);
     return err;
 }
 
-/* Uses the search index to find the participant's credentials about itself. FC_E_MISSING: there is
- * no index. */
-static enum fc_err take_found(struct self *self, const struct fc_hash *participant,
-                              struct fc_span subject)
+/* Uses the search index to find the participant's credentials about itself. Returns FC_E_MISSING if
+ * there is no index. */
+static enum fc_err search_credentials(struct self_description *description,
+                                      const struct fc_hash *participant, struct fc_span subject)
 {
     struct fc_query *query = malloc(sizeof *query);
     struct fc_query_result *result = NULL;
     if (!query)
         return FC_E_NOMEM;
+
     fc_query_init(query);
     query->snippets = false;
     query->sort = FC_QUERY_NEWEST;
@@ -82,13 +88,14 @@ static enum fc_err take_found(struct self *self, const struct fc_hash *participa
         err = fc_query_term(query, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
                             fc_span_str(fc_hex_of(participant)));
     if (err == FC_OK)
-        err = fc_query_run(self->replica, query, &result);
+        err = fc_query_run(description->replica, query, &result);
+
     for (uint32_t i = 0; err == FC_OK && i < result->hit_count; i++) {
         const struct fc_entry entry = {.key_hash = result->hits[i].key_hash,
                                        .key = result->hits[i].key,
                                        .version = result->hits[i].version};
-        self->subject = subject;
-        err = take_self(self, participant, &entry);
+        description->subject = subject;
+        err = consider_credential(description, participant, &entry);
     }
     fc_query_result_destroy(result);
     free(query);
@@ -97,24 +104,29 @@ static enum fc_err take_found(struct self *self, const struct fc_hash *participa
 
 /* Prefers a credential under the participant's own id, then one about it, then any entry with that
  * id. */
-static void read_self(const struct fc_participant *participant, struct self *self)
+static void load_description(const struct fc_participant *participant,
+                             struct self_description *description)
 {
-    char own[FC_XFSC_URN_BYTES];
-    struct fc_span id = fc_xfsc_participant_id(participant, own);
+    char id_buf[FC_XFSC_URN_BYTES];
+    struct fc_span id = fc_xfsc_participant_id(participant, id_buf);
     struct fc_hash key_hash = fc_key_hash(id);
-    struct fc_buf hold = {0}, credential = {0};
+    struct fc_buf entry_buf = {0}, credential = {0};
     struct fc_entry entry;
-    bool held =
-        fc_replica_entry(self->replica, &participant->id, &key_hash, &hold, &entry) == FC_OK;
-    enum fc_err err = held ? take_self(self, &participant->id, &entry) : FC_OK;
-    if (err == FC_OK && self->key.len == 0)
-        err = take_found(self, &participant->id, id);
-    if (self->key.len == 0 && held &&
-        fc_replica_content(self->replica, &participant->id, &key_hash, &credential) == FC_OK) {
-        err = keep(self, &entry, &credential);
+    bool has_entry = fc_replica_entry(description->replica, &participant->id, &key_hash, &entry_buf,
+                                      &entry) == FC_OK;
+
+    enum fc_err err =
+        has_entry ? consider_credential(description, &participant->id, &entry) : FC_OK;
+    if (err == FC_OK && description->key.len == 0)
+        err = search_credentials(description, &participant->id, id);
+    if (description->key.len == 0 && has_entry &&
+        fc_replica_content(description->replica, &participant->id, &key_hash, &credential) ==
+            FC_OK) {
+        err = set_description(description, &entry, &credential);
     }
+
     (void)err; /* the participant is shown without it */
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     fc_buf_finish(&credential);
 }
 
@@ -123,10 +135,10 @@ static void read_self(const struct fc_participant *participant, struct self *sel
 static void write_member(struct fc_json *json, struct fc_replica *replica,
                          const struct fc_participant *participant)
 {
-    struct self self = {.replica = replica};
-    read_self(participant, &self);
-    fc_xfsc_participant(json, participant, fc_buf_span(&self.credential));
-    self_finish(&self);
+    struct self_description description = {.replica = replica};
+    load_description(participant, &description);
+    fc_xfsc_participant(json, participant, fc_buf_span(&description.credential));
+    description_finish(&description);
 }
 
 static bool is_member(const struct fc_participant *participant)
@@ -157,6 +169,7 @@ void fc_xfsc_members(struct fc_http_call *call)
         !fc_xfsc_ready(call, replica, fc_xfsc_members)) {
         return;
     }
+
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
@@ -177,52 +190,54 @@ void fc_xfsc_members(struct fc_http_call *call)
 
 /* -- one participant --------------------------------------------------------------------------- */
 
-static bool is_called(const struct fc_participant *participant, struct fc_span id)
+/* Whether `id` is the participant's XFSC id, its URN, or its id in hexadecimal. */
+static bool has_id(const struct fc_participant *participant, struct fc_span id)
 {
-    static const char urn[] = "urn:fedcat:participant:";
-    char own[FC_XFSC_URN_BYTES], text[FC_XFSC_URN_BYTES];
-    size_t lead = sizeof urn - 1;
-    memcpy(text, urn, sizeof urn);
-    fc_hex(participant->id.b, 32, text + lead);
-    return fc_span_eq(id, fc_xfsc_participant_id(participant, own)) ||
-           fc_span_eq(id, fc_span_str(text)) || fc_span_eq(id, fc_span_str(text + lead));
+    static const char urn_prefix[] = "urn:fedcat:participant:";
+    char id_buf[FC_XFSC_URN_BYTES], urn[FC_XFSC_URN_BYTES];
+    size_t prefix_len = sizeof urn_prefix - 1;
+    memcpy(urn, urn_prefix, sizeof urn_prefix);
+    fc_hex(participant->id.b, 32, urn + prefix_len);
+    return fc_span_eq(id, fc_xfsc_participant_id(participant, id_buf)) ||
+           fc_span_eq(id, fc_span_str(urn)) || fc_span_eq(id, fc_span_str(urn + prefix_len));
 }
 
-struct holder {
+struct describer_search {
     struct fc_replica *replica;
     struct fc_participant *out;
 };
 
-/* Checks whether the entry with that id is a participant's self-description. */
-static enum fc_err take_describer(void *ctx, const struct fc_hash *id, const struct fc_entry *entry)
+/* Stops the search with FC_E_CLOSED if the entry is the self-description of participant `id`. */
+static enum fc_err check_describer(void *ctx, const struct fc_hash *id,
+                                   const struct fc_entry *entry)
 {
-    const struct holder *holder = ctx;
-    struct self self = {.replica = holder->replica};
-    if (fc_ledger_participant(fc_replica_ledger(holder->replica), id, holder->out) != FC_OK ||
-        !is_member(holder->out)) {
+    const struct describer_search *search = ctx;
+    struct self_description description = {.replica = search->replica};
+    if (fc_ledger_participant(fc_replica_ledger(search->replica), id, search->out) != FC_OK ||
+        !is_member(search->out)) {
         return FC_OK;
     }
-    read_self(holder->out, &self);
-    bool same = fc_span_eq(fc_buf_span(&self.key), entry->key);
-    self_finish(&self);
+    load_description(search->out, &description);
+    bool same = fc_span_eq(fc_buf_span(&description.key), entry->key);
+    description_finish(&description);
     return same ? FC_E_CLOSED : FC_OK;
 }
 
 /* Finds the participant that the path names: by DID or URL or, as XFSC's web clients do, by the id
- * of its self-description. False: 404 has been sent. */
+ * of its self-description. Returns false after sending 404. */
 static bool find_member(struct fc_http_call *call, struct fc_replica *replica,
                         struct fc_participant *out)
 {
     struct fc_span id = fc_http_param(call, "id");
-    struct holder holder = {replica, out};
+    struct describer_search search = {replica, out};
     struct fc_hash key_hash = fc_key_hash(id);
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, out);
-        if (is_member(out) && is_called(out, id))
+        if (is_member(out) && has_id(out, id))
             return true;
     }
-    if (fc_precedence_holders(replica, &key_hash, take_describer, &holder) == FC_E_CLOSED)
+    if (fc_precedence_holders(replica, &key_hash, check_describer, &search) == FC_E_CLOSED)
         return true;
     fc_xfsc_refuse(call, 404, "not_found_error", "No participant has this id.");
     return false;
@@ -261,14 +276,14 @@ void fc_xfsc_users(struct fc_http_call *call)
 
 /* -- updating a self-description --------------------------------------------------------------- */
 
-/* Finds the participant that the path names and checks that the caller may write for it. False: the
- * request is waiting or was refused. */
-static bool begin(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
-                  struct fc_participant *participant)
+/* Finds the participant that the path names, and checks that the caller may write for it. Returns
+ * false if the request was refused, or is suspended until `resume` runs. */
+static bool authorise_write(struct fc_http_call *call, struct fc_replica *replica,
+                            fc_http_handler *resume, struct fc_participant *participant)
 {
     struct fc_hash caller;
     if (!replica || !fc_xfsc_authorize(call, replica, &caller) ||
-        !fc_xfsc_ready(call, replica, again) || !find_member(call, replica, participant)) {
+        !fc_xfsc_ready(call, replica, resume) || !find_member(call, replica, participant)) {
         return false;
     }
     if (!fc_http_may(call, &participant->id)) {
@@ -279,8 +294,8 @@ static bool begin(struct fc_http_call *call, struct fc_replica *replica, fc_http
     return true;
 }
 
-static void renewed(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                    struct fc_span body)
+static void on_replaced(struct fc_http_call *call, enum fc_err code, struct fc_span text,
+                        struct fc_span body)
 {
     (void)body;
     if (code == FC_OK)
@@ -289,9 +304,11 @@ static void renewed(struct fc_http_call *call, enum fc_err code, struct fc_span 
         fc_xfsc_refuse_answer(call, code, text);
 }
 
-/* False: the credential is not about that participant, and was refused. */
-static bool describes(struct fc_http_call *call, const struct fc_participant *participant,
-                      const struct self *self, const struct fc_document *document)
+/* Checks that the document is a credential about this participant. Returns false after sending an
+ * error response. */
+static bool check_subject(struct fc_http_call *call, const struct fc_participant *participant,
+                          const struct self_description *description,
+                          const struct fc_document *document)
 {
     struct fc_span key = fc_span_str(document->key);
     struct fc_span subject = fc_span_str(document->subject ? document->subject : "");
@@ -299,8 +316,8 @@ static bool describes(struct fc_http_call *call, const struct fc_participant *pa
         fc_xfsc_refuse(call, 400, "client_error", "The document is not a participant credential.");
         return false;
     }
-    if (is_called(participant, subject) || is_called(participant, key) ||
-        fc_span_eq(key, fc_buf_span(&self->key))) {
+    if (has_id(participant, subject) || has_id(participant, key) ||
+        fc_span_eq(key, fc_buf_span(&description->key))) {
         return true;
     }
     fc_xfsc_refuse(call, 400, "client_error",
@@ -310,28 +327,30 @@ static bool describes(struct fc_http_call *call, const struct fc_participant *pa
 }
 
 /* The new credential replaces the old one, whatever its own id is. */
-static void renew(struct fc_http_call *call, struct fc_replica *replica,
-                  const struct fc_participant *participant, const struct fc_document *document,
-                  struct fc_span content)
+static void replace_description(struct fc_http_call *call, struct fc_replica *replica,
+                                const struct fc_participant *participant,
+                                const struct fc_document *document, struct fc_span content)
 {
-    struct self self = {.replica = replica};
-    read_self(participant, &self);
-    if (describes(call, participant, &self, document)) {
-        struct fc_span old = fc_buf_span(&self.key), new = fc_span_str(document->key);
+    struct self_description description = {.replica = replica};
+    load_description(participant, &description);
+    if (check_subject(call, participant, &description, document)) {
+        struct fc_span old_key = fc_buf_span(&description.key),
+                       new_key = fc_span_str(document->key);
         struct fc_op ops[2] = {{.kind = FC_OP_PUT,
-                                .key = new,
+                                .key = new_key,
                                 .media_type = fc_span_str(document->media_type),
                                 .size = content.len,
                                 .status = FC_STATUS_ACTIVE},
-                               {.kind = FC_OP_DELETE, .key = old}};
+                               {.kind = FC_OP_DELETE, .key = old_key}};
         const struct fc_write write = {.participant = participant->id,
                                        .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
                                        .ops = ops,
-                                       .op_count = old.len > 0 && !fc_span_eq(old, new) ? 2 : 1,
+                                       .op_count =
+                                           old_key.len > 0 && !fc_span_eq(old_key, new_key) ? 2 : 1,
                                        .puts_set_status = true};
-        fc_interop_put(call, write, content, renewed);
+        fc_interop_put(call, write, content, on_replaced);
     }
-    self_finish(&self);
+    description_finish(&description);
 }
 
 void fc_xfsc_member_renew(struct fc_http_call *call)
@@ -339,63 +358,66 @@ void fc_xfsc_member_renew(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant participant;
     struct fc_document document = {.key = NULL};
-    struct fc_buf hold = {0};
+    struct fc_buf body_buf = {0};
     struct fc_span content;
-    if (begin(call, replica, fc_xfsc_member_renew, &participant) &&
-        fc_xfsc_document(call, true, &hold, &content, &document) &&
+    if (authorise_write(call, replica, fc_xfsc_member_renew, &participant) &&
+        fc_xfsc_document(call, true, &body_buf, &content, &document) &&
         fc_xfsc_is_acceptable(call, &document, content) &&
         fc_xfsc_check_schema(call, content, NULL)) {
-        renew(call, replica, &participant, &document, content);
+        replace_description(call, replica, &participant, &document, content);
     }
     fc_document_finish(&document);
-    fc_buf_finish(&hold);
+    fc_buf_finish(&body_buf);
 }
 
 /* -- deleting a self-description --------------------------------------------------------------- */
 
-static void withdrawn(struct fc_http_call *call, enum fc_err code, struct fc_span text,
-                      struct fc_span body)
+static void on_deleted(struct fc_http_call *call, enum fc_err code, struct fc_span text,
+                       struct fc_span body)
 {
-    struct fc_buf *answer = fc_http_kept(call);
+    struct fc_buf *response = fc_http_kept(call);
     (void)body;
     if (code == FC_OK)
-        fc_http_reply(call, 200, "application/json", answer);
+        fc_http_reply(call, 200, "application/json", response);
     else
         fc_xfsc_refuse_answer(call, code, text);
 }
 
-static void destroy_answer(void *kept)
+static void destroy_response(void *kept)
 {
-    struct fc_buf *answer = kept;
-    if (answer)
-        fc_buf_finish(answer);
-    free(answer);
+    struct fc_buf *response = kept;
+    if (response)
+        fc_buf_finish(response);
+    free(response);
 }
 
 void fc_xfsc_member_withdraw(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant participant;
-    struct self self = {.replica = replica};
-    if (!begin(call, replica, fc_xfsc_member_withdraw, &participant))
+    struct self_description description = {.replica = replica};
+    if (!authorise_write(call, replica, fc_xfsc_member_withdraw, &participant))
         return;
-    read_self(&participant, &self);
-    struct fc_buf *answer = calloc(1, sizeof *answer);
+
+    load_description(&participant, &description);
+    struct fc_buf *response = calloc(1, sizeof *response);
     struct fc_json *json = fc_json_create();
-    fc_xfsc_participant(json, &participant, fc_buf_span(&self.credential)); /* before deletion */
-    if (!answer || fc_json_write(json, answer) != FC_OK) {
-        destroy_answer(answer);
+    fc_xfsc_participant(json, &participant,
+                        fc_buf_span(&description.credential)); /* before deletion */
+
+    if (!response || fc_json_write(json, response) != FC_OK) {
+        destroy_response(response);
         fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
-    } else if (self.key.len == 0) {
-        destroy_answer(answer);
+    } else if (description.key.len == 0) {
+        destroy_response(response);
         fc_xfsc_refuse(call, 404, "not_found_error",
                        "This participant has not published a description of itself. Only governors "
                        "can remove a participant.");
     } else {
-        const struct fc_op op = {.kind = FC_OP_DELETE, .key = fc_buf_span(&self.key)};
-        fc_http_keep(call, answer, destroy_answer);
-        fc_interop_change(call, &participant.id, &op, 1, withdrawn);
+        const struct fc_op op = {.kind = FC_OP_DELETE, .key = fc_buf_span(&description.key)};
+        fc_http_keep(call, response, destroy_response);
+        fc_interop_change(call, &participant.id, &op, 1, on_deleted);
     }
     fc_json_destroy(json);
-    self_finish(&self);
+    description_finish(&description);
 }

@@ -12,7 +12,8 @@
 #include "store/util/ascii.h"
 #include "store/util/date.h"
 
-enum { CLOCKS_DIFFER_MS = 60 * 1000 }; /* what was issued just now, by a clock that is ahead */
+/* tolerated for a credential that was just issued by a clock that is ahead */
+enum { CLOCK_SKEW_MS = 60 * 1000 };
 
 void fc_xfsc_refuse(struct fc_http_call *call, unsigned status, const char *code,
                     const char *format, ...)
@@ -38,10 +39,10 @@ void fc_xfsc_refuse_err(struct fc_http_call *call, enum fc_err err, const char *
 
 void fc_xfsc_refuse_answer(struct fc_http_call *call, enum fc_err code, struct fc_span text)
 {
-    const char *plain = fc_err_text(code);
-    struct fc_span said = text.len > 0 ? text : fc_span_str(plain);
-    fc_xfsc_refuse(call, fc_http_status_of(code), fc_err_name(code), "%.*s.", (int)said.len,
-                   (const char *)said.data);
+    const char *default_text = fc_err_text(code);
+    struct fc_span message = text.len > 0 ? text : fc_span_str(default_text);
+    fc_xfsc_refuse(call, fc_http_status_of(code), fc_err_name(code), "%.*s.", (int)message.len,
+                   (const char *)message.data);
 }
 
 void *fc_xfsc_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept))
@@ -59,10 +60,11 @@ void fc_xfsc_fault(struct fc_json *json, const char *detail)
     fc_json_text(json, "message", detail);
 }
 
-/* Only the types of JWTs and credentials count, as in XFSC: its clients send application/json with
- * any body. False: refused. */
-static bool matches_type(struct fc_http_call *call, const char *header,
-                         const struct fc_document *document)
+/* Checks the Content-Type against the body. As in XFSC, only the types of JWTs and credentials are
+ * checked, because its clients send application/json with any body. Returns false after sending an
+ * error response. */
+static bool check_content_type(struct fc_http_call *call, const char *header,
+                               const struct fc_document *document)
 {
     struct fc_span type = fc_span(header, header ? strcspn(header, "; \t") : 0);
     enum fc_syntax declared = fc_syntax_of(type);
@@ -78,20 +80,21 @@ static bool matches_type(struct fc_http_call *call, const char *header,
     return false;
 }
 
-/* Reads a document whose id is missing or too long for a key; `err` is returned for any other. */
+/* Reads a document again after it failed with `err`, this time without requiring an id that can be
+ * a key. Returns `err` if the id was not the problem. */
 static enum fc_err read_keyless(struct fc_span content, struct fc_document *document,
                                 enum fc_err err)
 {
     fc_document_finish(document);
-    enum fc_err again = fc_document_index(content, document, NULL, NULL);
-    if (again != FC_OK || err == FC_E_SUBJECT)
-        return again;
+    enum fc_err retry_err = fc_document_index(content, document, NULL, NULL);
+    if (retry_err != FC_OK || err == FC_E_SUBJECT)
+        return retry_err;
     const char *key = document->statements.key;
     return key && strlen(key) > FC_KEY_BYTES_MAX ? FC_OK : err;
 }
 
-/* Whether a body that could not be read was never meant as JSON or a JWT. curl sends its default
- * type with any body. */
+/* Whether a body that could not be read was never meant as JSON or a JWT (which starts with "eyJ").
+ * The type of URL-encoded forms proves nothing: curl sends it with any body by default. */
 static bool is_of_other_type(const char *header, struct fc_span body)
 {
     const struct fc_span type = fc_span(header, header ? strcspn(header, "; \t") : 0);
@@ -107,9 +110,11 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
     const char *type = fc_http_header(call, "Content-Type");
     struct fc_span body = fc_http_body(call);
     struct fc_error fault;
-    char place[48] = "";
-    static const char field[] = "; name=\"for\"\r\n";
-    if (fc_is_form(type) && body.len > 0 && memmem(body.data, body.len, field, sizeof field - 1)) {
+    char position[48] = "";
+    static const char for_field[] = "; name=\"for\"\r\n";
+
+    if (fc_is_form(type) && body.len > 0 &&
+        memmem(body.data, body.len, for_field, sizeof for_field - 1)) {
         fc_xfsc_refuse(call, 400, "client_error", "\"for\" belongs in the URL, not in the form.");
         return false;
     }
@@ -117,12 +122,14 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
         fc_xfsc_refuse(call, 400, "client_error", "The form has no file or is incomplete.");
         return false;
     }
+
     enum fc_err err = fc_documents_single(body, hold, content, &fault);
     if (err == FC_OK) {
         err = fc_document_read(*content, document, &fault);
         if ((err == FC_E_SUBJECT || err == FC_E_BOUND) && !is_entry)
             err = read_keyless(*content, document, err);
     }
+
     if (err != FC_OK && err != FC_E_NOMEM && is_of_other_type(type, body)) {
         fc_xfsc_refuse(
             call, 415, "client_error",
@@ -130,11 +137,11 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
             "a DCAT catalogue in Turtle, N-Triples or RDF/XML with fedcat import.");
     } else if (err != FC_OK) {
         if (fault.line > 0)
-            snprintf(place, sizeof place, "line %u, column %u: ", fault.line, fault.column);
-        fc_xfsc_refuse(call, 400, "client_error", "%s%s.", place,
+            snprintf(position, sizeof position, "line %u, column %u: ", fault.line, fault.column);
+        fc_xfsc_refuse(call, 400, "client_error", "%s%s.", position,
                        fault.text[0] ? fault.text : fc_err_text(err));
     }
-    return err == FC_OK && matches_type(call, type, document);
+    return err == FC_OK && check_content_type(call, type, document);
 }
 
 static bool has_node_of_type(const struct fc_statements *statements, const char *type)
@@ -160,7 +167,7 @@ bool fc_xfsc_is_credential(const struct fc_document *document)
 bool fc_xfsc_is_valid_now(struct fc_http_call *call, const struct fc_credential *credential)
 {
     bool early = credential->period == FC_CREDENTIAL_NOT_YET &&
-                 credential->valid_from_ms > fc_http_now_ms(call) + CLOCKS_DIFFER_MS;
+                 credential->valid_from_ms > fc_http_now_ms(call) + CLOCK_SKEW_MS;
     if (credential->period == FC_CREDENTIAL_EXPIRED || early) {
         char when[32];
         fc_time_text(
@@ -175,14 +182,16 @@ bool fc_xfsc_is_valid_now(struct fc_http_call *call, const struct fc_credential 
     return true;
 }
 
-static bool is_issued(struct fc_http_call *call, const struct fc_document *document)
+/* A Gaia-X credential (releases Loire and Tagus) must name its issuer; a presentation without
+ * credentials need not. Returns false after sending an error response. */
+static bool check_issuer(struct fc_http_call *call, const struct fc_document *document)
 {
     static const char *const types[] = {"application/vc", "application/vp"};
-    bool enveloped = strncmp(document->media_type, types[0], strlen(types[0])) == 0 ||
-                     strncmp(document->media_type, types[1], strlen(types[1])) == 0;
-    bool credential =
+    bool has_credential_type = strncmp(document->media_type, types[0], strlen(types[0])) == 0 ||
+                               strncmp(document->media_type, types[1], strlen(types[1])) == 0;
+    bool is_gaia_x =
         strcmp(document->format, "loire") == 0 || strcmp(document->format, "tagus") == 0;
-    if (!enveloped || !credential ||
+    if (!has_credential_type || !is_gaia_x ||
         (fc_xfsc_is_presentation(document) && document->statements.credential_count == 0) ||
         (document->issuer && document->issuer[0])) {
         return true;
@@ -195,7 +204,7 @@ bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *
                            struct fc_span content)
 {
     struct fc_credential credential;
-    if (!is_issued(call, document))
+    if (!check_issuer(call, document))
         return false;
     if (!fc_xfsc_is_credential(document))
         return true;

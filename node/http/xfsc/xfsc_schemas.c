@@ -1,4 +1,5 @@
-/* XFSC's schemas and validation, on the federation's rule set. A schema's id is its file's name. */
+/* XFSC's schema routes, which serve the files of the federation's rule set. A schema's id is its
+ * file's name. */
 #include "node/http/xfsc/xfsc.h"
 
 #include <stdlib.h>
@@ -11,14 +12,14 @@
 /* XFSC calls a SKOS code list a vocabulary, and other statements an ontology. */
 enum schema_type { ONTOLOGY, SHAPE, VOCABULARY, JSON_SCHEMA, XML_SCHEMA, TYPES };
 static const struct {
-    const char *name, *list;
+    const char *name, *list_name;
 } types[TYPES] = {{"ontology", "ontologies"},
                   {"shape", "shapes"},
                   {"vocabulary", "vocabularies"},
                   {"json", "jsonSchemas"},
                   {"xml", "xmlSchemas"}};
 
-/* TYPES for a context, which is no schema. */
+/* Returns the type of a rule set's file, or TYPES for a JSON-LD context, which is not a schema. */
 static enum schema_type type_of(const struct fc_ruleset *rules, uint32_t index)
 {
     const enum fc_ruleset_role role = fc_ruleset_files(rules)->items[index].role;
@@ -35,7 +36,7 @@ void fc_xfsc_schemas(struct fc_http_call *call)
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     for (enum schema_type type = ONTOLOGY; type < TYPES; type++) {
-        fc_json_array(json, types[type].list);
+        fc_json_array(json, types[type].list_name);
         for (uint32_t i = 0; rules && i < fc_ruleset_files(rules)->count; i++)
             if (type_of(rules, i) == type)
                 fc_json_span(json, NULL, fc_ruleset_files(rules)->items[i].name);
@@ -64,6 +65,7 @@ void fc_xfsc_schema(struct fc_http_call *call)
     fc_ruleset_release(rules);
 }
 
+/* A request for all schemas of one type, merged into one Turtle document. */
 struct composite {
     struct fc_ruleset *rules;
     enum schema_type type;
@@ -100,7 +102,7 @@ static enum fc_err write_turtle(struct fc_rdf *graph, struct fc_buf *out)
 }
 
 /* Runs on a job thread. */
-static void compose(void *kept)
+static void merge_schemas(void *kept)
 {
     struct composite *composite = kept;
     const struct fc_ruleset_files *files = fc_ruleset_files(composite->rules);
@@ -127,7 +129,8 @@ static void reply_composite(struct fc_http_call *call)
         fc_xfsc_refuse_err(call, composite->err, "The schemas cannot be merged");
 }
 
-static enum schema_type asked_type(struct fc_http_call *call)
+/* Returns TYPES if the "type" parameter is absent or unknown. */
+static enum schema_type requested_type(struct fc_http_call *call)
 {
     struct fc_span name;
     enum schema_type type = fc_http_query(call, "type", &name) ? ONTOLOGY : TYPES;
@@ -136,13 +139,13 @@ static enum schema_type asked_type(struct fc_http_call *call)
     return type;
 }
 
-/* Like XFSC, it ignores `term`. */
+/* Responds with the merged schemas of one type. Like XFSC, it ignores the "term" parameter. */
 void fc_xfsc_schema_latest(struct fc_http_call *call)
 {
     struct composite *composite = fc_xfsc_keep_new(call, sizeof *composite, destroy_composite);
     if (!composite)
         return;
-    composite->type = asked_type(call);
+    composite->type = requested_type(call);
     if (composite->type == TYPES)
         fc_xfsc_refuse(call, 400, "client_error",
                        "type must be ontology, shape, vocabulary, json or xml.");
@@ -151,7 +154,7 @@ void fc_xfsc_schema_latest(struct fc_http_call *call)
     else if (!fc_http_ruleset(call, &composite->rules))
         return;
     else if (composite->rules)
-        fc_http_work(call, compose, reply_composite);
+        fc_http_work(call, merge_schemas, reply_composite);
     else
         reply_composite(call);
 }

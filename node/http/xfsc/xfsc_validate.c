@@ -4,7 +4,7 @@
 #include "node/http/server/rules.h"
 #include "node/http/xfsc/xfsc.h"
 
-enum { ASSETS = 20 }; /* in one request, as in XFSC */
+enum { ASSETS_PER_REQUEST = 20 }; /* at most, as in XFSC */
 
 bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, bool *judged)
 {
@@ -16,6 +16,7 @@ bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, boo
         return false;
     if (!verify && !strict)
         return true;
+
     bool passes = fc_http_judge(call, &(struct fc_judge_input){.content = content}, &result);
     if (passes && fc_judgement_fails(&result.judgement)) {
         fc_xfsc_refuse(call, 422, "verification_error", "Schema error: %s",
@@ -28,17 +29,19 @@ bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, boo
     return passes;
 }
 
-/* Assets are judged one at a time, with a pause for other clients in between. */
+/* The state of a POST /assets/validate. Assets are validated one at a time, with a pause for other
+ * clients in between. */
 struct request {
     struct fc_json_value *body;
-    const struct fc_json_value *assets, *schemas;
+    const struct fc_json_value *assets, *schemas; /* the lists of ids in `body` */
     struct fc_ruleset *rules;
-    struct fc_http_judged judged;
+    struct fc_http_judged validation;
     struct fc_json *violations; /* an open array */
-    size_t next;
-    unsigned kinds; /* of the assets so far */
+    size_t next;                /* index into `assets` */
+    unsigned kinds; /* the kinds of the assets so far: a mask of 1 << fc_ruleset_kind_index */
     bool violated;
-    /* The asset being judged: */
+
+    /* The asset being validated. */
     struct fc_replica *replica;
     struct fc_hash participant;
     struct fc_buf key, content;
@@ -50,7 +53,7 @@ static void destroy_request(void *kept)
     struct request *request = kept;
     fc_json_free(request->body);
     fc_ruleset_release(request->rules);
-    fc_http_judged_finish(&request->judged);
+    fc_http_judged_finish(&request->validation);
     fc_json_destroy(request->violations);
     fc_buf_finish(&request->key);
     fc_buf_finish(&request->content);
@@ -64,8 +67,8 @@ static enum fc_err read_content(void *ctx, struct fc_span key, struct fc_buf *co
     return fc_replica_content(request->replica, &request->participant, &key_hash, content);
 }
 
-static enum fc_err take_first(void *ctx, const struct fc_hash *participant,
-                              const struct fc_entry *entry)
+static enum fc_err select_first_present(void *ctx, const struct fc_hash *participant,
+                                        const struct fc_entry *entry)
 {
     struct request *request = ctx;
     if (request->found || entry->state != FC_CONTENT_PRESENT)
@@ -76,16 +79,17 @@ static enum fc_err take_first(void *ctx, const struct fc_hash *participant,
     return fc_buf_check(&request->key);
 }
 
-/* False: answered. */
+/* Finds an asset, and reads it into the request. Returns false after sending an error response. */
 static bool load_asset(struct fc_http_call *call, struct request *request, const char *id)
 {
     struct fc_hash caller;
-    const bool known = fc_xfsc_caller(call, request->replica, &caller);
+    const bool has_caller = fc_xfsc_caller(call, request->replica, &caller);
     request->found = false;
     fc_buf_clear(&request->key);
     fc_buf_clear(&request->content);
-    enum fc_err err = fc_xfsc_called(request->replica, fc_span_str(id), known ? &caller : NULL,
-                                     take_first, request);
+
+    enum fc_err err = fc_xfsc_called(request->replica, fc_span_str(id), has_caller ? &caller : NULL,
+                                     select_first_present, request);
     if (request->found && (err == FC_OK || err == FC_E_BOUND))
         err = read_content(request, fc_buf_span(&request->key), &request->content);
     if (err != FC_OK)
@@ -100,17 +104,17 @@ static void add_violations(struct fc_json *json, const struct fc_judgement *judg
     static const char *const severities[] = {"VIOLATION", "WARNING", "INFO"};
     char text[2048];
     for (uint32_t i = 0; i < judgement->result_count; i++) {
-        const struct fc_violation *v = &judgement->results[i];
-        (void)snprintf(text, sizeof text, "%s. %s", v->problem, v->fix);
+        const struct fc_violation *violation = &judgement->results[i];
+        (void)snprintf(text, sizeof text, "%s. %s", violation->problem, violation->fix);
         fc_json_object(json, NULL);
-        if (v->focus)
-            fc_json_text(json, "focusNode", v->focus);
-        if (v->path)
-            fc_json_text(json, "resultPath", v->path);
-        fc_json_text(json, "message", strlen(text) + 1 < sizeof text ? text : v->problem);
-        fc_json_text(json, "severity", severities[v->severity]);
-        if (v->shape)
-            fc_json_text(json, "sourceShape", v->shape);
+        if (violation->focus)
+            fc_json_text(json, "focusNode", violation->focus);
+        if (violation->path)
+            fc_json_text(json, "resultPath", violation->path);
+        fc_json_text(json, "message", strlen(text) + 1 < sizeof text ? text : violation->problem);
+        fc_json_text(json, "severity", severities[violation->severity]);
+        if (violation->shape)
+            fc_json_text(json, "sourceShape", violation->shape);
         fc_json_end(json);
     }
 }
@@ -120,8 +124,9 @@ static bool is_applied(const struct request *request, const struct fc_ruleset_fi
     return file->role == FC_RULESET_SHAPES && (file->kinds & request->kinds);
 }
 
-/* The verdict is that of the rules, so a request cannot leave out shapes. False: answered. */
-static bool names_all_shapes(struct fc_http_call *call, const struct request *request)
+/* The verdict is that of the whole rule set, so schemaIds must not leave out shapes that apply.
+ * Returns false after sending an error response. */
+static bool check_all_shapes_named(struct fc_http_call *call, const struct request *request)
 {
     const struct fc_ruleset_files *files = fc_ruleset_files(request->rules);
     const size_t count = fc_json_count(request->schemas);
@@ -152,6 +157,7 @@ static void reply_report(struct fc_http_call *call, struct request *request)
         fc_xfsc_refuse_err(call, FC_E_NOMEM, "The report cannot be written");
         return;
     }
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_array(json, "assetIds");
@@ -163,6 +169,7 @@ static void reply_report(struct fc_http_call *call, struct request *request)
         if (is_applied(request, &files->items[i]))
             fc_json_span(json, NULL, files->items[i].name);
     fc_json_end(json);
+
     fc_json_bool(json, "conforms", !request->violated);
     fc_json_time(json, "validatedAt", fc_http_now_ms(call));
     fc_json_array(json, "validationResultIds"); /* one is required, but results are not stored */
@@ -177,35 +184,38 @@ static void reply_report(struct fc_http_call *call, struct request *request)
     fc_buf_finish(&violations);
 }
 
-static void judge_next(struct fc_http_call *call)
+static void validate_next_asset(struct fc_http_call *call)
 {
     struct request *request = fc_http_kept(call);
-    const struct fc_judgement *judgement = &request->judged.judgement;
+    const struct fc_judgement *judgement = &request->validation.judgement;
     const char *id = fc_json_as_text(fc_json_at(request->assets, request->next));
     char text[FC_HTTP_JUDGED_TEXT_BYTES];
     request->replica = fc_http_replica(call);
-    if (!request->replica || !fc_xfsc_ready(call, request->replica, judge_next) ||
+    if (!request->replica || !fc_xfsc_ready(call, request->replica, validate_next_asset) ||
         !load_asset(call, request, id))
         return;
+
     const struct fc_judge_input input = {fc_buf_span(&request->content), fc_buf_span(&request->key),
                                          read_content, request};
-    if (!fc_http_judge(call, &input, &request->judged))
+    if (!fc_http_judge(call, &input, &request->validation))
         return;
     if (judgement->outcome == FC_JUDGED_UNCHECKED) {
         fc_http_fail(call, 422, "verification_error", "%.100s: %s", id,
                      fc_http_judged_text(judgement, text));
         return;
     }
+
     const int kind = fc_ruleset_kind_index(fc_span_str(judgement->kind));
     request->kinds |= kind >= 0 ? 1U << kind : 0;
     request->violated = request->violated || judgement->outcome == FC_JUDGED_VIOLATES;
     add_violations(request->violations, judgement);
     if (++request->next < fc_json_count(request->assets))
-        fc_http_pause(call, judge_next);
-    else if (names_all_shapes(call, request))
+        fc_http_pause(call, validate_next_asset);
+    else if (check_all_shapes_named(call, request))
         reply_report(call, request);
 }
 
+/* An absent or null value counts as an empty list. */
 static bool is_list_of_texts(const struct fc_json_value *list)
 {
     for (size_t i = 0; i < fc_json_count(list); i++)
@@ -214,7 +224,7 @@ static bool is_list_of_texts(const struct fc_json_value *list)
     return fc_json_kind(list) == FC_JSON_ARRAY || fc_json_kind(list) <= FC_JSON_NULL;
 }
 
-/* False: answered. */
+/* Returns false after sending an error response. */
 static bool read_request(struct fc_http_call *call, struct request *request)
 {
     const char *problem = NULL;
@@ -222,17 +232,21 @@ static bool read_request(struct fc_http_call *call, struct request *request)
         request->body = NULL;
     request->assets = fc_json_get(request->body, "assetIds");
     request->schemas = fc_json_get(request->body, "schemaIds");
-    const size_t count = fc_json_count(request->assets), schemas = fc_json_count(request->schemas);
-    const bool all = fc_json_as_bool(fc_json_get(request->body, "validateAgainstAllSchemas"));
-    if (count == 0 || count > ASSETS || !is_list_of_texts(request->assets))
+    const size_t asset_count = fc_json_count(request->assets),
+                 schemas = fc_json_count(request->schemas);
+    const bool use_all_schemas =
+        fc_json_as_bool(fc_json_get(request->body, "validateAgainstAllSchemas"));
+
+    if (asset_count == 0 || asset_count > ASSETS_PER_REQUEST || !is_list_of_texts(request->assets))
         problem = "The body must be a JSON object whose assetIds lists 1 to 20 ids.";
-    else if (!is_list_of_texts(request->schemas) || (all && schemas > 0))
+    else if (!is_list_of_texts(request->schemas) || (use_all_schemas && schemas > 0))
         problem = "Give either a list of schemaIds or validateAgainstAllSchemas.";
     if (problem)
         fc_xfsc_refuse(call, 400, "client_error", "%s", problem);
     if (problem || !fc_http_ruleset(call, &request->rules))
         return false;
-    if (!all && schemas == 0)
+
+    if (!use_all_schemas && schemas == 0)
         problem = "No schemas are named: give schemaIds, or set validateAgainstAllSchemas to true.";
     else if (!request->rules || fc_ruleset_kinds(request->rules) == 0)
         problem = "The federation's rules have no shapes.";
@@ -253,5 +267,5 @@ void fc_xfsc_validate(struct fc_http_call *call)
     request->violations = fc_json_create();
     fc_json_array(request->violations, NULL);
     if (read_request(call, request))
-        judge_next(call);
+        validate_next_asset(call);
 }
