@@ -10,6 +10,7 @@
 #include "store/search/run/query.h"
 
 enum {
+    PAGE_DEFAULT = 100,
     PAGE_MAX = 1000,
     FOUND_MAX = 100, /* newest participant credentials examined */
 };
@@ -59,7 +60,8 @@ static enum fc_err consider_credential(void *ctx, const struct fc_hash *particip
             document.kind && strcmp(document.kind, "participant") == 0 &&
             (description->subject.len == 0 || fc_span_eq(description->subject, fc_span_str(about)));
         fc_document_finish(&document);
-        err = describes_participant ? set_description(description, entry, &credential) : FC_OK;
+        if (describes_participant)
+            err = set_description(description, entry, &credential);
     }
     fc_buf_finish(&credential);
     return err;
@@ -149,7 +151,7 @@ static bool is_member(const struct fc_participant *participant)
 static bool read_page(struct fc_http_call *call, uint64_t *offset, uint64_t *limit)
 {
     *offset = 0;
-    *limit = 100;
+    *limit = PAGE_DEFAULT;
     if (fc_http_query_uint(call, "offset", UINT32_MAX, offset) &&
         fc_http_query_uint(call, "limit", PAGE_MAX, limit) && *limit > 0) {
         return true;
@@ -260,11 +262,14 @@ void fc_xfsc_users(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant participant;
-    if (!replica ||
-        (fc_http_param(call, "id").len > 0 && (!fc_xfsc_ready(call, replica, fc_xfsc_users) ||
-                                               !find_member(call, replica, &participant)))) {
+    if (!replica)
         return;
+    if (fc_http_param(call, "id").len > 0) {
+        if (!fc_xfsc_ready(call, replica, fc_xfsc_users) ||
+            !find_member(call, replica, &participant))
+            return;
     }
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_array(json, "items");
@@ -336,6 +341,7 @@ static void replace_description(struct fc_http_call *call, struct fc_replica *re
     if (check_subject(call, participant, &description, document)) {
         struct fc_span old_key = fc_buf_span(&description.key),
                        new_key = fc_span_str(document->key);
+        bool deletes_old = old_key.len > 0 && !fc_span_eq(old_key, new_key);
         struct fc_op ops[2] = {{.kind = FC_OP_PUT,
                                 .key = new_key,
                                 .media_type = fc_span_str(document->media_type),
@@ -345,8 +351,7 @@ static void replace_description(struct fc_http_call *call, struct fc_replica *re
         const struct fc_write write = {.participant = participant->id,
                                        .audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW,
                                        .ops = ops,
-                                       .op_count =
-                                           old_key.len > 0 && !fc_span_eq(old_key, new_key) ? 2 : 1,
+                                       .op_count = deletes_old ? 2 : 1,
                                        .puts_set_status = true};
         fc_interop_put(call, write, content, on_replaced);
     }

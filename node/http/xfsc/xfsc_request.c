@@ -60,20 +60,27 @@ void fc_xfsc_fault(struct fc_json *json, const char *detail)
     fc_json_text(json, "message", detail);
 }
 
+/* Returns the media type in a Content-Type header, without its parameters. `header` may be NULL. */
+static struct fc_span media_type_of(const char *header)
+{
+    return fc_span(header, header ? strcspn(header, "; \t") : 0);
+}
+
 /* Checks the Content-Type against the body. As in XFSC, only the types of JWTs and credentials are
  * checked, because its clients send application/json with any body. Returns false after sending an
  * error response. */
 static bool check_content_type(struct fc_http_call *call, const char *header,
                                const struct fc_document *document)
 {
-    struct fc_span type = fc_span(header, header ? strcspn(header, "; \t") : 0);
-    enum fc_syntax declared = fc_syntax_of(type);
+    enum fc_syntax declared = fc_syntax_of(media_type_of(header));
     enum fc_syntax found = fc_syntax_of(fc_span_str(document->media_type));
-    if (!header || declared == FC_SYNTAX_OTHER || declared == found ||
-        (declared == FC_SYNTAX_JSON && strncasecmp(header, "application/vc", 14) != 0 &&
-         strncasecmp(header, "application/vp", 14) != 0)) {
+    if (!header || declared == FC_SYNTAX_OTHER || declared == found)
         return true;
-    }
+    bool declares_credential = strncasecmp(header, "application/vc", 14) == 0 ||
+                               strncasecmp(header, "application/vp", 14) == 0;
+    if (declared == FC_SYNTAX_JSON && !declares_credential)
+        return true;
+
     fc_xfsc_refuse(call, 400, "client_error",
                    "The body is %s, which does not match its Content-Type. Use %s.",
                    found == FC_SYNTAX_JWT ? "a JWT" : "JSON", document->media_type);
@@ -97,11 +104,13 @@ static enum fc_err read_keyless(struct fc_span content, struct fc_document *docu
  * The type of URL-encoded forms proves nothing: curl sends it with any body by default. */
 static bool is_of_other_type(const char *header, struct fc_span body)
 {
-    const struct fc_span type = fc_span(header, header ? strcspn(header, "; \t") : 0);
+    const struct fc_span type = media_type_of(header);
     const struct fc_span text = fc_ascii_trim(body);
-    return header && text.len > 0 && fc_syntax_of(type) == FC_SYNTAX_OTHER &&
-           !fc_ascii_eq(type, "application/x-www-form-urlencoded") && !fc_ascii_begins(text, "{") &&
-           !fc_ascii_begins(text, "eyJ");
+    if (!header || text.len == 0 || fc_syntax_of(type) != FC_SYNTAX_OTHER)
+        return false;
+    if (fc_ascii_eq(type, "application/x-www-form-urlencoded"))
+        return false;
+    return !fc_ascii_begins(text, "{") && !fc_ascii_begins(text, "eyJ");
 }
 
 bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
@@ -170,9 +179,8 @@ bool fc_xfsc_is_valid_now(struct fc_http_call *call, const struct fc_credential 
                  credential->valid_from_ms > fc_http_now_ms(call) + CLOCK_SKEW_MS;
     if (credential->period == FC_CREDENTIAL_EXPIRED || early) {
         char when[32];
-        fc_time_text(
-            (int64_t)((early ? credential->valid_from_ms : credential->valid_until_ms) / 1000),
-            when);
+        uint64_t limit_ms = early ? credential->valid_from_ms : credential->valid_until_ms;
+        fc_time_text((int64_t)(limit_ms / 1000), when);
         fc_xfsc_refuse(call, 422, "verification_error", "%s %s.",
                        early ? "The credential is not valid before"
                              : "The credential has expired: it was valid until",
@@ -191,11 +199,12 @@ static bool check_issuer(struct fc_http_call *call, const struct fc_document *do
                                strncmp(document->media_type, types[1], strlen(types[1])) == 0;
     bool is_gaia_x =
         strcmp(document->format, "loire") == 0 || strcmp(document->format, "tagus") == 0;
-    if (!has_credential_type || !is_gaia_x ||
-        (fc_xfsc_is_presentation(document) && document->statements.credential_count == 0) ||
-        (document->issuer && document->issuer[0])) {
+    if (!has_credential_type || !is_gaia_x)
         return true;
-    }
+    if (fc_xfsc_is_presentation(document) && document->statements.credential_count == 0)
+        return true;
+    if (document->issuer && document->issuer[0])
+        return true;
     fc_xfsc_refuse(call, 422, "verification_error", "The credential has no issuer.");
     return false;
 }

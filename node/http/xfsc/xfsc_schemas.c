@@ -133,7 +133,9 @@ static void reply_composite(struct fc_http_call *call)
 static enum schema_type requested_type(struct fc_http_call *call)
 {
     struct fc_span name;
-    enum schema_type type = fc_http_query(call, "type", &name) ? ONTOLOGY : TYPES;
+    if (!fc_http_query(call, "type", &name))
+        return TYPES;
+    enum schema_type type = ONTOLOGY;
     while (type < TYPES && !fc_ascii_eq(name, types[type].name))
         type++;
     return type;
@@ -149,7 +151,7 @@ void fc_xfsc_schema_latest(struct fc_http_call *call)
     if (composite->type == TYPES)
         fc_xfsc_refuse(call, 400, "client_error",
                        "type must be ontology, shape, vocabulary, json or xml.");
-    else if (composite->type > VOCABULARY)
+    else if (composite->type == JSON_SCHEMA || composite->type == XML_SCHEMA)
         fc_xfsc_refuse(call, 404, "not_found_error", "The rules have only RDF schemas.");
     else if (!fc_http_ruleset(call, &composite->rules))
         return;

@@ -111,7 +111,8 @@ static void add_violations(struct fc_json *json, const struct fc_judgement *judg
             fc_json_text(json, "focusNode", violation->focus);
         if (violation->path)
             fc_json_text(json, "resultPath", violation->path);
-        fc_json_text(json, "message", strlen(text) + 1 < sizeof text ? text : violation->problem);
+        bool fits = strlen(text) + 1 < sizeof text;
+        fc_json_text(json, "message", fits ? text : violation->problem);
         fc_json_text(json, "severity", severities[violation->severity]);
         if (violation->shape)
             fc_json_text(json, "sourceShape", violation->shape);
@@ -124,6 +125,11 @@ static bool is_applied(const struct request *request, const struct fc_ruleset_fi
     return file->role == FC_RULESET_SHAPES && (file->kinds & request->kinds);
 }
 
+static const char *text_at(const struct fc_json_value *list, size_t index)
+{
+    return fc_json_as_text(fc_json_at(list, index));
+}
+
 /* The verdict is that of the whole rule set, so schemaIds must not leave out shapes that apply.
  * Returns false after sending an error response. */
 static bool check_all_shapes_named(struct fc_http_call *call, const struct request *request)
@@ -134,8 +140,7 @@ static bool check_all_shapes_named(struct fc_http_call *call, const struct reque
         const struct fc_ruleset_file *file = &files->items[i];
         bool missing = is_applied(request, file);
         for (size_t j = 0; j < count && missing; j++)
-            missing = !fc_span_eq(file->name,
-                                  fc_span_str(fc_json_as_text(fc_json_at(request->schemas, j))));
+            missing = !fc_span_eq(file->name, fc_span_str(text_at(request->schemas, j)));
         if (missing) {
             fc_xfsc_refuse(call, 400, "client_error",
                            "The shapes for a kind of asset apply together: add %.*s to schemaIds, "
@@ -162,7 +167,7 @@ static void reply_report(struct fc_http_call *call, struct request *request)
     fc_json_object(json, NULL);
     fc_json_array(json, "assetIds");
     for (size_t i = 0; i < fc_json_count(request->assets); i++)
-        fc_json_text(json, NULL, fc_json_as_text(fc_json_at(request->assets, i)));
+        fc_json_text(json, NULL, text_at(request->assets, i));
     fc_json_end(json);
     fc_json_array(json, "schemaIds");
     for (uint32_t i = 0; i < files->count; i++)
@@ -188,7 +193,7 @@ static void validate_next_asset(struct fc_http_call *call)
 {
     struct request *request = fc_http_kept(call);
     const struct fc_judgement *judgement = &request->validation.judgement;
-    const char *id = fc_json_as_text(fc_json_at(request->assets, request->next));
+    const char *id = text_at(request->assets, request->next);
     char text[FC_HTTP_JUDGED_TEXT_BYTES];
     request->replica = fc_http_replica(call);
     if (!request->replica || !fc_xfsc_ready(call, request->replica, validate_next_asset) ||
@@ -206,10 +211,13 @@ static void validate_next_asset(struct fc_http_call *call)
     }
 
     const int kind = fc_ruleset_kind_index(fc_span_str(judgement->kind));
-    request->kinds |= kind >= 0 ? 1U << kind : 0;
+    if (kind >= 0)
+        request->kinds |= 1U << kind;
     request->violated = request->violated || judgement->outcome == FC_JUDGED_VIOLATES;
     add_violations(request->violations, judgement);
-    if (++request->next < fc_json_count(request->assets))
+
+    request->next++;
+    if (request->next < fc_json_count(request->assets))
         fc_http_pause(call, validate_next_asset);
     else if (check_all_shapes_named(call, request))
         reply_report(call, request);
@@ -219,9 +227,10 @@ static void validate_next_asset(struct fc_http_call *call)
 static bool is_list_of_texts(const struct fc_json_value *list)
 {
     for (size_t i = 0; i < fc_json_count(list); i++)
-        if (!fc_json_as_text(fc_json_at(list, i)))
+        if (!text_at(list, i))
             return false;
-    return fc_json_kind(list) == FC_JSON_ARRAY || fc_json_kind(list) <= FC_JSON_NULL;
+    enum fc_json_kind kind = fc_json_kind(list);
+    return kind == FC_JSON_ARRAY || kind == FC_JSON_NULL || kind == FC_JSON_NONE;
 }
 
 /* Returns false after sending an error response. */
@@ -252,7 +261,7 @@ static bool read_request(struct fc_http_call *call, struct request *request)
         problem = "The federation's rules have no shapes.";
     for (size_t i = 0; i < schemas && !problem; i++)
         if (!fc_ruleset_files_find(fc_ruleset_files(request->rules),
-                                   fc_span_str(fc_json_as_text(fc_json_at(request->schemas, i)))))
+                                   fc_span_str(text_at(request->schemas, i))))
             problem = "schemaIds names a schema that is not in force; see /schemas.";
     if (problem)
         fc_xfsc_refuse(call, 404, "not_found_error", "%s", problem);

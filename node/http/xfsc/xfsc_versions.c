@@ -287,13 +287,13 @@ static void write_version(struct fc_json *json, const struct requested *requeste
 
 static void write_history_warnings(struct fc_json *json, const struct requested *requested)
 {
-    fc_xfsc_warnings(
-        json,
-        requested->history.count > 1 ? "This node does not store the content of earlier versions."
-                                     : NULL,
-        requested->history.complete
-            ? NULL
-            : "Older versions may have existed: only the last 64 changes of a feed are kept.");
+    const char *no_content = NULL, *incomplete = NULL;
+    if (requested->history.count > 1)
+        no_content = "This node does not store the content of earlier versions.";
+    if (!requested->history.complete)
+        incomplete =
+            "Older versions may have existed: only the last 64 changes of a feed are kept.";
+    fc_xfsc_warnings(json, no_content, incomplete);
 }
 
 void fc_xfsc_versions(struct fc_http_call *call)
@@ -391,8 +391,11 @@ void fc_xfsc_provenance(struct fc_http_call *call)
         for (unsigned i = 0; i < requested.history.count; i++) {
             bool known = !fc_hash_is_zero(&requested.history.versions[i].head);
             bool wanted = !page.version || page.version == requested.history.count - i;
-            if (known && wanted && is_on_page(&page, total++))
+            if (!known || !wanted)
+                continue;
+            if (is_on_page(&page, total))
                 write_provenance(json, &requested, fc_http_param(call, "id"), i);
+            total++;
         }
         fc_json_end(json);
         fc_json_uint(json, "totalCount", total);
