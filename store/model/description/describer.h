@@ -81,7 +81,7 @@ struct fc_describer {
      * is used up, readers find no more objects. */
     int64_t budget;
     uint32_t visit; /* increment it to start a traversal with no node visited */
-    /* found in the wording of a licence or of rights; else NULL */
+    /* A restriction found in the wording of a licence or of rights, or NULL. */
     const struct fc_code *restriction;
     bool failed; /* out of memory */
 };
@@ -256,11 +256,11 @@ void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_char
 
 /* -- the steps, mostly in files of the same names ---------------------------------------------- */
 
-/* The kind by which signed rules validate an entry, with the subject that has it (subject.c). All
- * releases must agree on it, so corrections go into fc_describe_subject. */
+/* Sets the kind by which signed rules validate an entry, and the subject that has it (subject.c).
+ * All releases must agree on it, so corrections go into fc_describe_subject. */
 void fc_describe_kind(struct fc_describer *describer);
-void fc_describe_subject(
-    struct fc_describer *describer); /* chooses the main subject and its issuer */
+/* Chooses the main subject and its issuer. */
+void fc_describe_subject(struct fc_describer *describer);
 void fc_describe_links(struct fc_describer *describer); /* before all that follows */
 void fc_describe_agents(struct fc_describer *describer);
 void fc_describe_distributions(struct fc_describer *describer);
@@ -276,7 +276,7 @@ void fc_describe_price(struct fc_describer *describer);
 void fc_describe_fees(struct fc_describer *describer); /* after the price and the distributions */
 void fc_describe_supporting(struct fc_describer *describer); /* after the titles and certificates */
 
-void fc_describe_other_texts(struct fc_describer *describer);
+void fc_describe_other_texts(struct fc_describer *describer); /* after all that use texts */
 
 void fc_describe_warnings(struct fc_describer *describer); /* last */
 

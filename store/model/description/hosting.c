@@ -9,7 +9,7 @@
 enum { SITE_HOPS_MAX = 6, PLACE_NAME_WORDS = 5 };
 
 struct sites {
-    /* strings: countries or place names, and providers' site codes */
+    /* Lists of strings: countries or place names, and providers' site codes. */
     struct fc_desc_list places, codes;
     bool incomplete; /* the country of some site is unknown */
 };

@@ -212,7 +212,7 @@ static void read_prices(struct fc_describer *describer, const struct fc_desc_nod
     append_all(describer, &out->loose, inner.loose.items, inner.loose.count, sizeof own);
 }
 
-/* "payAmount" of a duty to pay (ODRL 2.2, section 3.3), with its unit. */
+/* Adds the "payAmount" of a duty to pay (ODRL 2.2, section 3.3) to the charges at `ctx`. */
 static bool find_payment(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     const char *left = fc_desc_first(describer, node, FC_PROP_LEFT_OPERAND);
@@ -232,6 +232,7 @@ static struct fc_desc_list read_plans(struct fc_describer *describer)
 {
     struct prices prices = {0};
     read_prices(describer, describer->main, &(struct fc_desc_charge){0}, PRICE_LEVELS_MAX, &prices);
+
     if (prices.plans.count + prices.loose.count == 0 &&
         describer->dialect == &fc_vocabulary_ocean) {
         const struct fc_desc_list listed = fc_ocean_service_prices(describer);
@@ -248,6 +249,7 @@ static struct fc_desc_list read_plans(struct fc_describer *describer)
             .via = via, .read = find_payment, .ctx = &prices.loose, .hops = 6, .all = true};
         fc_desc_search(describer, describer->main, &search);
     }
+
     if (prices.loose.count > 0)
         plan_loose_charges(describer, &prices.loose, NULL, &prices.plans);
     return prices.plans;
@@ -330,8 +332,8 @@ static bool read_free_flag(struct fc_describer *describer, struct fc_desc_node *
     const char *amount = about->main_charge ? about->main_charge->amount : NULL;
     bool has_cost = amount && strpbrk(amount, "123456789");
     bool is_free = type && strcasecmp(type, "free") == 0;
-    if (is_free && has_cost &&
-        node == describer->main) { /* Simpl's form requires an amount in any case */
+    /* Simpl's form requires an amount even for a free offer. */
+    if (is_free && has_cost && node == describer->main) {
         fc_desc_add_string(describer, &describer->warnings,
                            fc_desc_printf(describer,
                                           "the price type is \"free\", so the price %s is ignored",
