@@ -342,8 +342,10 @@ static bool read_free_flag(struct fc_describer *describer, struct fc_desc_node *
         about->main_charge = NULL;
         has_cost = false;
     }
-    *flag = is_free && !has_cost ? FC_DESC_YES
-                                 : fc_desc_flag(fc_desc_first(describer, node, FC_PROP_FREE));
+    if (is_free && !has_cost)
+        *flag = FC_DESC_YES;
+    else
+        *flag = fc_desc_flag(fc_desc_first(describer, node, FC_PROP_FREE));
     return *flag != FC_DESC_UNKNOWN;
 }
 
@@ -353,13 +355,14 @@ static const char *details_of(struct fc_describer *describer)
     struct fc_desc_objects objects = fc_desc_all(describer, describer->main, FC_PROP_PRICING);
     struct fc_desc_list addresses = {0};
     fc_desc_add_addresses(describer, &addresses, describer->main, FC_PROPS(FC_PROP_PRICING), false);
-    if (addresses.count > 0 && objects.count > 0) {
+    if (objects.count == 0)
+        return NULL;
+    if (addresses.count > 0) {
         const char *address = *(const char **)addresses.items;
         if (fc_iri_ok(address) || !fc_desc_has(objects.items[0].node, FC_PROP_URL))
             return address;
     }
-    return objects.count > 0 ? fc_desc_first(describer, objects.items[0].node, FC_PROP_DESCRIPTION)
-                             : NULL;
+    return fc_desc_first(describer, objects.items[0].node, FC_PROP_DESCRIPTION);
 }
 
 static bool mentions_price(const struct fc_desc_node *node)
