@@ -1,5 +1,5 @@
 /* Routes with which a participant's administrator lists, adds and removes colleagues, and replaces
- * their tokens. Nobody gets a token with a role that she does not have herself. */
+ * their tokens. An administrator can grant only the roles that they have themselves. */
 #include <pthread.h>
 #include <stdlib.h>
 
@@ -11,30 +11,30 @@
 enum { BODY_BYTES = 2048 };
 
 /* Two administrators must not remove each other at the same time. */
-static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER; /* guards tokens and grants */
+static pthread_mutex_t change_mutex = PTHREAD_MUTEX_INITIALIZER; /* guards tokens and grants */
 
-/* A replacement both adds and removes. With neither, the job only lists. */
+/* One request. Replacing a token sets both `adds` and `removes`; listing sets neither. */
 struct job {
     const struct fc_home *home;
     struct fc_caller admin;
     struct fc_hash participant;
     uint64_t now_ms;
     bool adds, removes;
-    struct fc_colleague added, removed, *all;
+    struct fc_colleague added, removed, *colleagues;
     size_t count;
     char token[FC_TOKEN_TEXT_BYTES];
     enum fc_err err;
 };
 
-static void job_destroy(void *kept)
+static void job_destroy(void *arg)
 {
-    struct job *job = kept;
+    struct job *job = arg;
     fc_wipe(job->token, sizeof job->token);
-    free(job->all);
+    free(job->colleagues);
     free(job);
 }
 
-/* NULL: the call has been answered. */
+/* Creates a job that the call owns. Returns NULL if it has answered the call with an error. */
 static struct job *job_create(struct fc_http_call *call, bool adds, bool removes)
 {
     if ((adds || removes) && fc_http_sign_in(call)->oidc.issuer) {
@@ -53,11 +53,13 @@ static struct job *job_create(struct fc_http_call *call, bool adds, bool removes
     return job;
 }
 
+/* Looks up the colleague to remove. It is also copied to `added`, so that a replacement keeps its
+ * name and roles, and so that apply_change checks those roles. */
 static enum fc_err find_removed(struct job *job)
 {
     for (size_t i = 0; i < job->count; i++) {
-        if (fc_hash_eq(&job->all[i].user, &job->removed.user)) {
-            job->added = job->removed = job->all[i];
+        if (fc_hash_eq(&job->colleagues[i].user, &job->removed.user)) {
+            job->added = job->removed = job->colleagues[i];
             return FC_OK;
         }
     }
@@ -77,16 +79,19 @@ static bool may_grant(const struct job *job, enum fc_grant_role role)
     return fc_grant_has(job->home, &job->admin.id, &job->participant, role);
 }
 
-/* The new token comes first, so that a failure locks nobody out. */
-static enum fc_err change(struct job *job)
+/* Lists the colleagues, and then adds, removes or replaces one. The new token is created first, so
+ * that a failure locks nobody out. */
+static enum fc_err apply_change(struct job *job)
 {
     if (!may_grant(job, FC_GRANT_ADMIN))
         return FC_E_DENIED; /* removed since the access check */
-    enum fc_err err = fc_colleagues_list(job->home, &job->participant, &job->all, &job->count);
+    enum fc_err err =
+        fc_colleagues_list(job->home, &job->participant, &job->colleagues, &job->count);
     if (err == FC_OK && job->removes)
         err = find_removed(job);
     if (err != FC_OK)
         return err;
+
     /* Removing an administrator must not leave a role that nobody can grant any more. */
     const bool needs_roles = job->adds || job->removed.roles[FC_GRANT_ADMIN];
     for (enum fc_grant_role role = 0; needs_roles && role < FC_GRANT_ROLES; role++)
@@ -94,6 +99,7 @@ static enum fc_err change(struct job *job)
             return FC_E_DENIED;
     if (job->adds && !job->removes && job->count >= FC_COLLEAGUES_MAX)
         return FC_E_BOUND;
+
     if (job->adds)
         err = fc_colleague_add(job->home, &job->participant, &job->added, job->now_ms, job->token);
     return err == FC_OK && job->removes
@@ -101,37 +107,38 @@ static enum fc_err change(struct job *job)
                : err;
 }
 
-static void work(void *kept)
+static void run_job(void *arg)
 {
-    struct job *job = kept;
-    pthread_mutex_lock(&one_at_a_time);
-    job->err = change(job);
-    pthread_mutex_unlock(&one_at_a_time);
+    struct job *job = arg;
+    pthread_mutex_lock(&change_mutex);
+    job->err = apply_change(job);
+    pthread_mutex_unlock(&change_mutex);
 }
 
-static void put_colleague(struct fc_json *json, const char *key, const struct fc_colleague *it)
+static void put_colleague(struct fc_json *json, const char *key,
+                          const struct fc_colleague *colleague)
 {
     fc_json_object(json, key);
-    fc_json_hash(json, "user", &it->user);
-    fc_json_text(json, "name", it->name);
+    fc_json_hash(json, "user", &colleague->user);
+    fc_json_text(json, "name", colleague->name);
     for (size_t i = 0; i < FC_GRANT_ROLES; i++)
-        fc_json_bool(json, fc_grant_role_names[i], it->roles[i]);
-    fc_json_bool(json, "shared", it->shared);
-    fc_json_time(json, "created", it->token.created_ms);
-    fc_json_time(json, "used", it->token.used_ms);
+        fc_json_bool(json, fc_grant_role_names[i], colleague->roles[i]);
+    fc_json_bool(json, "shared", colleague->shared);
+    fc_json_time(json, "created", colleague->token.created_ms);
+    fc_json_time(json, "used", colleague->token.used_ms);
     fc_json_end(json);
 }
 
-static void audit(struct fc_http_call *call, const struct job *job)
+static void set_audit_subject(struct fc_http_call *call, const struct job *job)
 {
-    const struct fc_colleague *it = job->adds ? &job->added : &job->removed;
-    struct fc_audit_access access = {.user = it->user};
-    memcpy(access.name, it->name, sizeof access.name);
-    memcpy(access.roles, it->roles, sizeof access.roles);
+    const struct fc_colleague *colleague = job->adds ? &job->added : &job->removed;
+    struct fc_audit_access access = {.user = colleague->user};
+    memcpy(access.name, colleague->name, sizeof access.name);
+    memcpy(access.roles, colleague->roles, sizeof access.roles);
     fc_http_audit_access(call, &access);
 }
 
-static void refuse(struct fc_http_call *call, enum fc_err err)
+static void reply_error(struct fc_http_call *call, enum fc_err err)
 {
     if (err == FC_E_DENIED)
         fc_http_fail(call, 403, "ROLE", "This needs a role that you do not have yourself.");
@@ -145,19 +152,20 @@ static void refuse(struct fc_http_call *call, enum fc_err err)
         fc_http_fail_err(call, err, "the tokens and grants cannot be read or written");
 }
 
-static void answer(struct fc_http_call *call)
+static void reply_with_result(struct fc_http_call *call)
 {
     const struct job *job = fc_http_kept(call);
     if (job->adds || job->removes)
-        audit(call, job);
+        set_audit_subject(call, job);
     if (job->err != FC_OK) {
-        refuse(call, job->err);
+        reply_error(call, job->err);
         return;
     }
     if (job->removes && !job->adds) {
         fc_http_reply_empty(call, 204);
         return;
     }
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     if (job->adds) {
@@ -166,7 +174,7 @@ static void answer(struct fc_http_call *call)
     } else {
         fc_json_array(json, "colleagues");
         for (size_t i = 0; i < job->count; i++)
-            put_colleague(json, NULL, &job->all[i]);
+            put_colleague(json, NULL, &job->colleagues[i]);
         fc_json_end(json);
         fc_json_object(json, "may_grant");
         for (enum fc_grant_role role = 0; role < FC_GRANT_ROLES; role++)
@@ -180,24 +188,25 @@ static void answer(struct fc_http_call *call)
 static void get_colleagues(struct fc_http_call *call)
 {
     if (job_create(call, false, false))
-        fc_http_work(call, work, answer);
+        fc_http_work(call, run_job, reply_with_result);
 }
 
-/* False: the call has been answered. */
+/* Reads a name and roles from the body. Returns false if it has answered the call with an error. */
 static bool read_colleague(struct fc_http_call *call, struct fc_colleague *out)
 {
     struct fc_json_value *body = NULL;
     bool parsed = fc_json_parse(fc_http_body(call), &body, NULL) == FC_OK, has_role = false;
     const char *name = fc_json_get_text(body, "name");
-    bool named = name && fc_text_valid(fc_span_str(name), 1, sizeof out->name - 1) &&
-                 name[strspn(name, " ")];
+    bool has_name = name && fc_text_valid(fc_span_str(name), 1, sizeof out->name - 1) &&
+                    name[strspn(name, " ")]; /* not only spaces */
     for (size_t i = 0; i < FC_GRANT_ROLES; i++) {
         out->roles[i] = fc_json_as_bool(fc_json_get(body, fc_grant_role_names[i]));
         has_role = has_role || out->roles[i];
     }
+
     if (!parsed)
         fc_http_fail(call, 400, "JSON", "The body must be JSON with a name and roles.");
-    else if (!named)
+    else if (!has_name)
         fc_http_fail(call, 422, "NAME", "name must be one line of 1 to %zu bytes.",
                      sizeof out->name - 1);
     else if (!has_role)
@@ -205,7 +214,7 @@ static bool read_colleague(struct fc_http_call *call, struct fc_colleague *out)
     else
         fc_caller_set_text(out->name, fc_span_str(name));
     fc_json_free(body);
-    return named && has_role;
+    return has_name && has_role;
 }
 
 static void post_colleague(struct fc_http_call *call)
@@ -213,14 +222,14 @@ static void post_colleague(struct fc_http_call *call)
     struct job *job = job_create(call, true, false);
     if (!job || !read_colleague(call, &job->added))
         return;
-    audit(call, job); /* in case the client leaves before the answer */
-    fc_http_work(call, work, answer);
+    set_audit_subject(call, job); /* in case the client leaves before the answer */
+    fc_http_work(call, run_job, reply_with_result);
 }
 
 static void post_token(struct fc_http_call *call)
 {
     if (job_create(call, true, true))
-        fc_http_work(call, work, answer);
+        fc_http_work(call, run_job, reply_with_result);
 }
 
 static void delete_colleague(struct fc_http_call *call)
@@ -230,7 +239,7 @@ static void delete_colleague(struct fc_http_call *call)
         fc_http_fail(call, 409, "SELF",
                      "Another administrator must remove you, so that one stays.");
     else if (job)
-        fc_http_work(call, work, answer);
+        fc_http_work(call, run_job, reply_with_result);
 }
 
 enum { ADMIN = FC_HTTP_ADMINISTRATOR | FC_HTTP_IF_SIGN_IN };

@@ -10,7 +10,8 @@
 
 enum { FORM_BYTES = 32 * 1024, PROGRESS_REQUEST_BYTES = 16 * 1024 };
 
-/* Copies a member without the blanks around it. False: it is absent, too long or not one line. */
+/* Copies a member without the blanks around it. Returns false if it is absent, empty, too long or
+ * not one line. */
 static bool get_line(const struct fc_json_value *form, const char *key, char *out, size_t size)
 {
     const char *text = fc_json_get_text(form, key);
@@ -27,14 +28,15 @@ static bool get_line(const struct fc_json_value *form, const char *key, char *ou
     return true;
 }
 
+/* The applicant's key file is named after the URL, so the URL must also yield such a name. */
 static bool is_url_or_did(const char *text)
 {
-    static const char *const starts[] = {"https://", "http://", "did:"};
+    static const char *const schemes[] = {"https://", "http://", "did:"};
     char key_name[FC_HOME_NAME_BYTES_MAX + 1];
     fc_hosted_key(text, key_name);
-    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
-        if (strncmp(text, starts[i], strlen(starts[i])) == 0)
-            return text[strlen(starts[i])] && key_name[0] && !strchr(text, ' ');
+    for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++)
+        if (strncmp(text, schemes[i], strlen(schemes[i])) == 0)
+            return text[strlen(schemes[i])] && key_name[0] && !strchr(text, ' ');
     return false;
 }
 
@@ -44,29 +46,30 @@ struct form {
     char user_name[FC_CALLER_TEXT_BYTES]; /* empty: not given */
 };
 
-/* False: the call has been answered. */
+/* Reads and validates the body. Returns false if it has answered the call with an error. */
 static bool read_form(struct fc_http_call *call, struct form *into)
 {
-    struct fc_hosting *out = &into->hosting;
+    struct fc_hosting *hosting = &into->hosting;
     struct fc_json_value *form = NULL;
-    const char *wrong;
+    const char *invalid_member;
     bool valid = false;
     if (fc_json_parse(fc_http_body(call), &form, NULL) != FC_OK)
         fc_http_fail(call, 400, "JSON", "The body must be JSON with name, country and url.");
-    else if (!get_line(form, "name", out->name, sizeof out->name))
+    else if (!get_line(form, "name", hosting->name, sizeof hosting->name))
         fc_http_fail(call, 422, "NAME", "name must be one line of 1 to %d bytes.",
                      FC_TEXT_BYTES_MAX);
-    else if (!get_line(form, "country", out->country, sizeof out->country) ||
-             strspn(out->country, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != 2)
+    else if (!get_line(form, "country", hosting->country, sizeof hosting->country) ||
+             strspn(hosting->country, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != 2)
         fc_http_fail(call, 422, "COUNTRY", "country must be two capital letters, such as DE.");
-    else if (!get_line(form, "url", out->url, sizeof out->url) || !is_url_or_did(out->url))
+    else if (!get_line(form, "url", hosting->url, sizeof hosting->url) ||
+             !is_url_or_did(hosting->url))
         fc_http_fail(call, 422, "URL", "url must be an HTTP(S) URL or a DID of at most %d bytes.",
                      FC_TEXT_BYTES_MAX);
-    else if ((wrong = fc_contact_parse(fc_json_get(form, "contact"), &into->contact)))
+    else if ((invalid_member = fc_contact_parse(fc_json_get(form, "contact"), &into->contact)))
         fc_http_fail(call, 422, "CONTACT",
                      "contact.%s is invalid. person, email and register are one line of at most %d "
                      "bytes, email contains an @, and message has at most %d bytes.",
-                     wrong, FC_CONTACT_LINE_BYTES_MAX, FC_CONTACT_MESSAGE_BYTES_MAX);
+                     invalid_member, FC_CONTACT_LINE_BYTES_MAX, FC_CONTACT_MESSAGE_BYTES_MAX);
     else if (fc_json_get(form, "user_name") &&
              !get_line(form, "user_name", into->user_name, sizeof into->user_name))
         fc_http_fail(call, 422, "USER_NAME", "user_name must be one line of 1 to %zu bytes.",
@@ -74,27 +77,27 @@ static bool read_form(struct fc_http_call *call, struct form *into)
     else
         valid = true;
     into->contact.node = *fc_interop_node_key(fc_http_interop(call));
-    out->contact = &into->contact;
+    hosting->contact = &into->contact;
     fc_json_free(form);
     return valid;
 }
 
 static void put_application(struct fc_json *json, const struct fc_home *home,
-                            const struct fc_charter *charter, const struct fc_hosting *it)
+                            const struct fc_charter *charter, const struct fc_hosting *application)
 {
     struct fc_declines declines = {.count = 0};
-    if (it->state == FC_HOSTING_WAITING || it->state == FC_HOSTING_DECLINED)
-        fc_declines_read(home, charter, &it->subject, NULL, &declines);
+    if (application->state == FC_HOSTING_WAITING || application->state == FC_HOSTING_DECLINED)
+        fc_declines_read(home, charter, &application->subject, NULL, &declines);
     fc_json_object(json, "application");
-    fc_json_text(json, "state", fc_hosting_state_name(it->state));
-    fc_json_hash(json, "participant", &it->participant);
-    fc_json_text(json, "name", it->name);
-    fc_json_text(json, "country", it->country);
-    fc_json_text(json, "url", it->url);
-    fc_json_key(json, "feed_key", &it->feed_key);
-    fc_json_key(json, "recovery_key", &it->recovery_key);
-    fc_json_time(json, "applied", it->applied_ms);
-    fc_json_uint(json, "signatures", it->signatures);
+    fc_json_text(json, "state", fc_hosting_state_name(application->state));
+    fc_json_hash(json, "participant", &application->participant);
+    fc_json_text(json, "name", application->name);
+    fc_json_text(json, "country", application->country);
+    fc_json_text(json, "url", application->url);
+    fc_json_key(json, "feed_key", &application->feed_key);
+    fc_json_key(json, "recovery_key", &application->recovery_key);
+    fc_json_time(json, "applied", application->applied_ms);
+    fc_json_uint(json, "signatures", application->signatures);
     fc_json_uint(json, "needed", charter->admit);
     fc_json_array(json, "declines");
     fc_declines_json(json, &declines);
@@ -102,14 +105,15 @@ static void put_application(struct fc_json *json, const struct fc_home *home,
     fc_json_end(json);
 }
 
-/* `it` and `token` may be NULL. */
-static void reply(struct fc_http_call *call, unsigned status, const struct fc_charter *charter,
-                  const struct fc_hosting *it, const char *token)
+/* `application` and `token` may be NULL. */
+static void reply_application(struct fc_http_call *call, unsigned status,
+                              const struct fc_charter *charter,
+                              const struct fc_hosting *application, const char *token)
 {
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    if (it)
-        put_application(json, fc_http_home(call), charter, it);
+    if (application)
+        put_application(json, fc_http_home(call), charter, application);
     else
         fc_json_null(json, "application");
     if (token)
@@ -118,9 +122,10 @@ static void reply(struct fc_http_call *call, unsigned status, const struct fc_ch
     fc_http_reply_json(call, status, json);
 }
 
-/* NULL: the call has been answered. */
-static const struct fc_charter *charter_of(struct fc_http_call *call,
-                                           const struct fc_ledger **ledger)
+/* Returns the current charter, and sets `*ledger`. Returns NULL if it has answered the call with an
+ * error. */
+static const struct fc_charter *require_charter(struct fc_http_call *call,
+                                                const struct fc_ledger **ledger)
 {
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
@@ -132,13 +137,13 @@ static const struct fc_charter *charter_of(struct fc_http_call *call,
     return held ? &held->charter : NULL;
 }
 
-static void answer_applied(struct fc_http_call *call, enum fc_err err,
-                           const struct fc_charter *charter, const struct fc_hosting *it,
-                           const char *token)
+static void reply_to_submission(struct fc_http_call *call, enum fc_err err,
+                                const struct fc_charter *charter,
+                                const struct fc_hosting *application, const char *token)
 {
     if (err == FC_OK) {
-        fc_http_audit(call, &it->participant, fc_span(NULL, 0));
-        reply(call, 201, charter, it, token);
+        fc_http_audit(call, &application->participant, fc_span(NULL, 0));
+        reply_application(call, 201, charter, application, token);
     } else if (err == FC_E_KNOWN) {
         fc_http_fail(call, 409, "WAITING", "Your previous application is still waiting.");
     } else if (err == FC_E_AGAIN) {
@@ -154,21 +159,22 @@ static void answer_applied(struct fc_http_call *call, enum fc_err err,
 static void get_application(struct fc_http_call *call)
 {
     const struct fc_ledger *ledger;
-    struct fc_hosting it;
-    const struct fc_charter *charter = charter_of(call, &ledger);
+    struct fc_hosting application;
+    const struct fc_charter *charter = require_charter(call, &ledger);
     if (!charter)
         return;
     enum fc_err err = fc_hosting_find(fc_http_home(call), ledger, &fc_http_caller(call)->id,
-                                      fc_http_now_ms(call), &it);
+                                      fc_http_now_ms(call), &application);
     if (err == FC_OK || err == FC_E_MISSING)
-        reply(call, 200, charter, err == FC_OK ? &it : NULL, NULL);
+        reply_application(call, 200, charter, err == FC_OK ? &application : NULL, NULL);
     else
         fc_http_fail_err(call, err, "the application cannot be read");
 }
 
-/* An identity provider names its users itself. */
-static enum fc_err apply(struct fc_http_call *call, const struct fc_ledger *ledger,
-                         struct form *form)
+/* Stores the application. Only a token's holder may choose a user name: an identity provider names
+ * its users itself. */
+static enum fc_err submit_application(struct fc_http_call *call, const struct fc_ledger *ledger,
+                                      struct form *form)
 {
     struct fc_caller *user = &form->hosting.user;
     if (user->method == FC_CALLER_TOKEN && form->user_name[0])
@@ -180,12 +186,14 @@ static void post_application(struct fc_http_call *call)
 {
     const struct fc_ledger *ledger;
     struct form form = {.hosting.user = *fc_http_caller(call)};
-    const struct fc_charter *charter = charter_of(call, &ledger);
+    const struct fc_charter *charter = require_charter(call, &ledger);
     if (charter && read_form(call, &form) && fc_http_share(call))
-        answer_applied(call, apply(call, ledger, &form), charter, &form.hosting, NULL);
+        reply_to_submission(call, submit_application(call, ledger, &form), charter, &form.hosting,
+                            NULL);
 }
 
-/* The token can do nothing but follow the application, until it is granted roles. */
+/* Takes an application from an anonymous user, and creates a token for them. The token can do
+ * nothing but follow the application, until it is granted roles. */
 static void post_without_account(struct fc_http_call *call)
 {
     const struct fc_home *home = fc_http_home(call);
@@ -193,7 +201,7 @@ static void post_without_account(struct fc_http_call *call)
     const struct fc_ledger *ledger;
     struct form form = {.hosting.owns_token = true};
     struct fc_token token;
-    char text[FC_TOKEN_TEXT_BYTES];
+    char token_text[FC_TOKEN_TEXT_BYTES];
     if (config->oidc.issuer) {
         fc_http_fail(call, 403, "SIGN_IN", "Sign in, and apply at /v1/account/application.");
         return;
@@ -202,19 +210,22 @@ static void post_without_account(struct fc_http_call *call)
         fc_http_fail(call, 403, "INSECURE", "The response contains a token: use HTTPS.");
         return;
     }
-    const struct fc_charter *charter = charter_of(call, &ledger);
+    const struct fc_charter *charter = require_charter(call, &ledger);
     if (!charter || !read_form(call, &form) || !fc_http_share(call))
         return;
-    enum fc_err err = fc_user_token_new(home, "applicant", fc_http_now_ms(call), &token, text);
+
+    enum fc_err err =
+        fc_user_token_new(home, "applicant", fc_http_now_ms(call), &token, token_text);
     if (err == FC_OK) {
         fc_caller_of_token(&token, &form.hosting.user);
-        err = apply(call, ledger, &form);
+        err = submit_application(call, ledger, &form);
         if (err != FC_OK && fc_token_revoke(home, token.name) != FC_OK)
             err = FC_E_IO;
     }
+
     fc_http_set(call, "Cache-Control", "no-store");
-    answer_applied(call, err, charter, &form.hosting, text);
-    fc_wipe(text, sizeof text);
+    reply_to_submission(call, err, charter, &form.hosting, token_text);
+    fc_wipe(token_text, sizeof token_text);
 }
 
 static bool read_subjects(struct fc_span body, struct fc_hash *subjects, size_t *count)
@@ -233,13 +244,14 @@ static bool read_subjects(struct fc_span body, struct fc_hash *subjects, size_t 
     return valid;
 }
 
-/* Only who has seen an application can compute its subject. */
+/* Reports the progress of applications, each named by a hash, its "subject". This needs no sign-in:
+ * only someone who has seen an application can compute that hash. */
 static void post_progress(struct fc_http_call *call)
 {
     const struct fc_ledger *ledger;
     struct fc_hash subjects[FC_PROGRESS_SUBJECTS_MAX];
     size_t count = 0;
-    const struct fc_charter *charter = charter_of(call, &ledger);
+    const struct fc_charter *charter = require_charter(call, &ledger);
     if (!charter)
         return;
     if (!read_subjects(fc_http_body(call), subjects, &count)) {

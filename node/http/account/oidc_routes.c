@@ -1,6 +1,6 @@
 /* Signing in with OpenID Connect. The node stores nothing for a sign-in that is under way: its
  * state, nonce and PKCE verifier are derived from a random cookie, which binds them to the browser.
- * Every path ends at /account, so there is no address for another site to choose. */
+ * Every outcome redirects to /account, so there is no return URL that another site could choose. */
 #include <stdlib.h>
 
 #include "node/http/auth/provider.h"
@@ -29,34 +29,34 @@ static void redirect(struct fc_http_call *call, const char *location)
     fc_http_reply_empty(call, 303);
 }
 
-static void derive(const struct fc_http_call *call, const struct fc_hash *cookie,
-                   const char *purpose, char out[65])
+static void derive_from_cookie(const struct fc_http_call *call, const struct fc_hash *cookie,
+                               const char *purpose, char out[65])
 {
     struct fc_span bytes = fc_span(cookie->b, sizeof cookie->b);
     fc_hex(fc_sessions_derive(call->server->sessions, purpose, bytes).b, 32, out);
 }
 
-static void prepare(const struct fc_http_call *call, const struct fc_hash *cookie,
-                    struct attempt *attempt)
+static void init_attempt(const struct fc_http_call *call, const struct fc_hash *cookie,
+                         struct attempt *attempt)
 {
     char base[FC_HTTP_BASE_BYTES];
     (void)snprintf(attempt->redirect_uri, sizeof attempt->redirect_uri, "%s" CALLBACK_PATH,
                    fc_http_base(call, base));
     attempt->oidc = call->server->oidc;
     attempt->login.redirect_uri = attempt->redirect_uri;
-    derive(call, cookie, "fedcat.state", attempt->login.state);
-    derive(call, cookie, "fedcat.nonce", attempt->login.nonce);
-    derive(call, cookie, "fedcat.verifier", attempt->login.verifier);
+    derive_from_cookie(call, cookie, "fedcat.state", attempt->login.state);
+    derive_from_cookie(call, cookie, "fedcat.nonce", attempt->login.nonce);
+    derive_from_cookie(call, cookie, "fedcat.verifier", attempt->login.verifier);
 }
 
-static void send_to_provider(struct fc_http_call *call)
+static void redirect_to_provider(struct fc_http_call *call)
 {
     struct attempt attempt = {0};
     struct fc_hash cookie = {0};
     struct fc_span prompt;
     struct fc_buf url = {0};
     enum fc_err err = fc_entropy_fill(&cookie, sizeof cookie);
-    prepare(call, &cookie, &attempt);
+    init_attempt(call, &cookie, &attempt);
     attempt.login.reauthenticate = fc_http_query(call, "prompt", &prompt);
     if (err == FC_OK)
         err = fc_oidc_login_url(attempt.oidc, &attempt.login, &url);
@@ -66,8 +66,9 @@ static void send_to_provider(struct fc_http_call *call)
     fc_buf_finish(&url);
 }
 
-/* False: the call has been answered. */
-static bool is_available(struct fc_http_call *call)
+/* Returns false, and answers the call, if there is no identity provider or the connection is not
+ * secure. */
+static bool require_oidc(struct fc_http_call *call)
 {
     if (!call->server->oidc)
         fc_http_fail(call, 404, "DISABLED", "This node has no identity provider; use a token.");
@@ -78,29 +79,29 @@ static bool is_available(struct fc_http_call *call)
 
 static void get_start(struct fc_http_call *call)
 {
-    if (!is_available(call))
+    if (!require_oidc(call))
         return;
     if (fc_oidc_is_due(call->server->oidc))
-        fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, send_to_provider);
+        fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, redirect_to_provider);
     else
-        send_to_provider(call);
+        redirect_to_provider(call);
 }
 
-static void redeem(void *kept)
+static void redeem_code(void *arg)
 {
-    struct attempt *attempt = kept;
+    struct attempt *attempt = arg;
     attempt->err = fc_oidc_redeem(attempt->oidc, &attempt->login, attempt->code,
                                   &attempt->session.caller, attempt->fault);
 }
 
-static void give_up(struct fc_http_call *call, const char *fault, const char *location)
+static void fail_sign_in(struct fc_http_call *call, const char *fault, const char *location)
 {
     fc_log_say(call->server->setup.log, FC_LOG_WARNING, "sign-in failed: %s", fault);
     fc_cookie_set(call, FC_COOKIE_LOGIN, NULL);
     redirect(call, location);
 }
 
-static void redeemed(struct fc_http_call *call)
+static void finish_sign_in(struct fc_http_call *call)
 {
     struct attempt *attempt = fc_http_kept(call);
     attempt->session.basis = call->server->oidc_settings;
@@ -109,43 +110,44 @@ static void redeemed(struct fc_http_call *call)
     if (err == FC_OK)
         redirect(call, "/account");
     else
-        give_up(call, attempt->err == FC_OK ? fc_err_text(err) : attempt->fault,
-                "/account?error=PROVIDER");
+        fail_sign_in(call, attempt->err == FC_OK ? fc_err_text(err) : attempt->fault,
+                     "/account?error=PROVIDER");
 }
 
-static void refuse_response(struct fc_http_call *call)
+static void report_provider_error(struct fc_http_call *call)
 {
     char error[FC_CALLER_TEXT_BYTES], fault[FC_OIDC_FAULT_BYTES];
     struct fc_span text = fc_span_str("no code");
     (void)fc_http_query(call, "error", &text);
     fc_caller_set_text(error, text);
     (void)snprintf(fault, sizeof fault, "the identity provider answered \"%s\"", error);
-    give_up(call, fault,
-            strcmp(error, "access_denied") == 0 ? "/account?error=REFUSED"
-                                                : "/account?error=PROVIDER");
+    fail_sign_in(call, fault,
+                 strcmp(error, "access_denied") == 0 ? "/account?error=REFUSED"
+                                                     : "/account?error=PROVIDER");
 }
 
 static void get_callback(struct fc_http_call *call)
 {
     struct fc_hash cookie = {0};
     struct fc_span state, issuer;
-    if (!is_available(call))
+    if (!require_oidc(call))
         return;
     struct attempt *attempt = fc_http_keep_new(call, sizeof *attempt, free);
     if (!attempt)
         return;
+
     bool has_cookie = fc_cookie_get(call, FC_COOKIE_LOGIN, &cookie);
-    prepare(call, &cookie, attempt);
+    init_attempt(call, &cookie, attempt);
     if (!has_cookie || !fc_http_query(call, "state", &state) ||
         !fc_span_eq(state, fc_span_str(attempt->login.state)))
         redirect(call, "/account?error=STATE");
     else if (fc_http_query(call, "iss", &issuer) && /* RFC 9207 */
              !fc_span_eq(issuer, fc_span_str(fc_http_sign_in(call)->oidc.issuer)))
-        give_up(call, "the response is from another issuer", "/account?error=PROVIDER");
+        fail_sign_in(call, "the response is from another issuer", "/account?error=PROVIDER");
     else if (!fc_http_query(call, "code", &attempt->code))
-        refuse_response(call);
+        report_provider_error(call);
     else
-        fc_http_call_provider(call, redeem, attempt, redeemed);
+        fc_http_call_provider(call, redeem_code, attempt, finish_sign_in);
 }
 
 static const struct fc_http_route routes[] = {

@@ -1,15 +1,16 @@
-/* Limit on wrong passphrases, per governor key. Safe across threads. */
+/* Rate limit on wrong passphrases, per governor key. Thread-safe. */
 #ifndef FC_NODE_HTTP_ACCOUNT_PASSPHRASE_LIMIT_H
 #define FC_NODE_HTTP_ACCOUNT_PASSPHRASE_LIMIT_H
 
 #include "store/util/crypto.h"
 
-enum { FC_GUESSES_MAX = 5, FC_GUESS_PERIOD_S = 600 }; /* so many at once, then one per period */
+/* A key allows a burst of FC_GUESSES_MAX wrong guesses, and then one per period. */
+enum { FC_GUESSES_MAX = 5, FC_GUESS_PERIOD_S = 600 };
 
 /* Counts an attempt as wrong before it is made, so that parallel ones cannot exceed the limit.
- * Returns 0, or for how many seconds attempts are refused. */
+ * Returns 0 if it may go ahead, and otherwise the seconds to wait. */
 uint64_t fc_guesses_take(const struct fc_key *key, uint64_t now_us);
-/* Takes back one attempt, which was no wrong guess. */
+/* Takes back one attempt that turned out not to be a wrong guess. */
 void fc_guesses_refund(const struct fc_key *key);
 
 #endif

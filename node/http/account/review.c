@@ -27,9 +27,10 @@ enum {
     ARGUMENTS_MAX = 16,
 };
 
-/* The command rewrites to-sign.fcr, and hashing a passphrase takes much memory. */
-static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER; /* guards to-sign.fcr */
-static pthread_mutex_t one_trial = PTHREAD_MUTEX_INITIALIZER;     /* guards the processor's time */
+/* Commands run one at a time: they rewrite to-sign.fcr, and hashing a passphrase takes much
+ * memory. */
+static pthread_mutex_t signing_mutex = PTHREAD_MUTEX_INITIALIZER; /* guards to-sign.fcr */
+static pthread_mutex_t trial_mutex = PTHREAD_MUTEX_INITIALIZER;   /* guards the processor's time */
 
 struct job {
     const struct fc_home *home;
@@ -37,7 +38,7 @@ struct job {
     size_t argument_count;
     char *key_path, *draft_path; /* the latter is NULL unless the first command drafts a record */
     struct fc_key key;
-    bool guessed; /* an attempt is counted that has not proved wrong */
+    bool refund_guess; /* a passphrase attempt was counted, and has not proved wrong */
     struct fc_self_run run;
     enum fc_err err;
 };
@@ -52,10 +53,10 @@ static void clear_command(struct job *job)
     fc_buf_finish(&job->run.errors);
 }
 
-static void job_destroy(void *kept)
+static void job_destroy(void *arg)
 {
-    struct job *job = kept;
-    if (job->guessed)
+    struct job *job = arg;
+    if (job->refund_guess)
         fc_guesses_refund(&job->key);
     clear_command(job);
     free(job->key_path);
@@ -90,13 +91,13 @@ static void begin_command(struct job *job, const char *name)
     add_argument(job, "--home=%s", job->home->path);
 }
 
-static void add_key(struct job *job)
+static void add_key_arguments(struct job *job)
 {
     add_argument(job, "--key=%s", job->key_path);
     add_argument(job, "--passphrase-file=-");
 }
 
-/* NULL: the call has been answered. Otherwise the call owns the job. */
+/* Creates a job that the call owns. Returns NULL if it has answered the call with an error. */
 static struct job *job_create(struct fc_http_call *call, const char *command)
 {
     struct job *job = fc_http_keep_new(call, sizeof *job, job_destroy);
@@ -112,6 +113,7 @@ static struct job *job_create(struct fc_http_call *call, const char *command)
     return job;
 }
 
+/* Returns true if the command ran and succeeded. */
 static bool run_command(struct job *job)
 {
     if (job->err == FC_OK)
@@ -119,7 +121,7 @@ static bool run_command(struct job *job)
     return job->err == FC_OK && job->run.status == FC_EXIT_OK;
 }
 
-static bool says(const struct job *job, const char *text)
+static bool stderr_contains(const struct job *job, const char *text)
 {
     return job->run.errors.len > 0 &&
            memmem(job->run.errors.data, job->run.errors.len, text, strlen(text));
@@ -128,7 +130,7 @@ static bool says(const struct job *job, const char *text)
 static bool is_wrong_passphrase(const struct job *job)
 {
     return job->err == FC_OK && job->run.status == FC_EXIT_FAILED &&
-           says(job, ": wrong passphrase");
+           stderr_contains(job, ": wrong passphrase");
 }
 
 /* Passes a signed draft to `review`, which queues it for the other governors or submits it. */
@@ -140,28 +142,29 @@ static void review_draft(struct job *job)
     if (job->err == FC_OK)
         job->err = fc_json_get_hex32(drafted, "hash", hash.b);
     fc_json_free(drafted);
+
     begin_command(job, "review");
-    add_key(job);
+    add_key_arguments(job);
     add_argument(job, "--hash=%s", fc_hex_of(&hash));
     add_argument(job, "--");
     add_argument(job, "%s", job->draft_path);
     run_command(job);
 }
 
-static void work(void *kept)
+static void run_job(void *arg)
 {
-    struct job *job = kept;
-    pthread_mutex_lock(&one_at_a_time);
+    struct job *job = arg;
+    pthread_mutex_lock(&signing_mutex);
     if (run_command(job) && job->draft_path)
         review_draft(job);
     if (job->draft_path)
         unlink(job->draft_path);
-    pthread_mutex_unlock(&one_at_a_time);
+    pthread_mutex_unlock(&signing_mutex);
     if (is_wrong_passphrase(job))
-        job->guessed = false;
+        job->refund_guess = false;
 }
 
-/* The last of the command's messages, as the cause of a failure is. */
+/* Returns the last line of the command's standard error, which gives the cause of a failure. */
 static struct fc_span last_message(const struct job *job)
 {
     struct fc_span text = fc_buf_span(&job->run.errors);
@@ -173,8 +176,8 @@ static struct fc_span last_message(const struct job *job)
                         : fc_span_str("The command failed.");
 }
 
-/* Returns false if the command succeeded and the call is still to be answered. */
-static bool answer_failure(struct fc_http_call *call, const struct job *job)
+/* If the command failed, answers the call with the error and returns true. */
+static bool reply_if_failed(struct fc_http_call *call, const struct job *job)
 {
     struct fc_span message = last_message(job);
     int status = job->run.status;
@@ -184,7 +187,7 @@ static bool answer_failure(struct fc_http_call *call, const struct job *job)
         fc_http_fail_err(call, job->err, "the command did not finish");
     else if (is_wrong_passphrase(job))
         fc_http_fail(call, 403, "PASSPHRASE", "The passphrase is wrong; nothing was signed.");
-    else if (status == FC_EXIT_MISSING && says(job, "no pending record has that hash"))
+    else if (status == FC_EXIT_MISSING && stderr_contains(job, "no pending record has that hash"))
         fc_http_fail(call, 409, "CHANGED",
                      "No pending record has this hash any more; nothing was signed.");
     else if (status != FC_EXIT_OK)
@@ -193,6 +196,7 @@ static bool answer_failure(struct fc_http_call *call, const struct job *job)
     return job->err != FC_OK || status != FC_EXIT_OK;
 }
 
+/* Writes the lines of the command's standard error as "notes". */
 static void put_notes(struct fc_json *json, const struct job *job)
 {
     struct fc_span rest = fc_buf_span(&job->run.errors);
@@ -207,8 +211,8 @@ static void put_notes(struct fc_json *json, const struct job *job)
     fc_json_end(json);
 }
 
-/* Reads the public part of a governor key in keys/. It need not be in the charter: a new governor
- * signs the charter that names her. */
+/* Reads the public part of a governor key in keys/. It need not be in the charter: new governors
+ * sign the charter that names them. */
 static bool read_key(const struct fc_home *home, const char *name, struct fc_keyfile *key)
 {
     char *path = NULL;
@@ -242,12 +246,13 @@ static void put_keys(struct fc_json *json, const struct fc_home *home,
     fc_home_names_free(names, count);
 }
 
-static void answer(struct fc_http_call *call)
+static void reply_with_review(struct fc_http_call *call)
 {
     const struct job *job = fc_http_kept(call);
-    struct fc_replica *replica = answer_failure(call, job) ? NULL : fc_http_replica(call);
+    struct fc_replica *replica = reply_if_failed(call, job) ? NULL : fc_http_replica(call);
     if (!replica)
         return;
+
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
     struct fc_json *json = fc_json_create();
@@ -265,25 +270,26 @@ static void answer(struct fc_http_call *call)
 static void get_review(struct fc_http_call *call)
 {
     if (job_create(call, "review"))
-        fc_http_work(call, work, answer);
+        fc_http_work(call, run_job, reply_with_review);
 }
 
-/* A trial checks the whole catalogue, so it must keep neither signing nor other jobs waiting. */
-static void try_rules(void *kept)
+/* Tries proposed rules on the whole catalogue. That is slow, so it does not take the signing mutex,
+ * and a second trial is refused instead of occupying another job thread. */
+static void try_rules(void *arg)
 {
-    struct job *job = kept;
-    if (pthread_mutex_trylock(&one_trial) != 0) {
+    struct job *job = arg;
+    if (pthread_mutex_trylock(&trial_mutex) != 0) {
         job->err = FC_E_AGAIN;
         return;
     }
     run_command(job);
-    pthread_mutex_unlock(&one_trial);
+    pthread_mutex_unlock(&trial_mutex);
 }
 
-static void answer_trial(struct fc_http_call *call)
+static void reply_with_trial(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
-    if (!answer_failure(call, job))
+    if (!reply_if_failed(call, job))
         fc_http_reply(call, 200, "application/json", &job->run.output);
 }
 
@@ -296,17 +302,18 @@ static void get_trial(struct fc_http_call *call)
     job->run.timeout_ms = TRIAL_TIMEOUT_MS;
     add_argument(job, "try");
     add_argument(job, "--amend=%s", fc_hex_of(&hash));
-    fc_http_work(call, try_rules, answer_trial);
+    fc_http_work(call, try_rules, reply_with_trial);
 }
 
-/* False: the call has been answered. */
+/* Selects the governor key that the query names. Returns false if it has answered the call with an
+ * error. */
 static bool choose_key(struct fc_http_call *call, struct job *job)
 {
-    struct fc_span given = fc_span_str("");
+    struct fc_span key_name = fc_span_str("");
     struct fc_keyfile key;
-    char name[FC_HOME_NAME_BYTES_MAX + 2];
-    (void)fc_http_query(call, "key", &given);
-    (void)snprintf(name, sizeof name, "%.*s", (int)given.len, (const char *)given.data);
+    char name[FC_HOME_NAME_BYTES_MAX + 2]; /* a name that is too long stays too long */
+    (void)fc_http_query(call, "key", &key_name);
+    (void)snprintf(name, sizeof name, "%.*s", (int)key_name.len, (const char *)key_name.data);
     if (!read_key(fc_http_home(call), name, &key)) {
         fc_http_fail(call, 422, "KEY", "key must name a governor key on this node.");
         return false;
@@ -323,6 +330,7 @@ static bool choose_key(struct fc_http_call *call, struct job *job)
                      "fedcat key seal.");
         return false;
     }
+
     job->key = key.public_key;
     if (fc_home_key_path(fc_http_home(call), "governor", name, &job->key_path) == FC_OK)
         return true;
@@ -331,7 +339,8 @@ static bool choose_key(struct fc_http_call *call, struct job *job)
 }
 
 /* The body is the passphrase and, if there is a `reason_option`, a second line with the reason. It
- * is not JSON, so that no parser leaves copies. False: the call has been answered. */
+ * is not JSON, so that no parser leaves copies. Returns false if it has answered the call with an
+ * error. */
 static bool read_body(struct fc_http_call *call, const char *reason_option, struct job *job)
 {
     struct fc_span body = fc_http_body(call), reason = fc_span_str("");
@@ -339,6 +348,7 @@ static bool read_body(struct fc_http_call *call, const char *reason_option, stru
     job->run.input = end ? fc_span(body.data, (size_t)(end - body.data)) : body;
     if (end)
         reason = fc_span(end + 1, body.len - job->run.input.len - 1);
+
     if (job->run.input.len == 0 || job->run.input.len > PASSPHRASE_BYTES) {
         fc_http_fail(call, 403, "PASSPHRASE", "The first line of the body must be the passphrase.");
         return false;
@@ -354,9 +364,10 @@ static bool read_body(struct fc_http_call *call, const char *reason_option, stru
     return true;
 }
 
-/* The job of a command that signs. NULL: the call has been answered. */
-static struct job *signing_job(struct fc_http_call *call, const char *command,
-                               const char *reason_option)
+/* Creates the job for a command that signs, and counts a passphrase attempt. Returns NULL if it has
+ * answered the call with an error. */
+static struct job *create_signing_job(struct fc_http_call *call, const char *command,
+                                      const char *reason_option)
 {
     char seconds[24];
     if (!fc_http_is_confidential(call)) {
@@ -367,6 +378,7 @@ static struct job *signing_job(struct fc_http_call *call, const char *command,
     struct job *job = job_create(call, command);
     if (!job || !choose_key(call, job) || !read_body(call, reason_option, job))
         return NULL;
+
     uint64_t wait_s = fc_guesses_take(&job->key, fc_clock_mono_us());
     if (wait_s > 0) {
         (void)snprintf(seconds, sizeof seconds, "%" PRIu64, wait_s);
@@ -375,40 +387,41 @@ static struct job *signing_job(struct fc_http_call *call, const char *command,
                      "Too many wrong passphrases for this key; try again in %s seconds.", seconds);
         return NULL;
     }
-    job->guessed = true;
-    add_key(job);
+    job->refund_guess = true;
+    add_key_arguments(job);
     return job;
 }
 
-static void decide(struct fc_http_call *call, const char *reason_option)
+static void sign_or_decline(struct fc_http_call *call, const char *reason_option)
 {
     struct fc_hash hash;
-    struct job *job =
-        fc_http_param_hash(call, "hash", &hash) ? signing_job(call, "review", reason_option) : NULL;
+    struct job *job = fc_http_param_hash(call, "hash", &hash)
+                          ? create_signing_job(call, "review", reason_option)
+                          : NULL;
     if (!job)
         return;
     add_argument(job, "--hash=%s", fc_hex_of(&hash));
-    fc_http_work(call, work, answer);
+    fc_http_work(call, run_job, reply_with_review);
 }
 
 static void post_sign(struct fc_http_call *call)
 {
-    decide(call, NULL);
+    sign_or_decline(call, NULL);
 }
 
 static void post_decline(struct fc_http_call *call)
 {
-    decide(call, "--decline");
+    sign_or_decline(call, "--decline");
 }
 
 /* Drafts a decision on the path's participant. `option` and `entry_key` may be empty, and
  * `reason_option` is NULL for a record that has no reason. */
-static void draft(struct fc_http_call *call, const char *command, const char *option,
-                  const char *reason_option, struct fc_span entry_key)
+static void draft_decision(struct fc_http_call *call, const char *command, const char *option,
+                           const char *reason_option, struct fc_span entry_key)
 {
     struct fc_hash participant;
     struct job *job = fc_http_param_hash(call, "participant", &participant)
-                          ? signing_job(call, command, reason_option)
+                          ? create_signing_job(call, command, reason_option)
                           : NULL;
     if (!job)
         return;
@@ -417,6 +430,7 @@ static void draft(struct fc_http_call *call, const char *command, const char *op
         fc_http_fail_err(call, FC_E_NOMEM, NULL);
         return;
     }
+
     add_argument(job, "--out=%s", job->draft_path);
     if (option[0])
         add_argument(job, "%s", option);
@@ -424,7 +438,7 @@ static void draft(struct fc_http_call *call, const char *command, const char *op
     add_argument(job, "%s", fc_hex_of(&participant));
     if (entry_key.len > 0)
         add_argument(job, "%.*s", (int)entry_key.len, (const char *)entry_key.data);
-    fc_http_work(call, work, answer);
+    fc_http_work(call, run_job, reply_with_review);
 }
 
 static void post_freeze(struct fc_http_call *call)
@@ -434,37 +448,37 @@ static void post_freeze(struct fc_http_call *call)
     if (fc_http_query(call, "last_valid", &last))
         (void)snprintf(option, sizeof option, "--last-valid=%.*s", (int)last.len,
                        (const char *)last.data);
-    draft(call, "revoke", option, "--reason", fc_span_str(""));
+    draft_decision(call, "revoke", option, "--reason", fc_span_str(""));
 }
 
 static void post_remove(struct fc_http_call *call)
 {
-    draft(call, "revoke", "--remove", "--reason", fc_span_str(""));
+    draft_decision(call, "revoke", "--remove", "--reason", fc_span_str(""));
 }
 
 static void post_unfreeze(struct fc_http_call *call)
 {
-    draft(call, "revoke", "--lift", NULL, fc_span_str(""));
+    draft_decision(call, "revoke", "--lift", NULL, fc_span_str(""));
 }
 
 /* The key comes from the public replica, so a record never names a restricted offer's real key. */
 static void draft_takedown(struct fc_http_call *call, const char *option)
 {
     struct fc_hash participant, key_hash;
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica || !fc_http_param_hash(call, "participant", &participant) ||
         !fc_http_param_hash(call, "key", &key_hash))
         return;
-    enum fc_err err = fc_replica_entry(replica, &participant, &key_hash, &hold, &entry);
+    enum fc_err err = fc_replica_entry(replica, &participant, &key_hash, &entry_buf, &entry);
     if (err == FC_OK) {
         fc_http_audit_hash(call, &participant, &key_hash);
-        draft(call, "takedown", option, "--reason", entry.key);
+        draft_decision(call, "takedown", option, "--reason", entry.key);
     } else {
         fc_http_fail_err(call, err, "the entry");
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
 }
 
 static void post_takedown(struct fc_http_call *call)

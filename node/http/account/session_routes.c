@@ -41,6 +41,7 @@ static enum fc_err put_hosted(struct fc_json *json, const struct fc_home *home,
     fc_home_names_free(names, count);
     if (!keys)
         return FC_E_NOMEM;
+
     qsort(keys, found, sizeof *keys, fc_compare_keys);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant participant;
@@ -91,6 +92,7 @@ static void get_session(struct fc_http_call *call)
     bool signed_in = caller->method != FC_CALLER_ANONYMOUS;
     struct fc_json *json = fc_json_create();
     fc_http_csrf_token(call, csrf);
+
     fc_json_object(json, NULL);
     fc_json_bool(json, "signed_in", signed_in);
     put_settings(json, call);
@@ -103,6 +105,7 @@ static void get_session(struct fc_http_call *call)
     fc_json_bool(json, "reader", caller->reader || caller->reads_for_count > 0);
     fc_json_bool(json, "governor", caller->governor);
     fc_json_bool(json, "may_apply", caller->may_apply);
+
     fc_json_array(json, "participants");
     for (uint32_t i = 0; i < caller->participant_count; i++)
         put_participant(json, ledger, &caller->participants[i]);
@@ -112,6 +115,7 @@ static void get_session(struct fc_http_call *call)
     if (err == FC_OK)
         err = put_administered(json, fc_http_home(call), ledger, caller);
     fc_json_end(json);
+
     fc_http_set(call, "Cache-Control", "private, no-store");
     fc_api_reply_json(call, json, err, "the node's keys or grants cannot be listed");
 }
@@ -133,7 +137,8 @@ static void sign_in(struct fc_http_call *call, const char *token)
         fc_http_fail_err(call, err, "the session cannot be started");
 }
 
-/* There is no CSRF token yet, but no other site can send its header with any value. */
+/* There is no CSRF token before signing in. Requiring its header with any value is enough, because
+ * no other site can send it. */
 static void post_session(struct fc_http_call *call)
 {
     struct fc_json_value *body = NULL;
