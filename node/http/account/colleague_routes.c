@@ -195,7 +195,8 @@ static void get_colleagues(struct fc_http_call *call)
 static bool read_colleague(struct fc_http_call *call, struct fc_colleague *out)
 {
     struct fc_json_value *body = NULL;
-    bool parsed = fc_json_parse(fc_http_body(call), &body, NULL) == FC_OK, has_role = false;
+    bool parsed = fc_json_parse(fc_http_body(call), &body, NULL) == FC_OK;
+    bool has_role = false;
     const char *name = fc_json_get_text(body, "name");
     bool has_name = name && fc_text_valid(fc_span_str(name), 1, sizeof out->name - 1) &&
                     name[strspn(name, " ")]; /* not only spaces */

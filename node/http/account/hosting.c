@@ -46,38 +46,55 @@ struct form {
     char user_name[FC_CALLER_TEXT_BYTES]; /* empty: not given */
 };
 
-/* Reads and validates the body. Returns false if it has answered the call with an error. */
-static bool read_form(struct fc_http_call *call, struct form *into)
+/* Validates the members in turn. At the first invalid one, answers the call and returns false. */
+static bool read_members(struct fc_http_call *call, const struct fc_json_value *form,
+                         struct form *into)
 {
     struct fc_hosting *hosting = &into->hosting;
-    struct fc_json_value *form = NULL;
-    const char *invalid_member;
-    bool valid = false;
-    if (fc_json_parse(fc_http_body(call), &form, NULL) != FC_OK)
-        fc_http_fail(call, 400, "JSON", "The body must be JSON with name, country and url.");
-    else if (!get_line(form, "name", hosting->name, sizeof hosting->name))
+    if (!get_line(form, "name", hosting->name, sizeof hosting->name)) {
         fc_http_fail(call, 422, "NAME", "name must be one line of 1 to %d bytes.",
                      FC_TEXT_BYTES_MAX);
-    else if (!get_line(form, "country", hosting->country, sizeof hosting->country) ||
-             strspn(hosting->country, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != 2)
+        return false;
+    }
+    if (!get_line(form, "country", hosting->country, sizeof hosting->country) ||
+        strspn(hosting->country, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != 2) {
         fc_http_fail(call, 422, "COUNTRY", "country must be two capital letters, such as DE.");
-    else if (!get_line(form, "url", hosting->url, sizeof hosting->url) ||
-             !is_url_or_did(hosting->url))
+        return false;
+    }
+    if (!get_line(form, "url", hosting->url, sizeof hosting->url) || !is_url_or_did(hosting->url)) {
         fc_http_fail(call, 422, "URL", "url must be an HTTP(S) URL or a DID of at most %d bytes.",
                      FC_TEXT_BYTES_MAX);
-    else if ((invalid_member = fc_contact_parse(fc_json_get(form, "contact"), &into->contact)))
+        return false;
+    }
+
+    const char *invalid_member = fc_contact_parse(fc_json_get(form, "contact"), &into->contact);
+    if (invalid_member) {
         fc_http_fail(call, 422, "CONTACT",
                      "contact.%s is invalid. person, email and register are one line of at most %d "
                      "bytes, email contains an @, and message has at most %d bytes.",
                      invalid_member, FC_CONTACT_LINE_BYTES_MAX, FC_CONTACT_MESSAGE_BYTES_MAX);
-    else if (fc_json_get(form, "user_name") &&
-             !get_line(form, "user_name", into->user_name, sizeof into->user_name))
+        return false;
+    }
+    if (fc_json_get(form, "user_name") &&
+        !get_line(form, "user_name", into->user_name, sizeof into->user_name)) {
         fc_http_fail(call, 422, "USER_NAME", "user_name must be one line of 1 to %zu bytes.",
                      sizeof into->user_name - 1);
+        return false;
+    }
+    return true;
+}
+
+/* Reads and validates the body. Returns false if it has answered the call with an error. */
+static bool read_form(struct fc_http_call *call, struct form *into)
+{
+    struct fc_json_value *form = NULL;
+    bool valid = false;
+    if (fc_json_parse(fc_http_body(call), &form, NULL) != FC_OK)
+        fc_http_fail(call, 400, "JSON", "The body must be JSON with name, country and url.");
     else
-        valid = true;
+        valid = read_members(call, form, into);
     into->contact.node = *fc_interop_node_key(fc_http_interop(call));
-    hosting->contact = &into->contact;
+    into->hosting.contact = &into->contact;
     fc_json_free(form);
     return valid;
 }
@@ -187,9 +204,12 @@ static void post_application(struct fc_http_call *call)
     const struct fc_ledger *ledger;
     struct form form = {.hosting.user = *fc_http_caller(call)};
     const struct fc_charter *charter = require_charter(call, &ledger);
-    if (charter && read_form(call, &form) && fc_http_share(call))
-        reply_to_submission(call, submit_application(call, ledger, &form), charter, &form.hosting,
-                            NULL);
+    if (!charter || !read_form(call, &form))
+        return;
+    if (!fc_http_share(call)) /* the rate limit on requests that store something */
+        return;
+    const enum fc_err err = submit_application(call, ledger, &form);
+    reply_to_submission(call, err, charter, &form.hosting, NULL);
 }
 
 /* Takes an application from an anonymous user, and creates a token for them. The token can do

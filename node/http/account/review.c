@@ -168,7 +168,8 @@ static void run_job(void *arg)
 static struct fc_span last_message(const struct job *job)
 {
     struct fc_span text = fc_buf_span(&job->run.errors);
-    text.len -= text.len > 0 && text.data[text.len - 1] == '\n';
+    if (text.len > 0 && text.data[text.len - 1] == '\n')
+        text.len--;
     const uint8_t *end = text.len > 0 ? memrchr(text.data, '\n', text.len) : NULL;
     if (end)
         text = fc_span(end + 1, text.len - (size_t)(end + 1 - text.data));
@@ -200,9 +201,11 @@ static bool reply_if_failed(struct fc_http_call *call, const struct job *job)
 static void put_notes(struct fc_json *json, const struct job *job)
 {
     struct fc_span rest = fc_buf_span(&job->run.errors);
-    const uint8_t *end;
     fc_json_array(json, "notes");
-    while (rest.len > 0 && (end = memchr(rest.data, '\n', rest.len))) {
+    while (rest.len > 0) {
+        const uint8_t *end = memchr(rest.data, '\n', rest.len);
+        if (!end)
+            break;
         struct fc_span line = fc_span(rest.data, (size_t)(end - rest.data));
         if (line.len > 0 && fc_utf8_valid(line))
             fc_json_span(json, NULL, line);
@@ -249,7 +252,9 @@ static void put_keys(struct fc_json *json, const struct fc_home *home,
 static void reply_with_review(struct fc_http_call *call)
 {
     const struct job *job = fc_http_kept(call);
-    struct fc_replica *replica = reply_if_failed(call, job) ? NULL : fc_http_replica(call);
+    if (reply_if_failed(call, job))
+        return;
+    struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
 
@@ -296,7 +301,9 @@ static void reply_with_trial(struct fc_http_call *call)
 static void get_trial(struct fc_http_call *call)
 {
     struct fc_hash hash;
-    struct job *job = fc_http_param_hash(call, "hash", &hash) ? job_create(call, "rules") : NULL;
+    if (!fc_http_param_hash(call, "hash", &hash))
+        return;
+    struct job *job = job_create(call, "rules");
     if (!job)
         return;
     job->run.timeout_ms = TRIAL_TIMEOUT_MS;
@@ -395,9 +402,9 @@ static struct job *create_signing_job(struct fc_http_call *call, const char *com
 static void sign_or_decline(struct fc_http_call *call, const char *reason_option)
 {
     struct fc_hash hash;
-    struct job *job = fc_http_param_hash(call, "hash", &hash)
-                          ? create_signing_job(call, "review", reason_option)
-                          : NULL;
+    if (!fc_http_param_hash(call, "hash", &hash))
+        return;
+    struct job *job = create_signing_job(call, "review", reason_option);
     if (!job)
         return;
     add_argument(job, "--hash=%s", fc_hex_of(&hash));
@@ -420,9 +427,9 @@ static void draft_decision(struct fc_http_call *call, const char *command, const
                            const char *reason_option, struct fc_span entry_key)
 {
     struct fc_hash participant;
-    struct job *job = fc_http_param_hash(call, "participant", &participant)
-                          ? create_signing_job(call, command, reason_option)
-                          : NULL;
+    if (!fc_http_param_hash(call, "participant", &participant))
+        return;
+    struct job *job = create_signing_job(call, command, reason_option);
     if (!job)
         return;
     job->draft_path = fc_home_path(job->home, "review-draft.fcr");

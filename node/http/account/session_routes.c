@@ -109,8 +109,9 @@ static void get_session(struct fc_http_call *call)
     fc_json_array(json, "participants");
     for (uint32_t i = 0; i < caller->participant_count; i++)
         put_participant(json, ledger, &caller->participants[i]);
-    enum fc_err err =
-        caller->any_participant ? put_hosted(json, fc_http_home(call), ledger) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (caller->any_participant)
+        err = put_hosted(json, fc_http_home(call), ledger);
     fc_json_end(json);
     if (err == FC_OK)
         err = put_administered(json, fc_http_home(call), ledger, caller);
