@@ -32,8 +32,6 @@ enum fc_err fc_ckan_resource_names(void *ctx, struct fc_name_index *index,
                                    const struct fc_hash *participant, const struct fc_entry *entry,
                                    struct fc_span content);
 
-#include "node/http/ckan/id.h" /* until its users include it */
-
 #include "node/http/ckan/category.h" /* until its users include it */
 
 #endif

@@ -7,135 +7,12 @@
 #include <string.h>
 
 #include "node/http/interop/interop_publish.h"
-#include "store/core/replica/news.h"
-#include "store/core/replica/replica.h"
+#include "node/http/xfsc/xfsc_history.h"
 #include "store/model/description/document.h"
-#include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/strict.h"
 #include "store/rdf/write/write.h"
 
 enum { PAGE_SIZE_DEFAULT = 20, PAGE_SIZE_MAX = 100, NUMBER_BYTES = 24 };
-
-/* -- the requested asset ----------------------------------------------------------------------- */
-
-enum { FC_XFSC_VERSIONS_MAX = FC_HEADS_KEPT };
-
-struct fc_xfsc_version {
-    uint64_t time_ms; /* when the participant signed it; 0 if unknown */
-    enum fc_status status;
-    uint64_t size;
-    char media_type[FC_MEDIA_TYPE_BYTES_MAX + 1];
-    struct fc_hash head; /* the head that added it; zero if that is no longer stored */
-};
-struct fc_xfsc_history {
-    struct fc_xfsc_version versions[FC_XFSC_VERSIONS_MAX]; /* the current one first */
-    unsigned count;                                        /* at least 1 */
-    bool complete;                                         /* there are no earlier versions */
-};
-
-/* The state of a walk through a feed's heads, from newest to oldest. */
-struct walk {
-    struct fc_xfsc_history *out;
-    struct fc_hash key_hash; /* the asset's key at the current head */
-    /* set by a newer head for the version that is found next; 0 if none */
-    enum fc_status later_status;
-    bool renewed;              /* the key is that of a replaced credential */
-    bool has_gap;              /* a head's operations are not stored */
-    fc_version oldest_version; /* of the heads visited so far */
-};
-
-/* Whether the type starts with application/vc or application/vp. */
-static bool is_credential(struct fc_span media_type)
-{
-    static const char prefix[] = "application/v";
-    size_t len = sizeof prefix - 1;
-    return media_type.len > len && memcmp(media_type.data, prefix, len) == 0 &&
-           (media_type.data[len] == 'c' || media_type.data[len] == 'p');
-}
-
-static void add_version(struct walk *walk, const struct fc_record *record,
-                        const struct fc_head *head, const struct fc_op *put)
-{
-    struct fc_xfsc_version *version = &walk->out->versions[walk->out->count++];
-    *version =
-        (struct fc_xfsc_version){.time_ms = head->time_ms,
-                                 .status = walk->later_status ? walk->later_status : put->status,
-                                 .size = put->size,
-                                 .head = record->hash};
-    (void)snprintf(version->media_type, sizeof version->media_type, "%.*s",
-                   (int)put->media_type.len, (const char *)put->media_type.data);
-    walk->later_status = 0;
-}
-
-/* Applies a head's operations on the asset. Returns false if the history ends here: the key was
- * deleted, or held something other than the credential that was renewed. */
-static bool read_ops(struct walk *walk, const struct fc_record *record, const struct fc_head *head,
-                     struct fc_ops *ops)
-{
-    struct fc_op op, other_op = {.kind = 0};
-    bool is_pair = ops->count == 2, put_credential = false;
-    while (fc_ops_next(ops, &op)) {
-        if (!fc_hash_eq(&op.key_hash, &walk->key_hash)) {
-            other_op = op;
-        } else if (op.kind == FC_OP_DELETE ||
-                   (op.kind == FC_OP_PUT && walk->renewed && !is_credential(op.media_type))) {
-            return false;
-        } else if (op.kind == FC_OP_PUT) {
-            add_version(walk, record, head, &op);
-            put_credential = is_credential(op.media_type);
-        } else if (!walk->later_status) {
-            walk->later_status = op.status;
-        }
-    }
-
-    /* A renewal: continue with the key of the credential that it replaced. */
-    if (put_credential && is_pair && other_op.kind == FC_OP_DELETE) {
-        walk->key_hash = other_op.key_hash;
-        walk->renewed = true;
-    }
-    return true;
-}
-
-/* Stops the walk with FC_E_CLOSED when the history has ended or is full. */
-static enum fc_err read_head(void *ctx, struct fc_span head_record, struct fc_span ops_bytes)
-{
-    struct walk *walk = ctx;
-    struct fc_record record;
-    struct fc_head head;
-    struct fc_ops ops;
-    if (fc_record_parse(head_record, &record) != FC_OK || fc_head_parse(&record, &head) != FC_OK)
-        return FC_E_CORRUPT;
-    walk->oldest_version = head.version;
-    if (!ops_bytes.data || fc_ops_init(&ops, ops_bytes) != FC_OK) {
-        walk->has_gap = true;
-        return FC_OK;
-    }
-    if (!read_ops(walk, &record, &head, &ops)) {
-        walk->out->complete = !walk->has_gap;
-        return FC_E_CLOSED;
-    }
-    return walk->out->count == FC_XFSC_VERSIONS_MAX ? FC_E_CLOSED : FC_OK;
-}
-
-/* Reads the history of a participant's entry. Returns the store's errors. */
-static enum fc_err xfsc_history(struct fc_replica *replica, const struct fc_hash *participant,
-                                const struct fc_entry *entry, struct fc_xfsc_history *out)
-{
-    struct walk walk = {.out = out, .key_hash = entry->key_hash};
-    struct fc_news news = {.time_ms = 0};
-    *out = (struct fc_xfsc_history){.count = 0};
-    enum fc_err err = fc_replica_history(replica, participant, 0, read_head, &walk);
-    if (err != FC_OK && err != FC_E_CLOSED)
-        return err;
-
-    if (err == FC_OK && !walk.has_gap && walk.oldest_version == fc_version_make(1, 1))
-        out->complete = true;
-    if (out->count == 0) { /* older than all stored heads */
-        (void)!fc_replica_news_arrival(replica, participant, entry->version, &news);
-        out->versions[out->count++] = (struct fc_xfsc_version){.time_ms = news.time_ms};
-    }
-    out->versions[0].status = entry->status;
-    return FC_OK;
-}
 
 /* The asset that the request's path names, with its history. */
 struct requested {
@@ -160,7 +37,7 @@ static enum fc_err load_first_match(void *ctx, const struct fc_hash *participant
     enum fc_err err = fc_xfsc_asset_load(requested->replica, participant, entry, true,
                                          &requested->storage, &requested->asset);
     if (err == FC_OK)
-        err = xfsc_history(requested->replica, participant, entry, &requested->history);
+        err = fc_xfsc_history_read(requested->replica, participant, entry, &requested->history);
     fc_buf_append(&requested->key, entry->key.data, entry->key.len);
     err = err == FC_OK ? fc_buf_check(&requested->key) : err;
     requested->asset.entry.key = fc_buf_span(&requested->key);

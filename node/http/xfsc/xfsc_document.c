@@ -1,0 +1,176 @@
+/* Reads the document in the body of an XFSC request, and checks whether it may be uploaded. */
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "node/formats/input/documents.h"
+#include "node/http/server/text.h"
+#include "node/http/xfsc/xfsc.h"
+#include "store/util/ascii.h"
+#include "store/util/date.h"
+
+/* tolerated for a credential that was just issued by a clock that is ahead */
+enum { CLOCK_SKEW_MS = 60 * 1000 };
+
+/* Returns the media type in a Content-Type header, without its parameters. `header` may be NULL. */
+static struct fc_span media_type_of(const char *header)
+{
+    return fc_span(header, header ? strcspn(header, "; \t") : 0);
+}
+
+/* Checks the Content-Type against the body. As in XFSC, only the types of JWTs and credentials are
+ * checked, because its clients send application/json with any body. Returns false after sending an
+ * error response. */
+static bool check_content_type(struct fc_http_call *call, const char *header,
+                               const struct fc_document *document)
+{
+    enum fc_syntax declared = fc_syntax_of(media_type_of(header));
+    enum fc_syntax found = fc_syntax_of(fc_span_str(document->media_type));
+    if (!header || declared == FC_SYNTAX_OTHER || declared == found)
+        return true;
+    bool declares_credential = strncasecmp(header, "application/vc", 14) == 0 ||
+                               strncasecmp(header, "application/vp", 14) == 0;
+    if (declared == FC_SYNTAX_JSON && !declares_credential)
+        return true;
+
+    fc_xfsc_refuse(call, 400, "client_error",
+                   "The body is %s, which does not match its Content-Type. Use %s.",
+                   found == FC_SYNTAX_JWT ? "a JWT" : "JSON", document->media_type);
+    return false;
+}
+
+/* Reads a document again after it failed with `err`, this time without requiring an id that can be
+ * a key. Returns `err` if the id was not the problem. */
+static enum fc_err read_keyless(struct fc_span content, struct fc_document *document,
+                                enum fc_err err)
+{
+    fc_document_finish(document);
+    enum fc_err retry_err = fc_document_index(content, document, NULL, NULL);
+    if (retry_err != FC_OK || err == FC_E_SUBJECT)
+        return retry_err;
+    const char *key = document->statements.key;
+    return key && strlen(key) > FC_KEY_BYTES_MAX ? FC_OK : err;
+}
+
+/* Whether a body that could not be read was never meant as JSON or a JWT (which starts with "eyJ").
+ * The type of URL-encoded forms proves nothing: curl sends it with any body by default. */
+static bool is_of_other_type(const char *header, struct fc_span body)
+{
+    const struct fc_span type = media_type_of(header);
+    const struct fc_span text = fc_ascii_trim(body);
+    if (!header || text.len == 0 || fc_syntax_of(type) != FC_SYNTAX_OTHER)
+        return false;
+    if (fc_ascii_eq(type, "application/x-www-form-urlencoded"))
+        return false;
+    return !fc_ascii_begins(text, "{") && !fc_ascii_begins(text, "eyJ");
+}
+
+bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
+                      struct fc_span *content, struct fc_document *document)
+{
+    const char *type = fc_http_header(call, "Content-Type");
+    struct fc_span body = fc_http_body(call);
+    struct fc_error fault;
+    char position[48] = "";
+    static const char for_field[] = "; name=\"for\"\r\n";
+
+    if (fc_is_form(type) && body.len > 0 &&
+        memmem(body.data, body.len, for_field, sizeof for_field - 1)) {
+        fc_xfsc_refuse(call, 400, "client_error", "\"for\" belongs in the URL, not in the form.");
+        return false;
+    }
+    if (fc_is_form(type) && !fc_form_file(type, body, &body)) {
+        fc_xfsc_refuse(call, 400, "client_error", "The form has no file or is incomplete.");
+        return false;
+    }
+
+    enum fc_err err = fc_documents_single(body, hold, content, &fault);
+    if (err == FC_OK) {
+        err = fc_document_read(*content, document, &fault);
+        if ((err == FC_E_SUBJECT || err == FC_E_BOUND) && !is_entry)
+            err = read_keyless(*content, document, err);
+    }
+
+    if (err != FC_OK && err != FC_E_NOMEM && is_of_other_type(type, body)) {
+        fc_xfsc_refuse(
+            call, 415, "client_error",
+            "This node takes assets as JSON-LD or as a JWT. Convert the file, or publish "
+            "a DCAT catalogue in Turtle, N-Triples or RDF/XML with fedcat import.");
+    } else if (err != FC_OK) {
+        if (fault.line > 0)
+            snprintf(position, sizeof position, "line %u, column %u: ", fault.line, fault.column);
+        fc_xfsc_refuse(call, 400, "client_error", "%s%s.", position,
+                       fault.text[0] ? fault.text : fc_err_text(err));
+    }
+    return err == FC_OK && check_content_type(call, type, document);
+}
+
+static bool has_node_of_type(const struct fc_statements *statements, const char *type)
+{
+    for (uint32_t i = 0; i < statements->node_count; i++)
+        if (fc_stmt_has_type_named(statements->nodes[i], type))
+            return true;
+    return false;
+}
+
+bool fc_xfsc_is_presentation(const struct fc_document *document)
+{
+    return document->statements.presentation ||
+           has_node_of_type(&document->statements, "VerifiablePresentation");
+}
+
+bool fc_xfsc_is_credential(const struct fc_document *document)
+{
+    return document->statements.credential_count > 0 || fc_xfsc_is_presentation(document) ||
+           has_node_of_type(&document->statements, "VerifiableCredential");
+}
+
+bool fc_xfsc_is_valid_now(struct fc_http_call *call, const struct fc_credential *credential)
+{
+    bool early = credential->period == FC_CREDENTIAL_NOT_YET &&
+                 credential->valid_from_ms > fc_http_now_ms(call) + CLOCK_SKEW_MS;
+    if (credential->period == FC_CREDENTIAL_EXPIRED || early) {
+        char when[32];
+        uint64_t limit_ms = early ? credential->valid_from_ms : credential->valid_until_ms;
+        fc_time_text((int64_t)(limit_ms / 1000), when);
+        fc_xfsc_refuse(call, 422, "verification_error", "%s %s.",
+                       early ? "The credential is not valid before"
+                             : "The credential has expired: it was valid until",
+                       when);
+        return false;
+    }
+    return true;
+}
+
+/* A Gaia-X credential (releases Loire and Tagus) must name its issuer; a presentation without
+ * credentials need not. Returns false after sending an error response. */
+static bool check_issuer(struct fc_http_call *call, const struct fc_document *document)
+{
+    static const char *const types[] = {"application/vc", "application/vp"};
+    bool has_credential_type = strncmp(document->media_type, types[0], strlen(types[0])) == 0 ||
+                               strncmp(document->media_type, types[1], strlen(types[1])) == 0;
+    bool is_gaia_x =
+        strcmp(document->format, "loire") == 0 || strcmp(document->format, "tagus") == 0;
+    if (!has_credential_type || !is_gaia_x)
+        return true;
+    if (fc_xfsc_is_presentation(document) && document->statements.credential_count == 0)
+        return true;
+    if (document->issuer && document->issuer[0])
+        return true;
+    fc_xfsc_refuse(call, 422, "verification_error", "The credential has no issuer.");
+    return false;
+}
+
+bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *document,
+                           struct fc_span content)
+{
+    struct fc_credential credential;
+    if (!check_issuer(call, document))
+        return false;
+    if (!fc_xfsc_is_credential(document))
+        return true;
+    enum fc_err err = fc_credential_check(content, NULL, fc_http_now_ms(call), &credential);
+    if (err != FC_OK)
+        fc_xfsc_refuse_err(call, err, "The credential cannot be checked");
+    return err == FC_OK && fc_xfsc_is_valid_now(call, &credential);
+}

@@ -1,0 +1,31 @@
+/* The version history of an asset, reconstructed from the stored heads of its feed. If a change
+ * only replaces one credential with another, the new one is the next version: this is how renewed
+ * credentials, which often have new ids, are published. */
+#ifndef FC_NODE_HTTP_XFSC_XFSC_HISTORY_H
+#define FC_NODE_HTTP_XFSC_XFSC_HISTORY_H
+
+#include "store/core/record/entry.h"
+#include "store/core/replica/replica.h"
+
+enum { FC_XFSC_VERSIONS_MAX = FC_HEADS_KEPT };
+
+struct fc_xfsc_version {
+    uint64_t time_ms; /* when the participant signed it; 0 if unknown */
+    enum fc_status status;
+    uint64_t size;
+    char media_type[FC_MEDIA_TYPE_BYTES_MAX + 1];
+    struct fc_hash head; /* the head that added it; zero if that is no longer stored */
+};
+struct fc_xfsc_history {
+    struct fc_xfsc_version versions[FC_XFSC_VERSIONS_MAX]; /* the current one first */
+    unsigned count;                                        /* at least 1 */
+    bool complete;                                         /* there are no earlier versions */
+};
+
+/* Reads the history of a participant's entry. Returns the store's errors. */
+FC_MUST_USE enum fc_err fc_xfsc_history_read(struct fc_replica *replica,
+                                             const struct fc_hash *participant,
+                                             const struct fc_entry *entry,
+                                             struct fc_xfsc_history *out);
+
+#endif
