@@ -1,5 +1,5 @@
-/* Renders an entry's facts and warnings on the server-rendered pages. All functions but the last
- * append to the page's `main`. */
+/* Renders an entry's facts and warnings on the server-rendered pages. Unless they have an `out`,
+ * the functions append to the page's `main`. */
 #ifndef FC_NODE_HTTP_HTML_FACTS_H
 #define FC_NODE_HTTP_HTML_FACTS_H
 
@@ -28,6 +28,7 @@ void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct
 void fc_page_file_rows(const struct fc_html_page *page, const struct fc_fact_rows *rows,
                        struct fc_buf *out);
 
+/* Returns the reader for whom the page's rows are built. It borrows from the page. */
 struct fc_row_reader fc_page_row_reader(const struct fc_html_page *page);
 
 #endif

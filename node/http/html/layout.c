@@ -102,6 +102,8 @@ static void put_feeds(struct fc_buf *out, const struct fc_html_page *page)
     }
 }
 
+/* Elements marked "data-here" describe only this page: the script removes them when it navigates.
+ */
 static void put_head(struct fc_buf *out, const struct fc_html_page *page)
 {
     bool truncated;

@@ -6,12 +6,8 @@
 #include "node/http/v1/v1.h"
 
 fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_participants,
-    fc_page_participant, fc_page_sources, fc_page_source;
+    fc_page_participant, fc_page_sources, fc_page_source, fc_page_federation, fc_page_take_part;
 /* Error pages: 404, and 503 while the search index is unavailable. */
 fc_http_handler fc_page_nowhere, fc_page_later;
-
-void fc_page_federation(struct fc_http_call *call);
-
-void fc_page_take_part(struct fc_http_call *call);
 
 #endif

@@ -6,6 +6,7 @@
 #include "node/http/server/readable.h"
 #include "store/search/read/result.h"
 
+/* Appends the card to the page's `main`. `warnings` is a bit mask, as for fc_page_warnings. */
 void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *readable,
                         const struct fc_query_hit *hit, uint32_t warnings);
 

@@ -33,6 +33,7 @@ static void put_blocking_filters(struct fc_html_page *page, const struct fc_read
     unsigned tried = 0, named = 0;
     for (uint16_t i = 0; i < query->clause_count && tried < TRIED; i++) {
         const struct fc_query_clause *clause = &query->clauses[i];
+        /* Search words (`typed`) and alternatives (`instead`) are not filters. */
         if (clause->typed || clause->instead || clause->count == 0)
             continue;
         tried++;

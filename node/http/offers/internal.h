@@ -27,9 +27,9 @@ bool fc_built_in_yields(const char *class_iri);
 
 /* -- service_inputs.c -------------------------------------------------------------------------- */
 
-/* Adds what is special about a built-in service field to its open JSON object. "instead" lists
- * other properties that state the same fact. Returns true if it has also written "input", the kind
- * of control, with its settings. */
+/* Adds what is special about a built-in service field to its open JSON object. "instead" is a word
+ * that the user may give in place of a value, such as "none". Returns true if it has also written
+ * "input", the kind of control, with its settings. */
 bool fc_service_input_json(struct fc_json *json, const char *class_iri, const char *predicate);
 
 /* -- form_choices.c ---------------------------------------------------------------------------- */

@@ -12,7 +12,7 @@
  * "language" and "datatype", or with neither (a list or a JSON literal). Positions count bytes from
  * the first bracket, and are absent for what the context generated.
  * Returns FC_E_JSON, FC_E_BOUND or FC_E_NOMEM on failure. */
-enum fc_err fc_outline_write(struct fc_span document, const struct fc_contexts *contexts,
-                             struct fc_buf *out);
+FC_MUST_USE enum fc_err fc_outline_write(struct fc_span document,
+                                         const struct fc_contexts *contexts, struct fc_buf *out);
 
 #endif

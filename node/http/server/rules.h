@@ -10,7 +10,7 @@
  * returns false. */
 bool fc_http_ruleset(struct fc_http_call *call, struct fc_ruleset **rules);
 
-/* Answers 200 with one of the rule set's files. */
+/* Answers 200 with one of the rule set's files. Defined in node/http/v1/rules.c. */
 void fc_http_reply_ruleset_file(struct fc_http_call *call, const struct fc_ruleset *rules,
                                 const struct fc_ruleset_file *file);
 
