@@ -5,8 +5,9 @@
 #include "store/model/document/country_set.h"
 #include "store/search/run/priv.h"
 
-/* A name may be both a country's and a town's. A region's code does not stand for its country. */
-static const char *country_meant(enum fc_facet facet, struct fc_span text)
+/* Returns the code of the country or group that the text names, or NULL. A region's code does not
+ * stand for its country. The text may name a town as well. */
+static const char *find_country(enum fc_facet facet, struct fc_span text)
 {
     const struct fc_span name = fc_facet_text(facet, text);
     const char *country = name.len <= 3 ? fc_country_find(name) : fc_country_named(name);
@@ -16,34 +17,34 @@ static const char *country_meant(enum fc_facet facet, struct fc_span text)
 
 /* -- services offered around a place ----------------------------------------------------------- */
 
-struct around {
+struct service_lookup {
     struct fc_search_run *run;
     struct fc_docs *docs;
-    enum fc_err err;
+    enum fc_err err; /* the first error */
 };
 
-static void add_served(struct around *around, struct fc_span name)
+static void add_served(struct service_lookup *lookup, struct fc_span name)
 {
     char key[FC_INDEX_VALUE_BYTES];
     const size_t len = fc_index_facet_value(FC_FACET_PLACE, name, key);
-    if (around->err == FC_OK)
-        around->err =
-            fc_run_filter_term(around->run, FC_FILTER_SERVED, fc_span(key, len), around->docs);
+    if (lookup->err == FC_OK)
+        lookup->err =
+            fc_run_filter_term(lookup->run, FC_FILTER_SERVED, fc_span(key, len), lookup->docs);
 }
 
-static void add_served_in_country(struct around *around, const char *country)
+static void add_served_in_country(struct service_lookup *lookup, const char *country)
 {
     static const char *const groups[] = {"EU", "EEA"};
     static const char *const everywhere[] = {"worldwide", "global", "world"};
-    add_served(around, fc_span_str(country));
+    add_served(lookup, fc_span_str(country));
     for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++)
         if (fc_country_is_in(country, groups[i]))
-            add_served(around, fc_span_str(groups[i]));
+            add_served(lookup, fc_span_str(groups[i]));
     for (size_t i = 0; i < sizeof everywhere / sizeof everywhere[0]; i++)
-        add_served(around, fc_span_str(everywhere[i]));
+        add_served(lookup, fc_span_str(everywhere[i]));
 }
 
-static void add_served_around(void *ctx, const struct fc_gazetteer_place *place)
+static void add_served_in_enclosing(void *ctx, const struct fc_gazetteer_place *place)
 {
     if (place->country)
         add_served_in_country(ctx, place->country);
@@ -54,27 +55,30 @@ static void add_served_around(void *ctx, const struct fc_gazetteer_place *place)
     }
 }
 
-/* Only the places that a service states count, or Brittany would find Toulouse through France. */
-static enum fc_err add_services_around(struct fc_search_run *run, struct fc_span text,
-                                       const char *country, struct fc_docs *docs)
+/* Adds the services that are offered in a region, country or group that contains the place. Only
+ * the places that a service itself states count; otherwise "Brittany" would find a service for
+ * Toulouse, because both are in France. */
+static enum fc_err add_enclosing_services(struct fc_search_run *run, struct fc_span text,
+                                          const char *country, struct fc_docs *docs)
 {
-    struct around around = {run, docs, FC_OK};
+    struct service_lookup lookup = {run, docs, FC_OK};
     if (country)
-        add_served_in_country(&around, country);
+        add_served_in_country(&lookup, country);
     else
-        fc_gazetteer_each_meant(text, add_served_around, &around);
-    return around.err;
+        fc_gazetteer_each_meant(text, add_served_in_enclosing, &lookup);
+    return lookup.err;
 }
 
 enum fc_err fc_run_any_place(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                              struct fc_docs *docs)
 {
-    const char *country = country_meant(facet, text), *part;
+    const char *country = find_country(facet, text), *part;
     enum fc_err err = fc_run_named_value(run, facet, text, docs);
     for (size_t i = 0; err == FC_OK && country && (part = fc_country_part(country, i)); i++)
         err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), fc_span_str(part), docs);
-    return err == FC_OK && facet == FC_FACET_PLACE ? add_services_around(run, text, country, docs)
-                                                   : err;
+    return err == FC_OK && facet == FC_FACET_PLACE
+               ? add_enclosing_services(run, text, country, docs)
+               : err;
 }
 
 /* -- all of an entry's countries --------------------------------------------------------------- */
@@ -97,7 +101,8 @@ struct wanted_set {
     struct fc_country_set countries;
 };
 
-/* Only the documents whose countries are all known have terms of this facet. */
+/* Adds the documents that have a country inside the set and none outside. Only those whose
+ * countries are all known have terms of this facet. */
 static enum fc_err add_within(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
     const struct wanted_set *wanted = ctx;
@@ -121,7 +126,8 @@ enum fc_err fc_run_only_places(struct fc_search_run *run, const struct fc_query_
                                size_t count, struct fc_docs *docs)
 {
     struct wanted_set wanted = {.facet = fc_field_facet(terms[0].field)};
-    for (size_t i = 0; i < count; i++) /* what is no country only makes the set smaller */
+    /* A value that is not a country can be ignored, because that only makes the filter stricter. */
+    for (size_t i = 0; i < count; i++)
         (void)fc_country_set_read(&wanted.countries, fc_run_value(run, &terms[i]));
     return fc_run_gather(run, add_within, &wanted, docs);
 }

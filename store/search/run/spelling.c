@@ -1,11 +1,12 @@
-/* Spelling correction for words that occur in no document. */
+/* Spelling correction for words that occur in no document. All words one edit away are generated
+ * and looked up. If none exists, the dictionary is scanned for words two edits from a long one. */
 #include <string.h>
 
 #include "store/search/read/unmerged.h"
 #include "store/search/run/priv.h"
 #include "store/util/ascii.h"
 
-enum { SHORTEST = 4, LONG = 8, LETTER_MAX = 4 };
+enum { WORD_BYTES_MIN = 4, TWO_EDITS_BYTES_MIN = 8, LETTER_BYTES_MAX = 4 };
 
 /* Candidate letters, by the script of the word's first letter. */
 static const char *const alphabets[] = {
@@ -17,27 +18,28 @@ static const char *const alphabets[] = {
 struct respelling {
     struct fc_search_run *run;
     struct fc_span word;
-    uint32_t languages; /* its possible languages, if known */
-    size_t begun;       /* the length of its longest prefix that starts an indexed word */
-    char *out;
+    uint32_t languages;    /* its possible languages, if known */
+    size_t indexed_prefix; /* the length of its longest prefix that starts an indexed word */
+    char *out;             /* the best candidate so far, of `len` bytes */
     size_t len;
-    uint32_t best;
-    bool in_order; /* on a tie, the first word in the dictionary wins */
+    uint32_t best_weight;
+    bool breaks_ties; /* on a tie, the first word in the dictionary wins */
 };
 
 /* One edit easily turns a short word into another, and names are short: "Kiel" is not "Kiez", nor
  * "Lyon" the Finnish "työn". So a candidate must start alike, and be indexed or in a plausible
  * language. */
-static bool may_be_meant(const struct respelling *r, struct fc_span word, uint32_t rows,
+static bool may_be_meant(const struct respelling *state, struct fc_span word, uint32_t rows,
                          uint32_t languages)
 {
     enum { SHORT = 6 };
-    return r->word.len >= SHORT ||
-           (word.data[0] == r->word.data[0] && (rows > 0 || languages & r->languages));
+    return state->word.len >= SHORT ||
+           (word.data[0] == state->word.data[0] && (rows > 0 || languages & state->languages));
 }
 
-/* Whether a document that the caller can find has the word. The dictionary also has the words of
- * hidden documents, and of deleted ones until they are purged. Moves the cursors. */
+/* Sets `*visible` if a document that the caller can find has the word; it does nothing if that is
+ * already set. The dictionary also has the words of hidden documents, and of deleted ones until
+ * they are purged. Moves the cursors. */
 static enum fc_err is_visible(struct fc_search_run *run, struct fc_span word, bool *visible)
 {
     struct fc_docs *docs = fc_docs_create();
@@ -50,34 +52,40 @@ static enum fc_err is_visible(struct fc_search_run *run, struct fc_span word, bo
     return err;
 }
 
-/* Scores frequent words and thesaurus words higher. */
-static enum fc_err weigh(struct respelling *r, struct fc_span word, uint32_t rows)
+/* Makes the word the best candidate if it outweighs the previous one. `rows`, its number of
+ * postings rows, estimates its frequency. Stop words are never suggested. */
+static enum fc_err consider_candidate(struct respelling *state, struct fc_span word, uint32_t rows)
 {
     struct fc_known_word known = fc_known_word(word);
     uint32_t weight = 2 * rows + (known.languages ? 1000 : 0);
-    bool earlier =
-        r->in_order && weight == r->best && fc_span_cmp(word, fc_span(r->out, r->len)) < 0;
-    if (known.small || (weight <= r->best && !earlier) ||
-        !may_be_meant(r, word, rows, known.languages))
+    bool wins_tie = state->breaks_ties && weight == state->best_weight &&
+                    fc_span_cmp(word, fc_span(state->out, state->len)) < 0;
+    if (known.small || (weight <= state->best_weight && !wins_tie) ||
+        !may_be_meant(state, word, rows, known.languages))
         return FC_OK;
+
     bool visible = known.languages != 0;
-    enum fc_err err = is_visible(r->run, word, &visible);
+    enum fc_err err = is_visible(state->run, word, &visible);
     if (visible) {
-        memcpy(r->out, word.data, word.len);
-        r->len = word.len;
-        r->best = weight;
+        memcpy(state->out, word.data, word.len);
+        state->len = word.len;
+        state->best_weight = weight;
     }
     return err;
 }
 
-/* A word that shares its first `same` bytes with the typed one. */
-static enum fc_err try_word(struct respelling *r, struct fc_span word, size_t same)
+/* Tries a word that shares its first `shared` bytes with the typed one. The dictionary lookup is
+ * skipped if no indexed word starts with those. */
+static enum fc_err try_word(struct respelling *state, struct fc_span word, size_t shared)
 {
     struct fc_word_places places = {0};
-    if (word.len < SHORTEST - 1 || word.len > FC_WORD_BYTES_MAX)
+    if (word.len < WORD_BYTES_MIN - 1 || word.len > FC_WORD_BYTES_MAX)
         return FC_OK;
-    enum fc_err err = same <= r->begun ? fc_run_word_places(r->run, word, &places) : FC_OK;
-    return err == FC_OK ? weigh(r, word, places.rows + fc_run_waits(r->run, word)) : err;
+    enum fc_err err =
+        shared <= state->indexed_prefix ? fc_run_word_places(state->run, word, &places) : FC_OK;
+    return err == FC_OK
+               ? consider_candidate(state, word, places.rows + fc_run_waits(state->run, word))
+               : err;
 }
 
 static size_t shared_bytes(struct fc_span a, struct fc_span b)
@@ -88,25 +96,25 @@ static size_t shared_bytes(struct fc_span a, struct fc_span b)
     return shared;
 }
 
-/* Uses the indexed words on either side of its sort position. */
-static enum fc_err find_begun(struct respelling *r, struct fc_kv_cursor *cursor)
+/* Raises `indexed_prefix` to what the word shares with its two neighbours in one dictionary. */
+static enum fc_err find_indexed_prefix(struct respelling *state, struct fc_kv_cursor *cursor)
 {
-    struct fc_index_key key = fc_index_key_word(r->word);
+    struct fc_index_key key = fc_index_key_word(state->word);
     struct fc_span at = fc_index_span(&key), found, row;
-    size_t head = at.len - r->word.len, most = head + r->begun;
+    size_t head = at.len - state->word.len, longest = head + state->indexed_prefix;
     for (int side = 0; side < 2; side++) {
         enum fc_err err = side ? fc_kv_seek_before(cursor, at, &found, &row)
                                : fc_kv_seek(cursor, at, &found, &row);
         if (err != FC_OK && err != FC_E_MISSING)
             return err;
         size_t shared = err == FC_OK ? shared_bytes(at, found) : 0;
-        most = shared > most ? shared : most;
+        longest = shared > longest ? shared : longest;
     }
-    r->begun = most - head;
+    state->indexed_prefix = longest - head;
     return FC_OK;
 }
 
-static size_t letter(const char *text)
+static size_t letter_bytes(const char *text)
 {
     size_t len = 1;
     while (((unsigned char)text[len] & 0xc0) == 0x80)
@@ -114,7 +122,7 @@ static size_t letter(const char *text)
     return len;
 }
 
-static size_t letter_at(struct fc_span word, size_t at)
+static size_t letter_bytes_at(struct fc_span word, size_t at)
 {
     size_t end = at + 1;
     while (end < word.len && (word.data[end] & 0xc0) == 0x80)
@@ -128,38 +136,38 @@ static const char *alphabet_of(struct fc_span word)
     return alphabets[first < 0x80 ? 0 : first < 0xd0 ? 1 : 2];
 }
 
-/* The word with `from..to` replaced. */
-static enum fc_err try_with(struct respelling *r, size_t from, size_t to, const char *text,
-                            size_t len)
+/* Tries the word with the bytes `from..to` replaced by `text`. */
+static enum fc_err try_replacement(struct respelling *state, size_t from, size_t to,
+                                   const char *text, size_t len)
 {
-    char made[FC_WORD_BYTES_MAX + 2 * LETTER_MAX];
-    memcpy(made, r->word.data, from);
-    memcpy(made + from, text, len);
-    memcpy(made + from + len, r->word.data + to, r->word.len - to);
-    return try_word(r, fc_span(made, r->word.len - (to - from) + len), from);
+    char edited[FC_WORD_BYTES_MAX + 2 * LETTER_BYTES_MAX];
+    memcpy(edited, state->word.data, from);
+    memcpy(edited + from, text, len);
+    memcpy(edited + from + len, state->word.data + to, state->word.len - to);
+    return try_word(state, fc_span(edited, state->word.len - (to - from) + len), from);
 }
 
 /* All words one edit away: deletion, transposition, insertion, substitution. */
-static enum fc_err try_edits(struct respelling *r)
+static enum fc_err try_edits(struct respelling *state)
 {
-    const char *word = (const char *)r->word.data, *alphabet = alphabet_of(r->word);
-    char swapped[2 * LETTER_MAX];
+    const char *word = (const char *)state->word.data, *alphabet = alphabet_of(state->word);
+    char swapped[2 * LETTER_BYTES_MAX];
     enum fc_err err = FC_OK;
-    for (size_t at = 0, size; at <= r->word.len && err == FC_OK; at += size) {
-        bool end = at == r->word.len;
-        size = end ? 1 : letter_at(r->word, at);
-        size_t next = at + size < r->word.len ? letter_at(r->word, at + size) : 0;
+    for (size_t at = 0, size; at <= state->word.len && err == FC_OK; at += size) {
+        bool end = at == state->word.len;
+        size = end ? 1 : letter_bytes_at(state->word, at);
+        size_t next = at + size < state->word.len ? letter_bytes_at(state->word, at + size) : 0;
         if (!end)
-            err = try_with(r, at, at + size, "", 0);
+            err = try_replacement(state, at, at + size, "", 0);
         if (err == FC_OK && !end && next > 0 && size + next <= sizeof swapped) {
             memcpy(swapped, word + at + size, next);
             memcpy(swapped + next, word + at, size);
-            err = try_with(r, at, at + size + next, swapped, size + next);
+            err = try_replacement(state, at, at + size + next, swapped, size + next);
         }
-        for (const char *c = alphabet; *c && err == FC_OK; c += letter(c)) {
-            err = try_with(r, at, at, c, letter(c));
+        for (const char *c = alphabet; *c && err == FC_OK; c += letter_bytes(c)) {
+            err = try_replacement(state, at, at, c, letter_bytes(c));
             if (err == FC_OK && !end)
-                err = try_with(r, at, at + size, c, letter(c));
+                err = try_replacement(state, at, at + size, c, letter_bytes(c));
         }
     }
     return err;
@@ -178,57 +186,57 @@ static bool has_digit(struct fc_span word)
 /* Edit distance over the sorted dictionary: each letter of a word has a row of distances to the
  * prefixes of the typed word, and the next word reuses the rows of their common prefix
  * (Damerau-Levenshtein, as in fc_word_edits). */
-struct closeness {
+struct edit_matrix {
     struct fc_span word;
     uint8_t rows[FC_WORD_BYTES_MAX + 1][FC_WORD_BYTES_MAX + 1];
-    uint8_t text[FC_WORD_BYTES_MAX]; /* that the rows are of */
-    size_t count;                    /* of them */
+    uint8_t text[FC_WORD_BYTES_MAX]; /* the dictionary word's prefix that the rows are for */
+    size_t count;                    /* its length */
 };
-enum { FAR = 2 }; /* the maximum number of edits */
+enum { EDITS_MAX = 2 };
 
-/* Computes the row for one more letter; false: no word with this prefix is close. */
-static bool add_letter(struct closeness *closeness, uint8_t c)
+/* Computes the row for one more letter. Returns false if no word with this prefix can be close. */
+static bool add_letter(struct edit_matrix *matrix, uint8_t c)
 {
-    struct fc_span word = closeness->word;
-    size_t i = ++closeness->count;
-    uint8_t *row = closeness->rows[i], *above = closeness->rows[i - 1], least;
-    closeness->text[i - 1] = c;
+    struct fc_span word = matrix->word;
+    size_t i = ++matrix->count;
+    uint8_t *row = matrix->rows[i], *above = matrix->rows[i - 1], least;
+    matrix->text[i - 1] = c;
     least = row[0] = (uint8_t)i;
     for (size_t j = 1; j <= word.len; j++) {
         unsigned cost = above[j - 1] + (c != word.data[j - 1]);
         cost = above[j] + 1u < cost ? above[j] + 1u : cost;
         cost = row[j - 1] + 1u < cost ? row[j - 1] + 1u : cost;
-        if (i > 1 && j > 1 && c == word.data[j - 2] && closeness->text[i - 2] == word.data[j - 1] &&
-            closeness->rows[i - 2][j - 2] + 1u < cost)
-            cost = closeness->rows[i - 2][j - 2] + 1u;
+        if (i > 1 && j > 1 && c == word.data[j - 2] && matrix->text[i - 2] == word.data[j - 1] &&
+            matrix->rows[i - 2][j - 2] + 1u < cost)
+            cost = matrix->rows[i - 2][j - 2] + 1u;
         row[j] = (uint8_t)cost;
         least = row[j] < least ? row[j] : least;
     }
-    return least <= FAR;
+    return least <= EDITS_MAX;
 }
 
-/* Whether a word is close. `*away`: the length of a prefix that rules out every word that starts
- * with it, or 0. A word with digits is a name or number, and is suggested only if the user typed
- * digits; one that ends in FC_TERM_PART is not a word. */
-static bool is_close(struct closeness *closeness, struct fc_span known, size_t *away)
+/* Whether an indexed word is within EDITS_MAX. `*dead_prefix` gets the length of a prefix that
+ * rules out every word that starts with it, or 0. Terms with digits are names or numbers, and those
+ * with a marker such as FC_TERM_PART are not words, so neither is ever close. */
+static bool is_close(struct edit_matrix *matrix, struct fc_span indexed, size_t *dead_prefix)
 {
-    closeness->count = shared_bytes(known, fc_span(closeness->text, closeness->count));
-    for (size_t i = closeness->count; i < known.len; i++) {
-        uint8_t c = known.data[i];
-        if (i < FC_WORD_BYTES_MAX && c >= ' ' && !fc_ascii_digit(c) && add_letter(closeness, c))
+    matrix->count = shared_bytes(indexed, fc_span(matrix->text, matrix->count));
+    for (size_t i = matrix->count; i < indexed.len; i++) {
+        uint8_t c = indexed.data[i];
+        if (i < FC_WORD_BYTES_MAX && c >= ' ' && !fc_ascii_digit(c) && add_letter(matrix, c))
             continue;
-        closeness->count = i;
-        *away = i + 1;
+        matrix->count = i;
+        *dead_prefix = i + 1;
         return false;
     }
-    *away = 0;
-    return closeness->rows[known.len][closeness->word.len] <= FAR;
+    *dead_prefix = 0;
+    return matrix->rows[indexed.len][matrix->word.len] <= EDITS_MAX;
 }
 
 /* The first key after all words with this prefix. All digits are skipped at once. */
-static struct fc_index_key behind(struct fc_span known, size_t len)
+static struct fc_index_key key_after_prefix(struct fc_span indexed, size_t len)
 {
-    struct fc_index_key key = fc_index_key_word(fc_span(known.data, len));
+    struct fc_index_key key = fc_index_key_word(fc_span(indexed.data, len));
     uint8_t *last = &key.b[key.len - 1];
     *last = fc_ascii_digit(*last) ? '9' + 1 : (uint8_t)(*last + 1);
     return key;
@@ -236,28 +244,31 @@ static struct fc_index_key behind(struct fc_span known, size_t len)
 
 /* Finds indexed words two edits away, assuming that the first letter is right. Hopeless prefixes
  * are skipped: many words are numbers and hashes. */
-static enum fc_err try_dictionary(struct respelling *r, const struct fc_search_run *part)
+static enum fc_err try_dictionary(struct respelling *state, const struct fc_search_run *part)
 {
     enum { STEPS = 4 }; /* stepping over this many is no slower than a seek */
-    struct fc_index_key from = fc_index_key_word(fc_span(r->word.data, 1));
-    struct closeness closeness = {.word = r->word};
+    struct fc_index_key from = fc_index_key_word(fc_span(state->word.data, 1));
+    struct edit_matrix matrix = {.word = state->word};
     struct fc_span key, row;
     size_t steps = 0;
-    for (size_t j = 0; j <= r->word.len; j++)
-        closeness.rows[0][j] = (uint8_t)j;
+    for (size_t j = 0; j <= state->word.len; j++)
+        matrix.rows[0][j] = (uint8_t)j;
+
+    /* A key is one byte for the kind of row, followed by the word. */
     enum fc_err err = fc_kv_seek(part->cursor, fc_index_span(&from), &key, &row);
     while (err == FC_OK && fc_span_begins(key, fc_span(from.b, 2))) {
-        struct fc_span known = fc_span(key.data + 1, key.len - 1);
-        size_t away;
-        if (is_close(&closeness, known, &away)) {
-            from = fc_index_key_word(known);
-            err = try_word(r, fc_span(from.b + 1, known.len), 0);
+        struct fc_span indexed = fc_span(key.data + 1, key.len - 1);
+        size_t dead_prefix;
+        if (is_close(&matrix, indexed, &dead_prefix)) {
+            /* try_word moves the cursor, so copy the key and seek back to it. */
+            from = fc_index_key_word(indexed);
+            err = try_word(state, fc_span(from.b + 1, indexed.len), 0);
             if (err == FC_OK)
                 err = fc_kv_seek(part->cursor, fc_index_span(&from), &key, &row);
         }
-        steps = away > 0 ? steps + 1 : 0;
+        steps = dead_prefix > 0 ? steps + 1 : 0;
         if (err == FC_OK && steps > STEPS) {
-            struct fc_index_key next = behind(known, away);
+            struct fc_index_key next = key_after_prefix(indexed, dead_prefix);
             err = fc_kv_seek(part->cursor, fc_index_span(&next), &key, &row);
             steps = 0;
         } else if (err == FC_OK) {
@@ -272,15 +283,17 @@ enum fc_err fc_run_respelled(struct fc_search_run *run, struct fc_span word, uin
 {
     struct respelling respelling = {.run = run, .word = word, .languages = languages, .out = out};
     *len = 0;
-    if (word.len < SHORTEST || word.len > FC_WORD_BYTES_MAX)
+    if (word.len < WORD_BYTES_MIN || word.len > FC_WORD_BYTES_MAX)
         return FC_OK;
+
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++)
-        err = find_begun(&respelling, run->parts[i]->cursor);
+        err = find_indexed_prefix(&respelling, run->parts[i]->cursor);
     if (err == FC_OK)
         err = try_edits(&respelling);
-    respelling.in_order = respelling.len == 0 && word.len >= LONG && !has_digit(word);
-    for (uint32_t i = 0; respelling.in_order && i < run->part_count && err == FC_OK; i++)
+    respelling.breaks_ties =
+        respelling.len == 0 && word.len >= TWO_EDITS_BYTES_MIN && !has_digit(word);
+    for (uint32_t i = 0; respelling.breaks_ties && i < run->part_count && err == FC_OK; i++)
         err = try_dictionary(&respelling, run->parts[i]);
     *len = respelling.len;
     return err;
@@ -298,9 +311,9 @@ static enum fc_err weigh_cut(struct fc_search_run *run, struct fc_span word, siz
     for (int i = 0; i < 2 && err == FC_OK; i++) {
         struct fc_word_places places;
         err = fc_run_word_places(run, halves[i], &places);
-        uint32_t known = fc_known_word(halves[i]).languages ? 8 : 0;
-        uint32_t there = places.rows + known;
-        *weight = there < *weight ? there : *weight;
+        uint32_t bonus = fc_known_word(halves[i]).languages ? 8 : 0;
+        uint32_t score = places.rows + bonus;
+        *weight = score < *weight ? score : *weight;
     }
     return err;
 }
@@ -308,16 +321,17 @@ static enum fc_err weigh_cut(struct fc_search_run *run, struct fc_span word, siz
 enum fc_err fc_run_cut(struct fc_search_run *run, struct fc_span word, size_t *at)
 {
     enum { PART_MIN = 3 };
-    uint32_t best = 0, weight;
+    uint32_t best_weight = 0, weight;
     enum fc_err err = FC_OK;
     *at = 0;
     for (size_t i = 1; i < word.len && err == FC_OK; i++) {
-        bool sort = fc_ascii_digit(word.data[i]) != fc_ascii_digit(word.data[i - 1]);
-        if ((word.data[i] & 0xc0) == 0x80 || (!sort && (i < PART_MIN || word.len - i < PART_MIN)))
+        bool at_digit_boundary = fc_ascii_digit(word.data[i]) != fc_ascii_digit(word.data[i - 1]);
+        if ((word.data[i] & 0xc0) == 0x80 ||
+            (!at_digit_boundary && (i < PART_MIN || word.len - i < PART_MIN)))
             continue;
         err = weigh_cut(run, word, i, &weight);
-        if (err == FC_OK && weight > 0 && weight + (sort ? 100 : 0) > best) {
-            best = weight + (sort ? 100 : 0);
+        if (err == FC_OK && weight > 0 && weight + (at_digit_boundary ? 100 : 0) > best_weight) {
+            best_weight = weight + (at_digit_boundary ? 100 : 0);
             *at = i;
         }
     }

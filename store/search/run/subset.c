@@ -6,7 +6,7 @@
 
 struct term {
     uint8_t tag;
-    size_t skip; /* bytes of the item before the value */
+    size_t value_offset; /* in the item */
     struct fc_filter_item item;
 };
 
@@ -28,19 +28,22 @@ enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet, str
     const struct fc_span item = fc_span(term.item.bytes, term.item.len);
     struct fc_query query;
     struct fc_query_matches all = {0};
-    struct fc_docs *having = fc_docs_create();
+    struct fc_docs *with_value = fc_docs_create();
+
     fc_query_init(&query);
-    enum fc_err err = having ? fc_query_matches_open(replica, &query, &all) : FC_E_NOMEM;
+    enum fc_err err = with_value ? fc_query_matches_open(replica, &query, &all) : FC_E_NOMEM;
     if (err == FC_OK && prefix)
-        fc_run_pending(all.run, term.tag, item, true, having);
+        fc_run_pending(all.run, term.tag, item, true, with_value);
     else if (err == FC_OK)
-        err = fc_run_item(all.run, term.tag, item, having);
+        err = fc_run_item(all.run, term.tag, item, with_value);
     for (size_t at = 0; err == FC_OK && prefix && at < all.run->merged_count; at++) {
         const uint32_t chunk = all.run->merged_chunks[at];
-        err = fc_run_prefix_chunk(all.run, chunk, fc_index_key_item(term.tag, chunk, item), having);
+        err = fc_run_prefix_chunk(all.run, chunk, fc_index_key_item(term.tag, chunk, item),
+                                  with_value);
     }
-    fc_docs_and(docs, having);
-    fc_docs_destroy(having);
+
+    fc_docs_and(docs, with_value);
+    fc_docs_destroy(with_value);
     fc_query_matches_close(&all);
     return err;
 }
@@ -54,21 +57,21 @@ struct counting {
 static enum fc_err count_feed(void *ctx, const struct fc_replica_row *row)
 {
     struct counting *counting = ctx;
-    struct fc_docs *own = fc_docs_create();
+    struct fc_docs *feed_docs = fc_docs_create();
     enum fc_err err =
-        own ? fc_run_generation(counting->run, row->feed.generation, own) : FC_E_NOMEM;
+        feed_docs ? fc_run_generation(counting->run, row->feed.generation, feed_docs) : FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_run_tally(counting->run, &counting->tally,
                            fc_span(row->feed.participant.b, sizeof row->feed.participant),
-                           fc_docs_count_and(own, counting->docs));
-    fc_docs_destroy(own);
+                           fc_docs_count_and(feed_docs, counting->docs));
+    fc_docs_destroy(feed_docs);
     return err;
 }
 
 static enum fc_err count_chunk(struct counting *counting, const struct term *term, uint32_t chunk)
 {
     const struct fc_index_key from =
-        fc_index_key_item(term->tag, chunk, fc_span(term->item.bytes, term->skip));
+        fc_index_key_item(term->tag, chunk, fc_span(term->item.bytes, term->value_offset));
     struct fc_docs_bits bits;
     uint32_t count;
     fc_docs_open(counting->docs, chunk, &bits);
@@ -91,15 +94,18 @@ static enum fc_err count_values(struct counting *counting, unsigned facet)
     for (size_t at = 0; at < run->merged_count && err == FC_OK; at++)
         if (fc_docs_count_chunk(counting->docs, run->merged_chunks[at]) > 0)
             err = count_chunk(counting, &term, run->merged_chunks[at]);
+
     for (uint32_t i = 0; i < run->pending_count; i++) {
         struct fc_span items = run->pending[i].terms.items, bytes;
         uint8_t tag;
         if (!fc_docs_has(counting->docs, run->pending[i].doc))
             continue;
         while (err == FC_OK && fc_terms_next(&items, &tag, &bytes))
-            if (tag == term.tag && fc_span_begins(bytes, fc_span(term.item.bytes, term.skip)))
-                err = fc_run_tally(counting->run, &counting->tally,
-                                   fc_span(bytes.data + term.skip, bytes.len - term.skip), 1);
+            if (tag == term.tag &&
+                fc_span_begins(bytes, fc_span(term.item.bytes, term.value_offset)))
+                err = fc_run_tally(
+                    counting->run, &counting->tally,
+                    fc_span(bytes.data + term.value_offset, bytes.len - term.value_offset), 1);
     }
     return err;
 }

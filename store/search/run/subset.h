@@ -1,5 +1,6 @@
-/* Searching with sets of document numbers, for callers that combine or order matches themselves.
- * A number stands for one content of one entry until the index is rebuilt. Public entries only. */
+/* Searching with sets of document numbers, for callers that combine or order matches themselves. A
+ * number stands for one content of one entry until the index is rebuilt. Only public entries are
+ * searched. All functions return the errors of fc_query_run. */
 #ifndef FC_STORE_SEARCH_RUN_SUBSET_H
 #define FC_STORE_SEARCH_RUN_SUBSET_H
 
@@ -20,9 +21,9 @@ struct fc_phrase_slice {
     int64_t bytes_left; /* to read, for all phrases together */
 };
 
-/* fc_query_run among the documents of `within` (NULL: all), with the same errors. `*found`, unless
- * NULL, gets all matches and is the caller's to destroy. `slice` may be NULL. FC_E_AGAIN: it is
- * used up; a search with a new one continues the work. */
+/* Like fc_query_run, among the documents of `within`, or all if that is NULL. Unless `found` is
+ * NULL, it gets all matches, which the caller destroys. `slice` may be NULL. Returns FC_E_AGAIN if
+ * the slice is used up; a search with a new one continues the work. */
 FC_MUST_USE enum fc_err fc_query_run_within(struct fc_replica *replica,
                                             const struct fc_query *query,
                                             const struct fc_docs *within,
@@ -36,11 +37,10 @@ FC_MUST_USE enum fc_err fc_query_page_within(struct fc_replica *replica,
                                              const struct fc_docs *within, uint32_t start,
                                              struct fc_query_document *page, size_t *count);
 
-/* The rest returns the errors of a search. */
-
-/* Values are those of a facet with text values, or whole keywords as they are written. */
+/* Below, `facet` is a facet with text values, or this constant for complete keywords as they are
+ * written. */
 enum { FC_SUBSET_KEYWORDS = FC_FACETS };
-/* Narrows `docs` to those that have a value, or one that starts with it. */
+/* Narrows `docs` to those that have a value or, with `prefix`, one that starts with it. */
 FC_MUST_USE enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet,
                                              struct fc_span value, bool prefix,
                                              struct fc_docs *docs);

@@ -6,18 +6,19 @@
 #include "store/search/run/priv.h"
 #include "store/util/ascii.h"
 
-/* Adds a term's postings in the first `count` tiers to `tiers`, allocating them as needed. */
-static enum fc_err term_docs(struct fc_search_run *run, struct fc_span term, unsigned count,
-                             struct fc_docs *tiers[FC_TIERS])
+/* Adds a term's postings in the first `tier_count` tiers to `tiers`, allocating them as needed. */
+static enum fc_err add_term_docs(struct fc_search_run *run, struct fc_span term,
+                                 unsigned tier_count, struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_word_places places;
     enum fc_err err = fc_run_word_places(run, term, &places);
-    for (uint8_t tier = 0; tier < count && err == FC_OK; tier++) {
+    for (uint8_t tier = 0; tier < tier_count && err == FC_OK; tier++) {
         bool merged = places.tiers & 1u << tier;
         if (!merged && run->pending_count == 0)
             continue;
         if (!tiers[tier] && !(tiers[tier] = fc_docs_create()))
             return FC_E_NOMEM;
+
         if (merged)
             fc_run_prefetch_item(run, tier, term, places.chunks);
         for (size_t at = 0; merged && at < run->merged_count && err == FC_OK; at++)
@@ -36,41 +37,42 @@ static enum fc_err keep_prefix(struct fc_search_run *run, struct fc_span prefix,
     for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++) {
         if (fc_docs_count(tiers[tier]) == 0)
             continue;
-        struct fc_docs *having = fc_docs_create();
-        err = having ? FC_OK : FC_E_NOMEM;
+        struct fc_docs *with_term = fc_docs_create();
+        err = with_term ? FC_OK : FC_E_NOMEM;
         for (uint32_t chunk = fc_docs_chunk(tiers[tier], 0); chunk < run->chunks && err == FC_OK;
              chunk = fc_docs_chunk(tiers[tier], chunk + 1)) {
-            err = fc_run_prefix_chunk(run, chunk, fc_index_key_item(tier, chunk, prefix), having);
+            err =
+                fc_run_prefix_chunk(run, chunk, fc_index_key_item(tier, chunk, prefix), with_term);
         }
         if (err == FC_OK) {
-            fc_run_pending(run, tier, prefix, true, having);
-            fc_docs_and(tiers[tier], having);
+            fc_run_pending(run, tier, prefix, true, with_term);
+            fc_docs_and(tiers[tier], with_term);
         }
-        fc_docs_destroy(having);
+        fc_docs_destroy(with_term);
     }
     return err;
 }
 
-/* Like term_docs, for a stem with the marker of a compound's part. */
-static enum fc_err part_term_docs(struct fc_search_run *run, struct fc_span stem, char marker,
-                                  unsigned count, struct fc_docs *tiers[FC_TIERS])
+/* Like add_term_docs, for a stem followed by one more byte, usually a marker from word_terms.h. */
+static enum fc_err add_marked_term_docs(struct fc_search_run *run, struct fc_span stem, char marker,
+                                        unsigned tier_count, struct fc_docs *tiers[FC_TIERS])
 {
     char term[FC_WORD_BYTES_MAX + 1];
     if (stem.len >= sizeof term)
         return FC_OK;
     memcpy(term, stem.data, stem.len);
     term[stem.len] = marker;
-    return term_docs(run, fc_span(term, stem.len + 1), count, tiers);
+    return add_term_docs(run, fc_span(term, stem.len + 1), tier_count, tiers);
 }
 
 /* Adds the documents with a compound that has this stem as a part. They rank below whole words. */
-static enum fc_err part_docs(struct fc_search_run *run, struct fc_span stem,
-                             struct fc_docs *tiers[FC_TIERS])
+static enum fc_err add_compound_docs(struct fc_search_run *run, struct fc_span stem,
+                                     struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_docs *parts[FC_TIERS] = {0};
-    enum fc_err err = part_term_docs(run, stem, FC_TERM_PART, FC_TIERS, parts);
+    enum fc_err err = add_marked_term_docs(run, stem, FC_TERM_PART, FC_TIERS, parts);
     if (err == FC_OK)
-        err = part_term_docs(run, stem, FC_TERM_END, FC_TIER_KEYWORD + 1, parts);
+        err = add_marked_term_docs(run, stem, FC_TERM_END, FC_TIER_KEYWORD + 1, parts);
     fc_tiers_demote(parts);
     fc_tiers_merge(tiers, parts);
     return err;
@@ -78,7 +80,7 @@ static enum fc_err part_docs(struct fc_search_run *run, struct fc_span stem,
 
 /* Stemmers also remove suffixes that change the meaning: "invention" and "invented" have one stem.
  * In languages with short inflections a long suffix is of that kind, so its first letters must
- * match too. Returns the length of that prefix of `word`; 0: the stem is enough. */
+ * match too. Returns the length of that prefix of `word`, or 0 if the stem is enough. */
 static size_t derived_prefix(int language, struct fc_span word, struct fc_span stem)
 {
     enum { SUFFIX_MIN = 3, SUFFIX_KEPT = 2 };
@@ -93,29 +95,29 @@ static bool is_abbreviation(struct fc_span text)
 }
 
 /* An abbreviation has no stem, but may have a plural: "APIs". */
-static enum fc_err abbreviation_docs(struct fc_search_run *run, struct fc_span word,
-                                     struct fc_docs *tiers[FC_TIERS])
+static enum fc_err add_abbreviation_docs(struct fc_search_run *run, struct fc_span word,
+                                         struct fc_docs *tiers[FC_TIERS])
 {
-    enum fc_err err = term_docs(run, word, FC_TIERS, tiers);
-    return err == FC_OK ? part_term_docs(run, word, 's', FC_TIERS, tiers) : err;
+    enum fc_err err = add_term_docs(run, word, FC_TIERS, tiers);
+    return err == FC_OK ? add_marked_term_docs(run, word, 's', FC_TIERS, tiers) : err;
 }
 
-/* Removes the details that have the term in a URL. */
+/* Removes from the detail tier the documents that have the term in a URL. */
 static enum fc_err drop_urls(struct fc_search_run *run, struct fc_span term,
                              struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_docs *urls[FC_TIERS] = {0};
     if (fc_docs_count(tiers[FC_TIER_DETAIL]) == 0)
         return FC_OK;
-    enum fc_err err = part_term_docs(run, term, FC_TERM_IN_URL, FC_TIERS, urls);
+    enum fc_err err = add_marked_term_docs(run, term, FC_TERM_IN_URL, FC_TIERS, urls);
     if (urls[FC_TIER_DETAIL])
         fc_docs_minus(tiers[FC_TIER_DETAIL], urls[FC_TIER_DETAIL]);
     fc_tiers_finish(urls);
     return err;
 }
 
-static enum fc_err word_docs(struct fc_search_run *run, const struct fc_concept_word *synonym,
-                             struct fc_span term, struct fc_docs *tiers[FC_TIERS])
+static enum fc_err find_word_docs(struct fc_search_run *run, const struct fc_concept_word *synonym,
+                                  struct fc_span term, struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_word_reader reader = fc_word_reader(synonym->text);
     struct fc_word word;
@@ -124,15 +126,15 @@ static enum fc_err word_docs(struct fc_search_run *run, const struct fc_concept_
     struct fc_span folded = fc_span(word.text, word.len);
     bool unstemmed = is_abbreviation(synonym->text) && !fc_span_eq(folded, term);
     size_t prefix = unstemmed ? 0 : derived_prefix(synonym->language, folded, term);
-    enum fc_err err =
-        unstemmed ? abbreviation_docs(run, folded, tiers) : term_docs(run, term, FC_TIERS, tiers);
+    enum fc_err err = unstemmed ? add_abbreviation_docs(run, folded, tiers)
+                                : add_term_docs(run, term, FC_TIERS, tiers);
     if (err == FC_OK)
         err = drop_urls(run, unstemmed ? folded : term, tiers);
     if (err == FC_OK && prefix > 0)
         err = keep_prefix(run, fc_span(word.text, prefix), tiers);
     if (err == FC_OK && !unstemmed && fc_language_compounds(synonym->language)) {
-        err = part_docs(run, fc_stem(run->index->analyser->stemmer, synonym->language, folded),
-                        tiers);
+        err = add_compound_docs(
+            run, fc_stem(run->index->analyser->stemmer, synonym->language, folded), tiers);
     }
     return err;
 }
@@ -166,28 +168,31 @@ static enum fc_err keep_adjacent(struct fc_search_run *run, int language,
     return err;
 }
 
-/* A document that has the words in one tier, but apart, counts like a match in a detail. The
- * letters of "A&E" mean nothing apart. */
-static enum fc_err phrase_docs(struct fc_search_run *run, int language,
-                               const struct fc_phrase_stems *phrase,
-                               struct fc_docs *tiers[FC_TIERS])
+/* A document that has all the words in one tier, but not next to each other, counts as a match in
+ * the detail tier. That does not apply if one is a stop word or very short, as in "A&E". */
+static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
+                                    const struct fc_phrase_stems *phrase,
+                                    struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_span terms = fc_span(phrase->text, phrase->len);
     struct fc_docs *apart = fc_docs_create();
     enum fc_err err = apart ? FC_OK : FC_E_NOMEM;
-    bool telling = true;
+    bool meaningful_apart = true;
     for (size_t i = 0; terms.len > 0 && err == FC_OK && (i == 0 || !fc_tiers_empty(tiers)); i++) {
-        struct fc_docs *having[FC_TIERS] = {0};
+        struct fc_docs *with_term[FC_TIERS] = {0};
         struct fc_span term = fc_span_take(&terms, ' ');
-        telling = telling && term.len > 2 && !(fc_small_word(term) & 1u << language);
-        err = term_docs(run, term, FC_TIER_DETAIL, i == 0 ? tiers : having);
+        meaningful_apart =
+            meaningful_apart && term.len > 2 && !(fc_small_word(term) & 1u << language);
+        err = add_term_docs(run, term, FC_TIER_DETAIL, i == 0 ? tiers : with_term);
         if (err == FC_OK && fc_language_compounds(language))
-            err = part_term_docs(run, term, FC_TERM_PART, FC_TIER_DETAIL, i == 0 ? tiers : having);
+            err = add_marked_term_docs(run, term, FC_TERM_PART, FC_TIER_DETAIL,
+                                       i == 0 ? tiers : with_term);
         if (i > 0)
-            intersect(tiers, having);
-        fc_tiers_finish(having);
+            intersect(tiers, with_term);
+        fc_tiers_finish(with_term);
     }
-    for (unsigned tier = 0; tier < FC_TIER_DETAIL && telling && err == FC_OK; tier++)
+
+    for (unsigned tier = 0; tier < FC_TIER_DETAIL && meaningful_apart && err == FC_OK; tier++)
         fc_docs_or(apart, tiers[tier]);
     if (err == FC_OK)
         err = keep_adjacent(run, language, phrase, tiers);
@@ -195,21 +200,23 @@ static enum fc_err phrase_docs(struct fc_search_run *run, int language,
     return err;
 }
 
-static enum fc_err synonym_docs(struct fc_search_run *run, const struct fc_concept_word *word,
-                                struct fc_phrase_stems *terms, struct fc_docs *tiers[FC_TIERS])
+static enum fc_err find_synonym_in_part(struct fc_search_run *run,
+                                        const struct fc_concept_word *word,
+                                        struct fc_phrase_stems *terms,
+                                        struct fc_docs *tiers[FC_TIERS])
 {
-    const struct fc_docs *spoken = NULL;
-    enum fc_err err = fc_run_spoken(run, word->language, &spoken);
-    if (err != FC_OK || fc_docs_count(spoken) == 0)
+    const struct fc_docs *in_language = NULL;
+    enum fc_err err = fc_run_spoken(run, word->language, &in_language);
+    if (err != FC_OK || fc_docs_count(in_language) == 0)
         return err;
     fc_concept_terms(run->index->analyser->stemmer, word->language, word->text, terms);
     if (terms->words == 1)
-        err = word_docs(run, word, fc_span(terms->text, terms->len), tiers);
+        err = find_word_docs(run, word, fc_span(terms->text, terms->len), tiers);
     else if (terms->words > 1)
-        err = phrase_docs(run, word->language, terms, tiers);
+        err = find_phrase_docs(run, word->language, terms, tiers);
     for (unsigned tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
         if (tiers[tier])
-            fc_docs_and(tiers[tier], spoken);
+            fc_docs_and(tiers[tier], in_language);
     return err;
 }
 
@@ -217,37 +224,38 @@ enum fc_err fc_run_synonym_docs(struct fc_search_run *run, const struct fc_conce
                                 struct fc_phrase_stems *terms, struct fc_docs *tiers[FC_TIERS])
 {
     terms->len = 0;
-    enum fc_err err = synonym_docs(run->parts[0], word, terms, tiers);
+    enum fc_err err = find_synonym_in_part(run->parts[0], word, terms, tiers);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
-        struct fc_docs *own[FC_TIERS] = {0};
-        err = synonym_docs(run->parts[i], word, terms, own);
-        err = err == FC_OK ? fc_part_lift_all(run->parts[i], own, tiers, FC_TIERS) : err;
-        fc_tiers_finish(own);
+        struct fc_docs *part_tiers[FC_TIERS] = {0};
+        err = find_synonym_in_part(run->parts[i], word, terms, part_tiers);
+        err = err == FC_OK ? fc_part_lift_all(run->parts[i], part_tiers, tiers, FC_TIERS) : err;
+        fc_tiers_finish(part_tiers);
     }
     return err;
 }
 
-static enum fc_err compound_docs(struct fc_search_run *run, struct fc_span stem,
-                                 struct fc_docs *tiers[FC_TIERS])
+/* Calls add_compound_docs for each part of a joint search. */
+static enum fc_err add_compound_docs_of_all_parts(struct fc_search_run *run, struct fc_span stem,
+                                                  struct fc_docs *tiers[FC_TIERS])
 {
-    enum fc_err err = part_docs(run->parts[0], stem, tiers);
+    enum fc_err err = add_compound_docs(run->parts[0], stem, tiers);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
-        struct fc_docs *own[FC_TIERS] = {0};
-        err = part_docs(run->parts[i], stem, own);
-        err = err == FC_OK ? fc_part_lift_all(run->parts[i], own, tiers, FC_TIERS) : err;
-        fc_tiers_finish(own);
+        struct fc_docs *part_tiers[FC_TIERS] = {0};
+        err = add_compound_docs(run->parts[i], stem, part_tiers);
+        err = err == FC_OK ? fc_part_lift_all(run->parts[i], part_tiers, tiers, FC_TIERS) : err;
+        fc_tiers_finish(part_tiers);
     }
     return err;
 }
 
 enum fc_err fc_run_compounds(struct fc_search_run *run, struct fc_span word, struct fc_unit *unit)
 {
-    enum { SHORTEST = 4 };
+    enum { WORD_BYTES_MIN = 4 };
     uint32_t known = fc_known_word(word).languages;
     uint32_t languages = run->languages & (known ? known : UINT32_MAX);
     enum fc_err err = FC_OK;
-    struct fc_form last = {0}; /* most languages agree on the stem */
-    for (; languages && word.len >= SHORTEST && err == FC_OK; languages &= languages - 1) {
+    struct fc_form last = {0}; /* the last stem looked up; most languages give the same one */
+    for (; languages && word.len >= WORD_BYTES_MIN && err == FC_OK; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
         if (!fc_language_compounds(language))
             continue;
@@ -255,7 +263,7 @@ enum fc_err fc_run_compounds(struct fc_search_run *run, struct fc_span word, str
         if (stem.len <= sizeof last.text && !fc_span_eq(stem, fc_span(last.text, last.len))) {
             last.len = (uint8_t)stem.len;
             memcpy(last.text, stem.data, stem.len);
-            err = compound_docs(run, stem, unit->tiers + FC_TIERS);
+            err = add_compound_docs_of_all_parts(run, stem, unit->tiers + FC_TIERS);
         }
     }
     return err;

@@ -1,10 +1,10 @@
-/* The facet `conforms`, whose values are the stored verdicts (store/derived/rules) and not terms.
- */
+/* The facet `conforms`. Its values are not index terms, but the stored verdicts of validation
+ * (store/derived/rules). */
 #include "store/search/run/priv.h"
 
 #include "store/search/read/joint_search.h"
 
-/* Restricted offers are not judged. */
+/* The verdict of every document in a private view: restricted offers are not validated. */
 static enum fc_verdict view_verdict(const struct fc_search_run *run)
 {
     return fc_run_public(run)->verdicts.has_rules ? FC_VERDICT_UNCHECKED : FC_VERDICT_NONE;

@@ -1,4 +1,5 @@
-/* Groups documents by how many of the query's words they have. */
+/* Groups documents by how many of the query's words they have. `levels[n]` holds those with at
+ * least n, and is built up one word at a time. */
 #include "store/search/run/priv.h"
 
 void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1])
@@ -7,29 +8,30 @@ void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1])
         fc_docs_destroy(levels[i]);
 }
 
-/* Raises the documents that have word number `top`, or its phrase, by one level. */
-static enum fc_err add_word(const struct fc_search_run *run, uint32_t top, struct fc_docs *levels[])
+/* Raises the documents that have word number `index`, or any word of its phrase, by one level. */
+static enum fc_err add_word(const struct fc_search_run *run, uint32_t index,
+                            struct fc_docs *levels[])
 {
-    struct fc_docs *having = fc_docs_create();
-    levels[top + 1] = fc_docs_create();
-    enum fc_err err = having && levels[top + 1] ? FC_OK : FC_E_NOMEM;
-    const struct fc_unit *first = &run->units[top], *end = run->units + run->unit_count;
-    bool counts = !fc_unit_is_general(first) && (top == 0 || first[-1].group != first->group);
+    struct fc_docs *with_word = fc_docs_create();
+    levels[index + 1] = fc_docs_create();
+    enum fc_err err = with_word && levels[index + 1] ? FC_OK : FC_E_NOMEM;
+    const struct fc_unit *first = &run->units[index], *end = run->units + run->unit_count;
+    bool counts = !fc_unit_is_general(first) && (index == 0 || first[-1].group != first->group);
     for (const struct fc_unit *unit = first; counts && unit < end && unit->group == first->group;
          unit++) {
         for (unsigned place = 0; place < FC_PLACE_NEAR && err == FC_OK; place++)
             if (unit->tiers[place])
-                fc_docs_or(having, unit->tiers[place]);
+                fc_docs_or(with_word, unit->tiers[place]);
     }
-    for (uint32_t level = top + 1; counts && level > 0 && err == FC_OK; level--) {
-        struct fc_docs *raised = fc_docs_and_of(levels[level - 1], having);
+    for (uint32_t level = index + 1; counts && level > 0 && err == FC_OK; level--) {
+        struct fc_docs *raised = fc_docs_and_of(levels[level - 1], with_word);
         if (raised)
             fc_docs_or(levels[level], raised);
         else
             err = FC_E_NOMEM;
         fc_docs_destroy(raised);
     }
-    fc_docs_destroy(having);
+    fc_docs_destroy(with_word);
     return err;
 }
 
