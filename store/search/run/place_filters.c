@@ -15,7 +15,7 @@ static const char *find_country(enum fc_facet facet, struct fc_span text)
     return group && strcmp(group, "EEA") == 0 ? group : country;
 }
 
-/* -- services offered around a place ----------------------------------------------------------- */
+/* -- services offered in an enclosing place ---------------------------------------------------- */
 
 struct service_lookup {
     struct fc_search_run *run;
@@ -72,13 +72,17 @@ static enum fc_err add_enclosing_services(struct fc_search_run *run, struct fc_s
 enum fc_err fc_run_any_place(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                              struct fc_docs *docs)
 {
-    const char *country = find_country(facet, text), *part;
+    const char *country = find_country(facet, text);
     enum fc_err err = fc_run_named_value(run, facet, text, docs);
-    for (size_t i = 0; err == FC_OK && country && (part = fc_country_part(country, i)); i++)
-        err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), fc_span_str(part), docs);
-    return err == FC_OK && facet == FC_FACET_PLACE
-               ? add_enclosing_services(run, text, country, docs)
-               : err;
+    for (size_t i = 0; err == FC_OK && country; i++) {
+        const char *member = fc_country_part(country, i);
+        if (!member)
+            break;
+        err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), fc_span_str(member), docs);
+    }
+    if (err == FC_OK && facet == FC_FACET_PLACE)
+        err = add_enclosing_services(run, text, country, docs);
+    return err;
 }
 
 /* -- all of an entry's countries --------------------------------------------------------------- */
@@ -108,9 +112,9 @@ static enum fc_err add_within(struct fc_search_run *run, const void *ctx, struct
     const struct wanted_set *wanted = ctx;
     const uint8_t kind = (uint8_t)wanted->facet;
     struct fc_docs *inside = fc_docs_create(), *outside = fc_docs_create();
-    enum fc_err err = inside && outside
-                          ? fc_run_tested_terms(run, kind, is_inside, &wanted->countries, inside)
-                          : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (inside && outside)
+        err = fc_run_tested_terms(run, kind, is_inside, &wanted->countries, inside);
     if (err == FC_OK)
         err = fc_run_tested_terms(run, kind, is_outside, &wanted->countries, outside);
     if (err == FC_OK) {

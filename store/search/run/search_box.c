@@ -14,8 +14,9 @@ struct fc_typed_word {
     struct fc_span text;     /* as it was typed */
     struct fc_word original; /* folded, before any splitting or correction */
     uint16_t prefix_term;    /* the query's prefix term if the word is unfinished, else 0 */
-    bool is_part, respelled;
-    bool may_be_field; /* it may be a mistyped field name, which a warning reports */
+    bool is_part;            /* of a compound */
+    bool respelled;          /* corrected, or one of two words that were run together */
+    bool may_be_field;       /* it may be a mistyped field name, which a warning reports */
 };
 /* The words to search for. `senses`, `words` and `labels.matches` have `count` elements each. */
 struct fc_typed_query {
@@ -39,8 +40,6 @@ static void set_word(struct fc_word *word, struct fc_span text)
     *word = (struct fc_word){.len = text.len};
     memcpy(word->text, text.data, text.len);
 }
-
-/* -- typed words ------------------------------------------------------------------------------- */
 
 /* Whether the thesaurus has another form of the word, if only inside a phrase: Polish "ścieżki"
  * beside "ścieżka rowerowa". `stem` must have space for one more letter. */
@@ -139,10 +138,14 @@ static bool add_compound_parts(struct fc_typed_query *typed, const struct fc_wor
     size_t count = 0;
     if (fc_known_word(fc_folded_text(word)).languages)
         return false;
-    for (int language = 0; language < FC_STEM_LANGUAGES && count == 0; language++)
-        if (typed->languages & 1u << language)
-            count = (ends ? fc_compound_ends : fc_compound_parts)(typed->stemmer, language,
-                                                                  fc_folded_text(word), parts);
+    for (int language = 0; language < FC_STEM_LANGUAGES && count == 0; language++) {
+        if (!(typed->languages & 1u << language))
+            continue;
+        if (ends)
+            count = fc_compound_ends(typed->stemmer, language, fc_folded_text(word), parts);
+        else
+            count = fc_compound_parts(typed->stemmer, language, fc_folded_text(word), parts);
+    }
     if (count > 0 && is_inflection(typed, fc_folded_text(word)))
         return false;
 
@@ -170,57 +173,80 @@ static bool is_in_phrase(const struct fc_typed_query *typed, const struct fc_wor
             count++;
     }
 
-    if (count > 1)
-        fc_expansion(typed->stemmer, -1, words, count);
-    for (size_t i = 0; i < count && count > 1; i++)
+    if (count < 2)
+        return false;
+    fc_expansion(typed->stemmer, -1, words, count);
+    for (size_t i = 0; i < count; i++)
         if (words[i].concept != FC_CONCEPT_NONE &&
             fc_span_eq(fc_folded_text(&words[i].word), fc_folded_text(word)))
             return true;
     return false;
 }
 
+/* A word that occurs nowhere is tried as two run-together words, then as a misspelling, and then
+ * as a compound with one known part. Failing that, it is added as it is. */
+static enum fc_err add_unknown_word(struct fc_typed_query *typed, const struct fc_word *word,
+                                    struct fc_typed_word *source)
+{
+    struct fc_word replacement;
+    size_t cut = 0;
+    enum fc_err err = fc_run_cut(typed->run, fc_folded_text(word), &cut);
+    if (err != FC_OK)
+        return err;
+    if (cut > 0) {
+        source->respelled = true;
+        set_word(&replacement, fc_span(word->text, cut));
+        add_word(typed, &replacement, source);
+        set_word(&replacement, fc_span(word->text + cut, word->len - cut));
+        add_word(typed, &replacement, source);
+        return FC_OK;
+    }
+
+    char corrected[FC_WORD_BYTES_MAX];
+    size_t len = 0;
+    const uint32_t languages = typed->is_lone_unknown ? 0 : typed->languages;
+    err = fc_run_respelled(typed->run, fc_folded_text(word), languages, corrected, &len);
+    if (err != FC_OK)
+        return err;
+    if (len > 0) {
+        source->respelled = true;
+        set_word(&replacement, fc_span(corrected, len));
+        fc_run_also(typed->run, source->text, fc_span(corrected, len), "");
+        add_word(typed, &replacement, source);
+        return FC_OK;
+    }
+
+    if (!add_compound_parts(typed, word, true, source))
+        add_word(typed, word, source);
+    return FC_OK;
+}
+
 /* Adds the words to search for in place of one typed word. A mistyped field name gives none. */
 static enum fc_err read_word(struct fc_typed_query *typed, const struct fc_word *word,
                              struct fc_typed_word *source)
 {
-    char meant[FC_WORD_BYTES_MAX];
-    struct fc_word other;
-    size_t len = 0, cut = 0;
-    bool is = true;
     source->original = *word;
     if (source->may_be_field && !fc_known_word(fc_folded_text(word)).languages)
         return FC_OK;
     if (add_compound_parts(typed, word, false, source))
         return FC_OK;
-    enum fc_err err =
-        source->prefix_term ? is_indexed_prefix(typed, fc_folded_text(word), &is) : FC_OK;
-    if (err == FC_OK && !(source->prefix_term && is))
-        err = exists_anywhere(typed, fc_folded_text(word), &is);
-    if (!is)
+
+    bool exists = false;
+    enum fc_err err = FC_OK;
+    if (source->prefix_term)
+        err = is_indexed_prefix(typed, fc_folded_text(word), &exists);
+    if (err == FC_OK && !exists)
+        err = exists_anywhere(typed, fc_folded_text(word), &exists);
+    if (err != FC_OK)
+        return err;
+
+    if (!exists) {
         source->prefix_term = 0;
-    is = is || is_in_phrase(typed, word);
-    if (err == FC_OK && !is)
-        err = fc_run_cut(typed->run, fc_folded_text(word), &cut);
-    if (err == FC_OK && cut > 0) {
-        source->respelled = true;
-        set_word(&other, fc_span(word->text, cut));
-        add_word(typed, &other, source);
-        set_word(&other, fc_span(word->text + cut, word->len - cut));
-        add_word(typed, &other, source);
-        return FC_OK;
+        if (!is_in_phrase(typed, word))
+            return add_unknown_word(typed, word, source);
     }
-    if (err == FC_OK && !is)
-        err = fc_run_respelled(typed->run, fc_folded_text(word),
-                               typed->is_lone_unknown ? 0 : typed->languages, meant, &len);
-    if (err == FC_OK && !is && len == 0 && add_compound_parts(typed, word, true, source))
-        return FC_OK;
-    source->respelled = len > 0;
-    if (len > 0)
-        set_word(&other, fc_span(meant, len));
-    if (len > 0)
-        fc_run_also(typed->run, source->text, fc_span(meant, len), "");
-    add_word(typed, len > 0 ? &other : word, source);
-    return err;
+    add_word(typed, word, source);
+    return FC_OK;
 }
 
 /* The language to prefer if the words are inconclusive, or -1 if the reader's is unknown. */
@@ -239,9 +265,10 @@ static void find_languages(struct fc_typed_query *typed)
     uint32_t best_score = 0, languages = reader_language < 0 ? 0 : 1u << reader_language, words = 0;
     for (uint16_t i = 0; i < query->clause_count; i++) {
         const struct fc_query_term *term = &query->terms[query->clauses[i].first];
-        words += query->clauses[i].typed;
-        if (query->clauses[i].typed)
-            fc_language_guess_add(&guess, fc_span(query->text + term->at, term->len));
+        if (!query->clauses[i].typed)
+            continue;
+        words++;
+        fc_language_guess_add(&guess, fc_span(query->text + term->at, term->len));
     }
 
     for (int i = 0; i < FC_STEM_LANGUAGES; i++)
@@ -280,13 +307,15 @@ static enum fc_err read_words(struct fc_typed_query *typed)
     return err;
 }
 
-/* -- where it is ------------------------------------------------------------------------------- */
-
 static enum fc_err copy_synonym_docs(const struct fc_unit *from, struct fc_unit *to)
 {
-    for (unsigned place = FC_TIERS; place < FC_PLACE_NEAR; place++)
-        if (from->tiers[place] && !(to->tiers[place] = fc_docs_copy(from->tiers[place])))
+    for (unsigned place = FC_TIERS; place < FC_PLACE_NEAR; place++) {
+        if (!from->tiers[place])
+            continue;
+        to->tiers[place] = fc_docs_copy(from->tiers[place]);
+        if (!to->tiers[place])
             return FC_E_NOMEM;
+    }
     return FC_OK;
 }
 
@@ -344,8 +373,10 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
 static uint32_t phrase_word_count(const struct fc_typed_query *typed, size_t i)
 {
     uint32_t count = 1;
-    for (i -= typed->senses[i].first; i + 1 < typed->count && typed->senses[i + 1].first > 0; i++)
-        count += !typed->senses[i + 1].small;
+    const size_t start = i - typed->senses[i].first;
+    for (size_t k = start + 1; k < typed->count && typed->senses[k].first > 0; k++)
+        if (!typed->senses[k].small)
+            count++;
     return count;
 }
 
@@ -431,11 +462,29 @@ static enum fc_err run_labels(struct fc_search_run *run, struct fc_run_labels *l
 
     for (unsigned place = 0; place < FC_PLACES && word < labels->end && err == FC_OK; place++) {
         const struct fc_docs *docs = labels->found.tiers[place];
-        if (docs && unit->tiers[place])
+        if (!docs)
+            continue;
+        if (unit->tiers[place])
             fc_docs_or(unit->tiers[place], docs);
-        else if (docs && !(unit->tiers[place] = fc_docs_copy(docs)))
+        else
+            unit->tiers[place] = fc_docs_copy(docs);
+        if (!unit->tiers[place])
             err = FC_E_NOMEM;
     }
+    return err;
+}
+
+/* Finds the documents that match the phrase at word `i` by a filter's value or by its concept. */
+static enum fc_err find_synonyms(struct fc_typed_query *typed, size_t i, struct fc_span text,
+                                 struct fc_unit *synonyms)
+{
+    const struct fc_expansion_word *sense = &typed->senses[i];
+    const struct fc_span name = typed->words[i].is_part ? fc_folded_text(&sense->word) : text;
+    enum fc_err err = fc_run_named(typed->run, name, sense->concept, synonyms);
+    if (err == FC_OK && sense->concept != FC_CONCEPT_NONE)
+        err = fc_run_concept(typed->run, sense->concept, text, synonyms);
+    if (err == FC_OK && sense->broader != FC_CONCEPT_NONE)
+        err = fc_run_broader(typed->run, sense->concept, sense->broader, text, synonyms);
     return err;
 }
 
@@ -465,13 +514,9 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
             fc_unit_finish(&synonyms);
             fc_run_next_group(run);
             text = join_phrase_text(&typed, i);
-            err = fc_run_named(run, typed.words[i].is_part ? fc_folded_text(&sense->word) : text,
-                               sense->concept, &synonyms);
+            err = find_synonyms(&typed, i, text, &synonyms);
         }
-        if (err == FC_OK && sense->first == 0 && sense->concept != FC_CONCEPT_NONE)
-            err = fc_run_concept(run, sense->concept, text, &synonyms);
-        if (err == FC_OK && sense->first == 0 && sense->broader != FC_CONCEPT_NONE)
-            err = fc_run_broader(run, sense->concept, sense->broader, text, &synonyms);
+
         if (err == FC_OK)
             err = copy_synonym_docs(&synonyms, &unit);
         if (err == FC_OK)

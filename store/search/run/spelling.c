@@ -6,6 +6,12 @@
 #include "store/search/run/priv.h"
 #include "store/util/ascii.h"
 
+enum {
+    THESAURUS_BONUS = 1000,     /* for a correction that the thesaurus has */
+    THESAURUS_HALF_BONUS = 8,   /* for such a half of a split word */
+    DIGIT_BOUNDARY_BONUS = 100, /* for a split between a letter and a digit */
+};
+
 enum { WORD_BYTES_MIN = 4, TWO_EDITS_BYTES_MIN = 8, LETTER_BYTES_MAX = 4 };
 
 /* Candidate letters, by the script of the word's first letter. */
@@ -57,7 +63,7 @@ static enum fc_err is_visible(struct fc_search_run *run, struct fc_span word, bo
 static enum fc_err consider_candidate(struct respelling *state, struct fc_span word, uint32_t rows)
 {
     struct fc_known_word known = fc_known_word(word);
-    uint32_t weight = 2 * rows + (known.languages ? 1000 : 0);
+    uint32_t weight = 2 * rows + (known.languages ? THESAURUS_BONUS : 0);
     bool wins_tie = state->breaks_ties && weight == state->best_weight &&
                     fc_span_cmp(word, fc_span(state->out, state->len)) < 0;
     if (known.small || (weight <= state->best_weight && !wins_tie) ||
@@ -81,11 +87,13 @@ static enum fc_err try_word(struct respelling *state, struct fc_span word, size_
     struct fc_word_places places = {0};
     if (word.len < WORD_BYTES_MIN - 1 || word.len > FC_WORD_BYTES_MAX)
         return FC_OK;
-    enum fc_err err =
-        shared <= state->indexed_prefix ? fc_run_word_places(state->run, word, &places) : FC_OK;
-    return err == FC_OK
-               ? consider_candidate(state, word, places.rows + fc_run_waits(state->run, word))
-               : err;
+    if (shared <= state->indexed_prefix) {
+        enum fc_err err = fc_run_word_places(state->run, word, &places);
+        if (err != FC_OK)
+            return err;
+    }
+    const uint32_t pending_rows = fc_run_waits(state->run, word) ? 1 : 0;
+    return consider_candidate(state, word, places.rows + pending_rows);
 }
 
 static size_t shared_bytes(struct fc_span a, struct fc_span b)
@@ -103,8 +111,11 @@ static enum fc_err find_indexed_prefix(struct respelling *state, struct fc_kv_cu
     struct fc_span at = fc_index_span(&key), found, row;
     size_t head = at.len - state->word.len, longest = head + state->indexed_prefix;
     for (int side = 0; side < 2; side++) {
-        enum fc_err err = side ? fc_kv_seek_before(cursor, at, &found, &row)
-                               : fc_kv_seek(cursor, at, &found, &row);
+        enum fc_err err;
+        if (side == 0)
+            err = fc_kv_seek(cursor, at, &found, &row);
+        else
+            err = fc_kv_seek_before(cursor, at, &found, &row);
         if (err != FC_OK && err != FC_E_MISSING)
             return err;
         size_t shared = err == FC_OK ? shared_bytes(at, found) : 0;
@@ -114,10 +125,15 @@ static enum fc_err find_indexed_prefix(struct respelling *state, struct fc_kv_cu
     return FC_OK;
 }
 
+static bool is_utf8_continuation(uint8_t byte)
+{
+    return (byte & 0xc0) == 0x80;
+}
+
 static size_t letter_bytes(const char *text)
 {
     size_t len = 1;
-    while (((unsigned char)text[len] & 0xc0) == 0x80)
+    while (is_utf8_continuation((uint8_t)text[len]))
         len++;
     return len;
 }
@@ -125,15 +141,18 @@ static size_t letter_bytes(const char *text)
 static size_t letter_bytes_at(struct fc_span word, size_t at)
 {
     size_t end = at + 1;
-    while (end < word.len && (word.data[end] & 0xc0) == 0x80)
+    while (end < word.len && is_utf8_continuation(word.data[end]))
         end++;
     return end - at;
 }
 
 static const char *alphabet_of(struct fc_span word)
 {
-    uint8_t first = word.data[0];
-    return alphabets[first < 0x80 ? 0 : first < 0xd0 ? 1 : 2];
+    enum { LATIN, GREEK, CYRILLIC };
+    const uint8_t first = word.data[0];
+    if (first < 0x80)
+        return alphabets[LATIN];
+    return alphabets[first < 0xd0 ? GREEK : CYRILLIC]; /* in UTF-8, Cyrillic starts at d0 80 */
 }
 
 /* Tries the word with the bytes `from..to` replaced by `text`. */
@@ -203,11 +222,14 @@ static bool add_letter(struct edit_matrix *matrix, uint8_t c)
     matrix->text[i - 1] = c;
     least = row[0] = (uint8_t)i;
     for (size_t j = 1; j <= word.len; j++) {
-        unsigned cost = above[j - 1] + (c != word.data[j - 1]);
-        cost = above[j] + 1u < cost ? above[j] + 1u : cost;
-        cost = row[j - 1] + 1u < cost ? row[j - 1] + 1u : cost;
-        if (i > 1 && j > 1 && c == word.data[j - 2] && matrix->text[i - 2] == word.data[j - 1] &&
-            matrix->rows[i - 2][j - 2] + 1u < cost)
+        const unsigned substitution = above[j - 1] + (c != word.data[j - 1] ? 1u : 0u);
+        const unsigned deletion = above[j] + 1u, insertion = row[j - 1] + 1u;
+        unsigned cost = deletion < substitution ? deletion : substitution;
+        if (insertion < cost)
+            cost = insertion;
+        const bool is_transposed =
+            i > 1 && j > 1 && c == word.data[j - 2] && matrix->text[i - 2] == word.data[j - 1];
+        if (is_transposed && matrix->rows[i - 2][j - 2] + 1u < cost)
             cost = matrix->rows[i - 2][j - 2] + 1u;
         row[j] = (uint8_t)cost;
         least = row[j] < least ? row[j] : least;
@@ -291,10 +313,12 @@ enum fc_err fc_run_respelled(struct fc_search_run *run, struct fc_span word, uin
         err = find_indexed_prefix(&respelling, run->parts[i]->cursor);
     if (err == FC_OK)
         err = try_edits(&respelling);
-    respelling.breaks_ties =
-        respelling.len == 0 && word.len >= TWO_EDITS_BYTES_MIN && !has_digit(word);
-    for (uint32_t i = 0; respelling.breaks_ties && i < run->part_count && err == FC_OK; i++)
-        err = try_dictionary(&respelling, run->parts[i]);
+
+    if (respelling.len == 0 && word.len >= TWO_EDITS_BYTES_MIN && !has_digit(word)) {
+        respelling.breaks_ties = true;
+        for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++)
+            err = try_dictionary(&respelling, run->parts[i]);
+    }
     *len = respelling.len;
     return err;
 }
@@ -311,7 +335,7 @@ static enum fc_err weigh_cut(struct fc_search_run *run, struct fc_span word, siz
     for (int i = 0; i < 2 && err == FC_OK; i++) {
         struct fc_word_places places;
         err = fc_run_word_places(run, halves[i], &places);
-        uint32_t bonus = fc_known_word(halves[i]).languages ? 8 : 0;
+        uint32_t bonus = fc_known_word(halves[i]).languages ? THESAURUS_HALF_BONUS : 0;
         uint32_t score = places.rows + bonus;
         *weight = score < *weight ? score : *weight;
     }
@@ -326,12 +350,16 @@ enum fc_err fc_run_cut(struct fc_search_run *run, struct fc_span word, size_t *a
     *at = 0;
     for (size_t i = 1; i < word.len && err == FC_OK; i++) {
         bool at_digit_boundary = fc_ascii_digit(word.data[i]) != fc_ascii_digit(word.data[i - 1]);
-        if ((word.data[i] & 0xc0) == 0x80 ||
-            (!at_digit_boundary && (i < PART_MIN || word.len - i < PART_MIN)))
+        const bool has_short_half = i < PART_MIN || word.len - i < PART_MIN;
+        if (is_utf8_continuation(word.data[i]) || (has_short_half && !at_digit_boundary))
             continue;
         err = weigh_cut(run, word, i, &weight);
-        if (err == FC_OK && weight > 0 && weight + (at_digit_boundary ? 100 : 0) > best_weight) {
-            best_weight = weight + (at_digit_boundary ? 100 : 0);
+        if (err != FC_OK || weight == 0)
+            continue;
+        if (at_digit_boundary)
+            weight += DIGIT_BOUNDARY_BONUS;
+        if (weight > best_weight) {
+            best_weight = weight;
             *at = i;
         }
     }

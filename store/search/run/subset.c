@@ -13,11 +13,15 @@ struct term {
 static struct term term_of(unsigned facet, struct fc_span value)
 {
     char shortened[FC_INDEX_VALUE_BYTES];
-    bool keyword = facet == FC_SUBSET_KEYWORDS;
-    struct term term = {keyword ? FC_TAG_FILTER : (uint8_t)(FC_TAG_FACET + facet), keyword,
-                        fc_filter_item(FC_FILTER_KEYWORD, fc_facet_shorten(value, shortened))};
-    if (!keyword)
-        memmove(term.item.bytes, term.item.bytes + 1, --term.item.len);
+    value = fc_facet_shorten(value, shortened);
+    if (facet == FC_SUBSET_KEYWORDS)
+        return (struct term){.tag = FC_TAG_FILTER,
+                             .value_offset = 1,
+                             .item = fc_filter_item(FC_FILTER_KEYWORD, value)};
+
+    struct term term = {.tag = (uint8_t)(FC_TAG_FACET + facet), .item.len = value.len};
+    if (value.len > 0)
+        memcpy(term.item.bytes, value.data, value.len);
     return term;
 }
 
@@ -58,8 +62,9 @@ static enum fc_err count_feed(void *ctx, const struct fc_replica_row *row)
 {
     struct counting *counting = ctx;
     struct fc_docs *feed_docs = fc_docs_create();
-    enum fc_err err =
-        feed_docs ? fc_run_generation(counting->run, row->feed.generation, feed_docs) : FC_E_NOMEM;
+    if (!feed_docs)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_generation(counting->run, row->feed.generation, feed_docs);
     if (err == FC_OK)
         err = fc_run_tally(counting->run, &counting->tally,
                            fc_span(row->feed.participant.b, sizeof row->feed.participant),
@@ -120,8 +125,10 @@ enum fc_err fc_subset_count(struct fc_replica *replica, unsigned facet, const st
     if (err != FC_OK)
         return err;
     struct counting counting = {.run = all.run, .docs = docs};
-    err = facet == FC_FACET_PARTICIPANT ? fc_replica_rows_each(replica, count_feed, &counting)
-                                        : count_values(&counting, facet);
+    if (facet == FC_FACET_PARTICIPANT)
+        err = fc_replica_rows_each(replica, count_feed, &counting);
+    else
+        err = count_values(&counting, facet);
     for (uint32_t i = 0; err == FC_OK && i < counting.tally.count; i++)
         err = each(ctx, counting.tally.list[i].text, counting.tally.list[i].count);
     fc_tally_finish(&counting.tally);

@@ -16,7 +16,9 @@ static enum fc_err add_term_docs(struct fc_search_run *run, struct fc_span term,
         bool merged = places.tiers & 1u << tier;
         if (!merged && run->pending_count == 0)
             continue;
-        if (!tiers[tier] && !(tiers[tier] = fc_docs_create()))
+        if (!tiers[tier])
+            tiers[tier] = fc_docs_create();
+        if (!tiers[tier])
             return FC_E_NOMEM;
 
         if (merged)
@@ -124,15 +126,18 @@ static enum fc_err find_word_docs(struct fc_search_run *run, const struct fc_con
     if (!fc_word_next(&reader, &word))
         return FC_OK;
     struct fc_span folded = fc_span(word.text, word.len);
-    bool unstemmed = is_abbreviation(synonym->text) && !fc_span_eq(folded, term);
-    size_t prefix = unstemmed ? 0 : derived_prefix(synonym->language, folded, term);
-    enum fc_err err = unstemmed ? add_abbreviation_docs(run, folded, tiers)
-                                : add_term_docs(run, term, FC_TIERS, tiers);
+    if (is_abbreviation(synonym->text) && !fc_span_eq(folded, term)) {
+        enum fc_err err = add_abbreviation_docs(run, folded, tiers);
+        return err == FC_OK ? drop_urls(run, folded, tiers) : err;
+    }
+
+    const size_t prefix = derived_prefix(synonym->language, folded, term);
+    enum fc_err err = add_term_docs(run, term, FC_TIERS, tiers);
     if (err == FC_OK)
-        err = drop_urls(run, unstemmed ? folded : term, tiers);
+        err = drop_urls(run, term, tiers);
     if (err == FC_OK && prefix > 0)
         err = keep_prefix(run, fc_span(word.text, prefix), tiers);
-    if (err == FC_OK && !unstemmed && fc_language_compounds(synonym->language)) {
+    if (err == FC_OK && fc_language_compounds(synonym->language)) {
         err = add_compound_docs(
             run, fc_stem(run->index->analyser->stemmer, synonym->language, folded), tiers);
     }
@@ -181,12 +186,14 @@ static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
     for (size_t i = 0; terms.len > 0 && err == FC_OK && (i == 0 || !fc_tiers_empty(tiers)); i++) {
         struct fc_docs *with_term[FC_TIERS] = {0};
         struct fc_span term = fc_span_take(&terms, ' ');
-        meaningful_apart =
-            meaningful_apart && term.len > 2 && !(fc_small_word(term) & 1u << language);
-        err = add_term_docs(run, term, FC_TIER_DETAIL, i == 0 ? tiers : with_term);
+        if (meaningful_apart)
+            meaningful_apart = term.len > 2 && !(fc_small_word(term) & 1u << language);
+
+        /* The first word fills `tiers`, and the others narrow them. */
+        struct fc_docs **target = i == 0 ? tiers : with_term;
+        err = add_term_docs(run, term, FC_TIER_DETAIL, target);
         if (err == FC_OK && fc_language_compounds(language))
-            err = add_marked_term_docs(run, term, FC_TERM_PART, FC_TIER_DETAIL,
-                                       i == 0 ? tiers : with_term);
+            err = add_marked_term_docs(run, term, FC_TERM_PART, FC_TIER_DETAIL, target);
         if (i > 0)
             intersect(tiers, with_term);
         fc_tiers_finish(with_term);

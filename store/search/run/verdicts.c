@@ -35,7 +35,9 @@ enum fc_err fc_run_verdict_docs(struct fc_search_run *run, struct fc_span name,
         return FC_OK;
     }
     struct fc_docs *kept = fc_docs_copy(run->seen);
-    enum fc_err err = kept ? fc_verdict_sets_keep(&run->verdicts, verdict, kept) : FC_E_NOMEM;
+    if (!kept)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_verdict_sets_keep(&run->verdicts, verdict, kept);
     fc_docs_or(docs, kept);
     fc_docs_destroy(kept);
     return err;

@@ -12,18 +12,25 @@ void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1])
 static enum fc_err add_word(const struct fc_search_run *run, uint32_t index,
                             struct fc_docs *levels[])
 {
-    struct fc_docs *with_word = fc_docs_create();
     levels[index + 1] = fc_docs_create();
-    enum fc_err err = with_word && levels[index + 1] ? FC_OK : FC_E_NOMEM;
+    if (!levels[index + 1])
+        return FC_E_NOMEM;
     const struct fc_unit *first = &run->units[index], *end = run->units + run->unit_count;
-    bool counts = !fc_unit_is_general(first) && (index == 0 || first[-1].group != first->group);
-    for (const struct fc_unit *unit = first; counts && unit < end && unit->group == first->group;
-         unit++) {
-        for (unsigned place = 0; place < FC_PLACE_NEAR && err == FC_OK; place++)
+    const bool continues_phrase = index > 0 && run->units[index - 1].group == first->group;
+    if (continues_phrase || fc_unit_is_general(first))
+        return FC_OK;
+
+    struct fc_docs *with_word = fc_docs_create();
+    if (!with_word)
+        return FC_E_NOMEM;
+    for (const struct fc_unit *unit = first; unit < end && unit->group == first->group; unit++)
+        for (unsigned place = 0; place < FC_PLACE_NEAR; place++) /* not related concepts */
             if (unit->tiers[place])
                 fc_docs_or(with_word, unit->tiers[place]);
-    }
-    for (uint32_t level = index + 1; counts && level > 0 && err == FC_OK; level--) {
+
+    /* Go downwards, so that no document is raised twice. */
+    enum fc_err err = FC_OK;
+    for (uint32_t level = index + 1; level > 0 && err == FC_OK; level--) {
         struct fc_docs *raised = fc_docs_and_of(levels[level - 1], with_word);
         if (raised)
             fc_docs_or(levels[level], raised);
