@@ -2,6 +2,7 @@
 
 #include <math.h>
 
+#include "sim/figure/string_set.h"
 #include "sim/figure/units.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
@@ -17,35 +18,6 @@ struct reader {
     bool known[FC_FIGURE_OPTIONS_MAX]; /* some run has the measure, if only as null */
     uint32_t failures;
 };
-
-uint32_t fc_strings_find(const struct fc_strings *names, const char *name)
-{
-    for (uint32_t i = names->count; i-- > 0;) /* the latest is the likeliest */
-        if (strcmp(names->list[i], name) == 0)
-            return i;
-    return names->count;
-}
-
-uint32_t fc_strings_add(struct fc_strings *names, const char *name)
-{
-    uint32_t at = fc_strings_find(names, name);
-    if (at < names->count)
-        return at;
-    if (!fc_list_room_of(names->list, names->count))
-        return UINT32_MAX;
-    names->list[at] = strdup(name);
-    if (!names->list[at])
-        return UINT32_MAX;
-    names->count++;
-    return at;
-}
-
-void fc_strings_finish(struct fc_strings *names)
-{
-    for (uint32_t i = 0; i < names->count; i++)
-        free(names->list[i]);
-    free(names->list);
-}
 
 static const char *value_of(const struct fc_json_value *set, const char *scenario, const char *key)
 {

@@ -3,18 +3,8 @@
 #define FC_SIM_STUDY_SAMPLES_H
 
 #include "sim/figure/figure.h"
+#include "sim/figure/string_set.h"
 #include "sim/report/labels.h"
-
-/* A set of strings in the order of their first use. It owns copies of them, and is empty when
- * zeroed. */
-struct fc_strings {
-    char **list;
-    uint32_t count;
-};
-/* Returns the index of a name, which is added if it is new, or UINT32_MAX when out of memory. */
-uint32_t fc_strings_add(struct fc_strings *names, const char *name);
-uint32_t fc_strings_find(const struct fc_strings *names, const char *name); /* `count` if absent */
-void fc_strings_finish(struct fc_strings *names);
 
 struct fc_sample {             /* runs that differ only in their seeds */
     struct fc_json_value *set; /* the scenario keys that were overridden, or NULL */
@@ -37,5 +27,7 @@ bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths
 /* The value that a key has in a setting; "default" if it was not set. */
 const char *fc_sample_value(const struct fc_sample *sample, const char *key);
 void fc_samples_finish(struct fc_samples *samples);
+
+#include "sim/figure/string_set.h" /* until its users include it */
 
 #endif

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "sim/figure/samples.h"
+#include "sim/figure/string_set.h"
 #include "sim/module/module.h"
 #include "sim/pack/archive.h"
 #include "sim/scenario/fields.h"
