@@ -332,7 +332,7 @@ static void add_reverse(struct fc_stmt_builder *builder, const struct fc_stmt_dr
         if (subject) {
             add_reference(builder, &values, object);
             add_values(builder, subject, property, values, false);
-            /* it may be reachable in no other way */
+            /* The subject may be reachable in no other way. */
             fc_stmt_append(builder, &builder->top_nodes, subject);
         }
     }
