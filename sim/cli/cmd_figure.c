@@ -1,3 +1,4 @@
+/* The command `fedcat-sim figure`. */
 #include <math.h>
 #include <stdlib.h>
 
@@ -30,6 +31,7 @@ static const struct fc_option table[] = {
     FC_ARGUMENTS(paths, count, "missing argument: the output file of a sweep"),
     {0}};
 
+/* Adds the names of the measures that have a value in this run to the string set `ctx`. */
 static bool add_measures(void *ctx, const struct fc_run_row *row)
 {
     struct fc_summary summary;

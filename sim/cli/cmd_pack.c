@@ -1,3 +1,4 @@
+/* The command `fedcat-sim pack`. */
 #include <fnmatch.h>
 #include <stdlib.h>
 

@@ -22,6 +22,7 @@ bool fc_job_run(struct fc_run_config config, bool want_files, struct fc_job *job
         return false;
     job->results = config.out_dir;
     config.lmdb_dir = lmdb.path;
+
     struct fc_summary *summary = calloc(1, sizeof *summary);
     enum fc_err err = summary ? fc_run(&config, summary, &error) : FC_E_NOMEM;
     fc_scratch_destroy(&lmdb);

@@ -10,8 +10,9 @@ struct fc_sweep_options {
     uint64_t workers;
     bool csv, quiet, resume;
 };
-/* `sweep` is planned; `choice` selected its base scenario. Returns the exit status. `*complete`:
- * every run has a summary, even if it failed a check. */
+/* Runs a sweep that has passed fc_sweep_plan, and returns the exit status. `choice` holds the
+ * arguments that selected its base scenario. Sets `*complete` if every run has a summary, even one
+ * that failed a check. */
 int fc_sweep_execute(const struct fc_sweep *sweep, const struct fc_cli_choice *choice,
                      const struct fc_sweep_options *options, bool *complete);
 

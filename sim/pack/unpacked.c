@@ -10,22 +10,23 @@
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
-enum { NAME_AT = 66 }; /* in a line of SHA256SUMS */
+enum { NAME_OFFSET = 66 }; /* in a line of SHA256SUMS: after 64 digits and two spaces */
 
-/* The name in the folder of what a path really leads to, for the caller to free. NULL unless that
- * is a regular file inside the folder. */
+/* Resolves a path, and returns it relative to the folder, for the caller to free. Returns NULL
+ * unless it leads to a regular file inside the folder. */
 static char *name_inside(const struct fc_unpacked_results *unpacked, const char *path)
 {
-    struct stat about;
+    struct stat info;
     size_t len = strlen(unpacked->real_folder);
     char *real = path ? realpath(path, NULL) : NULL;
     if (real && strncmp(real, unpacked->real_folder, len) == 0 && real[len] == '/' &&
-        stat(real, &about) == 0 && S_ISREG(about.st_mode))
+        stat(real, &info) == 0 && S_ISREG(info.st_mode))
         return memmove(real, real + len + 1, strlen(real + len + 1) + 1);
     free(real);
     return NULL;
 }
 
+/* Checks that SHA256SUMS lists the file that the path leads to. */
 static bool check_covered(const struct fc_unpacked_results *unpacked, const char *path)
 {
     char *name = name_inside(unpacked, path), *line = NULL;
@@ -39,7 +40,7 @@ static bool check_covered(const struct fc_unpacked_results *unpacked, const char
 
 static bool verify_line(const struct fc_unpacked_results *unpacked, const char *line, size_t len)
 {
-    char *name = len > NAME_AT ? strndup(line + NAME_AT, len - NAME_AT) : NULL;
+    char *name = len > NAME_OFFSET ? strndup(line + NAME_OFFSET, len - NAME_OFFSET) : NULL;
     char *path = name ? fc_path_join(unpacked->folder, name) : NULL;
     char *inside = name_inside(unpacked, path);
     struct fc_checksum sum;
@@ -58,7 +59,7 @@ static bool verify_line(const struct fc_unpacked_results *unpacked, const char *
     return ok;
 }
 
-static bool verify(struct fc_unpacked_results *unpacked)
+static bool verify_checksums(struct fc_unpacked_results *unpacked)
 {
     char *path = fc_path_join(unpacked->folder, "SHA256SUMS");
     enum fc_err err =
@@ -69,6 +70,7 @@ static bool verify(struct fc_unpacked_results *unpacked)
     fc_buf_append(&unpacked->sums, "", 1);
     if (err != FC_OK || unpacked->sums.failed)
         return fc_fail_file("SHA256SUMS", err != FC_OK ? err : FC_E_NOMEM);
+
     for (const char *line = (const char *)unpacked->sums.data; *line;) {
         size_t len = strcspn(line, "\n");
         if (!verify_line(unpacked, line, len))
@@ -107,7 +109,7 @@ const char *fc_unpacked_scenario_name(const struct fc_unpacked_results *unpacked
     return fc_json_as_text(fc_json_at(fc_json_get(unpacked->manifest, "scenarios"), row));
 }
 
-static bool keep_row(void *ctx, const struct fc_run_row *row)
+static bool store_row(void *ctx, const struct fc_run_row *row)
 {
     struct fc_unpacked_results *unpacked = ctx;
     if (!fc_unpacked_scenario_name(unpacked, unpacked->row_count))
@@ -125,8 +127,8 @@ bool fc_unpacked_open(const char *folder, struct fc_unpacked_results *out)
     if (!out->real_folder)
         return fc_fail_file(folder, FC_E_IO);
     char *path = fc_path_join(folder, "runs.jsonl");
-    bool ok = verify(out) && read_manifest(out) && check_covered(out, path) &&
-              fc_rows_read(path, false, keep_row, out);
+    bool ok = verify_checksums(out) && read_manifest(out) && check_covered(out, path) &&
+              fc_rows_read(path, false, store_row, out);
     free(path);
     return ok && ((out->row_count > 0 &&
                    out->row_count == fc_json_count(fc_json_get(out->manifest, "scenarios"))) ||
@@ -142,7 +144,7 @@ bool fc_unpacked_scenario(const struct fc_unpacked_results *unpacked, uint32_t r
                           struct fc_scenario *out)
 {
     struct fc_error error = {.text = "out of memory"};
-    struct fc_unpacked_results borrowed = *unpacked;
+    struct fc_unpacked_results borrowed = *unpacked; /* the callback's context is not const */
     char *path = fc_path_join(unpacked->folder, fc_unpacked_scenario_name(unpacked, row));
     *out = (struct fc_scenario){0};
     bool ok = check_covered(unpacked, path) &&

@@ -1,4 +1,5 @@
-/* An unpacked archive of `fedcat-sim pack`, verified against its checksums. */
+/* An unpacked archive of `fedcat-sim pack`, verified against its checksums. Functions that fail
+ * print a message and return false. */
 #ifndef FC_SIM_STUDY_UNPACKED_H
 #define FC_SIM_STUDY_UNPACKED_H
 
@@ -7,13 +8,14 @@
 
 struct fc_unpacked_results {
     const char *folder; /* borrowed */
-    char *real_folder;
-    struct fc_buf sums;
+    char *real_folder;  /* with symbolic links resolved */
+    struct fc_buf sums; /* the text of SHA256SUMS, with a NUL */
     struct fc_json_value *manifest;
     char **rows; /* the archived summaries */
     uint32_t row_count;
 };
-/* All functions print a message when they fail. `out` needs a finish in either case. */
+/* Verifies all files, and reads the manifest and the summaries. The caller finishes `out` even on
+ * failure. */
 bool fc_unpacked_open(const char *folder, struct fc_unpacked_results *out);
 /* Reads a file that the checksums cover. */
 bool fc_unpacked_read(const struct fc_unpacked_results *unpacked, const char *name,
