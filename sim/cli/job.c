@@ -33,7 +33,11 @@ bool fc_job_run(struct fc_run_config config, bool want_files, struct fc_job *job
         job->status = fc_cli_status(err);
     }
     free(summary);
-    return err == FC_OK ? !job->summary.failed || fc_fail_memory() : fc_fail("%s", error.text);
+    if (err != FC_OK)
+        return fc_fail("%s", error.text);
+    if (job->summary.failed)
+        return fc_fail_memory();
+    return true;
 }
 
 enum fc_err fc_job_read(const struct fc_job *job, const char *name, struct fc_buf *out)

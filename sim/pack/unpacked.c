@@ -75,7 +75,9 @@ static bool verify_checksums(struct fc_unpacked_results *unpacked)
         size_t len = strcspn(line, "\n");
         if (!verify_line(unpacked, line, len))
             return false;
-        line += len + (line[len] != 0);
+        line += len;
+        if (*line == '\n')
+            line++;
     }
     return true;
 }
@@ -85,8 +87,11 @@ bool fc_unpacked_read(const struct fc_unpacked_results *unpacked, const char *na
 {
     char *path = fc_path_join(unpacked->folder, name);
     bool ok = check_covered(unpacked, path);
-    enum fc_err err = ok ? fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, out) : FC_OK;
-    ok = ok && (err == FC_OK || fc_fail_file(path, err));
+    if (ok) {
+        enum fc_err err = fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, out);
+        if (err != FC_OK)
+            ok = fc_fail_file(path, err);
+    }
     free(path);
     return ok;
 }
@@ -100,8 +105,9 @@ static bool read_manifest(struct fc_unpacked_results *unpacked)
                fc_json_get_uint(unpacked->manifest, "format", &format) != FC_OK))
         ok = fc_fail("the archive is damaged: manifest.json is invalid");
     fc_buf_finish(&text);
-    return ok && (format == FC_ARCHIVE_FORMAT ||
-                  fc_fail("the archive has a newer format; use the release named in its README"));
+    if (ok && format != FC_ARCHIVE_FORMAT)
+        return fc_fail("the archive has a newer format; use the release named in its README");
+    return ok;
 }
 
 const char *fc_unpacked_scenario_name(const struct fc_unpacked_results *unpacked, uint32_t row)
@@ -130,9 +136,12 @@ bool fc_unpacked_open(const char *folder, struct fc_unpacked_results *out)
     bool ok = verify_checksums(out) && read_manifest(out) && check_covered(out, path) &&
               fc_rows_read(path, false, store_row, out);
     free(path);
-    return ok && ((out->row_count > 0 &&
-                   out->row_count == fc_json_count(fc_json_get(out->manifest, "scenarios"))) ||
-                  fc_fail("the archive is damaged: runs.jsonl lacks runs"));
+    if (!ok)
+        return false;
+    if (out->row_count == 0 ||
+        out->row_count != fc_json_count(fc_json_get(out->manifest, "scenarios")))
+        return fc_fail("the archive is damaged: runs.jsonl lacks runs");
+    return true;
 }
 
 static bool check_input(void *ctx, struct fc_input *input)
@@ -147,9 +156,11 @@ bool fc_unpacked_scenario(const struct fc_unpacked_results *unpacked, uint32_t r
     struct fc_unpacked_results borrowed = *unpacked; /* the callback's context is not const */
     char *path = fc_path_join(unpacked->folder, fc_unpacked_scenario_name(unpacked, row));
     *out = (struct fc_scenario){0};
-    bool ok = check_covered(unpacked, path) &&
-              (fc_scenario_load(path, out, &error) == FC_OK || fc_fail("%s", error.text)) &&
-              fc_inputs_each(out, check_input, &borrowed);
+    bool ok = check_covered(unpacked, path);
+    if (ok && fc_scenario_load(path, out, &error) != FC_OK)
+        ok = fc_fail("%s", error.text);
+    if (ok)
+        ok = fc_inputs_each(out, check_input, &borrowed);
     if (!ok)
         fc_scenario_finish(out);
     free(path);
