@@ -12,7 +12,7 @@
 /* A date cell that has lost its format shows a number of five digits. */
 enum { FIRST_SERIAL = 10000, LAST_SERIAL = 80000 };
 
-/* NULL: it is empty, or says so, as "n/a" does. */
+/* Returns NULL if the cell is empty, or holds a placeholder such as "n/a". */
 static const struct fc_cell *cell_at(const struct fc_workbook *book,
                                      const struct fc_register_layout *layout, size_t row,
                                      enum fc_register_column column)
@@ -28,7 +28,7 @@ static const struct fc_cell *cell_of(const struct fc_register_sheet *sheet,
     return cell_at(&sheet->book, at.line->layout, at.line->index, at.column);
 }
 
-/* NULL: the cell is empty, or an error was reported. */
+/* Returns NULL if the cell is empty, or after reporting an error. */
 static const char *read_text(const struct fc_register_sheet *sheet, struct fc_register_place at)
 {
     const struct fc_cell *cell = cell_of(sheet, at);
@@ -96,7 +96,8 @@ static bool read_withdrawn(const struct fc_register_sheet *sheet, struct fc_regi
     return withdrawn;
 }
 
-struct readings { /* "" where the text is no day in that order */
+/* A date in ISO 8601, as read in each order. It is "" if it is invalid in that order. */
+struct parsed_days {
     char day_first[FC_LOCAL_BYTES], month_first[FC_LOCAL_BYTES];
 };
 
@@ -106,18 +107,18 @@ static void parse_day(const char *text, bool month_first, char out[FC_LOCAL_BYTE
     out[is_day ? DAY_LENGTH : 0] = '\0';
 }
 
-static struct readings parse_days(const struct fc_workbook *book, const struct fc_cell *cell)
+static struct parsed_days parse_days(const struct fc_workbook *book, const struct fc_cell *cell)
 {
     const char *text = fc_workbook_text(book, cell->text);
     const double serial = cell->kind == FC_CELL_NUMBER ? strtod(text, NULL) : 0;
     char converted[FC_SERIAL_DATE_BYTES];
-    struct readings readings;
+    struct parsed_days days;
     if (serial >= FIRST_SERIAL && serial < LAST_SERIAL &&
         fc_serial_date(serial, book->epoch_1904, converted))
         text = converted;
-    parse_day(text, false, readings.day_first);
-    parse_day(text, true, readings.month_first);
-    return readings;
+    parse_day(text, false, days.day_first);
+    parse_day(text, true, days.month_first);
+    return days;
 }
 
 enum fc_sheet_dates fc_register_cells_date_order(const struct fc_workbook *book,
@@ -130,9 +131,9 @@ enum fc_sheet_dates fc_register_cells_date_order(const struct fc_workbook *book,
             const struct fc_cell *cell = cell_at(book, layout, row, column);
             if (!cell)
                 continue;
-            const struct readings readings = parse_days(book, cell);
-            day_first |= readings.day_first[0] && !readings.month_first[0];
-            month_first |= readings.month_first[0] && !readings.day_first[0];
+            const struct parsed_days days = parse_days(book, cell);
+            day_first |= days.day_first[0] && !days.month_first[0];
+            month_first |= days.month_first[0] && !days.day_first[0];
         }
     }
     if (day_first == month_first)
@@ -146,12 +147,13 @@ static const char *read_day(struct fc_register_sheet *sheet, struct fc_register_
     const struct fc_cell *cell = cell_of(sheet, at);
     if (!text || !cell)
         return NULL;
-    const struct readings readings = parse_days(&sheet->book, cell);
+
+    const struct parsed_days days = parse_days(&sheet->book, cell);
     const enum fc_sheet_dates order = at.line->layout->dates;
-    const char *first = order == FC_SHEET_MONTH_FIRST ? "" : readings.day_first;
-    const char *second = order == FC_SHEET_DAY_FIRST ? "" : readings.month_first;
+    const char *first = order == FC_SHEET_MONTH_FIRST ? "" : days.day_first;
+    const char *second = order == FC_SHEET_DAY_FIRST ? "" : days.month_first;
     const char *day = first[0] ? first : second;
-    if (strcmp(day, "1970") < 0) {
+    if (strcmp(day, "1970") < 0) { /* also if it is "" */
         fc_register_sheet_report(
             sheet, at, FC_REGISTER_ERROR, "invalid_date",
             "\"%.60s\" is not a valid day since 1970: write it like 2027-03-31", text);
@@ -210,8 +212,8 @@ static bool begins_iri(const char *text)
     return fc_url_is_web(start) || fc_ascii_begins(start, "urn:") || fc_ascii_begins(start, "did:");
 }
 
-/* Takes the next key off a list. An IRI may contain commas and semicolons, so there they separate
- * only before a space or another IRI. */
+/* Takes the next key off a list. A key ends before another IRI, or at a comma, semicolon, bar or
+ * line break. An IRI may contain such punctuation, which there counts only next to white space. */
 static struct fc_span next_key(const char **list)
 {
     static const char separators[] = ",;| \t\n";
@@ -250,6 +252,7 @@ static void read_offers(struct fc_register_sheet *sheet, struct fc_register_plac
                                  FC_REGISTER_OFFERS_MAX, FC_KEY_BYTES_MAX);
         return;
     }
+
     line->offers = fc_sheet_alloc(&sheet->memory, count * sizeof *line->offers);
     line->row.offers = line->offers;
     while (line->offers && line->row.offer_count < count)

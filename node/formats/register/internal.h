@@ -1,13 +1,14 @@
-/* What the files of the register's sheet reader share. */
+/* Internal functions of the reader and writer of register sheets. */
 #ifndef FC_NODE_FORMATS_REGISTER_INTERNAL_H
 #define FC_NODE_FORMATS_REGISTER_INTERNAL_H
 
 #include "node/formats/register/register_sheet.h"
 
-/* FC_REGISTER_COLUMNS: it is no known heading. */
+/* Returns the column that a heading names, or FC_REGISTER_COLUMNS if it is unknown. */
 enum fc_register_column fc_register_words_column(const char *heading);
+/* Returns the heading that an export uses for a column. */
 struct fc_span fc_register_words_heading(enum fc_register_column column);
-/* False: the text is no known status. */
+/* Parses a certificate's status. Returns false if it is unknown. */
 bool fc_register_words_status(const char *text, bool *withdrawn);
 
 /* As fc_register_sheet_report, for a row of the workbook and one of its cells, or NULL. */
@@ -16,11 +17,12 @@ void fc_register_report_row(const struct fc_register_sheet *sheet, size_t row,
                             const char *code, const char *format, ...)
     __attribute__((format(printf, 6, 7)));
 
-/* The order of day and month that the dates up to the row `end` show, if they agree. */
+/* Infers the order of day and month from the dates before row `end`. Returns FC_SHEET_DATES_DETECT
+ * if they give no evidence or disagree. */
 enum fc_sheet_dates fc_register_cells_date_order(const struct fc_workbook *book,
                                                  const struct fc_register_layout *layout,
                                                  size_t end);
-/* Fills a line whose layout and index are set. */
+/* Fills a line from its row's cells. Its `layout` and `index` must be set. */
 void fc_register_cells_read(struct fc_register_sheet *sheet, struct fc_register_line *line);
 
 #endif

@@ -21,13 +21,13 @@ static bool is_heading(const char *text)
     return fc_register_words_column(text) < FC_REGISTER_COLUMNS;
 }
 
-/* The number of different headings; 0 unless the holder's is among them. */
+/* Counts the different known headings in a row. Returns 0 unless the holder's is among them. */
 static int count_headings(const struct fc_workbook *book, size_t row)
 {
     unsigned found = 0;
     for (const struct fc_cell *cell = first_cell(book, row); cell < end_cell(book, row); cell++)
         found |= 1U << fc_register_words_column(fc_workbook_text(book, cell->text));
-    found &= ~(1U << FC_REGISTER_COLUMNS);
+    found &= ~(1U << FC_REGISTER_COLUMNS); /* the bit of the unknown headings */
     return found & 1U << FC_REGISTER_HOLDER ? __builtin_popcount(found) : 0;
 }
 
@@ -45,7 +45,7 @@ static bool find_headings(const struct fc_workbook *book, const struct fc_worksh
     return best > 0;
 }
 
-/* False: an error was reported. */
+/* Fills `layout->headings`. Returns false after reporting a duplicate. */
 static bool read_headings(const struct fc_register_sheet *sheet, struct fc_register_layout *layout)
 {
     const struct fc_workbook *book = &sheet->book;
@@ -108,7 +108,7 @@ static bool has_values(const struct fc_workbook *book, const struct fc_register_
     return false;
 }
 
-/* False: the cell, which is in none of the known columns, fails its row. */
+/* Checks a cell outside the known columns. Returns false if it makes its row fail. */
 static bool check_other_cell(const struct fc_register_sheet *sheet,
                              const struct fc_register_line *line, const struct fc_cell *cell)
 {
@@ -166,6 +166,7 @@ static enum fc_err read_worksheet(struct fc_register_sheet *sheet,
     layout->dates = sheet->options.dates;
     if (layout->dates == FC_SHEET_DATES_DETECT)
         layout->dates = fc_register_cells_date_order(&sheet->book, layout, end);
+
     for (size_t row = worksheet->first; row < end; row++)
         if (row > heading_row && !sheet->book.rows[row].is_total &&
             has_values(&sheet->book, layout, row))
@@ -206,11 +207,11 @@ static enum fc_err read_worksheets(struct fc_register_sheet *sheet)
 enum fc_err fc_register_sheet_read(struct fc_register_sheet *sheet, struct fc_span bytes,
                                    const struct fc_register_sheet_options *options)
 {
-    const struct fc_workbook_options reading = {.encoding = options->encoding,
-                                                .is_heading = is_heading};
+    const struct fc_workbook_options workbook_options = {.encoding = options->encoding,
+                                                         .is_heading = is_heading};
     const struct fc_workbook *book = &sheet->book;
     *sheet = (struct fc_register_sheet){.options = *options};
-    const enum fc_err err = fc_workbook_read(bytes, &reading, &sheet->book);
+    const enum fc_err err = fc_workbook_read(bytes, &workbook_options, &sheet->book);
     if (err == FC_E_FORMAT || err == FC_E_BOUND)
         fc_register_sheet_report(sheet, whole_file, FC_REGISTER_ERROR, book->error.code, "%s",
                                  book->error.message);

@@ -1,4 +1,5 @@
-/* The RDF terms with which sheets and the form describe a service. Both must write the same. */
+/* The RDF terms that describe a service. Sheets and the web form share them, so that both write the
+ * same documents. */
 #ifndef FC_NODE_FORMATS_SHEET_SERVICE_TERMS_H
 #define FC_NODE_FORMATS_SHEET_SERVICE_TERMS_H
 
@@ -16,11 +17,12 @@
 #define FC_SERVICE_ON_REQUEST "on request"
 #define FC_SERVICE_ONCE       "once"
 
-/* A rule of use is an odrl:Set with one rule, which has one action. */
+/* A usage rule, such as "no resale". It is written as an odrl:Set with one rule, which has one
+ * action. */
 struct fc_service_rule {
     const char *kind, *action; /* local names in ODRL */
 };
-/* NULL after the last. */
+/* Returns an element of the static list of known rules, or NULL past its end. */
 const struct fc_service_rule *fc_service_rule_at(size_t number);
 
 #endif

@@ -1,12 +1,13 @@
-/* What a sheet shows of a service's certificates, countries, companies, plans and rules. */
+/* Renders a service's certificates, countries, companies, plans and rules as the text of cells. */
 #include "node/formats/sheet/service.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/append.h"
 
-enum { ADDRESS_LEVELS = 2 };
+enum { ADDRESS_LEVELS = 2 }; /* links to follow in search of a country */
 
-static const char *show_certificate(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+static const char *render_certificate(struct fc_sheet_model *model,
+                                      const struct fc_sheet_node *node)
 {
     static const struct {
         const char *prefix, *names;
@@ -16,17 +17,17 @@ static const char *show_certificate(struct fc_sheet_model *model, const struct f
                    {"", " url "}};
     const struct fc_sheet_statement *label = fc_sheet_label(node);
     struct fc_buf text = {0};
-    bool any = false;
+    bool has_details = false;
     if (!label)
         return node->iri ? node->iri : "";
     fc_buf_text(&text, label->text);
     for (size_t i = 0; i < sizeof details / sizeof details[0]; i++) {
         const char *value = fc_sheet_text_named(node, details[i].names);
         if (value[0])
-            fc_buf_format(&text, "%s%s%s", any ? ", " : " (", details[i].prefix, value);
-        any = any || value[0];
+            fc_buf_format(&text, "%s%s%s", has_details ? ", " : " (", details[i].prefix, value);
+        has_details = has_details || value[0];
     }
-    fc_buf_text(&text, any ? ")" : "");
+    fc_buf_text(&text, has_details ? ")" : "");
     return fc_sheet_keep(model, &text);
 }
 
@@ -44,18 +45,18 @@ static void append_countries(const struct fc_sheet_node *node, unsigned levels, 
     }
 }
 
-static const char *show_country(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+static const char *render_country(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
     struct fc_buf text = {0};
     append_countries(node, ADDRESS_LEVELS, &text);
     return fc_sheet_keep(model, &text);
 }
 
-static const char *show_company(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+static const char *render_company(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
     const struct fc_sheet_statement *label = fc_sheet_label(node);
     const char *name = label ? label->text : node->iri;
-    const char *countries = show_country(model, node);
+    const char *countries = render_country(model, node);
     struct fc_buf text = {0};
     if (!name || !countries[0])
         return name ? name : countries;
@@ -88,7 +89,9 @@ static void append_amount(struct fc_buf *text, const char *amount, const char *c
         fc_buf_format(text, " %s", currency);
 }
 
-static const char *show_plan(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+/* Renders "Pro: 500 EUR/month + 100 EUR once". The main plan gives "", because it has its own
+ * columns. */
+static const char *render_plan(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
     const struct fc_sheet_statement *label = fc_sheet_label(node);
     const char *amount = fc_sheet_text_named(node, " price "),
@@ -97,11 +100,13 @@ static const char *show_plan(struct fc_sheet_model *model, const struct fc_sheet
     struct fc_buf text = {0};
     if (node == model->main_plan || !amount[0])
         return "";
+
     if (label)
         fc_buf_format(&text, "%s: ", label->text);
     append_amount(&text, amount, currency);
     if (unit[0] && !fc_sheet_is_on_request(amount))
         fc_buf_format(&text, "/%s", unit);
+
     const char *fee = "";
     for (const struct fc_sheet_statement *each = node->first; each && !fee[0]; each = each->next)
         fee = fc_sheet_has_name(each, " priceSpecification ") ? fc_sheet_show_fee(each->node) : "";
@@ -128,8 +133,9 @@ static const struct fc_sheet_statement *only_statement(const struct fc_sheet_nod
     return only;
 }
 
-/* A policy that says more than one listed rule has no text, so a sheet leaves it alone. */
-static const char *show_rule(struct fc_sheet_model *model, const struct fc_sheet_node *policy)
+/* Renders a policy that consists of exactly one known rule. Any other gives "", so that a sheet
+ * leaves it alone. */
+static const char *render_rule(struct fc_sheet_model *model, const struct fc_sheet_node *policy)
 {
     const struct fc_sheet_statement *link = only_statement(policy);
     const struct fc_sheet_statement *action = link ? only_statement(link->node) : NULL;
@@ -151,18 +157,18 @@ const char *fc_sheet_show_service_value(struct fc_sheet_model *model, enum fc_sh
     if (field == FC_COL_SETUP_FEE)
         return fc_sheet_show_fee(node);
     if (type == FC_VALUE_RULE)
-        return show_rule(model, node);
+        return render_rule(model, node);
     if (type == FC_VALUE_PLAN)
-        return node ? show_plan(model, node) : "";
+        return node ? render_plan(model, node) : "";
     if (!node)
         return value->text;
     if (node->iri && strcmp(node->iri, FC_RDF_NS "nil") == 0)
         return FC_SERVICE_NONE;
     if (type == FC_VALUE_CERTIFICATE)
-        return show_certificate(model, node);
+        return render_certificate(model, node);
     if (type == FC_VALUE_COUNTRY)
-        return show_country(model, node);
+        return render_country(model, node);
     if (type == FC_VALUE_COMPANY)
-        return show_company(model, node);
+        return render_company(model, node);
     return node->iri ? node->iri : "";
 }

@@ -1,4 +1,5 @@
-/* Reads the values of a service's cells, by their type. The simple types are here. */
+/* Parses the values in a service's cells. The simple types are handled here, and the others are
+ * passed to their own files. */
 #include "node/formats/sheet/service.h"
 #include "store/util/append.h"
 
@@ -12,7 +13,7 @@ static const char *read_status(const struct fc_sheet_item *item)
     return code ? code->code : item->text;
 }
 
-static const char *odrl(struct fc_sheet_model *model, const char *name)
+static const char *odrl_iri(struct fc_sheet_model *model, const char *name)
 {
     struct fc_buf iri = {0};
     fc_buf_format(&iri, FC_SERVICE_ODRL "%s", name);
@@ -30,11 +31,11 @@ static bool parse_rule(const struct fc_sheet_item *item, struct fc_sheet_stateme
                         item->text);
         return false;
     }
-    struct fc_sheet_node *inner = fc_sheet_node(model, NULL, NULL);
-    fc_sheet_add(model, inner, FC_SERVICE_ODRL "action",
-                 fc_sheet_link(fc_sheet_node(model, odrl(model, rule->action), NULL)));
+    struct fc_sheet_node *rule_node = fc_sheet_node(model, NULL, NULL);
+    fc_sheet_add(model, rule_node, FC_SERVICE_ODRL "action",
+                 fc_sheet_link(fc_sheet_node(model, odrl_iri(model, rule->action), NULL)));
     *value = fc_sheet_link(fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range));
-    fc_sheet_add(model, value->node, odrl(model, rule->kind), fc_sheet_link(inner));
+    fc_sheet_add(model, value->node, odrl_iri(model, rule->kind), fc_sheet_link(rule_node));
     return true;
 }
 
@@ -98,6 +99,7 @@ void fc_sheet_keep_details(struct fc_sheet_model *model, enum fc_sheet_field_id 
                            const struct fc_sheet_node *old, struct fc_sheet_node *added)
 {
     static const char company[] = " name legalName " FC_SHEET_COUNTRY_NAMES FC_SHEET_ADDRESS_NAMES;
+    /* The predicates that each field's cells show, and that an edit therefore replaces. */
     static const char *const shown[FC_COLS] = {
         [FC_COL_SETUP_FEE] = " price unitText ",
         [FC_COL_PLANS] = " name price priceCurrency unitText ",
@@ -108,9 +110,12 @@ void fc_sheet_keep_details(struct fc_sheet_model *model, enum fc_sheet_field_id 
     };
     if (!shown[field] || !old || !added)
         return;
+
+    /* A node with the same name is taken to be an edit of the old one. Fees have no names. */
     const struct fc_sheet_statement *before = fc_sheet_label(old), *after = fc_sheet_label(added);
     if (field != FC_COL_SETUP_FEE && !(before && after && strcmp(before->text, after->text) == 0))
         return;
+
     if (old->references <= 1)
         added->iri = old->iri;
     for (const struct fc_sheet_statement *each = old->first; each; each = each->next) {

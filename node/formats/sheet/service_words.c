@@ -17,6 +17,8 @@ static struct fc_span folded(struct fc_span text, char out[PHRASE_BYTES])
     return fc_span(out, fc_fold(text, out, PHRASE_BYTES));
 }
 
+/* Whether the text is a word with this meaning. Case and accents are ignored unless `exactly` is
+ * set. */
 static bool is_listed(struct fc_span text, const char *meaning, bool exactly)
 {
     char wanted_bytes[PHRASE_BYTES], word_bytes[PHRASE_BYTES];

@@ -8,7 +8,8 @@
 bool fc_service_word_is(struct fc_span text, const char *meaning);
 /* Whether the text is "and" in any language. Case counts: "IN" and "ET" are countries. */
 bool fc_service_word_joins(struct fc_span text);
-/* The word that an export has; empty if the table lacks the language or the meaning. */
+/* Returns the word that exports use for a meaning, as static text. It is empty if the table lacks
+ * the language or the meaning. */
 struct fc_span fc_service_word(const char *language, const char *meaning);
 
 #endif

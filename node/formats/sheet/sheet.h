@@ -12,27 +12,29 @@ enum fc_sheet_decimal { FC_SHEET_DECIMAL_DETECT, FC_SHEET_DECIMAL_POINT, FC_SHEE
 /* The language in which values are shown. Exports and options may leave it zero, for English. */
 struct fc_sheet_locale {
     const char *language; /* one of the EU's, such as "de" */
-    /* The name of a code in the group "kind", "theme", "countries" or "languages"; or NULL. */
+    /* Returns the translated name of a code, or NULL. `group` is "kind", "theme", "countries" or
+     * "languages". */
     const char *(*name)(const char *language, const char *group, const char *code);
 };
 
-struct fc_sheet_options {  /* all zero: detect everything */
+/* Options for fc_sheet_read. If they are all zero, everything is detected. */
+struct fc_sheet_options {
     const char *base;      /* prefix of the keys that are made from identifiers and titles */
     const char *publisher; /* name of the publisher of new offers whose row names none */
     const char *language;  /* of new text in columns without a language tag, such as "pl" */
     const char *encoding;  /* of a CSV file, such as "windows-1250" */
-    const char *worksheet; /* NULL: every visible worksheet that has a title column */
+    const char *worksheet; /* the one to read, or NULL for all visible ones with a title column */
     enum fc_sheet_dates dates;
     enum fc_sheet_decimal decimal;
-    const struct fc_hash *participant; /* whose export tokens count; NULL: nobody's */
+    const struct fc_hash *participant; /* whose export tokens are checked; NULL ignores all */
     bool force; /* import an export's rows even if their entries have changed since */
     /* The user chose a group, or everyone. If not, rows that are marked as restricted fail. */
     bool audience_stated;
     struct fc_sheet_locale locale; /* of the values in a conflict */
 };
+enum { FC_SHEET_BASE_BYTES = 64 };
 /* Writes the usual `base` for a participant, so that an upload and `fedcat import` give the same
  * keys. Returns `out`. */
-enum { FC_SHEET_BASE_BYTES = 64 };
 char *fc_sheet_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES]);
 
 enum fc_sheet_change {
@@ -43,49 +45,54 @@ enum fc_sheet_change {
     FC_SHEET_SKIPPED, /* unedited rows of an export, whose entry has since changed or gone */
     FC_SHEET_CHANGES
 };
-struct fc_sheet_offer { /* borrowed for the call */
+/* The result for one offer. Its pointers are valid only during the call that it is passed to. */
+struct fc_sheet_offer {
     enum fc_sheet_change change;
     const char *key, *title;
     const char *worksheet;     /* "" in a CSV file */
-    uint32_t row;              /* its first */
+    uint32_t row;              /* the number of its first row */
     struct fc_span document;   /* if added or changed: what to publish under the key */
     const char *const *fields; /* if changed: the headings of the columns that differ */
     size_t field_count;
-    uint64_t exported; /* the feed's version when the row was exported; 0: unknown */
+    uint64_t exported; /* the feed's version when the row was exported, or 0 if unknown */
 };
+/* The callbacks through which fc_sheet_read sees the published entries and delivers its results. */
 struct fc_sheet_sink {
     void *ctx;
-    /* Appends the document that is published under the key, unless `document` is NULL, or returns
-     * FC_E_MISSING. FC_E_WITHHELD: a block deleted the document, so the rows of an earlier export
-     * count as new. NULL: all offers are new. */
+    /* Looks up the document that is published under the key, and appends it to `document` unless
+     * that is NULL. Returns FC_E_MISSING if there is none. Returns FC_E_WITHHELD if a block deleted
+     * it; the rows of an earlier export then count as new. If this callback is NULL, all offers are
+     * new. */
     enum fc_err (*current)(void *ctx, const char *key, struct fc_buf *document);
     /* Called once per offer, in the order of their first rows. */
     enum fc_err (*offer)(void *ctx, const struct fc_sheet_offer *offer);
     void (*problem)(void *ctx, const struct fc_sheet_problem *problem);
-    /* Calls `each` with every published entry whose key starts with `prefix`. With it, an offer
-     * keeps its key when its ID was reformatted, or when it has none and its title is edited.
-     * FC_E_BOUND: there are too many, and some were left out. May be NULL. */
+    /* Calls `each` with every published entry whose key starts with `prefix`. This lets an offer
+     * keep its key when its ID was reformatted, or when it has none and its title is edited.
+     * Returns FC_E_BOUND if there are too many and some were left out. May be NULL. */
     enum fc_err (*entries)(void *ctx, const char *prefix,
                            enum fc_err (*each)(void *arg, const char *key, struct fc_span document),
                            void *arg);
     /* Whether publishing under the key would make a restricted offer public. May be NULL. */
     bool (*would_expose)(void *ctx, const char *key);
 };
-/* Writes "row 4, column B (Title)", with the worksheet; "" for the whole file. Returns `out`. */
 enum { FC_SHEET_PLACE_BYTES = 320 };
+/* Writes a problem's place, such as "row 4, column B (Title)", with its worksheet. Writes "" if it
+ * concerns the whole file. Returns `out`. */
 char *fc_sheet_place(const struct fc_sheet_problem *problem, char out[FC_SHEET_PLACE_BYTES]);
 /* Makes text safe for one line of a terminal, in place. Returns `text`. */
 const char *fc_sheet_printable(char *text);
 /* Whether the bytes are a workbook, or text with a row of headings that names a title column. */
 bool fc_sheet_is(struct fc_span bytes);
-/* Reads all offers. A bad cell fails its offer only. FC_E_FORMAT and FC_E_BOUND: the file as a
- * whole was refused, before any offer, and a problem says why. FC_E_NOMEM, and errors of the sink.
- */
+/* Reads all offers and passes them to the sink. A bad cell fails only its own offer. FC_E_FORMAT or
+ * FC_E_BOUND means that the whole file was refused before any offer, and a problem says why. Also
+ * returns FC_E_NOMEM and the sink's errors. */
 FC_MUST_USE enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *options,
                                       const struct fc_sheet_sink *sink);
 /* Whether a document was created from a row, so that a sheet without that row may delete it. */
 bool fc_sheet_made(struct fc_span document);
-/* Writes "differences": the columns in which two versions of an entry differ. FC_E_NOMEM. */
+/* Writes the member "differences": the columns in which two versions of an entry differ. Fails only
+ * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
                                                   const struct fc_span versions[2],
                                                   const struct fc_sheet_locale *locale);
@@ -93,8 +100,8 @@ FC_MUST_USE enum fc_err fc_sheet_differences_json(struct fc_json *json, const ch
 void fc_sheet_columns_json(struct fc_json *json, const struct fc_sheet_locale *locale);
 
 enum fc_sheet_format { FC_SHEET_CSV, FC_SHEET_XLSX };
-/* Appends an empty sheet with headings in one of the EU's 24 languages ("pl"; NULL: English).
- * FC_E_ARG: another language. FC_E_NOMEM. */
+/* Appends an empty sheet with headings in one of the EU's 24 languages, such as "pl", or in English
+ * if `language` is NULL. Returns FC_E_ARG for any other language, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language,
                                           struct fc_buf *out);
 
@@ -104,12 +111,13 @@ FC_MUST_USE enum fc_err fc_sheet_export_create(struct fc_sheet_export **export);
 void fc_sheet_export_destroy(struct fc_sheet_export *export); /* NULL is fine */
 /* Entries that are added after this call get local names and numbers. */
 void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_locale locale);
-/* `version` is the entry's. A dataset with parts gets one row without its files, and a part gets
- * none. FC_E_NOMEM. */
+/* Adds an entry with its version, and copies what it needs. A dataset that is split into parts gets
+ * one row without its files, and the parts get none. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_export_add(struct fc_sheet_export *export,
                                             const struct fc_hash *participant, const char *key,
                                             uint64_t version, struct fc_span document);
-/* Errors as for fc_sheet_template; FC_E_BOUND: more rows than a worksheet holds. */
+/* Appends the sheet to `out`. Fails like fc_sheet_template, or with FC_E_BOUND if there are more
+ * rows than a worksheet holds. */
 FC_MUST_USE enum fc_err fc_sheet_export_write(struct fc_sheet_export *export,
                                               enum fc_sheet_format format, const char *language,
                                               struct fc_buf *out);

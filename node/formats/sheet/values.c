@@ -16,7 +16,7 @@
 #define PREFERRED_LABEL "http://www.w3.org/2004/02/skos/core#prefLabel"
 #define LABEL           "http://www.w3.org/2000/01/rdf-schema#label"
 
-/* The names are between bars, and the one for exports is first. */
+/* Translated names of codes. The names stand between bars, and exports use the first. */
 static const struct {
     const char *language, *code, *names;
 } code_names[] = {
@@ -72,34 +72,36 @@ static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_
            fc_serial_date(serial, reading->book.epoch_1904, out);
 }
 
-/* The ways in which a cell's dates or numbers may be read; 0: both. */
-static unsigned allowed_readings(const struct fc_sheet_reading *reading,
-                                 const struct fc_sheet_cell *cell, bool date)
+/* Returns the convention that a date or number in the cell must follow, or 0 if either will do.
+ * Numeric cells always have a decimal point. */
+static unsigned required_convention(const struct fc_sheet_reading *reading,
+                                    const struct fc_sheet_cell *cell, bool is_date)
 {
-    const bool of_dates = fc_sheet_fields[cell->column->about.field].type == FC_VALUE_DATE;
-    if (date && !of_dates)
+    const bool is_date_column = fc_sheet_fields[cell->column->about.field].type == FC_VALUE_DATE;
+    if (is_date && !is_date_column)
         return (unsigned)reading->options->dates;
-    return cell->kind == FC_CELL_NUMBER && !date ? FC_FIRST_READING : cell->column->reading;
+    return cell->kind == FC_CELL_NUMBER && !is_date ? FC_FIRST_READING : cell->column->reading;
 }
 
 const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                                enum fc_sheet_field_id field, const char *text)
 {
-    const bool date = fc_sheet_fields[field].type == FC_VALUE_DATE;
+    const bool is_date = fc_sheet_fields[field].type == FC_VALUE_DATE;
     char values[2][FC_LOCAL_BYTES], unpadded[32];
     const struct fc_sheet_column *column = cell->column;
     (void)snprintf(unpadded, sizeof unpadded, "%.15g", strtod(cell->text, NULL));
-    struct fc_heading about = column->about;
-    about.field = field;
+    struct fc_heading heading = column->about;
+    heading.field = field;
     if (fc_local_is_size_unit(fc_sheet_unit_of(reading, cell)))
-        (void)snprintf(about.note, sizeof about.note, "%s", fc_sheet_unit_of(reading, cell));
-    unsigned valid = fc_sheet_readings(&about, fc_sheet_layout_of(reading, cell->row)->language,
+        (void)snprintf(heading.note, sizeof heading.note, "%s", fc_sheet_unit_of(reading, cell));
+    unsigned valid = fc_sheet_readings(&heading, fc_sheet_layout_of(reading, cell->row)->language,
                                        cell->kind == FC_CELL_NUMBER ? unpadded : text, values);
-    if (date && !valid && read_serial(reading, cell, values[0]))
+    if (is_date && !valid && read_serial(reading, cell, values[0]))
         return fc_sheet_copy(&reading->model, fc_span_str(values[0]));
-    unsigned allowed = allowed_readings(reading, cell, date);
-    valid &= allowed ? allowed : valid;
-    if (valid == 0 && date)
+
+    unsigned required = required_convention(reading, cell, is_date);
+    valid &= required ? required : valid;
+    if (valid == 0 && is_date)
         fc_sheet_report(reading, cell, "invalid_date", false,
                         "\"%.60s\" is not a valid date: write it like 2026-03-31", text);
     else if (valid == 0)
@@ -109,18 +111,20 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
                                              : "12.50, 0, 250 EUR/month or \"on request\"; a sum "
                                                "of prices goes in \"Other plans\"");
     else if (valid == 3 && strcmp(values[0], values[1]) != 0)
-        fc_sheet_report(reading, cell, date ? "ambiguous_date" : "ambiguous_number", false,
+        fc_sheet_report(reading, cell, is_date ? "ambiguous_date" : "ambiguous_number", false,
                         "\"%s\" is ambiguous: it can mean %s or %s. Write it %s", text, values[0],
                         values[1],
-                        date ? "like that, or specify --dates dmy or --dates mdy"
-                             : "with another number of decimals, or specify --decimal point or "
-                               "--decimal comma");
+                        is_date ? "like that, or specify --dates dmy or --dates mdy"
+                                : "with another number of decimals, or specify --decimal point or "
+                                  "--decimal comma");
     else
         return fc_sheet_copy(&reading->model, fc_span_str(values[valid == FC_SECOND_READING]));
     return NULL;
 }
 
-static const char *joined(struct fc_sheet_model *model, const char *start, const char *rest)
+/* Returns `start` followed by `rest`, in which the characters that an IRI may not contain are
+ * percent-encoded. The model owns the result. */
+static const char *make_iri(struct fc_sheet_model *model, const char *start, const char *rest)
 {
     struct fc_buf iri = {0};
     fc_buf_text(&iri, start);
@@ -143,34 +147,38 @@ const char *fc_sheet_url(struct fc_sheet_model *model, const char *text)
         return fc_sheet_is_iri(text) ? text : NULL;
     const char *host = www ? text : text + scheme + 3;
     size_t len = strcspn(host, "/?# \n");
-    const char *url = joined(model, www ? "https://" : "", text);
+    const char *url = make_iri(model, www ? "https://" : "", text);
     return len > 0 && !fc_ascii_space((uint8_t)host[len]) && fc_rdf_iri_ok(fc_span_str(url)) ? url
                                                                                              : NULL;
 }
 
+/* Returns the mailto: IRI for "a@example.org" or "Name <a@example.org>", or NULL. */
 static const char *email_of(struct fc_sheet_model *model, const char *text)
 {
     char address[FC_CONTACT_BYTES];
     const char *bracket = strchr(text, '<');
     if (bracket && text[strlen(text) - 1] == '>')
         text = fc_sheet_copy(model, fc_span(bracket + 1, strlen(bracket) - 2));
-    return !strchr(text, ' ') && fc_contact_email(text, address) ? joined(model, "mailto:", address)
-                                                                 : NULL;
+    return !strchr(text, ' ') && fc_contact_email(text, address)
+               ? make_iri(model, "mailto:", address)
+               : NULL;
 }
 
-/* A cell's hyperlink counts if its text is only a caption. */
+/* Reads a URL or an email address, from the cell's hyperlink if the text is only a caption. Returns
+ * NULL after reporting an error. */
 static const char *read_address(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
-                                const char *item, bool email)
+                                const char *item, bool is_email)
 {
-    const char *(*convert)(struct fc_sheet_model *, const char *) = email ? email_of : fc_sheet_url;
+    const char *(*convert)(struct fc_sheet_model *, const char *) =
+        is_email ? email_of : fc_sheet_url;
     const char *iri = convert(&reading->model, item);
     if (!iri && cell->link[0])
         iri = convert(&reading->model, cell->link);
     if (!iri)
-        fc_sheet_report(reading, cell, email ? "invalid_email" : "invalid_url", false,
+        fc_sheet_report(reading, cell, is_email ? "invalid_email" : "invalid_url", false,
                         "\"%.80s\" is not %s", item,
-                        email ? "an email address: write it like data@example.org"
-                              : "a URL: write it in full, like https://example.org/data");
+                        is_email ? "an email address: write it like data@example.org"
+                                 : "a URL: write it in full, like https://example.org/data");
     return iri;
 }
 
@@ -187,7 +195,9 @@ static const struct fc_code *find_code(enum fc_code_list list, const char *item)
     return code;
 }
 
-/* The IRI that a list has for a name or code, or NULL. Sets `*name` if the list has it at all. */
+/* Looks up a name or a code in the field's list of codes, themes or countries. Returns its IRI, or
+ * NULL. For a code or a theme, it also sets `*name` to the English name, or to NULL if it is not
+ * listed. */
 static const char *listed_iri(struct fc_sheet_model *model, const struct fc_sheet_field *field,
                               const char *item, const char **name)
 {
@@ -204,15 +214,15 @@ static const char *listed_iri(struct fc_sheet_model *model, const struct fc_shee
         for (size_t i = 0; code && code[i] && i < sizeof upper - 1; i++)
             upper[i] = (char)(code[i] & ~0x20);
         *name = code ? fc_theme_english(fc_span_str(code)) : NULL;
-        return code ? joined(model, FC_SHEET_THEMES, upper) : NULL;
+        return code ? make_iri(model, FC_SHEET_THEMES, upper) : NULL;
     }
     if (field->type != FC_VALUE_PLACE || fc_iri_ok(item))
         return NULL;
-    /* "Bra" is a town, and "DE-BY" is less than a country. */
+    /* "DE" and "BRA" are country codes, but "Bra" is a town and "DE-BY" a region. */
     bool is_code = text.len == 2 || (text.len == 3 && fc_ascii_upper(text.data[2]));
     const char *country = is_code ? fc_country_find(text) : fc_country_named(text);
     const char *alpha3 = country ? fc_country_alpha3(country) : NULL;
-    return alpha3 ? joined(model, FC_SHEET_COUNTRIES, alpha3) : NULL;
+    return alpha3 ? make_iri(model, FC_SHEET_COUNTRIES, alpha3) : NULL;
 }
 
 static const char *with_decimal_mark(struct fc_sheet_model *model, const char *item, char mark)
@@ -243,9 +253,10 @@ const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_fiel
     return name ? name : item;
 }
 
-/* NULL: it has no other name. */
-static const char *local_item(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
-                              enum fc_sheet_field_id id, const char *item)
+/* Returns an item in the locale's language, or NULL if it has no translation. */
+static const char *translate_item(struct fc_sheet_model *model,
+                                  const struct fc_sheet_locale *locale, enum fc_sheet_field_id id,
+                                  const char *item)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
     const char *language = locale->language, *name = NULL;
@@ -260,6 +271,7 @@ static const char *local_item(struct fc_sheet_model *model, const struct fc_shee
         return locale->name(language, "theme", fc_iri_local(iri));
     if (iri && id == FC_COL_PLACE)
         return locale->name(language, "countries", item);
+
     const struct fc_code *code = name ? find_code(field->codes, name) : NULL;
     if (code && id == FC_COL_LANGUAGE)
         return locale->name(language, "languages", code->code);
@@ -280,26 +292,28 @@ const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_shee
         return text;
     struct fc_sheet_items items = fc_sheet_items(field, text);
     struct fc_buf local = {0};
-    bool any = false, reversible = true;
+    bool has_translation = false, reversible = true;
     for (const char *item; reversible && (item = fc_sheet_next_item(model, &items));) {
-        const char *name = local_item(model, locale, field, item);
+        const char *name = translate_item(model, locale, field, item);
         reversible = strcmp(fc_sheet_from_local(model, field, name ? name : item), item) == 0;
-        any = any || name;
+        has_translation = has_translation || name;
         fc_sheet_append_item(model, field, name ? name : item, &local);
     }
     const char *translated = fc_sheet_keep(model, &local);
-    return any && reversible ? translated : text;
+    return has_translation && reversible ? translated : text;
 }
 
-static struct fc_sheet_node *read_named(struct fc_sheet_reading *reading,
-                                        const struct fc_sheet_field *field,
-                                        const struct fc_sheet_cell *cell, const char *item)
+/* Makes the node for an agent, a place, a theme or a code. Its IRI comes from the field's list,
+ * from the item if that is a URL, or from the cell's hyperlink. */
+static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
+                                             const struct fc_sheet_field *field,
+                                             const struct fc_sheet_cell *cell, const char *item)
 {
     struct fc_sheet_model *model = &reading->model;
     const char *name = NULL, *iri = listed_iri(model, field, item, &name);
     if (!iri && !strchr(item, ' '))
         iri = fc_sheet_url(model, item);
-    bool unnamed = iri != NULL;
+    bool is_identified = iri != NULL; /* the item itself gave the IRI */
     if (!iri && cell->link[0] && strcmp(item, cell->text) == 0)
         iri = fc_sheet_url(model, cell->link);
     if (!iri && !name && field->examples)
@@ -307,14 +321,17 @@ static struct fc_sheet_node *read_named(struct fc_sheet_reading *reading,
                         "\"%.80s\" is not in the list for this column and is kept as text: use a "
                         "value such as %s, or a URL",
                         item, field->examples);
-    /* The shapes require a name of agents and concepts. */
+
+    /* DCAT-AP's shapes require agents and concepts to have a name, so one without a name gets no
+     * class. Nor does a link to the offer itself. */
     bool is_agent = field->type == FC_VALUE_AGENT;
     bool is_concept =
         field->property.range && strcmp(fc_iri_local(field->property.range), "Concept") == 0;
-    bool bare = (iri && strcmp(iri, model->subject->iri) == 0) ||
-                (unnamed && !name && (is_agent || is_concept));
-    struct fc_sheet_node *node = fc_sheet_node(model, iri, bare ? NULL : field->property.range);
-    if (bare || (unnamed && !is_concept))
+    bool is_bare_link = (iri && strcmp(iri, model->subject->iri) == 0) ||
+                        (is_identified && !name && (is_agent || is_concept));
+    struct fc_sheet_node *node =
+        fc_sheet_node(model, iri, is_bare_link ? NULL : field->property.range);
+    if (is_bare_link || (is_identified && !is_concept))
         return node;
     fc_sheet_add(model, node,
                  is_agent                                      ? FC_FOAF "name"
@@ -332,8 +349,8 @@ bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id id,
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
     const char *text = item, *datatype = "";
     char currency[4];
-    if (field->type >= FC_VALUE_AGENT) {
-        *value = fc_sheet_link(read_named(reading, field, cell, item));
+    if (field->type >= FC_VALUE_AGENT) { /* the types that are nodes with a name */
+        *value = fc_sheet_link(read_named_node(reading, field, cell, item));
         return true;
     }
     if (field->type == FC_VALUE_URL || field->type == FC_VALUE_EMAIL) {
