@@ -226,7 +226,8 @@ static struct fc_span next_key(const char **list)
         const bool has_mark = !fc_span_is_made_of(gap, " \t");
         is_iri |= fc_span_contains(word, ":");
         at = end + gap.len;
-        if (!*at || begins_iri(at) || (has_mark && !(is_iri && fc_span_is_made_of(gap, ",;|")))) {
+        const bool is_inside_iri = is_iri && fc_span_is_made_of(gap, ",;|");
+        if (!*at || begins_iri(at) || (has_mark && !is_inside_iri)) {
             *list = at;
             return fc_span(start, (size_t)(end - start));
         }
@@ -242,7 +243,8 @@ static void read_offers(struct fc_register_sheet *sheet, struct fc_register_plac
         return;
     for (const char *rest = list; *rest;) {
         const size_t len = next_key(&rest).len;
-        count += len > 0;
+        if (len > 0)
+            count++;
         longest = len > longest ? len : longest;
     }
     if (count > FC_REGISTER_OFFERS_MAX || longest > FC_KEY_BYTES_MAX) {

@@ -28,7 +28,8 @@ static int count_headings(const struct fc_workbook *book, size_t row)
     for (const struct fc_cell *cell = first_cell(book, row); cell < end_cell(book, row); cell++)
         found |= 1U << fc_register_words_column(fc_workbook_text(book, cell->text));
     found &= ~(1U << FC_REGISTER_COLUMNS); /* the bit of the unknown headings */
-    return found & 1U << FC_REGISTER_HOLDER ? __builtin_popcount(found) : 0;
+    const bool has_holder = found & (1U << FC_REGISTER_HOLDER);
+    return has_holder ? __builtin_popcount(found) : 0;
 }
 
 static bool find_headings(const struct fc_workbook *book, const struct fc_worksheet *worksheet,
@@ -223,7 +224,9 @@ enum fc_err fc_register_sheet_read(struct fc_register_sheet *sheet, struct fc_sp
                                  "wrong, specify --encoding",
                                  book->guessed_encoding);
     sheet->lines = calloc(book->row_count + 1, sizeof *sheet->lines);
-    return sheet->lines ? read_worksheets(sheet) : FC_E_NOMEM;
+    if (!sheet->lines)
+        return FC_E_NOMEM;
+    return read_worksheets(sheet);
 }
 
 void fc_register_sheet_finish(struct fc_register_sheet *sheet)

@@ -23,11 +23,13 @@ static const char *render_certificate(struct fc_sheet_model *model,
     fc_buf_text(&text, label->text);
     for (size_t i = 0; i < sizeof details / sizeof details[0]; i++) {
         const char *value = fc_sheet_text_named(node, details[i].names);
-        if (value[0])
-            fc_buf_format(&text, "%s%s%s", has_details ? ", " : " (", details[i].prefix, value);
-        has_details = has_details || value[0];
+        if (!value[0])
+            continue;
+        fc_buf_format(&text, "%s%s%s", has_details ? ", " : " (", details[i].prefix, value);
+        has_details = true;
     }
-    fc_buf_text(&text, has_details ? ")" : "");
+    if (has_details)
+        fc_buf_text(&text, ")");
     return fc_sheet_keep(model, &text);
 }
 
@@ -109,11 +111,13 @@ static const char *render_plan(struct fc_sheet_model *model, const struct fc_she
 
     const char *fee = "";
     for (const struct fc_sheet_statement *each = node->first; each && !fee[0]; each = each->next)
-        fee = fc_sheet_has_name(each, " priceSpecification ") ? fc_sheet_show_fee(each->node) : "";
+        if (fc_sheet_has_name(each, " priceSpecification "))
+            fee = fc_sheet_show_fee(each->node);
     if (fee[0]) {
         fc_buf_text(&text, " + ");
         append_amount(&text, fee, currency);
-        fc_buf_text(&text, fc_sheet_is_on_request(fee) ? "" : " " FC_SERVICE_ONCE);
+        if (!fc_sheet_is_on_request(fee))
+            fc_buf_text(&text, " " FC_SERVICE_ONCE);
     }
     return fc_sheet_keep(model, &text);
 }
@@ -139,13 +143,14 @@ static const char *render_rule(struct fc_sheet_model *model, const struct fc_she
 {
     const struct fc_sheet_statement *link = only_statement(policy);
     const struct fc_sheet_statement *action = link ? only_statement(link->node) : NULL;
-    const struct fc_service_rule *rule;
     if (!action || !action->node || !action->node->iri || !fc_sheet_has_name(action, " action "))
         return "";
-    for (size_t i = 0; (rule = fc_service_rule_at(i)); i++)
+    for (size_t i = 0; fc_service_rule_at(i); i++) {
+        const struct fc_service_rule *rule = fc_service_rule_at(i);
         if (strcmp(fc_iri_local(link->predicate), rule->kind) == 0 &&
             strcmp(fc_iri_local(action->node->iri), rule->action) == 0)
             return fc_sheet_copy(model, fc_service_word("en", rule->action));
+    }
     return "";
 }
 

@@ -90,8 +90,10 @@ bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
         *value = read_link(item);
     else if (type == FC_VALUE_UNIT)
         value->text = fc_sheet_read_unit(item);
+    else if (type == FC_VALUE_STATUS)
+        value->text = read_status(item);
     else
-        value->text = type == FC_VALUE_STATUS ? read_status(item) : read_note(item);
+        value->text = read_note(item);
     return true;
 }
 

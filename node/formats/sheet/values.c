@@ -24,6 +24,8 @@ static const struct {
 };
 enum { CODE_NAMES = sizeof code_names / sizeof code_names[0] };
 
+enum { BOTH_CONVENTIONS = FC_FIRST_READING | FC_SECOND_READING };
+
 unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
                            char out[2][FC_LOCAL_BYTES])
 {
@@ -32,12 +34,18 @@ unsigned fc_sheet_readings(const struct fc_heading *column, const char *language
     char amount[FC_LOCAL_BYTES];
     if (type == FC_VALUE_PRICE && fc_sheet_split_price(text, amount)[0])
         text = amount;
-    for (unsigned second = 0; second < 2; second++) {
+    for (unsigned i = 0; i < 2; i++) {
+        const bool is_second = i == 1; /* month first, or a decimal comma */
         char currency[4];
-        if ((type == FC_VALUE_DATE && fc_local_date(text, second, language, out[second])) ||
-            (type == FC_VALUE_BYTES && fc_local_bytes(text, second, column->note, out[second])) ||
-            (type == FC_VALUE_PRICE && fc_local_price(text, second, out[second], currency)))
-            valid |= 1u << second;
+        bool parsed = false;
+        if (type == FC_VALUE_DATE)
+            parsed = fc_local_date(text, is_second, language, out[i]);
+        else if (type == FC_VALUE_BYTES)
+            parsed = fc_local_bytes(text, is_second, column->note, out[i]);
+        else if (type == FC_VALUE_PRICE)
+            parsed = fc_local_price(text, is_second, out[i], currency);
+        if (parsed)
+            valid |= is_second ? FC_SECOND_READING : FC_FIRST_READING;
     }
     return valid;
 }
@@ -50,13 +58,18 @@ const char *fc_sheet_normal(enum fc_sheet_field_id field, const struct fc_sheet_
     const unsigned valid = fc_sheet_readings(column ? &column->about : &bare, "", item, values);
     if (!valid)
         return fc_local_plain(item, out);
-    const char *value = values[valid == FC_SECOND_READING ||
-                               (valid == 3 && column && column->reading == FC_SECOND_READING)];
+    const bool prefers_second = column && column->reading == FC_SECOND_READING;
+    const bool is_second =
+        valid == FC_SECOND_READING || (valid == BOTH_CONVENTIONS && prefers_second);
+    const char *value = is_second ? values[1] : values[0];
+
+    /* A time without a zone may pass through a date cell, which rounds it and drops midnight. */
+    const char *time_part = strchr(value, 'T');
     uint64_t time_ms;
-    if (strchr(value, 'T') && fc_time_read(value, &time_ms) &&
-        !strpbrk(strchr(value, 'T'), "Z+-")) {
-        fc_time_text((int64_t)(time_ms + 500) / 1000, out); /* date cells are read to the second */
-        out[strlen(strstr(out, "T00:00:00") ? "2026-03-01" : "2026-03-01T12:00:00")] = '\0';
+    if (time_part && fc_time_read(value, &time_ms) && !strpbrk(time_part, "Z+-")) {
+        fc_time_text((int64_t)(time_ms + 500) / 1000, out);
+        const bool is_midnight = strstr(out, "T00:00:00") != NULL;
+        out[is_midnight ? strlen("2026-03-01") : strlen("2026-03-01T12:00:00")] = '\0';
     } else {
         memcpy(out, value, strlen(value) + 1);
     }
@@ -100,7 +113,8 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
         return fc_sheet_copy(&reading->model, fc_span_str(values[0]));
 
     unsigned required = required_convention(reading, cell, is_date);
-    valid &= required ? required : valid;
+    if (required)
+        valid &= required;
     if (valid == 0 && is_date)
         fc_sheet_report(reading, cell, "invalid_date", false,
                         "\"%.60s\" is not a valid date: write it like 2026-03-31", text);
@@ -110,7 +124,7 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
                         field == FC_COL_SIZE ? "1500000 or 1.5 MB"
                                              : "12.50, 0, 250 EUR/month or \"on request\"; a sum "
                                                "of prices goes in \"Other plans\"");
-    else if (valid == 3 && strcmp(values[0], values[1]) != 0)
+    else if (valid == BOTH_CONVENTIONS && strcmp(values[0], values[1]) != 0)
         fc_sheet_report(reading, cell, is_date ? "ambiguous_date" : "ambiguous_number", false,
                         "\"%s\" is ambiguous: it can mean %s or %s. Write it %s", text, values[0],
                         values[1],
@@ -118,7 +132,8 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
                                 : "with another number of decimals, or specify --decimal point or "
                                   "--decimal comma");
     else
-        return fc_sheet_copy(&reading->model, fc_span_str(values[valid == FC_SECOND_READING]));
+        return fc_sheet_copy(&reading->model,
+                             fc_span_str(valid == FC_SECOND_READING ? values[1] : values[0]));
     return NULL;
 }
 
@@ -148,8 +163,8 @@ const char *fc_sheet_url(struct fc_sheet_model *model, const char *text)
     const char *host = www ? text : text + scheme + 3;
     size_t len = strcspn(host, "/?# \n");
     const char *url = make_iri(model, www ? "https://" : "", text);
-    return len > 0 && !fc_ascii_space((uint8_t)host[len]) && fc_rdf_iri_ok(fc_span_str(url)) ? url
-                                                                                             : NULL;
+    const bool has_host = len > 0 && !fc_ascii_space((uint8_t)host[len]);
+    return has_host && fc_rdf_iri_ok(fc_span_str(url)) ? url : NULL;
 }
 
 /* Returns the mailto: IRI for "a@example.org" or "Name <a@example.org>", or NULL. */
@@ -159,9 +174,9 @@ static const char *email_of(struct fc_sheet_model *model, const char *text)
     const char *bracket = strchr(text, '<');
     if (bracket && text[strlen(text) - 1] == '>')
         text = fc_sheet_copy(model, fc_span(bracket + 1, strlen(bracket) - 2));
-    return !strchr(text, ' ') && fc_contact_email(text, address)
-               ? make_iri(model, "mailto:", address)
-               : NULL;
+    if (strchr(text, ' ') || !fc_contact_email(text, address))
+        return NULL;
+    return make_iri(model, "mailto:", address);
 }
 
 /* Reads a URL or an email address, from the cell's hyperlink if the text is only a caption. Returns
@@ -210,11 +225,13 @@ static const char *listed_iri(struct fc_sheet_model *model, const struct fc_shee
     if (field->type == FC_VALUE_THEME) {
         bool is_iri = fc_span_begins(text, fc_span_str(FC_SHEET_THEMES));
         const char *code = fc_theme_find(is_iri ? fc_span_str(fc_iri_local(item)) : text);
-        char upper[8] = "";
-        for (size_t i = 0; code && code[i] && i < sizeof upper - 1; i++)
-            upper[i] = (char)(code[i] & ~0x20);
         *name = code ? fc_theme_english(fc_span_str(code)) : NULL;
-        return code ? make_iri(model, FC_SHEET_THEMES, upper) : NULL;
+        if (!code)
+            return NULL;
+        char upper[8] = "";
+        for (size_t i = 0; code[i] && i < sizeof upper - 1; i++)
+            upper[i] = (char)(code[i] & ~0x20);
+        return make_iri(model, FC_SHEET_THEMES, upper);
     }
     if (field->type != FC_VALUE_PLACE || fc_iri_ok(item))
         return NULL;
@@ -240,10 +257,10 @@ const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_fiel
                                 const char *item)
 {
     const char *kind = field == FC_COL_TYPE ? fc_kind_named(fc_span_str(item)) : NULL;
+    if (kind && strcmp(kind, "dataset") == 0)
+        return "Dataset";
     if (kind)
-        return strcmp(kind, "dataset") == 0   ? "Dataset"
-               : strcmp(kind, "service") == 0 ? "Service"
-                                              : item;
+        return strcmp(kind, "service") == 0 ? "Service" : item;
     if (fc_sheet_fields[field].type == FC_VALUE_PRICE)
         return with_decimal_mark(model, item, '.');
     if (fc_sheet_is_service_value(field))
@@ -293,11 +310,17 @@ const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_shee
     struct fc_sheet_items items = fc_sheet_items(field, text);
     struct fc_buf local = {0};
     bool has_translation = false, reversible = true;
-    for (const char *item; reversible && (item = fc_sheet_next_item(model, &items));) {
+    while (reversible) {
+        const char *item = fc_sheet_next_item(model, &items);
+        if (!item)
+            break;
         const char *name = translate_item(model, locale, field, item);
-        reversible = strcmp(fc_sheet_from_local(model, field, name ? name : item), item) == 0;
-        has_translation = has_translation || name;
-        fc_sheet_append_item(model, field, name ? name : item, &local);
+        if (name)
+            has_translation = true;
+        else
+            name = item;
+        reversible = strcmp(fc_sheet_from_local(model, field, name), item) == 0;
+        fc_sheet_append_item(model, field, name, &local);
     }
     const char *translated = fc_sheet_keep(model, &local);
     return has_translation && reversible ? translated : text;
@@ -333,10 +356,13 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
         fc_sheet_node(model, iri, is_bare_link ? NULL : field->property.range);
     if (is_bare_link || (is_identified && !is_concept))
         return node;
-    fc_sheet_add(model, node,
-                 is_agent                                      ? FC_FOAF "name"
-                 : is_concept || field->type == FC_VALUE_PLACE ? PREFERRED_LABEL
-                                                               : LABEL,
+
+    const char *predicate = LABEL;
+    if (is_agent)
+        predicate = FC_FOAF "name";
+    else if (is_concept || field->type == FC_VALUE_PLACE)
+        predicate = PREFERRED_LABEL;
+    fc_sheet_add(model, node, predicate,
                  fc_sheet_literal(name ? name : item, "", name ? "en" : ""));
     return node;
 }
