@@ -144,6 +144,7 @@ static bool any_key(struct fc_span key)
 static enum fc_err invalidate_changed(struct fc_dsp_tally *tally, struct fc_replica *replica,
                                       bool deleted, bool *referred)
 {
+    /* A scan without a key filter lists the deletions. */
     const struct fc_change_scan scan = {tally->participant, tally->stamp.version,
                                         deleted ? NULL : any_key};
     struct fc_change_cursor cursor = {0};

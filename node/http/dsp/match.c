@@ -166,6 +166,7 @@ static bool value_matches(const struct matcher *matcher, const struct fc_dsp_val
             return text_matches(matcher, name, false);
         return value->raw && text_matches(matcher, value->raw, true);
     }
+
     for (const struct fc_dsp_property *property = value->properties; property;
          property = property->next) {
         const char *rest = after_step(path, property->name);
@@ -300,6 +301,8 @@ bool fc_dsp_query_may_match(const struct fc_dsp_query *query, const struct fc_ha
 
 /* -- prefilter on the raw bytes ---------------------------------------------------------------- */
 
+/* Rules out documents without parsing them, by searching their bytes for what a match must contain.
+ * When in doubt, it lets a document pass. */
 struct prefilter {
     struct fc_span content;
     uint64_t cost_ns;
@@ -404,6 +407,7 @@ bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_sp
         else
             may_match = may_contain_pattern(&prefilter, criterion);
     }
+
     *cost_ns += prefilter.cost_ns + query->filter.len / 4;
     /* Names and values can be hidden by Base64 (JSON then starts with "eyJ"), by escapes, by UTF-16
      * (which has NUL bytes) and by remote contexts. */

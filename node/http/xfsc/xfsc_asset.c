@@ -51,7 +51,7 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
     /* `hold` stores the publisher's id, followed by the content. */
     fc_buf_clear(hold);
     fc_buf_append(hold, publisher.data, publisher.len);
-    enum fc_err err = FC_E_BOUND;
+    enum fc_err err = FC_E_BOUND; /* the caller skips the content when its page is too large */
     if (read)
         err = fc_replica_content(replica, participant, &entry->key_hash, hold);
     out->publisher = fc_span(hold->data, publisher.len);
@@ -96,6 +96,7 @@ static enum fc_err report_holder(void *ctx, const struct fc_hash *participant,
     return lookup->each(lookup->ctx, participant, entry);
 }
 
+/* Reports the entries that are keyed by the id. */
 enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
                           const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
@@ -266,6 +267,8 @@ enum fc_err fc_xfsc_about(struct fc_replica *replica, struct fc_span id,
     return report_about(&search, ANYONE, each, ctx);
 }
 
+/* Reports both kinds of match: the preferred participants', then the others', and DID documents
+ * last. */
 enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
                            const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
@@ -331,6 +334,8 @@ static bool has_asset(const struct match_list *keyed)
     return false;
 }
 
+/* Looks up the id in the request's path. Entries about it are searched only if no asset is keyed by
+ * it, or only third parties' are. */
 bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
                   fc_asset_found *each, void *ctx, struct fc_xfsc_found *found)
 {
