@@ -57,7 +57,11 @@ static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
         key = fc_span_str(text);
     }
     const char *key_copy = fc_arena_copy(&tally->names, key);
-    struct facet_value value = {tally->facet, key_copy, key_copy, key_copy, count};
+    struct facet_value value = {.facet = tally->facet,
+                                .name = key_copy,
+                                .title = key_copy,
+                                .key = key_copy,
+                                .count = count};
     if (!key_copy || !fc_reserve(tally->values, tally->cap, tally->count + 1, 64))
         return FC_E_NOMEM;
 

@@ -170,15 +170,18 @@ static bool value_matches(const struct matcher *matcher, const struct fc_dsp_val
     for (const struct fc_dsp_property *property = value->properties; property;
          property = property->next) {
         const char *rest = after_step(path, property->name);
-        /* A node is in the tree once for each link to it; its values are compared only once. */
-        const bool is_last_step =
-            rest && (!*rest || *rest == '@') && value->source && !value->unknown;
         *matcher->cost_ns += VALUE_NS / 10;
-        if (is_last_step && matcher->seen[value->source->number] == matcher->number)
+        if (!rest)
+            continue;
+
+        /* A node is in the tree once for each link to it; its values are compared only once. */
+        const bool is_last_property = *rest == '\0' || *rest == '@';
+        const bool uses_seen = is_last_property && value->source && !value->unknown;
+        if (uses_seen && matcher->seen[value->source->number] == matcher->number)
             return false;
-        if (rest && any_value_matches(matcher, property->values, rest))
+        if (any_value_matches(matcher, property->values, rest))
             return true;
-        if (is_last_step)
+        if (uses_seen)
             matcher->seen[value->source->number] = matcher->number;
     }
     return false;
