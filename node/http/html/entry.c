@@ -33,13 +33,13 @@ struct entry_page {
     struct fc_query_result *result; /* a single hit, for the provider's name */
 };
 
-static void finish_entry_page(struct entry_page *view)
+static void finish_entry_page(struct entry_page *self)
 {
-    fc_buf_finish(&view->entry_buf);
-    fc_buf_finish(&view->content);
-    fc_offer_extras_finish(&view->extras);
-    fc_document_finish(&view->document);
-    fc_query_result_destroy(view->result);
+    fc_buf_finish(&self->entry_buf);
+    fc_buf_finish(&self->content);
+    fc_offer_extras_finish(&self->extras);
+    fc_document_finish(&self->document);
+    fc_query_result_destroy(self->result);
 }
 
 /* -- loading ----------------------------------------------------------------------------------- */
@@ -50,64 +50,64 @@ static bool read_hash(struct fc_http_call *call, const char *name, struct fc_has
 }
 
 /* Looks up the participant and the entry. Returns false if either does not exist. */
-static bool find_entry(struct entry_page *view)
+static bool find_entry(struct entry_page *self)
 {
     struct fc_participant participant;
-    if (fc_ledger_participant(fc_replica_ledger(view->readable.replica), &view->participant,
+    if (fc_ledger_participant(fc_replica_ledger(self->readable.replica), &self->participant,
                               &participant) != FC_OK) {
         return false;
     }
-    view->member = participant.certificate->certificate.name;
-    view->country = participant.certificate->certificate.country;
-    return fc_readable_entry(&view->readable, &view->participant, &view->key_hash, &view->entry_buf,
-                             &view->entry, &view->entry_replica) == FC_OK;
+    self->member = participant.certificate->certificate.name;
+    self->country = participant.certificate->certificate.country;
+    return fc_readable_entry(&self->readable, &self->participant, &self->key_hash, &self->entry_buf,
+                             &self->entry, &self->entry_replica) == FC_OK;
 }
 
 /* Redirects from an encrypted entry to its offer, if the caller may read that. Returns true if the
  * call has been answered. */
-static bool redirect_to_offer(struct fc_http_call *call, struct entry_page *view)
+static bool redirect_to_offer(struct fc_http_call *call, struct entry_page *self)
 {
     struct fc_hash key_hash;
     char path[FC_API_PAGE_PATH_BYTES];
-    if (fc_restricted_kind(view->entry.key) != FC_RESTRICTED_OFFER)
+    if (fc_restricted_kind(self->entry.key) != FC_RESTRICTED_OFFER)
         return false;
-    if (!fc_http_readable(call, &view->readable))
+    if (!fc_http_readable(call, &self->readable))
         return true;
-    if (!fc_readable_decrypted(&view->readable, &view->participant, &view->key_hash, &key_hash))
+    if (!fc_readable_decrypted(&self->readable, &self->participant, &self->key_hash, &key_hash))
         return false;
-    fc_http_set(call, "Location", fc_api_page_path(&view->participant, &key_hash, path));
+    fc_http_set(call, "Location", fc_api_page_path(&self->participant, &key_hash, path));
     fc_http_reply_empty(call, 303);
     return true;
 }
 
-static void load_document(struct entry_page *view)
+static void load_document(struct entry_page *self)
 {
-    if (fc_replica_content(view->entry_replica, &view->participant, &view->key_hash,
-                           &view->content) != FC_OK ||
-        fc_offer_extras_get(view->entry_replica, &view->participant, &view->key_hash,
-                            &view->extras) != FC_OK)
+    if (fc_replica_content(self->entry_replica, &self->participant, &self->key_hash,
+                           &self->content) != FC_OK ||
+        fc_offer_extras_get(self->entry_replica, &self->participant, &self->key_hash,
+                            &self->extras) != FC_OK)
         return;
-    const struct fc_document_extras extras = fc_offer_extras_view(&view->extras);
-    if (fc_document_describe_with(fc_buf_span(&view->content), &extras, &view->document) != FC_OK)
-        view->document = (struct fc_document){0};
+    const struct fc_document_extras extras = fc_offer_extras_view(&self->extras);
+    if (fc_document_describe_with(fc_buf_span(&self->content), &extras, &self->document) != FC_OK)
+        self->document = (struct fc_document){0};
 }
 
 /* Returns the provider's name, or an empty span if the entry names none. The name may be in a
  * separate entry, which the search index resolves. */
-static struct fc_span provider_of(struct entry_page *view)
+static struct fc_span provider_of(struct entry_page *self)
 {
     struct fc_query query;
     fc_query_init(&query);
-    const char *key_hex = fc_hex_of(&view->key_hash);
+    const char *key_hex = fc_hex_of(&self->key_hash);
     enum fc_err err = fc_query_clause(&query, false);
     if (err == FC_OK)
         err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(key_hex));
     if (err == FC_OK)
-        err = fc_readable_search(&view->readable, &query, &view->result);
-    for (uint32_t i = 0; err == FC_OK && i < view->result->hit_count; i++) {
-        const struct fc_query_hit *hit = &view->result->hits[i];
-        if (fc_hash_eq(&hit->participant, &view->participant))
-            return hit->provider.len ? fc_title_provider(hit->provider, view->member)
+        err = fc_readable_search(&self->readable, &query, &self->result);
+    for (uint32_t i = 0; err == FC_OK && i < self->result->hit_count; i++) {
+        const struct fc_query_hit *hit = &self->result->hits[i];
+        if (fc_hash_eq(&hit->participant, &self->participant))
+            return hit->provider.len ? fc_title_provider(hit->provider, self->member)
                                      : hit->provider;
     }
     return fc_span(NULL, 0);
@@ -131,37 +131,37 @@ static void put_paragraphs(struct fc_buf *out, const char *text, const char *lan
 
 /* The text in the reader's language, else in the document's own; its members are NULL if there is
  * none. */
-static struct fc_desc_text best_text(const struct entry_page *view, struct fc_desc_texts texts)
+static struct fc_desc_text best_text(const struct entry_page *self, struct fc_desc_texts texts)
 {
-    const char *document_language = view->document.about.language;
+    const char *document_language = self->document.about.language;
     const struct fc_desc_text *text =
-        fc_desc_text_for(texts, view->page.languages, document_language);
+        fc_desc_text_for(texts, self->page.languages, document_language);
     if (!text)
         return (struct fc_desc_text){0};
     return (struct fc_desc_text){text->text, text->language ? text->language : document_language};
 }
 
-static void put_warnings(struct entry_page *view, bool hidden)
+static void put_warnings(struct entry_page *self, bool hidden)
 {
-    struct fc_replica *replica = view->readable.replica;
-    const struct fc_signature_setup setup = {.now_ms = fc_http_now_ms(view->page.call),
+    struct fc_replica *replica = self->readable.replica;
+    const struct fc_signature_setup setup = {.now_ms = fc_http_now_ms(self->page.call),
                                              .with_issuers = true};
-    const struct fc_entry *entry = &view->entry;
+    const struct fc_entry *entry = &self->entry;
     struct fc_credential credential;
     uint32_t warnings =
-        fc_warnings_of_entry(replica, &view->participant, entry->status, entry->state, hidden) |
-        fc_warnings_of_description(&view->document.about, setup.now_ms);
-    if (view->content.len > 0 &&
-        fc_signature_check_held(replica, fc_buf_span(&view->content), &setup, &credential) == FC_OK)
+        fc_warnings_of_entry(replica, &self->participant, entry->status, entry->state, hidden) |
+        fc_warnings_of_description(&self->document.about, setup.now_ms);
+    if (self->content.len > 0 &&
+        fc_signature_check_held(replica, fc_buf_span(&self->content), &setup, &credential) == FC_OK)
         warnings |= fc_warnings_of_credential(&credential);
-    fc_page_warnings(&view->page, warnings, &view->member);
+    fc_page_warnings(&self->page, warnings, &self->member);
     if (hidden || entry->state != FC_CONTENT_PRESENT || entry->status != FC_STATUS_ACTIVE)
-        view->page.unlisted = true;
+        self->page.unlisted = true;
 }
 
-static void put_restricted(struct entry_page *view)
+static void put_restricted(struct entry_page *self)
 {
-    struct fc_html_page *page = &view->page;
+    struct fc_html_page *page = &self->page;
     const char *text = fc_word(page->words, "restricted.notice");
     const char *placeholder = text ? strstr(text, "{name}") : NULL;
     page->restricted = true;
@@ -169,32 +169,32 @@ static void put_restricted(struct entry_page *view)
               "<p><span class=\"badge restricted\">{state.restricted}</span>");
     if (placeholder) {
         fc_markup(&page->main, NULL, " %.*s<bdi>%.*s</bdi>%s", (int)(placeholder - text), text,
-                  FC_SPAN_ARGS(view->member), placeholder + strlen("{name}"));
+                  FC_SPAN_ARGS(self->member), placeholder + strlen("{name}"));
     }
     fc_markup(&page->main, NULL, "</p>\n");
 }
 
-static void put_negotiation(struct entry_page *view)
+static void put_negotiation(struct entry_page *self)
 {
     struct fc_buf text = {0};
     struct fc_json_value *negotiation = NULL;
-    struct fc_interop *interop = fc_http_interop(view->page.call);
-    if (fc_dsp_negotiation(interop, &view->readable, view->entry_replica, &view->participant,
-                           &view->entry, &text) == FC_OK &&
+    struct fc_interop *interop = fc_http_interop(self->page.call);
+    if (fc_dsp_negotiation(interop, &self->readable, self->entry_replica, &self->participant,
+                           &self->entry, &text) == FC_OK &&
         text.len > 0 && fc_json_parse(fc_buf_span(&text), &negotiation, NULL) != FC_OK) {
         negotiation = NULL;
     }
-    fc_page_negotiation(&view->page, &view->document.about, negotiation);
+    fc_page_negotiation(&self->page, &self->document.about, negotiation);
     fc_json_free(negotiation);
     fc_buf_finish(&text);
 }
 
-static void put_citation(struct entry_page *view)
+static void put_citation(struct entry_page *self)
 {
     struct fc_buf text = {0};
-    fc_citation_write(&view->document.about, view->page.languages, view->entry.key, &text);
+    fc_citation_write(&self->document.about, self->page.languages, self->entry.key, &text);
     if (text.len > 0) {
-        fc_markup(&view->page.main, view->page.words,
+        fc_markup(&self->page.main, self->page.words,
                   "<section class=\"card stack\" aria-labelledby=\"cite\"><h2 "
                   "id=\"cite\">{cite.title}</h2><p class=\"citation\">%.*s</p></section>\n",
                   FC_SPAN_ARGS(text));
@@ -203,15 +203,15 @@ static void put_citation(struct entry_page *view)
 }
 
 /* A dataset's key facts stand beside its description and files, or on a phone between them. */
-static void put_body(struct entry_page *view, struct fc_desc_text abstract, struct fc_span provider)
+static void put_body(struct entry_page *self, struct fc_desc_text abstract, struct fc_span provider)
 {
-    struct fc_html_page *page = &view->page;
-    const struct fc_description *description = &view->document.about;
-    struct fc_files_feed feed = {view->entry_replica, &view->participant};
+    struct fc_html_page *page = &self->page;
+    const struct fc_description *description = &self->document.about;
+    struct fc_files_feed feed = {self->entry_replica, &self->participant};
     bool is_dataset = description->kind && strcmp(description->kind, "dataset") == 0;
     const struct fc_row_reader reader = fc_page_row_reader(page);
     struct fc_fact_rows rows;
-    if (fc_fact_rows_in_feed(description, &view->participant, &reader, &rows) != FC_OK)
+    if (fc_fact_rows_in_feed(description, &self->participant, &reader, &rows) != FC_OK)
         page->main.failed = true;
 
     fc_markup(&page->main, NULL, "<div class=\"split\"><div class=\"stack loose\">\n");
@@ -223,34 +223,34 @@ static void put_body(struct entry_page *view, struct fc_desc_text abstract, stru
     fc_markup(&page->main, NULL, "</div><div class=\"beside stack loose\">\n");
     if (is_dataset)
         fc_page_key_facts(page, &rows);
-    put_negotiation(view);
+    put_negotiation(self);
 
     fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
-    fc_page_file_list(page, (struct fc_files){.key = view->entry.key,
-                                              .content = fc_buf_span(&view->content),
-                                              .extras = fc_offer_extras_view(&view->extras),
+    fc_page_file_list(page, (struct fc_files){.key = self->entry.key,
+                                              .content = fc_buf_span(&self->content),
+                                              .extras = fc_offer_extras_view(&self->extras),
                                               .about = description,
                                               .read = fc_files_read_stored,
                                               .ctx = &feed});
-    fc_page_facts(page, description, &rows, provider, view->member);
+    fc_page_facts(page, description, &rows, provider, self->member);
     fc_fact_rows_finish(&rows);
-    put_citation(view);
+    put_citation(self);
     fc_markup(&page->main, NULL, "</div></div>\n");
 }
 
-static void put_entry(struct entry_page *view, bool hidden)
+static void put_entry(struct entry_page *self, bool hidden)
 {
-    struct fc_html_page *page = &view->page;
+    struct fc_html_page *page = &self->page;
     char path[FC_API_PAGE_PATH_BYTES], key[FC_KEY_BYTES_MAX + 1], participant_hex[65], address[512];
     struct fc_entry_times times = {.known = false};
-    snprintf(key, sizeof key, "%.*s", FC_SPAN_ARGS(view->entry.key));
-    fc_api_page_path(&view->participant, &view->key_hash, path);
-    fc_hex(view->participant.b, 32, participant_hex);
+    snprintf(key, sizeof key, "%.*s", FC_SPAN_ARGS(self->entry.key));
+    fc_api_page_path(&self->participant, &self->key_hash, path);
+    fc_hex(self->participant.b, 32, participant_hex);
 
-    const struct fc_description *description = &view->document.about;
-    struct fc_desc_text name = best_text(view, description->titles),
-                        abstract = best_text(view, description->descriptions);
-    struct fc_span provider = description->kind ? provider_of(view) : fc_span(NULL, 0);
+    const struct fc_description *description = &self->document.about;
+    struct fc_desc_text name = best_text(self, description->titles),
+                        abstract = best_text(self, description->descriptions);
+    struct fc_span provider = description->kind ? provider_of(self) : fc_span(NULL, 0);
     const struct fc_title title = {.name = fc_span_str(name.text ? name.text : ""),
                                    .kind = fc_span_str(description->kind ? description->kind : ""),
                                    .provider = provider,
@@ -262,13 +262,13 @@ static void put_entry(struct entry_page *view, bool hidden)
     fc_markup(&page->main, page->words,
               "><bdi>%.*s</bdi></h1>\n<p class=\"lead\">{plain.by} "
               "<a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</p>\n",
-              FC_SPAN_ARGS(page->title), page->root, participant_hex, FC_SPAN_ARGS(view->member),
-              FC_SPAN_ARGS(fc_name_of_country(page->words, view->country)));
-    put_warnings(view, hidden);
-    if (view->entry_replica == view->readable.replica)
-        fc_page_entry_verdict(page, view->entry_replica, &view->participant, &view->key_hash);
+              FC_SPAN_ARGS(page->title), page->root, participant_hex, FC_SPAN_ARGS(self->member),
+              FC_SPAN_ARGS(fc_name_of_country(page->words, self->country)));
+    put_warnings(self, hidden);
+    if (self->entry_replica == self->readable.replica)
+        fc_page_entry_verdict(page, self->entry_replica, &self->participant, &self->key_hash);
     else
-        put_restricted(view);
+        put_restricted(self);
 
     fc_buf_append(&page->path, path, strlen(path));
     if (abstract.text)
@@ -277,50 +277,50 @@ static void put_entry(struct entry_page *view, bool hidden)
     if (description->kind) {
         snprintf(address, sizeof address, "%s%s", page->catalogue, path);
         const struct fc_schema_org schema = {
-            .about = &view->document.about,
-            .provider = provider.len ? provider : view->member,
+            .about = &self->document.about,
+            .provider = provider.len ? provider : self->member,
             .by_member =
-                description->provider.names.count == 0 && fc_span_eq(provider, view->member),
+                description->provider.names.count == 0 && fc_span_eq(provider, self->member),
             .catalogue = page->catalogue,
             .address = address,
             .key = key,
-            .changed_ms = fc_entry_changed_ms(&times, view->readable.replica, &view->participant,
-                                              view->entry.version),
+            .changed_ms = fc_entry_changed_ms(&times, self->readable.replica, &self->participant,
+                                              self->entry.version),
         };
-        put_body(view, abstract, provider);
+        put_body(self, abstract, provider);
         fc_schema_org_put(&schema, &page->head);
         fc_markup(&page->main, page->words,
                   "<p><a href=\"%s/v1/participants/%s/entries/%s\">{document.title}</a></p>\n",
-                  page->root, participant_hex, fc_hex_of(&view->key_hash));
+                  page->root, participant_hex, fc_hex_of(&self->key_hash));
     }
     fc_markup(&page->main, NULL, "</article>\n");
 }
 
 void fc_page_entry(struct fc_http_call *call)
 {
-    struct entry_page view = {0};
+    struct entry_page self = {0};
     bool has_valid_path =
-        read_hash(call, "participant", &view.participant) && read_hash(call, "key", &view.key_hash);
+        read_hash(call, "participant", &self.participant) && read_hash(call, "key", &self.key_hash);
     if (has_valid_path &&
-        !fc_http_readable_for(call, &view.participant, &view.key_hash, &view.readable))
+        !fc_http_readable_for(call, &self.participant, &self.key_hash, &self.readable))
         return;
-    if (!has_valid_path || !find_entry(&view)) {
-        finish_entry_page(&view);
+    if (!has_valid_path || !find_entry(&self)) {
+        finish_entry_page(&self);
         fc_page_nowhere(call);
         return;
     }
-    if (redirect_to_offer(call, &view)) {
-        finish_entry_page(&view);
+    if (redirect_to_offer(call, &self)) {
+        finish_entry_page(&self);
         return;
     }
 
-    bool hidden = fc_replica_hidden(view.readable.replica, &view.participant, view.entry.version);
-    fc_page_begin(call, &view.page);
-    if (fc_restricted_is(view.entry.key))
-        view.page.unlisted = true;
+    bool hidden = fc_replica_hidden(self.readable.replica, &self.participant, self.entry.version);
+    fc_page_begin(call, &self.page);
+    if (fc_restricted_is(self.entry.key))
+        self.page.unlisted = true;
     else if (!hidden)
-        load_document(&view);
-    put_entry(&view, hidden);
-    fc_page_reply(&view.page, 200);
-    finish_entry_page(&view);
+        load_document(&self);
+    put_entry(&self, hidden);
+    fc_page_reply(&self.page, 200);
+    finish_entry_page(&self);
 }

@@ -60,7 +60,7 @@ static void unlink_waiter(struct fc_http_waiters *waiters, struct fc_http_waiter
     free_place(waiters, waiter);
 }
 
-/* Makes the long waits of clients that have disconnected due. Checks at most once per tick. */
+/* Ends the long waits of clients that have disconnected. Checks at most once per tick. */
 static void expire_disconnected(struct fc_http_waiters *waiters, uint64_t now_us)
 {
     struct pollfd sockets[FC_HTTP_WAITERS_MAX];

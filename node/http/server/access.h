@@ -14,7 +14,7 @@ enum fc_identity_state {
     FC_IDENTITY_INSECURE,   /* sent over plain HTTP */
     FC_IDENTITY_CROSS_SITE, /* a session's write without its CSRF token and origin */
     FC_IDENTITY_NEEDS_KEYS, /* the identity provider's keys must be fetched first */
-    FC_IDENTITY_FAILED,     /* an error on this node prevented the check */
+    FC_IDENTITY_FAILED,     /* an error prevented the check */
 };
 /* The result of checking a request's credentials. The caller is anonymous unless they are valid. */
 struct fc_identity {
