@@ -15,9 +15,8 @@
 #include "store/util/list.h"
 #include "store/util/thread.h"
 
-enum {
-    ACCEPT_RETRY_MS = 100
-}; /* delay before retrying accept() after running out of descriptors */
+/* The delay before retrying accept() after running out of descriptors. */
+enum { ACCEPT_RETRY_MS = 100 };
 
 struct accepted_socket {
     int fd;
