@@ -1,3 +1,5 @@
+/* The command `fedcat-sim reproduce`: repeats the runs of an archive in worker processes, and
+ * reports how their results differ. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -54,29 +56,24 @@ static const struct fc_option table[] = {
     FC_ARGUMENT(path, "missing argument: an archive of `fedcat-sim pack`"),
     {0}};
 
-/* -- comparing --------------------------------------------------------------------------------- */
-
-/* Comparison of archived results with those of a rerun. Each difference is appended to `out` as an
- * indented line. */
-
-static const char *const ignored[] = {"name",
-                                      "about",
-                                      "version",
-                                      "commit",
-                                      "command",
-                                      "set",
-                                      "sweep",
-                                      "scenario",
-                                      "warnings",
-                                      "undefined",
-                                      "measures.wall_us",
-                                      "measures.cpu_us",
-                                      "measures.events_per_s",
-                                      "measures.rss_bytes",
-                                      "measures.rss_bytes_per_node",
-                                      "expect.memory",
-                                      "expect.speed",
-                                      NULL};
+static const char *const ignored_paths[] = {"name",
+                                            "about",
+                                            "version",
+                                            "commit",
+                                            "command",
+                                            "set",
+                                            "sweep",
+                                            "scenario",
+                                            "warnings",
+                                            "undefined",
+                                            "measures.wall_us",
+                                            "measures.cpu_us",
+                                            "measures.events_per_s",
+                                            "measures.rss_bytes",
+                                            "measures.rss_bytes_per_node",
+                                            "expect.memory",
+                                            "expect.speed",
+                                            NULL};
 enum { PATH_SIZE = 256, SHOWN_LEN = 200 };
 
 /* Text from an archive must not control the terminal. */
@@ -99,8 +96,8 @@ static void put_difference(struct fc_buf *out, const char *what, struct fc_span 
     fc_buf_text(out, "\n");
 }
 
-static void compare_whole(const char *path, const struct fc_json_value *archived,
-                          const struct fc_json_value *rerun, struct fc_buf *out)
+static void compare_as_text(const char *path, const struct fc_json_value *archived,
+                            const struct fc_json_value *rerun, struct fc_buf *out)
 {
     const struct fc_json_value *values[] = {archived, rerun};
     struct fc_buf texts[2] = {{0}};
@@ -113,20 +110,22 @@ static void compare_whole(const char *path, const struct fc_json_value *archived
     fc_buf_finish(&texts[1]);
 }
 
-/* The recursion is no deeper than the rerun's summary. */
-static void compare(const char *path, const struct fc_json_value *archived, /* NOLINT(*recursion) */
-                    const struct fc_json_value *rerun, struct fc_buf *out)
+/* Compares objects member by member, and arrays of equal length item by item. The recursion is no
+ * deeper than the rerun's summary. */
+static void compare_values(const char *path,
+                           const struct fc_json_value *archived, /* NOLINT(*recursion) */
+                           const struct fc_json_value *rerun, struct fc_buf *out)
 {
     enum fc_json_kind kind = fc_json_kind(archived);
     char inner[PATH_SIZE];
-    if (fc_is_one_of(path, ignored))
+    if (fc_is_one_of(path, ignored_paths))
         return;
     if (kind == FC_JSON_OBJECT && fc_json_kind(rerun) == kind) {
         const struct fc_json_value *value;
         const char *key;
         for (void *cursor = NULL; (key = fc_json_next(archived, &cursor, &value));) {
             snprintf(inner, sizeof inner, "%.150s%s%.100s", path, path[0] ? "." : "", key);
-            compare(inner, value, fc_json_get(rerun, key), out);
+            compare_values(inner, value, fc_json_get(rerun, key), out);
         }
     } else if (fc_json_count(archived) > 0 && fc_json_count(archived) == fc_json_count(rerun)) {
         for (size_t i = 0; i < fc_json_count(archived); i++) {
@@ -135,10 +134,10 @@ static void compare(const char *path, const struct fc_json_value *archived, /* N
                 snprintf(inner, sizeof inner, "%.150s.%.100s", path, name);
             else
                 snprintf(inner, sizeof inner, "%.150s.%zu", path, i);
-            compare(inner, fc_json_at(archived, i), fc_json_at(rerun, i), out);
+            compare_values(inner, fc_json_at(archived, i), fc_json_at(rerun, i), out);
         }
     } else {
-        compare_whole(path, archived, rerun, out);
+        compare_as_text(path, archived, rerun, out);
     }
 }
 
@@ -149,8 +148,8 @@ static void compare_summaries(const struct fc_json_value *archived,
                               const struct fc_json_value *rerun, struct fc_buf *out)
 {
     if (!fc_json_get(archived, "trace"))
-        compare_whole("trace", NULL, fc_json_get(rerun, "trace"), out);
-    compare("", archived, rerun, out);
+        compare_as_text("trace", NULL, fc_json_get(rerun, "trace"), out);
+    compare_values("", archived, rerun, out);
 }
 
 /* Compares two CSV files, and shows the first line that differs. Ignores added columns. */
@@ -159,16 +158,20 @@ static void compare_tables(const char *name, struct fc_span archived, struct fc_
 {
     struct fc_span first[2] = {{0}};
     size_t differing = 0, first_line = 0;
-    bool wider = false;
+    bool has_new_columns = false;
     for (size_t line = 1; archived.len > 0 || rerun.len > 0; line++) {
-        struct fc_span old = fc_span_take(&archived, '\n'), new = fc_span_take(&rerun, '\n');
-        bool extended = new.len > old.len &&fc_span_begins(new, old) && new.data[old.len] == ',';
-        wider = line == 1 ? extended : wider;
-        if (fc_span_eq(old, new) || (wider && extended) || differing++ > 0)
+        struct fc_span archived_line = fc_span_take(&archived, '\n'),
+                       rerun_line = fc_span_take(&rerun, '\n');
+        bool extended = rerun_line.len > archived_line.len &&
+                        fc_span_begins(rerun_line, archived_line) &&
+                        rerun_line.data[archived_line.len] == ',';
+        has_new_columns = line == 1 ? extended : has_new_columns;
+        if (fc_span_eq(archived_line, rerun_line) || (has_new_columns && extended) ||
+            differing++ > 0)
             continue;
         first_line = line;
-        first[0] = old;
-        first[1] = new;
+        first[0] = archived_line;
+        first[1] = rerun_line;
     }
     if (differing == 0)
         return;
@@ -203,7 +206,8 @@ static bool compare_files(const struct fc_unpacked_results *unpacked, const stru
     return ok;
 }
 
-/* Release 0.4 wrote the per-node table without its last column, store_bytes. */
+/* Whether the rows have the archived checksum, with or without their last column: release 0.4 did
+ * not write store_bytes. */
 static bool has_checksum(struct fc_span rows, const char *archived)
 {
     struct fc_buf narrower = {0};
@@ -231,6 +235,7 @@ static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
         const char *text = fc_json_as_text(fc_json_at(vary, i));
         run.sets[run.set_count++] = text ? text : "";
     }
+
     enum fc_err err = fc_job_read(job, "nodes.csv", &nodes);
     fc_sweep_per_node(&run, fc_buf_span(&nodes), &header, &rows);
     bool ok = err == FC_OK ? !rows.failed || fc_fail_memory() : fc_fail_file("nodes.csv", err);
@@ -242,8 +247,9 @@ static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
     return ok;
 }
 
-static bool rerun(const struct fc_unpacked_results *unpacked, const struct fc_json_value *archived,
-                  const struct fc_scenario *scenario, struct fc_buf *differences)
+static bool rerun_and_compare(const struct fc_unpacked_results *unpacked,
+                              const struct fc_json_value *archived,
+                              const struct fc_scenario *scenario, struct fc_buf *differences)
 {
     const struct fc_json_value *sweep = fc_json_get(archived, "sweep");
     bool per_node = fc_json_get_text(sweep, "per_node") != NULL;
@@ -271,8 +277,8 @@ static bool read_seed(const char *row, uint64_t *seed)
     return ok || fc_fail("the archive is damaged: runs.jsonl has an invalid summary");
 }
 
-/* Writes the differences. */
-static int work(void *ctx, uint32_t index, FILE *out)
+/* Repeats one run, writes its differences to `out`, and returns the worker's exit status. */
+static int reproduce_run(void *ctx, uint32_t index, FILE *out)
 {
     const struct fc_unpacked_results *unpacked = &((const struct input *)ctx)->unpacked;
     const char *row = unpacked->rows[index];
@@ -281,7 +287,7 @@ static int work(void *ctx, uint32_t index, FILE *out)
     struct fc_buf differences = {0};
     bool ok = fc_unpacked_scenario(unpacked, index, &scenario) && read_seed(row, &scenario.seed) &&
               (fc_json_parse(fc_span_str(row), &archived, NULL) == FC_OK || fc_fail_memory()) &&
-              rerun(unpacked, archived, &scenario, &differences);
+              rerun_and_compare(unpacked, archived, &scenario, &differences);
     if (ok && differences.len > 0)
         fprintf(out, "run %u (%s, seed %" PRIu64 ") differs:\n%.*s", index + 1,
                 fc_unpacked_scenario_name(unpacked, index), scenario.seed, (int)differences.len,
@@ -294,7 +300,7 @@ static int work(void *ctx, uint32_t index, FILE *out)
 
 /* -- all runs --------------------------------------------------------------------------------- */
 
-static bool done(void *ctx, uint32_t index, struct fc_span differences, int status)
+static bool on_run_done(void *ctx, uint32_t index, struct fc_span differences, int status)
 {
     struct input *input = ctx;
     if (status == 0 && differences.len == 0) {
@@ -316,6 +322,7 @@ static void progress(void *ctx, uint32_t count, double elapsed_s)
     fc_eta_show(&((struct input *)ctx)->progress, count, elapsed_s);
 }
 
+/* Returns whether all runs are known to come from this very build. */
 static bool print_builds(const struct fc_unpacked_results *unpacked)
 {
     const struct fc_json_value *builds = fc_json_get(unpacked->manifest, "builds");
@@ -362,12 +369,13 @@ static int reproduce(struct input *input, bool temporary)
                       input->path);
         return FC_EXIT_FAILED;
     }
+
     bool same_build = print_builds(unpacked);
     struct fc_batch batch = {.count = unpacked->row_count,
                              .workers = (uint32_t)input->workers,
                              .ctx = input,
-                             .work = work,
-                             .done = done,
+                             .work = reproduce_run,
+                             .done = on_run_done,
                              .progress = progress};
     input->progress = (struct fc_eta){.out = input->quiet ? NULL : stderr,
                                       .terminal = isatty(STDERR_FILENO),
@@ -380,6 +388,7 @@ static int reproduce(struct input *input, bool temporary)
     fc_eta_clear(&input->progress);
     if (err != FC_OK)
         (void)fc_fail("%s", fc_err_text(err));
+
     uint32_t skipped = batch.count - input->identical - input->different;
     printf("%u of %u runs identical, %u different, %u not repeated\n", input->identical,
            batch.count, input->different, skipped);
@@ -389,11 +398,11 @@ static int reproduce(struct input *input, bool temporary)
     return same_build ? EXIT_DIFFERENT : EXIT_DIFFERENT_BUILD;
 }
 
-/* The folder with the archive's content; NULL with a message. */
+/* Returns the folder with the archive's content, or NULL after printing an error. */
 static const char *unpack(const struct input *input, struct fc_scratch *scratch)
 {
-    struct stat about;
-    if (stat(input->path, &about) == 0 && S_ISDIR(about.st_mode))
+    struct stat info;
+    if (stat(input->path, &info) == 0 && S_ISDIR(info.st_mode))
         return !input->keep || fc_fail("%s is unpacked already; leave out --keep", input->path)
                    ? input->path
                    : NULL;

@@ -20,7 +20,8 @@ struct runner {
     uint32_t *jobs; /* the numbers of the runs to do */
     uint32_t job_count, finished, failed, last_resumed;
     FILE *rows, *per_node;
-    bool has_scenario, has_node_header; /* in those files */
+    /* the files have the base scenario, and a header, already */
+    bool has_scenario, has_node_header;
     bool write_failed;
     struct fc_summary summary;         /* the latest */
     struct fc_summary_columns columns; /* with --csv */
@@ -92,7 +93,7 @@ static int run_scenario(const struct runner *runner, const struct fc_sweep_run *
     return job.status;
 }
 
-static int work(void *ctx, uint32_t index, FILE *out)
+static int run_in_worker(void *ctx, uint32_t index, FILE *out)
 {
     const struct runner *runner = ctx;
     struct fc_cli_choice choice = *runner->choice;
@@ -116,20 +117,21 @@ static int work(void *ctx, uint32_t index, FILE *out)
 /* -- output ----------------------------------------------------------------------------------- */
 
 /* Flushes, so that a finished run survives the end of the process. */
-static bool put(FILE *file, const char *path, struct fc_span text)
+static bool write_and_flush(FILE *file, const char *path, struct fc_span text)
 {
     return ((text.len == 0 || fwrite(text.data, 1, text.len, file) == text.len) &&
             fflush(file) == 0) ||
            fc_fail_file(path ? path : "standard output", FC_E_IO);
 }
 
+/* Includes the line break. Returns 0 if there is no complete line. */
 static size_t first_line_len(struct fc_span text)
 {
     const uint8_t *end = text.len > 0 ? memchr(text.data, '\n', text.len) : NULL;
     return end ? (size_t)(end - text.data) + 1 : 0;
 }
 
-/* The base scenario, unless the line would be too long to be read again. */
+/* Adds the base scenario to a row, unless the line would become too long to be read again. */
 static void add_scenario(const struct fc_sweep *sweep, struct fc_buf *line)
 {
     struct fc_buf yaml = {0}, value = {0};
@@ -155,8 +157,9 @@ static bool write_row(struct runner *runner, struct fc_span json)
     if (!runner->options->csv && !runner->has_scenario)
         add_scenario(runner->sweep, &line);
     runner->has_scenario = true;
-    bool ok = line.failed ? fc_fail_memory()
-                          : put(runner->rows, runner->options->paths.rows, fc_buf_span(&line));
+    bool ok = line.failed
+                  ? fc_fail_memory()
+                  : write_and_flush(runner->rows, runner->options->paths.rows, fc_buf_span(&line));
     fc_buf_finish(&line);
     return ok;
 }
@@ -167,8 +170,8 @@ static bool write_per_node(struct runner *runner, struct fc_span table)
     size_t skipped =
         runner->has_node_header || runner->sweep->shard > 1 ? first_line_len(table) : 0;
     runner->has_node_header = true;
-    return put(runner->per_node, runner->options->paths.per_node,
-               fc_span(table.data + skipped, table.len - skipped));
+    return write_and_flush(runner->per_node, runner->options->paths.per_node,
+                           fc_span(table.data + skipped, table.len - skipped));
 }
 
 /* Counts the summary that was parsed last. */
@@ -186,7 +189,9 @@ static bool count_run(struct runner *runner, uint32_t number)
     return true;
 }
 
-static bool done(void *ctx, uint32_t index, struct fc_span output, int status)
+/* Stores a worker's output. Returns false to stop the sweep: after a write error, or a run that was
+ * invalid. */
+static bool on_run_done(void *ctx, uint32_t index, struct fc_span output, int status)
 {
     struct runner *runner = ctx;
     size_t len = first_line_len(output);
@@ -199,6 +204,7 @@ static bool done(void *ctx, uint32_t index, struct fc_span output, int status)
             (void)fc_fail("run %u was killed by signal %d", runner->jobs[index], -status);
         return status != FC_EXIT_USAGE;
     }
+
     /* The row comes last, because it marks the run as done. */
     runner->write_failed =
         (runner->per_node &&
@@ -229,10 +235,12 @@ static bool open_outputs(struct runner *runner)
         runner->rows = stdout;
     if (!options->csv || runner->sweep->shard > 1)
         return true;
+
     struct fc_buf header = {0};
     fc_summary_write_csv_header(&runner->columns, &header);
-    bool ok = header.failed ? fc_fail_memory()
-                            : put(runner->rows, options->paths.rows, fc_buf_span(&header));
+    bool ok = header.failed
+                  ? fc_fail_memory()
+                  : write_and_flush(runner->rows, options->paths.rows, fc_buf_span(&header));
     fc_buf_finish(&header);
     return ok;
 }
@@ -266,6 +274,7 @@ static bool prepare(struct runner *runner)
     runner->table = fc_means_create(sweep->runs / sweep->seed_count, sweep->seed_count);
     if (!runner->resumed || !runner->jobs || !runner->table)
         return fc_fail_memory();
+
     if (options->csv && !fc_sweep_columns(sweep, &runner->columns))
         return false;
     if (paths->results && !fc_sweep_claim_folder(sweep, paths->results))
@@ -293,14 +302,15 @@ static bool run_all(struct runner *runner)
     struct fc_batch batch = {.count = runner->job_count,
                              .workers = (uint32_t)runner->options->workers,
                              .ctx = runner,
-                             .work = work,
-                             .done = done,
+                             .work = run_in_worker,
+                             .done = on_run_done,
                              .progress = progress};
     uint32_t ran;
     bool ok = open_outputs(runner);
     runner->write_failed = !ok;
     enum fc_err err = ok ? fc_batch_run(&batch, &ran) : FC_OK;
     fc_eta_clear(&runner->progress);
+
     ok = close_output(runner, runner->rows, paths->rows) && !runner->write_failed;
     ok = close_output(runner, runner->per_node, paths->per_node) && ok;
     if (ok && runner->job_count > 0 && runner->jobs[0] < runner->last_resumed)
