@@ -165,9 +165,12 @@ static void compare_tables(const char *name, struct fc_span archived, struct fc_
         bool extended = rerun_line.len > archived_line.len &&
                         fc_span_begins(rerun_line, archived_line) &&
                         rerun_line.data[archived_line.len] == ',';
-        has_new_columns = line == 1 ? extended : has_new_columns;
-        if (fc_span_eq(archived_line, rerun_line) || (has_new_columns && extended) ||
-            differing++ > 0)
+        if (line == 1)
+            has_new_columns = extended;
+        if (fc_span_eq(archived_line, rerun_line) || (has_new_columns && extended))
+            continue;
+        differing++;
+        if (differing > 1)
             continue;
         first_line = line;
         first[0] = archived_line;
@@ -196,8 +199,10 @@ static bool compare_files(const struct fc_unpacked_results *unpacked, const stru
         enum fc_err err = fc_job_read(job, base + 1, &rerun);
         if (err == FC_E_MISSING && !fc_results_columns(base + 1))
             continue; /* a table of the author's own */
-        ok = (err == FC_OK || err == FC_E_MISSING || fc_fail_file(name, err)) &&
-             fc_unpacked_read(unpacked, name, &archived);
+        if (err != FC_OK && err != FC_E_MISSING)
+            ok = fc_fail_file(name, err);
+        else
+            ok = fc_unpacked_read(unpacked, name, &archived);
         if (ok)
             compare_tables(name, fc_buf_span(&archived), fc_buf_span(&rerun), out);
         fc_buf_finish(&archived);
@@ -238,8 +243,12 @@ static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
 
     enum fc_err err = fc_job_read(job, "nodes.csv", &nodes);
     fc_sweep_per_node(&run, fc_buf_span(&nodes), &header, &rows);
-    bool ok = err == FC_OK ? !rows.failed || fc_fail_memory() : fc_fail_file("nodes.csv", err);
-    if (ok && !has_checksum(fc_buf_span(&rows), fc_json_get_text(sweep, "per_node")))
+    bool ok = true;
+    if (err != FC_OK)
+        ok = fc_fail_file("nodes.csv", err);
+    else if (rows.failed)
+        ok = fc_fail_memory();
+    else if (!has_checksum(fc_buf_span(&rows), fc_json_get_text(sweep, "per_node")))
         fc_buf_text(out, "  the per-node table has a different checksum\n");
     fc_buf_finish(&nodes);
     fc_buf_finish(&header);
@@ -256,16 +265,22 @@ static bool rerun_and_compare(const struct fc_unpacked_results *unpacked,
     struct fc_run_config config = {.scenario = scenario};
     struct fc_json_value *summary = NULL;
     struct fc_job job;
-    bool ok =
-        fc_job_run(config, per_node || !sweep, &job) &&
-        (fc_json_parse(fc_buf_span(&job.summary), &summary, NULL) == FC_OK || fc_fail_memory());
+    bool ok = fc_job_run(config, per_node || !sweep, &job);
+    if (ok && fc_json_parse(fc_buf_span(&job.summary), &summary, NULL) != FC_OK)
+        ok = fc_fail_memory();
+
     if (ok)
         compare_summaries(archived, summary, differences);
-    ok = ok && (sweep || compare_files(unpacked, &job, differences)) &&
-         (!per_node || compare_per_node(sweep, scenario->seed, &job, differences));
+    if (ok && !sweep)
+        ok = compare_files(unpacked, &job, differences);
+    if (ok && per_node)
+        ok = compare_per_node(sweep, scenario->seed, &job, differences);
+
     fc_json_free(summary);
     fc_job_finish(&job);
-    return ok && (!differences->failed || fc_fail_memory());
+    if (ok && differences->failed)
+        return fc_fail_memory();
+    return ok;
 }
 
 static bool read_seed(const char *row, uint64_t *seed)
@@ -285,9 +300,11 @@ static int reproduce_run(void *ctx, uint32_t index, FILE *out)
     struct fc_json_value *archived = NULL;
     struct fc_scenario scenario;
     struct fc_buf differences = {0};
-    bool ok = fc_unpacked_scenario(unpacked, index, &scenario) && read_seed(row, &scenario.seed) &&
-              (fc_json_parse(fc_span_str(row), &archived, NULL) == FC_OK || fc_fail_memory()) &&
-              rerun_and_compare(unpacked, archived, &scenario, &differences);
+    bool ok = fc_unpacked_scenario(unpacked, index, &scenario) && read_seed(row, &scenario.seed);
+    if (ok && fc_json_parse(fc_span_str(row), &archived, NULL) != FC_OK)
+        ok = fc_fail_memory();
+    if (ok)
+        ok = rerun_and_compare(unpacked, archived, &scenario, &differences);
     if (ok && differences.len > 0)
         fprintf(out, "run %u (%s, seed %" PRIu64 ") differs:\n%.*s", index + 1,
                 fc_unpacked_scenario_name(unpacked, index), scenario.seed, (int)differences.len,
@@ -337,10 +354,8 @@ static bool print_builds(const struct fc_unpacked_results *unpacked)
         same = same && strcmp(text, own) == 0;
         printf("archived build: %s\n", text);
     }
-    printf("this build:     %s (%s)\n", own,
-           !known ? "cannot be compared"
-           : same ? "the same"
-                  : "different");
+    const char *verdict = same ? "the same" : "different";
+    printf("this build:     %s (%s)\n", own, known ? verdict : "cannot be compared");
     return known && same;
 }
 
@@ -402,13 +417,18 @@ static int reproduce(struct input *input, bool temporary)
 static const char *unpack(const struct input *input, struct fc_scratch *scratch)
 {
     struct stat info;
-    if (stat(input->path, &info) == 0 && S_ISDIR(info.st_mode))
-        return !input->keep || fc_fail("%s is unpacked already; leave out --keep", input->path)
-                   ? input->path
-                   : NULL;
-    enum fc_err err = !input->keep                    ? fc_scratch_create(scratch)
-                      : mkdir(input->keep, 0777) == 0 ? FC_OK
-                                                      : FC_E_IO;
+    if (stat(input->path, &info) == 0 && S_ISDIR(info.st_mode)) {
+        if (!input->keep)
+            return input->path;
+        (void)fc_fail("%s is unpacked already; leave out --keep", input->path);
+        return NULL;
+    }
+
+    enum fc_err err = FC_OK;
+    if (!input->keep)
+        err = fc_scratch_create(scratch);
+    else if (mkdir(input->keep, 0777) != 0)
+        err = FC_E_IO;
     if (err != FC_OK) {
         (void)fc_fail_file(input->keep ? input->keep : "a temporary folder", err);
         return NULL;
@@ -426,9 +446,9 @@ int fc_cmd_reproduce(int argc, char **argv)
         return FC_EXIT_USAGE;
     unsetenv("FEDCAT_MODULE_PATH"); /* the archive names all that it needs */
     const char *folder = unpack(&input, &scratch);
-    int status = folder && fc_unpacked_open(folder, &input.unpacked)
-                     ? reproduce(&input, scratch.path != NULL)
-                     : FC_EXIT_FAILED;
+    int status = FC_EXIT_FAILED;
+    if (folder && fc_unpacked_open(folder, &input.unpacked))
+        status = reproduce(&input, scratch.path != NULL);
     fc_unpacked_finish(&input.unpacked);
     fc_scratch_destroy(&scratch);
     return status;

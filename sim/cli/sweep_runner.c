@@ -47,17 +47,23 @@ static bool send_results(const struct runner *runner, const struct fc_sweep_run 
                          struct fc_scenario *scenario, struct fc_job *job, FILE *out)
 {
     struct fc_buf nodes = {0}, header = {0}, rows = {0}, member = {0};
-    enum fc_err err =
-        runner->options->paths.per_node ? fc_job_read(job, "nodes.csv", &nodes) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (runner->options->paths.per_node)
+        err = fc_job_read(job, "nodes.csv", &nodes);
     if (nodes.len > 0)
         fc_sweep_per_node(run, fc_buf_span(&nodes), &header, &rows);
-    bool ok = (err == FC_OK || fc_fail_file("nodes.csv", err)) &&
-              fc_sweep_describe(runner->sweep, run, scenario, fc_buf_span(&rows), &member);
+
+    bool ok;
+    if (err == FC_OK)
+        ok = fc_sweep_describe(runner->sweep, run, scenario, fc_buf_span(&rows), &member);
+    else
+        ok = fc_fail_file("nodes.csv", err);
     if (ok) {
         add_member(&job->summary, "sweep", fc_buf_span(&member));
         fc_buf_put(&job->summary, fc_buf_span(&header));
         fc_buf_put(&job->summary, fc_buf_span(&rows));
-        ok = (!job->summary.failed && !rows.failed) || fc_fail_memory();
+        if (job->summary.failed || rows.failed)
+            ok = fc_fail_memory();
     }
     ok = ok && fwrite(job->summary.data, 1, job->summary.len, out) == job->summary.len;
     fc_buf_finish(&nodes);
@@ -102,13 +108,19 @@ static int run_in_worker(void *ctx, uint32_t index, FILE *out)
     fc_sweep_run(runner->sweep, runner->jobs[index], &run);
     if (!fc_sweep_scenario(runner->sweep, &run, &scenario))
         return FC_EXIT_USAGE;
+
+    /* The summary records the command for this run alone: the user's --set, then the varied values.
+     */
+    int status = FC_EXIT_FAILED;
     choice.seed = NULL;
     choice.sets = calloc(choice.set_count + run.set_count + 1u, sizeof *choice.sets);
-    for (uint32_t i = 0; choice.sets && i < choice.set_count; i++)
-        choice.sets[i] = runner->choice->sets[i];
-    for (uint32_t i = 0; choice.sets && i < run.set_count; i++)
-        choice.sets[choice.set_count++] = run.sets[i];
-    int status = choice.sets ? run_scenario(runner, &run, &scenario, &choice, out) : FC_EXIT_FAILED;
+    if (choice.sets) {
+        for (uint32_t i = 0; i < choice.set_count; i++)
+            choice.sets[i] = runner->choice->sets[i];
+        for (uint32_t i = 0; i < run.set_count; i++)
+            choice.sets[choice.set_count++] = run.sets[i];
+        status = run_scenario(runner, &run, &scenario, &choice, out);
+    }
     fc_cli_choice_finish(&choice);
     fc_scenario_finish(&scenario);
     return status;
@@ -119,9 +131,17 @@ static int run_in_worker(void *ctx, uint32_t index, FILE *out)
 /* Flushes, so that a finished run survives the end of the process. */
 static bool write_and_flush(FILE *file, const char *path, struct fc_span text)
 {
-    return ((text.len == 0 || fwrite(text.data, 1, text.len, file) == text.len) &&
-            fflush(file) == 0) ||
-           fc_fail_file(path ? path : "standard output", FC_E_IO);
+    bool written = text.len == 0 || fwrite(text.data, 1, text.len, file) == text.len;
+    if (!written || fflush(file) != 0)
+        return fc_fail_file(path ? path : "standard output", FC_E_IO);
+    return true;
+}
+
+static bool write_to_rows(const struct runner *runner, const struct fc_buf *line)
+{
+    if (line->failed)
+        return fc_fail_memory();
+    return write_and_flush(runner->rows, runner->options->paths.rows, fc_buf_span(line));
 }
 
 /* Includes the line break. Returns 0 if there is no complete line. */
@@ -157,9 +177,7 @@ static bool write_row(struct runner *runner, struct fc_span json)
     if (!runner->options->csv && !runner->has_scenario)
         add_scenario(runner->sweep, &line);
     runner->has_scenario = true;
-    bool ok = line.failed
-                  ? fc_fail_memory()
-                  : write_and_flush(runner->rows, runner->options->paths.rows, fc_buf_span(&line));
+    bool ok = write_to_rows(runner, &line);
     fc_buf_finish(&line);
     return ok;
 }
@@ -178,7 +196,8 @@ static bool write_per_node(struct runner *runner, struct fc_span table)
 static bool count_run(struct runner *runner, uint32_t number)
 {
     runner->finished++;
-    runner->failed += !fc_run_passed(&runner->summary);
+    if (!fc_run_passed(&runner->summary))
+        runner->failed++;
     if (!fc_means_add(runner->table, number, &runner->summary))
         return fc_fail_memory();
     if (runner->summary.failure[0] != 0) {
@@ -206,11 +225,15 @@ static bool on_run_done(void *ctx, uint32_t index, struct fc_span output, int st
     }
 
     /* The row comes last, because it marks the run as done. */
-    runner->write_failed =
-        (runner->per_node &&
-         !write_per_node(runner, fc_span(output.data + len, output.len - len))) ||
-        (runner->rows && !write_row(runner, json)) || !count_run(runner, runner->jobs[index]);
-    return !runner->write_failed;
+    bool ok = true;
+    if (runner->per_node)
+        ok = write_per_node(runner, fc_span(output.data + len, output.len - len));
+    if (ok && runner->rows)
+        ok = write_row(runner, json);
+    if (ok)
+        ok = count_run(runner, runner->jobs[index]);
+    runner->write_failed = !ok;
+    return ok;
 }
 
 static void progress(void *ctx, uint32_t count, double elapsed_s)
@@ -220,8 +243,13 @@ static void progress(void *ctx, uint32_t count, double elapsed_s)
 
 static bool open_output(const struct runner *runner, const char *path, FILE **file)
 {
-    *file = path ? fopen(path, runner->options->resume ? "ae" : "we") : NULL;
-    return !path || *file || fc_fail_file(path, FC_E_IO);
+    *file = NULL;
+    if (!path)
+        return true;
+    *file = fopen(path, runner->options->resume ? "ae" : "we");
+    if (!*file)
+        return fc_fail_file(path, FC_E_IO);
+    return true;
 }
 
 static bool open_outputs(struct runner *runner)
@@ -238,17 +266,18 @@ static bool open_outputs(struct runner *runner)
 
     struct fc_buf header = {0};
     fc_summary_write_csv_header(&runner->columns, &header);
-    bool ok = header.failed
-                  ? fc_fail_memory()
-                  : write_and_flush(runner->rows, options->paths.rows, fc_buf_span(&header));
+    bool ok = write_to_rows(runner, &header);
     fc_buf_finish(&header);
     return ok;
 }
 
 static bool close_output(const struct runner *runner, FILE *file, const char *path)
 {
-    return !file || file == stdout || fclose(file) == 0 ||
-           (!runner->write_failed && fc_fail_file(path, FC_E_IO));
+    if (!file || file == stdout || fclose(file) == 0)
+        return true;
+    if (runner->write_failed)
+        return false; /* reported already */
+    return fc_fail_file(path, FC_E_IO);
 }
 
 /* -- all runs --------------------------------------------------------------------------------- */
@@ -279,10 +308,14 @@ static bool prepare(struct runner *runner)
         return false;
     if (paths->results && !fc_sweep_claim_folder(sweep, paths->results))
         return false;
-    if (options->resume && (!fc_sweep_recover(sweep, paths) ||
-                            (access(paths->rows, F_OK) == 0 &&
-                             !fc_rows_read(paths->rows, false, count_resumed, runner))))
-        return false;
+    if (options->resume) {
+        if (!fc_sweep_recover(sweep, paths))
+            return false;
+        if (access(paths->rows, F_OK) == 0 &&
+            !fc_rows_read(paths->rows, false, count_resumed, runner))
+            return false;
+    }
+
     for (uint32_t number = 1; number <= sweep->runs; number++)
         if (fc_sweep_in_shard(sweep, number) && !runner->resumed[number])
             runner->jobs[runner->job_count++] = number;
@@ -308,14 +341,18 @@ static bool run_all(struct runner *runner)
     uint32_t ran;
     bool ok = open_outputs(runner);
     runner->write_failed = !ok;
-    enum fc_err err = ok ? fc_batch_run(&batch, &ran) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (ok)
+        err = fc_batch_run(&batch, &ran);
     fc_eta_clear(&runner->progress);
 
     ok = close_output(runner, runner->rows, paths->rows) && !runner->write_failed;
     ok = close_output(runner, runner->per_node, paths->per_node) && ok;
     if (ok && runner->job_count > 0 && runner->jobs[0] < runner->last_resumed)
         ok = fc_sweep_recover(runner->sweep, paths); /* gaps were filled: restore the order */
-    return ok && (err == FC_OK || fc_fail("%s", fc_err_text(err)));
+    if (ok && err != FC_OK)
+        return fc_fail("%s", fc_err_text(err));
+    return ok;
 }
 
 static void print_outcome(const struct runner *runner)
