@@ -334,7 +334,7 @@ static bool on_run_done(void *ctx, uint32_t index, struct fc_span differences, i
     return fwrite(differences.data, 1, differences.len, stdout) == differences.len;
 }
 
-static void progress(void *ctx, uint32_t count, double elapsed_s)
+static void on_progress(void *ctx, uint32_t count, double elapsed_s)
 {
     fc_eta_show(&((struct input *)ctx)->progress, count, elapsed_s);
 }
@@ -391,7 +391,7 @@ static int reproduce(struct input *input, bool temporary)
                              .ctx = input,
                              .work = reproduce_run,
                              .done = on_run_done,
-                             .progress = progress};
+                             .progress = on_progress};
     input->progress = (struct fc_eta){.out = input->quiet ? NULL : stderr,
                                       .terminal = isatty(STDERR_FILENO),
                                       .total = batch.count};

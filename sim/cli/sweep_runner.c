@@ -236,7 +236,7 @@ static bool on_run_done(void *ctx, uint32_t index, struct fc_span output, int st
     return ok;
 }
 
-static void progress(void *ctx, uint32_t count, double elapsed_s)
+static void on_progress(void *ctx, uint32_t count, double elapsed_s)
 {
     fc_eta_show(&((struct runner *)ctx)->progress, count, elapsed_s);
 }
@@ -337,7 +337,7 @@ static bool run_all(struct runner *runner)
                              .ctx = runner,
                              .work = run_in_worker,
                              .done = on_run_done,
-                             .progress = progress};
+                             .progress = on_progress};
     uint32_t ran;
     bool ok = open_outputs(runner);
     runner->write_failed = !ok;
