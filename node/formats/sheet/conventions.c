@@ -1,0 +1,119 @@
+/* Parses the dates and numbers in cells under both conventions (day or month first, decimal point
+ * or comma), and chooses between the results. */
+#include <stdlib.h>
+
+#include "node/formats/sheet/service.h"
+#include "store/util/date.h"
+
+enum { BOTH_CONVENTIONS = FC_FIRST_READING | FC_SECOND_READING };
+
+unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
+                           char out[2][FC_LOCAL_BYTES])
+{
+    enum fc_sheet_value_type type = fc_sheet_fields[column->field].type;
+    unsigned valid = 0;
+    char amount[FC_LOCAL_BYTES];
+    if (type == FC_VALUE_PRICE && fc_sheet_split_price(text, amount)[0])
+        text = amount;
+    for (unsigned i = 0; i < 2; i++) {
+        const bool is_second = i == 1; /* month first, or a decimal comma */
+        char currency[4];
+        bool parsed = false;
+        if (type == FC_VALUE_DATE)
+            parsed = fc_local_date(text, is_second, language, out[i]);
+        else if (type == FC_VALUE_BYTES)
+            parsed = fc_local_bytes(text, is_second, column->note, out[i]);
+        else if (type == FC_VALUE_PRICE)
+            parsed = fc_local_price(text, is_second, out[i], currency);
+        if (parsed)
+            valid |= is_second ? FC_SECOND_READING : FC_FIRST_READING;
+    }
+    return valid;
+}
+
+const char *fc_sheet_normal(enum fc_sheet_field_id field, const struct fc_sheet_column *column,
+                            const char *item, char out[FC_LOCAL_BYTES])
+{
+    const struct fc_heading bare = {.field = field};
+    char values[2][FC_LOCAL_BYTES];
+    const unsigned valid = fc_sheet_readings(column ? &column->about : &bare, "", item, values);
+    if (!valid)
+        return fc_local_plain(item, out);
+    const bool prefers_second = column && column->reading == FC_SECOND_READING;
+    const bool is_second =
+        valid == FC_SECOND_READING || (valid == BOTH_CONVENTIONS && prefers_second);
+    const char *value = is_second ? values[1] : values[0];
+
+    /* A time without a zone may pass through a date cell, which rounds it and drops midnight. */
+    const char *time_part = strchr(value, 'T');
+    uint64_t time_ms;
+    if (time_part && fc_time_read(value, &time_ms) && !strpbrk(time_part, "Z+-")) {
+        fc_time_text((int64_t)(time_ms + 500) / 1000, out);
+        const bool is_midnight = strstr(out, "T00:00:00") != NULL;
+        out[is_midnight ? strlen("2026-03-01") : strlen("2026-03-01T12:00:00")] = '\0';
+    } else {
+        memcpy(out, value, strlen(value) + 1);
+    }
+    return out;
+}
+
+/* A date cell that has lost its format shows a number of five digits. */
+static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                        char out[FC_LOCAL_BYTES])
+{
+    double serial = strtod(cell->text, NULL);
+    return cell->kind == FC_CELL_NUMBER && serial >= 10000 && serial < 80000 &&
+           fc_serial_date(serial, reading->book.epoch_1904, out);
+}
+
+/* Returns the convention that a date or number in the cell must follow, or 0 if either will do.
+ * Numeric cells always have a decimal point. */
+static unsigned required_convention(const struct fc_sheet_reading *reading,
+                                    const struct fc_sheet_cell *cell, bool is_date)
+{
+    const bool is_date_column = fc_sheet_fields[cell->column->about.field].type == FC_VALUE_DATE;
+    if (is_date && !is_date_column)
+        return (unsigned)reading->options->dates;
+    return cell->kind == FC_CELL_NUMBER && !is_date ? FC_FIRST_READING : cell->column->reading;
+}
+
+const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                               enum fc_sheet_field_id field, const char *text)
+{
+    const bool is_date = fc_sheet_fields[field].type == FC_VALUE_DATE;
+    char values[2][FC_LOCAL_BYTES], unpadded[32];
+    const struct fc_sheet_column *column = cell->column;
+    (void)snprintf(unpadded, sizeof unpadded, "%.15g", strtod(cell->text, NULL));
+    struct fc_heading heading = column->about;
+    heading.field = field;
+    if (fc_local_is_size_unit(fc_sheet_unit_of(reading, cell)))
+        (void)snprintf(heading.note, sizeof heading.note, "%s", fc_sheet_unit_of(reading, cell));
+    unsigned valid = fc_sheet_readings(&heading, fc_sheet_layout_of(reading, cell->row)->language,
+                                       cell->kind == FC_CELL_NUMBER ? unpadded : text, values);
+    if (is_date && !valid && read_serial(reading, cell, values[0]))
+        return fc_sheet_copy(&reading->model, fc_span_str(values[0]));
+
+    unsigned required = required_convention(reading, cell, is_date);
+    if (required)
+        valid &= required;
+    if (valid == 0 && is_date)
+        fc_sheet_report(reading, cell, "invalid_date", false,
+                        "\"%.60s\" is not a valid date: write it like 2026-03-31", text);
+    else if (valid == 0)
+        fc_sheet_report(reading, cell, "invalid_number", false,
+                        "\"%.60s\" is not a valid number: write it like %s", text,
+                        field == FC_COL_SIZE ? "1500000 or 1.5 MB"
+                                             : "12.50, 0, 250 EUR/month or \"on request\"; a sum "
+                                               "of prices goes in \"Other plans\"");
+    else if (valid == BOTH_CONVENTIONS && strcmp(values[0], values[1]) != 0)
+        fc_sheet_report(reading, cell, is_date ? "ambiguous_date" : "ambiguous_number", false,
+                        "\"%s\" is ambiguous: it can mean %s or %s. Write it %s", text, values[0],
+                        values[1],
+                        is_date ? "like that, or specify --dates dmy or --dates mdy"
+                                : "with another number of decimals, or specify --decimal point or "
+                                  "--decimal comma");
+    else
+        return fc_sheet_copy(&reading->model,
+                             fc_span_str(valid == FC_SECOND_READING ? values[1] : values[0]));
+    return NULL;
+}

@@ -1,0 +1,106 @@
+/* Converts one item of a cell to an RDF value, according to the type of its field. */
+
+#include "node/formats/sheet/service.h"
+#include "node/formats/sheet/urls.h"
+#include "node/formats/sheet/values.h"
+#include "store/model/document/text.h"
+#include "store/rdf/graph/names.h"
+
+#define PREFERRED_LABEL "http://www.w3.org/2004/02/skos/core#prefLabel"
+#define LABEL           "http://www.w3.org/2000/01/rdf-schema#label"
+
+/* Reads a URL or an email address, from the cell's hyperlink if the text is only a caption. Returns
+ * NULL after reporting an error. */
+static const char *read_address(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                                const char *item, bool is_email)
+{
+    const char *(*convert)(struct fc_sheet_model *, const char *) =
+        is_email ? fc_sheet_parse_email : fc_sheet_url;
+    const char *iri = convert(&reading->model, item);
+    if (!iri && cell->link[0])
+        iri = convert(&reading->model, cell->link);
+    if (!iri)
+        fc_sheet_report(reading, cell, is_email ? "invalid_email" : "invalid_url", false,
+                        "\"%.80s\" is not %s", item,
+                        is_email ? "an email address: write it like data@example.org"
+                                 : "a URL: write it in full, like https://example.org/data");
+    return iri;
+}
+
+/* Makes the node for an agent, a place, a theme or a code. Its IRI comes from the field's list,
+ * from the item if that is a URL, or from the cell's hyperlink. */
+static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
+                                             const struct fc_sheet_field *field,
+                                             const struct fc_sheet_cell *cell, const char *item)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const char *name = NULL, *iri = fc_sheet_listed_iri(model, field, item, &name);
+    if (!iri && !strchr(item, ' '))
+        iri = fc_sheet_url(model, item);
+    bool is_identified = iri != NULL; /* the item itself gave the IRI */
+    if (!iri && cell->link[0] && strcmp(item, cell->text) == 0)
+        iri = fc_sheet_url(model, cell->link);
+    if (!iri && !name && field->examples)
+        fc_sheet_report(reading, cell, "unknown_value", true,
+                        "\"%.80s\" is not in the list for this column and is kept as text: use a "
+                        "value such as %s, or a URL",
+                        item, field->examples);
+
+    /* DCAT-AP's shapes require agents and concepts to have a name, so one without a name gets no
+     * class. Nor does a link to the offer itself. */
+    bool is_agent = field->type == FC_VALUE_AGENT;
+    bool is_concept =
+        field->property.range && strcmp(fc_iri_local(field->property.range), "Concept") == 0;
+    bool is_bare_link = (iri && strcmp(iri, model->subject->iri) == 0) ||
+                        (is_identified && !name && (is_agent || is_concept));
+    struct fc_sheet_node *node =
+        fc_sheet_node(model, iri, is_bare_link ? NULL : field->property.range);
+    if (is_bare_link || (is_identified && !is_concept))
+        return node;
+
+    const char *predicate = LABEL;
+    if (is_agent)
+        predicate = FC_FOAF "name";
+    else if (is_concept || field->type == FC_VALUE_PLACE)
+        predicate = PREFERRED_LABEL;
+    fc_sheet_add(model, node, predicate,
+                 fc_sheet_literal(name ? name : item, "", name ? "en" : ""));
+    return node;
+}
+
+bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id id,
+                    const struct fc_sheet_cell *cell, const char *item,
+                    struct fc_sheet_statement *value)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    const char *text = item, *datatype = "";
+    char currency[4];
+    if (field->type >= FC_VALUE_AGENT) { /* the types that are nodes with a name */
+        *value = fc_sheet_link(read_named_node(reading, field, cell, item));
+        return true;
+    }
+    if (field->type == FC_VALUE_URL || field->type == FC_VALUE_EMAIL) {
+        text = read_address(reading, cell, item, field->type == FC_VALUE_EMAIL);
+        bool typed = text && strcmp(text, model->subject->iri) != 0;
+        *value = fc_sheet_link(fc_sheet_node(model, text, typed ? field->property.range : NULL));
+        return text != NULL;
+    }
+    if (field->type == FC_VALUE_DATE) {
+        text = fc_sheet_read_part(reading, cell, id, cell->text);
+        datatype = text ? fc_local_date_type(text) : "";
+    } else if (field->type == FC_VALUE_PRICE && fc_sheet_is_on_request(item)) {
+        text = FC_SERVICE_ON_REQUEST;
+    } else if (field->type == FC_VALUE_BYTES || field->type == FC_VALUE_PRICE) {
+        text = fc_sheet_read_part(reading, cell, id, cell->text);
+        datatype = field->type == FC_VALUE_BYTES ? FC_XSD "nonNegativeInteger" : FC_XSD "decimal";
+    } else if (field->type == FC_VALUE_CURRENCY && fc_local_currency(fc_span_str(item), currency)) {
+        text = fc_sheet_copy(model, fc_span_str(currency));
+    } else if (field->type == FC_VALUE_CURRENCY) {
+        fc_sheet_report(reading, cell, "unknown_value", false,
+                        "\"%.40s\" is not a currency: write its code, such as EUR", item);
+        return false;
+    }
+    *value = fc_sheet_literal(text, datatype, "");
+    return text != NULL;
+}

@@ -1,0 +1,47 @@
+#include "node/formats/sheet/urls.h"
+
+#include <strings.h>
+
+#include "node/formats/sheet/reading.h"
+#include "store/model/document/contact.h"
+#include "store/util/append.h"
+#include "store/util/ascii.h"
+
+const char *fc_sheet_make_iri(struct fc_sheet_model *model, const char *start, const char *rest)
+{
+    struct fc_buf iri = {0};
+    fc_buf_text(&iri, start);
+    for (const uint8_t *at = (const uint8_t *)rest; *at; at++) {
+        char escape[4];
+        if (*at <= ' ' || *at == 0x7f || strchr("<>\"{}|\\^`", *at))
+            fc_buf_append(&iri, escape, (size_t)snprintf(escape, sizeof escape, "%%%02X", *at));
+        else
+            fc_buf_append(&iri, at, 1);
+    }
+    return fc_sheet_keep(model, &iri);
+}
+
+const char *fc_sheet_url(struct fc_sheet_model *model, const char *text)
+{
+    size_t scheme = strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+");
+    bool www = strncasecmp(text, "www.", 4) == 0;
+    bool absolute = scheme > 1 && strncmp(text + scheme, "://", 3) == 0;
+    if (!www && !absolute)
+        return fc_sheet_is_iri(text) ? text : NULL;
+    const char *host = www ? text : text + scheme + 3;
+    size_t len = strcspn(host, "/?# \n");
+    const char *url = fc_sheet_make_iri(model, www ? "https://" : "", text);
+    const bool has_host = len > 0 && !fc_ascii_space((uint8_t)host[len]);
+    return has_host && fc_rdf_iri_ok(fc_span_str(url)) ? url : NULL;
+}
+
+const char *fc_sheet_parse_email(struct fc_sheet_model *model, const char *text)
+{
+    char address[FC_CONTACT_BYTES];
+    const char *bracket = strchr(text, '<');
+    if (bracket && text[strlen(text) - 1] == '>')
+        text = fc_sheet_copy(model, fc_span(bracket + 1, strlen(bracket) - 2));
+    if (strchr(text, ' ') || !fc_contact_email(text, address))
+        return NULL;
+    return fc_sheet_make_iri(model, "mailto:", address);
+}
