@@ -8,37 +8,40 @@
 #include "node/formats/dcat_ap/precedence.h"
 #include "store/rdf/graph/rdf.h"
 
+/* Visits an entry, which is given by its participant and key. */
 typedef enum fc_err fc_dcat_other_entry(void *ctx, const struct fc_hash *participant,
                                         struct fc_span key);
 /* Access to participants and other entries. */
 struct fc_dcat_others {
-    struct fc_dcat_members *members; /* NULL: no known participants */
-    /* Finds the participant whose entry takes precedence under a key (see fc_dcat_members_before).
-     * FC_E_MISSING: there is no such entry. NULL: other entries are not available. */
+    struct fc_dcat_members *members; /* NULL if no participants are known */
+    /* Finds the participant whose entry takes precedence under a key (see fc_dcat_members_before),
+     * or returns FC_E_MISSING. It is NULL if other entries are not available. */
     enum fc_err (*holder)(void *ctx, const char *key, struct fc_hash *participant);
     void *ctx;
-    /* Calls back with the entries whose subject has this IRI although their key differs, such as
-     * credentials. A result other than FC_OK stops it and is returned. NULL: not available. */
+    /* Calls `each` with the entries whose subject has this IRI although their key differs, such as
+     * credentials. A result other than FC_OK stops it and is returned. May be NULL. */
     enum fc_err (*about)(void *ctx, const char *iri, fc_dcat_other_entry *each, void *each_ctx);
 };
 
 struct fc_dcat_described;
-/* `others` is borrowed. `once`: only one entry may describe each node. FC_E_NOMEM. */
+/* Creates an empty set. `others` must outlive it. With `once`, only one entry may describe each
+ * node, even within a feed. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_described_create(const struct fc_dcat_others *others, bool once,
                                                  struct fc_dcat_described **described);
 void fc_dcat_described_destroy(struct fc_dcat_described *described); /* NULL is fine */
 
-/* Prevents any later description of the node. FC_E_NOMEM. */
+/* Prevents any later description of the node. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_described_reserve(struct fc_dcat_described *described,
                                                   const char *iri);
-/* Whether `iri` appears for the first time in the named list. Lists are independent of the
- * described nodes. FC_E_NOMEM. */
+/* Adds `iri` to the set named `list`, and sets `*first` if it was not in it yet. These sets are
+ * independent of the described nodes. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_described_first(struct fc_dcat_described *described,
                                                 const char *list, const char *iri, bool *first);
 /* Whether the node has been described. */
 bool fc_dcat_described_has(const struct fc_dcat_described *described, const char *iri);
-/* Removes from a participant's sorted graph the statements that it has no authority over or that
- * were already exported, and records the rest. Store errors; FC_E_NOMEM. */
+/* Filters a participant's sorted graph: removes the statements that it has no authority over or
+ * that were already exported, and records the remaining nodes as described. Returns the store's
+ * errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_described_take(struct fc_dcat_described *described,
                                                struct fc_rdf *rdf,
                                                const struct fc_hash *participant);

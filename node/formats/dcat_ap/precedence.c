@@ -59,8 +59,8 @@ const struct fc_dcat_member *fc_dcat_members_named(struct fc_dcat_members *membe
     return found ? &members->list[from] : NULL;
 }
 
-static const struct fc_dcat_member *find(const struct fc_dcat_members *members,
-                                         const struct fc_hash *id)
+static const struct fc_dcat_member *find_member(const struct fc_dcat_members *members,
+                                                const struct fc_hash *id)
 {
     for (size_t i = 0; i < members->count; i++)
         if (fc_hash_eq(&members->list[i].id, id))
@@ -71,10 +71,10 @@ static const struct fc_dcat_member *find(const struct fc_dcat_members *members,
 bool fc_dcat_members_before(const struct fc_dcat_members *members, const char *iri,
                             const struct fc_hash *a, const struct fc_hash *b)
 {
-    const struct fc_dcat_member *first = find(members, a), *second = find(members, b);
+    const struct fc_dcat_member *first = find_member(members, a), *second = find_member(members, b);
     if (!first || !second)
         return first || (!second && fc_hash_cmp(a, b) < 0);
-    bool own = fc_domain_has(fc_span_str(first->url), fc_span_str(iri));
-    bool others = fc_domain_has(fc_span_str(second->url), fc_span_str(iri));
-    return own != others ? own : by_age(first, second) < 0;
+    bool first_owns = fc_domain_has(fc_span_str(first->url), fc_span_str(iri));
+    bool second_owns = fc_domain_has(fc_span_str(second->url), fc_span_str(iri));
+    return first_owns != second_owns ? first_owns : by_age(first, second) < 0;
 }

@@ -12,15 +12,14 @@
 
 static const char digits[] = "0123456789";
 
-static bool all_of(struct fc_span text, const char *set)
+static bool consists_of(struct fc_span text, const char *set)
 {
     return text.len > 0 && fc_span_is_made_of(text, set);
 }
 
-/* Dates. */
-
-/* The datatype of a date, with its XML Schema form in `room`; NULL if it is not a date. */
-static const char *date_type(const char *text, char room[FC_DCAT_ROOM_BYTES])
+/* Writes a date in XML Schema's form and returns its datatype. Returns NULL if the text is not a
+ * date. */
+static const char *normalise_date(const char *text, char buffer[FC_DCAT_ROOM_BYTES])
 {
     static const char *const types[] = {FC_XSD "gYear", FC_XSD "gYearMonth", FC_XSD "date",
                                         FC_XSD "dateTime"};
@@ -36,73 +35,71 @@ static const char *date_type(const char *text, char room[FC_DCAT_ROOM_BYTES])
         fc_rdf_format(zone, sizeof zone, date.zone == 'Z' ? "%c" : "%c%02u:%02u", date.zone,
                       date.zone_hours, date.zone_minutes);
     if (date.precision < FC_DATE_DAY)
-        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s", text);
+        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s", text);
     else
-        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%04u-%02u-%02u%s%s", date.year, date.month,
+        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%04u-%02u-%02u%s%s", date.year, date.month,
                       date.day, time, zone);
     return types[date.precision];
 }
 
 /* A duration such as P1DT2H (XML Schema 1.1 section 3.3.6.2). */
-static bool is_duration(const char *c)
+static bool is_duration(const char *at)
 {
     static const char day_parts[] = "YMD", time_parts[] = "HMS";
-    const char *parts = day_parts;
-    bool any = false, in_time = false;
-    c += *c == '-';
-    if (*c++ != 'P')
+    const char *parts = day_parts; /* the designators that may still follow */
+    bool has_value = false, in_time = false;
+    at += *at == '-';
+    if (*at++ != 'P')
         return false;
-    while (*c) {
-        if (*c == 'T' && !in_time) {
+    while (*at) {
+        if (*at == 'T' && !in_time) {
             in_time = true;
-            any = false;
+            has_value = false;
             parts = time_parts;
-            c++;
+            at++;
             continue;
         }
-        size_t len = strspn(c, digits);
-        bool fraction = in_time && len > 0 && c[len] == '.';
+        size_t len = strspn(at, digits);
+        bool fraction = in_time && len > 0 && at[len] == '.';
         if (fraction)
-            len += 1 + strspn(c + len + 1, digits);
-        const char *part = len > 0 && c[len] ? strchr(parts, c[len]) : NULL;
+            len += 1 + strspn(at + len + 1, digits);
+        const char *part = len > 0 && at[len] ? strchr(parts, at[len]) : NULL;
         if (!part || (fraction && *part != 'S'))
             return false;
         parts = part + 1;
-        any = true;
-        c += len + 1;
+        has_value = true;
+        at += len + 1;
     }
-    return any;
+    return has_value;
 }
-
-/* Numbers. */
 
 static bool is_decimal(struct fc_span text)
 {
     const uint8_t *dot = memchr(text.data, '.', text.len);
     if (text.len > 0 && strchr("+-", text.data[0]))
         text = fc_span(text.data + 1, text.len - 1);
-    return all_of(text, "0123456789.") && (!dot || !strchr((const char *)dot + 1, '.')) &&
+    return consists_of(text, "0123456789.") && (!dot || !strchr((const char *)dot + 1, '.')) &&
            !(text.len == 1 && dot);
 }
 
-/* An integer byte count. Older profiles write it as a decimal, and JSON as a double. */
-static bool is_count(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
+/* Writes a byte count as an integer, or returns false if it is not one. Older profiles give it as a
+ * decimal, and JSON as a double. */
+static bool normalise_count(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES])
 {
     const char *start = (const char *)text.data;
     char *end = NULL;
-    if (all_of(text, digits) && text.len < FC_DCAT_ROOM_BYTES) {
-        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s", start);
+    if (consists_of(text, digits) && text.len < FC_DCAT_ROOM_BYTES) {
+        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s", start);
         return true;
     }
-    double number = all_of(text, "0123456789.+Ee") ? strtod(start, &end) : -1;
-    fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%.0f", number);
-    return end && !*end && number >= 0 && number < 1e15 && number == strtod(room, NULL);
+    double number = consists_of(text, "0123456789.+Ee") ? strtod(start, &end) : -1;
+    fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%.0f", number);
+    return end && !*end && number >= 0 && number < 1e15 && number == strtod(buffer, NULL);
 }
 
-/* File types: common names, mapped to the EU and IANA vocabularies. */
-
+/* Common names of file types, mapped to the EU's and IANA's vocabularies. */
 static const struct {
-    const char *name, *file_type, *media_type; /* NULL: no equivalent */
+    const char *name, *file_type, *media_type; /* `media_type` is NULL if IANA has none */
 } types[] = {
     {"csv", "CSV", "text/csv"},
     {"tsv", "TSV", "text/tab-separated-values"},
@@ -152,21 +149,24 @@ static const struct {
 };
 enum { TYPES = sizeof types / sizeof types[0] };
 
-/* A media type such as "text/csv", without parameters. */
+/* Whether the text starts with a media type such as "text/csv" that can be part of an IRI.
+ * Parameters are ignored. */
 static bool is_media_type(struct fc_span text)
 {
-    static const char *const tops[] = {"application/", "audio/", "font/", "image/",
-                                       "message/",     "model/", "text/", "video/"};
+    static const char *const top_level_types[] = {"application/", "audio/", "font/", "image/",
+                                                  "message/",     "model/", "text/", "video/"};
     const char *start = (const char *)text.data;
-    size_t len = strcspn(start, "; "), top = 0;
-    for (size_t i = 0; i < sizeof tops / sizeof tops[0]; i++)
-        if (strncmp(start, tops[i], strlen(tops[i])) == 0)
-            top = strlen(tops[i]);
-    return top > 0 && len > top && len < 128 && strcspn(start + top, "/<>\"{}|\\^`% ") >= len - top;
+    size_t len = strcspn(start, "; "), prefix_len = 0;
+    for (size_t i = 0; i < sizeof top_level_types / sizeof top_level_types[0]; i++)
+        if (strncmp(start, top_level_types[i], strlen(top_level_types[i])) == 0)
+            prefix_len = strlen(top_level_types[i]);
+    return prefix_len > 0 && len > prefix_len && len < 128 &&
+           strcspn(start + prefix_len, "/<>\"{}|\\^`% ") >= len - prefix_len;
 }
 
-/* Writes the type's IRI to `room`; false if the name is unknown. */
-static bool find_type(struct fc_span text, bool media, char room[FC_DCAT_ROOM_BYTES])
+/* Writes the IRI for a media type, a file type's name or an extension. It prefers the EU's
+ * vocabulary unless `wants_media_type` is set. Returns false if there is no IRI. */
+static bool find_type(struct fc_span text, bool wants_media_type, char buffer[FC_DCAT_ROOM_BYTES])
 {
     static const char iana[] = "https://www.iana.org/assignments/media-types/";
     static const char europe[] = "http://publications.europa.eu/resource/authority/file-type/";
@@ -179,19 +179,20 @@ static bool find_type(struct fc_span text, bool media, char room[FC_DCAT_ROOM_BY
                                    : strcasecmp(types[i].name, name) == 0 ||
                                          strcmp(types[i].file_type, name) == 0))
         i++;
-    if (!media && i < TYPES)
-        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s%s", europe, types[i].file_type);
+    if (!wants_media_type && i < TYPES)
+        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s%s", europe, types[i].file_type);
     else if (is_media)
-        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s%.*s", iana, (int)len, name);
+        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s%.*s", iana, (int)len, name);
     else if (i < TYPES && types[i].media_type)
-        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s%s", iana, types[i].media_type);
+        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s%s", iana, types[i].media_type);
     else
         return false;
     return true;
 }
 
-/* Languages: "de", "deu". The vocabulary has no regional variants, so "de-AT" is German. */
-static bool find_language(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
+/* Writes the EU's IRI for a language code such as "de" or "deu", or returns false. The vocabulary
+ * has no regional variants, and a tag such as "de-AT" is not matched. */
+static bool find_language(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES])
 {
     static const char *const languages[][2] = {
         {"bg", "BUL"}, {"ca", "CAT"}, {"cs", "CES"}, {"da", "DAN"}, {"de", "DEU"}, {"el", "ELL"},
@@ -205,69 +206,72 @@ static bool find_language(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
     const char *name = (const char *)text.data;
     for (size_t i = 0; i < sizeof languages / sizeof languages[0]; i++)
         if (strcasecmp(languages[i][0], name) == 0 || strcasecmp(languages[i][1], name) == 0) {
-            fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s%s", europe, languages[i][1]);
+            fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s%s", europe, languages[i][1]);
             return true;
         }
     return false;
 }
 
-/* All kinds. */
-
 /* Returns the datatype for a valid literal of this kind and writes its lexical form; NULL if it is
  * invalid. */
-static const char *type_for(enum fc_dcat_value kind, struct fc_span text,
-                            char room[FC_DCAT_ROOM_BYTES])
+static const char *normalise_literal(enum fc_dcat_value kind, struct fc_span text,
+                                     char buffer[FC_DCAT_ROOM_BYTES])
 {
     const char *start = (const char *)text.data;
     if (text.len >= FC_DCAT_ROOM_BYTES)
         return NULL;
     if (kind == FC_DCAT_DATE)
-        return date_type(start, room);
+        return normalise_date(start, buffer);
     if (kind == FC_DCAT_COUNT)
-        return is_count(text, room) ? FC_XSD "nonNegativeInteger" : NULL;
-    fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s", start);
+        return normalise_count(text, buffer) ? FC_XSD "nonNegativeInteger" : NULL;
+    fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s", start);
     if (kind == FC_DCAT_DECIMAL)
         return is_decimal(text) ? FC_XSD "decimal" : NULL;
     if (kind == FC_DCAT_DURATION)
         return is_duration(start) ? FC_XSD "duration" : NULL;
-    return text.len % 2 == 0 && all_of(text, "0123456789abcdefABCDEF") ? FC_XSD "hexBinary" : NULL;
+    return text.len % 2 == 0 && consists_of(text, "0123456789abcdefABCDEF") ? FC_XSD "hexBinary"
+                                                                            : NULL;
 }
 
 /* Repairs an IRI that was written as a string literal. */
-static bool mend(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
+static bool repair_iri(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES])
 {
     struct fc_buf iri = {0};
     fc_iri_mend(text, &iri);
     bool fits = !iri.failed && iri.len > 0 && iri.len < FC_DCAT_ROOM_BYTES;
     if (fits)
-        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%.*s", (int)iri.len, (const char *)iri.data);
+        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%.*s", (int)iri.len, (const char *)iri.data);
     fc_buf_finish(&iri);
-    return fits && fc_iri_ok(room);
+    return fits && fc_iri_ok(buffer);
 }
 
+/* Checks a value that must be a node. A literal is replaced if it spells an IRI, or names a known
+ * file type or language. */
 static enum fc_dcat_verdict fit_node(enum fc_dcat_value kind, const struct fc_rdf_term *term,
-                                     struct fc_rdf_term *instead, char room[FC_DCAT_ROOM_BYTES])
+                                     struct fc_rdf_term *replacement,
+                                     char buffer[FC_DCAT_ROOM_BYTES])
 {
     const char *text = (const char *)term->text.data;
     if (term->kind == FC_RDF_IRI || (term->kind == FC_RDF_BLANK && kind != FC_DCAT_IRI))
         return FC_DCAT_FITS;
-    *instead = (struct fc_rdf_term){.kind = FC_RDF_IRI, .text = term->text};
-    if (term->kind == FC_RDF_LITERAL && strstr(text, "://") && mend(term->text, room)) {
-        instead->text = fc_span_str(room);
+    *replacement = (struct fc_rdf_term){.kind = FC_RDF_IRI, .text = term->text};
+    if (term->kind == FC_RDF_LITERAL && strstr(text, "://") && repair_iri(term->text, buffer)) {
+        replacement->text = fc_span_str(buffer);
         return FC_DCAT_REPLACED;
     }
     bool typed = kind == FC_DCAT_MEDIA || kind == FC_DCAT_FORMAT;
     if (term->kind != FC_RDF_LITERAL ||
-        !(typed                      ? find_type(term->text, kind == FC_DCAT_MEDIA, room)
-          : kind == FC_DCAT_LANGUAGE ? find_language(term->text, room)
+        !(typed                      ? find_type(term->text, kind == FC_DCAT_MEDIA, buffer)
+          : kind == FC_DCAT_LANGUAGE ? find_language(term->text, buffer)
                                      : false))
         return FC_DCAT_UNFIT;
-    instead->text = fc_span_str(room);
+    replacement->text = fc_span_str(buffer);
     return text[strcspn(text, "; ")] ? FC_DCAT_SHORTENED : FC_DCAT_REPLACED;
 }
 
 enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_rdf_term *term,
-                                       struct fc_rdf_term *instead, char room[FC_DCAT_ROOM_BYTES])
+                                       struct fc_rdf_term *replacement,
+                                       char buffer[FC_DCAT_ROOM_BYTES])
 {
     const char *type;
     switch (kind) {
@@ -277,7 +281,7 @@ enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_
     case FC_DCAT_LITERAL:
         return term->kind == FC_RDF_LITERAL ? FC_DCAT_FITS : FC_DCAT_UNFIT;
     case FC_DCAT_NAME:
-        *instead = (struct fc_rdf_term){.kind = FC_RDF_LITERAL, .text = term->text};
+        *replacement = (struct fc_rdf_term){.kind = FC_RDF_LITERAL, .text = term->text};
         return term->kind == FC_RDF_LITERAL ? FC_DCAT_FITS
                : term->kind == FC_RDF_IRI   ? FC_DCAT_REPLACED
                                             : FC_DCAT_UNFIT;
@@ -286,19 +290,19 @@ enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_
     case FC_DCAT_MEDIA:
     case FC_DCAT_FORMAT:
     case FC_DCAT_LANGUAGE:
-        return fit_node(kind, term, instead, room);
+        return fit_node(kind, term, replacement, buffer);
     case FC_DCAT_DATE:
     case FC_DCAT_DECIMAL:
     case FC_DCAT_DURATION:
     case FC_DCAT_COUNT:
     case FC_DCAT_HEX:
-        type = term->kind == FC_RDF_LITERAL ? type_for(kind, term->text, room) : NULL;
+        type = term->kind == FC_RDF_LITERAL ? normalise_literal(kind, term->text, buffer) : NULL;
         if (!type)
             return FC_DCAT_UNFIT;
-        *instead = (struct fc_rdf_term){
-            .kind = FC_RDF_LITERAL, .text = fc_span_str(room), .datatype = fc_span_str(type)};
-        return fc_span_eq(term->datatype, instead->datatype) &&
-                       fc_span_eq(term->text, instead->text)
+        *replacement = (struct fc_rdf_term){
+            .kind = FC_RDF_LITERAL, .text = fc_span_str(buffer), .datatype = fc_span_str(type)};
+        return fc_span_eq(term->datatype, replacement->datatype) &&
+                       fc_span_eq(term->text, replacement->text)
                    ? FC_DCAT_FITS
                    : FC_DCAT_REPLACED;
     }

@@ -6,16 +6,17 @@
 #include "store/rdf/graph/rdf.h"
 
 enum fc_dcat_verdict {
-    FC_DCAT_FITS,
+    FC_DCAT_FITS,      /* the value is valid as it is */
     FC_DCAT_REPLACED,  /* the replacement is equivalent */
     FC_DCAT_SHORTENED, /* lossy: a media type without its parameters */
-    FC_DCAT_UNFIT,
+    FC_DCAT_UNFIT,     /* it is invalid and cannot be converted */
 };
-enum { FC_DCAT_ROOM_BYTES = 2048 };
+enum { FC_DCAT_ROOM_BYTES = 2048 }; /* the size of the buffer for a replacement's text */
 /* Checks a value against a rule of this kind and provides a replacement if needed, whose strings
- * point into `term` or `room`. FC_DCAT_ANY and FC_DCAT_RESOURCE need the graph and are left to the
- * caller. */
+ * point into `term` or `buffer`. FC_DCAT_ANY and FC_DCAT_RESOURCE need the graph and are left to
+ * the caller. */
 enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_rdf_term *term,
-                                       struct fc_rdf_term *instead, char room[FC_DCAT_ROOM_BYTES]);
+                                       struct fc_rdf_term *replacement,
+                                       char buffer[FC_DCAT_ROOM_BYTES]);
 
 #endif

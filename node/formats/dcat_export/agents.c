@@ -5,7 +5,7 @@
 #include "node/formats/dcat_export/entry.h"
 #include "store/rdf/graph/names.h"
 
-static bool names_agent(const struct fc_rdf *rdf, fc_rdf_id property)
+static bool is_agent_property(const struct fc_rdf *rdf, fc_rdf_id property)
 {
     static const char *const links[] = {FC_DCT "publisher",
                                         FC_DCT "creator",
@@ -17,153 +17,160 @@ static bool names_agent(const struct fc_rdf *rdf, fc_rdf_id property)
     return fc_span_is_one_of(fc_rdf_term(rdf, property).text, links);
 }
 
-struct adding {
+struct agent_adder {
     struct fc_rdf *rdf;
     struct fc_dcat_described *described;
     const struct fc_dcat_others *others;
     const struct fc_contexts *contexts;
-    unsigned count;
+    unsigned count; /* copies made so far */
 };
 
 /* Copies a node and the blank nodes reachable from it, which get new labels. */
-struct copying {
+struct copier {
     const struct fc_rdf *from;
     struct fc_rdf *to;
-    unsigned number;
+    unsigned number; /* makes this copy's labels unique */
 };
 
-static struct fc_rdf_term renamed(const struct copying *copying, fc_rdf_id id, char label[96])
+static struct fc_rdf_term relabel_term(const struct copier *copier, fc_rdf_id id, char label[96])
 {
-    struct fc_rdf_term term = fc_rdf_term(copying->from, id);
+    struct fc_rdf_term term = fc_rdf_term(copier->from, id);
     if (term.kind != FC_RDF_BLANK)
         return term;
-    snprintf(label, 96, "agent%u-%u", copying->number, (unsigned)id);
+    snprintf(label, 96, "agent%u-%u", copier->number, (unsigned)id);
     return fc_rdf_blank(label);
 }
 
-static enum fc_err copy(const struct copying *copying, fc_rdf_id id, unsigned depth)
+static enum fc_err copy_node(const struct copier *copier, fc_rdf_id id, unsigned depth)
 {
     size_t count;
-    const struct fc_rdf_triple *of = fc_rdf_of(copying->from, id, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_of(copier->from, id, &count);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        char subject[96], object[96];
-        struct fc_rdf_term s = renamed(copying, id, subject);
-        struct fc_rdf_term p = fc_rdf_term(copying->from, of[i].p);
-        struct fc_rdf_term o = renamed(copying, of[i].o, object);
-        err = fc_rdf_add(copying->to, &s, &p, &o);
+        char subject_label[96], object_label[96];
+        struct fc_rdf_term s = relabel_term(copier, id, subject_label);
+        struct fc_rdf_term p = fc_rdf_term(copier->from, triples[i].p);
+        struct fc_rdf_term o = relabel_term(copier, triples[i].o, object_label);
+        err = fc_rdf_add(copier->to, &s, &p, &o);
         if (err == FC_OK && o.kind == FC_RDF_BLANK && depth > 0)
-            err = copy(copying, of[i].o, depth - 1);
+            err = copy_node(copier, triples[i].o, depth - 1);
     }
     return err;
 }
 
-static enum fc_err copy_agent(struct adding *adding, const struct fc_rdf *from, const char *iri,
+static enum fc_err copy_agent(struct agent_adder *adder, const struct fc_rdf *from, const char *iri,
                               struct fc_rdf *to)
 {
     enum { DEPTH = 8 };
     bool record;
     fc_rdf_id id = fc_rdf_find_iri(from, iri);
-    struct copying copying = {from, to, adding->count++};
+    struct copier copier = {from, to, adder->count++};
     /* A resource listed in a catalogue is never an agent, even if it is used as one. */
-    return id == FC_RDF_NONE || fc_dcat_entry_listed(from, id, &record) ? FC_OK
-                                                                        : copy(&copying, id, DEPTH);
+    return id == FC_RDF_NONE || fc_dcat_entry_listed(from, id, &record)
+               ? FC_OK
+               : copy_node(&copier, id, DEPTH);
 }
 
-/* Adds to `agent` what an entry says about it. */
-static enum fc_err read_from(struct adding *adding, const struct fc_hash *participant,
-                             struct fc_span key, const char *iri, struct fc_rdf *agent)
+/* Adds an entry's statements about `iri` to the graph `agent`. An unavailable entry adds
+ * nothing. */
+static enum fc_err read_agent_from(struct agent_adder *adder, const struct fc_hash *participant,
+                                   struct fc_span key, const char *iri, struct fc_rdf *agent)
 {
     struct fc_buf content = {0};
-    struct fc_rdf *whole = NULL;
-    struct fc_contexts contexts = *adding->contexts;
+    struct fc_rdf *entry_graph = NULL;
+    struct fc_contexts contexts = *adder->contexts;
     enum fc_err err = contexts.entry(contexts.ctx, participant, key, &content);
     if (err == FC_OK)
-        err = fc_rdf_create(&whole);
+        err = fc_rdf_create(&entry_graph);
     if (err == FC_OK) {
         const struct fc_dcat_entry entry = {.key = key, .content = fc_buf_span(&content)};
         contexts.publisher = *participant;
-        err = fc_dcat_entry_describe(whole, &entry, &contexts);
+        err = fc_dcat_entry_describe(entry_graph, &entry, &contexts);
     }
     if (err == FC_OK) {
-        fc_rdf_sort(whole);
-        err = copy_agent(adding, whole, iri, agent);
+        fc_rdf_sort(entry_graph);
+        err = copy_agent(adder, entry_graph, iri, agent);
     }
-    fc_rdf_destroy(whole);
+    fc_rdf_destroy(entry_graph);
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
 }
 
-struct choosing {
-    struct adding *adding;
+/* The search for the best credential about an agent. */
+struct credential_search {
+    struct agent_adder *adder;
     const char *iri;
-    struct fc_rdf **best;
-    struct fc_hash *participant;
-    bool any;
+    struct fc_rdf **best;        /* the best description so far */
+    struct fc_hash *participant; /* who published it */
+    bool found;
 };
 
-/* The participant that has this IRI comes first, then the one that refers to it. */
-static bool is_better(const struct choosing *choosing, const struct fc_hash *participant)
+/* Whether a participant's credential beats the best so far. If a certificate has the agent's IRI,
+ * only that participant counts. Otherwise the participant that refers to the agent comes first, and
+ * then the usual precedence applies. */
+static bool is_better(const struct credential_search *search, const struct fc_hash *participant)
 {
-    struct fc_dcat_members *members = choosing->adding->others->members;
+    struct fc_dcat_members *members = search->adder->others->members;
     const struct fc_dcat_member *owner =
-        members ? fc_dcat_members_named(members, choosing->iri) : NULL;
-    const struct fc_hash *referrer = &choosing->adding->contexts->publisher;
+        members ? fc_dcat_members_named(members, search->iri) : NULL;
+    const struct fc_hash *referrer = &search->adder->contexts->publisher;
     if (owner && !fc_hash_eq(&owner->id, participant))
         return false;
-    if (!choosing->any)
+    if (!search->found)
         return true;
-    if (fc_hash_eq(choosing->participant, participant) ||
-        fc_hash_eq(choosing->participant, referrer))
+    if (fc_hash_eq(search->participant, participant) || fc_hash_eq(search->participant, referrer))
         return false;
     return fc_hash_eq(participant, referrer) ||
            (members &&
-            fc_dcat_members_before(members, choosing->iri, participant, choosing->participant));
+            fc_dcat_members_before(members, search->iri, participant, search->participant));
 }
 
-/* Not every credential about an agent names it. */
-static enum fc_err consider(void *ctx, const struct fc_hash *participant, struct fc_span key)
+/* Makes a credential the best one if it has precedence and yields a description, which one without
+ * the agent's name may not. */
+static enum fc_err consider_credential(void *ctx, const struct fc_hash *participant,
+                                       struct fc_span key)
 {
-    struct choosing *choosing = ctx;
+    struct credential_search *search = ctx;
     struct fc_rdf *agent = NULL;
     size_t count = 0;
-    if (!is_better(choosing, participant))
+    if (!is_better(search, participant))
         return FC_OK;
     enum fc_err err = fc_rdf_create(&agent);
     if (err == FC_OK)
-        err = read_from(choosing->adding, participant, key, choosing->iri, agent);
+        err = read_agent_from(search->adder, participant, key, search->iri, agent);
     if (err == FC_OK)
         fc_rdf_all(agent, &count);
-    fc_rdf_destroy(count > 0 ? *choosing->best : agent);
+    fc_rdf_destroy(count > 0 ? *search->best : agent);
     if (count > 0) {
-        *choosing->best = agent;
-        *choosing->participant = *participant;
-        choosing->any = true;
+        *search->best = agent;
+        *search->participant = *participant;
+        search->found = true;
     }
     return err;
 }
 
 /* Reads the agent's own entry, or else a credential about it, if there is one. */
-static enum fc_err read_entry(struct adding *adding, const char *iri, struct fc_rdf **agent,
+static enum fc_err read_entry(struct agent_adder *adder, const char *iri, struct fc_rdf **agent,
                               struct fc_hash *participant)
 {
-    const struct fc_dcat_others *others = adding->others;
-    struct choosing choosing = {adding, iri, agent, participant, false};
-    if (!others->holder || !adding->contexts->entry)
+    const struct fc_dcat_others *others = adder->others;
+    struct credential_search search = {adder, iri, agent, participant, false};
+    if (!others->holder || !adder->contexts->entry)
         return FC_OK;
     enum fc_err err = others->holder(others->ctx, iri, participant);
     if (err == FC_OK)
-        return read_from(adding, participant, fc_span_str(iri), iri, *agent);
+        return read_agent_from(adder, participant, fc_span_str(iri), iri, *agent);
     if (err == FC_E_MISSING && others->about)
-        err = others->about(others->ctx, iri, consider, &choosing);
+        err = others->about(others->ctx, iri, consider_credential, &search);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
 }
 
-static enum fc_err read_certificate(const struct adding *adding, const char *iri,
+/* Describes the agent by the name in its certificate, if it is a participant. */
+static enum fc_err read_certificate(const struct agent_adder *adder, const char *iri,
                                     struct fc_rdf *agent, struct fc_hash *participant)
 {
     const struct fc_dcat_member *member =
-        adding->others->members ? fc_dcat_members_named(adding->others->members, iri) : NULL;
+        adder->others->members ? fc_dcat_members_named(adder->others->members, iri) : NULL;
     if (!member)
         return FC_OK;
     *participant = member->id;
@@ -173,27 +180,29 @@ static enum fc_err read_certificate(const struct adding *adding, const char *iri
                : err;
 }
 
-static enum fc_err add_agent(struct adding *adding, const char *iri)
+static enum fc_err add_agent(struct agent_adder *adder, const char *iri)
 {
     struct fc_rdf *agent = NULL;
     struct fc_hash participant = {{0}};
     size_t count = 0;
     enum fc_err err = fc_rdf_create(&agent);
     if (err == FC_OK)
-        err = read_entry(adding, iri, &agent, &participant);
+        err = read_entry(adder, iri, &agent, &participant);
     if (err == FC_OK)
         fc_rdf_all(agent, &count);
     if (err == FC_OK && count == 0)
-        err = read_certificate(adding, iri, agent, &participant);
+        err = read_certificate(adder, iri, agent, &participant);
     if (err == FC_OK) {
         fc_rdf_sort(agent);
-        err = fc_dcat_described_take(adding->described, agent, &participant);
+        err = fc_dcat_described_take(adder->described, agent, &participant);
     }
-    const struct fc_rdf_triple *all = err == FC_OK ? fc_rdf_all(agent, &count) : NULL;
-    for (size_t i = 0; all && i < count && err == FC_OK; i++) {
-        struct fc_rdf_term s = fc_rdf_term(agent, all[i].s), p = fc_rdf_term(agent, all[i].p);
-        struct fc_rdf_term o = fc_rdf_term(agent, all[i].o);
-        err = fc_rdf_add(adding->rdf, &s, &p, &o);
+
+    const struct fc_rdf_triple *triples = err == FC_OK ? fc_rdf_all(agent, &count) : NULL;
+    for (size_t i = 0; triples && i < count && err == FC_OK; i++) {
+        struct fc_rdf_term s = fc_rdf_term(agent, triples[i].s),
+                           p = fc_rdf_term(agent, triples[i].p);
+        struct fc_rdf_term o = fc_rdf_term(agent, triples[i].o);
+        err = fc_rdf_add(adder->rdf, &s, &p, &o);
     }
     fc_rdf_destroy(agent);
     return err;
@@ -203,21 +212,22 @@ enum fc_err fc_dcat_agents_add(struct fc_rdf *rdf, struct fc_dcat_described *des
                                const struct fc_dcat_others *others,
                                const struct fc_contexts *contexts)
 {
-    struct adding adding = {rdf, described, others, contexts, 0};
+    struct agent_adder adder = {rdf, described, others, contexts, 0};
     size_t count;
     fc_rdf_all(rdf, &count);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        size_t now;
-        struct fc_rdf_triple triple = fc_rdf_all(rdf, &now)[i];
+        size_t current_count;
+        /* Adding an agent may move the triples, so get the array each time. */
+        struct fc_rdf_triple triple = fc_rdf_all(rdf, &current_count)[i];
         struct fc_rdf_term agent = fc_rdf_term(rdf, triple.o);
         const char *iri = (const char *)agent.text.data;
         bool first = false;
-        if (agent.kind == FC_RDF_IRI && names_agent(rdf, triple.p) &&
+        if (agent.kind == FC_RDF_IRI && is_agent_property(rdf, triple.p) &&
             !fc_dcat_described_has(described, iri))
             err = fc_dcat_described_first(described, "agent ", iri, &first);
         if (err == FC_OK && first)
-            err = add_agent(&adding, iri);
+            err = add_agent(&adder, iri);
     }
     fc_rdf_sort(rdf);
     return err;

@@ -7,8 +7,8 @@
 #include "store/rdf/contexts/contexts.h"
 
 /* Describes each agent that is not described yet, from its own entry, a credential about it, or
- * else its certificate. The graph is sorted before and after. Entries are looked up through
- * `contexts`. Store errors; FC_E_NOMEM. */
+ * else its certificate. The graph must be sorted, and is sorted again afterwards. Entries are
+ * looked up through `contexts`. Returns the store's errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_agents_add(struct fc_rdf *rdf, struct fc_dcat_described *described,
                                            const struct fc_dcat_others *others,
                                            const struct fc_contexts *contexts);

@@ -1,3 +1,5 @@
+/* A recursive-descent parser for exactly the JSON that an import writes. Each function returns
+ * false on anything unexpected, and the caller then falls back to the JSON-LD processor. */
 #include "node/formats/dcat_export/fast_path.h"
 
 #include <string.h>
@@ -18,37 +20,35 @@ enum {
     NAME_BYTES = 256,
 };
 
-struct reading {
+struct fast_reader {
     struct fc_rdf_reader reader;
     struct fc_json_parser parser;
-    fc_rdf_id type;
-    fc_rdf_id subject, property; /* current statement */
-    fc_rdf_id properties[PROPERTIES_MAX];
+    fc_rdf_id type;                       /* rdf:type */
+    fc_rdf_id subject, property;          /* current statement */
+    fc_rdf_id properties[PROPERTIES_MAX]; /* those of the current node */
     size_t property_count;
     fc_rdf_id classes[CLASSES_MAX];
     size_t class_count;
     enum fc_err err;
 };
 
-/* -- characters -------------------------------------------------------------------------------- */
-
-static bool take(struct reading *r, const char *what)
+static bool consume(struct fast_reader *in, const char *expected)
 {
-    size_t len = strlen(what);
-    if ((size_t)(r->parser.end - r->parser.at) < len || memcmp(r->parser.at, what, len) != 0)
+    size_t len = strlen(expected);
+    if ((size_t)(in->parser.end - in->parser.at) < len || memcmp(in->parser.at, expected, len) != 0)
         return false;
-    r->parser.at += len;
+    in->parser.at += len;
     return true;
 }
 
-static bool take_text(struct reading *r, struct fc_span *text)
+static bool read_string(struct fast_reader *in, struct fc_span *text)
 {
     const unsigned never_written = FC_JSON_SEEN_SPACE | FC_JSON_SEEN_ESCAPE;
-    return fc_json_parser_string(&r->parser, text) && !(r->parser.seen & never_written);
+    return fc_json_parser_string(&in->parser, text) && !(in->parser.seen & never_written);
 }
 
-/* -- terms ------------------------------------------------------------------------------------- */
-
+/* Returns the known prefix that a name has before its colon, or NULL. Sets `*len` to the colon's
+ * offset, or 0 if there is none. */
 static const struct fc_rdf_prefix *prefix_of(struct fc_span name, size_t *len)
 {
     const uint8_t *colon = name.len ? memchr(name.data, ':', name.len) : NULL;
@@ -61,28 +61,31 @@ static const struct fc_rdf_prefix *prefix_of(struct fc_span name, size_t *len)
     return colon && prefix->prefix ? prefix : NULL;
 }
 
-/* Expands a prefixed name such as "dct:title"; an IRI is left unchanged. */
-static bool spell_out(struct fc_span *name, char room[NAME_BYTES])
+/* Expands a prefixed name such as "dct:title" into `buffer`, and points `*name` there. An IRI is
+ * left unchanged. */
+static bool expand_name(struct fc_span *name, char buffer[NAME_BYTES])
 {
     size_t len;
     const struct fc_rdf_prefix *prefix = prefix_of(*name, &len);
     if (!prefix)
         return len > 0;
-    size_t ns = strlen(prefix->ns), rest = name->len - len - 1;
-    if (ns + rest >= NAME_BYTES || (rest >= 2 && memcmp(name->data + len + 1, "//", 2) == 0))
+    size_t ns_len = strlen(prefix->ns), local_len = name->len - len - 1;
+    if (ns_len + local_len >= NAME_BYTES ||
+        (local_len >= 2 && memcmp(name->data + len + 1, "//", 2) == 0))
         return false;
-    memcpy(room, prefix->ns, ns);
-    memcpy(room + ns, name->data + len + 1, rest);
-    *name = fc_span(room, ns + rest);
+    memcpy(buffer, prefix->ns, ns_len);
+    memcpy(buffer + ns_len, name->data + len + 1, local_len);
+    *name = fc_span(buffer, ns_len + local_len);
     return true;
 }
 
 /* Reads the name of a property or class. */
-static bool take_name(struct reading *r, fc_rdf_id *id)
+static bool read_name(struct fast_reader *in, fc_rdf_id *id)
 {
     struct fc_span name;
-    char room[NAME_BYTES];
-    return take_text(r, &name) && spell_out(&name, room) && fc_rdf_take_plain(&r->reader, name, id);
+    char buffer[NAME_BYTES];
+    return read_string(in, &name) && expand_name(&name, buffer) &&
+           fc_rdf_take_plain(&in->reader, name, id);
 }
 
 /* An IRI as JSON-LD defines it: with a scheme that cannot be mistaken for a prefix, and no white
@@ -97,157 +100,155 @@ static bool is_iri(struct fc_span text)
            !prefix_of(text, &len);
 }
 
-static bool take_id(struct reading *r, fc_rdf_id *id, size_t *bytes)
+/* Reads an IRI or a blank node's label, and sets `*bytes` to its length. */
+static bool read_id(struct fast_reader *in, fc_rdf_id *id, size_t *bytes)
 {
     struct fc_span text;
-    if (!take_text(r, &text))
+    if (!read_string(in, &text))
         return false;
     *bytes = text.len;
-    if (fc_rdf_take_plain(&r->reader, text, id))
+    if (fc_rdf_take_plain(&in->reader, text, id))
         return true;
     if (text.len > 2 && memcmp(text.data, "_:", 2) == 0)
-        r->err = fc_rdf_take_blank(&r->reader, fc_span(text.data + 1, text.len - 1), id);
+        in->err = fc_rdf_take_blank(&in->reader, fc_span(text.data + 1, text.len - 1), id);
     else if (is_iri(text))
-        r->err = fc_rdf_take_node(&r->reader, text, id);
+        in->err = fc_rdf_take_node(&in->reader, text, id);
     else
         return false;
-    return r->err == FC_OK && *id != FC_RDF_NONE;
+    return in->err == FC_OK && *id != FC_RDF_NONE;
 }
 
-/* -- statements -------------------------------------------------------------------------------- */
-
-static bool say(struct reading *r, fc_rdf_id object)
+static bool add_statement(struct fast_reader *in, fc_rdf_id object)
 {
-    if (r->err == FC_OK)
-        r->err = fc_rdf_take_triple(&r->reader, r->subject, r->property, object);
-    return r->err == FC_OK;
+    if (in->err == FC_OK)
+        in->err = fc_rdf_take_triple(&in->reader, in->subject, in->property, object);
+    return in->err == FC_OK;
 }
 
-static bool say_literal(struct reading *r, struct fc_span text, struct fc_span datatype,
+static bool add_literal(struct fast_reader *in, struct fc_span text, struct fc_span datatype,
                         struct fc_span language)
 {
     fc_rdf_id id;
-    r->err = fc_rdf_take_literal(&r->reader, text, datatype, language, &id);
-    return say(r, id);
+    in->err = fc_rdf_take_literal(&in->reader, text, datatype, language, &id);
+    return add_statement(in, id);
 }
 
-static bool read_value(struct reading *r)
+static bool read_value(struct fast_reader *in)
 {
     static const struct fc_span none = {NULL, 0};
     struct fc_span text, extra;
-    char room[NAME_BYTES];
+    char buffer[NAME_BYTES];
     size_t bytes;
     fc_rdf_id id;
-    if (r->parser.at < r->parser.end && *r->parser.at == '"')
-        return take_text(r, &text) && say_literal(r, text, none, none);
-    if (take(r, "{\"@id\":"))
-        return take_id(r, &id, &bytes) && take(r, "}") && say(r, id);
-    if (!take(r, "{\"@value\":") || !take_text(r, &text))
+    if (in->parser.at < in->parser.end && *in->parser.at == '"')
+        return read_string(in, &text) && add_literal(in, text, none, none);
+    if (consume(in, "{\"@id\":"))
+        return read_id(in, &id, &bytes) && consume(in, "}") && add_statement(in, id);
+    if (!consume(in, "{\"@value\":") || !read_string(in, &text))
         return false;
-    if (take(r, ",\"@language\":"))
-        return take_text(r, &extra) && fc_rdf_language_ok(extra) && take(r, "}") &&
-               say_literal(r, text, none, extra);
-    return take(r, ",\"@type\":") && take_text(r, &extra) && spell_out(&extra, room) &&
-           fc_rdf_iri_ok(extra) && take(r, "}") && say_literal(r, text, extra, none);
+    if (consume(in, ",\"@language\":"))
+        return read_string(in, &extra) && fc_rdf_language_ok(extra) && consume(in, "}") &&
+               add_literal(in, text, none, extra);
+    return consume(in, ",\"@type\":") && read_string(in, &extra) && expand_name(&extra, buffer) &&
+           fc_rdf_iri_ok(extra) && consume(in, "}") && add_literal(in, text, extra, none);
 }
 
-static bool read_class(struct reading *r)
+static bool read_class(struct fast_reader *in)
 {
     fc_rdf_id id;
     size_t i = 0;
-    if (!take_name(r, &id))
+    if (!read_name(in, &id))
         return false;
-    while (i < r->class_count && r->classes[i] != id)
+    while (i < in->class_count && in->classes[i] != id)
         i++;
     if (i == CLASSES_MAX)
         return false;
-    r->classes[i] = id;
-    r->class_count += i == r->class_count;
-    return say(r, id);
+    in->classes[i] = id;
+    in->class_count += i == in->class_count;
+    return add_statement(in, id);
 }
 
 /* Reads one value or an array of them. */
-static bool read_values(struct reading *r, bool (*read)(struct reading *r))
+static bool read_values(struct fast_reader *in, bool (*read)(struct fast_reader *in))
 {
-    if (!take(r, "["))
-        return read(r);
+    if (!consume(in, "["))
+        return read(in);
     do
-        if (!read(r))
+        if (!read(in))
             return false;
-    while (take(r, ","));
-    return take(r, "]");
+    while (consume(in, ","));
+    return consume(in, "]");
 }
 
 bool fc_dcat_is_credential_property(struct fc_span name)
 {
-    static const char *const ends[] = {"credentialSubject", "verifiableCredential"};
+    static const char *const suffixes[] = {"credentialSubject", "verifiableCredential"};
     for (size_t i = 0; i < 2; i++) {
-        size_t len = strlen(ends[i]);
-        if (name.len >= len && memcmp(name.data + name.len - len, ends[i], len) == 0)
+        size_t len = strlen(suffixes[i]);
+        if (name.len >= len && memcmp(name.data + name.len - len, suffixes[i], len) == 0)
             return true;
     }
     return false;
 }
 
-static bool read_property(struct reading *r)
+static bool read_property(struct fast_reader *in)
 {
-    if (take(r, "\"@type\":")) {
-        r->property = r->type;
-        return read_values(r, read_class);
+    if (consume(in, "\"@type\":")) {
+        in->property = in->type;
+        return read_values(in, read_class);
     }
-    if (!take_name(r, &r->property) || r->property == r->type || !take(r, ":") ||
-        fc_dcat_is_credential_property(fc_rdf_term(r->reader.rdf, r->property).text) ||
-        r->property_count == PROPERTIES_MAX)
+    if (!read_name(in, &in->property) || in->property == in->type || !consume(in, ":") ||
+        fc_dcat_is_credential_property(fc_rdf_term(in->reader.rdf, in->property).text) ||
+        in->property_count == PROPERTIES_MAX)
         return false;
-    for (size_t i = 0; i < r->property_count; i++) /* reject a duplicate name */
-        if (r->properties[i] == r->property)
+    for (size_t i = 0; i < in->property_count; i++) /* reject a duplicate name */
+        if (in->properties[i] == in->property)
             return false;
-    r->properties[r->property_count++] = r->property;
-    return read_values(r, read_value);
+    in->properties[in->property_count++] = in->property;
+    return read_values(in, read_value);
 }
 
-static bool read_node(struct reading *r)
+static bool read_node(struct fast_reader *in)
 {
     size_t bytes;
-    bool typed = false;
-    r->property_count = 0;
-    if (!take(r, "{\"@id\":") || !take_id(r, &r->subject, &bytes) || bytes > FC_KEY_BYTES_MAX)
+    bool has_type = false;
+    in->property_count = 0;
+    if (!consume(in, "{\"@id\":") || !read_id(in, &in->subject, &bytes) || bytes > FC_KEY_BYTES_MAX)
         return false;
-    while (take(r, ",")) {
-        bool type = r->parser.at < r->parser.end - 1 && r->parser.at[1] == '@';
-        if ((type && typed) || !read_property(r))
+    while (consume(in, ",")) {
+        bool is_type = in->parser.at < in->parser.end - 1 && in->parser.at[1] == '@';
+        if ((is_type && has_type) || !read_property(in))
             return false;
-        typed = typed || type;
+        has_type = has_type || is_type;
     }
-    return take(r, "}");
+    return consume(in, "}");
 }
 
-/* A class that is itself described would come before the nodes that use it in the full reader's
- * order. */
-static bool has_described_class(const struct reading *r)
+/* Whether a class is also a subject. The full reader would order it before the nodes that use it,
+ * so such a document is left to that reader. */
+static bool has_described_class(const struct fast_reader *in)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(r->reader.rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(in->reader.rdf, &count);
     for (size_t i = 0; i < count; i++)
-        for (size_t k = 0; k < r->class_count && (i == 0 || all[i].s != all[i - 1].s); k++)
-            if (all[i].s == r->classes[k])
+        for (size_t k = 0; k < in->class_count && (i == 0 || triples[i].s != triples[i - 1].s); k++)
+            if (triples[i].s == in->classes[k])
                 return true;
     return false;
 }
 
-static bool read_nodes(struct reading *r, struct fc_span key)
+/* Reads the rest of the document. The first node must be the entry's subject. */
+static bool read_nodes(struct fast_reader *in, struct fc_span key)
 {
     const struct fc_rdf_term entry = {.kind = FC_RDF_IRI, .text = key};
-    if (!read_node(r) || r->subject != fc_rdf_find(r->reader.rdf, &entry))
+    if (!read_node(in) || in->subject != fc_rdf_find(in->reader.rdf, &entry))
         return false;
-    while (take(r, ","))
-        if (!read_node(r))
+    while (consume(in, ","))
+        if (!read_node(in))
             return false;
-    return take(r, "]}\n") && r->parser.at == r->parser.end && !r->reader.nameless &&
-           !has_described_class(r);
+    return consume(in, "]}\n") && in->parser.at == in->parser.end && !in->reader.nameless &&
+           !has_described_class(in);
 }
-
-/* -- documents --------------------------------------------------------------------------------- */
 
 static unsigned no_line(void *ctx, struct fc_span text)
 {
@@ -259,27 +260,32 @@ static unsigned no_line(void *ctx, struct fc_span text)
 enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct fc_span document,
                                  bool *read)
 {
-    struct fc_rdf_diagnostics odds = {0}; /* an invalid value loses only that value */
+    struct fc_rdf_diagnostics diagnostics = {0}; /* an invalid value loses only that value */
     struct fc_error fault;
     struct fc_arena arena = {0};
-    struct reading r = {.parser = {.end = document.data + document.len, .arena = &arena}};
-    size_t head;
+    struct fast_reader in = {.parser = {.end = document.data + document.len, .arena = &arena}};
+    size_t header_len;
     *read = false;
-    if (document.len > BYTES_MAX || !fc_rdf_json_begins(document, &head) ||
+    if (document.len > BYTES_MAX || !fc_rdf_json_begins(document, &header_len) ||
         !fc_utf8_valid(document))
         return FC_OK;
+
     fc_error_clear(&fault);
-    r.parser.at = document.data + head;
-    r.reader = (struct fc_rdf_reader){
-        .rdf = rdf, .fault = &fault, .odds = &odds, .graph = FC_RDF_NONE, .line_of = no_line};
+    in.parser.at = document.data + header_len;
+    in.reader = (struct fc_rdf_reader){.rdf = rdf,
+                                       .fault = &fault,
+                                       .odds = &diagnostics,
+                                       .graph = FC_RDF_NONE,
+                                       .line_of = no_line};
     fc_rdf_trust_text(rdf, document);
-    r.err = fc_rdf_intern_iri(rdf, FC_RDF_TYPE, &r.type);
-    r.classes[r.class_count++] = r.type;
-    *read = r.err == FC_OK && read_nodes(&r, key);
+    in.err = fc_rdf_intern_iri(rdf, FC_RDF_TYPE, &in.type);
+    in.classes[in.class_count++] = in.type;
+    *read = in.err == FC_OK && read_nodes(&in, key);
+
     fc_rdf_trust_text(rdf, fc_span("", 0));
     fc_arena_finish(&arena);
-    fc_rdf_diagnostics_finish(&odds);
-    if (r.err == FC_E_NOMEM || r.parser.err == FC_E_NOMEM)
+    fc_rdf_diagnostics_finish(&diagnostics);
+    if (in.err == FC_E_NOMEM || in.parser.err == FC_E_NOMEM)
         return FC_E_NOMEM;
     if (!*read)
         return fc_rdf_empty(rdf);

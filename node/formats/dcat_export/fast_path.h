@@ -1,15 +1,16 @@
 /* Fast path for exporting the documents that an import wrote (node/formats/dcat_import/split.h).
  * Their context and layout are fixed, so they need no JSON-LD processor. The "fedcat export" rows
- * of tests/bench/imports measure it, and test_written_random.c holds it to the processor. */
+ * of tests/bench/imports measure it, and test_written_random.c compares it with the processor. */
 #ifndef FC_NODE_FORMATS_DCAT_EXPORT_FAST_PATH_H
 #define FC_NODE_FORMATS_DCAT_EXPORT_FAST_PATH_H
 
 #include "store/rdf/graph/rdf.h"
 
-/* Reads an entry's statements into an empty graph and sorts it; the result and its order are the
- * same as with store/rdf/parse/read.h. `*read` false: the document has another layout or is
- * unusually large, and the graph stays empty. If it is true, the document reader
- * (store/model/description/document.h) would accept the document as DCAT. FC_E_NOMEM. */
+/* Reads an entry's statements into an empty graph and sorts it. The result and its order are the
+ * same as with store/rdf/parse/read.h. If the document has another layout or is unusually large,
+ * `*read` is false and the graph stays empty. If it is true, the document reader
+ * (store/model/description/document.h) would accept the document as DCAT. Fails only with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key,
                                              struct fc_span document, bool *read);
 /* Whether a property, in any vocabulary, marks its subject as a credential or presentation. */

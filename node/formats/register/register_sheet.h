@@ -1,5 +1,5 @@
-/* The sheet of a register (CSV, XLSX, ODS): one row for each certificate. The reader checks every
- * cell, but leaves holders and offers as they are written. */
+/* Reads and writes a register of certificates as a spreadsheet (CSV, XLSX or ODS), with one row for
+ * each certificate. The reader validates every cell, but does not look up holders and offers. */
 #ifndef FC_NODE_FORMATS_REGISTER_REGISTER_SHEET_H
 #define FC_NODE_FORMATS_REGISTER_REGISTER_SHEET_H
 
@@ -19,44 +19,48 @@ enum fc_register_column {
     FC_REGISTER_SCOPE,
     FC_REGISTER_NUMBER,
     FC_REGISTER_URL,
-    FC_REGISTER_COLUMNS /* also: no column, or the whole row */
+    FC_REGISTER_COLUMNS /* also means an unknown column, or the whole row */
 };
 
-struct fc_register_layout {                              /* of a worksheet */
+/* The columns of a worksheet. */
+struct fc_register_layout {
     size_t heading_row;                                  /* in the workbook's rows */
-    const struct fc_cell *headings[FC_REGISTER_COLUMNS]; /* NULL: it has no such column */
+    const struct fc_cell *headings[FC_REGISTER_COLUMNS]; /* NULL where a column is absent */
     enum fc_sheet_dates dates;
 };
 
+/* A row of the sheet, and the certificate that was read from it. */
 struct fc_register_line {
     const struct fc_register_layout *layout;
-    size_t index; /* in the workbook's rows */
-    uint32_t number;
+    size_t index;                     /* in the workbook's rows */
+    uint32_t number;                  /* as a spreadsheet shows it */
     const char *worksheet;            /* "" in a CSV file */
-    const char *holder;               /* NULL only if it has failed */
+    const char *holder;               /* NULL only if the line has failed */
     struct fc_register_row row;       /* without its key and its holder */
     struct fc_register_offer *offers; /* those of `row`, without hashes; a key may be repeated */
     bool failed;                      /* an error was reported, and `row` may be incomplete */
 };
 
 struct fc_register_sheet_options {
-    const struct fc_code *scheme; /* of all rows; NULL: each names its own */
-    const char *encoding;         /* of a CSV file; NULL: detect it */
+    const struct fc_code *scheme; /* of all rows, or NULL if each names its own */
+    const char *encoding;         /* of a CSV file, or NULL to detect it */
     enum fc_sheet_dates dates;
     void *ctx;
     void (*problem)(void *ctx, const struct fc_sheet_problem *problem);
 };
 
-struct fc_register_sheet { /* owns all texts of its lines */
+/* A sheet that has been read. It owns its lines and all their strings. */
+struct fc_register_sheet {
     struct fc_register_sheet_options options;
     struct fc_workbook book;
-    struct fc_sheet_model memory;
+    struct fc_sheet_model memory; /* used only as an allocator */
     struct fc_register_line *lines;
     size_t line_count;
 };
 
-/* A bad cell fails only its line. FC_E_FORMAT and FC_E_BOUND: the file was refused, and a problem
- * says why. FC_E_NOMEM. Finish the sheet in any case. */
+/* Reads a file into `sheet`, which must be finished even after a failure. A bad cell fails only its
+ * own line. FC_E_FORMAT or FC_E_BOUND means that the file was refused, and a problem says why. May
+ * also return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_register_sheet_read(struct fc_register_sheet *sheet,
                                                struct fc_span bytes,
                                                const struct fc_register_sheet_options *options);
@@ -64,7 +68,7 @@ void fc_register_sheet_finish(struct fc_register_sheet *sheet);
 
 enum fc_register_severity { FC_REGISTER_ERROR, FC_REGISTER_WARNING, FC_REGISTER_NOTE };
 struct fc_register_place {
-    struct fc_register_line *line; /* NULL: the whole file */
+    struct fc_register_line *line; /* NULL for the whole file */
     enum fc_register_column column;
 };
 /* Passes a problem to the options' callback. An error fails the line. */
@@ -72,12 +76,13 @@ void fc_register_sheet_report(const struct fc_register_sheet *sheet, struct fc_r
                               enum fc_register_severity severity, const char *code,
                               const char *format, ...) __attribute__((format(printf, 5, 6)));
 
-/* Whether a sheet for the scheme `wanted` is also for `scheme`: any of its editions or levels. */
+/* Whether `scheme` is an edition or a level of `wanted`, so that a sheet for `wanted` may list
+ * it. */
 bool fc_register_sheet_covers(const struct fc_code *wanted, const struct fc_code *scheme);
 
-/* These write a sheet that is read back unchanged. `holder` is the text of that cell. FC_E_NOMEM.
- */
+/* Starts a sheet that fc_register_sheet_read reads back unchanged. */
 void fc_register_sheet_write_headings(struct fc_table_writer *writer);
+/* Appends a row, with `holder` as the text of the holder's cell. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_register_sheet_write_row(struct fc_table_writer *writer,
                                                     const struct fc_register_row *row,
                                                     const char *holder);

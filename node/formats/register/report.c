@@ -1,4 +1,4 @@
-/* Problems with their place in the sheet of a register. */
+/* Reports problems with their place in a register's sheet. */
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -7,8 +7,8 @@
 enum { EXCERPT_BYTES = 120, MESSAGE_BYTES = 2048 };
 
 struct place {
-    const struct fc_workbook_row *row; /* NULL: the whole file */
-    const struct fc_cell *heading, *cell;
+    const struct fc_workbook_row *row;    /* NULL for the whole file */
+    const struct fc_cell *heading, *cell; /* either may be NULL */
 };
 
 static void deliver(const struct fc_register_sheet *sheet, struct place place,
@@ -27,6 +27,7 @@ static void deliver(const struct fc_register_sheet *sheet, struct place place,
         (void)snprintf(heading, sizeof heading, "%s", fc_workbook_text(book, place.heading->text));
     if (place.cell)
         (void)snprintf(value, sizeof value, "%s", fc_workbook_text(book, place.cell->text));
+
     const struct fc_sheet_problem problem = {.code = code,
                                              .warning = severity != FC_REGISTER_ERROR,
                                              .note = severity == FC_REGISTER_NOTE,
@@ -50,6 +51,7 @@ void fc_register_sheet_report(const struct fc_register_sheet *sheet, struct fc_r
     va_start(arguments, format);
     (void)vsnprintf(message, sizeof message, format, arguments);
     va_end(arguments);
+
     if (place.line) {
         place.line->failed |= severity == FC_REGISTER_ERROR;
         found.row = &sheet->book.rows[place.line->index];
