@@ -78,7 +78,9 @@ enum fc_err fc_dcat_described_first(struct fc_dcat_described *described, const c
 {
     struct iri_digest digest = digest_iri(list, fc_span_str(iri));
     *first = !find_source(described, digest);
-    return *first ? record_source(described, digest, (struct source){0}) : FC_OK;
+    if (!*first)
+        return FC_OK;
+    return record_source(described, digest, (struct source){0});
 }
 
 bool fc_dcat_described_has(const struct fc_dcat_described *described, const char *iri)
@@ -98,13 +100,18 @@ static enum fc_err find_holder(const struct fc_dcat_others *others, const char *
     enum fc_err err = scratch[0].failed || scratch[1].failed ? FC_E_NOMEM : FC_E_MISSING;
     for (size_t i = 0; i < 3 && others->holder && (err == FC_OK || err == FC_E_MISSING); i++) {
         struct fc_hash holder;
-        const enum fc_err found =
-            i > 0 && keys[i] == iri ? FC_E_MISSING : others->holder(others->ctx, keys[i], &holder);
-        if (found == FC_OK &&
-            (err != FC_OK ||
-             (others->members && fc_dcat_members_before(others->members, iri, &holder, best))))
+        if (i > 0 && keys[i] == iri)
+            continue; /* the same spelling */
+        const enum fc_err found = others->holder(others->ctx, keys[i], &holder);
+        if (found == FC_E_MISSING)
+            continue;
+        const bool is_first = err == FC_E_MISSING;
+        err = found;
+        if (err != FC_OK)
+            break;
+        if (is_first ||
+            (others->members && fc_dcat_members_before(others->members, iri, &holder, best)))
             *best = holder;
-        err = found == FC_E_MISSING ? err : found;
     }
     fc_buf_finish(&scratch[0]);
     fc_buf_finish(&scratch[1]);
@@ -167,8 +174,10 @@ static enum fc_err accept_description(struct fc_dcat_described *described, const
         (described->once || earlier->checksum == source.checksum || earlier->feed != source.feed))
         return FC_OK;
     enum fc_err err = check_foreign(described, (const char *)iri.data, participant, &is_foreign);
-    *accepted = err == FC_OK && !is_foreign;
-    return *accepted ? record_source(described, digest, source) : err;
+    if (err != FC_OK || is_foreign)
+        return err;
+    *accepted = true;
+    return record_source(described, digest, source);
 }
 
 struct filter {
@@ -204,12 +213,18 @@ enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct f
     size_t count, rejected = 0;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     struct filter filter = {rdf, malloc(fc_rdf_term_count(rdf) + 1)};
-    enum fc_err err = filter.is_kept ? FC_OK : FC_E_NOMEM;
-    for (fc_rdf_id i = 0; i < fc_rdf_term_count(rdf) && err == FC_OK; i++)
+    if (!filter.is_kept)
+        return FC_E_NOMEM;
+
+    /* A blank node that is referred to is kept only if one of its referrers is. */
+    for (fc_rdf_id i = 0; i < fc_rdf_term_count(rdf); i++)
         filter.is_kept[i] = 1;
-    for (size_t i = 0; i < count && err == FC_OK; i++) /* except unreferenced ones */
+    for (size_t i = 0; i < count; i++)
         if (fc_rdf_term(rdf, triples[i].o).kind == FC_RDF_BLANK)
             filter.is_kept[triples[i].o] = 0;
+
+    /* Decide once for each subject that is an IRI. */
+    enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         bool accepted;
         if ((i > 0 && triples[i].s == triples[i - 1].s) ||
@@ -217,7 +232,8 @@ enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct f
             continue;
         err = accept_description(described, rdf, triples[i].s, participant, &accepted);
         filter.is_kept[triples[i].s] = accepted;
-        rejected += !accepted;
+        if (!accepted)
+            rejected++;
     }
 
     if (err == FC_OK && rejected > 0) {

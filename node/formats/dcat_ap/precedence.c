@@ -38,8 +38,9 @@ enum fc_err fc_dcat_members_add(struct fc_dcat_members *members,
 
 static int by_age(const struct fc_dcat_member *a, const struct fc_dcat_member *b)
 {
-    return a->since_ms != b->since_ms ? (a->since_ms < b->since_ms ? -1 : 1)
-                                      : fc_hash_cmp(&a->id, &b->id);
+    if (a->since_ms != b->since_ms)
+        return a->since_ms < b->since_ms ? -1 : 1;
+    return fc_hash_cmp(&a->id, &b->id);
 }
 
 static int by_url(const void *left, const void *right)
@@ -72,9 +73,14 @@ bool fc_dcat_members_before(const struct fc_dcat_members *members, const char *i
                             const struct fc_hash *a, const struct fc_hash *b)
 {
     const struct fc_dcat_member *first = find_member(members, a), *second = find_member(members, b);
+    if (!first && !second)
+        return fc_hash_cmp(a, b) < 0;
     if (!first || !second)
-        return first || (!second && fc_hash_cmp(a, b) < 0);
+        return first != NULL; /* a known participant comes first */
+
     bool first_owns = fc_domain_has(fc_span_str(first->url), fc_span_str(iri));
     bool second_owns = fc_domain_has(fc_span_str(second->url), fc_span_str(iri));
-    return first_owns != second_owns ? first_owns : by_age(first, second) < 0;
+    if (first_owns != second_owns)
+        return first_owns;
+    return by_age(first, second) < 0;
 }

@@ -48,7 +48,8 @@ static bool is_duration(const char *at)
     static const char day_parts[] = "YMD", time_parts[] = "HMS";
     const char *parts = day_parts; /* the designators that may still follow */
     bool has_value = false, in_time = false;
-    at += *at == '-';
+    if (*at == '-')
+        at++;
     if (*at++ != 'P')
         return false;
     while (*at) {
@@ -78,8 +79,9 @@ static bool is_decimal(struct fc_span text)
     const uint8_t *dot = memchr(text.data, '.', text.len);
     if (text.len > 0 && strchr("+-", text.data[0]))
         text = fc_span(text.data + 1, text.len - 1);
-    return consists_of(text, "0123456789.") && (!dot || !strchr((const char *)dot + 1, '.')) &&
-           !(text.len == 1 && dot);
+    const bool has_second_dot = dot && strchr((const char *)dot + 1, '.');
+    const bool is_only_dot = dot && text.len == 1;
+    return consists_of(text, "0123456789.") && !has_second_dot && !is_only_dot;
 }
 
 /* Writes a byte count as an integer, or returns false if it is not one. Older profiles give it as a
@@ -160,8 +162,29 @@ static bool is_media_type(struct fc_span text)
     for (size_t i = 0; i < sizeof top_level_types / sizeof top_level_types[0]; i++)
         if (strncmp(start, top_level_types[i], strlen(top_level_types[i])) == 0)
             prefix_len = strlen(top_level_types[i]);
-    return prefix_len > 0 && len > prefix_len && len < 128 &&
-           strcspn(start + prefix_len, "/<>\"{}|\\^`% ") >= len - prefix_len;
+    if (prefix_len == 0 || len <= prefix_len || len >= 128)
+        return false;
+    const size_t subtype_len = len - prefix_len;
+    return strcspn(start + prefix_len, "/<>\"{}|\\^`% ") >= subtype_len;
+}
+
+/* These two return an index into `types`, or TYPES if there is no match. */
+static size_t index_of_media_type(const char *name, size_t len)
+{
+    for (size_t i = 0; i < TYPES; i++) {
+        const char *listed = types[i].media_type;
+        if (listed && strlen(listed) == len && strncasecmp(listed, name, len) == 0)
+            return i;
+    }
+    return TYPES;
+}
+
+static size_t index_of_name(const char *name)
+{
+    for (size_t i = 0; i < TYPES; i++)
+        if (strcasecmp(types[i].name, name) == 0 || strcmp(types[i].file_type, name) == 0)
+            return i;
+    return TYPES;
 }
 
 /* Writes the IRI for a media type, a file type's name or an extension. It prefers the EU's
@@ -172,13 +195,10 @@ static bool find_type(struct fc_span text, bool wants_media_type, char buffer[FC
     static const char europe[] = "http://publications.europa.eu/resource/authority/file-type/";
     const char *name = (const char *)text.data;
     bool is_media = is_media_type(text);
-    size_t len = strcspn(name, "; "), i = 0;
-    name += *name == '.';
-    while (i < TYPES && !(is_media ? types[i].media_type && strlen(types[i].media_type) == len &&
-                                         strncasecmp(types[i].media_type, name, len) == 0
-                                   : strcasecmp(types[i].name, name) == 0 ||
-                                         strcmp(types[i].file_type, name) == 0))
-        i++;
+    const size_t len = strcspn(name, "; ");
+    if (*name == '.')
+        name++;
+    const size_t i = is_media ? index_of_media_type(name, len) : index_of_name(name);
     if (!wants_media_type && i < TYPES)
         fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s%s", europe, types[i].file_type);
     else if (is_media)
@@ -259,14 +279,19 @@ static enum fc_dcat_verdict fit_node(enum fc_dcat_value kind, const struct fc_rd
         replacement->text = fc_span_str(buffer);
         return FC_DCAT_REPLACED;
     }
-    bool typed = kind == FC_DCAT_MEDIA || kind == FC_DCAT_FORMAT;
-    if (term->kind != FC_RDF_LITERAL ||
-        !(typed                      ? find_type(term->text, kind == FC_DCAT_MEDIA, buffer)
-          : kind == FC_DCAT_LANGUAGE ? find_language(term->text, buffer)
-                                     : false))
+    if (term->kind != FC_RDF_LITERAL)
+        return FC_DCAT_UNFIT;
+
+    bool found = false;
+    if (kind == FC_DCAT_MEDIA || kind == FC_DCAT_FORMAT)
+        found = find_type(term->text, kind == FC_DCAT_MEDIA, buffer);
+    else if (kind == FC_DCAT_LANGUAGE)
+        found = find_language(term->text, buffer);
+    if (!found)
         return FC_DCAT_UNFIT;
     replacement->text = fc_span_str(buffer);
-    return text[strcspn(text, "; ")] ? FC_DCAT_SHORTENED : FC_DCAT_REPLACED;
+    const bool has_parameters = text[strcspn(text, "; ")] != '\0';
+    return has_parameters ? FC_DCAT_SHORTENED : FC_DCAT_REPLACED;
 }
 
 enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_rdf_term *term,
@@ -282,9 +307,9 @@ enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_
         return term->kind == FC_RDF_LITERAL ? FC_DCAT_FITS : FC_DCAT_UNFIT;
     case FC_DCAT_NAME:
         *replacement = (struct fc_rdf_term){.kind = FC_RDF_LITERAL, .text = term->text};
-        return term->kind == FC_RDF_LITERAL ? FC_DCAT_FITS
-               : term->kind == FC_RDF_IRI   ? FC_DCAT_REPLACED
-                                            : FC_DCAT_UNFIT;
+        if (term->kind == FC_RDF_LITERAL)
+            return FC_DCAT_FITS;
+        return term->kind == FC_RDF_IRI ? FC_DCAT_REPLACED : FC_DCAT_UNFIT;
     case FC_DCAT_NODE:
     case FC_DCAT_IRI:
     case FC_DCAT_MEDIA:
@@ -301,10 +326,10 @@ enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_
             return FC_DCAT_UNFIT;
         *replacement = (struct fc_rdf_term){
             .kind = FC_RDF_LITERAL, .text = fc_span_str(buffer), .datatype = fc_span_str(type)};
-        return fc_span_eq(term->datatype, replacement->datatype) &&
-                       fc_span_eq(term->text, replacement->text)
-                   ? FC_DCAT_FITS
-                   : FC_DCAT_REPLACED;
+        if (fc_span_eq(term->datatype, replacement->datatype) &&
+            fc_span_eq(term->text, replacement->text))
+            return FC_DCAT_FITS;
+        return FC_DCAT_REPLACED;
     }
     return FC_DCAT_UNFIT;
 }

@@ -5,6 +5,8 @@
 #include "node/formats/dcat_export/entry.h"
 #include "store/rdf/graph/names.h"
 
+enum { LABEL_BYTES = 96 };
+
 static bool is_agent_property(const struct fc_rdf *rdf, fc_rdf_id property)
 {
     static const char *const links[] = {FC_DCT "publisher",
@@ -32,12 +34,13 @@ struct copier {
     unsigned number; /* makes this copy's labels unique */
 };
 
-static struct fc_rdf_term relabel_term(const struct copier *copier, fc_rdf_id id, char label[96])
+static struct fc_rdf_term relabel_term(const struct copier *copier, fc_rdf_id id,
+                                       char label[LABEL_BYTES])
 {
     struct fc_rdf_term term = fc_rdf_term(copier->from, id);
     if (term.kind != FC_RDF_BLANK)
         return term;
-    snprintf(label, 96, "agent%u-%u", copier->number, (unsigned)id);
+    snprintf(label, LABEL_BYTES, "agent%u-%u", copier->number, (unsigned)id);
     return fc_rdf_blank(label);
 }
 
@@ -47,7 +50,7 @@ static enum fc_err copy_node(const struct copier *copier, fc_rdf_id id, unsigned
     const struct fc_rdf_triple *triples = fc_rdf_of(copier->from, id, &count);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        char subject_label[96], object_label[96];
+        char subject_label[LABEL_BYTES], object_label[LABEL_BYTES];
         struct fc_rdf_term s = relabel_term(copier, id, subject_label);
         struct fc_rdf_term p = fc_rdf_term(copier->from, triples[i].p);
         struct fc_rdf_term o = relabel_term(copier, triples[i].o, object_label);
@@ -66,9 +69,9 @@ static enum fc_err copy_agent(struct agent_adder *adder, const struct fc_rdf *fr
     fc_rdf_id id = fc_rdf_find_iri(from, iri);
     struct copier copier = {from, to, adder->count++};
     /* A resource listed in a catalogue is never an agent, even if it is used as one. */
-    return id == FC_RDF_NONE || fc_dcat_entry_listed(from, id, &record)
-               ? FC_OK
-               : copy_node(&copier, id, DEPTH);
+    if (id == FC_RDF_NONE || fc_dcat_entry_listed(from, id, &record))
+        return FC_OK;
+    return copy_node(&copier, id, DEPTH);
 }
 
 /* Adds an entry's statements about `iri` to the graph `agent`. An unavailable entry adds
@@ -140,12 +143,14 @@ static enum fc_err consider_credential(void *ctx, const struct fc_hash *particip
         err = read_agent_from(search->adder, participant, key, search->iri, agent);
     if (err == FC_OK)
         fc_rdf_all(agent, &count);
-    fc_rdf_destroy(count > 0 ? *search->best : agent);
-    if (count > 0) {
-        *search->best = agent;
-        *search->participant = *participant;
-        search->found = true;
+    if (count == 0) {
+        fc_rdf_destroy(agent);
+        return err;
     }
+    fc_rdf_destroy(*search->best);
+    *search->best = agent;
+    *search->participant = *participant;
+    search->found = true;
     return err;
 }
 

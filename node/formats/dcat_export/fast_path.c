@@ -52,13 +52,15 @@ static bool read_string(struct fast_reader *in, struct fc_span *text)
 static const struct fc_rdf_prefix *prefix_of(struct fc_span name, size_t *len)
 {
     const uint8_t *colon = name.len ? memchr(name.data, ':', name.len) : NULL;
-    const struct fc_rdf_prefix *prefix = fc_rdf_prefixes();
     *len = colon ? (size_t)(colon - name.data) : 0;
-    while (colon && prefix->prefix &&
-           (prefix->prefix[0] != (char)name.data[0] ||
-            strncmp(prefix->prefix, (const char *)name.data, *len) != 0 || prefix->prefix[*len]))
-        prefix++;
-    return colon && prefix->prefix ? prefix : NULL;
+    if (!colon)
+        return NULL;
+    const char *text = (const char *)name.data;
+    for (const struct fc_rdf_prefix *each = fc_rdf_prefixes(); each->prefix; each++)
+        if (each->prefix[0] == text[0] && strncmp(each->prefix, text, *len) == 0 &&
+            !each->prefix[*len])
+            return each;
+    return NULL;
 }
 
 /* Expands a prefixed name such as "dct:title" into `buffer`, and points `*name` there. An IRI is
@@ -164,7 +166,8 @@ static bool read_class(struct fast_reader *in)
     if (i == CLASSES_MAX)
         return false;
     in->classes[i] = id;
-    in->class_count += i == in->class_count;
+    if (i == in->class_count)
+        in->class_count++;
     return add_statement(in, id);
 }
 
@@ -173,10 +176,10 @@ static bool read_values(struct fast_reader *in, bool (*read)(struct fast_reader 
 {
     if (!consume(in, "["))
         return read(in);
-    do
+    do {
         if (!read(in))
             return false;
-    while (consume(in, ","));
+    } while (consume(in, ","));
     return consume(in, "]");
 }
 
@@ -230,10 +233,13 @@ static bool has_described_class(const struct fast_reader *in)
 {
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(in->reader.rdf, &count);
-    for (size_t i = 0; i < count; i++)
-        for (size_t k = 0; k < in->class_count && (i == 0 || triples[i].s != triples[i - 1].s); k++)
+    for (size_t i = 0; i < count; i++) {
+        if (i > 0 && triples[i].s == triples[i - 1].s)
+            continue;
+        for (size_t k = 0; k < in->class_count; k++)
             if (triples[i].s == in->classes[k])
                 return true;
+    }
     return false;
 }
 

@@ -2,7 +2,9 @@
 #include "store/util/text/words.h"
 #include "node/formats/register/internal.h"
 
-enum { PHRASE_BYTES = 128, VALID = FC_REGISTER_COLUMNS, WITHDRAWN, MEANINGS };
+enum { PHRASE_BYTES = 128 };
+/* The indexes of `rows`: first the columns, and then the two statuses. */
+enum { VALID = FC_REGISTER_COLUMNS, WITHDRAWN, MEANINGS };
 
 /* The words are between bars. */
 static const struct {
