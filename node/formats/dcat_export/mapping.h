@@ -5,11 +5,12 @@
 #include "store/model/description/description.h"
 #include "store/rdf/graph/rdf.h"
 
-/* Both add statements about `key`, and leave out values that RDF cannot express. FC_E_NOMEM. */
+/* Adds statements about `key` for the description `about`, and leaves out values that RDF cannot
+ * express. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key,
                                     const struct fc_description *about);
-/* Adds the name and description that the entry's own sorted graph, `own`, lacks because no context
- * defines their properties. */
+/* Like fc_dcat_map, but adds only the name and description that the entry's own sorted graph,
+ * `own`, lacks because no context defines their properties. */
 FC_MUST_USE enum fc_err fc_dcat_map_missing(struct fc_rdf *rdf, const char *key,
                                             const struct fc_description *about,
                                             const struct fc_rdf *own);

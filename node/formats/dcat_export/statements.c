@@ -3,13 +3,13 @@
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 
-static struct fc_rdf_term node(const char *name)
+static struct fc_rdf_term node_term(const char *name)
 {
     return strncmp(name, "_:", 2) == 0 ? fc_rdf_blank(name + 2) : fc_rdf_iri(name);
 }
 
 /* An invalid term loses only its statement. */
-static enum fc_err lenient(enum fc_err err)
+static enum fc_err ignore_invalid(enum fc_err err)
 {
     return err == FC_E_FORMAT || err == FC_E_BOUND ? FC_OK : err;
 }
@@ -18,8 +18,8 @@ enum fc_err fc_dcat_say_iri(struct fc_rdf *rdf, const char *s, const char *p, co
 {
     if (!s || !o)
         return FC_OK;
-    struct fc_rdf_term subject = node(s), predicate = fc_rdf_iri(p), object = node(o);
-    return lenient(fc_rdf_add(rdf, &subject, &predicate, &object));
+    struct fc_rdf_term subject = node_term(s), predicate = fc_rdf_iri(p), object = node_term(o);
+    return ignore_invalid(fc_rdf_add(rdf, &subject, &predicate, &object));
 }
 
 enum fc_err fc_dcat_say_text(struct fc_rdf *rdf, const char *s, const char *p, struct fc_span text,
@@ -27,13 +27,13 @@ enum fc_err fc_dcat_say_text(struct fc_rdf *rdf, const char *s, const char *p, s
 {
     if (!s || text.len == 0)
         return FC_OK;
-    struct fc_rdf_term subject = node(s), predicate = fc_rdf_iri(p);
+    struct fc_rdf_term subject = node_term(s), predicate = fc_rdf_iri(p);
     struct fc_rdf_term object = {.kind = FC_RDF_LITERAL, .text = text};
     if (datatype)
         object.datatype = fc_span_str(datatype);
     else if (language && fc_language_ok(language))
         object.language = fc_span_str(language);
-    return lenient(fc_rdf_add(rdf, &subject, &predicate, &object));
+    return ignore_invalid(fc_rdf_add(rdf, &subject, &predicate, &object));
 }
 
 bool fc_dcat_is_agent(const struct fc_rdf *rdf, fc_rdf_id id)

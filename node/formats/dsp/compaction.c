@@ -8,17 +8,15 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
 
-/* -- terms ------------------------------------------------------------------------------------- */
-
 /* Terms of https://w3id.org/dspace/2025/1/odrl-profile.jsonld, each surrounded by spaces. */
-static const char odrl_words[] =
+static const char odrl_terms[] =
     " Action Agreement Assertion Asset Constraint Duty LeftOperand Offer Operator Permission Policy"
     " Prohibition RightOperand Rule Set action and andSequence assignee assigner constraint duty eq"
     " gt gteq hasPart hasPolicy isA isAllOf isAnyOf isNoneOf isPartOf leftOperand lt lteq neq"
     " obligation operator or permission profile prohibit prohibition rightOperand target use xone ";
 /* The other terms that https://w3id.org/dspace/2025/1/context.jsonld defines in a dataset, and the
  * prefixes known to it and to connectors, which always expand one of these before a colon. */
-static const char other_words[] =
+static const char other_terms[] =
     " ACCEPTED AGREED COMPLETED Catalog CatalogError CatalogRequestMessage CatalogService"
     " ContractAgreementMessage ContractAgreementVerificationMessage ContractNegotiation"
     " ContractNegotiationError ContractNegotiationEventMessage "
@@ -34,7 +32,7 @@ const char *fc_dsp_form_word(const char *iri)
 {
     size_t len = sizeof FC_ODRL - 1;
     return strncmp(iri, FC_ODRL, len) == 0 &&
-                   fc_dsp_vocabulary_lists(odrl_words, iri + len, strlen(iri + len))
+                   fc_dsp_vocabulary_lists(odrl_terms, iri + len, strlen(iri + len))
                ? iri + len
                : iri;
 }
@@ -61,19 +59,17 @@ bool fc_dsp_form_id_ok(const char *id)
 bool fc_dsp_form_is_taken(const char *text)
 {
     return !fc_dsp_form_id_ok(text) || (strchr(text, ':') && !fc_dsp_vocabulary_is_iri(text)) ||
-           fc_dsp_vocabulary_lists(odrl_words, text, strlen(text)) ||
-           fc_dsp_vocabulary_lists(other_words, text, strlen(text));
+           fc_dsp_vocabulary_lists(odrl_terms, text, strlen(text)) ||
+           fc_dsp_vocabulary_lists(other_terms, text, strlen(text));
 }
-
-/* -- errors ------------------------------------------------------------------------------------ */
 
 /* Whether java.net.URI accepts the datatype: connectors reject a whole page over an invalid one. */
 static bool is_datatype(const char *type)
 {
     struct fc_rdf_term literal = {.kind = FC_RDF_LITERAL, .datatype = fc_span_str(type)};
-    struct fc_buf hold = {0};
-    const bool repaired = fc_rdf_term_strict(&literal, &hold);
-    fc_buf_finish(&hold);
+    struct fc_buf buffer = {0};
+    const bool repaired = fc_rdf_term_strict(&literal, &buffer);
+    fc_buf_finish(&buffer);
     return !repaired && fc_iri_ok(type) && fc_dsp_vocabulary_is_iri(type) && !strchr(type, '[');
 }
 
@@ -83,17 +79,18 @@ static bool is_language(const char *tag)
     return len > 0 && len <= 35 && tag[len] == 0;
 }
 
-static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value);
+static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value);
 
-static const char *fault_of_all(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *values)
+static const char *find_problem_in_list(struct fc_dsp_scratch *scratch,
+                                        const struct fc_dsp_value *values)
 {
-    const char *fault = NULL;
-    for (; values && !fault; values = values->next)
-        fault = fault_of(scratch, values);
-    return fault;
+    const char *problem = NULL;
+    for (; values && !problem; values = values->next)
+        problem = find_problem(scratch, values);
+    return problem;
 }
 
-static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
+static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
 {
     if (value->unknown)
         return value->unknown;
@@ -107,14 +104,17 @@ static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_
         return FC_DSP_SAY(scratch, "\"", value->id,
                           "\" begins with a prefix that the document does not define");
     }
-    const char *fault = fault_of_all(scratch, value->items);
-    for (const struct fc_dsp_property *p = value->properties; p && !fault; p = p->next) {
-        fault = !p->name || !fc_iri_ok(p->name) || !fc_dsp_vocabulary_is_iri(p->name)
-                    ? FC_DSP_SAY(scratch, "\"", p->name ? p->name : p->local,
-                                 "\" is not a valid property IRI")
-                    : fault_of_all(scratch, p->values);
+
+    const char *problem = find_problem_in_list(scratch, value->items);
+    for (const struct fc_dsp_property *property = value->properties; property && !problem;
+         property = property->next) {
+        problem = !property->name || !fc_iri_ok(property->name) ||
+                          !fc_dsp_vocabulary_is_iri(property->name)
+                      ? FC_DSP_SAY(scratch, "\"", property->name ? property->name : property->local,
+                                   "\" is not a valid property IRI")
+                      : find_problem_in_list(scratch, property->values);
     }
-    return fault;
+    return problem;
 }
 
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
@@ -122,10 +122,8 @@ const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_ds
     enum { LEVELS_MAX = 16 }; /* the limit of store/util/json/json.h */
     return !value->unknown && fc_dsp_levels(value) > LEVELS_MAX
                ? "it is nested too deeply to be written (the limit is 16 levels)"
-               : fault_of(scratch, value);
+               : find_problem(scratch, value);
 }
-
-/* -- writing ----------------------------------------------------------------------------------- */
 
 static void write_literal(struct fc_json *json, const struct fc_dsp_value *value)
 {
@@ -141,22 +139,23 @@ static void write_literal(struct fc_json *json, const struct fc_dsp_value *value
 
 static void write_node(struct fc_json *json, const struct fc_dsp_value *node)
 {
-    bool typed = false;
+    bool has_types = false;
     if (node->id)
         fc_rdf_json_iri(json, "@id", node->id);
     for (const struct fc_dsp_value *type = node->types; type; type = type->next) {
         if (type->id && fc_dsp_vocabulary_is_iri(type->id)) {
-            if (!typed) {
+            if (!has_types) {
                 fc_json_array(json, "@type");
-                typed = true;
+                has_types = true;
             }
             fc_rdf_json_iri(json, NULL, type->id);
         }
     }
-    if (typed)
+    if (has_types)
         fc_json_end(json);
-    for (const struct fc_dsp_property *p = node->properties; p; p = p->next)
-        fc_dsp_form_write(json, p->name, p->values, false);
+    for (const struct fc_dsp_property *property = node->properties; property;
+         property = property->next)
+        fc_dsp_form_write(json, property->name, property->values, false);
 }
 
 void fc_dsp_form_object(struct fc_json *json, const char *key, const struct fc_dsp_value *value)
@@ -188,11 +187,11 @@ static void write_one(struct fc_json *json, const char *key, const struct fc_dsp
 }
 
 void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
-                       bool many)
+                       bool as_array)
 {
-    struct fc_buf hold = {0};
-    key = (const char *)fc_iri_strict(fc_span_str(key), &hold).data;
-    if (fc_dsp_only(values) && !many) {
+    struct fc_buf buffer = {0};
+    key = (const char *)fc_iri_strict(fc_span_str(key), &buffer).data;
+    if (fc_dsp_only(values) && !as_array) {
         write_one(json, key, values);
     } else {
         fc_json_array(json, key);
@@ -200,5 +199,5 @@ void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_ds
             write_one(json, NULL, values);
         fc_json_end(json);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&buffer);
 }

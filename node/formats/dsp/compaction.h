@@ -17,12 +17,13 @@ bool fc_dsp_form_is_taken(const char *text);
 /* Whether a string is a valid identifier that expands to itself. */
 bool fc_dsp_form_id_ok(const char *id);
 
-/* The reason why a value cannot be written, or NULL. */
+/* Returns a message that says why a value cannot be written, or NULL if it can. The message lasts
+ * as long as the scratch. */
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value);
-/* Writes values that passed that check. `key` is a full IRI or a term without type coercion.
- * `many`: as an array, even if there is only one. */
+/* Writes a list of values that fc_dsp_form_fault has accepted. `key` is a full IRI or a term
+ * without type coercion. With `as_array`, even a single value is written as an array. */
 void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
-                       bool many);
+                       bool as_array);
 /* Writes one value as an object, so that type coercion of `key` does not affect it. */
 void fc_dsp_form_object(struct fc_json *json, const char *key, const struct fc_dsp_value *value);
 

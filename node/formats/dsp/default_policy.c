@@ -10,12 +10,14 @@ enum { FILE_BYTES_MAX = 64 * 1024 };
 static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, struct fc_error *fault)
 {
     const struct fc_statements_options options = {.strict = false};
+    /* All datasets share the policy, so its offer gets an identifier derived from its text. */
     const struct fc_dsp_own own = {.shared = true, .seed = compact};
     struct fc_statements statements;
     struct fc_dsp_scratch scratch = {0};
     struct fc_dsp_policies policies = {.count = 0};
     struct fc_dsp_property property = {.local = "hasPolicy"};
     const struct fc_dsp_value entry = {.kind = FC_DSP_NODE, .properties = &property};
+
     enum fc_err err = fc_statements_read(compact, &options, &scratch.arena, &statements, NULL);
     if (err == FC_OK) {
         property.values = fc_dsp_policy_frame(&scratch, &statements, NULL);
@@ -25,6 +27,7 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, stru
     } else if (err != FC_E_NOMEM) {
         err = FC_OK; /* reported below */
     }
+
     if (err == FC_OK && (policies.count != 1 || policies.written != 1)) {
         err = fc_error_set(
             fault, FC_E_FORMAT,
@@ -44,11 +47,13 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, stru
 enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, struct fc_error *fault)
 {
     struct fc_json_value *value = NULL;
-    struct fc_error at = {0};
+    struct fc_error parse_error = {0};
     struct fc_buf compact = {0};
-    enum fc_err err = fc_json_parse(file, &value, &at);
+    enum fc_err err = fc_json_parse(file, &value, &parse_error);
     if (err != FC_OK)
-        return fc_error_set(fault, err, "line %u, column %u: %s", at.line, at.column, at.text);
+        return fc_error_set(fault, err, "line %u, column %u: %s", parse_error.line,
+                            parse_error.column, parse_error.text);
+    /* An array of one policy is accepted too. */
     err = fc_json_dump(fc_json_count(value) == 1 ? fc_json_at(value, 0) : value, &compact);
     if (err == FC_OK)
         err = read_default(fc_buf_span(&compact), out, fault);
@@ -60,31 +65,33 @@ enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, struc
 enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, struct fc_error *fault)
 {
     struct fc_buf file = {0};
-    struct fc_error why = {0};
+    struct fc_error cause = {0};
     enum fc_err err = fc_file_read(path, FILE_BYTES_MAX, &file);
     if (err == FC_OK)
-        err = fc_dsp_policy_default(fc_buf_span(&file), out, &why);
+        err = fc_dsp_policy_default(fc_buf_span(&file), out, &cause);
     if (err != FC_OK) {
         fc_error_set(fault, err, "dsp_default_policy: %s: %s", path,
-                     why.text[0] ? why.text : fc_file_err_text(err));
+                     cause.text[0] ? cause.text : fc_file_err_text(err));
     }
     fc_buf_finish(&file);
     return err;
 }
 
+/* `policy` is JSON text that starts with its offer's identifier. This copies it, with an identifier
+ * for the dataset `key` in place of that one. */
 enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span policy,
                                         struct fc_span key)
 {
-    static const char before[] = "[{\"@id\":\"";
-    struct fc_buf own = {0};
-    struct fc_span rest = fc_span(policy.data + sizeof before - 1, policy.len - sizeof before + 1);
-    const uint8_t *end = memchr(rest.data, '"', rest.len); /* end of its identifier */
-    fc_buf_append(&own, before, sizeof before - 1);
-    enum fc_err err = fc_dsp_offer_id(key, policy, NULL, &own);
-    fc_buf_append(&own, end, rest.len - (size_t)(end - rest.data));
-    err = err == FC_OK ? fc_buf_check(&own) : err;
+    static const char prefix[] = "[{\"@id\":\"";
+    struct fc_buf offers = {0};
+    struct fc_span rest = fc_span(policy.data + sizeof prefix - 1, policy.len - sizeof prefix + 1);
+    const uint8_t *id_end = memchr(rest.data, '"', rest.len);
+    fc_buf_append(&offers, prefix, sizeof prefix - 1);
+    enum fc_err err = fc_dsp_offer_id(key, policy, NULL, &offers);
+    fc_buf_append(&offers, id_end, rest.len - (size_t)(id_end - rest.data));
+    err = err == FC_OK ? fc_buf_check(&offers) : err;
     if (err == FC_OK)
-        fc_json_made(json, "hasPolicy", fc_buf_span(&own));
-    fc_buf_finish(&own);
+        fc_json_made(json, "hasPolicy", fc_buf_span(&offers));
+    fc_buf_finish(&offers);
     return err;
 }

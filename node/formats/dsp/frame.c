@@ -1,11 +1,14 @@
+/* The tree is built depth first. A "part" of a node, such as a distribution or a rule, is always
+ * embedded. A "related" node is any other named one, such as the publisher. It is embedded only
+ * within tighter limits, and is otherwise left as a reference. */
 #include "node/formats/dsp/frame.h"
 
 #include <string.h>
 
 #include "node/formats/dsp/vocabulary.h"
 
-enum { ASIDE_DEPTH_MAX = 5 }; /* for other named nodes; the output is limited to 16 levels */
-enum { OPEN = 1, EMBEDDED = 2 };
+enum { RELATED_DEPTH_MAX = 5 };  /* the output is limited to 16 levels */
+enum { OPEN = 1, EMBEDDED = 2 }; /* a node is being embedded, or has been */
 
 const char fc_dsp_too_large[] = "it has more than 16,384 values";
 
@@ -14,9 +17,9 @@ struct framer {
     const struct fc_statements *statements;
     uint8_t *marks; /* OPEN and EMBEDDED, by node number */
     enum fc_dsp_framing framing;
-    bool policy; /* inside a policy */
-    bool aside;  /* inside another named node, which may use half of the values */
-    uint32_t values;
+    bool policy;     /* inside a policy */
+    bool aside;      /* inside a related node, which may use only half of the values */
+    uint32_t values; /* created so far */
     unsigned depth;
 };
 
@@ -28,37 +31,38 @@ struct role {
     bool bare; /* only the identifier matters */
 };
 
-/* -- names ------------------------------------------------------------------------------------- */
-
-static const char *unknown_context(const struct framer *f)
+/* Returns the URL of the document's first context that could not be resolved, or NULL. */
+static const char *unknown_context(const struct framer *framer)
 {
-    return f->statements->unknown_context_count > 0 ? f->statements->unknown_contexts[0] : NULL;
+    return framer->statements->unknown_context_count > 0 ? framer->statements->unknown_contexts[0]
+                                                         : NULL;
 }
 
-static const char *undefined_term(struct framer *f, const char *word)
+/* Returns the message for a term that no known context defines. */
+static const char *undefined_term(struct framer *framer, const char *word)
 {
-    const char *context = unknown_context(f);
-    return context ? FC_DSP_SAY(f->scratch, "\"", word, "\" is a term from ", context,
+    const char *context = unknown_context(framer);
+    return context ? FC_DSP_SAY(framer->scratch, "\"", word, "\" is a term from ", context,
                                 ", which this node does not know: use the term's full IRI")
-                   : FC_DSP_SAY(f->scratch, "\"", word,
+                   : FC_DSP_SAY(framer->scratch, "\"", word,
                                 "\" is not defined by any context: use the term's full IRI");
 }
 
 /* Expands a conventional prefix that the document does not declare. */
-static const char *expand_prefix(struct framer *f, const char *text)
+static const char *expand_prefix(struct framer *framer, const char *text)
 {
     const char *colon = text ? strchr(text, ':') : NULL;
     const char *ns =
         colon && colon[1] != '/' ? fc_dsp_vocabulary_prefix(text, (size_t)(colon - text)) : NULL;
-    const char *full = ns ? fc_dsp_scratch_join(f->scratch, ns, colon + 1) : NULL;
+    const char *full = ns ? fc_dsp_scratch_join(framer->scratch, ns, colon + 1) : NULL;
     return full ? full : text;
 }
 
 /* Expands the prefix of a remote policy context, which fc_statements_iri does not know. */
-static const char *expand_remote_prefix(struct framer *f, const char *text)
+static const char *expand_remote_prefix(struct framer *framer, const char *text)
 {
     static const struct {
-        const char *prefix, *context, *ns; /* no `ns`: the context's own URL */
+        const char *prefix, *context, *ns; /* if `ns` is NULL, it is the context's URL */
     } known[] = {
         {"gx:", "://w3id.org/gaia-x/", NULL},
         {"cx-policy:", "://w3id.org/catenax/2025/9/policy/context",
@@ -67,55 +71,58 @@ static const char *expand_remote_prefix(struct framer *f, const char *text)
     };
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
         size_t len = strlen(known[i].prefix);
-        bool same = strncmp(text, known[i].prefix, len) == 0;
-        for (uint32_t k = 0; same && k < f->statements->context_url_count; k++) {
-            const char *url = f->statements->context_urls[k];
+        bool has_prefix = strncmp(text, known[i].prefix, len) == 0;
+        for (uint32_t k = 0; has_prefix && k < framer->statements->context_url_count; k++) {
+            const char *url = framer->statements->context_urls[k];
             if (strstr(url, known[i].context) && (known[i].ns || url[strlen(url) - 1] == '#'))
-                return fc_dsp_scratch_join(f->scratch, known[i].ns ? known[i].ns : url, text + len);
+                return fc_dsp_scratch_join(framer->scratch, known[i].ns ? known[i].ns : url,
+                                           text + len);
         }
     }
     return NULL;
 }
 
 /* Expands a string that stands for a node. */
-static const char *expand_string(struct framer *f, const char *text)
+static const char *expand_string(struct framer *framer, const char *text)
 {
     if (!strchr(text, ':') || fc_dsp_vocabulary_is_iri(text))
         return text;
-    const char *full = fc_statements_iri(f->statements, &f->scratch->arena, text);
+    const char *full = fc_statements_iri(framer->statements, &framer->scratch->arena, text);
     if (!full || strcmp(full, text) == 0)
-        full = expand_remote_prefix(f, text);
-    return expand_prefix(f, full ? full : text);
+        full = expand_remote_prefix(framer, text);
+    return expand_prefix(framer, full ? full : text);
 }
 
 /* The IRI of a word in a policy that no context defines; NULL if it is not ODRL's. */
-static const char *odrl_iri(struct framer *f, const char *word)
+static const char *odrl_iri(struct framer *framer, const char *word)
 {
-    return fc_dsp_vocabulary_is_odrl(word) ? fc_dsp_scratch_join(f->scratch, FC_ODRL, word) : NULL;
+    return fc_dsp_vocabulary_is_odrl(word) ? fc_dsp_scratch_join(framer->scratch, FC_ODRL, word)
+                                           : NULL;
 }
 
-/* The IRI of a property or class, or NULL. Gaia-X's default vocabulary captures every term of a
- * policy that lacks ODRL's context, even those that an unknown context may define. */
-static const char *iri_of(struct framer *f, const struct fc_stmt_name *name)
+/* Returns the IRI of a property or class, or NULL. In a policy without ODRL's context, Gaia-X's
+ * default vocabulary captures every term. So a Gaia-X IRI there gives way to ODRL's term of that
+ * name, and is not trusted if an unknown context may define the term. */
+static const char *iri_of(struct framer *framer, const struct fc_stmt_name *name)
 {
     static const char gaia_x[] = "https://w3id.org/gaia-x/";
-    if (!f->policy || (name->iri && strncmp(name->iri, gaia_x, sizeof gaia_x - 1) != 0))
+    if (!framer->policy || (name->iri && strncmp(name->iri, gaia_x, sizeof gaia_x - 1) != 0))
         return name->iri;
-    const char *iri = odrl_iri(f, name->local);
-    return iri || unknown_context(f) ? iri : name->iri;
+    const char *iri = odrl_iri(framer, name->local);
+    return iri || unknown_context(framer) ? iri : name->iri;
 }
 
 /* Resolves an action, operand or operator. ODRL's published context misspells two of them. */
-static void resolve_term(struct framer *f, struct fc_dsp_value *term)
+static void resolve_term(struct framer *framer, struct fc_dsp_value *term)
 {
     const char *iri = strcmp(term->id, FC_ODRL "neg") == 0         ? FC_ODRL "neq"
                       : strcmp(term->id, FC_ODRL "industry:") == 0 ? FC_ODRL "industry"
                       : fc_dsp_vocabulary_is_iri(term->id)         ? term->id
-                                                                   : odrl_iri(f, term->id);
+                                                                   : odrl_iri(framer, term->id);
     if (iri)
         term->id = iri;
-    else if (unknown_context(f))
-        term->unknown = undefined_term(f, term->id);
+    else if (unknown_context(framer))
+        term->unknown = undefined_term(framer, term->id);
 }
 
 static bool is_part(const char *local)
@@ -128,7 +135,7 @@ static bool is_part(const char *local)
 }
 
 /* Whether the writers use this name even if no context defines it. */
-static bool is_protocols(const char *local)
+static bool is_protocol_term(const char *local)
 {
     static const char *const names[] = {
         "distribution", "accessService", "endpointURL", "endpointUrl",    "accessURL",
@@ -137,14 +144,15 @@ static bool is_protocols(const char *local)
 }
 
 /* Whether an undefined member may be skipped: it states nothing, and cannot be meant as a rule. */
-static bool is_ignorable(const struct framer *f, const char *local)
+static bool is_ignorable(const struct framer *framer, const char *local)
 {
     static const char *const notes[] = {"comment", "description", "label", "name", "title", NULL};
-    return !unknown_context(f) && (!f->policy || fc_dsp_is_any(local, notes));
+    return !unknown_context(framer) && (!framer->policy || fc_dsp_is_any(local, notes));
 }
 
-/* `defined`: a context defines the property, and so has decided whether strings are links. */
-static struct role role_of(const struct framer *f, const struct fc_dsp_property *property,
+/* `defined` means that a context defines the property, and so has already decided whether its
+ * strings are links. */
+static struct role role_of(const struct framer *framer, const struct fc_dsp_property *property,
                            bool defined)
 {
     static const char *const terms[] = {"action",   "conflict", "function", "leftOperand",
@@ -156,192 +164,198 @@ static struct role role_of(const struct framer *f, const struct fc_dsp_property 
         role.bare = role.term || strcmp(local, "target") == 0;
         role.link = role.term || (!defined && fc_dsp_vocabulary_is_link(local));
     }
-    role.link = role.link || (role.part && !f->policy && !fc_dsp_is_policy(local));
+    role.link = role.link || (role.part && !framer->policy && !fc_dsp_is_policy(local));
     return role;
 }
 
-/* -- values ------------------------------------------------------------------------------------ */
-
-static bool is_full(const struct framer *f)
+static bool is_full(const struct framer *framer)
 {
-    return f->values >= (uint32_t)(f->aside ? FC_DSP_VALUES_MAX / 2 : FC_DSP_VALUES_MAX);
+    return framer->values >= (uint32_t)(framer->aside ? FC_DSP_VALUES_MAX / 2 : FC_DSP_VALUES_MAX);
 }
 
-static struct fc_dsp_value *make(struct framer *f, enum fc_dsp_kind kind)
+/* Returns NULL if the limit on values is reached or memory ran out. */
+static struct fc_dsp_value *new_value(struct framer *framer, enum fc_dsp_kind kind)
 {
-    struct fc_dsp_value *made = !is_full(f) ? fc_dsp_scratch_take(f->scratch, sizeof *made) : NULL;
-    if (made) {
-        made->kind = kind;
-        f->values++;
+    struct fc_dsp_value *framed =
+        !is_full(framer) ? fc_dsp_scratch_take(framer->scratch, sizeof *framed) : NULL;
+    if (framed) {
+        framed->kind = kind;
+        framer->values++;
     }
-    return made;
+    return framed;
 }
 
-static struct fc_dsp_value *embed(struct framer *f, const struct fc_stmt_node *node);
+static struct fc_dsp_value *embed(struct framer *framer, const struct fc_stmt_node *node);
 
-/* Embeds a named node that is not a part; NULL if a reference has to do. */
-static struct fc_dsp_value *embed_aside(struct framer *f, const struct fc_stmt_node *node)
+/* Embeds a related node. Returns NULL if it must be left as a reference. */
+static struct fc_dsp_value *embed_related(struct framer *framer, const struct fc_stmt_node *node)
 {
-    bool repeated = f->framing != FC_DSP_FRAME_ALWAYS && (f->marks[node->number] & EMBEDDED);
-    if (repeated || f->framing == FC_DSP_FRAME_PART || f->depth > ASIDE_DEPTH_MAX)
+    bool repeated =
+        framer->framing != FC_DSP_FRAME_ALWAYS && (framer->marks[node->number] & EMBEDDED);
+    if (repeated || framer->framing == FC_DSP_FRAME_PART || framer->depth > RELATED_DEPTH_MAX)
         return NULL;
-    bool aside = f->aside, policy = f->policy;
-    f->aside = true;
-    f->policy = false;
-    struct fc_dsp_value *made = embed(f, node);
-    f->aside = aside;
-    f->policy = policy;
-    return made && !made->unknown ? made : NULL;
+    bool was_in_related = framer->aside, was_in_policy = framer->policy;
+    framer->aside = true;
+    framer->policy = false;
+    struct fc_dsp_value *framed = embed(framer, node);
+    framer->aside = was_in_related;
+    framer->policy = was_in_policy;
+    return framed && !framed->unknown ? framed : NULL;
 }
 
-/* A refined action, asset or party means less than its identifier alone. */
+/* A refinement narrows an action, asset or party, so its identifier alone would say too much. */
 static bool is_refined(const struct fc_stmt_node *node)
 {
     return fc_stmt_values_named(node, "refinement") || fc_stmt_values_named(node, "constraint");
 }
 
-/* `node` is NULL if the document states nothing about `id`. */
-static struct fc_dsp_value *frame_node(struct framer *f, const struct fc_stmt_node *node,
+/* Embeds a node or makes a reference to it. `node` is NULL if the document states nothing about
+ * `id`, and `id` is NULL for a blank node. */
+static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_stmt_node *node,
                                        const char *id, struct role role)
 {
-    struct fc_dsp_value *made = NULL;
-    bool open = node && (f->marks[node->number] & OPEN);
-    if (node && !open && (!id || node->properties || node->type_count > 0)) {
-        if (!id || role.part || (f->policy && is_refined(node)))
-            return embed(f, node);
-        made = role.bare ? NULL : embed_aside(f, node);
+    struct fc_dsp_value *framed = NULL;
+    bool is_ancestor = node && (framer->marks[node->number] & OPEN);
+    if (node && !is_ancestor && (!id || node->properties || node->type_count > 0)) {
+        if (!id || role.part || (framer->policy && is_refined(node)))
+            return embed(framer, node);
+        framed = role.bare ? NULL : embed_related(framer, node);
     }
-    if (!made && (made = make(f, FC_DSP_NODE))) {
-        made->id = expand_prefix(f, id);
-        made->unknown = !id && f->policy ? "it contains itself" : NULL;
+    if (!framed && (framed = new_value(framer, FC_DSP_NODE))) {
+        framed->id = expand_prefix(framer, id);
+        framed->unknown = !id && framer->policy ? "it contains itself" : NULL;
         if (id && role.term)
-            resolve_term(f, made);
+            resolve_term(framer, framed);
     }
-    return made;
+    return framed;
 }
 
-static struct fc_dsp_value *frame_literal(struct framer *f, const struct fc_stmt_value *value,
+static struct fc_dsp_value *frame_literal(struct framer *framer, const struct fc_stmt_value *value,
                                           struct role role)
 {
     if (role.link && value->kind == FC_STMT_STRING && !value->datatype &&
         (!value->language || role.term)) {
-        const char *id = expand_string(f, value->text);
-        return frame_node(f, fc_statements_find(f->statements, id), id, role);
+        const char *id = expand_string(framer, value->text);
+        return frame_node(framer, fc_statements_find(framer->statements, id), id, role);
     }
-    struct fc_dsp_value *made = make(f, FC_DSP_LITERAL);
-    if (made) {
-        *(value->kind == FC_STMT_STRING ? &made->text : &made->raw) = value->text;
-        made->type = value->kind == FC_STMT_JSON ? "@json" : expand_prefix(f, value->datatype);
-        made->language = value->language;
+    struct fc_dsp_value *framed = new_value(framer, FC_DSP_LITERAL);
+    if (framed) {
+        *(value->kind == FC_STMT_STRING ? &framed->text : &framed->raw) = value->text;
+        framed->type =
+            value->kind == FC_STMT_JSON ? "@json" : expand_prefix(framer, value->datatype);
+        framed->language = value->language;
     }
-    return made;
+    return framed;
 }
 
-static void note_unknown(struct fc_dsp_value *whole, const char *unknown)
+/* Records why a value is not understood. The first message is kept, and NULL changes nothing. */
+static void mark_unknown(struct fc_dsp_value *parent, const char *unknown)
 {
-    whole->unknown = whole->unknown ? whole->unknown : unknown;
+    parent->unknown = parent->unknown ? parent->unknown : unknown;
 }
 
-/* Appends values to the list at `end`. `whole` is not understood if one of them is not. */
-static void frame_values(struct framer *f, const struct fc_stmt_value *values, struct role role,
-                         struct fc_dsp_value *whole, struct fc_dsp_value **end)
+/* Appends values to the list at `tail`. If one of them is not understood, nor is `parent`. */
+static void frame_values(struct framer *framer, const struct fc_stmt_value *values,
+                         struct role role, struct fc_dsp_value *parent, struct fc_dsp_value **tail)
 {
-    while (*end)
-        end = &(*end)->next;
+    while (*tail)
+        tail = &(*tail)->next;
     for (const struct fc_stmt_value *value = values; value; value = value->next) {
-        struct fc_dsp_value *made = value->kind == FC_STMT_LIST ? make(f, FC_DSP_LIST)
-                                    : value->kind == FC_STMT_NODE
-                                        ? frame_node(f, value->node, value->node->id, role)
-                                        : frame_literal(f, value, role);
-        if (!made) { /* the list is incomplete, which its last value must show */
-            made = fc_dsp_scratch_take(f->scratch, sizeof *made);
-            if ((*end = made)) {
-                made->kind = FC_DSP_NODE;
-                whole->unknown = made->unknown = fc_dsp_too_large;
+        struct fc_dsp_value *framed = value->kind == FC_STMT_LIST ? new_value(framer, FC_DSP_LIST)
+                                      : value->kind == FC_STMT_NODE
+                                          ? frame_node(framer, value->node, value->node->id, role)
+                                          : frame_literal(framer, value, role);
+        if (!framed) { /* end the list with a value that marks it as incomplete */
+            framed = fc_dsp_scratch_take(framer->scratch, sizeof *framed);
+            if ((*tail = framed)) {
+                framed->kind = FC_DSP_NODE;
+                parent->unknown = framed->unknown = fc_dsp_too_large;
             }
             return;
         }
         if (value->kind == FC_STMT_LIST)
-            frame_values(f, value->items, role, made, &made->items);
-        note_unknown(whole, made->unknown);
-        *end = made;
-        end = &made->next;
+            frame_values(framer, value->items, role, framed, &framed->items);
+        mark_unknown(parent, framed->unknown);
+        *tail = framed;
+        tail = &framed->next;
     }
 }
 
-/* -- nodes ------------------------------------------------------------------------------------- */
-
-static void frame_types(struct framer *f, struct fc_dsp_value *node)
+static void frame_types(struct framer *framer, struct fc_dsp_value *node)
 {
-    struct fc_dsp_value **end = &node->types;
+    struct fc_dsp_value **tail = &node->types;
     for (uint32_t i = 0; i < node->source->type_count; i++) {
         const struct fc_stmt_name *name = &node->source->types[i];
-        const char *iri = iri_of(f, name);
-        if (!iri && unknown_context(f))
-            note_unknown(node, undefined_term(f, name->local));
-        if (!(*end = make(f, FC_DSP_NODE))) {
-            note_unknown(node, fc_dsp_too_large);
+        const char *iri = iri_of(framer, name);
+        if (!iri && unknown_context(framer))
+            mark_unknown(node, undefined_term(framer, name->local));
+        if (!(*tail = new_value(framer, FC_DSP_NODE))) {
+            mark_unknown(node, fc_dsp_too_large);
             return;
         }
-        (*end)->id = iri ? iri : name->local;
-        end = &(*end)->next;
+        (*tail)->id = iri ? iri : name->local;
+        tail = &(*tail)->next;
     }
 }
 
-/* The node's property with this name, added if necessary. Terms without a context may repeat it. */
-static struct fc_dsp_property *add_property(struct framer *f, struct fc_dsp_value *node,
+/* Adds a property to the node, or returns NULL if it cannot. In a policy, a term without a context
+ * may repeat an existing property, which is then returned instead. */
+static struct fc_dsp_property *add_property(struct framer *framer, struct fc_dsp_value *node,
                                             const char *iri, const char *local)
 {
     struct fc_dsp_property **at = &node->properties;
     size_t count = 0;
     for (; *at; at = &(*at)->next, count++)
-        if (f->policy && iri && (*at)->name && strcmp((*at)->name, iri) == 0)
+        if (framer->policy && iri && (*at)->name && strcmp((*at)->name, iri) == 0)
             return *at;
     if (count >= FC_DSP_PROPERTIES_MAX && !is_part(local))
         node->unknown = "it has more than 512 properties";
-    else if ((*at = fc_dsp_scratch_take(f->scratch, sizeof **at)))
+    else if ((*at = fc_dsp_scratch_take(framer->scratch, sizeof **at)))
         **at = (struct fc_dsp_property){.name = iri, .local = local};
     return *at;
 }
 
-/* Takes "uid" as the node's identifier; as odrl:uid it is the one that its connector uses. */
-static bool take_uid(struct framer *f, struct fc_dsp_value *node, const struct fc_stmt_property *p)
+/* If the property is a "uid" with one plain string, uses it as the node's identifier and returns
+ * true. A real odrl:uid overrides "@id", because it is the identifier that the node's connector
+ * uses. */
+static bool take_uid(struct framer *framer, struct fc_dsp_value *node,
+                     const struct fc_stmt_property *source_property)
 {
-    const struct fc_stmt_value *value = p->values;
-    if (strcmp(p->name.local, "uid") != 0 || value->next || value->kind != FC_STMT_STRING ||
-        !value->text[0] || value->datatype || value->language) {
+    const struct fc_stmt_value *value = source_property->values;
+    if (strcmp(source_property->name.local, "uid") != 0 || value->next ||
+        value->kind != FC_STMT_STRING || !value->text[0] || value->datatype || value->language) {
         return false;
     }
-    if (p->name.iri && strcmp(p->name.iri, FC_ODRL "uid") == 0) {
+    if (source_property->name.iri && strcmp(source_property->name.iri, FC_ODRL "uid") == 0) {
         node->id = node->uid = value->text;
         return true;
     }
-    if (!p->name.iri && f->policy) {
-        node->id = node->id ? node->id : expand_string(f, value->text);
+    if (!source_property->name.iri && framer->policy) {
+        node->id = node->id ? node->id : expand_string(framer, value->text);
         return true;
     }
     return false;
 }
 
-static void frame_property(struct framer *f, struct fc_dsp_value *node,
-                           const struct fc_stmt_property *p)
+static void frame_property(struct framer *framer, struct fc_dsp_value *node,
+                           const struct fc_stmt_property *source_property)
 {
-    const char *local = p->name.local;
-    const char *iri = iri_of(f, &p->name);
-    if (take_uid(f, node, p))
+    const char *local = source_property->name.local;
+    const char *iri = iri_of(framer, &source_property->name);
+    if (take_uid(framer, node, source_property))
         return;
-    if (!iri && (f->policy || !is_protocols(local))) {
-        if (!node->unknown && !is_ignorable(f, local))
-            node->unknown = undefined_term(f, local);
+    if (!iri && (framer->policy || !is_protocol_term(local))) {
+        if (!node->unknown && !is_ignorable(framer, local))
+            node->unknown = undefined_term(framer, local);
         return;
     }
-    struct fc_dsp_property *property = add_property(f, node, iri, local);
+    struct fc_dsp_property *property = add_property(framer, node, iri, local);
     if (property) {
-        struct role role = role_of(f, property, iri && iri == p->name.iri);
-        bool policy = f->policy;
-        f->policy = policy || fc_dsp_is_policy(local);
-        frame_values(f, p->values, role, node, &property->values);
-        f->policy = policy;
+        struct role role = role_of(framer, property, iri && iri == source_property->name.iri);
+        bool was_in_policy = framer->policy;
+        framer->policy = was_in_policy || fc_dsp_is_policy(local);
+        frame_values(framer, source_property->values, role, node, &property->values);
+        framer->policy = was_in_policy;
     }
 }
 
@@ -355,55 +369,59 @@ static enum pass pass_of(const struct fc_stmt_name *name)
                                                    : OTHERS;
 }
 
-static void frame_subject(struct framer *f, struct fc_dsp_value *node)
+static void frame_subject(struct framer *framer, struct fc_dsp_value *node)
 {
     for (int pass = PUBLISHER; pass <= POLICIES; pass++) {
-        f->values = pass == POLICIES ? 0 : f->values;
-        for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next)
-            if ((int)pass_of(&p->name) == pass)
-                frame_property(f, node, p);
+        framer->values = pass == POLICIES ? 0 : framer->values;
+        for (const struct fc_stmt_property *source_property = node->source->properties;
+             source_property; source_property = source_property->next)
+            if ((int)pass_of(&source_property->name) == pass)
+                frame_property(framer, node, source_property);
     }
 }
 
-static struct fc_dsp_value *embed(struct framer *f, const struct fc_stmt_node *node)
+static struct fc_dsp_value *embed(struct framer *framer, const struct fc_stmt_node *node)
 {
-    struct fc_dsp_value *made = make(f, FC_DSP_NODE);
-    if (!made)
+    struct fc_dsp_value *framed = new_value(framer, FC_DSP_NODE);
+    if (!framed)
         return NULL;
-    made->id = node->id;
-    made->source = node;
-    if (f->depth == FC_DSP_NESTING_MAX) {
-        made->unknown = "it is nested more than 24 levels deep";
-        return made;
+    framed->id = node->id;
+    framed->source = node;
+    if (framer->depth == FC_DSP_NESTING_MAX) {
+        framed->unknown = "it is nested more than 24 levels deep";
+        return framed;
     }
-    f->marks[node->number] = OPEN;
-    f->depth++;
-    frame_types(f, made);
-    if (f->depth == 1 && !f->policy) {
-        frame_subject(f, made);
+
+    framer->marks[node->number] = OPEN;
+    framer->depth++;
+    frame_types(framer, framed);
+    if (framer->depth == 1 && !framer->policy) {
+        frame_subject(framer, framed);
     } else {
-        for (const struct fc_stmt_property *p = node->properties; p; p = p->next) {
-            if (is_full(f)) {
-                made->unknown = fc_dsp_too_large;
+        for (const struct fc_stmt_property *source_property = node->properties; source_property;
+             source_property = source_property->next) {
+            if (is_full(framer)) {
+                framed->unknown = fc_dsp_too_large;
                 break;
             }
-            frame_property(f, made, p);
+            frame_property(framer, framed, source_property);
         }
     }
-    f->depth--;
-    f->marks[node->number] = EMBEDDED;
-    return made;
+    framer->depth--;
+    framer->marks[node->number] = EMBEDDED;
+    return framed;
 }
 
 struct fc_dsp_value *fc_dsp_frame(struct fc_dsp_scratch *scratch,
                                   const struct fc_statements *statements,
                                   const struct fc_stmt_node *node, enum fc_dsp_framing framing)
 {
-    struct framer f = {.scratch = scratch,
-                       .statements = statements,
-                       .marks = node ? fc_dsp_scratch_take(scratch, statements->node_count) : NULL,
-                       .framing = framing,
-                       .policy = framing == FC_DSP_FRAME_POLICY};
-    struct fc_dsp_value *tree = f.marks ? embed(&f, node) : NULL;
+    struct framer framer = {.scratch = scratch,
+                            .statements = statements,
+                            .marks =
+                                node ? fc_dsp_scratch_take(scratch, statements->node_count) : NULL,
+                            .framing = framing,
+                            .policy = framing == FC_DSP_FRAME_POLICY};
+    struct fc_dsp_value *tree = framer.marks ? embed(&framer, node) : NULL;
     return scratch->failed ? NULL : tree;
 }

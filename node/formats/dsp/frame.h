@@ -14,17 +14,18 @@ enum {
     FC_DSP_NESTING_MAX = 24,
 };
 enum fc_dsp_framing {
-    FC_DSP_FRAME_ONCE,   /* for writing */
+    FC_DSP_FRAME_ONCE,   /* for writing: other named nodes are embedded at their first reference */
     FC_DSP_FRAME_ALWAYS, /* for following paths: named nodes are embedded at every reference */
     FC_DSP_FRAME_PART, /* for writing one part of the subject: other named nodes stay references */
     FC_DSP_FRAME_POLICY, /* the node is itself a policy */
 };
 
-/* The `unknown` of a value that is incomplete because of FC_DSP_VALUES_MAX. */
+/* The message in `unknown` of a value that is incomplete because of FC_DSP_VALUES_MAX. Compare it
+ * by address. */
 extern const char fc_dsp_too_large[];
 
-/* The tree borrows from the statements and the scratch. NULL if `node` is, or when out of memory,
- * which the scratch records. */
+/* Builds the tree below `node`. It is allocated in the scratch and borrows from the statements.
+ * Returns NULL if `node` is NULL, or if memory ran out, which the scratch records. */
 struct fc_dsp_value *fc_dsp_frame(struct fc_dsp_scratch *scratch,
                                   const struct fc_statements *statements,
                                   const struct fc_stmt_node *node, enum fc_dsp_framing framing);
