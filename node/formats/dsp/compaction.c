@@ -31,10 +31,10 @@ static const char prefixes[] = " cx-policy dcat dct dspace edc odrl tx tx-auth x
 const char *fc_dsp_form_word(const char *iri)
 {
     size_t len = sizeof FC_ODRL - 1;
-    return strncmp(iri, FC_ODRL, len) == 0 &&
-                   fc_dsp_vocabulary_lists(odrl_terms, iri + len, strlen(iri + len))
-               ? iri + len
-               : iri;
+    if (strncmp(iri, FC_ODRL, len) != 0)
+        return iri;
+    const char *local = iri + len;
+    return fc_dsp_vocabulary_lists(odrl_terms, local, strlen(local)) ? local : iri;
 }
 
 const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
@@ -75,8 +75,9 @@ static bool is_datatype(const char *type)
 
 static bool is_language(const char *tag)
 {
+    enum { TAG_CHARS_MAX = 35 };
     size_t len = strspn(tag, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-");
-    return len > 0 && len <= 35 && tag[len] == 0;
+    return len > 0 && len <= TAG_CHARS_MAX && tag[len] == 0;
 }
 
 static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value);
@@ -108,11 +109,12 @@ static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_
     const char *problem = find_problem_in_list(scratch, value->items);
     for (const struct fc_dsp_property *property = value->properties; property && !problem;
          property = property->next) {
-        problem = !property->name || !fc_iri_ok(property->name) ||
-                          !fc_dsp_vocabulary_is_iri(property->name)
-                      ? FC_DSP_SAY(scratch, "\"", property->name ? property->name : property->local,
-                                   "\" is not a valid property IRI")
-                      : find_problem_in_list(scratch, property->values);
+        const char *name = property->name;
+        if (!name || !fc_iri_ok(name) || !fc_dsp_vocabulary_is_iri(name))
+            problem = FC_DSP_SAY(scratch, "\"", name ? name : property->local,
+                                 "\" is not a valid property IRI");
+        else
+            problem = find_problem_in_list(scratch, property->values);
     }
     return problem;
 }
@@ -120,9 +122,9 @@ static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
 {
     enum { LEVELS_MAX = 16 }; /* the limit of store/util/json/json.h */
-    return !value->unknown && fc_dsp_levels(value) > LEVELS_MAX
-               ? "it is nested too deeply to be written (the limit is 16 levels)"
-               : find_problem(scratch, value);
+    if (!value->unknown && fc_dsp_levels(value) > LEVELS_MAX)
+        return "it is nested too deeply to be written (the limit is 16 levels)";
+    return find_problem(scratch, value);
 }
 
 static void write_literal(struct fc_json *json, const struct fc_dsp_value *value)

@@ -21,9 +21,10 @@ static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, stru
     enum fc_err err = fc_statements_read(compact, &options, &scratch.arena, &statements, NULL);
     if (err == FC_OK) {
         property.values = fc_dsp_policy_frame(&scratch, &statements, NULL);
-        err = scratch.failed ? FC_E_NOMEM
-                             : fc_dsp_policies_write(&scratch, &entry, &own, fc_span_str("default"),
-                                                     &policies);
+        if (scratch.failed)
+            err = FC_E_NOMEM;
+        else
+            err = fc_dsp_policies_write(&scratch, &entry, &own, fc_span_str("default"), &policies);
     } else if (err != FC_E_NOMEM) {
         err = FC_OK; /* reported below */
     }
@@ -89,7 +90,8 @@ enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span pol
     fc_buf_append(&offers, prefix, sizeof prefix - 1);
     enum fc_err err = fc_dsp_offer_id(key, policy, NULL, &offers);
     fc_buf_append(&offers, id_end, rest.len - (size_t)(id_end - rest.data));
-    err = err == FC_OK ? fc_buf_check(&offers) : err;
+    if (err == FC_OK)
+        err = fc_buf_check(&offers);
     if (err == FC_OK)
         fc_json_made(json, "hasPolicy", fc_buf_span(&offers));
     fc_buf_finish(&offers);

@@ -36,7 +36,8 @@ static void end_object(struct fc_dsp_writing *writer, struct fc_json *outer, con
     enum fc_err err = fc_json_write(writer->json, &text);
     fc_json_destroy(writer->json);
     writer->json = outer;
-    writer->err = writer->err == FC_OK ? err : writer->err;
+    if (writer->err == FC_OK)
+        writer->err = err;
     if (err == FC_OK)
         fc_json_made(writer->json, key, fc_buf_span(&text));
     fc_buf_finish(&text);
@@ -80,10 +81,10 @@ static void write_format(struct fc_dsp_writing *writer, const struct fc_dsp_valu
             return;
     for (uint32_t i = 0; about && i < about->formats.count; i++) {
         const struct fc_desc_value *format = &about->formats.items[i];
-        if (write_format_name(writer, format->code ? format->code->code
-                                                   : fc_desc_value_name(format, NULL, NULL))) {
+        const char *name =
+            format->code ? format->code->code : fc_desc_value_name(format, NULL, NULL);
+        if (write_format_name(writer, name))
             return;
-        }
     }
     write_scheme(writer, address ? address : "https:");
 }
@@ -99,10 +100,10 @@ static const struct fc_dsp_value *endpoint_of(const struct fc_dsp_value *service
  * derived from the dataset's. */
 static const char *service_id(struct fc_dsp_writing *writer, const char *id)
 {
-    return id && strcmp(id, writer->key) != 0 && fc_dsp_form_id_ok(id)
-               ? id
-               : fc_dsp_scratch_join(&writer->scratch, writer->key,
-                                     strchr(writer->key, '#') ? "-access" : "#access");
+    if (id && strcmp(id, writer->key) != 0 && fc_dsp_form_id_ok(id))
+        return id;
+    const char *suffix = strchr(writer->key, '#') ? "-access" : "#access";
+    return fc_dsp_scratch_join(&writer->scratch, writer->key, suffix);
 }
 
 /* Records the service for the catalogue, which lists the services of its datasets. */
@@ -155,7 +156,8 @@ static const char *look_up_endpoint(struct fc_dsp_writing *writer,
     fc_buf_append(&found, "", 1);
     if (err == FC_OK && !found.failed)
         endpoint = fc_dsp_scratch_join(&writer->scratch, (const char *)found.data, "");
-    writer->err = err == FC_E_MISSING ? writer->err : err;
+    if (err != FC_E_MISSING)
+        writer->err = err;
     fc_buf_finish(&found);
     return valid_url_or_null(endpoint);
 }
@@ -166,7 +168,8 @@ static void write_policies(struct fc_dsp_writing *writer, const struct fc_dsp_va
     struct fc_dsp_policies policies;
     enum fc_err err = fc_dsp_policies_write(&writer->scratch, distribution, &writer->own,
                                             writer->offer->key, &policies);
-    writer->err = writer->err == FC_OK ? err : writer->err;
+    if (writer->err == FC_OK)
+        writer->err = err;
     if (policies.written > 0)
         fc_json_made(writer->json, "hasPolicy", fc_buf_span(&policies.offers));
     if (policies.left_out.len > 0)
@@ -181,18 +184,17 @@ static const char *const file_properties[] = {"accessURL", "downloadURL", "landi
 static void write_access_url(struct fc_dsp_writing *writer, const struct fc_dsp_value *distribution,
                              const char *file)
 {
-    bool said = false;
     for (const struct fc_dsp_property *property = distribution->properties; property;
          property = property->next) {
-        said = said || (property->name && property->values &&
-                        (strcmp(property->local, "accessURL") == 0 ||
-                         strcmp(property->local, "downloadURL") == 0));
+        if (!property->name || !property->values)
+            continue;
+        if (strcmp(property->local, "accessURL") == 0 ||
+            strcmp(property->local, "downloadURL") == 0)
+            return;
     }
-    if (!said) {
-        fc_json_object(writer->json, "dcat:accessURL");
-        fc_rdf_json_iri(writer->json, "@id", file);
-        fc_json_end(writer->json);
-    }
+    fc_json_object(writer->json, "dcat:accessURL");
+    fc_rdf_json_iri(writer->json, "@id", file);
+    fc_json_end(writer->json);
 }
 
 /* Returns true if the distribution has a location. `about` is its description, or NULL. */
@@ -200,22 +202,21 @@ static bool write_distribution(struct fc_dsp_writing *writer,
                                const struct fc_dsp_value *distribution,
                                const struct fc_desc_distribution *about)
 {
-    static const char *const whole[] = {"accessService", "hasPolicy", "servicePolicy",
-                                        "policy",        NULL,        NULL};
-    const char *elsewhere[sizeof whole / sizeof whole[0]];
     const struct fc_dsp_value *service = fc_dsp_values(distribution, "accessService");
     const char *dataset_id = writer->node->source->id; /* a dataset may be its own service */
     bool is_own_service =
         service && service->id && dataset_id && strcmp(service->id, dataset_id) == 0;
     const char *endpoint =
         valid_url_or_null(fc_dsp_name(endpoint_of(is_own_service ? writer->node : service)));
-    endpoint = endpoint ? endpoint : look_up_endpoint(writer, service);
+    if (!endpoint)
+        endpoint = look_up_endpoint(writer, service);
+
     const char *file = valid_url_or_null(fc_dsp_name(fc_dsp_values(distribution, "accessURL")));
-    file = file ? file : valid_url_or_null(fc_dsp_name(fc_dsp_values(distribution, "downloadURL")));
+    if (!file)
+        file = valid_url_or_null(fc_dsp_name(fc_dsp_values(distribution, "downloadURL")));
     if (!file && !endpoint && about && about->download_urls.count + about->access_urls.count > 0)
         file = valid_url_or_null(fc_desc_distribution_url(about));
-    memcpy(elsewhere, whole, sizeof whole);
-    elsewhere[4] = is_plain_term(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : NULL;
+
     struct fc_json *outer = begin_object(writer);
     if (distribution->id && fc_dsp_form_id_ok(distribution->id))
         fc_rdf_json_iri(writer->json, "@id", distribution->id);
@@ -230,7 +231,13 @@ static bool write_distribution(struct fc_dsp_writing *writer,
         write_access_url(writer, distribution, file);
     write_policies(writer, distribution);
     fc_dsp_write_types(writer, distribution, FC_DCAT "Distribution");
-    fc_dsp_write_rest(writer, distribution, elsewhere);
+
+    /* The original format is copied too, unless the protocol's "format" has expressed all of it. */
+    const char *format =
+        is_plain_term(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : NULL;
+    const char *const written[] = {"accessService", "hasPolicy", "servicePolicy",
+                                   "policy",        format,      NULL};
+    fc_dsp_write_rest(writer, distribution, written);
     end_object(writer, outer, NULL);
     return endpoint || file;
 }
@@ -298,10 +305,11 @@ static bool write_described(struct fc_dsp_writing *writer, size_t *count)
     bool has_location = false;
     for (uint32_t i = 0; i < document->about.distribution_count; i++) {
         const struct fc_desc_distribution *about = &document->about.distributions[i];
-        if (about->service || about->download_urls.count + about->access_urls.count == 0 ||
-            about->node == writer->node->source || !count_distribution(writer, count)) {
+        const bool has_url = about->download_urls.count + about->access_urls.count > 0;
+        if (about->service || !has_url || about->node == writer->node->source)
             continue;
-        }
+        if (!count_distribution(writer, count))
+            continue;
         const struct fc_dsp_value *tree =
             fc_dsp_frame(&writer->scratch, &document->statements, about->node, FC_DSP_FRAME_PART);
         total_bytes += fc_dsp_weight(tree);
@@ -309,7 +317,8 @@ static bool write_described(struct fc_dsp_writing *writer, size_t *count)
             fc_dsp_leave_out(writer, FC_DCAT "distribution", "the remaining ones are too large");
             break;
         }
-        has_location = write_distribution(writer, tree ? tree : &none, about) || has_location;
+        if (write_distribution(writer, tree ? tree : &none, about))
+            has_location = true;
     }
     return has_location;
 }
@@ -323,13 +332,16 @@ bool fc_dsp_write_distributions(struct fc_dsp_writing *writer)
     if (writer->offer->has_parts)
         fc_dsp_leave_out(writer, FC_DCAT "distribution", "those in the dataset's further parts");
     fc_json_array(writer->json, "distribution");
-    for (; each; each = each->next)
-        if (each->unknown == fc_dsp_too_large) /* its policy may be among what is missing */
+    for (; each; each = each->next) {
+        if (each->unknown == fc_dsp_too_large) { /* its policy may be among what is missing */
             fc_dsp_leave_out(writer, FC_DCAT "distribution", each->unknown);
-        else if (each->source && !fc_dsp_is_reference(each) && count_distribution(writer, &count))
-            has_location =
-                write_distribution(writer, each, description_of(&document->about, each->source)) ||
-                has_location;
+            continue;
+        }
+        if (!each->source || fc_dsp_is_reference(each) || !count_distribution(writer, &count))
+            continue;
+        if (write_distribution(writer, each, description_of(&document->about, each->source)))
+            has_location = true;
+    }
 
     if (count == 0)
         has_location = write_described(writer, &count);

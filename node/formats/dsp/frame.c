@@ -42,19 +42,23 @@ static const char *unknown_context(const struct framer *framer)
 static const char *undefined_term(struct framer *framer, const char *word)
 {
     const char *context = unknown_context(framer);
-    return context ? FC_DSP_SAY(framer->scratch, "\"", word, "\" is a term from ", context,
-                                ", which this node does not know: use the term's full IRI")
-                   : FC_DSP_SAY(framer->scratch, "\"", word,
-                                "\" is not defined by any context: use the term's full IRI");
+    if (context)
+        return FC_DSP_SAY(framer->scratch, "\"", word, "\" is a term from ", context,
+                          ", which this node does not know: use the term's full IRI");
+    return FC_DSP_SAY(framer->scratch, "\"", word,
+                      "\" is not defined by any context: use the term's full IRI");
 }
 
 /* Expands a conventional prefix that the document does not declare. */
 static const char *expand_prefix(struct framer *framer, const char *text)
 {
     const char *colon = text ? strchr(text, ':') : NULL;
-    const char *ns =
-        colon && colon[1] != '/' ? fc_dsp_vocabulary_prefix(text, (size_t)(colon - text)) : NULL;
-    const char *full = ns ? fc_dsp_scratch_join(framer->scratch, ns, colon + 1) : NULL;
+    if (!colon || colon[1] == '/')
+        return text;
+    const char *ns = fc_dsp_vocabulary_prefix(text, (size_t)(colon - text));
+    if (!ns)
+        return text;
+    const char *full = fc_dsp_scratch_join(framer->scratch, ns, colon + 1);
     return full ? full : text;
 }
 
@@ -109,16 +113,22 @@ static const char *iri_of(struct framer *framer, const struct fc_stmt_name *name
     if (!framer->policy || (name->iri && strncmp(name->iri, gaia_x, sizeof gaia_x - 1) != 0))
         return name->iri;
     const char *iri = odrl_iri(framer, name->local);
-    return iri || unknown_context(framer) ? iri : name->iri;
+    if (iri)
+        return iri;
+    return unknown_context(framer) ? NULL : name->iri;
 }
 
 /* Resolves an action, operand or operator. ODRL's published context misspells two of them. */
 static void resolve_term(struct framer *framer, struct fc_dsp_value *term)
 {
-    const char *iri = strcmp(term->id, FC_ODRL "neg") == 0         ? FC_ODRL "neq"
-                      : strcmp(term->id, FC_ODRL "industry:") == 0 ? FC_ODRL "industry"
-                      : fc_dsp_vocabulary_is_iri(term->id)         ? term->id
-                                                                   : odrl_iri(framer, term->id);
+    const char *iri = term->id;
+    if (strcmp(iri, FC_ODRL "neg") == 0)
+        iri = FC_ODRL "neq";
+    else if (strcmp(iri, FC_ODRL "industry:") == 0)
+        iri = FC_ODRL "industry";
+    else if (!fc_dsp_vocabulary_is_iri(iri))
+        iri = odrl_iri(framer, iri);
+
     if (iri)
         term->id = iri;
     else if (unknown_context(framer))
@@ -176,8 +186,9 @@ static bool is_full(const struct framer *framer)
 /* Returns NULL if the limit on values is reached or memory ran out. */
 static struct fc_dsp_value *new_value(struct framer *framer, enum fc_dsp_kind kind)
 {
-    struct fc_dsp_value *framed =
-        !is_full(framer) ? fc_dsp_scratch_take(framer->scratch, sizeof *framed) : NULL;
+    if (is_full(framer))
+        return NULL;
+    struct fc_dsp_value *framed = fc_dsp_scratch_take(framer->scratch, sizeof *framed);
     if (framed) {
         framed->kind = kind;
         framer->values++;
@@ -219,14 +230,20 @@ static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_st
     if (node && !is_ancestor && (!id || node->properties || node->type_count > 0)) {
         if (!id || role.part || (framer->policy && is_refined(node)))
             return embed(framer, node);
-        framed = role.bare ? NULL : embed_related(framer, node);
+        if (!role.bare)
+            framed = embed_related(framer, node);
+        if (framed)
+            return framed;
     }
-    if (!framed && (framed = new_value(framer, FC_DSP_NODE))) {
-        framed->id = expand_prefix(framer, id);
-        framed->unknown = !id && framer->policy ? "it contains itself" : NULL;
-        if (id && role.term)
-            resolve_term(framer, framed);
-    }
+
+    framed = new_value(framer, FC_DSP_NODE);
+    if (!framed)
+        return NULL;
+    framed->id = expand_prefix(framer, id);
+    if (!id && framer->policy)
+        framed->unknown = "it contains itself";
+    if (id && role.term)
+        resolve_term(framer, framed);
     return framed;
 }
 
@@ -240,7 +257,10 @@ static struct fc_dsp_value *frame_literal(struct framer *framer, const struct fc
     }
     struct fc_dsp_value *framed = new_value(framer, FC_DSP_LITERAL);
     if (framed) {
-        *(value->kind == FC_STMT_STRING ? &framed->text : &framed->raw) = value->text;
+        if (value->kind == FC_STMT_STRING)
+            framed->text = value->text;
+        else
+            framed->raw = value->text;
         framed->type =
             value->kind == FC_STMT_JSON ? "@json" : expand_prefix(framer, value->datatype);
         framed->language = value->language;
@@ -251,7 +271,8 @@ static struct fc_dsp_value *frame_literal(struct framer *framer, const struct fc
 /* Records why a value is not understood. The first message is kept, and NULL changes nothing. */
 static void mark_unknown(struct fc_dsp_value *parent, const char *unknown)
 {
-    parent->unknown = parent->unknown ? parent->unknown : unknown;
+    if (!parent->unknown)
+        parent->unknown = unknown;
 }
 
 /* Appends values to the list at `tail`. If one of them is not understood, nor is `parent`. */
@@ -261,13 +282,18 @@ static void frame_values(struct framer *framer, const struct fc_stmt_value *valu
     while (*tail)
         tail = &(*tail)->next;
     for (const struct fc_stmt_value *value = values; value; value = value->next) {
-        struct fc_dsp_value *framed = value->kind == FC_STMT_LIST ? new_value(framer, FC_DSP_LIST)
-                                      : value->kind == FC_STMT_NODE
-                                          ? frame_node(framer, value->node, value->node->id, role)
-                                          : frame_literal(framer, value, role);
+        struct fc_dsp_value *framed;
+        if (value->kind == FC_STMT_LIST)
+            framed = new_value(framer, FC_DSP_LIST);
+        else if (value->kind == FC_STMT_NODE)
+            framed = frame_node(framer, value->node, value->node->id, role);
+        else
+            framed = frame_literal(framer, value, role);
+
         if (!framed) { /* end the list with a value that marks it as incomplete */
             framed = fc_dsp_scratch_take(framer->scratch, sizeof *framed);
-            if ((*tail = framed)) {
+            *tail = framed;
+            if (framed) {
                 framed->kind = FC_DSP_NODE;
                 parent->unknown = framed->unknown = fc_dsp_too_large;
             }
@@ -289,7 +315,8 @@ static void frame_types(struct framer *framer, struct fc_dsp_value *node)
         const char *iri = iri_of(framer, name);
         if (!iri && unknown_context(framer))
             mark_unknown(node, undefined_term(framer, name->local));
-        if (!(*tail = new_value(framer, FC_DSP_NODE))) {
+        *tail = new_value(framer, FC_DSP_NODE);
+        if (!*tail) {
             mark_unknown(node, fc_dsp_too_large);
             return;
         }
@@ -308,9 +335,12 @@ static struct fc_dsp_property *add_property(struct framer *framer, struct fc_dsp
     for (; *at; at = &(*at)->next, count++)
         if (framer->policy && iri && (*at)->name && strcmp((*at)->name, iri) == 0)
             return *at;
-    if (count >= FC_DSP_PROPERTIES_MAX && !is_part(local))
+    if (count >= FC_DSP_PROPERTIES_MAX && !is_part(local)) {
         node->unknown = "it has more than 512 properties";
-    else if ((*at = fc_dsp_scratch_take(framer->scratch, sizeof **at)))
+        return NULL;
+    }
+    *at = fc_dsp_scratch_take(framer->scratch, sizeof **at);
+    if (*at)
         **at = (struct fc_dsp_property){.name = iri, .local = local};
     return *at;
 }
@@ -331,7 +361,8 @@ static bool take_uid(struct framer *framer, struct fc_dsp_value *node,
         return true;
     }
     if (!source_property->name.iri && framer->policy) {
-        node->id = node->id ? node->id : expand_string(framer, value->text);
+        if (!node->id)
+            node->id = expand_string(framer, value->text);
         return true;
     }
     return false;
@@ -364,15 +395,16 @@ enum pass { PUBLISHER, OTHERS, POLICIES };
 
 static enum pass pass_of(const struct fc_stmt_name *name)
 {
-    return fc_dsp_is_policy(name->local)           ? POLICIES
-           : strcmp(name->local, "publisher") == 0 ? PUBLISHER
-                                                   : OTHERS;
+    if (fc_dsp_is_policy(name->local))
+        return POLICIES;
+    return strcmp(name->local, "publisher") == 0 ? PUBLISHER : OTHERS;
 }
 
 static void frame_subject(struct framer *framer, struct fc_dsp_value *node)
 {
     for (int pass = PUBLISHER; pass <= POLICIES; pass++) {
-        framer->values = pass == POLICIES ? 0 : framer->values;
+        if (pass == POLICIES)
+            framer->values = 0; /* policies have a limit of their own */
         for (const struct fc_stmt_property *source_property = node->source->properties;
              source_property; source_property = source_property->next)
             if ((int)pass_of(&source_property->name) == pass)
@@ -416,12 +448,15 @@ struct fc_dsp_value *fc_dsp_frame(struct fc_dsp_scratch *scratch,
                                   const struct fc_statements *statements,
                                   const struct fc_stmt_node *node, enum fc_dsp_framing framing)
 {
+    if (!node)
+        return NULL;
     struct framer framer = {.scratch = scratch,
                             .statements = statements,
-                            .marks =
-                                node ? fc_dsp_scratch_take(scratch, statements->node_count) : NULL,
+                            .marks = fc_dsp_scratch_take(scratch, statements->node_count),
                             .framing = framing,
                             .policy = framing == FC_DSP_FRAME_POLICY};
-    struct fc_dsp_value *tree = framer.marks ? embed(&framer, node) : NULL;
+    if (!framer.marks)
+        return NULL;
+    struct fc_dsp_value *tree = embed(&framer, node);
     return scratch->failed ? NULL : tree;
 }
