@@ -166,7 +166,7 @@ static void add_addresses(struct mapping *map, const char *subject,
     }
     if (agent->phone) {
         (void)snprintf(uri, sizeof uri, "tel:%s", agent->phone);
-        for (char *space = uri; (space = strchr(space, ' '));)
+        for (char *space = strchr(uri, ' '); space; space = strchr(space, ' '))
             *space = '-';
         add_node(map, subject, properties[1], uri);
     }
@@ -267,10 +267,10 @@ static void add_classification(struct mapping *map)
 
 static bool has_link(struct fc_desc_strings iris)
 {
-    uint32_t i = 0;
-    while (i < iris.count && !is_link(iris.items[i]))
-        i++;
-    return i < iris.count;
+    for (uint32_t i = 0; i < iris.count; i++)
+        if (is_link(iris.items[i]))
+            return true;
+    return false;
 }
 
 /* DCAT-AP requires an access URL, so this falls back to the download URL and then to the landing
@@ -336,10 +336,13 @@ static void add_resource(struct mapping *map)
     bool is_service = strcmp(about->kind, "data service") == 0 ||
                       (strcmp(about->kind, "service") == 0 && about->titles.count > 0 &&
                        has_link(about->endpoints));
-    add_node(map, key, FC_RDF_TYPE,
-             is_service   ? FC_DCAT "DataService"
-             : is_dataset ? FC_DCAT "Dataset"
-                          : FC_DCAT "Resource");
+    if (is_service)
+        add_node(map, key, FC_RDF_TYPE, FC_DCAT "DataService");
+    else if (is_dataset)
+        add_node(map, key, FC_RDF_TYPE, FC_DCAT "Dataset");
+    else
+        add_node(map, key, FC_RDF_TYPE, FC_DCAT "Resource");
+
     add_texts(map, key, FC_DCT "title", about->titles, about->language);
     add_texts(map, key, FC_DCT "alternative", about->alternative_titles, about->language);
     add_texts(map, key, FC_DCT "description", about->descriptions, about->language);
