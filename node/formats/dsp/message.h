@@ -8,7 +8,8 @@
 
 /* A member by its name or its local name; NULL if there is none. */
 const struct fc_json_value *fc_dsp_member(const struct fc_json_value *object, const char *name);
-/* The items of an array. Any other value is one item, and NULL is none. */
+/* These treat any value as an array: a value that is not one has itself as its only item, and NULL
+ * has no items. */
 size_t fc_dsp_item_count(const struct fc_json_value *value);
 const struct fc_json_value *fc_dsp_item(const struct fc_json_value *value, size_t index);
 /* Whether one of an object's types has this local name. */

@@ -7,27 +7,28 @@
 
 enum { DIGITS = 32, UUID_BYTES = 36 };
 
-/* EDC's offer ids are "<definition>:<asset>:<random>", each part in padded Base64. A provider's EDC
- * uses the first two; the third differs in every catalogue. Returns the length of the first two
- * with their colons, or 0 if this is not an EDC id. */
-static size_t connectors_part(const char *id)
+/* The Eclipse Dataspace Connector (EDC) has offer ids of the form "<definition>:<asset>:<random>",
+ * each part in padded Base64. A provider's EDC uses the first two, and the third differs in every
+ * catalogue. Returns the length of the first two with their colons, or 0 if this is not an EDC
+ * id. */
+static size_t edc_prefix_length(const char *id)
 {
-    size_t at = 0, last = 0;
+    size_t at = 0, last_start = 0;
     for (int part = 0; part < 3; part++) {
         struct fc_buf text = {0};
         size_t len = strcspn(id + at, ":");
-        bool fine = len > 0 && len % 4 == 0 && id[at + len] == (part < 2 ? ':' : 0) &&
-                    fc_base64_decode(fc_span(id + at, len), &text) == FC_OK;
+        bool is_valid = len > 0 && len % 4 == 0 && id[at + len] == (part < 2 ? ':' : 0) &&
+                        fc_base64_decode(fc_span(id + at, len), &text) == FC_OK;
         fc_buf_finish(&text);
-        if (!fine)
+        if (!is_valid)
             return 0;
-        last = at;
+        last_start = at;
         at += len + 1;
     }
-    return last;
+    return last_start;
 }
 
-/* Appends the digits in UUID format. */
+/* Formats the hexadecimal digits as a UUID, and appends that in Base64. */
 static void append_uuid(const char digits[DIGITS + 1], struct fc_buf *out)
 {
     static const uint8_t groups[] = {8, 4, 4, 4, 12};
@@ -43,6 +44,7 @@ static void append_uuid(const char digits[DIGITS + 1], struct fc_buf *out)
     fc_base64_encode(fc_span(text, len), out);
 }
 
+/* `says` is the policy's content, and `own` is the policy's own identifier, or NULL. */
 enum fc_err fc_dsp_offer_id(struct fc_span key, struct fc_span says, const char *own,
                             struct fc_buf *out)
 {
@@ -56,15 +58,16 @@ enum fc_err fc_dsp_offer_id(struct fc_span key, struct fc_span says, const char 
     struct fc_hash hash = fc_hash("fedcat.offer.1", fc_buf_span(&text));
     fc_buf_finish(&text);
     fc_hex(hash.b, DIGITS / 2, digits);
-    size_t kept = own ? connectors_part(own) : 0;
-    if (kept > 0) {
-        fc_buf_append(out, own, kept);
+
+    size_t prefix_len = own ? edc_prefix_length(own) : 0;
+    if (prefix_len > 0) {
+        fc_buf_append(out, own, prefix_len);
         append_uuid(digits, out);
     } else {
         fc_buf_append(out, prefix, sizeof prefix - 1);
         fc_buf_append(out, digits, DIGITS);
     }
-    if (own && kept == 0) {
+    if (own && prefix_len == 0) {
         fc_buf_append(out, ":", 1);
         fc_dsp_upstream_part(own, out);
     }

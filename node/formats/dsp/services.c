@@ -14,18 +14,21 @@ static bool is_listed(const struct fc_dsp_services *services, const struct fc_ha
     return false;
 }
 
-static enum fc_err add(struct fc_dsp_services *services, const struct fc_dsp_service *service)
+static enum fc_err add_service(struct fc_dsp_services *services,
+                               const struct fc_dsp_service *service)
 {
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.service.1");
     fc_hasher_add(&hasher, fc_span(service->id, strlen(service->id) + 1));
     fc_hasher_add(&hasher, fc_span_str(service->endpoint));
     struct fc_hash hash = fc_hasher_end(&hasher);
+
     if (services->count == FC_DSP_SERVICES_MAX || is_listed(services, &hash))
         return FC_OK;
     if (!fc_list_room(services->seen, services->count, services->cap))
         return FC_E_NOMEM;
     services->seen[services->count++] = hash;
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_rdf_json_iri(json, "@id", service->id);
@@ -43,7 +46,7 @@ enum fc_err fc_dsp_services_add(struct fc_dsp_services *services, const struct f
 {
     enum fc_err err = FC_OK;
     for (; list && err == FC_OK; list = list->next)
-        err = add(services, list);
+        err = add_service(services, list);
     return err;
 }
 

@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-/* -- scratch memory ---------------------------------------------------------------------------- */
-
 enum { PART_BYTES_MAX = 120 };
 
 void fc_dsp_scratch_finish(struct fc_dsp_scratch *scratch)
@@ -21,22 +19,22 @@ void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size)
 
 const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, const char *b)
 {
-    size_t head = strlen(a), tail = strlen(b);
-    char *made = fc_dsp_scratch_take(scratch, head + tail + 1);
-    if (made)
-        memcpy(mempcpy(made, a, head), b, tail + 1);
-    return made;
+    size_t a_len = strlen(a), b_len = strlen(b);
+    char *result = fc_dsp_scratch_take(scratch, a_len + b_len + 1);
+    if (result)
+        memcpy(mempcpy(result, a, a_len), b, b_len + 1);
+    return result;
 }
 
 const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span span)
 {
     const char *text = (const char *)span.data;
-    char *made = span.len == 0 || !memchr(text, 0, span.len)
-                     ? fc_dsp_scratch_take(scratch, span.len + 1)
-                     : NULL;
-    if (made && span.len > 0)
-        memcpy(made, text, span.len);
-    return made;
+    char *result = span.len == 0 || !memchr(text, 0, span.len)
+                       ? fc_dsp_scratch_take(scratch, span.len + 1)
+                       : NULL;
+    if (result && span.len > 0)
+        memcpy(result, text, span.len);
+    return result;
 }
 
 const char *fc_dsp_scratch_say(struct fc_dsp_scratch *scratch, const char *const *parts)
@@ -44,19 +42,17 @@ const char *fc_dsp_scratch_say(struct fc_dsp_scratch *scratch, const char *const
     size_t count = 0;
     while (parts[count])
         count++;
-    char *made = fc_dsp_scratch_take(scratch, count * (PART_BYTES_MAX + 3) + 1), *end = made;
-    for (size_t i = 0; made && i < count; i++) {
+    char *result = fc_dsp_scratch_take(scratch, count * (PART_BYTES_MAX + 3) + 1), *end = result;
+    for (size_t i = 0; result && i < count; i++) {
         size_t len = strnlen(parts[i], PART_BYTES_MAX + 1);
-        bool cut = len > PART_BYTES_MAX;
-        while (cut && ((uint8_t)parts[i][--len] & 0xc0) == 0x80) {
+        bool is_truncated = len > PART_BYTES_MAX;
+        while (is_truncated && ((uint8_t)parts[i][--len] & 0xc0) == 0x80) {
         }
         end = mempcpy(end, parts[i], len);
-        end = mempcpy(end, "...", cut ? 3 : 0);
+        end = mempcpy(end, "...", is_truncated ? 3 : 0);
     }
-    return made;
+    return result;
 }
-
-/* -- values ------------------------------------------------------------------------------------ */
 
 bool fc_dsp_is_any(const char *word, const char *const *list)
 {
@@ -74,9 +70,10 @@ bool fc_dsp_is_policy(const char *local)
 
 const struct fc_dsp_value *fc_dsp_values(const struct fc_dsp_value *node, const char *local)
 {
-    for (const struct fc_dsp_property *p = node ? node->properties : NULL; p; p = p->next)
-        if (p->values && strcmp(p->local, local) == 0)
-            return p->values;
+    for (const struct fc_dsp_property *property = node ? node->properties : NULL; property;
+         property = property->next)
+        if (property->values && strcmp(property->local, local) == 0)
+            return property->values;
     return NULL;
 }
 
@@ -107,32 +104,39 @@ bool fc_dsp_is_reference(const struct fc_dsp_value *value)
 size_t fc_dsp_weight(const struct fc_dsp_value *values)
 {
     size_t weight = 0;
-    for (const struct fc_dsp_value *v = values; v; v = v->next) {
-        const char *text = v->id ? v->id : v->text ? v->text : v->raw ? v->raw : "";
-        weight += 1 + strlen(text) + fc_dsp_weight(v->items);
-        for (const struct fc_dsp_property *p = v->properties; p; p = p->next)
-            weight += strlen(p->name ? p->name : "") + fc_dsp_weight(p->values);
+    for (const struct fc_dsp_value *each = values; each; each = each->next) {
+        const char *text = each->id     ? each->id
+                           : each->text ? each->text
+                           : each->raw  ? each->raw
+                                        : "";
+        weight += 1 + strlen(text) + fc_dsp_weight(each->items);
+        for (const struct fc_dsp_property *property = each->properties; property;
+             property = property->next)
+            weight +=
+                strlen(property->name ? property->name : "") + fc_dsp_weight(property->values);
     }
     return weight;
 }
 
 unsigned fc_dsp_levels(const struct fc_dsp_value *value)
 {
-    unsigned most = 0;
+    unsigned deepest = 0;
     for (const struct fc_dsp_value *item = value->items; item; item = item->next) {
         unsigned levels = fc_dsp_levels(item);
-        most = levels > most ? levels : most;
+        deepest = levels > deepest ? levels : deepest;
     }
-    for (const struct fc_dsp_property *p = value->properties; p; p = p->next) {
-        for (const struct fc_dsp_value *v = p->values; v; v = v->next) {
-            unsigned levels = fc_dsp_levels(v);
-            most = levels > most ? levels : most;
+    for (const struct fc_dsp_property *property = value->properties; property;
+         property = property->next) {
+        for (const struct fc_dsp_value *each = property->values; each; each = each->next) {
+            unsigned levels = fc_dsp_levels(each);
+            deepest = levels > deepest ? levels : deepest;
         }
     }
-    return 1 + (value->items || value->properties || value->types) + most;
+    return 1 + (value->items || value->properties || value->types) + deepest;
 }
 
-static void add_text(struct fc_hasher *hasher, const char *text)
+/* NULL is hashed as a byte that UTF-8 text never contains. */
+static void hash_text(struct fc_hasher *hasher, const char *text)
 {
     fc_hasher_add(hasher, text ? fc_span(text, strlen(text) + 1) : fc_span("\xff", 1));
 }
@@ -140,23 +144,24 @@ static void add_text(struct fc_hasher *hasher, const char *text)
 /* Adds the hash of each value to `sum`, byte by byte. Addition makes their order irrelevant. */
 static void add_values(struct fc_hash *sum, const char *name, const struct fc_dsp_value *values);
 
-static struct fc_hash digest(const char *name, const struct fc_dsp_value *value)
+static struct fc_hash digest_value(const char *name, const struct fc_dsp_value *value)
 {
     const char *const texts[] = {name,       value->id,   value->text,
                                  value->raw, value->type, value->language};
     struct fc_hash sum = {{0}};
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.value.1");
-    add_text(&hasher, value->kind == FC_DSP_LIST ? "@list" : NULL);
+    hash_text(&hasher, value->kind == FC_DSP_LIST ? "@list" : NULL);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
-        add_text(&hasher, texts[i]);
+        hash_text(&hasher, texts[i]);
     for (const struct fc_dsp_value *item = value->items; item; item = item->next) {
-        struct fc_hash hash = digest(NULL, item);
+        struct fc_hash hash = digest_value(NULL, item);
         fc_hasher_add(&hasher, fc_span(hash.b, sizeof hash.b));
     }
     add_values(&sum, "@type", value->types);
-    for (const struct fc_dsp_property *p = value->properties; p; p = p->next)
-        add_values(&sum, p->name, p->values);
+    for (const struct fc_dsp_property *property = value->properties; property;
+         property = property->next)
+        add_values(&sum, property->name, property->values);
     fc_hasher_add(&hasher, fc_span(sum.b, sizeof sum.b));
     return fc_hasher_end(&hasher);
 }
@@ -164,7 +169,7 @@ static struct fc_hash digest(const char *name, const struct fc_dsp_value *value)
 static void add_values(struct fc_hash *sum, const char *name, const struct fc_dsp_value *values)
 {
     for (; values; values = values->next) {
-        struct fc_hash hash = digest(name, values);
+        struct fc_hash hash = digest_value(name, values);
         for (size_t i = 0; i < sizeof hash.b; i++)
             sum->b[i] = (uint8_t)(sum->b[i] + hash.b[i]);
     }
@@ -172,5 +177,5 @@ static void add_values(struct fc_hash *sum, const char *name, const struct fc_ds
 
 struct fc_hash fc_dsp_digest(const struct fc_dsp_value *value)
 {
-    return digest(NULL, value);
+    return digest_value(NULL, value);
 }

@@ -7,17 +7,17 @@
 #include "store/util/arena.h"
 #include "store/util/crypto.h"
 
-/* Zeroed memory and strings for converting one dataset, allocated from an arena. */
-
-struct fc_dsp_scratch { /* all zero is empty */
+/* A zeroed scratch is empty. All that it returns is freed by fc_dsp_scratch_finish. */
+struct fc_dsp_scratch {
     struct fc_arena arena;
     bool failed; /* out of memory: all later calls return NULL */
 };
 void fc_dsp_scratch_finish(struct fc_dsp_scratch *scratch);
-void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size); /* zeroed */
+/* Allocates zeroed memory. */
+void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size);
 /* Concatenates two strings. */
 const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, const char *b);
-/* Copies the span to a string; also NULL if it contains a NUL. */
+/* Copies the span to a string. Returns NULL if it contains a NUL, or memory ran out. */
 const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span span);
 
 /* Builds a message from a NULL-terminated list of parts. Long parts are truncated at a character
@@ -34,11 +34,11 @@ struct fc_dsp_value {
     const char *unknown; /* a message about the part that is not understood, or NULL */
     /* Literals: `text` for a string, else `raw` JSON (a number, a boolean or a JSON literal). */
     const char *text, *raw;
-    const char *type, *language; /* NULL: none */
+    const char *type, *language; /* either may be NULL */
     /* Nodes: an IRI or another string; NULL if it has no identifier outside the document. */
     const char *id;
-    const char *uid;            /* likewise, from odrl:uid (node/formats/dsp/upstream_ids.h) */
-    struct fc_dsp_value *types; /* nodes */
+    const char *uid;            /* the odrl:uid, or NULL (node/formats/dsp/upstream_ids.h) */
+    struct fc_dsp_value *types; /* a list of references to its classes */
     struct fc_dsp_property *properties;
     const struct fc_stmt_node *source; /* NULL for a reference */
     /* Lists. */
@@ -46,12 +46,13 @@ struct fc_dsp_value {
 };
 struct fc_dsp_property {
     struct fc_dsp_property *next;
-    const char *name;  /* its IRI; NULL: no context defines it */
+    const char *name;  /* its IRI, or NULL if no context defines it */
     const char *local; /* the name without its namespace */
     struct fc_dsp_value *values;
 };
 
-/* The values of a property, matched by local name because namespaces vary; NULL: none. */
+/* Returns the list of a property's values, or NULL. The property is matched by its local name,
+ * because namespaces vary. `node` may be NULL. */
 const struct fc_dsp_value *fc_dsp_values(const struct fc_dsp_value *node, const char *local);
 /* Whether a word is in a NULL-terminated list. */
 bool fc_dsp_is_any(const char *word, const char *const *list);

@@ -13,17 +13,18 @@ bool fc_dsp_upstream_is_key(const char *id)
 
 void fc_dsp_upstream_part(const char *id, struct fc_buf *out)
 {
-    for (const char *c = id; *c; c++) {
+    for (const char *at = id; *at; at++) {
         char code[4];
-        bool as_is = (unsigned char)*c > ' ' && *c != 0x7f && !strchr("<>\"{}|\\^`%#", *c);
-        snprintf(code, sizeof code, "%%%02X", (unsigned char)*c);
-        fc_buf_append(out, as_is ? c : code, as_is ? 1 : 3);
+        bool as_is = (unsigned char)*at > ' ' && *at != 0x7f && !strchr("<>\"{}|\\^`%#", *at);
+        snprintf(code, sizeof code, "%%%02X", (unsigned char)*at);
+        fc_buf_append(out, as_is ? at : code, as_is ? 1 : 3);
     }
 }
 
 const char *fc_dsp_upstream_id(const struct fc_stmt_node *subject, struct fc_span key)
 {
     const struct fc_stmt_value *uid = fc_stmt_values(subject, FC_ODRL "uid");
-    bool given = uid && !uid->next && uid->kind == FC_STMT_STRING && uid->text[0];
-    return given && subject->id && fc_span_eq(fc_span_str(subject->id), key) ? uid->text : NULL;
+    bool has_one_uid = uid && !uid->next && uid->kind == FC_STMT_STRING && uid->text[0];
+    return has_one_uid && subject->id && fc_span_eq(fc_span_str(subject->id), key) ? uid->text
+                                                                                   : NULL;
 }

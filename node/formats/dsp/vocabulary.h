@@ -10,7 +10,7 @@
 
 /* Whether a word is the local name of an ODRL class, property, action, operand or operator. */
 bool fc_dsp_vocabulary_is_odrl(const char *word);
-/* Whether it is that of an ODRL property whose values are nodes. */
+/* Whether a word is the local name of an ODRL property whose values are nodes. */
 bool fc_dsp_vocabulary_is_link(const char *word);
 /* The conventional namespace of a prefix, for documents that forget to declare it; or NULL. */
 const char *fc_dsp_vocabulary_prefix(const char *prefix, size_t len);

@@ -1,5 +1,4 @@
-/* Dataset writer state, shared by dataset.c, distribution.c and other_properties.c, which both of
- * them use. */
+/* The state of writing one dataset, shared by dataset.c, distribution.c and other_properties.c. */
 #ifndef FC_NODE_FORMATS_DSP_WRITING_H
 #define FC_NODE_FORMATS_DSP_WRITING_H
 
@@ -22,23 +21,24 @@ struct fc_dsp_writing {
 };
 
 /* Records in `left_out` that a property is missing or incomplete, and why. */
-void fc_dsp_leave_out(struct fc_dsp_writing *w, const char *name, const char *why);
+void fc_dsp_leave_out(struct fc_dsp_writing *writer, const char *name, const char *why);
 /* Ends the array `left_out`, with the number of omissions that it does not name. */
-void fc_dsp_end_left_out(struct fc_dsp_writing *w);
-/* Writes a property under `key`, or under its own name if `key` is NULL. False: it cannot be
- * written, which is recorded in `left_out`. */
-bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,
+void fc_dsp_end_left_out(struct fc_dsp_writing *writer);
+/* Writes a property under `key`, or under its own name if `key` is NULL. Returns false if it cannot
+ * be written, and records why in `left_out`. */
+bool fc_dsp_write_property(struct fc_dsp_writing *writer, const char *key,
                            const struct fc_dsp_property *property);
-/* Copies a node's remaining properties. `elsewhere`: NULL-terminated local names of the properties
- * already written in the protocol's form. */
-void fc_dsp_write_rest(struct fc_dsp_writing *w, const struct fc_dsp_value *node,
-                       const char *const *elsewhere);
-/* Writes the node's additional types as statements, because "@type" is a single string in the
- * protocol. */
-void fc_dsp_write_types(struct fc_dsp_writing *w, const struct fc_dsp_value *node, const char *but);
+/* Copies a node's remaining properties. `written` is a NULL-terminated list of the local names or
+ * IRIs of those already written in the protocol's form. */
+void fc_dsp_write_rest(struct fc_dsp_writing *writer, const struct fc_dsp_value *node,
+                       const char *const *written);
+/* Writes the node's types other than `main_type` as rdf:type statements, because "@type" is a
+ * single string in the protocol. */
+void fc_dsp_write_types(struct fc_dsp_writing *writer, const struct fc_dsp_value *node,
+                        const char *main_type);
 
-/* Writes "distribution": those in the document, or else a service's endpoint. False: the document
- * has no location. */
-bool fc_dsp_write_distributions(struct fc_dsp_writing *w);
+/* Writes the member "distribution": the distributions in the document, or else one for a service's
+ * endpoint. Returns false if none has a URL or an endpoint. */
+bool fc_dsp_write_distributions(struct fc_dsp_writing *writer);
 
 #endif
