@@ -10,7 +10,8 @@ const struct fc_json_value *fc_dsp_member(const struct fc_json_value *object, co
     void *cursor = NULL;
     if (value || fc_json_kind(object) != FC_JSON_OBJECT)
         return value;
-    for (const char *key; (key = fc_json_next(object, &cursor, &value));)
+    for (const char *key = fc_json_next(object, &cursor, &value); key;
+         key = fc_json_next(object, &cursor, &value))
         if (key[0] != '@' && strcmp(fc_iri_local(key), name) == 0)
             return value;
     return NULL;
@@ -18,7 +19,9 @@ const struct fc_json_value *fc_dsp_member(const struct fc_json_value *object, co
 
 size_t fc_dsp_item_count(const struct fc_json_value *value)
 {
-    return fc_json_kind(value) == FC_JSON_ARRAY ? fc_json_count(value) : value != NULL;
+    if (fc_json_kind(value) == FC_JSON_ARRAY)
+        return fc_json_count(value);
+    return value ? 1 : 0;
 }
 
 const struct fc_json_value *fc_dsp_item(const struct fc_json_value *value, size_t index)
@@ -29,7 +32,8 @@ const struct fc_json_value *fc_dsp_item(const struct fc_json_value *value, size_
 bool fc_dsp_has_type(const struct fc_json_value *object, const char *type)
 {
     const struct fc_json_value *types = fc_json_get(object, "@type");
-    types = types ? types : fc_json_get(object, "type");
+    if (!types)
+        types = fc_json_get(object, "type");
     for (size_t i = 0; i < fc_dsp_item_count(types); i++) {
         const char *text = fc_json_as_text(fc_dsp_item(types, i));
         if (text && strcmp(fc_iri_local(text), type) == 0)

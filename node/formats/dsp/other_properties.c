@@ -25,7 +25,8 @@ void fc_dsp_leave_out(struct fc_dsp_writing *writer, const char *name, const cha
     const char *text = FC_DSP_SAY(&writer->scratch, name, ": ", why);
     if (!writer->left_out) {
         writer->left_out = fc_json_create();
-        writer->scratch.failed = writer->scratch.failed || !writer->left_out;
+        if (!writer->left_out)
+            writer->scratch.failed = true;
         fc_json_array(writer->left_out, NULL);
     }
     if (text && writer->left_out_count++ < LEFT_OUT_MAX)
@@ -50,14 +51,18 @@ bool fc_dsp_write_property(struct fc_dsp_writing *writer, const char *key,
     alone.next = NULL;
     const struct fc_dsp_value wrapper = {.kind = FC_DSP_NODE, .properties = &alone};
     size_t weight = fc_dsp_weight(&wrapper);
-    const char *problem = weight > writer->room
-                              ? "the entry exceeds the catalogue's limit of 32 KiB per dataset"
-                              : fc_dsp_form_fault(&writer->scratch, &wrapper);
+    const char *problem;
+    if (weight > writer->room)
+        problem = "the entry exceeds the catalogue's limit of 32 KiB per dataset";
+    else
+        problem = fc_dsp_form_fault(&writer->scratch, &wrapper);
     if (problem) {
         fc_dsp_leave_out(writer, property->name, problem);
         return false;
     }
-    key = key ? key : fc_dsp_form_name(&writer->scratch, property->name);
+
+    if (!key)
+        key = fc_dsp_form_name(&writer->scratch, property->name);
     if (!key)
         return false;
     fc_dsp_form_write(writer->json, key, property->values,

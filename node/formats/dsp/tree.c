@@ -12,9 +12,14 @@ void fc_dsp_scratch_finish(struct fc_dsp_scratch *scratch)
 
 void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size)
 {
-    void *memory = scratch->failed ? NULL : fc_arena_take(&scratch->arena, size);
-    scratch->failed = !memory;
-    return memory ? memset(memory, 0, size) : NULL;
+    if (scratch->failed)
+        return NULL;
+    void *memory = fc_arena_take(&scratch->arena, size);
+    if (!memory) {
+        scratch->failed = true;
+        return NULL;
+    }
+    return memset(memory, 0, size);
 }
 
 const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, const char *b)
@@ -29,9 +34,9 @@ const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, c
 const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span span)
 {
     const char *text = (const char *)span.data;
-    char *result = span.len == 0 || !memchr(text, 0, span.len)
-                       ? fc_dsp_scratch_take(scratch, span.len + 1)
-                       : NULL;
+    if (span.len > 0 && memchr(text, 0, span.len))
+        return NULL;
+    char *result = fc_dsp_scratch_take(scratch, span.len + 1);
     if (result && span.len > 0)
         memcpy(result, text, span.len);
     return result;
@@ -46,10 +51,14 @@ const char *fc_dsp_scratch_say(struct fc_dsp_scratch *scratch, const char *const
     for (size_t i = 0; result && i < count; i++) {
         size_t len = strnlen(parts[i], PART_BYTES_MAX + 1);
         bool is_truncated = len > PART_BYTES_MAX;
-        while (is_truncated && ((uint8_t)parts[i][--len] & 0xc0) == 0x80) {
+        if (is_truncated) {
+            len = PART_BYTES_MAX;
+            while (((uint8_t)parts[i][len] & 0xc0) == 0x80) /* a UTF-8 continuation byte */
+                len--;
         }
         end = mempcpy(end, parts[i], len);
-        end = mempcpy(end, "...", is_truncated ? 3 : 0);
+        if (is_truncated)
+            end = mempcpy(end, "...", 3);
     }
     return result;
 }
@@ -92,7 +101,9 @@ size_t fc_dsp_count(const struct fc_dsp_value *values)
 
 const char *fc_dsp_name(const struct fc_dsp_value *value)
 {
-    return !value ? NULL : value->kind == FC_DSP_NODE ? value->id : value->text;
+    if (!value)
+        return NULL;
+    return value->kind == FC_DSP_NODE ? value->id : value->text;
 }
 
 bool fc_dsp_is_reference(const struct fc_dsp_value *value)
@@ -101,15 +112,20 @@ bool fc_dsp_is_reference(const struct fc_dsp_value *value)
            !value->unknown;
 }
 
+static size_t text_length(const struct fc_dsp_value *value)
+{
+    if (value->id)
+        return strlen(value->id);
+    if (value->text)
+        return strlen(value->text);
+    return value->raw ? strlen(value->raw) : 0;
+}
+
 size_t fc_dsp_weight(const struct fc_dsp_value *values)
 {
     size_t weight = 0;
     for (const struct fc_dsp_value *each = values; each; each = each->next) {
-        const char *text = each->id     ? each->id
-                           : each->text ? each->text
-                           : each->raw  ? each->raw
-                                        : "";
-        weight += 1 + strlen(text) + fc_dsp_weight(each->items);
+        weight += 1 + text_length(each) + fc_dsp_weight(each->items);
         for (const struct fc_dsp_property *property = each->properties; property;
              property = property->next)
             weight +=
@@ -132,7 +148,9 @@ unsigned fc_dsp_levels(const struct fc_dsp_value *value)
             deepest = levels > deepest ? levels : deepest;
         }
     }
-    return 1 + (value->items || value->properties || value->types) + deepest;
+    /* The value is an object, and its children may be in an array. */
+    const bool has_children = value->items || value->properties || value->types;
+    return deepest + (has_children ? 2 : 1);
 }
 
 /* NULL is hashed as a byte that UTF-8 text never contains. */

@@ -16,8 +16,12 @@ void fc_dsp_upstream_part(const char *id, struct fc_buf *out)
     for (const char *at = id; *at; at++) {
         char code[4];
         bool as_is = (unsigned char)*at > ' ' && *at != 0x7f && !strchr("<>\"{}|\\^`%#", *at);
-        snprintf(code, sizeof code, "%%%02X", (unsigned char)*at);
-        fc_buf_append(out, as_is ? at : code, as_is ? 1 : 3);
+        if (as_is) {
+            fc_buf_append(out, at, 1);
+        } else {
+            snprintf(code, sizeof code, "%%%02X", (unsigned char)*at);
+            fc_buf_append(out, code, 3);
+        }
     }
 }
 

@@ -29,8 +29,9 @@ static const char odrl_others[] =
 
 bool fc_dsp_vocabulary_lists(const char *list, const char *word, size_t len)
 {
-    bool one = len > 0 && !memchr(word, ' ', len);
-    for (const char *at = list; one && (at = strchr(at, word[0])); at++)
+    if (len == 0 || memchr(word, ' ', len))
+        return false;
+    for (const char *at = strchr(list, word[0]); at; at = strchr(at + 1, word[0]))
         if (at[-1] == ' ' && strncmp(at, word, len) == 0 && at[len] == ' ')
             return true;
     return false;
