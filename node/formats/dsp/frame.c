@@ -17,8 +17,8 @@ struct framer {
     const struct fc_statements *statements;
     uint8_t *marks; /* OPEN and EMBEDDED, by node number */
     enum fc_dsp_framing framing;
-    bool policy;     /* inside a policy */
-    bool aside;      /* inside a related node, which may use only half of the values */
+    bool in_policy;  /* inside a policy */
+    bool in_related; /* inside a related node, which may use only half of the values */
     uint32_t values; /* created so far */
     unsigned depth;
 };
@@ -110,7 +110,7 @@ static const char *odrl_iri(struct framer *framer, const char *word)
 static const char *iri_of(struct framer *framer, const struct fc_stmt_name *name)
 {
     static const char gaia_x[] = "https://w3id.org/gaia-x/";
-    if (!framer->policy || (name->iri && strncmp(name->iri, gaia_x, sizeof gaia_x - 1) != 0))
+    if (!framer->in_policy || (name->iri && strncmp(name->iri, gaia_x, sizeof gaia_x - 1) != 0))
         return name->iri;
     const char *iri = odrl_iri(framer, name->local);
     if (iri)
@@ -157,7 +157,7 @@ static bool is_protocol_term(const char *local)
 static bool is_ignorable(const struct framer *framer, const char *local)
 {
     static const char *const notes[] = {"comment", "description", "label", "name", "title", NULL};
-    return !unknown_context(framer) && (!framer->policy || fc_dsp_is_any(local, notes));
+    return !unknown_context(framer) && (!framer->in_policy || fc_dsp_is_any(local, notes));
 }
 
 /* `defined` means that a context defines the property, and so has already decided whether its
@@ -174,13 +174,14 @@ static struct role role_of(const struct framer *framer, const struct fc_dsp_prop
         role.bare = role.term || strcmp(local, "target") == 0;
         role.link = role.term || (!defined && fc_dsp_vocabulary_is_link(local));
     }
-    role.link = role.link || (role.part && !framer->policy && !fc_dsp_is_policy(local));
+    role.link = role.link || (role.part && !framer->in_policy && !fc_dsp_is_policy(local));
     return role;
 }
 
 static bool is_full(const struct framer *framer)
 {
-    return framer->values >= (uint32_t)(framer->aside ? FC_DSP_VALUES_MAX / 2 : FC_DSP_VALUES_MAX);
+    return framer->values >=
+           (uint32_t)(framer->in_related ? FC_DSP_VALUES_MAX / 2 : FC_DSP_VALUES_MAX);
 }
 
 /* Returns NULL if the limit on values is reached or memory ran out. */
@@ -205,12 +206,12 @@ static struct fc_dsp_value *embed_related(struct framer *framer, const struct fc
         framer->framing != FC_DSP_FRAME_ALWAYS && (framer->marks[node->number] & EMBEDDED);
     if (repeated || framer->framing == FC_DSP_FRAME_PART || framer->depth > RELATED_DEPTH_MAX)
         return NULL;
-    bool was_in_related = framer->aside, was_in_policy = framer->policy;
-    framer->aside = true;
-    framer->policy = false;
+    bool was_in_related = framer->in_related, was_in_policy = framer->in_policy;
+    framer->in_related = true;
+    framer->in_policy = false;
     struct fc_dsp_value *framed = embed(framer, node);
-    framer->aside = was_in_related;
-    framer->policy = was_in_policy;
+    framer->in_related = was_in_related;
+    framer->in_policy = was_in_policy;
     return framed && !framed->unknown ? framed : NULL;
 }
 
@@ -228,7 +229,7 @@ static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_st
     struct fc_dsp_value *framed = NULL;
     bool is_ancestor = node && (framer->marks[node->number] & OPEN);
     if (node && !is_ancestor && (!id || node->properties || node->type_count > 0)) {
-        if (!id || role.part || (framer->policy && is_refined(node)))
+        if (!id || role.part || (framer->in_policy && is_refined(node)))
             return embed(framer, node);
         if (!role.bare)
             framed = embed_related(framer, node);
@@ -240,7 +241,7 @@ static struct fc_dsp_value *frame_node(struct framer *framer, const struct fc_st
     if (!framed)
         return NULL;
     framed->id = expand_prefix(framer, id);
-    if (!id && framer->policy)
+    if (!id && framer->in_policy)
         framed->unknown = "it contains itself";
     if (id && role.term)
         resolve_term(framer, framed);
@@ -333,7 +334,7 @@ static struct fc_dsp_property *add_property(struct framer *framer, struct fc_dsp
     struct fc_dsp_property **at = &node->properties;
     size_t count = 0;
     for (; *at; at = &(*at)->next, count++)
-        if (framer->policy && iri && (*at)->name && strcmp((*at)->name, iri) == 0)
+        if (framer->in_policy && iri && (*at)->name && strcmp((*at)->name, iri) == 0)
             return *at;
     if (count >= FC_DSP_PROPERTIES_MAX && !is_part(local)) {
         node->unknown = "it has more than 512 properties";
@@ -360,7 +361,7 @@ static bool take_uid(struct framer *framer, struct fc_dsp_value *node,
         node->id = node->uid = value->text;
         return true;
     }
-    if (!source_property->name.iri && framer->policy) {
+    if (!source_property->name.iri && framer->in_policy) {
         if (!node->id)
             node->id = expand_string(framer, value->text);
         return true;
@@ -375,7 +376,7 @@ static void frame_property(struct framer *framer, struct fc_dsp_value *node,
     const char *iri = iri_of(framer, &source_property->name);
     if (take_uid(framer, node, source_property))
         return;
-    if (!iri && (framer->policy || !is_protocol_term(local))) {
+    if (!iri && (framer->in_policy || !is_protocol_term(local))) {
         if (!node->unknown && !is_ignorable(framer, local))
             node->unknown = undefined_term(framer, local);
         return;
@@ -383,10 +384,10 @@ static void frame_property(struct framer *framer, struct fc_dsp_value *node,
     struct fc_dsp_property *property = add_property(framer, node, iri, local);
     if (property) {
         struct role role = role_of(framer, property, iri && iri == source_property->name.iri);
-        bool was_in_policy = framer->policy;
-        framer->policy = was_in_policy || fc_dsp_is_policy(local);
+        bool was_in_policy = framer->in_policy;
+        framer->in_policy = was_in_policy || fc_dsp_is_policy(local);
         frame_values(framer, source_property->values, role, node, &property->values);
-        framer->policy = was_in_policy;
+        framer->in_policy = was_in_policy;
     }
 }
 
@@ -427,7 +428,7 @@ static struct fc_dsp_value *embed(struct framer *framer, const struct fc_stmt_no
     framer->marks[node->number] = OPEN;
     framer->depth++;
     frame_types(framer, framed);
-    if (framer->depth == 1 && !framer->policy) {
+    if (framer->depth == 1 && !framer->in_policy) {
         frame_subject(framer, framed);
     } else {
         for (const struct fc_stmt_property *source_property = node->properties; source_property;
@@ -454,7 +455,7 @@ struct fc_dsp_value *fc_dsp_frame(struct fc_dsp_scratch *scratch,
                             .statements = statements,
                             .marks = fc_dsp_scratch_take(scratch, statements->node_count),
                             .framing = framing,
-                            .policy = framing == FC_DSP_FRAME_POLICY};
+                            .in_policy = framing == FC_DSP_FRAME_POLICY};
     if (!framer.marks)
         return NULL;
     struct fc_dsp_value *tree = embed(&framer, node);

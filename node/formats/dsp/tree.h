@@ -7,25 +7,6 @@
 #include "store/util/arena.h"
 #include "store/util/crypto.h"
 
-/* A zeroed scratch is empty. All that it returns is freed by fc_dsp_scratch_finish. */
-struct fc_dsp_scratch {
-    struct fc_arena arena;
-    bool failed; /* out of memory: all later calls return NULL */
-};
-void fc_dsp_scratch_finish(struct fc_dsp_scratch *scratch);
-/* Allocates zeroed memory. */
-void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size);
-/* Concatenates two strings. */
-const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, const char *b);
-/* Copies the span to a string. Returns NULL if it contains a NUL, or memory ran out. */
-const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span span);
-
-/* Builds a message from a NULL-terminated list of parts. Long parts are truncated at a character
- * boundary. */
-const char *fc_dsp_scratch_say(struct fc_dsp_scratch *scratch, const char *const *parts);
-#define FC_DSP_SAY(scratch, ...)                                                                   \
-    fc_dsp_scratch_say(scratch, (const char *const[]){__VA_ARGS__, NULL})
-
 enum fc_dsp_kind { FC_DSP_LITERAL, FC_DSP_NODE, FC_DSP_LIST };
 
 struct fc_dsp_value {
@@ -71,5 +52,7 @@ size_t fc_dsp_weight(const struct fc_dsp_value *values);
 unsigned fc_dsp_levels(const struct fc_dsp_value *value);
 /* A hash of what a value states. Order counts only inside lists. */
 struct fc_hash fc_dsp_digest(const struct fc_dsp_value *value);
+
+#include "node/formats/dsp/scratch.h" /* until its users include it */
 
 #endif

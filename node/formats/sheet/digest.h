@@ -9,7 +9,7 @@ enum {
     FC_SHEET_HASH_MASK = 0xffffff,
     FC_SHEET_FIELD_NUMBERS = 64, /* a column's number modulo this is its field */
     /* A pseudo-column that hashes each file as a whole, so that it changes if two files exchange
-       values. It uses the number of the ID, which is not hashed. */
+     * values. It uses the number of the ID, which is not hashed. */
     FC_SHEET_FILES_COLUMN = FC_COL_ID,
 };
 _Static_assert((int)FC_COLS <= (int)FC_SHEET_FIELD_NUMBERS,
