@@ -210,6 +210,7 @@ static enum fc_err add_entry_candidates(void *arg, const char *key, struct fc_sp
 
     fc_sheet_model_load(model, key, &document);
     const struct fc_sheet_text *texts = fc_sheet_show_entry(model);
+    /* Put the wildcard in front of the cells, so that both loops visit it first. */
     const struct fc_sheet_text wildcard = {.next = texts, .text = ""};
     for (const struct fc_sheet_text *title = &wildcard; title; title = title->next) {
         if (title != &wildcard && (title->field != FC_COL_TITLE || !title->text[0]))

@@ -222,9 +222,9 @@ static bool is_unchanged(const struct comparison *comparison)
     return comparison->current.count == comparison->exported.count;
 }
 
-/* If the entry has changed since the export, tries the rows out. If they would undo that change,
- * the offer fails if they were edited, and is skipped otherwise. Returns whether the rows were
- * tried. */
+/* If the entry has changed since the export, applies the rows on trial. Rows that would undo the
+ * change are an error if they were edited, and are skipped otherwise. Returns whether the trial was
+ * made. */
 static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison *comparison,
                             fc_sheet_trial *try_rows)
 {
@@ -236,6 +236,7 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
         removal = "deleted";
     else if (sink->would_expose && sink->would_expose(sink->ctx, key))
         removal = "restricted";
+
     comparison->current_texts = fc_sheet_show_entry(model);
     fc_sheet_digest_entry(model, comparison->current_texts, &comparison->current);
     if (!removal && is_unchanged(comparison))
@@ -288,6 +289,8 @@ bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_
                             "duplicated: restore it, or remove this column too");
         return false;
     }
+
+    /* A damaged token matters only if the rows would change something. */
     if (try_rows(reading) && (reading->is_new || reading->change_count > 0))
         fc_sheet_report(reading, &place, "damaged_token", false,
                         "the token is damaged, so the row might undo a later change: edit a new "
