@@ -254,12 +254,13 @@ static uint32_t find_candidate(struct grouping *grouping, const char *title, con
     collect_candidates(grouping);
     size_t low = fc_lower_bound(i, grouping->candidate_count,
                                 compare_candidates(&grouping->candidates[i], &first) < 0);
-    for (; low < grouping->candidate_count &&
-           compare_candidates(&grouping->candidates[low], &last) <= 0;
-         low++) {
-        if (key && key != grouping->candidates[low].key)
+    for (size_t i = low; i < grouping->candidate_count; i++) {
+        const struct candidate *candidate = &grouping->candidates[i];
+        if (compare_candidates(candidate, &last) > 0)
+            break;
+        if (key && key != candidate->key)
             return must_be_unique ? 0 : key;
-        key = grouping->candidates[low].key;
+        key = candidate->key;
     }
     return key;
 }
@@ -378,7 +379,10 @@ static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
         bool continues_offer = fc_sheet_is_file_field(column->about.field) ||
                                column->about.field == FC_COL_LICENCE ||
                                fc_sheet_is_buyers_field(column->about.field);
-        type = continues_offer && type != ROW_OFFER ? ROW_FILE : ROW_OFFER;
+        if (!continues_offer)
+            type = ROW_OFFER;
+        else if (type == ROW_IGNORED)
+            type = ROW_FILE;
     }
     return repeats_headings ? ROW_IGNORED : type;
 }

@@ -63,12 +63,12 @@ static void patch_kind(struct fc_sheet_reading *reading)
     int kind = KIND_UNKNOWN;
     for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
         int named = kind_named(cell->text);
-        if (named < 0)
+        if (named == KIND_UNKNOWN)
             fc_sheet_report(reading, cell, "unknown_value", true,
                             "\"%.60s\" is not a type of offer and is not imported: use Dataset, "
                             "API or Service",
                             cell->text);
-        else if (kind >= 0 && named != kind)
+        else if (kind != KIND_UNKNOWN && named != kind)
             fc_sheet_report(reading, cell, "conflict", false,
                             "row %u has another type for the same offer: make them equal, or give "
                             "different offers different IDs",
@@ -77,12 +77,14 @@ static void patch_kind(struct fc_sheet_reading *reading)
             kind = named;
     }
 
-    if (reading->is_new && kind < 0)
-        kind = fc_sheet_any_row_has(reading, FC_COL_ENDPOINT) &&
-                       !fc_sheet_any_row_has(reading, FC_COL_DOWNLOAD_URL)
-                   ? FC_SHEET_API
-                   : FC_SHEET_DATASET;
-    if (kind < 0 || (!reading->is_new && kind == (int)fc_sheet_kind_of(reading->model.subject)))
+    if (kind == KIND_UNKNOWN) {
+        if (!reading->is_new)
+            return;
+        const bool is_api = fc_sheet_any_row_has(reading, FC_COL_ENDPOINT) &&
+                            !fc_sheet_any_row_has(reading, FC_COL_DOWNLOAD_URL);
+        kind = is_api ? FC_SHEET_API : FC_SHEET_DATASET;
+    }
+    if (!reading->is_new && kind == (int)fc_sheet_kind_of(reading->model.subject))
         return;
     set_kind(&reading->model, kind);
     if (cells)
@@ -96,8 +98,11 @@ static void patch_fileless(struct fc_sheet_reading *reading)
     struct fc_sheet_node *subject = reading->model.subject;
     enum fc_sheet_kind kind = fc_sheet_kind_of(subject);
     enum fc_sheet_field_id target = kind == FC_SHEET_API ? FC_COL_ENDPOINT : FC_COL_WEB_PAGE;
-    if (kind == FC_SHEET_DATASET || fc_sheet_first_link(subject, &fc_sheet_distribution) ||
-        (fc_sheet_any_row_has(reading, FC_COL_ACCESS_URL) && fc_sheet_any_row_has(reading, target)))
+    if (kind == FC_SHEET_DATASET || fc_sheet_first_link(subject, &fc_sheet_distribution))
+        return;
+
+    /* The rows do describe a file if they have both URLs, or any other cell for files. */
+    if (fc_sheet_any_row_has(reading, FC_COL_ACCESS_URL) && fc_sheet_any_row_has(reading, target))
         return;
     for (enum fc_sheet_field_id field = 0; field < FC_COLS; field++)
         if (fc_sheet_is_file_field(field) && field != FC_COL_FORMAT && field != FC_COL_ACCESS_URL &&
@@ -171,6 +176,14 @@ static void absorb_name(struct fc_sheet_model *model, const char *predicate,
     fc_sheet_remove(model->subject, name);
 }
 
+static bool has_only_types(const struct fc_sheet_node *node)
+{
+    for (const struct fc_sheet_statement *each = node->first; each; each = each->next)
+        if (strcmp(each->predicate, FC_RDF_TYPE) != 0)
+            return false;
+    return true;
+}
+
 /* Applies the fields of the node behind `via`, such as the contact point. The node is added when it
  * gets its first value, and a blank node is removed when only its type is left. */
 static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet_property *via)
@@ -186,9 +199,6 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
             fc_sheet_patch(reading, node, &reading->slots[i], reading->merged.cells[i]))
             changed = true;
 
-    const struct fc_sheet_statement *non_type = node->first;
-    while (non_type && strcmp(non_type->predicate, FC_RDF_TYPE) == 0)
-        non_type = non_type->next;
     if (!changed)
         return;
     if (!link) {
@@ -196,7 +206,7 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
             absorb_name(model, fc_sheet_predicate(model->subject, via), node);
         fc_sheet_add(model, model->subject, fc_sheet_predicate(model->subject, via),
                      fc_sheet_link(node));
-    } else if (!non_type && !node->iri) {
+    } else if (!node->iri && has_only_types(node)) {
         fc_sheet_remove(model->subject, link);
     }
 }
@@ -237,7 +247,8 @@ static void check_currency(struct fc_sheet_reading *reading)
 {
     const struct fc_sheet_node *plan = reading->model.main_plan;
     const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
-    if (price && reading->change_count > 0 && strpbrk(price->text, "123456789") &&
+    const bool has_nonzero_price = price && strpbrk(price->text, "123456789");
+    if (has_nonzero_price && reading->change_count > 0 &&
         fc_sheet_text_named(plan, " unitText ")[0] &&
         !fc_sheet_text_named(plan, " priceCurrency ")[0])
         fc_sheet_report(reading, price, "unclear_value", true,

@@ -68,9 +68,11 @@ static bool parse_token(const char *token, struct fc_sheet_digest *digest, uint6
     char checksum[CHECKSUM_CHARS + 1], hex[2 * COLUMN_BYTES + 1] = "";
     uint8_t bytes[COLUMN_BYTES];
     const size_t len = strlen(token);
-    if (len < PREFIX_CHARS + CHECKSUM_CHARS ||
-        strcmp(token + len - CHECKSUM_CHARS,
-               write_checksum(fc_span(token, len - CHECKSUM_CHARS), checksum)) != 0)
+    if (len < PREFIX_CHARS + CHECKSUM_CHARS)
+        return false;
+    const size_t body_len = len - CHECKSUM_CHARS;
+    write_checksum(fc_span(token, body_len), checksum);
+    if (strcmp(token + body_len, checksum) != 0)
         return false;
 
     const char *at = token + PREFIX_CHARS, *end = at + strcspn(at, "-");
@@ -134,11 +136,11 @@ static void report_conflict(struct fc_sheet_reading *reading, const struct compa
         .text = fc_sheet_column_text(&reading->model, locale, comparison->result_texts, column),
         .published =
             fc_sheet_column_text(&reading->model, locale, comparison->current_texts, column)};
-    for (size_t i = 0; i < layout->column_count && column != FC_SHEET_FILES_COLUMN; i++)
-        if (layout->columns[i].used &&
-            fc_sheet_column_number(layout->columns[i].about.field, layout->columns[i].about.tag) ==
-                column)
-            place.column = &layout->columns[i];
+    for (size_t i = 0; i < layout->column_count && column != FC_SHEET_FILES_COLUMN; i++) {
+        const struct fc_sheet_column *each = &layout->columns[i];
+        if (each->used && fc_sheet_column_number(each->about.field, each->about.tag) == column)
+            place.column = each;
+    }
 
     /* Long texts are shown from a word shortly before they differ. */
     size_t same = 0, start = 0;
@@ -204,9 +206,9 @@ static bool is_edited(const struct comparison *comparison, bool applied)
 {
     for (size_t i = 0; i < comparison->rows.count; i++) {
         const uint16_t column = comparison->rows.columns[i].column;
-        if (fc_sheet_digests_differ(&comparison->rows, &comparison->exported, column) &&
-            (!applied ||
-             fc_sheet_digests_differ(&comparison->result, &comparison->current, column)))
+        if (!fc_sheet_digests_differ(&comparison->rows, &comparison->exported, column))
+            continue;
+        if (!applied || fc_sheet_digests_differ(&comparison->result, &comparison->current, column))
             return true;
     }
     return false;
