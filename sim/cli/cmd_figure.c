@@ -4,7 +4,7 @@
 
 #include "sim/cli/cli.h"
 #include "sim/cli/figure_options.h"
-#include "sim/figure/samples.h"
+#include "sim/figure/string_set.h"
 #include "sim/report/labels.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"

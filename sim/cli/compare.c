@@ -59,9 +59,9 @@ static void compare_as_text(const char *path, const struct fc_json_value *archiv
 
 /* Compares objects member by member, and arrays of equal length item by item. The recursion is no
  * deeper than the rerun's summary. */
-static void compare_values(const char *path,
-                           const struct fc_json_value *archived, /* NOLINT(*recursion) */
-                           const struct fc_json_value *rerun, struct fc_buf *out)
+static void compare_values(const char *path, /* NOLINT(*recursion) */
+                           const struct fc_json_value *archived, const struct fc_json_value *rerun,
+                           struct fc_buf *out)
 {
     enum fc_json_kind kind = fc_json_kind(archived);
     char inner[PATH_SIZE];

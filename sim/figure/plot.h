@@ -34,6 +34,4 @@ void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot);
 void fc_plot_write_svg(const struct fc_plot_sheet *sheet, struct fc_buf *out);
 void fc_plot_sheet_finish(struct fc_plot_sheet *sheet);
 
-#include "sim/figure/axis.h" /* until its users include it */
-
 #endif

@@ -28,6 +28,4 @@ bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths
 const char *fc_sample_value(const struct fc_sample *sample, const char *key);
 void fc_samples_finish(struct fc_samples *samples);
 
-#include "sim/figure/string_set.h" /* until its users include it */
-
 #endif
