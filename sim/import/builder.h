@@ -58,7 +58,7 @@ struct fc_import_settings {
     bool latency_stated;
     struct fc_latency latency; /* for edges without one */
 };
-/* Parses the options. Returns FC_E_ARG if one is invalid. */
+/* Parses the options, which may be NULL. Returns FC_E_FORMAT if one is invalid. */
 FC_MUST_USE enum fc_err fc_import_settings(const struct fc_import_options *options,
                                            struct fc_import_settings *out,
                                            struct fc_topology_fault *fault);
@@ -127,8 +127,8 @@ static inline bool fc_builder_allocated(struct fc_builder *builder, bool allocat
 void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t count,
                      const char *format, ...) __attribute__((format(printf, 4, 5)));
 
-/* Adds a node without an identifier, and returns its index. Like the next three functions, it
- * returns 0 on failure. */
+/* Adds a node without an identifier, and returns its index. As with the next three functions, the
+ * result is meaningless once the builder has failed. */
 uint32_t fc_builder_add_node(struct fc_builder *builder);
 /* The node with this identifier, which is added if it is new. */
 uint32_t fc_builder_node(struct fc_builder *builder, struct fc_span id);

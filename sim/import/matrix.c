@@ -60,7 +60,8 @@ static struct shape find_shape(struct fc_span text, const char *separator)
     }
 
     bool square = shape.rows + 1 == top_count;
-    /* Numbered nodes show by a word in the corner, or an empty corner and numbers from 0 or 1. */
+    /* If the nodes' names are numbers, a header is recognised by a word in the corner, or by an
+     * empty corner and numbers that start at 0 or 1. */
     if (square && repeats &&
         (!parse_cell(&top, 0, &value) || (top.fields[0].len == 0 && first_number <= 1)))
         shape.header = true;
@@ -129,7 +130,7 @@ bool fc_is_matrix(struct fc_span text, const char *separator)
 
 /* Finds or adds a node. Drops the apostrophe that keeps a spreadsheet from taking the name for a
  * formula. */
-static uint32_t named_node(struct fc_builder *builder, struct fc_span name)
+static uint32_t find_or_add_node(struct fc_builder *builder, struct fc_span name)
 {
     if (name.len > 1 && name.data[0] == '\'' && strchr("=+-@'", name.data[1]))
         name = fc_span(name.data + 1, name.len - 1);
@@ -207,7 +208,7 @@ static void add_columns(struct fc_builder *builder, const struct fc_rows *header
     for (size_t i = 0; i < shape->columns && builder->err == FC_OK; i++)
         if (!shape->header)
             fc_builder_add_node(builder);
-        else if (named_node(builder, header->fields[first + i]) != i)
+        else if (find_or_add_node(builder, header->fields[first + i]) != i)
             fc_builder_fail(builder, FC_E_FORMAT, "column %zu has the name of an earlier one",
                             first + i + 1);
 }
@@ -240,8 +241,8 @@ void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char 
             fc_builder_fail(builder, FC_E_FORMAT, "the matrix has more rows than columns");
         if (shape.row_names && !by_name)
             fc_builder_text(builder, name, row, table.fields[0]);
-        read_row(builder, &table, &shape, by_name ? named_node(builder, table.fields[0]) : row,
-                 values);
+        read_row(builder, &table, &shape,
+                 by_name ? find_or_add_node(builder, table.fields[0]) : row, values);
     }
     builder->line = 0;
     fc_builder_allocated(builder, !table.failed);

@@ -140,6 +140,7 @@ enum fc_err fc_run_count_nodes(struct fc_run *run)
         err = restrict_to_largest_component(run);
     if (err == FC_OK)
         err = count_classes(run, &sum);
+    /* Unless it is stated, the number of nodes follows from the classes, or else from the sites. */
     if (err == FC_OK && *nodes == 0 && each == 0)
         *nodes = sum;
     if (err == FC_OK && *nodes == 0)
@@ -210,7 +211,7 @@ static void warn_about_site_latency(struct fc_run *run, uint32_t nodes)
                 fc_underlay_site_latency_us(&run->topology));
 }
 
-/* Records the first node at each site, which is named after it. */
+/* Records the first node at each site, which takes the site's name. */
 static enum fc_err find_first_nodes(struct fc_run *run)
 {
     uint32_t sharing = 0;

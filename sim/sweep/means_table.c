@@ -25,13 +25,13 @@ enum {
 
 /* One row: a combination of the varied values. */
 struct setting {
-    struct fc_buf sets; /* "key=value" for each varied key, each with its NUL */
+    struct fc_buf sets; /* "key=value" for each overridden key, each with its NUL */
     uint32_t runs;
     double *values[COLUMNS];
 };
 struct fc_means {
     struct setting *settings;
-    uint32_t setting_count, seeds, runs, set_count; /* `set_count` is the number of varied keys */
+    uint32_t setting_count, seeds, runs, set_count; /* `set_count` counts the overridden keys */
     bool has_eclipses;
     const char *traffic_note;
     struct fc_warnings warnings; /* `count` is a number of runs */
@@ -104,11 +104,12 @@ static int decimals_for(double value, int digits)
     return decimals > 6 ? 6 : decimals;
 }
 
+/* `half` is half the width of the confidence interval. Below 5e-7, it rounds to 0 in six
+ * decimals. */
 void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
 {
     if (figure->count == 0) {
         snprintf(out, FC_MEANS_CELL_SIZE, "-");
-        /* half the interval's width shows in 6 decimals */
     } else if (figure->count > 1 && figure->half >= 5e-7) {
         int decimals = decimals_for(figure->half, 2);
         snprintf(out, FC_MEANS_CELL_SIZE, "%.*f +-%.*f", decimals, figure->mean, decimals,
@@ -126,14 +127,13 @@ void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
     }
 }
 
-/* The varied keys, the number of runs, and the measures, of which the last is optional. */
+/* The overridden keys, the number of runs, and the measures, of which the last is optional. */
 static uint32_t column_count(const struct fc_means *table)
 {
     return table->set_count + 1 + (table->has_eclipses ? COLUMNS : COLUMNS - 1);
 }
 
-/* Writes a cell and returns its column's title. That is "" for a varied key, whose cells name
- * it. */
+/* Writes a cell and returns its column's title. That is "" for a key, whose cells name it. */
 static const char *format_cell(const struct fc_means *table, const struct setting *setting,
                                uint32_t column, char out[CELL_SIZE])
 {
