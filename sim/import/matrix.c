@@ -44,7 +44,9 @@ static struct shape find_shape(struct fc_span text, const char *separator)
 {
     struct fc_rows top = {text, separator}, table = {text, separator};
     struct shape shape = {0};
-    size_t top_count = fc_rows_next(&top) && fc_rows_next(&table) ? top.count : 0, widest = 0;
+    size_t top_count = 0, widest = 0; /* the fields of the first row, and of the longest other */
+    if (fc_rows_next(&top) && fc_rows_next(&table))
+        top_count = top.count;
     double value, first_number = 0;
     for (size_t i = 1; i < top_count; i++)
         shape.header |= !parse_cell(&top, i, &value);
