@@ -5,6 +5,6 @@
 #include "store/rdf/shacl/compiled.h"
 
 /* Sets `cycle` and `partial` in the traits of all shapes. Can fail with FC_E_NOMEM. */
-enum fc_err fc_shacl_find_cycles(struct fc_shacl_shapes *shapes);
+FC_MUST_USE enum fc_err fc_shacl_find_cycles(struct fc_shacl_shapes *shapes);
 
 #endif

@@ -1,4 +1,5 @@
-#include "store/rdf/shacl/literal/xsd.h"
+#include "store/rdf/shacl/literal/xsd_time.h"
+
 #include "store/util/ascii.h"
 
 enum { DAY_S = 86400, LARGEST_ZONE_OFFSET_S = 14 * 3600 };

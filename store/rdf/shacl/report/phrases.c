@@ -143,7 +143,7 @@ static void put_path_part(struct fc_violation_phrase *phrase, const struct fc_sh
 void fc_phrase_path(struct fc_violation_phrase *phrase, const struct fc_shacl_path *path)
 {
     static const struct {
-        const char *start_len, *between, *after;
+        const char *before, *between, *after;
     } syntax[] = {
         [FC_SHACL_PATH_PREDICATE] = {"", "", ""},       [FC_SHACL_PATH_SEQUENCE] = {"", "/", ""},
         [FC_SHACL_PATH_ALTERNATIVE] = {"", " or ", ""}, [FC_SHACL_PATH_INVERSE] = {"^", "", ""},
@@ -154,7 +154,7 @@ void fc_phrase_path(struct fc_violation_phrase *phrase, const struct fc_shacl_pa
         put_iri(phrase, path->predicate.text);
         return;
     }
-    fc_phrase_add(phrase, syntax[path->kind].start_len);
+    fc_phrase_add(phrase, syntax[path->kind].before);
     for (size_t i = 0; i < path->part_count; i++) {
         fc_phrase_add(phrase, i > 0 ? syntax[path->kind].between : "");
         if (phrase->text.len > PHRASE_BYTES) {
