@@ -5,7 +5,7 @@
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 
-/* Of profiles that shapes are published for, besides those of store/rdf/graph/names.h. */
+/* The prefixes of profiles that publish shapes, besides those of store/rdf/graph/names.h. */
 static const struct fc_rdf_prefix profiles[] = {
     {"cred", "https://www.w3.org/2018/credentials#"},
     {"dpv", "https://w3id.org/dpv#"},
@@ -31,20 +31,22 @@ static bool is_declared(const struct fc_short_names *names, struct fc_span prefi
     return false;
 }
 
-static bool is_usual(struct fc_span ns)
+static bool is_well_known(struct fc_span ns)
 {
-    for (const struct fc_rdf_prefix *usual = fc_rdf_prefixes(); usual->prefix; usual++)
-        if (fc_span_eq(fc_span_str(usual->ns), ns))
+    for (const struct fc_rdf_prefix *well_known = fc_rdf_prefixes(); well_known->prefix;
+         well_known++)
+        if (fc_span_eq(fc_span_str(well_known->ns), ns))
             return true;
     return false;
 }
 
-static void declare(struct fc_short_names *names, struct fc_span prefix, struct fc_span ns)
+static void add_prefix(struct fc_short_names *names, struct fc_span prefix, struct fc_span ns)
 {
     if (names->count == FC_SHORT_NAMES || prefix.len == 0 ||
         prefix.len >= sizeof names->declared[0].prefix || ns.len >= sizeof names->declared[0].ns ||
-        is_usual(ns) || is_declared(names, prefix))
+        is_well_known(ns) || is_declared(names, prefix))
         return;
+
     memset(&names->declared[names->count], 0, sizeof names->declared[0]);
     memcpy(names->declared[names->count].prefix, prefix.data, prefix.len);
     memcpy(names->declared[names->count++].ns, ns.data, ns.len);
@@ -57,28 +59,32 @@ static size_t skip_spaces_back(struct fc_span text, size_t at)
     return at;
 }
 
-/* The name before the IRI that opens at `at`, in `ex: <`, `xmlns:ex="` or `"ex": "`. */
+/* Returns the prefix that is declared for the IRI whose opening delimiter is at `at`, as in `prefix
+ * ex: <`, `xmlns:ex="` or `"ex": "`. Returns an empty span if this is no declaration. */
 static struct fc_span prefix_before(struct fc_span text, size_t at)
 {
     size_t end = skip_spaces_back(text, at);
-    const uint8_t sign = end > 0 ? text.data[end - 1] : 0;
-    if (sign != ':' && sign != '=')
+    const uint8_t separator = end > 0 ? text.data[end - 1] : 0;
+    if (separator != ':' && separator != '=')
         return fc_span("", 0);
+
     end--;
-    const bool json = sign == ':' && end > 0 && text.data[end - 1] == '"';
-    end -= json;
+    const bool is_json = separator == ':' && end > 0 && text.data[end - 1] == '"';
+    end -= is_json;
     size_t start = end;
     while (start > 0 && is_name_byte(text.data[start - 1]))
         start--;
+
     const size_t before = skip_spaces_back(text, start);
-    const char *keyword = json ? "\"" : sign == '=' ? "xmlns:" : "prefix";
+    const char *keyword = is_json ? "\"" : separator == '=' ? "xmlns:" : "prefix";
     const size_t len = strlen(keyword);
     if (before < len || strncasecmp((const char *)text.data + before - len, keyword, len) != 0)
         return fc_span("", 0);
     return fc_span(text.data + start, end - start);
 }
 
-/* The names are only shown, so a scan for declarations serves all syntaxes. */
+/* The names are only for display, so one rough scan serves all syntaxes: it looks for delimited
+ * IRIs that begin with "http" and end with "#" or "/". */
 void fc_short_names_learn(struct fc_short_names *names, struct fc_span text)
 {
     for (size_t at = 1; at + 4 < text.len; at++) {
@@ -89,13 +95,13 @@ void fc_short_names_learn(struct fc_short_names *names, struct fc_span text)
         while (end < text.len && text.data[end] > ' ' && !strchr("<>\"", text.data[end]))
             end++;
         if (text.data[end - 1] == '#' || text.data[end - 1] == '/')
-            declare(names, prefix_before(text, at - 1), fc_span(text.data + at, end - at));
+            add_prefix(names, prefix_before(text, at - 1), fc_span(text.data + at, end - at));
         at = end;
     }
 }
 
-static bool put_if_within(struct fc_buf *out, const char *prefix, const char *ns,
-                          struct fc_span iri)
+static bool put_if_in_namespace(struct fc_buf *out, const char *prefix, const char *ns,
+                                struct fc_span iri)
 {
     const size_t len = strlen(ns);
     if (iri.len <= len || memcmp(iri.data, ns, len) != 0)
@@ -112,17 +118,17 @@ static bool put_if_within(struct fc_buf *out, const char *prefix, const char *ns
 bool fc_short_names_put(struct fc_buf *out, const struct fc_short_names *names, struct fc_span iri)
 {
     size_t local;
-    /* A prefix that was declared otherwise must not stand for two namespaces. */
-    const struct fc_rdf_prefix *usual = fc_rdf_prefix_of(iri, &local);
-    if (usual && !is_declared(names, fc_span_str(usual->prefix)) &&
-        put_if_within(out, usual->prefix, usual->ns, iri))
+    /* A built-in prefix is not used if the files declare it for another namespace. */
+    const struct fc_rdf_prefix *well_known = fc_rdf_prefix_of(iri, &local);
+    if (well_known && !is_declared(names, fc_span_str(well_known->prefix)) &&
+        put_if_in_namespace(out, well_known->prefix, well_known->ns, iri))
         return true;
     for (size_t i = 0; names && i < names->count; i++)
-        if (put_if_within(out, names->declared[i].prefix, names->declared[i].ns, iri))
+        if (put_if_in_namespace(out, names->declared[i].prefix, names->declared[i].ns, iri))
             return true;
-    for (const struct fc_rdf_prefix *each = profiles; each->prefix; each++)
-        if (!is_declared(names, fc_span_str(each->prefix)) &&
-            put_if_within(out, each->prefix, each->ns, iri))
+    for (const struct fc_rdf_prefix *profile = profiles; profile->prefix; profile++)
+        if (!is_declared(names, fc_span_str(profile->prefix)) &&
+            put_if_in_namespace(out, profile->prefix, profile->ns, iri))
             return true;
     return false;
 }

@@ -6,7 +6,7 @@
 
 enum { FC_SHORT_NAMES = 128 }; /* further declarations are ignored: their IRIs are shown in full */
 
-struct fc_short_names { /* all zero: only the usual prefixes */
+struct fc_short_names { /* all zero has only the well-known prefixes (store/rdf/graph/names.h) */
     struct {
         char prefix[32], ns[160];
     } declared[FC_SHORT_NAMES];
@@ -14,7 +14,7 @@ struct fc_short_names { /* all zero: only the usual prefixes */
 };
 
 /* Adds the prefixes that a Turtle, RDF/XML or JSON-LD text declares. A prefix keeps its first
- * meaning, and a namespace that has a usual prefix keeps that. */
+ * meaning, and a namespace that has a well-known prefix keeps that. */
 void fc_short_names_learn(struct fc_short_names *names, struct fc_span text);
 /* Appends the prefixed name and returns true, or appends nothing. `names` may be NULL. */
 bool fc_short_names_put(struct fc_buf *out, const struct fc_short_names *names, struct fc_span iri);

@@ -6,16 +6,16 @@
 #include "store/util/text.h"
 
 enum {
-    VALUE_BYTES = 1000, /* of a value or a shape's message that are kept */
+    VALUE_BYTES = 1000, /* longer values and messages are truncated */
     ALLOWED_LISTED = 50,
     DETAILS_NAMED = 3,
     DETAIL_LEVELS = 3,
 };
 
-/* `fault` continues "dct:title has the value "x", which ..."; NULL: the problem has its own form.
- * In `fix`, % stands for the property. */
+/* `value_problem` completes a sentence such as 'dct:title has the value "x", which ...'. It is NULL
+ * for problems that put_property_problem describes. In `fix`, % stands for the property. */
 static const struct {
-    const char *code, *fault, *fix;
+    const char *code, *value_problem, *fix;
 } wordings[] = {
     [FC_SHACL_MIN_COUNT] = {"min_count", NULL, "Add %"},
     [FC_SHACL_MAX_COUNT] = {"max_count", NULL, "Remove the extra values of %"},
@@ -56,19 +56,21 @@ static const struct {
                                       "Remove the extra values of this kind from %"},
 };
 
+/* `set` is a bit mask of components, made with the macros below. */
 static bool is_one_of(enum fc_shacl_component component, uint32_t set)
 {
     return (set >> component) & 1;
 }
-#define BIT(name) (UINT32_C(1) << FC_SHACL_##name)
-#define BOUNDS    (BIT(MIN_EXCLUSIVE) | BIT(MIN_INCLUSIVE) | BIT(MAX_EXCLUSIVE) | BIT(MAX_INCLUSIVE))
-#define PAIRS     (BIT(EQUALS) | BIT(DISJOINT) | BIT(LESS_THAN) | BIT(LESS_THAN_OR_EQUALS))
-#define QUALIFIED (BIT(QUALIFIED_MIN_COUNT) | BIT(QUALIFIED_MAX_COUNT))
-#define COUNTS    (BIT(MIN_COUNT) | BIT(MAX_COUNT) | QUALIFIED)
-#define NAMING    (BIT(CLASS) | BIT(DATATYPE) | BIT(NODE_KIND) | BIT(HAS_VALUE))
+#define BIT(name)  (UINT32_C(1) << FC_SHACL_##name)
+#define BOUNDS     (BIT(MIN_EXCLUSIVE) | BIT(MIN_INCLUSIVE) | BIT(MAX_EXCLUSIVE) | BIT(MAX_INCLUSIVE))
+#define PAIRS      (BIT(EQUALS) | BIT(DISJOINT) | BIT(LESS_THAN) | BIT(LESS_THAN_OR_EQUALS))
+#define QUALIFIED  (BIT(QUALIFIED_MIN_COUNT) | BIT(QUALIFIED_MAX_COUNT))
+#define COUNTS     (BIT(MIN_COUNT) | BIT(MAX_COUNT) | QUALIFIED)
+#define NAMES_TERM (BIT(CLASS) | BIT(DATATYPE) | BIT(NODE_KIND) | BIT(HAS_VALUE))
 
 /* A sh:node whose shape has a single constraint is worded as that constraint. */
-static const struct fc_shacl_constraint *unwrapped(const struct fc_shacl_constraint *constraint)
+static const struct fc_shacl_constraint *unwrap_node_constraint(
+    const struct fc_shacl_constraint *constraint)
 {
     if (constraint->component != FC_SHACL_NODE || constraint->shape_count != 1)
         return constraint;
@@ -79,7 +81,8 @@ static const struct fc_shacl_constraint *unwrapped(const struct fc_shacl_constra
     return &shape->constraints[0];
 }
 
-/* Whether it is a choice in which each alternative is just a constraint of this component. */
+/* Whether the constraint is an sh:or or sh:xone in which each alternative is a single constraint of
+ * a component in `set`. */
 static bool is_choice_of(const struct fc_shacl_constraint *constraint, uint32_t set)
 {
     if (!is_one_of(constraint->component, BIT(OR) | BIT(XONE)))
@@ -93,6 +96,7 @@ static bool is_choice_of(const struct fc_shacl_constraint *constraint, uint32_t 
     return constraint->shape_count > 0;
 }
 
+/* `constraint` is an sh:datatype, or a choice of them. */
 static bool wants_datatype(const struct fc_shacl_constraint *constraint, struct fc_span datatype)
 {
     if (constraint->component == FC_SHACL_DATATYPE)
@@ -111,7 +115,7 @@ static void put_property(struct fc_violation_phrase *phrase, const struct fc_sha
         fc_phrase_add(phrase, "the resource");
 }
 
-static void put_found(struct fc_violation_phrase *phrase, uint64_t found)
+static void put_value_count(struct fc_violation_phrase *phrase, uint64_t found)
 {
     fc_phrase_add(phrase, " has ");
     if (found == 0)
@@ -130,7 +134,7 @@ static void put_property_problem(struct fc_violation_phrase *phrase,
     if (component == FC_SHACL_MIN_COUNT && result->found == 0) {
         fc_phrase_add(phrase, " is missing");
     } else if (is_one_of(component, COUNTS)) {
-        put_found(phrase, result->found);
+        put_value_count(phrase, result->found);
         fc_phrase_add(phrase, is_one_of(component, QUALIFIED) ? " of the kind in question" : "");
     } else if (component == FC_SHACL_UNIQUE_LANG) {
         fc_phrase_add(phrase, " has several values in the language \"");
@@ -168,32 +172,35 @@ static void put_details(struct fc_violation_phrase *phrase, const struct fc_shac
 }
 
 /* What is wrong with one value: the words after "which". */
-static void put_fault(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result,
-                      unsigned level)
+static void put_value_problem(struct fc_violation_phrase *phrase,
+                              const struct fc_shacl_result *result, unsigned level)
 {
-    const struct fc_shacl_constraint *constraint = unwrapped(result->constraint);
+    const struct fc_shacl_constraint *constraint = unwrap_node_constraint(result->constraint);
     const enum fc_shacl_component component = constraint->component;
     const struct fc_rdf_term *value = &result->value;
-    const bool typed = component == FC_SHACL_DATATYPE || is_choice_of(constraint, BIT(DATATYPE));
-    const bool classed = component == FC_SHACL_CLASS || is_choice_of(constraint, BIT(CLASS));
+    const bool needs_datatype =
+        component == FC_SHACL_DATATYPE || is_choice_of(constraint, BIT(DATATYPE));
+    const bool needs_class = component == FC_SHACL_CLASS || is_choice_of(constraint, BIT(CLASS));
+
     if (component == FC_SHACL_XONE && result->found > 1) {
         fc_phrase_add(phrase, "fits more than one of the alternatives");
-    } else if (typed && value->datatype.len > 0 && wants_datatype(constraint, value->datatype)) {
+    } else if (needs_datatype && value->datatype.len > 0 &&
+               wants_datatype(constraint, value->datatype)) {
         fc_phrase_add(phrase, "is not valid as ");
         fc_phrase_kind(phrase, value);
-    } else if (typed && value->datatype.len > 0) {
+    } else if (needs_datatype && value->datatype.len > 0) {
         const struct fc_rdf_term datatype = {.kind = FC_RDF_IRI, .text = value->datatype};
         fc_phrase_add(phrase, "has the datatype ");
         fc_phrase_term(phrase, &datatype);
-    } else if (typed || component == FC_SHACL_NODE_KIND ||
-               (classed && value->kind == FC_RDF_LITERAL)) {
+    } else if (needs_datatype || component == FC_SHACL_NODE_KIND ||
+               (needs_class && value->kind == FC_RDF_LITERAL)) {
         fc_phrase_add(phrase, value->kind == FC_RDF_BLANK ? "is a node without an IRI" : "is ");
         if (value->kind != FC_RDF_BLANK)
             fc_phrase_kind(phrase, value);
-    } else if (classed && component != FC_SHACL_CLASS) {
+    } else if (needs_class && component != FC_SHACL_CLASS) {
         fc_phrase_add(phrase, "is not described with one of the allowed classes");
     } else {
-        fc_phrase_add(phrase, wordings[component].fault);
+        fc_phrase_add(phrase, wordings[component].value_problem);
         if (is_one_of(component, BIT(CLASS) | BOUNDS | PAIRS))
             fc_phrase_term(phrase, &constraint->parameter);
         if (is_one_of(component, BIT(NODE) | BIT(AND)) && level + 1 < DETAIL_LEVELS)
@@ -204,7 +211,7 @@ static void put_fault(struct fc_violation_phrase *phrase, const struct fc_shacl_
 static void put_problem(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result,
                         unsigned level)
 {
-    if (!wordings[result->constraint->component].fault) {
+    if (!wordings[result->constraint->component].value_problem) {
         put_property_problem(phrase, result);
         return;
     }
@@ -219,18 +226,18 @@ static void put_problem(struct fc_violation_phrase *phrase, const struct fc_shac
     } else {
         fc_phrase_add(phrase, "the resource ");
     }
-    put_fault(phrase, result, level);
+    put_value_problem(phrase, result, level);
 }
 
 static void put_template(struct fc_violation_phrase *phrase, const char *text,
                          const struct fc_shacl_path *path)
 {
-    const char *sign = strchr(text, '%');
-    if (sign) {
-        fc_buf_append(&phrase->text, text, (size_t)(sign - text));
+    const char *placeholder = strchr(text, '%');
+    if (placeholder) {
+        fc_buf_append(&phrase->text, text, (size_t)(placeholder - text));
         put_property(phrase, path);
     }
-    fc_phrase_add(phrase, sign ? sign + 1 : text);
+    fc_phrase_add(phrase, placeholder ? placeholder + 1 : text);
 }
 
 static void put_typed_example(struct fc_violation_phrase *phrase,
@@ -247,7 +254,7 @@ static void put_typed_example(struct fc_violation_phrase *phrase,
 
 static void put_fix(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result)
 {
-    const struct fc_shacl_constraint *constraint = unwrapped(result->constraint);
+    const struct fc_shacl_constraint *constraint = unwrap_node_constraint(result->constraint);
     if (is_choice_of(constraint, BIT(DATATYPE)))
         constraint = &constraint->shapes[0]->constraints[0];
     const enum fc_shacl_component component = constraint->component;
@@ -255,6 +262,7 @@ static void put_fix(struct fc_violation_phrase *phrase, const struct fc_shacl_re
         fc_phrase_add(phrase, "Correct or complete the description of the resource.");
         return;
     }
+
     put_template(phrase, wordings[component].fix, result->path);
     if (component == FC_SHACL_MIN_COUNT)
         fc_phrase_values(phrase, ": ", result->shape);
@@ -267,124 +275,132 @@ static void put_fix(struct fc_violation_phrase *phrase, const struct fc_shacl_re
     fc_phrase_add(phrase, ".");
 }
 
+/* Builds each string of a violation in `phrase`, and then saves it in the arena. */
 struct writer {
     struct fc_violation_phrase phrase;
     struct fc_arena *arena;
     enum fc_err err; /* the first failure */
 };
 
-/* Moves the phrase into the arena. */
-static const char *keep(struct writer *w)
+/* Copies the phrase into the arena and clears it. On failure, records the error and returns
+ * NULL. */
+static const char *save_phrase(struct writer *writer)
 {
-    struct fc_buf *text = &w->phrase.text;
-    char *copy = text->failed ? NULL : fc_arena_copy(w->arena, fc_buf_span(text));
-    if (!copy && w->err == FC_OK)
-        w->err = text->failed ? FC_E_NOMEM : fc_arena_fault(w->arena);
+    struct fc_buf *text = &writer->phrase.text;
+    char *copy = text->failed ? NULL : fc_arena_copy(writer->arena, fc_buf_span(text));
+    if (!copy && writer->err == FC_OK)
+        writer->err = text->failed ? FC_E_NOMEM : fc_arena_fault(writer->arena);
     fc_buf_clear(text);
     return copy;
 }
 
-static const char *keep_line(struct writer *w, const char *text)
+static const char *save_line(struct writer *writer, const char *text)
 {
     if (!text)
         return NULL;
-    fc_phrase_plain(&w->phrase, fc_span_str(text), VALUE_BYTES);
-    return keep(w);
+    fc_phrase_plain(&writer->phrase, fc_span_str(text), VALUE_BYTES);
+    return save_phrase(writer);
 }
 
-/* An IRI is kept whole, because it identifies a node. */
-static const char *keep_text(struct writer *w, const struct fc_rdf_term *term)
+/* Returns NULL for a blank or absent term. An IRI is never truncated, because it identifies a
+ * node. */
+static const char *save_term_text(struct writer *writer, const struct fc_rdf_term *term)
 {
     if (term->kind != FC_RDF_IRI && term->kind != FC_RDF_LITERAL)
         return NULL;
     const size_t len =
         term->kind == FC_RDF_IRI ? term->text.len : fc_utf8_fit(term->text, VALUE_BYTES);
-    fc_buf_append(&w->phrase.text, term->text.data, len);
-    fc_phrase_add(&w->phrase, len < term->text.len ? "…" : "");
-    return keep(w);
+    fc_buf_append(&writer->phrase.text, term->text.data, len);
+    fc_phrase_add(&writer->phrase, len < term->text.len ? "…" : "");
+    return save_phrase(writer);
 }
 
-static const char *keep_name(struct writer *w, const struct fc_rdf_term *term)
+static const char *save_short_name(struct writer *writer, const struct fc_rdf_term *term)
 {
     if (term->kind == FC_RDF_IRI &&
-        fc_short_names_put(&w->phrase.text, w->phrase.names, term->text))
-        return keep(w);
-    return term->kind == FC_RDF_BLANK ? "[]" : keep_text(w, term);
+        fc_short_names_put(&writer->phrase.text, writer->phrase.names, term->text))
+        return save_phrase(writer);
+    return term->kind == FC_RDF_BLANK ? "[]" : save_term_text(writer, term);
 }
 
-static void list_allowed(struct writer *w, const struct fc_shacl_constraint *constraint,
+static void list_allowed(struct writer *writer, const struct fc_shacl_constraint *constraint,
                          struct fc_violation *out)
 {
-    const bool choice = is_choice_of(constraint, NAMING);
-    const bool single = is_one_of(constraint->component, NAMING | PAIRS);
+    const bool choice = is_choice_of(constraint, NAMES_TERM);
+    const bool single = is_one_of(constraint->component, NAMES_TERM | PAIRS);
     const size_t count = choice ? constraint->shape_count : single ? 1 : constraint->value_count;
     const size_t listed = count < ALLOWED_LISTED ? count : ALLOWED_LISTED;
-    const char **names = listed > 0 ? fc_arena_take(w->arena, listed * sizeof *names) : NULL;
+    const char **names = listed > 0 ? fc_arena_take(writer->arena, listed * sizeof *names) : NULL;
     if (!names) {
-        w->err = listed > 0 ? fc_arena_fault(w->arena) : w->err;
+        writer->err = listed > 0 ? fc_arena_fault(writer->arena) : writer->err;
         return;
     }
     for (size_t i = 0; i < listed; i++)
-        names[i] = keep_name(w, choice   ? &constraint->shapes[i]->constraints[0].parameter
-                                : single ? &constraint->parameter
-                                         : &constraint->values[i]);
+        names[i] = save_short_name(writer, choice ? &constraint->shapes[i]->constraints[0].parameter
+                                           : single ? &constraint->parameter
+                                                    : &constraint->values[i]);
     out->allowed = names;
     out->allowed_count = listed;
     out->allowed_more = count - listed;
 }
 
-static void describe_rule(struct writer *w, const struct fc_shacl_result *result,
+/* Fills in the members that depend on the shapes. */
+static void describe_rule(struct writer *writer, const struct fc_shacl_result *result,
                           struct fc_violation *out)
 {
     const struct fc_shacl_constraint *constraint = result->constraint;
     out->code = wordings[constraint->component].code;
     out->severity = result->shape->severity;
-    out->shape = keep_text(w, &result->shape->node);
-    out->label = keep_line(w, fc_shacl_text(result->shape->names, NULL));
-    out->message = keep_line(w, fc_shacl_text(result->shape->messages, NULL));
+    out->shape = save_term_text(writer, &result->shape->node);
+    out->label = save_line(writer, fc_shacl_text(result->shape->names, NULL));
+    out->message = save_line(writer, fc_shacl_text(result->shape->messages, NULL));
+
     if (result->path) {
         if (result->path->kind == FC_SHACL_PATH_PREDICATE)
-            fc_buf_put(&w->phrase.text, result->path->predicate.text);
+            fc_buf_put(&writer->phrase.text, result->path->predicate.text);
         else
-            fc_shacl_path_put(&w->phrase.text, result->path);
-        out->path = keep(w);
-        fc_phrase_path(&w->phrase, result->path);
-        out->property = keep(w);
+            fc_shacl_path_put(&writer->phrase.text, result->path);
+        out->path = save_phrase(writer);
+        fc_phrase_path(&writer->phrase, result->path);
+        out->property = save_phrase(writer);
     }
+
     if (is_one_of(constraint->component, COUNTS | BIT(MIN_LENGTH) | BIT(MAX_LENGTH))) {
-        fc_phrase_number(&w->phrase, constraint->number);
-        out->limit = keep(w);
+        fc_phrase_number(&writer->phrase, constraint->number);
+        out->limit = save_phrase(writer);
     } else if (is_one_of(constraint->component, BOUNDS | BIT(PATTERN))) {
-        out->limit = keep_text(w, &constraint->parameter);
+        out->limit = save_term_text(writer, &constraint->parameter);
     }
-    list_allowed(w, unwrapped(constraint), out);
-    fc_phrase_constraint(&w->phrase, constraint);
-    out->expected = keep(w);
-    put_fix(&w->phrase, result);
-    out->fix = keep(w);
+
+    list_allowed(writer, unwrap_node_constraint(constraint), out);
+    fc_phrase_constraint(&writer->phrase, constraint);
+    out->expected = save_phrase(writer);
+    put_fix(&writer->phrase, result);
+    out->fix = save_phrase(writer);
 }
 
 enum fc_err fc_violation_describe(const struct fc_shacl_result *result, const struct fc_rdf *data,
                                   const struct fc_short_names *names, struct fc_arena *arena,
                                   struct fc_violation *out)
 {
-    struct writer w = {.phrase.names = names, .arena = arena};
+    struct writer writer = {.phrase.names = names, .arena = arena};
     const struct fc_rdf_term language = {.kind = FC_RDF_LITERAL, .text = result->language};
     const fc_rdf_id type = result->focus_id == FC_RDF_NONE
                                ? FC_RDF_NONE
                                : fc_rdf_object(data, result->focus_id, FC_RDF_TYPE);
     *out = (struct fc_violation){.found = result->found};
-    describe_rule(&w, result, out);
-    out->focus = keep_text(&w, &result->focus);
+    describe_rule(&writer, result, out);
+
+    out->focus = save_term_text(&writer, &result->focus);
     if (type != FC_RDF_NONE && fc_rdf_kind(data, type) == FC_RDF_IRI) {
         const struct fc_rdf_term term = fc_rdf_term(data, type);
-        out->focus_class = keep_name(&w, &term);
+        out->focus_class = save_short_name(&writer, &term);
     }
-    out->value = keep_text(&w, result->language.len > 0 ? &language : &result->value);
-    put_problem(&w.phrase, result, 0);
-    out->problem = keep(&w);
-    fc_buf_finish(&w.phrase.text);
-    return w.err;
+    out->value = save_term_text(&writer, result->language.len > 0 ? &language : &result->value);
+    put_problem(&writer.phrase, result, 0);
+    out->problem = save_phrase(&writer);
+    fc_buf_finish(&writer.phrase.text);
+    return writer.err;
 }
 
 const char *fc_violation_severity_name(enum fc_shacl_severity severity)

@@ -1,5 +1,6 @@
-/* A validation result for people and pages: English sentences, and a stable code with parameters
- * from which a page can word it in another language. It refers to no graph. */
+/* A SHACL validation result, described for people: English sentences, and a stable code with
+ * parameters from which the web page can phrase it in another language. It holds no references to a
+ * graph. */
 #ifndef FC_STORE_RDF_SHACL_REPORT_VIOLATION_H
 #define FC_STORE_RDF_SHACL_REPORT_VIOLATION_H
 
@@ -9,8 +10,9 @@
 #include "store/util/json/json.h"
 
 struct fc_violation { /* a string is NULL where it does not apply */
-    /* From the shapes alone, so equal for the same mistake in different entries. The exception is
-     * the code "closed", whose `path` and `property` are the data's. */
+    /* These depend on the shapes alone, so they are equal for the same mistake in different
+     * entries. The exception is the code "closed", whose `path` and `property` come from the
+     * data. */
     const char *code; /* the constraint's parameter in snake case: "min_count"; never NULL */
     enum fc_shacl_severity severity;
     const char *shape;    /* its IRI */
@@ -35,8 +37,8 @@ struct fc_violation { /* a string is NULL where it does not apply */
     const char *problem;     /* "dct:title is missing"; never NULL */
 };
 
-/* Words a result of validating `data`. `names` may be NULL. The strings live in the arena.
- * FC_E_NOMEM, and FC_E_BOUND if the arena has a limit. */
+/* Describes one result of validating `data`. `names` may be NULL. The strings are allocated in the
+ * arena. Fails with FC_E_NOMEM, or with FC_E_BOUND at the arena's limit. */
 FC_MUST_USE enum fc_err fc_violation_describe(const struct fc_shacl_result *result,
                                               const struct fc_rdf *data,
                                               const struct fc_short_names *names,
@@ -46,7 +48,7 @@ FC_MUST_USE enum fc_err fc_violation_describe(const struct fc_shacl_result *resu
 const char *fc_violation_severity_name(enum fc_shacl_severity severity);
 /* Writes the members into an open object, by the names above. `allowed` is always an array. */
 void fc_violation_members(struct fc_json *json, const struct fc_violation *violation);
-/* The same as an object of its own. */
+/* Writes the violation as an object of its own. */
 void fc_violation_json(struct fc_json *json, const char *key, const struct fc_violation *violation);
 
 #endif

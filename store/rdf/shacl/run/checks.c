@@ -7,7 +7,8 @@
 #include "store/util/sorted.h"
 #include "store/util/text.h"
 
-enum { RESULT_STEPS = 16 }; /* so that the work limit also bounds memory */
+/* The cost of a result, so that the work limit also bounds memory. */
+enum { RESULT_STEPS = 16 };
 
 struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_shacl_node value,
                                             uint64_t found)
@@ -20,6 +21,7 @@ struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_sha
     results->counts[check->shape->severity]++;
     if (results->count >= results->most)
         return NULL;
+
     fc_shacl_nodes_push(run, &results->values, value);
     if (run->failed || !fc_list_room(results->at, results->count, results->cap)) {
         fc_shacl_run_allocated(run, false);
@@ -38,6 +40,7 @@ struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_sha
     return result;
 }
 
+/* Whether the node is in the constraint's list: that of sh:in, or a closed shape's properties. */
 static bool is_member(const struct fc_shacl_check *check, fc_shacl_node node)
 {
     fc_rdf_id id = fc_shacl_node_in_shapes(check->run, node);
@@ -65,7 +68,7 @@ static bool has_datatype(const struct fc_shacl_check *check, const struct fc_rdf
            fc_xsd_parse(term, &value);
 }
 
-/* Whether `term` is `order` than `other`, or equal to it if `or_equal`. */
+/* Whether comparing `term` with `other` gives `order`, or equality if `or_equal` is set. */
 static bool is_ordered(struct fc_shacl_run *run, const struct fc_rdf_term *term,
                        const struct fc_xsd_value *other, enum fc_xsd_order order, bool or_equal)
 {
@@ -101,13 +104,14 @@ static bool matches_pattern(const struct fc_shacl_check *check, const struct fc_
 {
     struct fc_shacl_run *run = check->run;
     size_t index = check->constraint->operands->regex;
-    struct fc_regex **own = &run->regexes[index];
+    struct fc_regex **regex = &run->regexes[index];
     bool found = false;
     if (term->kind == FC_RDF_BLANK)
         return false;
-    enum fc_err err = *own ? FC_OK : fc_regex_copy(run->shapes->regexes[index], own);
+
+    enum fc_err err = *regex ? FC_OK : fc_regex_copy(run->shapes->regexes[index], regex);
     if (err == FC_OK)
-        err = fc_regex_find(*own, term->text, &run->steps_left, &found);
+        err = fc_regex_find(*regex, term->text, &run->steps_left, &found);
     if (err == FC_E_BOUND)
         fc_shacl_run_stop(run, "the work limit was reached while matching sh:pattern");
     fc_shacl_run_allocated(run, err != FC_E_NOMEM);
@@ -153,7 +157,8 @@ static void check_nodes(struct fc_shacl_check *check,
             fc_shacl_check_fail(check, fc_shacl_check_value(check, i), 0);
 }
 
-static void check_count(struct fc_shacl_check *check, bool valid)
+/* Records a violation that concerns the values as a whole. */
+static void fail_unless(struct fc_shacl_check *check, bool valid)
 {
     if (!valid)
         fc_shacl_check_fail(check, FC_SHACL_NO_NODE, check->values.count);
@@ -166,7 +171,7 @@ static void check_has_value(struct fc_shacl_check *check)
     bool found = false;
     for (size_t i = 0; i < check->values.count && !found && fc_shacl_run_spend(check->run, 1); i++)
         found = fc_shacl_check_value(check, i) == wanted;
-    check_count(check, found);
+    fail_unless(check, found);
 }
 
 static int by_language(const void *a, const void *b, void *run)
@@ -191,6 +196,7 @@ static void check_unique_languages(struct fc_shacl_check *check)
     for (size_t i = 0; i < check->values.count && fc_shacl_run_spend(run, 8); i++)
         if (fc_shacl_node_term(run, fc_shacl_check_value(check, i)).language.len > 0)
             fc_shacl_nodes_push(run, &run->stack, fc_shacl_check_value(check, i));
+
     size_t count = run->stack.count - first;
     if (count > 1) {
         fc_shacl_node *tagged = run->stack.at + first;
@@ -208,30 +214,31 @@ static void check_unique_languages(struct fc_shacl_check *check)
 }
 
 /* Pushes the focus node's values of the property that the constraint names. */
-static struct fc_shacl_set other_values(const struct fc_shacl_check *check)
+static struct fc_shacl_set push_other_values(const struct fc_shacl_check *check)
 {
     const struct fc_shacl_path path = {.kind = FC_SHACL_PATH_PREDICATE,
                                        .id = check->constraint->operands->parameter};
     return fc_shacl_path_values(check->run, &path, check->focus);
 }
 
-/* Fails each of `nodes` that is in `sorted` (if `shared`) or that is not. */
+/* Records a violation for each of `nodes` that is in `sorted` or, without `fail_members`, for each
+ * that is not. */
 static void fail_by_membership(struct fc_shacl_check *check, struct fc_shacl_set nodes,
-                               struct fc_shacl_set sorted, bool shared)
+                               struct fc_shacl_set sorted, bool fail_members)
 {
     const fc_shacl_node *stack = check->run->stack.at;
     for (size_t i = 0; i < nodes.count && fc_shacl_run_spend(check->run, 2); i++) {
         fc_shacl_node node = stack[nodes.first + i];
         size_t at = fc_lower_bound(k, sorted.count, stack[sorted.first + k] < node);
-        if ((at < sorted.count && stack[sorted.first + at] == node) == shared)
+        if ((at < sorted.count && stack[sorted.first + at] == node) == fail_members)
             fc_shacl_check_fail(check, node, 0);
     }
 }
 
-static void check_sets(struct fc_shacl_check *check, bool equal)
+static void check_equals_or_disjoint(struct fc_shacl_check *check, bool equal)
 {
     struct fc_shacl_run *run = check->run;
-    struct fc_shacl_set others = fc_shacl_sort_top(run, other_values(check).first);
+    struct fc_shacl_set others = fc_shacl_sort_top(run, push_other_values(check).first);
     fail_by_membership(check, check->values, others, !equal);
     if (equal) {
         size_t first = run->stack.count;
@@ -245,7 +252,7 @@ static void check_sets(struct fc_shacl_check *check, bool equal)
 static void check_less_than(struct fc_shacl_check *check, bool or_equal)
 {
     struct fc_shacl_run *run = check->run;
-    struct fc_shacl_set others = other_values(check);
+    struct fc_shacl_set others = push_other_values(check);
     for (size_t k = 0; k < others.count && check->values.count > 0 && !run->stopped; k++) {
         struct fc_rdf_term other = fc_shacl_node_term(run, run->stack.at[others.first + k]);
         struct fc_xsd_value bound;
@@ -259,6 +266,8 @@ static void check_less_than(struct fc_shacl_check *check, bool or_equal)
     run->stack.count = others.first;
 }
 
+/* Records a statement that a closed shape does not allow. Its predicate becomes the result's
+ * path. */
 static void fail_closed(struct fc_shacl_check *check, const struct fc_rdf_triple *statement)
 {
     struct fc_shacl_run *run = check->run;
@@ -273,7 +282,7 @@ static void fail_closed(struct fc_shacl_check *check, const struct fc_rdf_triple
     fc_shacl_run_allocated(run, path || !result);
 }
 
-/* What the background graph says about a node is not the data's fault, so it is not looked at. */
+/* Ignores statements in the background graph, for which the data is not responsible. */
 static void check_closed(struct fc_shacl_check *check)
 {
     struct fc_shacl_run *run = check->run;
@@ -304,9 +313,9 @@ void fc_shacl_check_simple(struct fc_shacl_check *check)
     if (term_tests[component])
         check_terms(check, term_tests[component]);
     else if (component == FC_SHACL_MIN_COUNT)
-        check_count(check, check->values.count >= check->constraint->number);
+        fail_unless(check, check->values.count >= check->constraint->number);
     else if (component == FC_SHACL_MAX_COUNT)
-        check_count(check, check->values.count <= check->constraint->number);
+        fail_unless(check, check->values.count <= check->constraint->number);
     else if (component == FC_SHACL_CLASS || component == FC_SHACL_IN)
         check_nodes(check, component == FC_SHACL_IN ? is_member : is_instance);
     else if (component == FC_SHACL_HAS_VALUE)
@@ -314,7 +323,7 @@ void fc_shacl_check_simple(struct fc_shacl_check *check)
     else if (component == FC_SHACL_UNIQUE_LANG)
         check_unique_languages(check);
     else if (component == FC_SHACL_EQUALS || component == FC_SHACL_DISJOINT)
-        check_sets(check, component == FC_SHACL_EQUALS);
+        check_equals_or_disjoint(check, component == FC_SHACL_EQUALS);
     else if (component == FC_SHACL_CLOSED)
         check_closed(check);
     else

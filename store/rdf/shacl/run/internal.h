@@ -1,4 +1,4 @@
-/* What the files of store/rdf/shacl/run share with each other only. */
+/* Internal interfaces of the SHACL validator: constraint checks, shape evaluation and paths. */
 #ifndef FC_STORE_RDF_SHACL_RUN_INTERNAL_H
 #define FC_STORE_RDF_SHACL_RUN_INTERNAL_H
 
@@ -13,7 +13,7 @@ struct fc_shacl_check {
     const struct fc_shacl_constraint *constraint; /* the current one */
     fc_shacl_node focus;
     struct fc_shacl_set values;
-    struct fc_shacl_results *results; /* NULL: only `failed` is wanted */
+    struct fc_shacl_results *results; /* NULL if only `failed` is wanted */
     bool failed;
 };
 
@@ -21,8 +21,9 @@ static inline fc_shacl_node fc_shacl_check_value(const struct fc_shacl_check *ch
 {
     return check->run->stack.at[check->values.first + index];
 }
-/* Records a violation of the current constraint; `value` may be FC_SHACL_NO_NODE. Returns the
- * result if it is kept, valid until the next one. */
+/* Records a violation of the current constraint; `value` may be FC_SHACL_NO_NODE, and `found` is as
+ * in struct fc_shacl_result. Returns the result, which is valid until the next one is added, or
+ * NULL if it is not kept. */
 struct fc_shacl_result *fc_shacl_check_fail(struct fc_shacl_check *check, fc_shacl_node value,
                                             uint64_t found);
 /* Checks the current constraint, which comes before FC_SHACL_NOT in the component table. */
@@ -30,31 +31,32 @@ void fc_shacl_check_simple(struct fc_shacl_check *check);
 
 /* -- evaluate.c -------------------------------------------------------------------------------- */
 
-/* Validates a node against a shape, including the shapes that it refers to. */
-
 enum { FC_SHACL_NESTING_MAX = 128 }; /* of shapes within shapes; recursion does not count */
 
 struct fc_shacl_solver;
 struct fc_shacl_evaluator {
     struct fc_shacl_run *run;
-    struct fc_shacl_solver *solver;   /* the innermost one; NULL outside recursive shapes */
-    struct fc_shacl_nodes dependents; /* linked lists: a memo, then the previous link's end */
-    uint64_t reports;                 /* calls of fc_shacl_evaluate */
-    unsigned depth;
+    struct fc_shacl_solver *solver; /* the innermost one; NULL outside recursive shapes */
+    /* The storage of the memos' lists of dependents. A link takes two items: the dependent memo's
+     * index, and the position just after the next link, or 0. */
+    struct fc_shacl_nodes dependents;
+    uint64_t reports; /* counts the calls of fc_shacl_evaluate, and so identifies the current one */
+    unsigned depth;   /* the current nesting of shapes */
 };
 
-/* Appends the results of validating `focus` against `shape`. */
+/* Appends the results of validating `focus` against `shape`, including the shapes that it refers
+ * to. */
 void fc_shacl_evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_shacl_shape *shape,
                        fc_shacl_node focus, struct fc_shacl_results *results);
 
 /* -- paths.c ----------------------------------------------------------------------------------- */
 
-/* The value nodes of `focus`; without a path, that node itself. */
+/* Pushes the value nodes of `focus` on the run's stack; if `path` is NULL, that node itself. */
 struct fc_shacl_set fc_shacl_path_values(struct fc_shacl_run *run, const struct fc_shacl_path *path,
                                          fc_shacl_node focus);
-/* Sorts the set that is on top of the stack by node, and removes duplicates. */
+/* Sorts the top of the stack, from position `first`, and removes duplicates. */
 struct fc_shacl_set fc_shacl_sort_top(struct fc_shacl_run *run, size_t first);
-/* A class and all its superclasses. */
+/* Pushes a class and all its superclasses on the run's stack. */
 struct fc_shacl_set fc_shacl_superclasses(struct fc_shacl_run *run, fc_shacl_node start);
 /* Whether a node is a SHACL instance of a term of the shapes graph. */
 bool fc_shacl_is_instance(struct fc_shacl_run *run, fc_shacl_node node, fc_rdf_id class_term);

@@ -40,7 +40,8 @@ static void push_set(struct fc_shacl_run *run, struct fc_shacl_set set)
 }
 
 /* Moves the set on top of the stack down to `first`. */
-static struct fc_shacl_set lower(struct fc_shacl_run *run, struct fc_shacl_set top, size_t first)
+static struct fc_shacl_set move_down(struct fc_shacl_run *run, struct fc_shacl_set top,
+                                     size_t first)
 {
     if (top.count > 0) {
         memmove(run->stack.at + first, run->stack.at + top.first,
@@ -50,7 +51,7 @@ static struct fc_shacl_set lower(struct fc_shacl_run *run, struct fc_shacl_set t
     return top_from(run, first);
 }
 
-/* Returns whether it pushed any. */
+/* Pushes the nodes that `predicate` links `id` to in one graph. Returns whether there were any. */
 static bool push_linked(struct fc_shacl_run *run, const struct fc_shacl_graph *graph, fc_rdf_id id,
                         fc_rdf_id predicate, bool inverse)
 {
@@ -81,15 +82,17 @@ static struct fc_shacl_set follow_predicate(struct fc_shacl_run *run, struct fc_
                                    predicate.background, inverse);
         }
     }
+    /* Duplicates are possible only if several lookups had results. */
     return sources > 1 ? fc_shacl_sort_top(run, first) : top_from(run, first);
 }
 
-static struct fc_shacl_set follow(struct fc_shacl_run *run, const struct fc_shacl_path *path,
-                                  bool inverse, struct fc_shacl_set from);
+static struct fc_shacl_set follow_path(struct fc_shacl_run *run, const struct fc_shacl_path *path,
+                                       bool inverse, struct fc_shacl_set from);
 
-/* Enters the node at `position` into a table of stack positions. False: it was there already. */
-static bool is_new(struct fc_shacl_run *run, struct fc_hash_table *seen, size_t first,
-                   size_t position)
+/* Adds the node at stack position `position` to `seen`, which holds positions relative to `first`.
+ * Returns false if it was there already. */
+static bool add_if_new(struct fc_shacl_run *run, struct fc_hash_table *seen, size_t first,
+                       size_t position)
 {
     fc_shacl_node node = run->stack.at[position];
     uint32_t hash = (uint32_t)fc_quick_hash(0, fc_span(&node, sizeof node));
@@ -103,31 +106,34 @@ static bool is_new(struct fc_shacl_run *run, struct fc_hash_table *seen, size_t 
     return true;
 }
 
-/* Adds to the set on top of the stack all that repeating a step reaches, breadth first. */
-static struct fc_shacl_set close_over(struct fc_shacl_run *run, const struct step *step,
-                                      struct fc_shacl_set top)
+/* Extends the set on top of the stack with every node that repeating the step reaches, breadth
+ * first. The stack holds the distinct nodes so far up to `end`, and after them those just found. */
+static struct fc_shacl_set transitive_closure(struct fc_shacl_run *run, const struct step *step,
+                                              struct fc_shacl_set top)
 {
     struct fc_hash_table seen = {0};
     size_t end = top.first;
     for (struct fc_shacl_set found = top;
          found.count > 0 && fc_shacl_run_spend(run, 4 * found.count);) {
-        size_t level = end;
+        size_t level_start = end;
         for (size_t i = 0; i < found.count; i++) {
             run->stack.at[end] = run->stack.at[found.first + i];
-            end += is_new(run, &seen, top.first, end);
+            end += add_if_new(run, &seen, top.first, end);
         }
         run->stack.count = end;
-        struct fc_shacl_set fresh = top_from(run, level);
-        found = step->path ? follow(run, step->path, step->inverse, fresh)
-                           : follow_predicate(run, step->predicate, step->inverse, fresh);
+        struct fc_shacl_set frontier = top_from(run, level_start);
+        found = step->path ? follow_path(run, step->path, step->inverse, frontier)
+                           : follow_predicate(run, step->predicate, step->inverse, frontier);
     }
+
     run->stack.count = end;
     fc_hash_table_finish(&seen);
     return top_from(run, top.first);
 }
 
-static struct fc_shacl_set follow(struct fc_shacl_run *run, const struct fc_shacl_path *path,
-                                  bool inverse, struct fc_shacl_set from)
+/* Pushes the nodes that the path reaches from the set `from`; backwards if `inverse` is set. */
+static struct fc_shacl_set follow_path(struct fc_shacl_run *run, const struct fc_shacl_path *path,
+                                       bool inverse, struct fc_shacl_set from)
 {
     const struct step repeated = {.path = path->parts, .inverse = inverse};
     size_t first = run->stack.count;
@@ -137,27 +143,27 @@ static struct fc_shacl_set follow(struct fc_shacl_run *run, const struct fc_shac
     case FC_SHACL_PATH_PREDICATE:
         return follow_predicate(run, fc_shacl_run_bind(run, path->id), inverse, from);
     case FC_SHACL_PATH_INVERSE:
-        return follow(run, path->parts, !inverse, from);
+        return follow_path(run, path->parts, !inverse, from);
     case FC_SHACL_PATH_SEQUENCE:
         for (size_t i = 0; i < path->part_count && from.count > 0; i++) {
             const struct fc_shacl_path *part = &path->parts[inverse ? path->part_count - 1 - i : i];
-            from = lower(run, follow(run, part, inverse, from), first);
+            from = move_down(run, follow_path(run, part, inverse, from), first);
         }
         break;
     case FC_SHACL_PATH_ALTERNATIVE:
         for (size_t i = 0; i < path->part_count; i++)
-            if (follow(run, &path->parts[i], inverse, from).count > 0)
+            if (follow_path(run, &path->parts[i], inverse, from).count > 0)
                 fc_shacl_sort_top(run, first);
         break;
     case FC_SHACL_PATH_ZERO_OR_ONE:
         push_set(run, from);
-        follow(run, path->parts, inverse, from);
+        follow_path(run, path->parts, inverse, from);
         return fc_shacl_sort_top(run, first);
     case FC_SHACL_PATH_ZERO_OR_MORE:
         push_set(run, from);
-        return close_over(run, &repeated, top_from(run, first));
+        return transitive_closure(run, &repeated, top_from(run, first));
     case FC_SHACL_PATH_ONE_OR_MORE:
-        return close_over(run, &repeated, follow(run, path->parts, inverse, from));
+        return transitive_closure(run, &repeated, follow_path(run, path->parts, inverse, from));
     }
     return top_from(run, first);
 }
@@ -167,7 +173,7 @@ struct fc_shacl_set fc_shacl_path_values(struct fc_shacl_run *run, const struct 
 {
     size_t first = run->stack.count;
     fc_shacl_nodes_push(run, &run->stack, focus);
-    return path ? lower(run, follow(run, path, false, top_from(run, first)), first)
+    return path ? move_down(run, follow_path(run, path, false, top_from(run, first)), first)
                 : top_from(run, first);
 }
 
@@ -186,8 +192,8 @@ static bool has_hierarchy(const struct fc_shacl_run *run)
 struct fc_shacl_set fc_shacl_superclasses(struct fc_shacl_run *run, fc_shacl_node start)
 {
     const struct step up = {.predicate = subclass_predicate(run)};
-    struct fc_shacl_set own = fc_shacl_path_values(run, NULL, start);
-    return has_hierarchy(run) ? close_over(run, &up, own) : own;
+    struct fc_shacl_set self = fc_shacl_path_values(run, NULL, start);
+    return has_hierarchy(run) ? transitive_closure(run, &up, self) : self;
 }
 
 static bool is_subclass(struct fc_shacl_run *run, fc_shacl_node type, fc_shacl_node wanted,
@@ -196,6 +202,7 @@ static bool is_subclass(struct fc_shacl_run *run, fc_shacl_node type, fc_shacl_n
     uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_ASK_SUBCLASS, type, wanted_term);
     if (memo != FC_SHACL_NO_MEMO)
         return run->memos[memo].holds;
+
     struct fc_shacl_set classes = fc_shacl_superclasses(run, type);
     bool found = false;
     for (size_t i = 0; i < classes.count; i++)
@@ -210,14 +217,14 @@ bool fc_shacl_is_instance(struct fc_shacl_run *run, fc_shacl_node node, fc_rdf_i
     const struct fc_shacl_ids type = {run->data.type,
                                       run->background ? run->background->type : FC_RDF_NONE};
     fc_shacl_node wanted = fc_shacl_node_of_shapes(run, class_term);
-    struct fc_shacl_set own = fc_shacl_path_values(run, NULL, node);
-    struct fc_shacl_set types = follow_predicate(run, type, false, own);
+    struct fc_shacl_set self = fc_shacl_path_values(run, NULL, node);
+    struct fc_shacl_set types = follow_predicate(run, type, false, self);
     bool found = false;
     for (size_t i = 0; i < types.count && !found && !run->stopped; i++) {
         fc_shacl_node direct = run->stack.at[types.first + i];
         found = direct == wanted ||
                 (has_hierarchy(run) && is_subclass(run, direct, wanted, class_term));
     }
-    run->stack.count = own.first;
+    run->stack.count = self.first;
     return found;
 }
