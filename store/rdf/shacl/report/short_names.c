@@ -42,9 +42,10 @@ static bool is_well_known(struct fc_span ns)
 
 static void add_prefix(struct fc_short_names *names, struct fc_span prefix, struct fc_span ns)
 {
-    if (names->count == FC_SHORT_NAMES || prefix.len == 0 ||
-        prefix.len >= sizeof names->declared[0].prefix || ns.len >= sizeof names->declared[0].ns ||
-        is_well_known(ns) || is_declared(names, prefix))
+    const bool fits = names->count < FC_SHORT_NAMES &&
+                      prefix.len < sizeof names->declared[0].prefix &&
+                      ns.len < sizeof names->declared[0].ns;
+    if (!fits || prefix.len == 0 || is_well_known(ns) || is_declared(names, prefix))
         return;
 
     memset(&names->declared[names->count], 0, sizeof names->declared[0]);
@@ -70,13 +71,18 @@ static struct fc_span prefix_before(struct fc_span text, size_t at)
 
     end--;
     const bool is_json = separator == ':' && end > 0 && text.data[end - 1] == '"';
-    end -= is_json;
+    if (is_json)
+        end--;
     size_t start = end;
     while (start > 0 && is_name_byte(text.data[start - 1]))
         start--;
 
     const size_t before = skip_spaces_back(text, start);
-    const char *keyword = is_json ? "\"" : separator == '=' ? "xmlns:" : "prefix";
+    const char *keyword = "prefix";
+    if (is_json)
+        keyword = "\"";
+    else if (separator == '=')
+        keyword = "xmlns:";
     const size_t len = strlen(keyword);
     if (before < len || strncasecmp((const char *)text.data + before - len, keyword, len) != 0)
         return fc_span("", 0);

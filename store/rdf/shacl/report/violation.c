@@ -68,6 +68,11 @@ static bool is_one_of(enum fc_shacl_component component, uint32_t set)
 #define COUNTS     (BIT(MIN_COUNT) | BIT(MAX_COUNT) | QUALIFIED)
 #define NAMES_TERM (BIT(CLASS) | BIT(DATATYPE) | BIT(NODE_KIND) | BIT(HAS_VALUE))
 
+static bool is_single_constraint(const struct fc_shacl_shape *shape)
+{
+    return !shape->path && shape->property_count == 0 && shape->constraint_count == 1;
+}
+
 /* A sh:node whose shape has a single constraint is worded as that constraint. */
 static const struct fc_shacl_constraint *unwrap_node_constraint(
     const struct fc_shacl_constraint *constraint)
@@ -75,7 +80,7 @@ static const struct fc_shacl_constraint *unwrap_node_constraint(
     if (constraint->component != FC_SHACL_NODE || constraint->shape_count != 1)
         return constraint;
     const struct fc_shacl_shape *shape = constraint->shapes[0];
-    if (shape->path || shape->property_count > 0 || shape->constraint_count != 1 ||
+    if (!is_single_constraint(shape) ||
         is_one_of(shape->constraints[0].component, BIT(CLOSED) | BIT(HAS_VALUE) | PAIRS))
         return constraint;
     return &shape->constraints[0];
@@ -89,8 +94,7 @@ static bool is_choice_of(const struct fc_shacl_constraint *constraint, uint32_t 
         return false;
     for (size_t i = 0; i < constraint->shape_count; i++) {
         const struct fc_shacl_shape *shape = constraint->shapes[i];
-        if (shape->path || shape->property_count > 0 || shape->constraint_count != 1 ||
-            !is_one_of(shape->constraints[0].component, set))
+        if (!is_single_constraint(shape) || !is_one_of(shape->constraints[0].component, set))
             return false;
     }
     return constraint->shape_count > 0;
@@ -194,9 +198,12 @@ static void put_value_problem(struct fc_violation_phrase *phrase,
         fc_phrase_term(phrase, &datatype);
     } else if (needs_datatype || component == FC_SHACL_NODE_KIND ||
                (needs_class && value->kind == FC_RDF_LITERAL)) {
-        fc_phrase_add(phrase, value->kind == FC_RDF_BLANK ? "is a node without an IRI" : "is ");
-        if (value->kind != FC_RDF_BLANK)
+        if (value->kind == FC_RDF_BLANK) {
+            fc_phrase_add(phrase, "is a node without an IRI");
+        } else {
+            fc_phrase_add(phrase, "is ");
             fc_phrase_kind(phrase, value);
+        }
     } else if (needs_class && component != FC_SHACL_CLASS) {
         fc_phrase_add(phrase, "is not described with one of the allowed classes");
     } else {
@@ -328,17 +335,30 @@ static void list_allowed(struct writer *writer, const struct fc_shacl_constraint
 {
     const bool choice = is_choice_of(constraint, NAMES_TERM);
     const bool single = is_one_of(constraint->component, NAMES_TERM | PAIRS);
-    const size_t count = choice ? constraint->shape_count : single ? 1 : constraint->value_count;
+    size_t count = constraint->value_count;
+    if (choice)
+        count = constraint->shape_count;
+    else if (single)
+        count = 1;
+    if (count == 0)
+        return;
+
     const size_t listed = count < ALLOWED_LISTED ? count : ALLOWED_LISTED;
-    const char **names = listed > 0 ? fc_arena_take(writer->arena, listed * sizeof *names) : NULL;
+    const char **names = fc_arena_take(writer->arena, listed * sizeof *names);
     if (!names) {
-        writer->err = listed > 0 ? fc_arena_fault(writer->arena) : writer->err;
+        writer->err = fc_arena_fault(writer->arena);
         return;
     }
-    for (size_t i = 0; i < listed; i++)
-        names[i] = save_short_name(writer, choice ? &constraint->shapes[i]->constraints[0].parameter
-                                           : single ? &constraint->parameter
-                                                    : &constraint->values[i]);
+    for (size_t i = 0; i < listed; i++) {
+        const struct fc_rdf_term *term;
+        if (choice)
+            term = &constraint->shapes[i]->constraints[0].parameter;
+        else if (single)
+            term = &constraint->parameter;
+        else
+            term = &constraint->values[i];
+        names[i] = save_short_name(writer, term);
+    }
     out->allowed = names;
     out->allowed_count = listed;
     out->allowed_more = count - listed;
@@ -405,9 +425,9 @@ enum fc_err fc_violation_describe(const struct fc_shacl_result *result, const st
 
 const char *fc_violation_severity_name(enum fc_shacl_severity severity)
 {
-    return severity == FC_SHACL_VIOLATION ? "violation"
-           : severity == FC_SHACL_WARNING ? "warning"
-                                          : "info";
+    if (severity == FC_SHACL_VIOLATION)
+        return "violation";
+    return severity == FC_SHACL_WARNING ? "warning" : "info";
 }
 
 void fc_violation_members(struct fc_json *json, const struct fc_violation *violation)

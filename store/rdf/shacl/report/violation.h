@@ -31,10 +31,11 @@ struct fc_violation { /* a string is NULL where it does not apply */
     /* From the data. */
     const char *focus;       /* its IRI or literal text; NULL for a blank node */
     const char *focus_class; /* "dcat:Distribution" */
-    const char *value;       /* likewise; a long one ends with an ellipsis; for "unique_lang", the
-                                language */
-    uint64_t found;          /* values counted, or alternatives matched */
-    const char *problem;     /* "dct:title is missing"; never NULL */
+    /* The offending value, in the same form as `focus`. A long one ends with an ellipsis. For
+     * "unique_lang", the language. */
+    const char *value;
+    uint64_t found;      /* values counted, or alternatives matched */
+    const char *problem; /* "dct:title is missing"; never NULL */
 };
 
 /* Describes one result of validating `data`. `names` may be NULL. The strings are allocated in the

@@ -62,10 +62,10 @@ static bool has_datatype(const struct fc_shacl_check *check, const struct fc_rdf
     struct fc_xsd_value value;
     if (datatype.len == 0)
         datatype = fc_span_str(term->language.len > 0 ? FC_RDF_NS "langString" : FC_XSD "string");
-    return term->kind == FC_RDF_LITERAL &&
-           fc_span_eq(datatype, check->constraint->parameter.text) &&
-           fc_shacl_run_scan(check->run, term->datatype.len > 0 ? term->text.len : 0) &&
-           fc_xsd_parse(term, &value);
+    if (term->kind != FC_RDF_LITERAL || !fc_span_eq(datatype, check->constraint->parameter.text))
+        return false;
+    size_t parsed_bytes = term->datatype.len > 0 ? term->text.len : 0;
+    return fc_shacl_run_scan(check->run, parsed_bytes) && fc_xsd_parse(term, &value);
 }
 
 /* Whether comparing `term` with `other` gives `order`, or equality if `or_equal` is set. */
@@ -73,10 +73,9 @@ static bool is_ordered(struct fc_shacl_run *run, const struct fc_rdf_term *term,
                        const struct fc_xsd_value *other, enum fc_xsd_order order, bool or_equal)
 {
     struct fc_xsd_value value;
-    if (!fc_shacl_run_spend(run, 4 + ((term->text.len + other->text.len) / 8)) ||
-        !fc_xsd_parse(term, &value)) {
+    uint64_t steps = 4 + ((term->text.len + other->text.len) / 8);
+    if (!fc_shacl_run_spend(run, steps) || !fc_xsd_parse(term, &value))
         return false;
-    }
     enum fc_xsd_order found = fc_xsd_compare(&value, other);
     return found == order || (or_equal && found == FC_XSD_EQUAL);
 }
@@ -109,7 +108,9 @@ static bool matches_pattern(const struct fc_shacl_check *check, const struct fc_
     if (term->kind == FC_RDF_BLANK)
         return false;
 
-    enum fc_err err = *regex ? FC_OK : fc_regex_copy(run->shapes->regexes[index], regex);
+    enum fc_err err = FC_OK;
+    if (!*regex)
+        err = fc_regex_copy(run->shapes->regexes[index], regex);
     if (err == FC_OK)
         err = fc_regex_find(*regex, term->text, &run->steps_left, &found);
     if (err == FC_E_BOUND)
@@ -119,18 +120,22 @@ static bool matches_pattern(const struct fc_shacl_check *check, const struct fc_
 }
 
 /* Basic filtering of RFC 4647, as in SPARQL's langMatches. */
+static bool language_matches(struct fc_span tag, struct fc_span range)
+{
+    if (fc_ascii_eq(range, "*"))
+        return true;
+    if (range.len > tag.len || !fc_ascii_begins(tag, (const char *)range.data))
+        return false;
+    return range.len == tag.len || tag.data[range.len] == '-';
+}
+
 static bool has_language(const struct fc_shacl_check *check, const struct fc_rdf_term *term)
 {
     const struct fc_shacl_constraint *constraint = check->constraint;
     struct fc_span tag = term->language;
-    for (size_t i = 0; tag.len > 0 && i < constraint->value_count; i++) {
-        struct fc_span range = constraint->values[i].text;
-        if (!fc_shacl_run_spend(check->run, 1) || fc_ascii_eq(range, "*") ||
-            (range.len <= tag.len && fc_ascii_begins(tag, (const char *)range.data) &&
-             (range.len == tag.len || tag.data[range.len] == '-'))) {
+    for (size_t i = 0; tag.len > 0 && i < constraint->value_count; i++)
+        if (!fc_shacl_run_spend(check->run, 1) || language_matches(tag, constraint->values[i].text))
             return true;
-        }
-    }
     return false;
 }
 
@@ -189,6 +194,26 @@ static int by_language_and_node(const void *a, const void *b, void *run)
     return order ? order : (x > y) - (x < y);
 }
 
+/* Records one violation for each language that several nodes have. `tagged` is sorted by language.
+ */
+static void fail_repeated_languages(struct fc_shacl_check *check, const fc_shacl_node *tagged,
+                                    size_t count)
+{
+    size_t start = 0;
+    while (start < count) {
+        size_t end = start + 1;
+        while (end < count && by_language(&tagged[start], &tagged[end], check->run) == 0)
+            end++;
+        if (end - start > 1) {
+            struct fc_shacl_result *result =
+                fc_shacl_check_fail(check, FC_SHACL_NO_NODE, end - start);
+            if (result)
+                result->language = fc_shacl_node_term(check->run, tagged[start]).language;
+        }
+        start = end;
+    }
+}
+
 static void check_unique_languages(struct fc_shacl_check *check)
 {
     struct fc_shacl_run *run = check->run;
@@ -201,14 +226,7 @@ static void check_unique_languages(struct fc_shacl_check *check)
     if (count > 1) {
         fc_shacl_node *tagged = run->stack.at + first;
         qsort_r(tagged, count, sizeof *tagged, by_language_and_node, run);
-        for (size_t i = 0, end = 1; i < count; i = end++) {
-            while (end < count && by_language(&tagged[i], &tagged[end], run) == 0)
-                end++;
-            struct fc_shacl_result *result =
-                end - i > 1 ? fc_shacl_check_fail(check, FC_SHACL_NO_NODE, end - i) : NULL;
-            if (result)
-                result->language = fc_shacl_node_term(run, tagged[i]).language;
-        }
+        fail_repeated_languages(check, tagged, count);
     }
     run->stack.count = first;
 }
@@ -230,7 +248,8 @@ static void fail_by_membership(struct fc_shacl_check *check, struct fc_shacl_set
     for (size_t i = 0; i < nodes.count && fc_shacl_run_spend(check->run, 2); i++) {
         fc_shacl_node node = stack[nodes.first + i];
         size_t at = fc_lower_bound(k, sorted.count, stack[sorted.first + k] < node);
-        if ((at < sorted.count && stack[sorted.first + at] == node) == fail_members)
+        bool found = at < sorted.count && stack[sorted.first + at] == node;
+        if (found == fail_members)
             fc_shacl_check_fail(check, node, 0);
     }
 }
@@ -272,14 +291,17 @@ static void fail_closed(struct fc_shacl_check *check, const struct fc_rdf_triple
 {
     struct fc_shacl_run *run = check->run;
     struct fc_shacl_result *result = fc_shacl_check_fail(check, statement->o, 0);
-    struct fc_shacl_path *path = result ? fc_arena_take(&run->arena, sizeof *path) : NULL;
-    if (path) {
-        *path = (struct fc_shacl_path){.kind = FC_SHACL_PATH_PREDICATE,
-                                       .predicate = fc_rdf_term(run->data.rdf, statement->p),
-                                       .id = FC_RDF_NONE};
-        result->path = path;
+    if (!result)
+        return;
+    struct fc_shacl_path *path = fc_arena_take(&run->arena, sizeof *path);
+    if (!path) {
+        fc_shacl_run_allocated(run, false);
+        return;
     }
-    fc_shacl_run_allocated(run, path || !result);
+    *path = (struct fc_shacl_path){.kind = FC_SHACL_PATH_PREDICATE,
+                                   .predicate = fc_rdf_term(run->data.rdf, statement->p),
+                                   .id = FC_RDF_NONE};
+    result->path = path;
 }
 
 /* Ignores statements in the background graph, for which the data is not responsible. */

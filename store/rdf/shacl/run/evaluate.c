@@ -40,8 +40,11 @@ static const struct fc_shacl_traits *traits_of(const struct fc_shacl_evaluator *
 static bool is_decided(const struct fc_shacl_evaluator *evaluator,
                        const struct fc_shacl_check *check)
 {
-    return !fc_shacl_run_spend(evaluator->run, 1) ||
-           (check->failed && !check->results && !(evaluator->solver && evaluator->solver->waiting));
+    if (!fc_shacl_run_spend(evaluator->run, 1))
+        return true;
+    if (!check->failed || check->results)
+        return false;
+    return !evaluator->solver || !evaluator->solver->waiting;
 }
 
 /* A node that passes a partly ignored shape might not conform to it, so passing such a shape is
@@ -50,7 +53,8 @@ static bool certainly_conforms(struct fc_shacl_evaluator *evaluator,
                                const struct fc_shacl_shape *shape, fc_shacl_node node)
 {
     bool passes = conforms(evaluator, shape, node), partial = traits_of(evaluator, shape)->partial;
-    evaluator->run->unchecked += passes && partial;
+    if (passes && partial)
+        evaluator->run->unchecked++;
     return passes && !partial;
 }
 
@@ -59,24 +63,39 @@ static void check_logical(struct fc_shacl_evaluator *evaluator, struct fc_shacl_
                           fc_shacl_node value)
 {
     const struct fc_shacl_constraint *constraint = check->constraint;
-    size_t passed = 0, certain = 0;
-    bool valid;
     if (constraint->component == FC_SHACL_NOT) {
-        valid = !certainly_conforms(evaluator, constraint->shapes[0], value);
-    } else {
-        for (size_t i = 0;
-             i < constraint->shape_count && !(passed && constraint->component == FC_SHACL_OR);
-             i++) {
-            bool passes = conforms(evaluator, constraint->shapes[i], value);
-            passed += passes;
-            certain += passes && !traits_of(evaluator, constraint->shapes[i])->partial;
-        }
-        bool needs_all =
-            constraint->component == FC_SHACL_AND || constraint->component == FC_SHACL_NODE;
-        valid = needs_all ? passed == constraint->shape_count : passed > 0 && certain <= 1;
+        if (certainly_conforms(evaluator, constraint->shapes[0], value))
+            fc_shacl_check_fail(check, value, 0);
+        return;
     }
+
+    size_t passed = 0, certain = 0;
+    for (size_t i = 0; i < constraint->shape_count; i++) {
+        if (!conforms(evaluator, constraint->shapes[i], value))
+            continue;
+        passed++;
+        if (!traits_of(evaluator, constraint->shapes[i])->partial)
+            certain++;
+        if (constraint->component == FC_SHACL_OR)
+            break;
+    }
+
+    bool valid;
+    if (constraint->component == FC_SHACL_AND || constraint->component == FC_SHACL_NODE)
+        valid = passed == constraint->shape_count;
+    else
+        valid = passed > 0 && certain <= 1; /* only sh:xone gets to a second match */
     if (!valid)
         fc_shacl_check_fail(check, value, passed);
+}
+
+/* `if_uncertain` is the answer for a node that passes a partly ignored shape. */
+static bool matches_shape(struct fc_shacl_evaluator *evaluator, const struct fc_shacl_shape *shape,
+                          fc_shacl_node node, bool if_uncertain)
+{
+    if (if_uncertain)
+        return conforms(evaluator, shape, node);
+    return certainly_conforms(evaluator, shape, node);
 }
 
 /* Counts the values that conform to the qualified shape and to none of its siblings. Doubt favours
@@ -88,13 +107,12 @@ static void check_qualified(struct fc_shacl_evaluator *evaluator, struct fc_shac
     uint64_t count = 0;
     for (size_t i = 0; i < check->values.count && !evaluator->run->stopped; i++) {
         fc_shacl_node value = fc_shacl_check_value(check, i);
-        bool counts =
-            (is_minimum ? conforms : certainly_conforms)(evaluator, constraint->shapes[0], value);
-        for (size_t k = 0; counts && k < constraint->operands->sibling_count; k++) {
-            counts = !(is_minimum ? certainly_conforms
-                                  : conforms)(evaluator, constraint->operands->siblings[k], value);
-        }
-        count += counts;
+        bool counts = matches_shape(evaluator, constraint->shapes[0], value, is_minimum);
+        for (size_t k = 0; counts && k < constraint->operands->sibling_count; k++)
+            counts =
+                !matches_shape(evaluator, constraint->operands->siblings[k], value, !is_minimum);
+        if (counts)
+            count++;
     }
     if (is_minimum ? count < constraint->number : count > constraint->number)
         fc_shacl_check_fail(check, FC_SHACL_NO_NODE, count);
@@ -119,11 +137,18 @@ static void check_property(struct fc_shacl_evaluator *evaluator, struct fc_shacl
                            const struct fc_shacl_shape *property, fc_shacl_node value)
 {
     if (!check->results) {
-        check->failed |= !conforms(evaluator, property, value);
-    } else if (!check->shape->path || (!conforms(evaluator, property, value) &&
-                                       mark_reported(evaluator, property, value))) {
-        check->failed |= !evaluate(evaluator, property, value, check->results);
+        if (!conforms(evaluator, property, value))
+            check->failed = true;
+        return;
     }
+    if (check->shape->path) {
+        if (conforms(evaluator, property, value))
+            return;
+        if (!mark_reported(evaluator, property, value))
+            return;
+    }
+    if (!evaluate(evaluator, property, value, check->results))
+        check->failed = true;
 }
 
 static void check_constraint(struct fc_shacl_evaluator *evaluator, struct fc_shacl_check *check)
@@ -144,7 +169,8 @@ static bool evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
 {
     struct fc_shacl_run *run = evaluator->run;
     struct fc_shacl_check check = {.run = run, .shape = shape, .focus = focus, .results = results};
-    run->unchecked += traits_of(evaluator, shape)->noticed;
+    if (traits_of(evaluator, shape)->noticed)
+        run->unchecked++;
     if (shape->constraint_count + shape->property_count == 0)
         return true;
     _Static_assert(FC_SHACL_NESTING_MAX == 128, "the message states the limit");
@@ -191,9 +217,10 @@ static void retract_assumption(struct fc_shacl_evaluator *evaluator, uint32_t in
 {
     struct fc_shacl_run *run = evaluator->run;
     run->memos[index].holds = false;
-    for (size_t end = run->memos[index].first; end > 0 && !run->stopped;
-         end = evaluator->dependents.at[end - 1]) {
-        uint64_t dependent = evaluator->dependents.at[end - 2];
+    size_t link_end = run->memos[index].first;
+    while (link_end > 0 && !run->stopped) {
+        uint64_t dependent = evaluator->dependents.at[link_end - 2];
+        link_end = evaluator->dependents.at[link_end - 1];
         if (run->memos[dependent].holds && !run->memos[dependent].queued) {
             run->memos[dependent].queued = true;
             fc_shacl_nodes_push(run, &evaluator->solver->recheck, dependent);
@@ -228,7 +255,8 @@ static bool solve(struct fc_shacl_evaluator *evaluator, uint32_t cycle, uint32_t
     struct fc_shacl_solver solver = {.cycle = cycle}, *outer = evaluator->solver;
     evaluator->solver = &solver;
     fc_shacl_nodes_push(run, &solver.stack, index);
-    for (size_t next = 0; fc_shacl_run_spend(run, 1);) {
+    size_t next = 0;
+    while (fc_shacl_run_spend(run, 1)) {
         if (solver.stack.count > 0) {
             evaluate_top_pair(evaluator, &solver);
         } else if (next < solver.recheck.count) {
@@ -271,8 +299,9 @@ static bool conforms(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
         return true;
     if (evaluator->solver && evaluator->solver->cycle == cycle)
         return assume_conforms(evaluator, memo);
-    return cycle == 0 || run->memos[memo].settled ? run->memos[memo].holds
-                                                  : solve(evaluator, cycle, memo);
+    if (cycle == 0 || run->memos[memo].settled)
+        return run->memos[memo].holds;
+    return solve(evaluator, cycle, memo);
 }
 
 void fc_shacl_evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_shacl_shape *shape,

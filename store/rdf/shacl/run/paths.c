@@ -75,15 +75,18 @@ static struct fc_shacl_set follow_predicate(struct fc_shacl_run *run, struct fc_
         fc_shacl_run_allocated(run, fc_shacl_graph_invert(&run->data) == FC_OK);
     for (size_t i = 0; i < from.count && !run->stopped; i++) {
         fc_shacl_node node = run->stack.at[from.first + i];
-        sources +=
-            push_linked(run, &run->data, fc_shacl_node_in_data(node), predicate.data, inverse);
+        if (push_linked(run, &run->data, fc_shacl_node_in_data(node), predicate.data, inverse))
+            sources++;
         if (predicate.background != FC_RDF_NONE) {
-            sources += push_linked(run, run->background, fc_shacl_node_in_background(run, node),
-                                   predicate.background, inverse);
+            fc_rdf_id id = fc_shacl_node_in_background(run, node);
+            if (push_linked(run, run->background, id, predicate.background, inverse))
+                sources++;
         }
     }
     /* Duplicates are possible only if several lookups had results. */
-    return sources > 1 ? fc_shacl_sort_top(run, first) : top_from(run, first);
+    if (sources > 1)
+        return fc_shacl_sort_top(run, first);
+    return top_from(run, first);
 }
 
 static struct fc_shacl_set follow_path(struct fc_shacl_run *run, const struct fc_shacl_path *path,
@@ -113,17 +116,20 @@ static struct fc_shacl_set transitive_closure(struct fc_shacl_run *run, const st
 {
     struct fc_hash_table seen = {0};
     size_t end = top.first;
-    for (struct fc_shacl_set found = top;
-         found.count > 0 && fc_shacl_run_spend(run, 4 * found.count);) {
+    struct fc_shacl_set found = top;
+    while (found.count > 0 && fc_shacl_run_spend(run, 4 * found.count)) {
         size_t level_start = end;
         for (size_t i = 0; i < found.count; i++) {
             run->stack.at[end] = run->stack.at[found.first + i];
-            end += add_if_new(run, &seen, top.first, end);
+            if (add_if_new(run, &seen, top.first, end))
+                end++;
         }
         run->stack.count = end;
         struct fc_shacl_set frontier = top_from(run, level_start);
-        found = step->path ? follow_path(run, step->path, step->inverse, frontier)
-                           : follow_predicate(run, step->predicate, step->inverse, frontier);
+        if (step->path)
+            found = follow_path(run, step->path, step->inverse, frontier);
+        else
+            found = follow_predicate(run, step->predicate, step->inverse, frontier);
     }
 
     run->stack.count = end;
@@ -173,8 +179,10 @@ struct fc_shacl_set fc_shacl_path_values(struct fc_shacl_run *run, const struct 
 {
     size_t first = run->stack.count;
     fc_shacl_nodes_push(run, &run->stack, focus);
-    return path ? move_down(run, follow_path(run, path, false, top_from(run, first)), first)
-                : top_from(run, first);
+    struct fc_shacl_set self = top_from(run, first);
+    if (!path)
+        return self;
+    return move_down(run, follow_path(run, path, false, self), first);
 }
 
 static struct fc_shacl_ids subclass_predicate(const struct fc_shacl_run *run)
@@ -193,7 +201,9 @@ struct fc_shacl_set fc_shacl_superclasses(struct fc_shacl_run *run, fc_shacl_nod
 {
     const struct step up = {.predicate = subclass_predicate(run)};
     struct fc_shacl_set self = fc_shacl_path_values(run, NULL, start);
-    return has_hierarchy(run) ? transitive_closure(run, &up, self) : self;
+    if (!has_hierarchy(run))
+        return self;
+    return transitive_closure(run, &up, self);
 }
 
 static bool is_subclass(struct fc_shacl_run *run, fc_shacl_node type, fc_shacl_node wanted,
