@@ -11,7 +11,8 @@ enum {
     FC_PAIR_TERM_BYTES = 8,
 };
 
-/* The first three bytes of a folded word, padded with spaces; never 0. */
+/* Returns a word's half of a pair: the first three bytes of the folded word, padded with spaces. It
+ * is never 0. */
 static inline uint32_t fc_pair_half(const struct fc_word *word)
 {
     const uint8_t *text = (const uint8_t *)word->text;
@@ -19,29 +20,29 @@ static inline uint32_t fc_pair_half(const struct fc_word *word)
            (word->len > 2 ? text[2] : ' ');
 }
 
-/* The language, plus one, and both halves. */
+/* Packs a pair: the language plus one in the top 16 bits, then the two halves in 24 bits each. */
 static inline uint64_t fc_pair(int language, uint32_t first, uint32_t second)
 {
     return (uint64_t)(language + 1) << 48 | (uint64_t)first << 24 | second;
 }
 
-/* The filters also hold this for each stop word, which spares other words a lookup. It equals no
- * pair, because a length is below every half. */
+/* A pseudo-pair that the filters hold for each stop word, so that most other words need no stop
+ * word lookup. It has the word's length as its first half, which is below every real half. */
 static inline uint64_t fc_pair_of_stop_word(int language, const struct fc_word *word)
 {
     return fc_pair(language, (uint32_t)word->len, fc_pair_half(word));
 }
 
-/* Its bit in the concatenated filters of all languages. */
+/* Returns the pair's bit in the concatenated Bloom filters of all languages. */
 static inline uint32_t fc_pair_bit(uint64_t pair)
 {
     return (uint32_t)((pair >> 48) - 1) << FC_PAIR_BITS |
            (uint32_t)(pair * 0x9e3779b97f4a7c15u >> (64 - FC_PAIR_BITS));
 }
 
-/* Whether texts with this pair have a term for it. */
+/* Whether the pair is in its language's filter, and so gets an index term. */
 bool fc_pair_is_indexed(uint64_t pair);
-/* Starts loading what that reads into the CPU cache. */
+/* Prefetches the memory that fc_pair_is_indexed will read. */
 void fc_pair_prefetch(uint64_t pair);
 
 #endif

@@ -5,6 +5,7 @@
 #include "store/util/text.h"
 #include "store/util/text/words.h"
 
+/* Returns false if the stem does not fit. */
 static bool add_stem(struct fc_phrase_stems *out, struct fc_span stem)
 {
     size_t gap = out->words > 0;
@@ -18,39 +19,42 @@ static bool add_stem(struct fc_phrase_stems *out, struct fc_span stem)
     return true;
 }
 
-static bool says_too_little(struct fc_span stem, struct fc_span word)
+static bool is_ambiguous_stem(struct fc_span stem, struct fc_span word)
 {
-    enum { LETTERS = 3, LOST = 2 };
+    enum { SHORT_STEM = 3, LETTERS_LOST = 2 };
     size_t letters = fc_utf8_length(stem);
-    return letters < LETTERS || (letters == LETTERS && fc_utf8_length(word) >= letters + LOST);
+    return letters < SHORT_STEM ||
+           (letters == SHORT_STEM && fc_utf8_length(word) >= letters + LETTERS_LOST);
 }
 
 void fc_phrase_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
                      enum fc_phrase_form form,
-                     bool (*is_small)(void *ctx, struct fc_span word, int language), void *ctx,
+                     bool (*is_stop_word)(void *ctx, struct fc_span word, int language), void *ctx,
                      struct fc_phrase_stems *out)
 {
+    /* The first pass drops stop words. If fewer than two words remain, a second one keeps them. */
     for (int all = 0; all < 2; all++) {
         struct fc_word_reader reader = fc_word_reader(text);
         struct fc_word word;
-        size_t left_out = 0;
+        size_t dropped = 0;
         bool fits = true;
         out->words = out->len = 0;
         while (fits && fc_word_next(&reader, &word)) {
             struct fc_span folded = fc_span(word.text, word.len);
-            if (!all && is_small(ctx, folded, language)) {
-                left_out++;
+            if (!all && is_stop_word(ctx, folded, language)) {
+                dropped++;
                 continue;
             }
             struct fc_span stem = fc_stem(stemmer, language, folded);
-            bool whole = form == FC_PHRASE_TERMS && says_too_little(stem, folded);
+            bool keep_unstemmed = form == FC_PHRASE_TERMS && is_ambiguous_stem(stem, folded);
             if (out->words < FC_PHRASE_HALVES)
                 out->halves[out->words] = fc_pair_half(&word);
-            fits = add_stem(out, whole ? folded : stem);
+            fits = add_stem(out, keep_unstemmed ? folded : stem);
         }
+
         if (!fits)
             out->words = 0;
-        if (!fits || left_out == 0 || out->words > 1)
+        if (!fits || dropped == 0 || out->words > 1)
             return;
     }
 }

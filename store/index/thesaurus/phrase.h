@@ -9,7 +9,7 @@
 enum { FC_PHRASE_BYTES_MAX = 255, FC_PHRASE_HALVES = 8 };
 
 struct fc_phrase_stems {
-    size_t words; /* 0: there is none, or the phrase is too long */
+    size_t words; /* 0 if the text has no words, or is too long */
     uint8_t len;
     char text[FC_PHRASE_BYTES_MAX];    /* stems separated by spaces */
     uint32_t halves[FC_PHRASE_HALVES]; /* fc_pair_half of the first words */
@@ -20,10 +20,10 @@ enum fc_phrase_form {
      * "Lappi" both stem to "lap". */
     FC_PHRASE_TERMS,
 };
-/* `is_small` tests whether a folded word is a stop word in the language. */
+/* Computes the key of `text` in the given form. `is_stop_word` is called with folded words. */
 void fc_phrase_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
                      enum fc_phrase_form form,
-                     bool (*is_small)(void *ctx, struct fc_span word, int language), void *ctx,
+                     bool (*is_stop_word)(void *ctx, struct fc_span word, int language), void *ctx,
                      struct fc_phrase_stems *out);
 
 #endif

@@ -58,11 +58,11 @@ static inline uint64_t fc_concept_hash_words(struct fc_span text)
     return fc_concept_hash_end(hash);
 }
 
-static inline uint32_t fc_concept_number(const uint8_t *bytes) /* of 3 */
+static inline uint32_t fc_concept_number(const uint8_t *bytes)
 {
     return (uint32_t)bytes[0] << 16 | (uint32_t)bytes[1] << 8 | bytes[2];
 }
-static inline uint32_t fc_concept_number4(const uint8_t *bytes) /* of 4 */
+static inline uint32_t fc_concept_number4(const uint8_t *bytes)
 {
     return (uint32_t)bytes[0] << 24 | fc_concept_number(bytes + 1);
 }
