@@ -16,8 +16,9 @@ enum {
 static inline uint32_t fc_pair_half(const struct fc_word *word)
 {
     const uint8_t *text = (const uint8_t *)word->text;
-    return (uint32_t)text[0] << 16 | (uint32_t)(word->len > 1 ? text[1] : ' ') << 8 |
-           (word->len > 2 ? text[2] : ' ');
+    uint32_t second = word->len > 1 ? text[1] : ' ';
+    uint32_t third = word->len > 2 ? text[2] : ' ';
+    return (uint32_t)text[0] << 16 | second << 8 | third;
 }
 
 /* Packs a pair: the language plus one in the top 16 bits, then the two halves in 24 bits each. */
@@ -36,8 +37,9 @@ static inline uint64_t fc_pair_of_stop_word(int language, const struct fc_word *
 /* Returns the pair's bit in the concatenated Bloom filters of all languages. */
 static inline uint32_t fc_pair_bit(uint64_t pair)
 {
-    return (uint32_t)((pair >> 48) - 1) << FC_PAIR_BITS |
-           (uint32_t)(pair * 0x9e3779b97f4a7c15u >> (64 - FC_PAIR_BITS));
+    uint32_t language = (uint32_t)((pair >> 48) - 1);
+    uint32_t hash = (uint32_t)((pair * 0x9e3779b97f4a7c15u) >> (64 - FC_PAIR_BITS));
+    return language << FC_PAIR_BITS | hash;
 }
 
 /* Whether the pair is in its language's filter, and so gets an index term. */

@@ -8,7 +8,7 @@
 /* Returns false if the stem does not fit. */
 static bool add_stem(struct fc_phrase_stems *out, struct fc_span stem)
 {
-    size_t gap = out->words > 0;
+    size_t gap = out->words > 0 ? 1 : 0;
     if (out->len + gap + stem.len > FC_PHRASE_BYTES_MAX)
         return false;
     if (gap)
@@ -33,7 +33,7 @@ void fc_phrase_stems(struct fc_stemmer *stemmer, int language, struct fc_span te
                      struct fc_phrase_stems *out)
 {
     /* The first pass drops stop words. If fewer than two words remain, a second one keeps them. */
-    for (int all = 0; all < 2; all++) {
+    for (int pass = 0; pass < 2; pass++) {
         struct fc_word_reader reader = fc_word_reader(text);
         struct fc_word word;
         size_t dropped = 0;
@@ -41,7 +41,7 @@ void fc_phrase_stems(struct fc_stemmer *stemmer, int language, struct fc_span te
         out->words = out->len = 0;
         while (fits && fc_word_next(&reader, &word)) {
             struct fc_span folded = fc_span(word.text, word.len);
-            if (!all && is_stop_word(ctx, folded, language)) {
+            if (pass == 0 && is_stop_word(ctx, folded, language)) {
                 dropped++;
                 continue;
             }

@@ -9,19 +9,41 @@
 #include "store/util/quick_hash.h"
 #include "store/util/text/words.h"
 
+/* The sections in file order, and the fields of their rows with sizes in bytes. The hash tables use
+ * linear probing, and a slot whose first field is 0 is free. */
 enum fc_concepts_part {
-    FC_CONCEPTS_ROWS,  /* name (3), first word (3), words (1), field and, in the highest bits,
-                          specific and general (1), near (8 times 2), broader (2) */
-    FC_CONCEPTS_WORDS, /* text (3), concept (2), language and, in the highest bits, loose,
-                          variant and related (1) */
-    FC_CONCEPTS_STEMS, /* by hash: word + 1, or 0 (3), the last byte of its mark (1) */
-    FC_CONCEPTS_FORMS, /* by hash: its mark, or 0 (4), languages that have it (4) */
-    FC_CONCEPTS_SMALL, /* the same for the languages in which it is a stop word */
-    FC_CONCEPTS_NAMES, /* by hash: the mark of a name of a country, theme..., or 0 (4) */
-    FC_CONCEPTS_PAIRS, /* the Bloom filters of store/index/thesaurus/pairs.h (1) */
+    /* The concepts: offset of the name (3), index of the first word (3), number of words (1),
+     * subject field and flags (1), related concepts (8 times 2), broader concept (2). */
+    FC_CONCEPTS_ROWS,
+    /* The words, by concept: offset of the text (3), concept (2), language and flags (1). */
+    FC_CONCEPTS_WORDS,
+    /* Hash table by stems: index of the word plus 1 (3), low byte of the fingerprint (1). */
+    FC_CONCEPTS_STEMS,
+    /* Hash table by folded word: fingerprint (4), the set of languages that have the word (4). */
+    FC_CONCEPTS_FORMS,
+    /* The same layout, with the languages in which the word is a stop word. */
+    FC_CONCEPTS_SMALL,
+    /* Hash set of the names of countries, themes, languages and kinds: fingerprint (4). */
+    FC_CONCEPTS_NAMES,
+    /* The bytes of the Bloom filters (store/index/thesaurus/pairs.h). */
+    FC_CONCEPTS_PAIRS,
+    /* The bytes of the strings. */
     FC_CONCEPTS_TEXTS,
 };
-#define FC_CONCEPTS_SIZES {26, 6, 4, 8, 8, 4, 1, 1}
+#define FC_CONCEPTS_SIZES {26, 6, 4, 8, 8, 4, 1, 1} /* of a row, by section */
+
+/* The bits of a concept's flags byte, and of a word's. concepts.h explains the flags. */
+enum {
+    FC_CONCEPT_FIELD_MASK = 0x3f,
+    FC_CONCEPT_FLAG_GENERAL = 0x40,
+    FC_CONCEPT_FLAG_SPECIFIC = 0x80,
+};
+enum {
+    FC_CONCEPT_WORD_LANGUAGE_MASK = 0x1f,
+    FC_CONCEPT_WORD_RELATED = 0x20,
+    FC_CONCEPT_WORD_VARIANT = 0x40,
+    FC_CONCEPT_WORD_LOOSE = 0x80,
+};
 
 /* Incremental hash (FNV-1a with a final mix). One half selects the slot and the other is stored as
  * a fingerprint: together they give a false match once in a billion, where one half alone would
