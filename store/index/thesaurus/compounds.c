@@ -5,12 +5,12 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/util/text/words.h"
 
-enum { SHORTEST = 3, SHORTEST_REST = 4, SHORTEST_END = 5 };
+enum { SHORTEST_PART = 3, SHORTEST_REST = 4, SHORTEST_LONE_PART = 5 };
 
 /* Linking elements between two parts, longest first, for the languages that form compounds. */
 static const struct {
     char code[3];
-    const char *binders[6];
+    const char *linkers[6];
 } compounding[] = {
     {"de", {"en", "es", "er", "s", "n", "e"}},
     {"nl", {"en", "s", "e"}},
@@ -23,7 +23,8 @@ static const struct {
 };
 enum { COMPOUNDING = sizeof compounding / sizeof compounding[0] };
 
-static int place_of(int language)
+/* Returns the language's index in `compounding`, or -1. */
+static int find_language_row(int language)
 {
     const char *code = language >= 0 ? fc_stem_language_code(language) : "";
     for (int i = 0; i < (int)COMPOUNDING; i++)
@@ -34,76 +35,83 @@ static int place_of(int language)
 
 bool fc_language_compounds(int language)
 {
-    return place_of(language) >= 0;
+    return find_language_row(language) >= 0;
 }
 
-struct apart {
+struct splitter {
     struct fc_stemmer *stemmer;
-    int language, place;
-    struct fc_span *parts;
-    bool known_too; /* also split a word that is in the thesaurus */
+    int language, row;      /* `row` is an index in `compounding` */
+    struct fc_span *parts;  /* the result */
+    bool split_known_words; /* also split a word that is in the thesaurus */
 };
 
-/* The last part or the whole word, exact or inflected. A last part may be a stop word, as in
- * "ziekenhuizenlijst". */
-static bool is_word(const struct apart *apart, struct fc_span word)
+/* Whether a last part or a whole word is in the thesaurus, as it is or inflected. A last part may
+ * be a stop word, as in "ziekenhuizenlijst". */
+static bool is_known_word(const struct splitter *splitter, struct fc_span word)
 {
     struct fc_concept_word found;
     uint32_t at = 0;
     struct fc_known_word known = fc_known_word(word);
-    if ((known.languages | known.small) & 1u << apart->language)
+    if ((known.languages | known.small) & 1u << splitter->language)
         return true;
     struct fc_phrase_stems stems;
-    fc_concept_stems(apart->stemmer, apart->language, word, &stems);
-    return fc_concept_find(apart->stemmer, apart->language, fc_span(stems.text, stems.len), &at,
-                           &found);
+    fc_concept_stems(splitter->stemmer, splitter->language, word, &stems);
+    return fc_concept_find(splitter->stemmer, splitter->language, fc_span(stems.text, stems.len),
+                           &at, &found);
 }
 
-/* The length of a first part without its linking element; 0: it is not a word. */
-static size_t first_part(const struct apart *apart, struct fc_span word, const uint32_t *known_to)
+/* If `word` is a known word with an optional linking element, returns its length without that
+ * element. Otherwise returns 0. */
+static size_t first_part_len(const struct splitter *splitter, struct fc_span word,
+                             const uint32_t *prefix_languages)
 {
-    if (known_to[word.len] & 1u << apart->language)
+    if (prefix_languages[word.len] & 1u << splitter->language)
         return word.len;
-    for (size_t i = 0; i < 6 && compounding[apart->place].binders[i]; i++) {
-        struct fc_span binder = fc_span_str(compounding[apart->place].binders[i]);
-        size_t len = word.len > binder.len ? word.len - binder.len : 0;
-        if (len >= SHORTEST && known_to[len] & 1u << apart->language &&
-            memcmp(word.data + len, binder.data, binder.len) == 0)
+    for (size_t i = 0; i < 6 && compounding[splitter->row].linkers[i]; i++) {
+        struct fc_span linker = fc_span_str(compounding[splitter->row].linkers[i]);
+        size_t len = word.len > linker.len ? word.len - linker.len : 0;
+        if (len >= SHORTEST_PART && prefix_languages[len] & 1u << splitter->language &&
+            memcmp(word.data + len, linker.data, linker.len) == 0)
             return len;
     }
     return 0;
 }
 
-/* Looks up the prefixes that leave a remainder, by length; most words have none. */
-static bool find_beginnings(const struct apart *apart, struct fc_span word, uint32_t *known_to)
+/* Sets prefix_languages[len] to the languages that know the word's first `len` bytes, for each
+ * prefix that could be a first part. Returns whether our language knows any, which is rare. */
+static bool look_up_prefixes(const struct splitter *splitter, struct fc_span word,
+                             uint32_t *prefix_languages)
 {
     uint32_t any = 0;
-    if (word.len < SHORTEST + SHORTEST_REST)
+    if (word.len < SHORTEST_PART + SHORTEST_REST)
         return false;
-    fc_known_beginnings(word, SHORTEST, word.len - SHORTEST_REST, known_to);
-    for (size_t len = SHORTEST; len + SHORTEST_REST <= word.len; len++)
-        any |= known_to[len];
-    return any & 1u << apart->language;
+    fc_known_beginnings(word, SHORTEST_PART, word.len - SHORTEST_REST, prefix_languages);
+    for (size_t len = SHORTEST_PART; len + SHORTEST_REST <= word.len; len++)
+        any |= prefix_languages[len];
+    return any & 1u << splitter->language;
 }
 
-/* The longest first part whose remainder is a word or another compound. */
-static size_t take_apart(const struct apart *apart, struct fc_span word, size_t number)
+/* Splits `word` into the parts from `part_index` on, choosing the longest first part whose
+ * remainder is a word or another compound. Returns the total number of parts, or 0. */
+static size_t split_word(const struct splitter *splitter, struct fc_span word, size_t part_index)
 {
-    uint32_t known_to[FC_WORD_BYTES_MAX + 1];
-    if (number > 0 && is_word(apart, word)) {
-        apart->parts[number] = word;
-        return number + 1;
+    uint32_t prefix_languages[FC_WORD_BYTES_MAX + 1];
+    if (part_index > 0 && is_known_word(splitter, word)) {
+        splitter->parts[part_index] = word;
+        return part_index + 1;
     }
-    if (number + 1 == FC_COMPOUND_PARTS_MAX || !find_beginnings(apart, word, known_to) ||
-        (number == 0 && !apart->known_too && is_word(apart, word)))
+    if (part_index + 1 == FC_COMPOUND_PARTS_MAX ||
+        !look_up_prefixes(splitter, word, prefix_languages) ||
+        (part_index == 0 && !splitter->split_known_words && is_known_word(splitter, word)))
         return 0;
-    for (size_t cut = word.len - SHORTEST_REST + 1; cut-- > SHORTEST;) {
-        size_t len = first_part(apart, fc_span(word.data, cut), known_to);
+    for (size_t cut = word.len - SHORTEST_REST + 1; cut-- > SHORTEST_PART;) {
+        size_t len = first_part_len(splitter, fc_span(word.data, cut), prefix_languages);
         if (len == 0)
             continue;
-        size_t count = take_apart(apart, fc_span(word.data + cut, word.len - cut), number + 1);
+        size_t count =
+            split_word(splitter, fc_span(word.data + cut, word.len - cut), part_index + 1);
         if (count > 0) {
-            apart->parts[number] = fc_span(word.data, len);
+            splitter->parts[part_index] = fc_span(word.data, len);
             return count;
         }
     }
@@ -113,33 +121,34 @@ static size_t take_apart(const struct apart *apart, struct fc_span word, size_t 
 size_t fc_compound_parts(struct fc_stemmer *stemmer, int language, struct fc_span word,
                          struct fc_span parts[FC_COMPOUND_PARTS_MAX])
 {
-    const struct apart apart = {stemmer, language, place_of(language), parts, false};
-    if (apart.place < 0 || word.len < FC_COMPOUND_BYTES_MIN || word.len > FC_WORD_BYTES_MAX)
+    const struct splitter splitter = {stemmer, language, find_language_row(language), parts, false};
+    if (splitter.row < 0 || word.len < FC_COMPOUND_BYTES_MIN || word.len > FC_WORD_BYTES_MAX)
         return 0;
-    return take_apart(&apart, word, 0);
+    return split_word(&splitter, word, 0);
 }
 
-/* The length of the longest known beginning that leaves a remainder; 0: there is none. */
-static size_t known_beginning(const struct apart *apart, struct fc_span word)
+/* Returns the length of the longest known prefix that leaves a remainder, or 0. */
+static size_t known_prefix_len(const struct splitter *splitter, struct fc_span word)
 {
-    uint32_t known_to[FC_WORD_BYTES_MAX + 1];
-    if (!find_beginnings(apart, word, known_to))
+    uint32_t prefix_languages[FC_WORD_BYTES_MAX + 1];
+    if (!look_up_prefixes(splitter, word, prefix_languages))
         return 0;
-    for (size_t len = word.len - SHORTEST_REST; len >= SHORTEST_END; len--)
-        if (known_to[len] & 1u << apart->language)
+    for (size_t len = word.len - SHORTEST_REST; len >= SHORTEST_LONE_PART; len--)
+        if (prefix_languages[len] & 1u << splitter->language)
             return len;
     return 0;
 }
 
-/* Where the longest known ending starts, with or without its inflection; 0: there is none. */
-static size_t known_ending(const struct apart *apart, struct fc_span word, size_t from)
+/* Returns where the longest known suffix starts, with or without its inflection, or 0 if none
+ * starts at or after `from`. */
+static size_t known_suffix_start(const struct splitter *splitter, struct fc_span word, size_t from)
 {
-    size_t stem = fc_stem(apart->stemmer, apart->language, word).len;
-    for (size_t at = from; at + SHORTEST_END <= word.len; at++) {
+    size_t stem_len = fc_stem(splitter->stemmer, splitter->language, word).len;
+    for (size_t at = from; at + SHORTEST_LONE_PART <= word.len; at++) {
         uint32_t languages = fc_known_word(fc_span(word.data + at, word.len - at)).languages;
-        if (stem < word.len && at + SHORTEST_END <= stem)
-            languages |= fc_known_word(fc_span(word.data + at, stem - at)).languages;
-        if (languages & 1u << apart->language)
+        if (stem_len < word.len && at + SHORTEST_LONE_PART <= stem_len)
+            languages |= fc_known_word(fc_span(word.data + at, stem_len - at)).languages;
+        if (languages & 1u << splitter->language)
             return at;
     }
     return 0;
@@ -148,18 +157,22 @@ static size_t known_ending(const struct apart *apart, struct fc_span word, size_
 size_t fc_compound_ends(struct fc_stemmer *stemmer, int language, struct fc_span word,
                         struct fc_span parts[FC_COMPOUND_PARTS_MAX])
 {
-    const struct apart apart = {stemmer, language, place_of(language), parts, true};
-    if (apart.place < 0 || word.len < FC_COMPOUND_BYTES_MIN || word.len > FC_WORD_BYTES_MAX)
+    const struct splitter splitter = {stemmer, language, find_language_row(language), parts, true};
+    if (splitter.row < 0 || word.len < FC_COMPOUND_BYTES_MIN || word.len > FC_WORD_BYTES_MAX)
         return 0;
-    size_t count = take_apart(&apart, word, 0);
+    size_t count = split_word(&splitter, word, 0);
     if (count > 0)
         return count;
-    size_t first = known_beginning(&apart, word);
-    size_t last = known_ending(&apart, word, first > 0 ? first : (size_t)SHORTEST_REST);
-    if ((first == 0 && last == 0) || is_word(&apart, word))
+
+    size_t prefix_len = known_prefix_len(&splitter, word);
+    size_t suffix_start =
+        known_suffix_start(&splitter, word, prefix_len > 0 ? prefix_len : (size_t)SHORTEST_REST);
+    if ((prefix_len == 0 && suffix_start == 0) || is_known_word(&splitter, word))
         return 0;
-    size_t rest = last > 0 ? last : first;
-    parts[0] = fc_span(word.data, first > 0 ? first : last);
+
+    /* If only one end is known, the other part is the rest of the word. */
+    size_t rest = suffix_start > 0 ? suffix_start : prefix_len;
+    parts[0] = fc_span(word.data, prefix_len > 0 ? prefix_len : suffix_start);
     parts[1] = fc_span(word.data + rest, word.len - rest);
     return 2;
 }

@@ -16,28 +16,28 @@ __asm__("# " FC_CONCEPTS_TABLE_SUM "\n"
 
 extern const uint8_t fc_concepts_table[];
 
-static uint16_t number16(const uint8_t *row)
+static uint16_t read_be16(const uint8_t *row)
 {
     return (uint16_t)(row[0] << 8 | row[1]);
 }
 
 /* -- parts of the table ------------------------------------------------------------------------ */
 
-static inline uint32_t count_of(enum fc_concepts_part part)
+static inline uint32_t count_of(enum fc_concepts_part section)
 {
     static const uint32_t counts[] = FC_CONCEPTS_COUNTS;
-    return counts[part];
+    return counts[section];
 }
 
-static inline const uint8_t *row_of(enum fc_concepts_part part, uint32_t number)
+static inline const uint8_t *row_of(enum fc_concepts_part section, uint32_t number)
 {
     static const uint32_t sizes[] = FC_CONCEPTS_SIZES, starts[] = FC_CONCEPTS_STARTS;
-    return fc_concepts_table + starts[part] + (size_t)sizes[part] * number;
+    return fc_concepts_table + starts[section] + (size_t)sizes[section] * number;
 }
 
-static struct fc_span text_at(const uint8_t *place)
+static struct fc_span text_at(const uint8_t *offset_field)
 {
-    const uint8_t *text = row_of(FC_CONCEPTS_TEXTS, fc_concept_number(place));
+    const uint8_t *text = row_of(FC_CONCEPTS_TEXTS, fc_concept_number(offset_field));
     return fc_span(text + 1, text[0]);
 }
 
@@ -66,7 +66,7 @@ struct fc_concept fc_concept(uint16_t concept)
                              .specific = row[7] >> 7,
                              .general = row[7] >> 6 & 1};
     for (size_t i = 0; i < FC_CONCEPT_NEAR_MAX; i++)
-        out.near[i] = number16(row + 8 + 2 * i);
+        out.near[i] = read_be16(row + 8 + 2 * i);
     return out;
 }
 
@@ -74,7 +74,7 @@ static void read_word(uint32_t number, struct fc_concept_word *out)
 {
     const uint8_t *row = row_of(FC_CONCEPTS_WORDS, number);
     *out = (struct fc_concept_word){.text = text_at(row),
-                                    .concept = number16(row + 3),
+                                    .concept = read_be16(row + 3),
                                     .language = row[5] & 0x1f,
                                     .loose = row[5] >> 7,
                                     .related = row[5] >> 5 & 1,
@@ -90,7 +90,7 @@ bool fc_concept_word(uint16_t concept, uint32_t number, struct fc_concept_word *
     return true;
 }
 
-static bool is_small(void *ctx, struct fc_span word, int language)
+static bool is_stop_word(void *ctx, struct fc_span word, int language)
 {
     (void)ctx;
     return fc_small_word(word) & 1u << language;
@@ -99,13 +99,13 @@ static bool is_small(void *ctx, struct fc_span word, int language)
 void fc_concept_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
                       struct fc_phrase_stems *out)
 {
-    fc_phrase_stems(stemmer, language, text, FC_PHRASE_STEMS, is_small, NULL, out);
+    fc_phrase_stems(stemmer, language, text, FC_PHRASE_STEMS, is_stop_word, NULL, out);
 }
 
 void fc_concept_terms(struct fc_stemmer *stemmer, int language, struct fc_span text,
                       struct fc_phrase_stems *out)
 {
-    fc_phrase_stems(stemmer, language, text, FC_PHRASE_TERMS, is_small, NULL, out);
+    fc_phrase_stems(stemmer, language, text, FC_PHRASE_TERMS, is_stop_word, NULL, out);
 }
 
 bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span stems, uint32_t *at,
@@ -135,20 +135,20 @@ static uint64_t add_stem(uint64_t hash, struct fc_span stem, bool first)
     return fc_fnv(first ? FC_FNV_BASIS : fc_fnv_byte(hash, ' '), stem);
 }
 
-void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem, bool small)
+void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem, bool is_stop)
 {
     phrase->whole = add_stem(phrase->whole, stem, phrase->small + phrase->others == 0);
-    if (!small)
+    if (!is_stop)
         phrase->kept = add_stem(phrase->kept, stem, phrase->others == 0);
-    phrase->small += small;
-    phrase->others += !small;
+    phrase->small += is_stop;
+    phrase->others += !is_stop;
 }
 
 /* Must match how store/index/thesaurus/phrase.c joins stems. */
 bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int language)
 {
-    bool whole = phrase->small > 0 && phrase->others < 2;
-    uint64_t hash = fc_concept_hash_end(whole ? phrase->whole : phrase->kept);
+    bool keeps_stop_words = phrase->small > 0 && phrase->others < 2;
+    uint64_t hash = fc_concept_hash_end(keeps_stop_words ? phrase->whole : phrase->kept);
     uint32_t slots = count_of(FC_CONCEPTS_STEMS), slot = fc_concept_slot(hash, slots), word;
     const uint8_t *row;
     while ((word = fc_concept_number(row = row_of(FC_CONCEPTS_STEMS, slot))) > 0) {
@@ -160,7 +160,7 @@ bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int langua
     return false;
 }
 
-static bool leads_to(const struct fc_concept *from, uint16_t to)
+static bool is_related_to(const struct fc_concept *from, uint16_t to)
 {
     for (size_t i = 0; i < FC_CONCEPT_NEAR_MAX; i++)
         if (from->near[i] == to && to != FC_CONCEPT_NONE)
@@ -171,7 +171,8 @@ static bool leads_to(const struct fc_concept *from, uint16_t to)
 bool fc_concept_kind(uint16_t concept, uint16_t *at)
 {
     enum { BROADER = 8 + 2 * FC_CONCEPT_NEAR_MAX };
-    while (*at < fc_concept_count() && number16(row_of(FC_CONCEPTS_ROWS, *at) + BROADER) != concept)
+    while (*at < fc_concept_count() &&
+           read_be16(row_of(FC_CONCEPTS_ROWS, *at) + BROADER) != concept)
         (*at)++;
     return *at < fc_concept_count();
 }
@@ -180,7 +181,7 @@ bool fc_concept_narrower(uint16_t concept, uint16_t *at)
 {
     for (uint32_t i = *at; i < count_of(FC_CONCEPTS_ROWS); i++) {
         const uint8_t *row = row_of(FC_CONCEPTS_ROWS, i);
-        if (number16(row + 8) == concept && row[7] >> 7) {
+        if (read_be16(row + 8) == concept && row[7] >> 7) {
             *at = (uint16_t)i;
             return true;
         }
@@ -191,18 +192,19 @@ bool fc_concept_narrower(uint16_t concept, uint16_t *at)
 bool fc_concepts_are_near(uint16_t a, uint16_t b)
 {
     struct fc_concept one = fc_concept(a), other = fc_concept(b);
-    bool near = leads_to(&one, b) || leads_to(&other, a);
+    bool near = is_related_to(&one, b) || is_related_to(&other, a);
     for (size_t i = 0; i < FC_CONCEPT_NEAR_MAX; i++)
-        near = near || leads_to(&other, one.near[i]);
+        near = near || is_related_to(&other, one.near[i]);
     return near;
 }
 
 /* -- single words ------------------------------------------------------------------------------ */
 
-static inline uint32_t languages_of(enum fc_concepts_part part, uint64_t hash)
+/* Looks up a word's hash in one of the two sections that map words to sets of languages. */
+static inline uint32_t languages_of(enum fc_concepts_part section, uint64_t hash)
 {
-    uint32_t slots = count_of(part), slot = fc_concept_slot(hash, slots), there;
-    for (const uint8_t *row; (there = fc_concept_number4(row = row_of(part, slot))) > 0;
+    uint32_t slots = count_of(section), slot = fc_concept_slot(hash, slots), there;
+    for (const uint8_t *row; (there = fc_concept_number4(row = row_of(section, slot))) > 0;
          slot = slot + 1 < slots ? slot + 1 : 0)
         if (there == fc_concept_mark(hash))
             return fc_concept_number4(row + 4);
@@ -221,10 +223,10 @@ static uint64_t prefetch_word(struct fc_span word)
     return hash;
 }
 
-static struct fc_known_word known_by_hash(uint64_t asked)
+static struct fc_known_word known_by_hash(uint64_t hash)
 {
-    return (struct fc_known_word){languages_of(FC_CONCEPTS_FORMS, asked),
-                                  languages_of(FC_CONCEPTS_SMALL, asked)};
+    return (struct fc_known_word){languages_of(FC_CONCEPTS_FORMS, hash),
+                                  languages_of(FC_CONCEPTS_SMALL, hash)};
 }
 
 struct fc_known_word fc_known_word(struct fc_span word)
@@ -272,26 +274,26 @@ bool fc_may_be_named(struct fc_span text)
 
 /* -- language ---------------------------------------------------------------------------------- */
 
-enum { WORDS_READ_MAX = 100, KNOWN = 12, RARE = 12 };
+enum { WORDS_READ_MAX = 100, BASE_SCORE = 12, SHARED_SCORE = 12 };
 
 /* A word is evidence for each language that has it, the stronger the fewer languages do. */
 void fc_language_guess_count(struct fc_language_guess *guess, uint32_t languages)
 {
-    uint32_t share = languages ? RARE / (uint32_t)__builtin_popcount(languages) : 0;
-    for (; languages; languages &= languages - 1)
-        guess->scores[__builtin_ctz(languages)] += KNOWN + share;
+    uint32_t share = languages ? SHARED_SCORE / (uint32_t)__builtin_popcount(languages) : 0;
+    for (; languages; languages &= languages - 1) /* for each set bit */
+        guess->scores[__builtin_ctz(languages)] += BASE_SCORE + share;
 }
 
 void fc_language_guess_add(struct fc_language_guess *guess, struct fc_span text)
 {
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
-    uint64_t asked[WORDS_READ_MAX];
+    uint64_t hashes[WORDS_READ_MAX];
     size_t words = 0;
     for (; guess->words < WORDS_READ_MAX && fc_word_next(&reader, &word); guess->words++)
-        asked[words++] = prefetch_word(fc_span(word.text, word.len));
+        hashes[words++] = prefetch_word(fc_span(word.text, word.len));
     for (size_t i = 0; i < words; i++) {
-        struct fc_known_word known = known_by_hash(asked[i]);
+        struct fc_known_word known = known_by_hash(hashes[i]);
         fc_language_guess_count(guess, known.small | known.languages);
     }
 }

@@ -3,7 +3,8 @@
 #include "store/util/list.h"
 #include "store/util/quick_hash.h"
 
-enum { MEMO_STEPS = 16 }; /* so that the work limit also bounds memory */
+/* The cost of a memo, so that the work limit also bounds memory. */
+enum { MEMO_STEPS = 16 };
 
 void fc_shacl_run_stop(struct fc_shacl_run *run, const char *limit)
 {
@@ -40,9 +41,10 @@ struct fc_rdf_term fc_shacl_node_term(const struct fc_shacl_run *run, fc_shacl_n
     return fc_rdf_term(graph_of(run, node), (fc_rdf_id)node);
 }
 
-/* Blank nodes of different graphs are different, unless `by_label`. */
-static fc_rdf_id translate(struct fc_shacl_run *run, const struct fc_rdf *from, fc_rdf_id id,
-                           const struct fc_rdf *to, bool by_label)
+/* Returns the id in `to` of a term of `from`, or FC_RDF_NONE. Blank nodes of different graphs are
+ * different, unless `by_label` is set. */
+static fc_rdf_id translate_id(struct fc_shacl_run *run, const struct fc_rdf *from, fc_rdf_id id,
+                              const struct fc_rdf *to, bool by_label)
 {
     if (from == to)
         return id;
@@ -55,18 +57,18 @@ fc_rdf_id fc_shacl_node_in_background(struct fc_shacl_run *run, fc_shacl_node no
 {
     if (!run->background || node >> 32 == FC_SHACL_IN_SHAPES)
         return FC_RDF_NONE;
-    return translate(run, graph_of(run, node), (fc_rdf_id)node, run->background->rdf, false);
+    return translate_id(run, graph_of(run, node), (fc_rdf_id)node, run->background->rdf, false);
 }
 
 fc_rdf_id fc_shacl_node_in_shapes(struct fc_shacl_run *run, fc_shacl_node node)
 {
-    return translate(run, graph_of(run, node), (fc_rdf_id)node, run->shapes->graph, false);
+    return translate_id(run, graph_of(run, node), (fc_rdf_id)node, run->shapes->graph, false);
 }
 
 fc_shacl_node fc_shacl_node_of_background(struct fc_shacl_run *run, fc_rdf_id id)
 {
-    fc_rdf_id own = translate(run, run->background->rdf, id, run->data.rdf, false);
-    return own != FC_RDF_NONE ? own : (uint64_t)FC_SHACL_IN_BACKGROUND << 32 | id;
+    fc_rdf_id data_id = translate_id(run, run->background->rdf, id, run->data.rdf, false);
+    return data_id != FC_RDF_NONE ? data_id : (uint64_t)FC_SHACL_IN_BACKGROUND << 32 | id;
 }
 
 /* A blank sh:targetNode only makes sense if one file is read as both shapes and data. It then has
@@ -77,9 +79,9 @@ struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term)
     const struct fc_rdf *shapes = run->shapes->graph;
     if (binding->serial != run->serial) {
         binding->serial = run->serial;
-        binding->ids.data = translate(run, shapes, term, run->data.rdf, true);
+        binding->ids.data = translate_id(run, shapes, term, run->data.rdf, true);
         binding->ids.background = run->background
-                                      ? translate(run, shapes, term, run->background->rdf, false)
+                                      ? translate_id(run, shapes, term, run->background->rdf, false)
                                       : FC_RDF_NONE;
     }
     return binding->ids;
@@ -94,26 +96,26 @@ fc_shacl_node fc_shacl_node_of_shapes(struct fc_shacl_run *run, fc_rdf_id term)
                                          : (uint64_t)FC_SHACL_IN_SHAPES << 32 | term;
 }
 
-static uint32_t memo_hash(enum fc_shacl_question question, fc_shacl_node node, uint32_t about)
+static uint32_t memo_hash(enum fc_shacl_question kind, fc_shacl_node node, uint32_t operand)
 {
-    return (uint32_t)fc_quick_hash((uint64_t)question << 32 | about, fc_span(&node, sizeof node));
+    return (uint32_t)fc_quick_hash((uint64_t)kind << 32 | operand, fc_span(&node, sizeof node));
 }
 
-uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_question question,
-                            fc_shacl_node node, uint32_t about)
+uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_question kind,
+                            fc_shacl_node node, uint32_t operand)
 {
     struct fc_hash_probe probe =
-        fc_hash_table_probe(&run->memo_table, memo_hash(question, node, about));
+        fc_hash_table_probe(&run->memo_table, memo_hash(kind, node, operand));
     while (fc_hash_probe_next(&probe)) {
         const struct fc_shacl_memo *memo = &run->memos[probe.value];
-        if (memo->node == node && memo->about == about && memo->question == question)
+        if (memo->node == node && memo->about == operand && memo->question == kind)
             return probe.value;
     }
     return FC_SHACL_NO_MEMO;
 }
 
-uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_question question,
-                           fc_shacl_node node, uint32_t about, bool holds)
+uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_question kind,
+                           fc_shacl_node node, uint32_t operand, bool holds)
 {
     if (!fc_shacl_run_spend(run, MEMO_STEPS))
         return FC_SHACL_NO_MEMO;
@@ -124,7 +126,7 @@ uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_question ques
     }
     uint32_t index = (uint32_t)run->memo_count++;
     run->memos[index] = (struct fc_shacl_memo){
-        .node = node, .about = about, .question = (uint8_t)question, .holds = holds};
-    fc_hash_table_add(&run->memo_table, memo_hash(question, node, about), index);
+        .node = node, .about = operand, .question = (uint8_t)kind, .holds = holds};
+    fc_hash_table_add(&run->memo_table, memo_hash(kind, node, operand), index);
     return index;
 }

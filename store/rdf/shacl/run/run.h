@@ -6,12 +6,14 @@
 #include "store/rdf/shacl/validator.h"
 #include "store/util/hash_table.h"
 
-/* A term's graph in the upper half, and its number there in the lower. A term belongs to the first
- * of these graphs that has it, so equal terms are equal nodes. */
+/* A term of any of the three graphs: its enum fc_shacl_origin in the upper 32 bits, and its id in
+ * that graph in the lower. A term belongs to the first of the graphs that has it, so equal terms
+ * are equal nodes. An id of the data graph is therefore also a node. */
 typedef uint64_t fc_shacl_node;
 enum fc_shacl_origin { FC_SHACL_IN_DATA, FC_SHACL_IN_BACKGROUND, FC_SHACL_IN_SHAPES };
 #define FC_SHACL_NO_NODE UINT64_MAX
 
+/* A growable array of nodes. Some also hold indexes. */
 struct fc_shacl_nodes {
     fc_shacl_node *at;
     size_t count, cap;
@@ -24,8 +26,9 @@ struct fc_shacl_set {
 struct fc_shacl_ids {
     fc_rdf_id data, background;
 };
-struct fc_shacl_binding { /* of a term of the shapes graph */
-    uint64_t serial;      /* of the validation for which the rest is valid */
+/* Caches the ids that a term of the shapes graph has in the other graphs. */
+struct fc_shacl_binding {
+    uint64_t serial; /* of the validation for which `ids` is valid */
     struct fc_shacl_ids ids;
 };
 
@@ -34,14 +37,19 @@ enum fc_shacl_question {
     FC_SHACL_ASK_SUBCLASS, /* is the node a subclass of this term? */
     FC_SHACL_ASK_TARGETS,  /* which shapes target the instances of the node? */
 };
+/* A memoised answer about one node. */
 struct fc_shacl_memo {
     fc_shacl_node node;
-    uint32_t about; /* the shape or term */
+    uint32_t about; /* the index of the shape, or the id of the term */
     uint8_t question;
-    bool holds;
-    bool started, settled, queued; /* for recursive shapes: see evaluate.c */
-    size_t first, count;           /* of the targeting shapes; `first` also heads the dependents */
-    uint64_t reported;             /* the last target whose results included this one's */
+    bool holds; /* the answer, if it is yes or no */
+    /* For recursive shapes (evaluate.c): whether the evaluation has begun, has ended, and is queued
+     * to be repeated. */
+    bool started, settled, queued;
+    /* For a list of targeting shapes, its range in the tasks' `class_shapes`. For a recursive
+     * shape, `first` is the head of the list of dependents. */
+    size_t first, count;
+    uint64_t reported; /* the last call of fc_shacl_evaluate that reported this pair */
 };
 #define FC_SHACL_NO_MEMO UINT32_MAX
 
@@ -49,34 +57,36 @@ struct fc_shacl_results {
     struct fc_shacl_result *at;
     size_t count, cap;
     struct fc_shacl_nodes values; /* the value node of each */
-    size_t most;                  /* further ones are only counted */
-    uint64_t counts[3];
+    size_t most;                  /* further results are only counted */
+    uint64_t counts[3];           /* by enum fc_shacl_severity */
 };
 
 struct fc_shacl_run {
     const struct fc_shacl_shapes *shapes;
     struct fc_shacl_graph data;
-    const struct fc_shacl_graph *background; /* NULL: none */
-    struct fc_shacl_binding *bindings;
-    struct fc_regex **regexes; /* this thread's copies, made on first use */
+    const struct fc_shacl_graph *background; /* NULL if there is none, or it is the data graph */
+    struct fc_shacl_binding *bindings;       /* by term of the shapes graph */
+    struct fc_regex **regexes;               /* this thread's copies, made on first use */
     size_t regex_count;
-    uint64_t serial;
+    uint64_t serial; /* incremented for each validation */
 
-    uint64_t steps_left, unchecked;
-    bool stopped, failed; /* sticky; `failed`: because memory ran out */
-    const char *limit;    /* else why it stopped */
+    uint64_t steps_left, unchecked; /* `unchecked` is as in struct fc_shacl_report */
+    bool stopped, failed;           /* both are sticky; running out of memory also stops the run */
+    const char *limit;              /* the limit that stopped the run, or NULL */
 
-    struct fc_shacl_nodes stack;
+    struct fc_shacl_nodes stack; /* holds the sets of value nodes */
     struct fc_shacl_memo *memos;
     size_t memo_count, memo_cap;
     struct fc_hash_table memo_table;
     struct fc_arena arena; /* for the report */
 };
 
+/* Stops the run because of a limit, which the constant string `limit` describes. */
 void fc_shacl_run_stop(struct fc_shacl_run *run, const char *limit);
-/* Stops the run unless `allocated`, which it returns. */
+/* Stops the run as out of memory unless `allocated` is true. Returns `allocated`. */
 bool fc_shacl_run_allocated(struct fc_shacl_run *run, bool allocated);
-/* False: the run has stopped. Nothing computed after that may be reported. */
+/* Charges steps to the work limit. Returns false if the run has stopped; nothing computed after
+ * that may be reported. */
 static inline bool fc_shacl_run_spend(struct fc_shacl_run *run, uint64_t steps)
 {
     if (steps > run->steps_left) {
@@ -93,25 +103,29 @@ static inline bool fc_shacl_run_scan(struct fc_shacl_run *run, size_t bytes)
     return fc_shacl_run_spend(run, 1 + (bytes / 32));
 }
 
+/* Stops the run if memory runs out. */
 void fc_shacl_nodes_push(struct fc_shacl_run *run, struct fc_shacl_nodes *nodes, uint64_t node);
 
 struct fc_rdf_term fc_shacl_node_term(const struct fc_shacl_run *run, fc_shacl_node node);
+/* The next three functions return the node's id in one graph, or FC_RDF_NONE. */
 static inline fc_rdf_id fc_shacl_node_in_data(fc_shacl_node node)
 {
     return node >> 32 == FC_SHACL_IN_DATA ? (fc_rdf_id)node : FC_RDF_NONE;
 }
-/* The node's number in another graph; FC_RDF_NONE. */
 fc_rdf_id fc_shacl_node_in_background(struct fc_shacl_run *run, fc_shacl_node node);
 fc_rdf_id fc_shacl_node_in_shapes(struct fc_shacl_run *run, fc_shacl_node node);
+/* Returns the node for an id of the background graph. */
 fc_shacl_node fc_shacl_node_of_background(struct fc_shacl_run *run, fc_rdf_id id);
-/* These take a term of the shapes graph. */
+/* Looks up a term of the shapes graph in the other two, once per validation. */
 struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term);
+/* Returns the node for an id of the shapes graph. */
 fc_shacl_node fc_shacl_node_of_shapes(struct fc_shacl_run *run, fc_rdf_id term);
 
-/* These return an index into `memos`, or FC_SHACL_NO_MEMO. */
-uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_question question,
-                            fc_shacl_node node, uint32_t about);
-uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_question question,
-                           fc_shacl_node node, uint32_t about, bool holds);
+/* These return an index into `memos`, or FC_SHACL_NO_MEMO if there is no such memo, or none can be
+ * added because the run has stopped. */
+uint32_t fc_shacl_memo_find(const struct fc_shacl_run *run, enum fc_shacl_question kind,
+                            fc_shacl_node node, uint32_t operand);
+uint32_t fc_shacl_memo_add(struct fc_shacl_run *run, enum fc_shacl_question kind,
+                           fc_shacl_node node, uint32_t operand, bool holds);
 
 #endif

@@ -1,3 +1,5 @@
+/* Drives a validation: selects the focus nodes, evaluates each against the shapes that target it,
+ * and then adds details to the results. */
 #include "store/rdf/shacl/validator.h"
 
 #include <stdlib.h>
@@ -8,12 +10,11 @@
 #include "store/util/sorted.h"
 
 enum {
-    DETAIL_STEPS = 100 * 1000, /* details may take this many steps, plus a multiple of the rest */
+    /* Details may take DETAIL_STEPS, plus a multiple of the steps that the validation took. */
+    DETAIL_STEPS = 100 * 1000,
     DETAIL_STEPS_FACTOR = 8,
     REUSED_MEMO_SLOTS = 1024, /* a larger table is freed: clearing it would slow small graphs */
 };
-
-/* Selects focus nodes. It starts from the data, so shapes that do not apply cost nothing. */
 
 struct fc_shacl_task {
     fc_shacl_node focus;
@@ -22,7 +23,8 @@ struct fc_shacl_task {
 struct fc_shacl_tasks { /* all zero is empty */
     struct fc_shacl_task *at;
     size_t count, cap;
-    struct fc_shacl_nodes class_shapes; /* indexes of shapes, listed by FC_SHACL_ASK_TARGETS */
+    /* lists of shape indexes, to which the classes' memos refer */
+    struct fc_shacl_nodes class_shapes;
 };
 
 enum { TASK_STEPS = 4 };
@@ -53,6 +55,7 @@ static uint32_t list_class_shapes(struct fc_shacl_run *run, struct fc_shacl_node
             fc_shacl_nodes_push(run, list, targets[k].shape);
     }
     run->stack.count = classes.first;
+
     uint32_t memo = fc_shacl_memo_add(run, FC_SHACL_ASK_TARGETS, type, 0, true);
     if (memo != FC_SHACL_NO_MEMO) {
         run->memos[memo].first = first;
@@ -61,8 +64,9 @@ static uint32_t list_class_shapes(struct fc_shacl_run *run, struct fc_shacl_node
     return memo;
 }
 
-static void add_instance(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks,
-                         const struct fc_rdf_triple *statement)
+/* Adds the tasks that an rdf:type statement causes. */
+static void add_class_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks,
+                            const struct fc_rdf_triple *statement)
 {
     uint32_t memo = fc_shacl_memo_find(run, FC_SHACL_ASK_TARGETS, statement->o, 0);
     if (memo == FC_SHACL_NO_MEMO)
@@ -73,9 +77,10 @@ static void add_instance(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks,
     }
 }
 
-/* `statements` share their subject and predicate. */
-static void add_by_predicate(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks,
-                             struct fc_shacl_range statements)
+/* Adds the tasks for sh:targetSubjectsOf and sh:targetObjectsOf. `statements` share their subject
+ * and predicate. */
+static void add_predicate_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks,
+                                struct fc_shacl_range statements)
 {
     size_t count;
     fc_rdf_id term = fc_shacl_node_in_shapes(run, statements.at[0].p);
@@ -103,17 +108,19 @@ static void shacl_find_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *ta
     const struct fc_shacl_target *targets = run->shapes->targets;
     size_t count = run->shapes->target_count;
     struct fc_shacl_range all = run->data.all;
-    bool by_predicate = count > 0 && targets[count - 1].kind >= FC_SHACL_TARGET_SUBJECTS;
+    bool has_predicate_targets = count > 0 && targets[count - 1].kind >= FC_SHACL_TARGET_SUBJECTS;
+
     tasks->count = tasks->class_shapes.count = 0;
     for (size_t i = 0; i < count && targets[i].kind == FC_SHACL_TARGET_NODE; i++)
         add_task(run, tasks, fc_shacl_node_of_shapes(run, targets[i].term), targets[i].shape);
+
     for (size_t i = 0, first = 0; i < all.count && !run->stopped; i++) {
         const struct fc_rdf_triple *statement = &all.at[i];
         if (statement->p == run->data.type)
-            add_instance(run, tasks, statement);
-        if (by_predicate && (i + 1 == all.count || statement[1].s != statement->s ||
-                             statement[1].p != statement->p)) {
-            add_by_predicate(run, tasks, (struct fc_shacl_range){all.at + first, i + 1 - first});
+            add_class_tasks(run, tasks, statement);
+        if (has_predicate_targets && (i + 1 == all.count || statement[1].s != statement->s ||
+                                      statement[1].p != statement->p)) {
+            add_predicate_tasks(run, tasks, (struct fc_shacl_range){all.at + first, i + 1 - first});
             first = i + 1;
         }
     }
@@ -134,6 +141,7 @@ enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
     *out = NULL;
     if (!validator)
         return FC_E_NOMEM;
+
     struct fc_shacl_run *run = &validator->run;
     validator->evaluator.run = run;
     run->shapes = shapes;
@@ -172,14 +180,14 @@ void fc_shacl_validator_destroy(struct fc_shacl_validator *validator)
     free(validator);
 }
 
-static void clear_results(struct fc_shacl_results *results, size_t most)
+static void clear_results(struct fc_shacl_results *results, size_t count_max)
 {
     results->count = results->values.count = 0;
-    results->most = most;
+    results->most = count_max;
     memset(results->counts, 0, sizeof results->counts);
 }
 
-static enum fc_err start(struct fc_shacl_validator *validator, const struct fc_rdf *data)
+static enum fc_err reset_run(struct fc_shacl_validator *validator, const struct fc_rdf *data)
 {
     struct fc_shacl_run *run = &validator->run;
     const struct fc_shacl_graph *background = &run->shapes->background;
@@ -231,24 +239,27 @@ static bool has_details(const struct fc_shacl_result *result)
            (component == FC_SHACL_XONE && result->found == 0);
 }
 
-static void *keep(struct fc_shacl_run *run, const void *items, size_t bytes)
+static void *copy_to_arena(struct fc_shacl_run *run, const void *items, size_t bytes)
 {
     void *copy = fc_arena_take(&run->arena, bytes);
     fc_shacl_run_allocated(run, copy != NULL);
     return copy ? memcpy(copy, items, bytes) : NULL;
 }
 
-/* `room`: how many more details the top-level result may have. */
+/* Explains a result by validating its value against each of the constraint's shapes, recursively.
+ * `*details_left` is how many more details the top-level result may have. */
 static void add_details(struct fc_shacl_validator *validator, struct fc_shacl_result *result,
-                        fc_shacl_node value, unsigned level, size_t *room)
+                        fc_shacl_node value, unsigned level, size_t *details_left)
 {
     struct fc_shacl_run *run = &validator->run;
     struct fc_shacl_results *found = &validator->details;
     const struct fc_shacl_constraint *constraint = result->constraint;
     if (!has_details(result) || level >= FC_SHACL_DETAIL_LEVELS)
         return;
-    clear_results(found, *room);
-    for (size_t i = 0; i < constraint->shape_count && found->count < *room && !run->stopped; i++) {
+
+    clear_results(found, *details_left);
+    for (size_t i = 0; i < constraint->shape_count && found->count < *details_left && !run->stopped;
+         i++) {
         size_t first = found->count;
         fc_shacl_evaluate(&validator->evaluator, constraint->shapes[i], value, found);
         for (size_t k = first; k < found->count; k++)
@@ -257,23 +268,25 @@ static void add_details(struct fc_shacl_validator *validator, struct fc_shacl_re
     size_t count = run->stopped ? 0 : found->count;
     if (count == 0)
         return;
-    struct fc_shacl_result *details = keep(run, found->at, count * sizeof *details);
-    const fc_shacl_node *values = keep(run, found->values.at, count * sizeof *values);
-    *room -= count;
+
+    /* Copy them, because the recursion reuses `found`. */
+    struct fc_shacl_result *details = copy_to_arena(run, found->at, count * sizeof *details);
+    const fc_shacl_node *values = copy_to_arena(run, found->values.at, count * sizeof *values);
+    *details_left -= count;
     result->details = details;
     result->detail_count = count;
     for (size_t i = 0; details && values && i < count; i++)
-        add_details(validator, &details[i], values[i], level + 1, room);
+        add_details(validator, &details[i], values[i], level + 1, details_left);
 }
 
 /* Details come last and have their own budget, so that they never change the outcome. */
-static void explain(struct fc_shacl_validator *validator, uint64_t work)
+static void add_all_details(struct fc_shacl_validator *validator, uint64_t work)
 {
     struct fc_shacl_results *results = &validator->results;
     validator->run.steps_left = DETAIL_STEPS + DETAIL_STEPS_FACTOR * work;
     for (size_t i = 0; i < results->count && !validator->run.stopped; i++) {
-        size_t room = FC_SHACL_DETAILS_KEPT;
-        add_details(validator, &results->at[i], results->values.at[i], 0, &room);
+        size_t details_left = FC_SHACL_DETAILS_KEPT;
+        add_details(validator, &results->at[i], results->values.at[i], 0, &details_left);
     }
 }
 
@@ -284,20 +297,24 @@ enum fc_err fc_shacl_validate(struct fc_shacl_validator *validator, const struct
     struct fc_shacl_results *results = &validator->results;
     struct fc_shacl_options options = given ? *given : (struct fc_shacl_options){0};
     *report = (struct fc_shacl_report){.outcome = FC_SHACL_INCOMPLETE, .limit = "out of memory"};
-    if (start(validator, data) != FC_OK)
+    if (reset_run(validator, data) != FC_OK)
         return FC_E_NOMEM;
+
     if (options.work_max == 0)
         options.work_max = FC_SHACL_STEPS_MAX + FC_SHACL_STATEMENT_STEPS_MAX * run->data.all.count;
     run->steps_left = options.work_max;
     clear_results(results, options.results_max > 0 ? options.results_max : SIZE_MAX);
     run_tasks(validator, options.part, options.parts > 0 ? options.parts : 1, report);
+
+    /* Take these first, since adding details changes them. */
     const char *limit = run->limit;
     report->work = options.work_max - run->steps_left;
     report->unchecked = run->unchecked;
     if (!options.no_details)
-        explain(validator, report->work);
+        add_all_details(validator, report->work);
     if (run->failed)
         return FC_E_NOMEM;
+
     report->limit = limit;
     report->results = results->at;
     report->result_count = results->count;
