@@ -5,12 +5,17 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/util/text/words.h"
 
-enum { SHORTEST_PART = 3, SHORTEST_REST = 4, SHORTEST_LONE_PART = 5 };
+enum {
+    SHORTEST_PART = 3,      /* in bytes, for any part but the last */
+    SHORTEST_REST = 4,      /* for what follows such a part */
+    SHORTEST_LONE_PART = 5, /* for a known prefix or suffix when the rest is unknown */
+    LINKERS = 6,
+};
 
 /* Linking elements between two parts, longest first, for the languages that form compounds. */
 static const struct {
     char code[3];
-    const char *linkers[6];
+    const char *linkers[LINKERS];
 } compounding[] = {
     {"de", {"en", "es", "er", "s", "n", "e"}},
     {"nl", {"en", "s", "e"}},
@@ -67,7 +72,7 @@ static size_t first_part_len(const struct splitter *splitter, struct fc_span wor
 {
     if (prefix_languages[word.len] & 1u << splitter->language)
         return word.len;
-    for (size_t i = 0; i < 6 && compounding[splitter->row].linkers[i]; i++) {
+    for (size_t i = 0; i < LINKERS && compounding[splitter->row].linkers[i]; i++) {
         struct fc_span linker = fc_span_str(compounding[splitter->row].linkers[i]);
         size_t len = word.len > linker.len ? word.len - linker.len : 0;
         if (len >= SHORTEST_PART && prefix_languages[len] & 1u << splitter->language &&
@@ -101,10 +106,12 @@ static size_t split_word(const struct splitter *splitter, struct fc_span word, s
         return part_index + 1;
     }
     if (part_index + 1 == FC_COMPOUND_PARTS_MAX ||
-        !look_up_prefixes(splitter, word, prefix_languages) ||
-        (part_index == 0 && !splitter->split_known_words && is_known_word(splitter, word)))
+        !look_up_prefixes(splitter, word, prefix_languages))
         return 0;
-    for (size_t cut = word.len - SHORTEST_REST + 1; cut-- > SHORTEST_PART;) {
+    if (part_index == 0 && !splitter->split_known_words && is_known_word(splitter, word))
+        return 0;
+
+    for (size_t cut = word.len - SHORTEST_REST; cut >= SHORTEST_PART; cut--) {
         size_t len = first_part_len(splitter, fc_span(word.data, cut), prefix_languages);
         if (len == 0)
             continue;

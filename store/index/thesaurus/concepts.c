@@ -16,6 +16,19 @@ __asm__("# " FC_CONCEPTS_TABLE_SUM "\n"
 
 extern const uint8_t fc_concepts_table[];
 
+/* The offsets of fields within their rows (table.h). */
+enum {
+    CONCEPT_FIRST_WORD = 3,
+    CONCEPT_WORD_COUNT = 6,
+    CONCEPT_FLAGS = 7,
+    CONCEPT_NEAR = 8,
+    CONCEPT_BROADER = CONCEPT_NEAR + 2 * FC_CONCEPT_NEAR_MAX,
+    WORD_CONCEPT = 3,
+    WORD_FLAGS = 5,
+    STEM_FINGERPRINT = 3,
+    FORM_LANGUAGES = 4,
+};
+
 static uint16_t read_be16(const uint8_t *row)
 {
     return (uint16_t)(row[0] << 8 | row[1]);
@@ -33,6 +46,11 @@ static inline const uint8_t *row_of(enum fc_concepts_part section, uint32_t numb
 {
     static const uint32_t sizes[] = FC_CONCEPTS_SIZES, starts[] = FC_CONCEPTS_STARTS;
     return fc_concepts_table + starts[section] + (size_t)sizes[section] * number;
+}
+
+static inline uint32_t next_slot(uint32_t slot, uint32_t slots)
+{
+    return slot + 1 < slots ? slot + 1 : 0;
 }
 
 static struct fc_span text_at(const uint8_t *offset_field)
@@ -62,11 +80,11 @@ struct fc_concept fc_concept(uint16_t concept)
 {
     const uint8_t *row = row_of(FC_CONCEPTS_ROWS, concept);
     struct fc_concept out = {.name = text_at(row),
-                             .field = row[7] & 0x3f,
-                             .specific = row[7] >> 7,
-                             .general = row[7] >> 6 & 1};
+                             .field = row[CONCEPT_FLAGS] & FC_CONCEPT_FIELD_MASK,
+                             .specific = row[CONCEPT_FLAGS] & FC_CONCEPT_FLAG_SPECIFIC,
+                             .general = row[CONCEPT_FLAGS] & FC_CONCEPT_FLAG_GENERAL};
     for (size_t i = 0; i < FC_CONCEPT_NEAR_MAX; i++)
-        out.near[i] = read_be16(row + 8 + 2 * i);
+        out.near[i] = read_be16(row + CONCEPT_NEAR + 2 * i);
     return out;
 }
 
@@ -74,19 +92,19 @@ static void read_word(uint32_t number, struct fc_concept_word *out)
 {
     const uint8_t *row = row_of(FC_CONCEPTS_WORDS, number);
     *out = (struct fc_concept_word){.text = text_at(row),
-                                    .concept = read_be16(row + 3),
-                                    .language = row[5] & 0x1f,
-                                    .loose = row[5] >> 7,
-                                    .related = row[5] >> 5 & 1,
-                                    .variant = row[5] >> 6 & 1};
+                                    .concept = read_be16(row + WORD_CONCEPT),
+                                    .language = row[WORD_FLAGS] & FC_CONCEPT_WORD_LANGUAGE_MASK,
+                                    .loose = row[WORD_FLAGS] & FC_CONCEPT_WORD_LOOSE,
+                                    .related = row[WORD_FLAGS] & FC_CONCEPT_WORD_RELATED,
+                                    .variant = row[WORD_FLAGS] & FC_CONCEPT_WORD_VARIANT};
 }
 
 bool fc_concept_word(uint16_t concept, uint32_t number, struct fc_concept_word *out)
 {
     const uint8_t *row = row_of(FC_CONCEPTS_ROWS, concept);
-    if (number >= row[6])
+    if (number >= row[CONCEPT_WORD_COUNT])
         return false;
-    read_word(fc_concept_number(row + 3) + number, out);
+    read_word(fc_concept_number(row + CONCEPT_FIRST_WORD) + number, out);
     return true;
 }
 
@@ -112,22 +130,25 @@ bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span st
                      struct fc_concept_word *out)
 {
     uint64_t hash = fc_concept_hash(stems);
-    uint32_t slots = count_of(FC_CONCEPTS_STEMS), first = fc_concept_slot(hash, slots), word;
-    const uint8_t *row;
-    for (;
-         (word = fc_concept_number(row = row_of(FC_CONCEPTS_STEMS, (first + *at) % slots))) > 0;) {
-        struct fc_phrase_stems found;
+    uint32_t slots = count_of(FC_CONCEPTS_STEMS), first = fc_concept_slot(hash, slots);
+    for (;;) {
+        const uint8_t *row = row_of(FC_CONCEPTS_STEMS, (first + *at) % slots);
+        uint32_t word = fc_concept_number(row);
+        if (word == 0)
+            return false;
         (*at)++;
-        if (row[3] != (uint8_t)fc_concept_mark(hash))
+        if (row[STEM_FINGERPRINT] != (uint8_t)fc_concept_mark(hash))
             continue;
         read_word(word - 1, out);
         if (out->language != language)
             continue;
+
+        /* The table stores no keys, so the candidate's is computed again. */
+        struct fc_phrase_stems found;
         fc_concept_stems(stemmer, language, out->text, &found);
         if (fc_span_eq(fc_span(found.text, found.len), stems))
             return true;
     }
-    return false;
 }
 
 static uint64_t add_stem(uint64_t hash, struct fc_span stem, bool first)
@@ -138,10 +159,12 @@ static uint64_t add_stem(uint64_t hash, struct fc_span stem, bool first)
 void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem, bool is_stop)
 {
     phrase->whole = add_stem(phrase->whole, stem, phrase->small + phrase->others == 0);
-    if (!is_stop)
+    if (is_stop) {
+        phrase->small++;
+    } else {
         phrase->kept = add_stem(phrase->kept, stem, phrase->others == 0);
-    phrase->small += is_stop;
-    phrase->others += !is_stop;
+        phrase->others++;
+    }
 }
 
 /* Must match how store/index/thesaurus/phrase.c joins stems. */
@@ -149,15 +172,18 @@ bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int langua
 {
     bool keeps_stop_words = phrase->small > 0 && phrase->others < 2;
     uint64_t hash = fc_concept_hash_end(keeps_stop_words ? phrase->whole : phrase->kept);
-    uint32_t slots = count_of(FC_CONCEPTS_STEMS), slot = fc_concept_slot(hash, slots), word;
-    const uint8_t *row;
-    while ((word = fc_concept_number(row = row_of(FC_CONCEPTS_STEMS, slot))) > 0) {
-        if (row[3] == (uint8_t)fc_concept_mark(hash) &&
-            (row_of(FC_CONCEPTS_WORDS, word - 1)[5] & 0x1f) == (uint8_t)language)
+    uint32_t slots = count_of(FC_CONCEPTS_STEMS);
+    for (uint32_t slot = fc_concept_slot(hash, slots);; slot = next_slot(slot, slots)) {
+        const uint8_t *row = row_of(FC_CONCEPTS_STEMS, slot);
+        uint32_t word = fc_concept_number(row);
+        if (word == 0)
+            return false;
+        if (row[STEM_FINGERPRINT] != (uint8_t)fc_concept_mark(hash))
+            continue;
+        uint8_t flags = row_of(FC_CONCEPTS_WORDS, word - 1)[WORD_FLAGS];
+        if ((flags & FC_CONCEPT_WORD_LANGUAGE_MASK) == (uint8_t)language)
             return true;
-        slot = slot + 1 < slots ? slot + 1 : 0;
     }
-    return false;
 }
 
 static bool is_related_to(const struct fc_concept *from, uint16_t to)
@@ -170,9 +196,8 @@ static bool is_related_to(const struct fc_concept *from, uint16_t to)
 
 bool fc_concept_kind(uint16_t concept, uint16_t *at)
 {
-    enum { BROADER = 8 + 2 * FC_CONCEPT_NEAR_MAX };
     while (*at < fc_concept_count() &&
-           read_be16(row_of(FC_CONCEPTS_ROWS, *at) + BROADER) != concept)
+           read_be16(row_of(FC_CONCEPTS_ROWS, *at) + CONCEPT_BROADER) != concept)
         (*at)++;
     return *at < fc_concept_count();
 }
@@ -181,7 +206,8 @@ bool fc_concept_narrower(uint16_t concept, uint16_t *at)
 {
     for (uint32_t i = *at; i < count_of(FC_CONCEPTS_ROWS); i++) {
         const uint8_t *row = row_of(FC_CONCEPTS_ROWS, i);
-        if (read_be16(row + 8) == concept && row[7] >> 7) {
+        if (read_be16(row + CONCEPT_NEAR) == concept &&
+            (row[CONCEPT_FLAGS] & FC_CONCEPT_FLAG_SPECIFIC)) {
             *at = (uint16_t)i;
             return true;
         }
@@ -203,12 +229,15 @@ bool fc_concepts_are_near(uint16_t a, uint16_t b)
 /* Looks up a word's hash in one of the two sections that map words to sets of languages. */
 static inline uint32_t languages_of(enum fc_concepts_part section, uint64_t hash)
 {
-    uint32_t slots = count_of(section), slot = fc_concept_slot(hash, slots), there;
-    for (const uint8_t *row; (there = fc_concept_number4(row = row_of(section, slot))) > 0;
-         slot = slot + 1 < slots ? slot + 1 : 0)
-        if (there == fc_concept_mark(hash))
-            return fc_concept_number4(row + 4);
-    return 0;
+    uint32_t slots = count_of(section);
+    for (uint32_t slot = fc_concept_slot(hash, slots);; slot = next_slot(slot, slots)) {
+        const uint8_t *row = row_of(section, slot);
+        uint32_t fingerprint = fc_concept_number4(row);
+        if (fingerprint == 0)
+            return 0;
+        if (fingerprint == fc_concept_mark(hash))
+            return fc_concept_number4(row + FORM_LANGUAGES);
+    }
 }
 
 /* For many words: the table exceeds the CPU caches, so all slots are prefetched before the first is
@@ -252,7 +281,7 @@ void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t l
 bool fc_pair_is_indexed(uint64_t pair)
 {
     uint32_t bit = fc_pair_bit(pair);
-    return *row_of(FC_CONCEPTS_PAIRS, bit / 8) >> bit % 8 & 1;
+    return (*row_of(FC_CONCEPTS_PAIRS, bit / 8) >> (bit % 8)) & 1;
 }
 
 void fc_pair_prefetch(uint64_t pair)
@@ -263,13 +292,14 @@ void fc_pair_prefetch(uint64_t pair)
 bool fc_may_be_named(struct fc_span text)
 {
     uint64_t hash = fc_concept_hash_words(text);
-    uint32_t slots = count_of(FC_CONCEPTS_NAMES), there;
-    for (uint32_t slot = fc_concept_slot(hash, slots);
-         (there = fc_concept_number4(row_of(FC_CONCEPTS_NAMES, slot))) > 0;
-         slot = slot + 1 < slots ? slot + 1 : 0)
-        if (there == fc_concept_mark(hash))
+    uint32_t slots = count_of(FC_CONCEPTS_NAMES);
+    for (uint32_t slot = fc_concept_slot(hash, slots);; slot = next_slot(slot, slots)) {
+        uint32_t fingerprint = fc_concept_number4(row_of(FC_CONCEPTS_NAMES, slot));
+        if (fingerprint == 0)
+            return false;
+        if (fingerprint == fc_concept_mark(hash))
             return true;
-    return false;
+    }
 }
 
 /* -- language ---------------------------------------------------------------------------------- */

@@ -86,8 +86,7 @@ void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t l
 bool fc_may_be_named(struct fc_span text);
 
 /* Language detection for untagged text, from its stop words ("für", "avec") and thesaurus words. */
-
-struct fc_language_guess { /* all zero: nothing was read */
+struct fc_language_guess { /* starts as all zero */
     uint32_t scores[FC_STEM_LANGUAGES];
     uint32_t words; /* read so far; only the first hundred count */
 };

@@ -29,11 +29,21 @@ void fc_shacl_nodes_push(struct fc_shacl_run *run, struct fc_shacl_nodes *nodes,
         fc_shacl_run_allocated(run, false);
 }
 
+static fc_shacl_node make_node(enum fc_shacl_origin origin, fc_rdf_id id)
+{
+    return (uint64_t)origin << 32 | id;
+}
+
+static bool has_origin(fc_shacl_node node, enum fc_shacl_origin origin)
+{
+    return node >> 32 == origin;
+}
+
 static const struct fc_rdf *graph_of(const struct fc_shacl_run *run, fc_shacl_node node)
 {
-    if (node >> 32 == FC_SHACL_IN_DATA)
+    if (has_origin(node, FC_SHACL_IN_DATA))
         return run->data.rdf;
-    return node >> 32 == FC_SHACL_IN_SHAPES ? run->shapes->graph : run->shapes->background.rdf;
+    return has_origin(node, FC_SHACL_IN_SHAPES) ? run->shapes->graph : run->shapes->background.rdf;
 }
 
 struct fc_rdf_term fc_shacl_node_term(const struct fc_shacl_run *run, fc_shacl_node node)
@@ -55,7 +65,7 @@ static fc_rdf_id translate_id(struct fc_shacl_run *run, const struct fc_rdf *fro
 
 fc_rdf_id fc_shacl_node_in_background(struct fc_shacl_run *run, fc_shacl_node node)
 {
-    if (!run->background || node >> 32 == FC_SHACL_IN_SHAPES)
+    if (!run->background || has_origin(node, FC_SHACL_IN_SHAPES))
         return FC_RDF_NONE;
     return translate_id(run, graph_of(run, node), (fc_rdf_id)node, run->background->rdf, false);
 }
@@ -68,7 +78,7 @@ fc_rdf_id fc_shacl_node_in_shapes(struct fc_shacl_run *run, fc_shacl_node node)
 fc_shacl_node fc_shacl_node_of_background(struct fc_shacl_run *run, fc_rdf_id id)
 {
     fc_rdf_id data_id = translate_id(run, run->background->rdf, id, run->data.rdf, false);
-    return data_id != FC_RDF_NONE ? data_id : (uint64_t)FC_SHACL_IN_BACKGROUND << 32 | id;
+    return data_id != FC_RDF_NONE ? data_id : make_node(FC_SHACL_IN_BACKGROUND, id);
 }
 
 /* A blank sh:targetNode only makes sense if one file is read as both shapes and data. It then has
@@ -80,9 +90,9 @@ struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term)
     if (binding->serial != run->serial) {
         binding->serial = run->serial;
         binding->ids.data = translate_id(run, shapes, term, run->data.rdf, true);
-        binding->ids.background = run->background
-                                      ? translate_id(run, shapes, term, run->background->rdf, false)
-                                      : FC_RDF_NONE;
+        binding->ids.background = FC_RDF_NONE;
+        if (run->background)
+            binding->ids.background = translate_id(run, shapes, term, run->background->rdf, false);
     }
     return binding->ids;
 }
@@ -92,8 +102,9 @@ fc_shacl_node fc_shacl_node_of_shapes(struct fc_shacl_run *run, fc_rdf_id term)
     struct fc_shacl_ids ids = fc_shacl_run_bind(run, term);
     if (ids.data != FC_RDF_NONE)
         return ids.data;
-    return ids.background != FC_RDF_NONE ? (uint64_t)FC_SHACL_IN_BACKGROUND << 32 | ids.background
-                                         : (uint64_t)FC_SHACL_IN_SHAPES << 32 | term;
+    if (ids.background != FC_RDF_NONE)
+        return make_node(FC_SHACL_IN_BACKGROUND, ids.background);
+    return make_node(FC_SHACL_IN_SHAPES, term);
 }
 
 static uint32_t memo_hash(enum fc_shacl_question kind, fc_shacl_node node, uint32_t operand)

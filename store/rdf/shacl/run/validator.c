@@ -118,8 +118,11 @@ static void shacl_find_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *ta
         const struct fc_rdf_triple *statement = &all.at[i];
         if (statement->p == run->data.type)
             add_class_tasks(run, tasks, statement);
-        if (has_predicate_targets && (i + 1 == all.count || statement[1].s != statement->s ||
-                                      statement[1].p != statement->p)) {
+        if (!has_predicate_targets)
+            continue;
+        const struct fc_rdf_triple *next = statement + 1;
+        bool ends_group = i + 1 == all.count || next->s != statement->s || next->p != statement->p;
+        if (ends_group) {
             add_predicate_tasks(run, tasks, (struct fc_shacl_range){all.at + first, i + 1 - first});
             first = i + 1;
         }
@@ -222,7 +225,8 @@ static void run_tasks(struct fc_shacl_validator *validator, uint32_t part, uint3
     size_t end = slice_start(tasks, (uint64_t)part + 1, parts);
     for (size_t i = slice_start(tasks, part, parts); i < end; i++) {
         const struct fc_shacl_task *task = &tasks->at[i];
-        report->focus_count += i == 0 || task->focus != task[-1].focus;
+        if (i == 0 || task->focus != tasks->at[i - 1].focus)
+            report->focus_count++;
         if (!run->stopped) {
             fc_shacl_evaluate(&validator->evaluator, &run->shapes->list[task->shape], task->focus,
                               &validator->results);
