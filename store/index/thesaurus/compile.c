@@ -57,29 +57,29 @@ struct word {
     bool loose, related, variant;
 };
 struct form {
-    uint32_t text, languages, small;
+    uint32_t text, languages, stop_languages;
 };
 struct table {
     struct concept *concepts;
     struct word *words;
     struct form *forms;
-    uint32_t *stems, *kept;
+    uint32_t *stems, *interned;
     uint32_t concept_count, word_count, slots, stem_slots;
     struct fc_buf texts;
     uint8_t *pairs;
     struct fc_stemmer *stemmer;
     char *const *files;
-    uint32_t file, line, faults;
+    uint32_t file, line, errors;
 };
 
-static void fault(struct table *table, uint32_t file, uint32_t line, const char *what,
-                  const char *about)
+static void report_error(struct table *table, uint32_t file, uint32_t line, const char *what,
+                         const char *detail)
 {
-    if (table->faults++ < 100)
-        fprintf(stderr, "%s:%u: %s%s\n", table->files[file], line, what, about);
+    if (table->errors++ < 100)
+        fprintf(stderr, "%s:%u: %s%s\n", table->files[file], line, what, detail);
 }
 
-static void need(const void *memory)
+static void require_memory(const void *memory)
 {
     if (memory)
         return;
@@ -89,26 +89,28 @@ static void need(const void *memory)
 
 /* -- texts ------------------------------------------------------------------------------------- */
 
-static struct fc_span text_of(const struct table *table, uint32_t place)
+static struct fc_span text_of(const struct table *table, uint32_t offset)
 {
-    return fc_span(table->texts.data + place + 1, table->texts.data[place]);
+    return fc_span(table->texts.data + offset + 1, table->texts.data[offset]);
 }
 
-/* Deduplicated: many languages have the same words. */
-static uint32_t keep(struct table *table, struct fc_span text)
+/* Returns the offset of `text` in `texts`, adding it only if it is new: many languages have the
+ * same words. */
+static uint32_t intern_text(struct table *table, struct fc_span text)
 {
-    uint32_t place = (uint32_t)table->texts.len;
+    uint32_t offset = (uint32_t)table->texts.len;
     uint32_t slot = fc_concept_slot(fc_concept_hash(text), TEXTS_MAX);
-    for (; table->kept[slot]; slot = (slot + 1) & (TEXTS_MAX - 1))
-        if (fc_span_eq(text_of(table, table->kept[slot] - 1), text))
-            return table->kept[slot] - 1;
-    table->kept[slot] = place + 1;
+    for (; table->interned[slot]; slot = (slot + 1) & (TEXTS_MAX - 1))
+        if (fc_span_eq(text_of(table, table->interned[slot] - 1), text))
+            return table->interned[slot] - 1;
+
+    table->interned[slot] = offset + 1;
     const uint8_t len = (uint8_t)text.len;
     fc_buf_append(&table->texts, &len, 1);
     if (len > 0)
         fc_buf_append(&table->texts, text.data, len);
-    need(table->texts.failed ? NULL : table->texts.data);
-    return place;
+    require_memory(table->texts.failed ? NULL : table->texts.data);
+    return offset;
 }
 
 static char *trim(char *text)
@@ -122,20 +124,20 @@ static char *trim(char *text)
 
 /* -- words ------------------------------------------------------------------------------------- */
 
-static struct form *form_of(struct table *table, struct fc_span word)
+static struct form *find_or_add_form(struct table *table, struct fc_span word)
 {
     uint32_t slot = fc_concept_slot(fc_concept_hash(word), table->slots);
     while (table->forms[slot].text &&
            !fc_span_eq(text_of(table, table->forms[slot].text - 1), word))
         slot = (slot + 1) & (table->slots - 1);
     if (!table->forms[slot].text)
-        table->forms[slot].text = keep(table, word) + 1;
+        table->forms[slot].text = intern_text(table, word) + 1;
     return &table->forms[slot];
 }
 
-static bool is_small_word(void *ctx, struct fc_span word, int language)
+static bool is_stop_word(void *ctx, struct fc_span word, int language)
 {
-    return form_of(ctx, word)->small & 1u << language;
+    return find_or_add_form(ctx, word)->stop_languages & 1u << language;
 }
 
 static void add_pair(struct table *table, uint64_t pair)
@@ -144,24 +146,24 @@ static void add_pair(struct table *table, uint64_t pair)
     table->pairs[bit / 8] |= (uint8_t)(1u << bit % 8);
 }
 
-static void add_small(struct table *table, int language, const char *text)
+static void add_stop_words(struct table *table, int language, const char *text)
 {
     struct fc_word_reader reader = fc_word_reader(fc_span_str(text));
     struct fc_word word;
     while (fc_word_next(&reader, &word)) {
-        form_of(table, fc_span(word.text, word.len))->small |= 1u << language;
+        find_or_add_form(table, fc_span(word.text, word.len))->stop_languages |= 1u << language;
         add_pair(table, fc_pair_of_stop_word(language, &word));
     }
 }
 
-/* Also the words of phrases: they belong to that language. */
+/* Records that each word of the text, other than a stop word, belongs to the language. */
 static void add_forms(struct table *table, int language, const char *text)
 {
     struct fc_word_reader reader = fc_word_reader(fc_span_str(text));
     struct fc_word word;
     while (fc_word_next(&reader, &word)) {
-        struct form *form = form_of(table, fc_span(word.text, word.len));
-        if (!(form->small & 1u << language))
+        struct form *form = find_or_add_form(table, fc_span(word.text, word.len));
+        if (!(form->stop_languages & 1u << language))
             form->languages |= 1u << language;
     }
 }
@@ -172,36 +174,40 @@ static void add_word(struct table *table, struct concept *concept, int language,
     struct fc_phrase_stems stems, terms;
     bool loose = text[0] == '?';
     text = trim(text + loose);
-    fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_STEMS, is_small_word,
+    fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_STEMS, is_stop_word,
                     table, &stems);
-    fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_TERMS, is_small_word,
+    fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_TERMS, is_stop_word,
                     table, &terms);
     if (stems.words == 0 || stems.words > FC_CONCEPT_WORDS_MAX || strlen(text) > UINT8_MAX) {
-        fault(table, table->file, table->line, "expected one to five words, not: ", text);
+        report_error(table, table->file, table->line, "expected one to five words, not: ", text);
         return;
     }
+
     add_forms(table, language, text);
     for (size_t i = 1; i < stems.words; i++)
         add_pair(table, fc_pair(language, stems.halves[i - 1], stems.halves[i]));
-    uint64_t looked_up = fc_concept_hash(fc_span(terms.text, terms.len));
+
+    uint64_t terms_hash = fc_concept_hash(fc_span(terms.text, terms.len));
     uint64_t hash = fc_concept_hash(fc_span(stems.text, stems.len));
+    /* Compare it with the concept's earlier words that have the same language and index terms. */
     bool variant = false;
     for (uint32_t i = concept->first; i < table->word_count; i++) {
         const struct word *other = &table->words[i];
-        if (other->language != (uint32_t)language || other->terms != looked_up)
+        if (other->language != (uint32_t)language || other->terms != terms_hash)
             continue;
         if (related || (other->hash == hash && stems.words > 1))
             return; /* phrases are looked up by their stems alone */
         variant = true;
     }
+
     if (table->word_count == WORDS_MAX || concept->count == CONCEPT_WORDS_MAX) {
-        fault(table, table->file, table->line, "too many words: ", text);
+        report_error(table, table->file, table->line, "too many words: ", text);
         return;
     }
     table->words[table->word_count++] = (struct word){
-        .text = keep(table, fc_span_str(text)),
+        .text = intern_text(table, fc_span_str(text)),
         .hash = hash,
-        .terms = looked_up,
+        .terms = terms_hash,
         .concept = (uint32_t)(concept - table->concepts),
         .language = (uint32_t)language,
         .line = table->line,
@@ -214,7 +220,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
 
 /* -- files ------------------------------------------------------------------------------------- */
 
-static bool holds_small(const struct table *table, const struct concept *concept)
+static bool is_stop_word_list(const struct table *table, const struct concept *concept)
 {
     return fc_span_eq(text_of(table, concept->name), fc_span_str("small words"));
 }
@@ -227,12 +233,13 @@ static int official_language(const char *code)
     return -1;
 }
 
+/* Handles one indented "name: value" line of a concept. */
 static void read_value(struct table *table, struct concept *concept, const char *name, char *value)
 {
     const bool related = strncmp(name, "see ", 4) == 0;
     int language = official_language(name + (related ? 4 : 0));
     if (strcmp(name, "see") == 0 || strcmp(name, "broader") == 0) {
-        need(*(name[0] == 's' ? &concept->see : &concept->broader) = strdup(value));
+        require_memory(*(name[0] == 's' ? &concept->see : &concept->broader) = strdup(value));
         return;
     }
     if (strcmp(name, "general") == 0 && strcmp(value, "true") == 0) {
@@ -240,12 +247,13 @@ static void read_value(struct table *table, struct concept *concept, const char 
         return;
     }
     if (language < 0) {
-        fault(table, table->file, table->line, "not an official EU language: ", name);
+        report_error(table, table->file, table->line, "not an official EU language: ", name);
         return;
     }
+
     concept->languages |= related ? 0 : 1u << language;
-    if (holds_small(table, concept)) {
-        add_small(table, language, value);
+    if (is_stop_word_list(table, concept)) {
+        add_stop_words(table, language, value);
         return;
     }
     for (char *rest = value, *word; (word = strsep(&rest, ","));)
@@ -255,12 +263,12 @@ static void read_value(struct table *table, struct concept *concept, const char 
 static struct concept *begin_concept(struct table *table, const char *name)
 {
     if (table->concept_count == CONCEPTS_MAX)
-        need(NULL);
+        require_memory(NULL);
     for (uint32_t i = 0; i < table->concept_count; i++)
         if (fc_span_eq(text_of(table, table->concepts[i].name), fc_span_str(name)))
-            fault(table, table->file, table->line, "duplicate concept: ", name);
+            report_error(table, table->file, table->line, "duplicate concept: ", name);
     struct concept *concept = &table->concepts[table->concept_count++];
-    *concept = (struct concept){.name = keep(table, fc_span_str(name)),
+    *concept = (struct concept){.name = intern_text(table, fc_span_str(name)),
                                 .first = table->word_count,
                                 .file = table->file,
                                 .line = table->line};
@@ -270,16 +278,16 @@ static struct concept *begin_concept(struct table *table, const char *name)
 
 static void read_line(struct table *table, struct concept **concept, char *line)
 {
-    bool inside = line[0] == ' ';
+    bool indented = line[0] == ' ';
     char *name = trim(line), *colon = strchr(name, ':');
     if (name[0] == '\0' || name[0] == '#')
         return;
-    if (!colon || (inside && !*concept) || (!inside && colon[1] != '\0')) {
-        fault(table, table->file, table->line, "invalid line in a concept: ", name);
+    if (!colon || (indented && !*concept) || (!indented && colon[1] != '\0')) {
+        report_error(table, table->file, table->line, "invalid line in a concept: ", name);
         return;
     }
     *colon = '\0';
-    if (inside)
+    if (indented)
         read_value(table, *concept, name, trim(colon + 1));
     else
         *concept = begin_concept(table, name);
@@ -295,7 +303,7 @@ static void read_file(struct table *table, uint32_t file)
         exit(1);
     }
     if (file >= FIELDS)
-        fault(table, file, 1, "too many word files", "");
+        report_error(table, file, 1, "too many word files", "");
     table->file = file;
     for (table->line = 1; fgets(line, sizeof line, in); table->line++)
         read_line(table, &concept, line);
@@ -308,32 +316,34 @@ static void check_languages(struct table *table, const struct concept *concept)
 {
     for (size_t i = 0; i < OFFICIAL && !concept->specific; i++)
         if (!(concept->languages & 1u << fc_stem_language(official[i])))
-            fault(table, concept->file, concept->line, "this concept has no word in ", official[i]);
+            report_error(table, concept->file, concept->line, "this concept has no word in ",
+                         official[i]);
 }
 
-static bool is_same(struct fc_span a, struct fc_span b)
+static bool equal_when_folded(struct fc_span a, struct fc_span b)
 {
     char one[UINT8_MAX], other[UINT8_MAX];
     return fc_span_eq(fc_span(one, fc_fold(a, one, sizeof one)),
                       fc_span(other, fc_fold(b, other, sizeof other)));
 }
 
-/* A word in one language has one concept, unless it is marked as ambiguous. */
-static void check_words(struct table *table, const struct word *word, const struct word *other)
+/* Within a language, a word may belong to two concepts only if both mark it as ambiguous. */
+static void check_ambiguity(struct table *table, const struct word *word, const struct word *other)
 {
     char text[2 * UINT8_MAX];
     if (other->language != word->language || other->concept == word->concept ||
         (word->loose && other->loose) || word->variant || other->variant || word->related ||
         other->related ||
         table->concepts[word->concept].specific != table->concepts[other->concept].specific ||
-        !is_same(text_of(table, word->text), text_of(table, other->text)))
+        !equal_when_folded(text_of(table, word->text), text_of(table, other->text)))
         return;
-    struct fc_span said = text_of(table, word->text);
-    struct fc_span there = text_of(table, table->concepts[other->concept].name);
-    snprintf(text, sizeof text, "%.*s, which is also in \"%.*s\"", (int)said.len,
-             (const char *)said.data, (int)there.len, (const char *)there.data);
-    fault(table, table->concepts[word->concept].file, word->line,
-          "write ? before it in both, or keep it in one: ", text);
+
+    struct fc_span spelling = text_of(table, word->text);
+    struct fc_span other_concept = text_of(table, table->concepts[other->concept].name);
+    snprintf(text, sizeof text, "%.*s, which is also in \"%.*s\"", (int)spelling.len,
+             (const char *)spelling.data, (int)other_concept.len, (const char *)other_concept.data);
+    report_error(table, table->concepts[word->concept].file, word->line,
+                 "write ? before it in both, or keep it in one: ", text);
 }
 
 /* Keeps a quarter of the slots free. */
@@ -342,16 +352,16 @@ static uint32_t slots_for(uint32_t count)
     return 4 * count / 3 + 1;
 }
 
-static void place_words(struct table *table)
+static void build_stem_table(struct table *table)
 {
     table->stem_slots = slots_for(table->word_count);
-    need(table->stems = calloc(table->stem_slots, sizeof *table->stems));
+    require_memory(table->stems = calloc(table->stem_slots, sizeof *table->stems));
     for (uint32_t i = 0; i < table->word_count; i++) {
         const struct word *word = &table->words[i];
         uint32_t slot = fc_concept_slot(word->hash, table->stem_slots);
         for (; table->stems[slot] > 0; slot = (slot + 1) % table->stem_slots)
             if (table->words[table->stems[slot] - 1].hash == word->hash)
-                check_words(table, word, &table->words[table->stems[slot] - 1]);
+                check_ambiguity(table, word, &table->words[table->stems[slot] - 1]);
         table->stems[slot] = i + 1;
     }
 }
@@ -361,83 +371,91 @@ static uint16_t find_concept(struct table *table, const struct concept *from, co
     for (uint32_t i = 0; i < table->concept_count; i++)
         if (fc_span_eq(text_of(table, table->concepts[i].name), fc_span_str(name)))
             return (uint16_t)i;
-    fault(table, from->file, from->line, "a link refers to an unknown concept: ", name);
+    report_error(table, from->file, from->line, "a link refers to an unknown concept: ", name);
     return FC_CONCEPT_NONE;
 }
 
 /* -- writing ----------------------------------------------------------------------------------- */
 
-static void put(struct fc_buf *out, uint32_t value, size_t size)
+/* Appends a big-endian number of `size` bytes. */
+static void put_number(struct fc_buf *out, uint32_t value, size_t size)
 {
     uint8_t bytes[4];
     fc_put_be32(bytes, value);
     fc_buf_append(out, bytes + 4 - size, size);
 }
 
-static void put_links(struct table *table, const struct concept *concept, char *names, size_t most,
-                      struct fc_buf *out)
+/* Appends the indexes of the comma-separated concepts in `names`, padded to `links_max`. */
+static void put_links(struct table *table, const struct concept *concept, char *names,
+                      size_t links_max, struct fc_buf *out)
 {
     size_t count = 0;
     for (char *name; (name = strsep(&names, ","));)
-        if (count++ < most)
-            put(out, find_concept(table, concept, trim(name)), 2);
+        if (count++ < links_max)
+            put_number(out, find_concept(table, concept, trim(name)), 2);
         else
-            fault(table, concept->file, concept->line, "too many links: ", name);
-    for (; count < most; count++)
-        put(out, FC_CONCEPT_NONE, 2);
+            report_error(table, concept->file, concept->line, "too many links: ", name);
+    for (; count < links_max; count++)
+        put_number(out, FC_CONCEPT_NONE, 2);
 }
 
 static void put_concept(struct table *table, const struct concept *concept, struct fc_buf *out)
 {
-    put(out, concept->name, 3);
-    put(out, concept->first, 3);
-    put(out, concept->count, 1);
-    put(out, concept->file | (concept->general ? 0x40u : 0) | (concept->specific ? 0x80u : 0), 1);
+    put_number(out, concept->name, 3);
+    put_number(out, concept->first, 3);
+    put_number(out, concept->count, 1);
+    put_number(out,
+               concept->file | (concept->general ? 0x40u : 0) | (concept->specific ? 0x80u : 0), 1);
     put_links(table, concept, concept->see, FC_CONCEPT_NEAR_MAX, out);
     put_links(table, concept, concept->broader, 1, out);
 }
 
-static uint32_t languages_of(const struct form *form, bool small)
+static uint32_t languages_of(const struct form *form, bool stop_languages)
 {
-    return small ? form->small : form->languages;
+    return stop_languages ? form->stop_languages : form->languages;
 }
 
-static void put_forms(const struct table *table, bool small, struct fc_buf *out, uint32_t *slots)
+/* Appends the hash table of the concepts' words, or of the stop words, and sets `*slots` to its
+ * size. */
+static void put_forms(const struct table *table, bool stop_words, struct fc_buf *out,
+                      uint32_t *slots)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < table->slots; i++)
-        count += table->forms[i].text && languages_of(&table->forms[i], small);
+        count += table->forms[i].text && languages_of(&table->forms[i], stop_words);
+
     /* Every word of every text is looked up and most are absent, so probes must soon reach a free
      * slot. */
-    *slots = (small ? 4 : 2) * count + 1;
+    *slots = (stop_words ? 4 : 2) * count + 1;
     uint32_t(*rows)[2] = calloc(*slots, sizeof *rows);
-    need(rows);
+    require_memory(rows);
     for (uint32_t i = 0; i < table->slots; i++) {
         const struct form *form = &table->forms[i];
-        if (!form->text || !languages_of(form, small))
+        if (!form->text || !languages_of(form, stop_words))
             continue;
         uint64_t hash = fc_concept_hash(text_of(table, form->text - 1));
-        uint32_t slot = fc_concept_slot(hash, *slots), mark = fc_concept_mark(hash);
-        while (rows[slot][0] && rows[slot][0] != mark)
+        uint32_t slot = fc_concept_slot(hash, *slots), fingerprint = fc_concept_mark(hash);
+        while (rows[slot][0] && rows[slot][0] != fingerprint)
             slot = (slot + 1) % *slots;
-        rows[slot][0] = mark;
-        rows[slot][1] |= languages_of(form, small);
+        rows[slot][0] = fingerprint;
+        rows[slot][1] |= languages_of(form, stop_words);
     }
+
     for (uint32_t i = 0; i < *slots; i++) {
-        put(out, rows[i][0], 4);
-        put(out, rows[i][1], 4);
+        put_number(out, rows[i][0], 4);
+        put_number(out, rows[i][1], 4);
     }
     free(rows);
 }
 
 /* -- names of values --------------------------------------------------------------------------- */
 
-struct names {
-    uint32_t *marks, slots, count;
+struct name_set {
+    uint32_t *fingerprints, slots, count;
 };
 
-/* Names between bars; without slots they are only counted. */
-static void put_names(struct names *names, const char *list)
+/* Adds the names of a list such as "|a|b|". If the set has no slots yet, only counts them. */
+static void add_names(struct name_set *names, const char *list)
 {
     for (const char *end; list[0] && (end = strchr(list + 1, '|')); list = end) {
         names->count++;
@@ -445,52 +463,53 @@ static void put_names(struct names *names, const char *list)
             continue;
         uint64_t hash = fc_concept_hash_words(fc_span(list + 1, (size_t)(end - list - 1)));
         uint32_t slot = fc_concept_slot(hash, names->slots);
-        while (names->marks[slot])
+        while (names->fingerprints[slot])
             slot = (slot + 1) % names->slots;
-        names->marks[slot] = fc_concept_mark(hash);
+        names->fingerprints[slot] = fc_concept_mark(hash);
     }
 }
 
-static void put_all_names(struct names *names)
+static void add_all_names(struct name_set *names)
 {
     const char *list, *code;
     char text[16];
     for (size_t i = 0; (list = fc_country_names(i)); i++)
-        put_names(names, list);
+        add_names(names, list);
     for (size_t i = 0; fc_theme_names(i, &code, &list); i++) {
         snprintf(text, sizeof text, "|%s|", code);
-        put_names(names, text);
-        put_names(names, list);
+        add_names(names, text);
+        add_names(names, list);
     }
     for (size_t i = 0; (list = fc_value_names(i)); i++)
-        put_names(names, list);
+        add_names(names, list);
 }
 
+/* Appends the hash set of names, and returns its number of slots. */
 static uint32_t write_names(struct fc_buf *out)
 {
-    struct names names = {0};
-    put_all_names(&names);
+    struct name_set names = {0};
+    add_all_names(&names);
     names.slots = slots_for(names.count);
-    need(names.marks = calloc(names.slots, sizeof *names.marks));
-    put_all_names(&names);
+    require_memory(names.fingerprints = calloc(names.slots, sizeof *names.fingerprints));
+    add_all_names(&names);
     for (uint32_t i = 0; i < names.slots; i++)
-        put(out, names.marks[i], 4);
-    free(names.marks);
+        put_number(out, names.fingerprints[i], 4);
+    free(names.fingerprints);
     return names.slots;
 }
 
 /* -- entry points ------------------------------------------------------------------------------ */
 
-/* Only the strings that rows refer to. */
+/* Appends only the strings that rows refer to, and updates the offsets in concepts and words. */
 static void put_texts(struct table *table, struct fc_buf *out)
 {
     struct fc_buf texts = table->texts;
     table->texts = (struct fc_buf){0};
-    memset(table->kept, 0, TEXTS_MAX * sizeof *table->kept);
+    memset(table->interned, 0, TEXTS_MAX * sizeof *table->interned);
     for (uint32_t i = 0; i < table->concept_count + table->word_count; i++) {
-        uint32_t *place = i < table->concept_count ? &table->concepts[i].name
-                                                   : &table->words[i - table->concept_count].text;
-        *place = keep(table, fc_span(texts.data + *place + 1, texts.data[*place]));
+        uint32_t *offset = i < table->concept_count ? &table->concepts[i].name
+                                                    : &table->words[i - table->concept_count].text;
+        *offset = intern_text(table, fc_span(texts.data + *offset + 1, texts.data[*offset]));
     }
     fc_buf_append(out, table->texts.data, table->texts.len);
     fc_buf_finish(&texts);
@@ -498,37 +517,41 @@ static void put_texts(struct table *table, struct fc_buf *out)
 
 static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[FC_CONCEPTS_TEXTS])
 {
-    struct fc_buf texts = {0}, forms = {0}, small = {0};
+    struct fc_buf texts = {0}, forms = {0}, stop_words = {0};
     counts[FC_CONCEPTS_ROWS] = table->concept_count;
     counts[FC_CONCEPTS_WORDS] = table->word_count;
     counts[FC_CONCEPTS_STEMS] = table->stem_slots;
     put_forms(table, false, &forms, &counts[FC_CONCEPTS_FORMS]);
-    put_forms(table, true, &small, &counts[FC_CONCEPTS_SMALL]);
+    put_forms(table, true, &stop_words, &counts[FC_CONCEPTS_SMALL]);
     put_texts(table, &texts);
+
     for (uint32_t i = 0; i < table->concept_count; i++)
         put_concept(table, &table->concepts[i], out);
     for (uint32_t i = 0; i < table->word_count; i++) {
         const struct word *word = &table->words[i];
-        put(out, word->text, 3);
-        put(out, word->concept, 2);
-        put(out,
-            word->language | (uint32_t)word->loose << 7 | (uint32_t)word->variant << 6 |
-                (uint32_t)word->related << 5,
-            1);
+        put_number(out, word->text, 3);
+        put_number(out, word->concept, 2);
+        put_number(out,
+                   word->language | (uint32_t)word->loose << 7 | (uint32_t)word->variant << 6 |
+                       (uint32_t)word->related << 5,
+                   1);
     }
     for (uint32_t i = 0; i < table->stem_slots; i++) {
-        put(out, table->stems[i], 3);
-        put(out, table->stems[i] ? fc_concept_mark(table->words[table->stems[i] - 1].hash) : 0, 1);
+        put_number(out, table->stems[i], 3);
+        put_number(
+            out, table->stems[i] ? fc_concept_mark(table->words[table->stems[i] - 1].hash) : 0, 1);
     }
+
     fc_buf_append(out, forms.data, forms.len);
-    fc_buf_append(out, small.data, small.len);
+    fc_buf_append(out, stop_words.data, stop_words.len);
     counts[FC_CONCEPTS_NAMES] = write_names(out);
     counts[FC_CONCEPTS_PAIRS] = PAIR_BYTES;
     fc_buf_append(out, table->pairs, PAIR_BYTES);
     fc_buf_append(out, texts.data, texts.len);
-    need(out->failed || forms.failed || small.failed || texts.failed ? NULL : out->data);
+    require_memory(out->failed || forms.failed || stop_words.failed || texts.failed ? NULL
+                                                                                    : out->data);
     fc_buf_finish(&forms);
-    fc_buf_finish(&small);
+    fc_buf_finish(&stop_words);
     fc_buf_finish(&texts);
 }
 
@@ -542,8 +565,9 @@ static bool write_file(const char *path, struct fc_span bytes)
     return written;
 }
 
-/* "#define NAME {1, 2}" */
-static size_t define(char *text, size_t size, const char *name, const uint32_t *list, size_t count)
+/* Writes a line such as "#define NAME {1, 2}", and returns its length. */
+static size_t format_define(char *text, size_t size, const char *name, const uint32_t *list,
+                            size_t count)
 {
     size_t len = (size_t)snprintf(text, size, "#define %s", name);
     for (size_t i = 0; i < count; i++)
@@ -551,6 +575,7 @@ static size_t define(char *text, size_t size, const char *name, const uint32_t *
     return len + (size_t)snprintf(text + len, size - len, "}\n");
 }
 
+/* Writes TABLE.h, with the table's checksum and the row counts and offsets of its sections. */
 static bool write_header(const char *table, struct fc_span bytes, uint32_t stemmer,
                          const uint32_t counts[FC_CONCEPTS_TEXTS])
 {
@@ -560,19 +585,21 @@ static bool write_header(const char *table, struct fc_span bytes, uint32_t stemm
     uint64_t sum = fc_fnv(FC_FNV_BASIS, bytes);
     for (size_t i = 0; i < FC_CONCEPTS_TEXTS; i++)
         starts[i + 1] = starts[i] + sizes[i] * counts[i];
+
     snprintf(path, sizeof path, "%s.h", table);
     size_t len = (size_t)snprintf(text, sizeof text,
                                   "#define FC_CONCEPTS_TABLE_SUM \"%016" PRIx64 "\"\n"
                                   "#define FC_CONCEPTS_SUM 0x%08" PRIx32 "u\n"
                                   "#define FC_CONCEPTS_STEMMER 0x%08" PRIx32 "u\n",
                                   sum, (uint32_t)(sum ^ sum >> 32), stemmer);
-    len += define(text + len, sizeof text - len, "FC_CONCEPTS_COUNTS", counts, FC_CONCEPTS_TEXTS);
-    len +=
-        define(text + len, sizeof text - len, "FC_CONCEPTS_STARTS", starts, FC_CONCEPTS_TEXTS + 1);
+    len += format_define(text + len, sizeof text - len, "FC_CONCEPTS_COUNTS", counts,
+                         FC_CONCEPTS_TEXTS);
+    len += format_define(text + len, sizeof text - len, "FC_CONCEPTS_STARTS", starts,
+                         FC_CONCEPTS_TEXTS + 1);
     return write_file(path, fc_span(text, len));
 }
 
-static void finish(struct table *table)
+static void free_table(struct table *table)
 {
     for (uint32_t i = 0; i < table->concept_count; i++) {
         free(table->concepts[i].see);
@@ -584,7 +611,7 @@ static void finish(struct table *table)
     free(table->words);
     free(table->forms);
     free(table->stems);
-    free(table->kept);
+    free(table->interned);
     free(table->pairs);
 }
 
@@ -597,23 +624,26 @@ int main(int argc, char **argv)
         fputs("usage: fc-concepts TABLE small.yaml WORDS.yaml...\n", stderr);
         return 2;
     }
-    need(table.concepts = calloc(CONCEPTS_MAX, sizeof *table.concepts));
-    need(table.words = calloc(WORDS_MAX, sizeof *table.words));
-    need(table.kept = calloc(TEXTS_MAX, sizeof *table.kept));
-    need(table.pairs = calloc(PAIR_BYTES, 1));
-    need(table.forms = calloc(table.slots, sizeof *table.forms));
-    need(fc_stemmer_create(&table.stemmer) == FC_OK ? table.stemmer : NULL);
-    (void)keep(&table, (struct fc_span){0}); /* at 0: nothing */
+
+    require_memory(table.concepts = calloc(CONCEPTS_MAX, sizeof *table.concepts));
+    require_memory(table.words = calloc(WORDS_MAX, sizeof *table.words));
+    require_memory(table.interned = calloc(TEXTS_MAX, sizeof *table.interned));
+    require_memory(table.pairs = calloc(PAIR_BYTES, 1));
+    require_memory(table.forms = calloc(table.slots, sizeof *table.forms));
+    require_memory(fc_stemmer_create(&table.stemmer) == FC_OK ? table.stemmer : NULL);
+    (void)intern_text(&table, (struct fc_span){0}); /* offset 0 is the empty string */
+
     for (uint32_t file = 0; (int)file < argc - 2; file++)
         read_file(&table, file);
     for (uint32_t i = 0; i < table.concept_count; i++)
         check_languages(&table, &table.concepts[i]);
-    place_words(&table);
+    build_stem_table(&table);
+
     put_table(&table, &out, counts);
     bool written =
-        table.faults == 0 && write_file(argv[1], fc_buf_span(&out)) &&
+        table.errors == 0 && write_file(argv[1], fc_buf_span(&out)) &&
         write_header(argv[1], fc_buf_span(&out), fc_stemmer_fingerprint(table.stemmer), counts);
     fc_buf_finish(&out);
-    finish(&table);
+    free_table(&table);
     return written ? 0 : 1;
 }
