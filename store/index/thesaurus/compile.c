@@ -42,34 +42,42 @@ static const char *const official[] = {"bg", "cs", "da", "de", "el", "en", "es",
                                        "fi", "fr", "ga", "hr", "hu", "it", "lt", "lv",
                                        "mt", "nl", "pl", "pt", "ro", "sk", "sl", "sv"};
 enum { OFFICIAL = sizeof official / sizeof official[0] };
-enum { PAIR_BYTES = FC_STEM_LANGUAGES << FC_PAIR_BITS >> 3 };
+enum { PAIR_BYTES = (FC_STEM_LANGUAGES << FC_PAIR_BITS) / 8 };
 
 struct concept
 {
-    uint32_t name, first, count, file, line;
-    uint32_t languages;
-    char *see, *broader;
+    uint32_t name;         /* an offset in the table's `texts` */
+    uint32_t first, count; /* its range in `words` */
+    uint32_t file, line;   /* where it is defined */
+    uint32_t languages;    /* those in which it has a word */
+    char *see, *broader;   /* names of concepts, as written; may be NULL */
     bool specific, general;
 };
+/* A word or phrase of a concept. struct fc_concept_word explains the flags. */
 struct word {
-    uint64_t hash, terms; /* of its stems, and of its index terms */
+    uint64_t hash, terms; /* the hashes of its stems, and of its index terms */
     uint32_t text, concept, language, line;
     bool loose, related, variant;
 };
+/* A single folded word, in a slot of a hash table. */
 struct form {
-    uint32_t text, languages, stop_languages;
+    uint32_t text;           /* its offset plus 1, or 0 in a free slot */
+    uint32_t languages;      /* in which it occurs in a concept */
+    uint32_t stop_languages; /* in which it is a stop word */
 };
 struct table {
     struct concept *concepts;
     struct word *words;
-    struct form *forms;
-    uint32_t *stems, *interned;
+    struct form *forms; /* a hash table with `slots` slots */
+    uint32_t *stems;    /* a hash table of word indexes plus 1, with `stem_slots` slots */
+    uint32_t *interned; /* a hash table of text offsets plus 1, with TEXTS_MAX slots */
     uint32_t concept_count, word_count, slots, stem_slots;
-    struct fc_buf texts;
-    uint8_t *pairs;
+    struct fc_buf texts; /* strings, each after a length byte */
+    uint8_t *pairs;      /* the Bloom filters of pairs.h */
     struct fc_stemmer *stemmer;
     char *const *files;
-    uint32_t file, line, errors;
+    uint32_t file, line; /* being read */
+    uint32_t errors;
 };
 
 static void report_error(struct table *table, uint32_t file, uint32_t line, const char *what,
@@ -79,12 +87,17 @@ static void report_error(struct table *table, uint32_t file, uint32_t line, cons
         fprintf(stderr, "%s:%u: %s%s\n", table->files[file], line, what, detail);
 }
 
-static void require_memory(const void *memory)
+static _Noreturn void exit_out_of_memory(void)
 {
-    if (memory)
-        return;
     fputs("fc-concepts: out of memory\n", stderr);
     exit(1);
+}
+
+static void *require_memory(void *memory)
+{
+    if (!memory)
+        exit_out_of_memory();
+    return memory;
 }
 
 /* -- texts ------------------------------------------------------------------------------------- */
@@ -109,7 +122,8 @@ static uint32_t intern_text(struct table *table, struct fc_span text)
     fc_buf_append(&table->texts, &len, 1);
     if (len > 0)
         fc_buf_append(&table->texts, text.data, len);
-    require_memory(table->texts.failed ? NULL : table->texts.data);
+    if (table->texts.failed)
+        exit_out_of_memory();
     return offset;
 }
 
@@ -173,7 +187,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
 {
     struct fc_phrase_stems stems, terms;
     bool loose = text[0] == '?';
-    text = trim(text + loose);
+    text = trim(loose ? text + 1 : text);
     fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_STEMS, is_stop_word,
                     table, &stems);
     fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_TERMS, is_stop_word,
@@ -238,8 +252,12 @@ static void read_value(struct table *table, struct concept *concept, const char 
 {
     const bool related = strncmp(name, "see ", 4) == 0;
     int language = official_language(name + (related ? 4 : 0));
-    if (strcmp(name, "see") == 0 || strcmp(name, "broader") == 0) {
-        require_memory(*(name[0] == 's' ? &concept->see : &concept->broader) = strdup(value));
+    if (strcmp(name, "see") == 0) {
+        concept->see = require_memory(strdup(value));
+        return;
+    }
+    if (strcmp(name, "broader") == 0) {
+        concept->broader = require_memory(strdup(value));
         return;
     }
     if (strcmp(name, "general") == 0 && strcmp(value, "true") == 0) {
@@ -251,19 +269,20 @@ static void read_value(struct table *table, struct concept *concept, const char 
         return;
     }
 
-    concept->languages |= related ? 0 : 1u << language;
+    if (!related)
+        concept->languages |= 1u << language;
     if (is_stop_word_list(table, concept)) {
         add_stop_words(table, language, value);
         return;
     }
-    for (char *rest = value, *word; (word = strsep(&rest, ","));)
-        add_word(table, concept, language, trim(word), related);
+    while (value)
+        add_word(table, concept, language, trim(strsep(&value, ",")), related);
 }
 
 static struct concept *begin_concept(struct table *table, const char *name)
 {
     if (table->concept_count == CONCEPTS_MAX)
-        require_memory(NULL);
+        exit_out_of_memory();
     for (uint32_t i = 0; i < table->concept_count; i++)
         if (fc_span_eq(text_of(table, table->concepts[i].name), fc_span_str(name)))
             report_error(table, table->file, table->line, "duplicate concept: ", name);
@@ -331,11 +350,15 @@ static bool equal_when_folded(struct fc_span a, struct fc_span b)
 static void check_ambiguity(struct table *table, const struct word *word, const struct word *other)
 {
     char text[2 * UINT8_MAX];
-    if (other->language != word->language || other->concept == word->concept ||
-        (word->loose && other->loose) || word->variant || other->variant || word->related ||
-        other->related ||
-        table->concepts[word->concept].specific != table->concepts[other->concept].specific ||
-        !equal_when_folded(text_of(table, word->text), text_of(table, other->text)))
+    if (other->language != word->language || other->concept == word->concept)
+        return;
+    if (word->loose && other->loose)
+        return;
+    if (word->variant || other->variant || word->related || other->related)
+        return;
+    if (table->concepts[word->concept].specific != table->concepts[other->concept].specific)
+        return;
+    if (!equal_when_folded(text_of(table, word->text), text_of(table, other->text)))
         return;
 
     struct fc_span spelling = text_of(table, word->text);
@@ -355,7 +378,7 @@ static uint32_t slots_for(uint32_t count)
 static void build_stem_table(struct table *table)
 {
     table->stem_slots = slots_for(table->word_count);
-    require_memory(table->stems = calloc(table->stem_slots, sizeof *table->stems));
+    table->stems = require_memory(calloc(table->stem_slots, sizeof *table->stems));
     for (uint32_t i = 0; i < table->word_count; i++) {
         const struct word *word = &table->words[i];
         uint32_t slot = fc_concept_slot(word->hash, table->stem_slots);
@@ -390,29 +413,51 @@ static void put_links(struct table *table, const struct concept *concept, char *
                       size_t links_max, struct fc_buf *out)
 {
     size_t count = 0;
-    for (char *name; (name = strsep(&names, ","));)
-        if (count++ < links_max)
+    for (; names; count++) {
+        char *name = strsep(&names, ",");
+        if (count < links_max)
             put_number(out, find_concept(table, concept, trim(name)), 2);
         else
             report_error(table, concept->file, concept->line, "too many links: ", name);
+    }
     for (; count < links_max; count++)
         put_number(out, FC_CONCEPT_NONE, 2);
 }
 
+static void put_word(const struct word *word, struct fc_buf *out)
+{
+    uint32_t flags = 0;
+    if (word->loose)
+        flags |= FC_CONCEPT_WORD_LOOSE;
+    if (word->variant)
+        flags |= FC_CONCEPT_WORD_VARIANT;
+    if (word->related)
+        flags |= FC_CONCEPT_WORD_RELATED;
+
+    put_number(out, word->text, 3);
+    put_number(out, word->concept, 2);
+    put_number(out, word->language | flags, 1);
+}
+
 static void put_concept(struct table *table, const struct concept *concept, struct fc_buf *out)
 {
+    uint32_t flags = 0;
+    if (concept->general)
+        flags |= FC_CONCEPT_FLAG_GENERAL;
+    if (concept->specific)
+        flags |= FC_CONCEPT_FLAG_SPECIFIC;
+
     put_number(out, concept->name, 3);
     put_number(out, concept->first, 3);
     put_number(out, concept->count, 1);
-    put_number(out,
-               concept->file | (concept->general ? 0x40u : 0) | (concept->specific ? 0x80u : 0), 1);
+    put_number(out, concept->file | flags, 1);
     put_links(table, concept, concept->see, FC_CONCEPT_NEAR_MAX, out);
     put_links(table, concept, concept->broader, 1, out);
 }
 
-static uint32_t languages_of(const struct form *form, bool stop_languages)
+static uint32_t languages_of(const struct form *form, bool stop_words)
 {
-    return stop_languages ? form->stop_languages : form->languages;
+    return stop_words ? form->stop_languages : form->languages;
 }
 
 /* Appends the hash table of the concepts' words, or of the stop words, and sets `*slots` to its
@@ -422,28 +467,31 @@ static void put_forms(const struct table *table, bool stop_words, struct fc_buf 
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < table->slots; i++)
-        count += table->forms[i].text && languages_of(&table->forms[i], stop_words);
+        if (table->forms[i].text && languages_of(&table->forms[i], stop_words))
+            count++;
 
     /* Every word of every text is looked up and most are absent, so probes must soon reach a free
      * slot. */
     *slots = (stop_words ? 4 : 2) * count + 1;
-    uint32_t(*rows)[2] = calloc(*slots, sizeof *rows);
-    require_memory(rows);
+    struct row {
+        uint32_t fingerprint, languages;
+    };
+    struct row *rows = require_memory(calloc(*slots, sizeof *rows));
     for (uint32_t i = 0; i < table->slots; i++) {
         const struct form *form = &table->forms[i];
         if (!form->text || !languages_of(form, stop_words))
             continue;
         uint64_t hash = fc_concept_hash(text_of(table, form->text - 1));
         uint32_t slot = fc_concept_slot(hash, *slots), fingerprint = fc_concept_mark(hash);
-        while (rows[slot][0] && rows[slot][0] != fingerprint)
+        while (rows[slot].fingerprint && rows[slot].fingerprint != fingerprint)
             slot = (slot + 1) % *slots;
-        rows[slot][0] = fingerprint;
-        rows[slot][1] |= languages_of(form, stop_words);
+        rows[slot].fingerprint = fingerprint;
+        rows[slot].languages |= languages_of(form, stop_words);
     }
 
     for (uint32_t i = 0; i < *slots; i++) {
-        put_number(out, rows[i][0], 4);
-        put_number(out, rows[i][1], 4);
+        put_number(out, rows[i].fingerprint, 4);
+        put_number(out, rows[i].languages, 4);
     }
     free(rows);
 }
@@ -457,11 +505,16 @@ struct name_set {
 /* Adds the names of a list such as "|a|b|". If the set has no slots yet, only counts them. */
 static void add_names(struct name_set *names, const char *list)
 {
-    for (const char *end; list[0] && (end = strchr(list + 1, '|')); list = end) {
+    while (list[0]) {
+        const char *name = list + 1;
+        list = strchr(name, '|');
+        if (!list)
+            break;
         names->count++;
         if (names->slots == 0)
             continue;
-        uint64_t hash = fc_concept_hash_words(fc_span(list + 1, (size_t)(end - list - 1)));
+
+        uint64_t hash = fc_concept_hash_words(fc_span(name, (size_t)(list - name)));
         uint32_t slot = fc_concept_slot(hash, names->slots);
         while (names->fingerprints[slot])
             slot = (slot + 1) % names->slots;
@@ -473,15 +526,15 @@ static void add_all_names(struct name_set *names)
 {
     const char *list, *code;
     char text[16];
-    for (size_t i = 0; (list = fc_country_names(i)); i++)
-        add_names(names, list);
+    for (size_t i = 0; fc_country_names(i); i++)
+        add_names(names, fc_country_names(i));
     for (size_t i = 0; fc_theme_names(i, &code, &list); i++) {
         snprintf(text, sizeof text, "|%s|", code);
         add_names(names, text);
         add_names(names, list);
     }
-    for (size_t i = 0; (list = fc_value_names(i)); i++)
-        add_names(names, list);
+    for (size_t i = 0; fc_value_names(i); i++)
+        add_names(names, fc_value_names(i));
 }
 
 /* Appends the hash set of names, and returns its number of slots. */
@@ -490,7 +543,7 @@ static uint32_t write_names(struct fc_buf *out)
     struct name_set names = {0};
     add_all_names(&names);
     names.slots = slots_for(names.count);
-    require_memory(names.fingerprints = calloc(names.slots, sizeof *names.fingerprints));
+    names.fingerprints = require_memory(calloc(names.slots, sizeof *names.fingerprints));
     add_all_names(&names);
     for (uint32_t i = 0; i < names.slots; i++)
         put_number(out, names.fingerprints[i], 4);
@@ -527,15 +580,8 @@ static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[F
 
     for (uint32_t i = 0; i < table->concept_count; i++)
         put_concept(table, &table->concepts[i], out);
-    for (uint32_t i = 0; i < table->word_count; i++) {
-        const struct word *word = &table->words[i];
-        put_number(out, word->text, 3);
-        put_number(out, word->concept, 2);
-        put_number(out,
-                   word->language | (uint32_t)word->loose << 7 | (uint32_t)word->variant << 6 |
-                       (uint32_t)word->related << 5,
-                   1);
-    }
+    for (uint32_t i = 0; i < table->word_count; i++)
+        put_word(&table->words[i], out);
     for (uint32_t i = 0; i < table->stem_slots; i++) {
         put_number(out, table->stems[i], 3);
         put_number(
@@ -548,8 +594,9 @@ static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[F
     counts[FC_CONCEPTS_PAIRS] = PAIR_BYTES;
     fc_buf_append(out, table->pairs, PAIR_BYTES);
     fc_buf_append(out, texts.data, texts.len);
-    require_memory(out->failed || forms.failed || stop_words.failed || texts.failed ? NULL
-                                                                                    : out->data);
+    if (out->failed || forms.failed || stop_words.failed || texts.failed)
+        exit_out_of_memory();
+
     fc_buf_finish(&forms);
     fc_buf_finish(&stop_words);
     fc_buf_finish(&texts);
@@ -559,7 +606,8 @@ static bool write_file(const char *path, struct fc_span bytes)
 {
     FILE *to = fopen(path, "wb");
     bool written = to && fwrite(bytes.data, 1, bytes.len, to) == bytes.len;
-    written = to && fclose(to) == 0 && written;
+    if (to && fclose(to) != 0)
+        written = false;
     if (!written)
         perror(path);
     return written;
@@ -625,12 +673,13 @@ int main(int argc, char **argv)
         return 2;
     }
 
-    require_memory(table.concepts = calloc(CONCEPTS_MAX, sizeof *table.concepts));
-    require_memory(table.words = calloc(WORDS_MAX, sizeof *table.words));
-    require_memory(table.interned = calloc(TEXTS_MAX, sizeof *table.interned));
-    require_memory(table.pairs = calloc(PAIR_BYTES, 1));
-    require_memory(table.forms = calloc(table.slots, sizeof *table.forms));
-    require_memory(fc_stemmer_create(&table.stemmer) == FC_OK ? table.stemmer : NULL);
+    table.concepts = require_memory(calloc(CONCEPTS_MAX, sizeof *table.concepts));
+    table.words = require_memory(calloc(WORDS_MAX, sizeof *table.words));
+    table.interned = require_memory(calloc(TEXTS_MAX, sizeof *table.interned));
+    table.pairs = require_memory(calloc(PAIR_BYTES, 1));
+    table.forms = require_memory(calloc(table.slots, sizeof *table.forms));
+    if (fc_stemmer_create(&table.stemmer) != FC_OK)
+        exit_out_of_memory();
     (void)intern_text(&table, (struct fc_span){0}); /* offset 0 is the empty string */
 
     for (uint32_t file = 0; (int)file < argc - 2; file++)
