@@ -1,5 +1,5 @@
-/* Term table: a hash table of the terms that a context defines, which also caches lookups in outer
- * contexts. */
+/* The symbol table of a context: a hash table of the terms that it defines, which also caches
+ * lookups in outer contexts. */
 
 #include "store/rdf/jsonld/reader.h"
 
@@ -20,13 +20,13 @@ struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_contex
     return context;
 }
 
-static inline struct fc_ld_word *find(const struct fc_ld_context *context, struct fc_span name,
-                                      struct fc_hash_probe *probe)
+static inline struct fc_ld_word *probe_for(const struct fc_ld_context *context, struct fc_span name,
+                                           struct fc_hash_probe *probe)
 {
     while (fc_hash_probe_next(probe)) {
-        struct fc_ld_word *word = context->words.items[probe->value];
-        if (fc_span_eq(word->name, name))
-            return word;
+        struct fc_ld_word *symbol = context->words.items[probe->value];
+        if (fc_span_eq(symbol->name, name))
+            return symbol;
     }
     return NULL;
 }
@@ -35,66 +35,68 @@ struct fc_ld_word *fc_ld_word_here(const struct fc_ld_context *context, struct f
                                    uint32_t hash)
 {
     struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
-    return find(context, name, &probe);
+    return probe_for(context, name, &probe);
 }
 
-/* The same, counting steps. At 0, the next counted step fails. */
-static inline struct fc_ld_word *look_up(struct fc_ld *ld, const struct fc_ld_context *context,
-                                         struct fc_span name, uint32_t hash)
+/* Finds a symbol in this context only, and charges collisions to the work budget. */
+static inline struct fc_ld_word *find_own(struct fc_ld *ld, const struct fc_ld_context *context,
+                                          struct fc_span name, uint32_t hash)
 {
     struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
-    struct fc_ld_word *word = find(context, name, &probe);
+    struct fc_ld_word *symbol = probe_for(context, name, &probe);
     uint32_t skipped = fc_ld_table_skipped(&probe);
     ld->steps -= skipped < ld->steps ? skipped : ld->steps;
-    return word;
+    return symbol;
 }
 
-static struct fc_ld_word *look_out(struct fc_ld *ld, const struct fc_ld_context *context,
-                                   struct fc_span name, uint32_t hash)
+/* Finds the innermost symbol in `context`, which may be NULL, and its outer contexts. */
+static struct fc_ld_word *find_inherited(struct fc_ld *ld, const struct fc_ld_context *context,
+                                         struct fc_span name, uint32_t hash)
 {
-    struct fc_ld_word *word = NULL;
-    if (ld->lossless && context) /* the same cost, whichever words earlier documents have cached */
+    struct fc_ld_word *symbol = NULL;
+    /* Charge for the whole chain, whichever symbols earlier documents have cached. */
+    if (ld->lossless && context)
         ld->steps -= context->depth < ld->steps ? context->depth : ld->steps;
-    for (; context && !word; context = context->outer) {
+    for (; context && !symbol; context = context->outer) {
         ld->steps -= ld->steps > 0;
-        word = look_up(ld, context, name, hash);
+        symbol = find_own(ld, context, name, hash);
     }
-    return word;
+    return symbol;
 }
 
-static enum fc_err add_word(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
-                            uint32_t hash, struct fc_ld_word **out)
+static enum fc_err add_symbol(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
+                              uint32_t hash, struct fc_ld_word **out)
 {
-    const struct fc_ld_word *known = look_out(ld, context->outer, name, hash);
+    const struct fc_ld_word *inherited = find_inherited(ld, context->outer, name, hash);
     enum fc_err err = fc_ld_spend(ld, 1);
-    if (err == FC_OK && ld->lossless) /* the word outlives the document */
+    if (err == FC_OK && ld->lossless) /* copy the name: the symbol outlives the document */
         err = fc_ld_join(ld, name, fc_span("", 0), &name);
     if (err != FC_OK)
         return err;
-    struct fc_ld_word *word = *out = fc_ld_new(ld, sizeof *word);
-    if (!word)
+    struct fc_ld_word *symbol = *out = fc_ld_new(ld, sizeof *symbol);
+    if (!symbol)
         return fc_ld_no_memory(ld);
-    word->name = name;
-    word->term = known ? known->term : NULL;
-    return fc_ld_table_add(ld, &context->words, hash, word);
+    symbol->name = name;
+    symbol->term = inherited ? inherited->term : NULL;
+    return fc_ld_table_add(ld, &context->words, hash, symbol);
 }
 
 enum fc_err fc_ld_word(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
                        uint32_t hash, struct fc_ld_word **out)
 {
-    *out = look_up(ld, context, name, hash);
+    *out = find_own(ld, context, name, hash);
     enum fc_err err = fc_ld_spend(ld, 1);
     if (*out || err != FC_OK)
         return err;
-    const struct fc_ld_outside outside = fc_ld_cache_enter(ld);
-    err = add_word(ld, context, name, hash, out);
-    fc_ld_cache_leave(ld, outside);
+    const struct fc_ld_outside saved = fc_ld_cache_enter(ld);
+    err = add_symbol(ld, context, name, hash, out);
+    fc_ld_cache_leave(ld, saved);
     return err;
 }
 
 const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_context *context,
                                          struct fc_span name, uint32_t hash)
 {
-    const struct fc_ld_word *word = look_out(ld, context, name, hash);
-    return word ? word->term : NULL;
+    const struct fc_ld_word *symbol = find_inherited(ld, context, name, hash);
+    return symbol ? symbol->term : NULL;
 }

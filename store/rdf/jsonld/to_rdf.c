@@ -5,51 +5,52 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/reader.h"
 
-static enum fc_err hand_node(const struct fc_ld_handing *h, struct fc_ld_item *node);
-static enum fc_err hand_value(const struct fc_ld_handing *h, const struct fc_ld_part *s,
+static enum fc_err emit_node(const struct fc_ld_handing *emitter, struct fc_ld_item *node);
+static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, struct fc_ld_item *item);
 
-/* Statements with an undefined term are dropped. */
-enum fc_err fc_ld_say(const struct fc_ld_handing *h, const struct fc_ld_part *s,
+enum fc_err fc_ld_say(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
                       const struct fc_ld_part *p, const struct fc_ld_part *o)
 {
-    if (!s->term.text.data || !p->term.text.data || !o->term.text.data || !h->graph.term.text.data)
+    if (!s->term.text.data || !p->term.text.data || !o->term.text.data ||
+        !emitter->graph.term.text.data)
         return FC_OK;
-    const struct fc_ld_statement statement = {{s, p, o, &h->graph}};
-    return h->take(h->ctx, &statement);
+    const struct fc_ld_statement statement = {{s, p, o, &emitter->graph}};
+    return emitter->take(emitter->ctx, &statement);
 }
 
-/* -- terms ------------------------------------------------------------------------------------- */
-
 /* Filled in place: copying a struct that was just written field by field is ten times slower. */
-static void fill(struct fc_ld_part *part, enum fc_rdf_kind kind, struct fc_span text,
-                 const uint8_t *at, uint32_t *note)
+static void fill_part(struct fc_ld_part *part, enum fc_rdf_kind kind, struct fc_span text,
+                      const uint8_t *at, uint32_t *cache_slot)
 {
     part->term.kind = kind;
     part->term.text = text;
     part->term.datatype = fc_span(NULL, 0);
     part->term.language = fc_span(NULL, 0);
     part->at = at;
-    part->note = note;
+    part->note = cache_slot;
 }
 
-void fc_ld_resource(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at, uint32_t *note)
+void fc_ld_resource(struct fc_ld_part *part, struct fc_span iri, const uint8_t *at,
+                    uint32_t *cache_slot)
 {
+    /* A document's label "_:x" becomes ":x", which cannot clash with a generated one. */
     if (fc_ld_is_blank(iri))
-        fill(part, FC_RDF_BLANK, fc_span(iri.data + 1, iri.len - 1), at, note);
+        fill_part(part, FC_RDF_BLANK, fc_span(iri.data + 1, iri.len - 1), at, cache_slot);
     else
-        fill(part, FC_RDF_IRI, iri, at, note);
+        fill_part(part, FC_RDF_IRI, iri, at, cache_slot);
 }
 
-static struct fc_ld_part named(const char *iri, const uint8_t *at)
+static struct fc_ld_part iri_part(const char *iri, const uint8_t *at)
 {
     return (struct fc_ld_part){fc_rdf_iri(iri), at, NULL};
 }
 
-static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *note,
+/* Creates a blank node whose label is the next number, in decimal. */
+static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *cache_slot,
                               struct fc_ld_part *out)
 {
-    enum { LABEL_BYTES = 10 }; /* 32 bits in digits */
+    enum { LABEL_BYTES = 10 }; /* the digits of a 32-bit number */
     uint8_t *label = fc_arena_take(ld->into, LABEL_BYTES), *first = label + LABEL_BYTES;
     if (!label)
         return fc_ld_no_memory(ld);
@@ -57,47 +58,45 @@ static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *not
     do
         *--first = (uint8_t)('0' + number % 10);
     while ((number /= 10) > 0);
-    fill(out, FC_RDF_BLANK, fc_span(first, (size_t)(label + LABEL_BYTES - first)), at, note);
+    fill_part(out, FC_RDF_BLANK, fc_span(first, (size_t)(label + LABEL_BYTES - first)), at,
+              cache_slot);
     return FC_OK;
 }
 
-/* A node without an id is given a blank node label. */
-enum fc_err fc_ld_subject(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *note,
+enum fc_err fc_ld_subject(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *cache_slot,
                           struct fc_ld_part *out)
 {
     enum fc_err err = FC_OK;
-    *note = 0;
+    *cache_slot = 0;
     if (node->has_id)
-        fc_ld_resource(out, node->id, node->at, note);
-    else if (node->id.data)
-        fill(out, FC_RDF_BLANK, node->id, node->at, note);
+        fc_ld_resource(out, node->id, node->at, cache_slot);
+    else if (node->id.data) /* the label from an earlier call */
+        fill_part(out, FC_RDF_BLANK, node->id, node->at, cache_slot);
     else
-        err = make_blank(ld, node->at, note, out);
+        err = make_blank(ld, node->at, cache_slot, out);
     if (err == FC_OK && !node->has_id)
         node->id = out->term.text;
     return err;
 }
 
-/* -- values ------------------------------------------------------------------------------------ */
-
-static enum fc_err hand_list(const struct fc_ld_handing *h, const struct fc_ld_part *s,
+static enum fc_err emit_list(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
                              const struct fc_ld_part *p, const struct fc_ld_item *list)
 {
-    const struct fc_ld_part first = named(FC_RDF_NS "first", list->at);
-    const struct fc_ld_part rest = named(FC_RDF_NS "rest", list->at);
-    const struct fc_ld_part nil = named(FC_RDF_NS "nil", list->at);
-    struct fc_ld_part from = *s, by = *p, cell;
+    const struct fc_ld_part first = iri_part(FC_RDF_NS "first", list->at);
+    const struct fc_ld_part rest = iri_part(FC_RDF_NS "rest", list->at);
+    const struct fc_ld_part nil = iri_part(FC_RDF_NS "nil", list->at);
+    struct fc_ld_part subject = *s, predicate = *p, cell;
     enum fc_err err = FC_OK;
     for (struct fc_ld_item *item = list->list.first; item && err == FC_OK; item = item->next) {
-        err = make_blank(h->ld, item->at, NULL, &cell);
+        err = make_blank(emitter->ld, item->at, NULL, &cell);
         if (err == FC_OK)
-            err = fc_ld_say(h, &from, &by, &cell);
+            err = fc_ld_say(emitter, &subject, &predicate, &cell);
         if (err == FC_OK)
-            err = hand_value(h, &cell, &first, item);
-        from = cell;
-        by = rest;
+            err = emit_value(emitter, &cell, &first, item);
+        subject = cell;
+        predicate = rest;
     }
-    return err == FC_OK ? fc_ld_say(h, &from, &by, &nil) : err;
+    return err == FC_OK ? fc_ld_say(emitter, &subject, &predicate, &nil) : err;
 }
 
 static struct fc_span direction_text(const struct fc_ld_item *item)
@@ -105,7 +104,7 @@ static struct fc_span direction_text(const struct fc_ld_item *item)
     return fc_span_str(item->direction == FC_LD_LTR ? "ltr" : "rtl");
 }
 
-static enum fc_err lower(struct fc_ld *ld, struct fc_span text, struct fc_span *out)
+static enum fc_err copy_lower_case(struct fc_ld *ld, struct fc_span text, struct fc_span *out)
 {
     uint8_t *copy = fc_arena_take(ld->into, text.len + 1);
     if (!copy)
@@ -117,34 +116,36 @@ static enum fc_err lower(struct fc_ld *ld, struct fc_span text, struct fc_span *
 }
 
 /* A compound literal: a node with the string, its language and its direction. */
-static enum fc_err hand_compound(const struct fc_ld_handing *h, const struct fc_ld_part *s,
-                                 const struct fc_ld_part *p, const struct fc_ld_item *item)
+static enum fc_err emit_compound_literal(const struct fc_ld_handing *emitter,
+                                         const struct fc_ld_part *s, const struct fc_ld_part *p,
+                                         const struct fc_ld_item *item)
 {
-    const struct fc_ld_part value = named(FC_RDF_NS "value", item->at);
-    const struct fc_ld_part by_language = named(FC_RDF_NS "language", item->at);
-    const struct fc_ld_part by_direction = named(FC_RDF_NS "direction", item->at);
+    const struct fc_ld_part value = iri_part(FC_RDF_NS "value", item->at);
+    const struct fc_ld_part language = iri_part(FC_RDF_NS "language", item->at);
+    const struct fc_ld_part direction = iri_part(FC_RDF_NS "direction", item->at);
     struct fc_ld_part node;
     struct fc_ld_part text = {{.kind = FC_RDF_LITERAL, .text = item->value->text}, item->at, NULL};
-    enum fc_err err = make_blank(h->ld, item->at, NULL, &node);
+
+    enum fc_err err = make_blank(emitter->ld, item->at, NULL, &node);
     if (err == FC_OK)
-        err = fc_ld_say(h, s, p, &node);
+        err = fc_ld_say(emitter, s, p, &node);
     if (err == FC_OK)
-        err = fc_ld_say(h, &node, &value, &text);
+        err = fc_ld_say(emitter, &node, &value, &text);
     if (err == FC_OK && item->language.data) {
-        err = lower(h->ld, item->language, &text.term.text);
+        err = copy_lower_case(emitter->ld, item->language, &text.term.text);
         if (err == FC_OK)
-            err = fc_ld_say(h, &node, &by_language, &text);
+            err = fc_ld_say(emitter, &node, &language, &text);
     }
     text.term.text = direction_text(item);
-    return err == FC_OK ? fc_ld_say(h, &node, &by_direction, &text) : err;
+    return err == FC_OK ? fc_ld_say(emitter, &node, &direction, &text) : err;
 }
 
-/* The language and the direction as a datatype. */
-static enum fc_err make_datatype(struct fc_ld *ld, const struct fc_ld_item *item,
-                                 struct fc_rdf_term *term)
+/* Encodes the language and the direction in the datatype, such as i18n:ar_rtl. */
+static enum fc_err set_i18n_datatype(struct fc_ld *ld, const struct fc_ld_item *item,
+                                     struct fc_rdf_term *term)
 {
     struct fc_span tag;
-    enum fc_err err = lower(ld, item->language, &tag);
+    enum fc_err err = copy_lower_case(ld, item->language, &tag);
     if (err == FC_OK)
         err = fc_ld_join(ld, fc_span_str("https://www.w3.org/ns/i18n#"), tag, &tag);
     if (err == FC_OK)
@@ -153,121 +154,122 @@ static enum fc_err make_datatype(struct fc_ld *ld, const struct fc_ld_item *item
     return err == FC_OK ? fc_ld_join(ld, tag, direction_text(item), &term->datatype) : err;
 }
 
-enum fc_err fc_ld_hand_literal(const struct fc_ld_handing *h, const struct fc_ld_part *s,
+enum fc_err fc_ld_hand_literal(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
                                const struct fc_ld_part *p, const struct fc_ld_item *item)
 {
-    enum fc_ld_direction_as as = item->direction ? h->ld->options.direction : FC_LD_DROPPED;
+    enum fc_ld_direction_as mode = item->direction ? emitter->ld->options.direction : FC_LD_DROPPED;
     struct fc_ld_part literal = {.at = item->at};
     if (item->value->kind != FC_JSON_TEXT)
-        as = FC_LD_DROPPED;
-    if (as == FC_LD_COMPOUND_LITERAL)
-        return hand_compound(h, s, p, item);
-    enum fc_err err = fc_ld_literal(h->ld, item, &literal.term);
-    if (err == FC_OK && as == FC_LD_I18N_DATATYPE)
-        err = make_datatype(h->ld, item, &literal.term);
-    return err == FC_OK ? fc_ld_say(h, s, p, &literal) : err;
+        mode = FC_LD_DROPPED;
+    if (mode == FC_LD_COMPOUND_LITERAL)
+        return emit_compound_literal(emitter, s, p, item);
+    enum fc_err err = fc_ld_literal(emitter->ld, item, &literal.term);
+    if (err == FC_OK && mode == FC_LD_I18N_DATATYPE)
+        err = set_i18n_datatype(emitter->ld, item, &literal.term);
+    return err == FC_OK ? fc_ld_say(emitter, s, p, &literal) : err;
 }
 
-static enum fc_err hand_value(const struct fc_ld_handing *h, const struct fc_ld_part *s,
+static enum fc_err emit_value(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, struct fc_ld_item *item)
 {
     struct fc_ld_part object;
-    uint32_t note;
+    uint32_t cache_slot;
     if (item->kind == FC_LD_VALUE)
-        return fc_ld_hand_literal(h, s, p, item);
+        return fc_ld_hand_literal(emitter, s, p, item);
     if (item->kind == FC_LD_LIST)
-        return hand_list(h, s, p, item);
-    enum fc_err err = fc_ld_subject(h->ld, item, &note, &object);
+        return emit_list(emitter, s, p, item);
+    enum fc_err err = fc_ld_subject(emitter->ld, item, &cache_slot, &object);
     if (err == FC_OK)
-        err = fc_ld_say(h, s, p, &object);
-    return err == FC_OK ? hand_node(h, item) : err;
+        err = fc_ld_say(emitter, s, p, &object);
+    return err == FC_OK ? emit_node(emitter, item) : err;
 }
 
-enum fc_err fc_ld_hand_values(const struct fc_ld_handing *h, const struct fc_ld_part *s,
+enum fc_err fc_ld_hand_values(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, const struct fc_ld_items *values)
 {
     enum fc_err err = FC_OK;
     for (struct fc_ld_item *item = values->first; item && err == FC_OK; item = item->next)
-        err = hand_value(h, s, p, item);
+        err = emit_value(emitter, s, p, item);
     return err;
 }
 
-/* -- nodes ------------------------------------------------------------------------------------- */
-
-enum fc_err fc_ld_hand_nodes(const struct fc_ld_handing *h, const struct fc_ld_items *nodes)
+enum fc_err fc_ld_hand_nodes(const struct fc_ld_handing *emitter, const struct fc_ld_items *nodes)
 {
     enum fc_err err = FC_OK;
     for (struct fc_ld_item *item = nodes->first; item && err == FC_OK; item = item->next)
         if (item->kind == FC_LD_NODE)
-            err = hand_node(h, item);
+            err = emit_node(emitter, item);
     return err;
 }
 
-static enum fc_err hand_reverse(const struct fc_ld_handing *h, const struct fc_ld_part *subject,
+static enum fc_err emit_reverse(const struct fc_ld_handing *emitter,
+                                const struct fc_ld_part *subject,
                                 const struct fc_ld_property *property)
 {
     struct fc_ld_part p;
-    uint32_t note = 0, other_note;
+    uint32_t cache_slot = 0, other_slot;
     enum fc_err err = FC_OK;
-    fc_ld_resource(&p, property->iri, property->at, &note);
+    fc_ld_resource(&p, property->iri, property->at, &cache_slot);
     for (struct fc_ld_item *item = property->items.first; item && err == FC_OK; item = item->next) {
         struct fc_ld_part other = {0};
-        err = fc_ld_subject(h->ld, item, &other_note, &other);
+        err = fc_ld_subject(emitter->ld, item, &other_slot, &other);
         if (err == FC_OK)
-            err = fc_ld_say(h, &other, &p, subject);
+            err = fc_ld_say(emitter, &other, &p, subject);
         if (err == FC_OK)
-            err = hand_node(h, item);
+            err = emit_node(emitter, item);
     }
     return err;
 }
 
-enum fc_err fc_ld_hand_types(const struct fc_ld_handing *h, const struct fc_ld_part *subject,
+enum fc_err fc_ld_hand_types(const struct fc_ld_handing *emitter, const struct fc_ld_part *subject,
                              const struct fc_ld_item *node)
 {
-    struct fc_ld_part by, type;
+    struct fc_ld_part predicate, type;
     enum fc_err err = FC_OK;
-    fill(&by, FC_RDF_IRI, fc_span(FC_RDF_TYPE, sizeof FC_RDF_TYPE - 1), node->at, NULL);
-    for (const struct fc_ld_name *t = node->types; t && err == FC_OK; t = t->next) {
-        fc_ld_resource(&type, t->iri, t->at, NULL);
-        err = fc_ld_say(h, subject, &by, &type);
+    fill_part(&predicate, FC_RDF_IRI, fc_span(FC_RDF_TYPE, sizeof FC_RDF_TYPE - 1), node->at, NULL);
+    for (const struct fc_ld_name *name = node->types; name && err == FC_OK; name = name->next) {
+        fc_ld_resource(&type, name->iri, name->at, NULL);
+        err = fc_ld_say(emitter, subject, &predicate, &type);
     }
     return err;
 }
 
-static enum fc_err hand_node(const struct fc_ld_handing *h, struct fc_ld_item *node)
+static enum fc_err emit_node(const struct fc_ld_handing *emitter, struct fc_ld_item *node)
 {
-    struct fc_ld_part subject, by;
-    uint32_t note, by_note;
-    enum fc_err err = fc_ld_subject(h->ld, node, &note, &subject);
+    struct fc_ld_part subject, predicate;
+    uint32_t cache_slot, predicate_slot;
+    enum fc_err err = fc_ld_subject(emitter->ld, node, &cache_slot, &subject);
     if (err == FC_OK)
-        err = fc_ld_hand_types(h, &subject, node);
-    for (const struct fc_ld_property *p = node->properties.first; p && err == FC_OK; p = p->next) {
-        by_note = 0;
-        fc_ld_resource(&by, p->iri, p->at, &by_note);
-        err = fc_ld_hand_values(h, &subject, &by, &p->items);
+        err = fc_ld_hand_types(emitter, &subject, node);
+    for (const struct fc_ld_property *property = node->properties.first; property && err == FC_OK;
+         property = property->next) {
+        predicate_slot = 0;
+        fc_ld_resource(&predicate, property->iri, property->at, &predicate_slot);
+        err = fc_ld_hand_values(emitter, &subject, &predicate, &property->items);
     }
-    for (const struct fc_ld_property *p = node->reverse ? node->reverse->first : NULL;
-         p && err == FC_OK; p = p->next)
-        err = hand_reverse(h, &subject, p);
+    for (const struct fc_ld_property *property = node->reverse ? node->reverse->first : NULL;
+         property && err == FC_OK; property = property->next)
+        err = emit_reverse(emitter, &subject, property);
     if (err == FC_OK && node->included.first)
-        err = fc_ld_hand_nodes(h, &node->included);
+        err = fc_ld_hand_nodes(emitter, &node->included);
     if (err != FC_OK || !node->graph.first)
         return err;
-    struct fc_ld_handing inner = *h;
+
+    struct fc_ld_handing inner = *emitter;
     inner.graph = subject;
     return fc_ld_hand_nodes(&inner, &node->graph);
 }
 
-struct fc_ld_handing fc_ld_handing(struct fc_ld *ld, fc_ld_take take, void *ctx)
+struct fc_ld_handing fc_ld_handing(struct fc_ld *ld, fc_ld_take callback, void *ctx)
 {
-    return (struct fc_ld_handing){ld, take, ctx, named("", NULL)};
+    return (struct fc_ld_handing){ld, callback, ctx, iri_part("", NULL)};
 }
 
-enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items, fc_ld_take take,
+enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items, fc_ld_take callback,
                          void *ctx)
 {
-    const struct fc_ld_handing h = fc_ld_handing(ld, take, ctx);
-    return fc_ld_hand_nodes(&h, items);
+    const struct fc_ld_handing emitter = fc_ld_handing(ld, callback, ctx);
+    return fc_ld_hand_nodes(&emitter, items);
 }
 
 /* Checks the characters against RFC 3987; lenient readers accept more. */
@@ -286,8 +288,8 @@ bool fc_ld_well_formed(const struct fc_ld_statement *statement, bool generalized
 {
     for (size_t i = 0; i < FC_LD_TERMS; i++) {
         const struct fc_rdf_term *term = &statement->parts[i]->term;
-        bool none = i == FC_LD_GRAPH && term->text.len == 0;
-        if (term->kind == FC_RDF_IRI && !none && !is_iri(term->text))
+        bool is_default_graph = i == FC_LD_GRAPH && term->text.len == 0;
+        if (term->kind == FC_RDF_IRI && !is_default_graph && !is_iri(term->text))
             return false;
         if (term->kind == FC_RDF_LITERAL &&
             ((term->datatype.len && !fc_rdf_iri_ok(term->datatype)) ||

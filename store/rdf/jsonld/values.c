@@ -14,8 +14,8 @@ enum fc_err fc_ld_reference(struct fc_ld *ld, struct fc_ld_context *context,
                             struct fc_span *id)
 {
     struct fc_ld_iri iri = {0};
-    unsigned how = term->type.keyword == FC_LD_AT_VOCAB ? FC_LD_AS_WORD : 0;
-    enum fc_err err = fc_ld_expand_id(ld, context, value->text, value->at, how, &iri);
+    unsigned flags = term->type.keyword == FC_LD_AT_VOCAB ? FC_LD_AS_WORD : 0;
+    enum fc_err err = fc_ld_expand_id(ld, context, value->text, value->at, flags, &iri);
     *id = iri.text;
     return err;
 }
@@ -24,7 +24,7 @@ void fc_ld_literal_value(const struct fc_ld_context *context, const struct fc_ld
                          const struct fc_json_view *value, struct fc_ld_item *item)
 {
     static const struct fc_ld_term plain = {0};
-    bool says = value->kind == FC_JSON_TEXT && !(term && term->type.text.data);
+    bool is_untyped_string = value->kind == FC_JSON_TEXT && !(term && term->type.text.data);
     if (!term)
         term = &plain;
     item->kind = FC_LD_VALUE;
@@ -33,7 +33,7 @@ void fc_ld_literal_value(const struct fc_ld_context *context, const struct fc_ld
     item->type = term->type.text;
     item->language = term->has_language ? term->language : context->language;
     item->direction = term->has_direction ? term->direction : context->direction;
-    if (!says) {
+    if (!is_untyped_string) {
         item->language = fc_span(NULL, 0);
         item->direction = FC_LD_UNSAID;
     }
@@ -56,13 +56,13 @@ enum fc_err fc_ld_value(struct fc_ld *ld, struct fc_ld_context *context,
     return fc_ld_reference(ld, context, term, value, &item->id);
 }
 
-/* -- language maps ----------------------------------------------------------------------------- */
-
-/* Real documents also put a value object there: {"@value": "T", "@language": "en"}. */
+/* Real documents also put a value object there: {"@value": "T", "@language": "en"}. Lenient mode
+ * (`options.odd` is set) recognises it by its keywords. */
 bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map)
 {
-    for (const struct fc_json_view *m = map->first; m && ld->options.odd; m = m->next) {
-        enum fc_ld_keyword keyword = fc_ld_keyword(m->name);
+    for (const struct fc_json_view *member = map->first; member && ld->options.odd;
+         member = member->next) {
+        enum fc_ld_keyword keyword = fc_ld_keyword(member->name);
         if (keyword && keyword != FC_LD_AT_NONE)
             return false;
     }
@@ -74,32 +74,33 @@ enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
                                struct fc_ld_items *items)
 {
     enum fc_err err = FC_OK;
-    for (const struct fc_json_view *m = map->first; m && err == FC_OK; m = m->next) {
-        struct fc_json_view one;
-        struct fc_ld_word *word;
-        err = fc_ld_expand_key(ld, context, m->name, m->hash, &word);
-        for (const struct fc_json_view *v = fc_ld_listed(m, &one); v && err == FC_OK; v = v->next) {
-            if (v->kind == FC_JSON_NULL)
+    for (const struct fc_json_view *member = map->first; member && err == FC_OK;
+         member = member->next) {
+        struct fc_json_view single;
+        struct fc_ld_word *symbol;
+        err = fc_ld_expand_key(ld, context, member->name, member->hash, &symbol);
+        for (const struct fc_json_view *value = fc_ld_listed(member, &single);
+             value && err == FC_OK; value = value->next) {
+            if (value->kind == FC_JSON_NULL)
                 continue;
-            if (v->kind != FC_JSON_TEXT) {
-                err = fc_ld_odd(ld, FC_LD_LANGUAGE_MAP_VALUE, m->name, v->at,
+            if (value->kind != FC_JSON_TEXT) {
+                err = fc_ld_odd(ld, FC_LD_LANGUAGE_MAP_VALUE, member->name, value->at,
                                 "a value in a language map is not a string: ignored");
                 continue;
             }
-            struct fc_ld_item *item = fc_ld_item(ld, FC_LD_VALUE, v->at);
+
+            struct fc_ld_item *item = fc_ld_item(ld, FC_LD_VALUE, value->at);
             if (!item)
                 return fc_ld_no_memory(ld);
-            item->value = v == &one ? m : v;
-            if (word->iri.keyword != FC_LD_AT_NONE)
-                item->language = m->name;
+            item->value = value == &single ? member : value; /* `single` is only a local copy */
+            if (symbol->iri.keyword != FC_LD_AT_NONE)
+                item->language = member->name;
             item->direction = term && term->has_direction ? term->direction : context->direction;
             fc_ld_append(items, item);
         }
     }
     return err;
 }
-
-/* -- keys of maps ------------------------------------------------------------------------------ */
 
 static enum fc_err wrap_in_graph(struct fc_ld *ld, struct fc_ld_item **item)
 {
@@ -113,12 +114,12 @@ static enum fc_err wrap_in_graph(struct fc_ld *ld, struct fc_ld_item **item)
     return FC_OK;
 }
 
-/* The key as a value of the property that @index names. */
-static enum fc_err take_property(struct fc_ld *ld, struct fc_ld_context *context,
-                                 struct fc_span index, const struct fc_json_view *key,
-                                 struct fc_ld_item *item)
+/* Adds the key as the first value of the property that the term's @index names. */
+static enum fc_err add_key_as_property(struct fc_ld *ld, struct fc_ld_context *context,
+                                       struct fc_span index, const struct fc_json_view *key,
+                                       struct fc_ld_item *item)
 {
-    struct fc_ld_word *word;
+    struct fc_ld_word *symbol;
     struct fc_ld_property *property;
     struct fc_ld_item *value;
     struct fc_json_view *text = fc_ld_new(ld, sizeof *text);
@@ -128,14 +129,16 @@ static enum fc_err take_property(struct fc_ld *ld, struct fc_ld_context *context
     if (item->kind != FC_LD_NODE)
         return fc_ld_odd(ld, FC_LD_VALUE_OBJECT, key->name, key->at,
                          "not a node, so the map key cannot apply to it: ignored");
-    enum fc_err err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &word);
+
+    enum fc_err err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &symbol);
     if (err == FC_OK)
-        err = fc_ld_value(ld, context, word->term, text, &value);
+        err = fc_ld_value(ld, context, symbol->term, text, &value);
     if (err == FC_OK)
-        err = fc_ld_property(ld, &item->properties, word->iri.text, word->iri_hash, key->at,
+        err = fc_ld_property(ld, &item->properties, symbol->iri.text, symbol->iri_hash, key->at,
                              &property);
     if (err != FC_OK)
         return err;
+
     value->next = property->items.first;
     property->items.first = value;
     if (!property->items.last)
@@ -143,8 +146,8 @@ static enum fc_err take_property(struct fc_ld *ld, struct fc_ld_context *context
     return FC_OK;
 }
 
-static enum fc_err take_type(struct fc_ld *ld, struct fc_ld_context *context,
-                             const struct fc_json_view *key, struct fc_ld_item *item)
+static enum fc_err add_key_as_type(struct fc_ld *ld, struct fc_ld_context *context,
+                                   const struct fc_json_view *key, struct fc_ld_item *item)
 {
     struct fc_ld_iri iri;
     struct fc_ld_name *type = fc_ld_new(ld, sizeof *type);
@@ -159,24 +162,26 @@ static enum fc_err take_type(struct fc_ld *ld, struct fc_ld_context *context,
 
 enum fc_err fc_ld_take_key(struct fc_ld *ld, struct fc_ld_context *context,
                            const struct fc_ld_term *term, const struct fc_json_view *key,
-                           struct fc_ld_item **at)
+                           struct fc_ld_item **item_inout)
 {
-    struct fc_ld_word *word;
+    struct fc_ld_word *symbol;
     struct fc_ld_iri iri;
-    enum fc_err err = fc_ld_expand_key(ld, context, key->name, key->hash, &word);
-    if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_GRAPH)) && !fc_ld_is_graph(*at))
-        err = wrap_in_graph(ld, at);
-    struct fc_ld_item *item = *at;
-    if (err != FC_OK || word->iri.keyword == FC_LD_AT_NONE)
+    enum fc_err err = fc_ld_expand_key(ld, context, key->name, key->hash, &symbol);
+    if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_GRAPH)) &&
+        !fc_ld_is_graph(*item_inout))
+        err = wrap_in_graph(ld, item_inout);
+    struct fc_ld_item *item = *item_inout;
+    if (err != FC_OK || symbol->iri.keyword == FC_LD_AT_NONE)
         return err;
+
     if ((term->container & FC_LD_BIT(FC_LD_AT_INDEX)) && term->index.data)
-        return take_property(ld, context, term->index, key, item);
+        return add_key_as_property(ld, context, term->index, key, item);
     if (term->container & FC_LD_BIT(FC_LD_AT_INDEX)) {
         item->index = item->index.data ? item->index : key->name;
     } else if (item->kind != FC_LD_NODE) {
         return FC_OK;
     } else if (term->container & FC_LD_BIT(FC_LD_AT_TYPE)) {
-        return take_type(ld, context, key, item);
+        return add_key_as_type(ld, context, key, item);
     } else if (!item->has_id) {
         err = fc_ld_expand_id(ld, context, key->name, key->at, 0, &iri);
         item->id = iri.text;

@@ -24,64 +24,68 @@ bool fc_rdf_is_lines(struct fc_span text)
 }
 
 /* Reports and blanks lines that are not valid UTF-8 or contain a zero byte. */
-static void empty_lines(const struct fc_rdf_stream *stream, uint8_t *text, size_t len)
+static void blank_invalid_lines(const struct fc_rdf_stream *stream, uint8_t *text, size_t len)
 {
     unsigned line = stream->odds->lines_before;
-    size_t to, ascii;
+    size_t to, ascii_end;
     if (fc_utf8_valid(fc_span(text, len)) && !memchr(text, 0, len))
         return;
+
     for (size_t from = 0; from < len; from = to + 1) {
         const uint8_t *end = memchr(text + from, '\n', len - from);
         to = end ? (size_t)(end - text) : len;
         line++;
         if (fc_utf8_valid(fc_span(text + from, to - from)) && !memchr(text + from, 0, to - from))
             continue;
-        for (ascii = from; text[ascii] > 0 && text[ascii] < 0x80;)
-            ascii++;
-        struct fc_rdf_diagnostic *odd = fc_rdf_diagnostics_add(
-            stream->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(text + from, ascii - from),
+        for (ascii_end = from; text[ascii_end] > 0 && text[ascii_end] < 0x80;)
+            ascii_end++;
+        struct fc_rdf_diagnostic *diagnostic = fc_rdf_diagnostics_add(
+            stream->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(text + from, ascii_end - from),
             fc_span_str("is followed by invalid UTF-8: skipped"));
-        if (odd)
-            odd->line = line;
+        if (diagnostic)
+            diagnostic->line = line;
         memset(text + from, ' ', to - from);
     }
 }
 
-static enum fc_err take_piece(const struct fc_rdf_stream *stream, struct fc_span piece,
-                              struct fc_error *fault)
+static enum fc_err parse_chunk(const struct fc_rdf_stream *stream, struct fc_span chunk,
+                               struct fc_error *fault)
 {
     struct fc_rdf *rdf;
     const struct fc_rdf_from from = {.base = stream->base};
     enum fc_err err = fc_rdf_create(&rdf);
     if (err == FC_OK)
         err = (stream->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
-            rdf, stream->syntax, piece, &from, stream->odds, fault);
+            rdf, stream->syntax, chunk, &from, stream->odds, fault);
     if (err == FC_OK)
         err = stream->take(stream->ctx, rdf);
     else if (fault->line > 0)
         fault->line += stream->odds->lines_before;
-    for (size_t i = 0; i < piece.len; i++)
-        stream->odds->lines_before += piece.data[i] == '\n';
+
+    for (size_t i = 0; i < chunk.len; i++)
+        stream->odds->lines_before += chunk.data[i] == '\n';
     fc_rdf_destroy(rdf);
     return err;
 }
 
-/* Fills the buffer to the chunk size, or until it holds a whole line. */
-static enum fc_err fill(const struct fc_rdf_stream *stream, struct fc_buf *text, size_t *whole)
+/* Reads one chunk, or more until the buffer holds a whole line. `*complete_len` is the length up to
+ * the last line break. Returns FC_E_BOUND if the line is too long. */
+static enum fc_err fill_buffer(const struct fc_rdf_stream *stream, struct fc_buf *text,
+                               size_t *complete_len)
 {
-    const uint8_t *last = NULL;
-    while (!feof(stream->in) && !last && text->len <= LINE_BYTES_MAX) {
+    const uint8_t *last_newline = NULL;
+    while (!feof(stream->in) && !last_newline && text->len <= LINE_BYTES_MAX) {
         size_t before = text->len;
-        uint8_t *room = fc_buf_extend(text, FC_RDF_PIECE_BYTES);
-        if (!room)
+        uint8_t *space = fc_buf_extend(text, FC_RDF_PIECE_BYTES);
+        if (!space)
             return FC_E_NOMEM;
-        text->len = before + fread(room, 1, FC_RDF_PIECE_BYTES, stream->in);
+        text->len = before + fread(space, 1, FC_RDF_PIECE_BYTES, stream->in);
         if (ferror(stream->in))
             return FC_E_IO;
-        last = memrchr(text->data, '\n', text->len);
+        last_newline = memrchr(text->data, '\n', text->len);
     }
-    *whole = last ? (size_t)(last - text->data) + 1 : text->len;
-    return last || feof(stream->in) ? FC_OK : FC_E_BOUND;
+    *complete_len = last_newline ? (size_t)(last_newline - text->data) + 1 : text->len;
+    return last_newline || feof(stream->in) ? FC_OK : FC_E_BOUND;
 }
 
 enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf *text,
@@ -90,18 +94,18 @@ enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf
     enum fc_err err = FC_OK;
     stream->odds->lines_alone = true;
     while (err == FC_OK && (text->len > 0 || !feof(stream->in))) {
-        size_t whole = 0;
-        err = fill(stream, text, &whole);
+        size_t complete_len = 0;
+        err = fill_buffer(stream, text, &complete_len);
         if (feof(stream->in))
-            whole = text->len;
+            complete_len = text->len;
         if (err == FC_E_BOUND)
             fc_rdf_say(fault, stream->odds->lines_before + 1, 0, "line longer than 4 MiB");
-        if (err == FC_OK && whole > 0) {
-            empty_lines(stream, text->data, whole);
-            err = take_piece(stream, fc_span(text->data, whole), fault);
+        if (err == FC_OK && complete_len > 0) {
+            blank_invalid_lines(stream, text->data, complete_len);
+            err = parse_chunk(stream, fc_span(text->data, complete_len), fault);
         }
-        memmove(text->data, text->data + whole, text->len - whole);
-        text->len -= whole;
+        memmove(text->data, text->data + complete_len, text->len - complete_len);
+        text->len -= complete_len;
     }
     return err;
 }

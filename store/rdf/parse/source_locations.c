@@ -39,9 +39,9 @@ void fc_rdf_lines_mark(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, uin
     size_t count;
     if (!lines)
         return;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t i = lines->marked; i < count; i++)
-        fc_rdf_lines_add(lines, all[i], lines->row);
+        fc_rdf_lines_add(lines, triples[i], lines->row);
     lines->marked = count;
     lines->row = row;
     if (row > 0 && lines->source_count > 0)
@@ -58,7 +58,7 @@ static int compare_triples(const struct fc_rdf_triple *a, const struct fc_rdf_tr
 }
 
 /* By statement; then known lines first, in the order of recording. */
-static int by_statement(const void *a, const void *b, void *ctx)
+static int compare_items(const void *a, const void *b, void *ctx)
 {
     const struct fc_rdf_line *items = ctx;
     const size_t i = *(const size_t *)a, j = *(const size_t *)b;
@@ -73,7 +73,7 @@ static bool is_chosen(const uint8_t *subjects, fc_rdf_id s)
     return !subjects || ((subjects[s / 8] >> (s % 8)) & 1);
 }
 
-/* Finds the first item of each chosen subject. */
+/* Finds the earliest item of each chosen subject, preferring those whose line is known. */
 static void add_starts(struct fc_rdf_lines *lines)
 {
     for (size_t i = 0, end; i < lines->order_count; i = end) {
@@ -81,10 +81,11 @@ static void add_starts(struct fc_rdf_lines *lines)
         size_t first = lines->order[i];
         for (end = i; end < lines->order_count; end++) {
             const size_t at = lines->order[end];
-            const bool known = lines->items[at].line > 0, had = lines->items[first].line > 0;
+            const bool has_line = lines->items[at].line > 0,
+                       first_has_line = lines->items[first].line > 0;
             if (lines->items[at].triple.s != s)
                 break;
-            if (known > had || (known == had && at < first))
+            if (has_line > first_has_line || (has_line == first_has_line && at < first))
                 first = at;
         }
         lines->starts[lines->start_count++] = first;
@@ -96,16 +97,18 @@ enum fc_err fc_rdf_lines_select(struct fc_rdf_lines *lines, const uint8_t *subje
     size_t count = 0;
     for (size_t i = 0; i < lines->count; i++)
         count += is_chosen(subjects, lines->items[i].triple.s);
+
     fc_spill_free(lines->order, (2 * lines->order_count + 1) * sizeof *lines->order);
     lines->order = fc_spill_alloc((2 * count + 1) * sizeof *lines->order);
     lines->order_count = lines->start_count = 0;
     if (!lines->order)
         return FC_E_NOMEM;
     lines->starts = lines->order + count;
+
     for (size_t i = 0; i < lines->count; i++)
         if (is_chosen(subjects, lines->items[i].triple.s))
             lines->order[lines->order_count++] = i;
-    qsort_r(lines->order, count, sizeof *lines->order, by_statement, lines->items);
+    qsort_r(lines->order, count, sizeof *lines->order, compare_items, lines->items);
     add_starts(lines);
     return lines->failed ? FC_E_NOMEM : FC_OK;
 }
@@ -117,7 +120,8 @@ static size_t lower_bound(const struct fc_rdf_lines *lines, const size_t *list, 
     return fc_lower_bound(i, count, compare_triples(&lines->items[list[i]].triple, &triple) < 0);
 }
 
-/* SIZE_MAX: the subject lacks the property. */
+/* Returns the index of the statement's item or, without an object, of the property's last value.
+ * Returns SIZE_MAX if there is none. */
 static size_t find_value(const struct fc_rdf_lines *lines, struct fc_rdf_triple triple)
 {
     const size_t *order = lines->order, count = lines->order_count;
@@ -126,6 +130,8 @@ static size_t find_value(const struct fc_rdf_lines *lines, struct fc_rdf_triple 
         return order[at];
     if (triple.o != FC_RDF_NONE)
         return SIZE_MAX;
+
+    /* FC_RDF_NONE sorts last, so the property's values lie just before `at`. */
     for (; at > 0; at--) {
         const struct fc_rdf_line *item = &lines->items[order[at - 1]];
         if (item->triple.s != triple.s || item->triple.p != triple.p)
@@ -147,6 +153,7 @@ struct fc_rdf_location fc_rdf_lines_find(const struct fc_rdf_lines *lines,
             return (struct fc_rdf_location){0};
         item = lines->starts[at];
     }
+
     size_t after = fc_lower_bound(i, lines->source_count, lines->sources[i].first <= item);
     const struct fc_rdf_source *source = after > 0 ? &lines->sources[after - 1] : NULL;
     return (struct fc_rdf_location){source ? source->name : NULL, lines->items[item].line,

@@ -1,4 +1,5 @@
-/* What the files of store/rdf/parse share with each other only. */
+/* Internals of the RDF/XML parser, grouped by the file that implements them. xml.c runs expat and
+ * passes its events to the grammar. */
 #ifndef FC_STORE_RDF_PARSE_XML_INTERNAL_H
 #define FC_STORE_RDF_PARSE_XML_INTERNAL_H
 
@@ -11,59 +12,69 @@ struct fc_xml_binding {
     char *prefix, *iri; /* owned */
     unsigned depth;     /* of the element that declares it */
 };
-struct fc_xml_names { /* all zero is empty */
+/* The stack of namespace declarations in scope. A zeroed struct is an empty stack. */
+struct fc_xml_names {
     struct fc_xml_binding *bindings;
     size_t count, cap;
 };
 void fc_xml_names_finish(struct fc_xml_names *names);
-/* FC_E_BOUND: thousands are in force already; FC_E_NOMEM. */
+/* Adds a declaration, copying its strings. Returns FC_E_BOUND if 4,096 are in scope already, or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_names_declare(struct fc_xml_names *names, struct fc_span prefix,
                                              const char *iri, unsigned depth);
 /* Forgets what elements at this depth and below declared. */
 void fc_xml_names_leave(struct fc_xml_names *names, unsigned depth);
-/* NULL: not declared. */
+/* Returns the namespace of a prefix, or NULL if it is not declared. The result is valid while its
+ * declaration is in scope. */
 const char *fc_xml_names_find(const struct fc_xml_names *names, struct fc_span prefix);
-/* Splits "dct:title"; `prefix` is empty if there is none. */
+/* Returns the local part of a name such as "dct:title". `*prefix` is empty if there is none. */
 struct fc_span fc_xml_local(const char *name, struct fc_span *prefix);
 
 /* -- xml_attributes.c -------------------------------------------------------------------------- */
 
-struct fc_xml_attribute { /* a property attribute; borrowed from the input and from `names` */
+/* A property attribute. Its strings are borrowed from the input and the namespace stack. */
+struct fc_xml_attribute {
     const char *ns, *value;
     struct fc_span local;
 };
-struct fc_xml_attributes { /* of one element; NULL where absent */
+/* The attributes of one element. */
+struct fc_xml_attributes {
+    /* The values of RDF's syntax attributes, each NULL if absent. */
     const char *id, *about, *node_id, *resource, *datatype, *parse_type;
-    struct fc_xml_attribute *said; /* owned */
+    struct fc_xml_attribute *said; /* the property attributes; the caller frees the array */
     size_t count;
 };
-/* Classifies a NULL-terminated list of names and values into a zeroed struct; always free `said`.
- * Invalid attributes are reported. FC_E_FORMAT with the fault, FC_E_NOMEM. */
+/* Classifies a NULL-terminated list of alternating names and values into a zeroed struct, and
+ * reports invalid attributes. Free the array of properties even after a failure. Returns
+ * FC_E_FORMAT with details in the reader, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_attributes_sort(struct fc_rdf_reader *reader,
-                                               const struct fc_xml_names *names, const char **given,
+                                               const struct fc_xml_names *names, const char **pairs,
                                                struct fc_xml_attributes *attributes);
-/* Splits "dct:title" into namespace and local name; if there is no namespace, *ns is NULL and that
- * is reported. `element`: the default namespace applies. FC_E_FORMAT. */
+/* Resolves a name such as "dct:title" to a namespace and a local name. The default namespace
+ * applies only to elements. If there is no namespace, sets `*ns` to NULL and reports that, which in
+ * strict mode returns FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_xml_namespace(struct fc_rdf_reader *reader,
                                          const struct fc_xml_names *names, const char *name,
-                                         bool element, const char **ns, struct fc_span *local);
-/* Whether a name is rdf:`word`; whether it is a syntax term, neither class nor property. */
+                                         bool is_element, const char **ns, struct fc_span *local);
+/* Whether a name is rdf:`word`. */
 bool fc_xml_is_rdf(const char *ns, struct fc_span local, const char *word);
+/* Whether a name is a syntax term such as rdf:about, which can be neither a class nor a
+ * property. */
 bool fc_xml_is_grammar(const char *ns, struct fc_span local);
 /* Reports skipped input; in strict mode that is an error. */
 FC_MUST_USE enum fc_err fc_xml_odd(struct fc_rdf_reader *reader, const char *name,
-                                   const char *what);
+                                   const char *message);
 
 /* -- xml_grammar.c ----------------------------------------------------------------------------- */
 
 struct fc_xml_grammar;
-/* FC_E_NOMEM. */
+/* The grammar borrows `reader`. Returns FC_E_NOMEM on failure; destroy the grammar even then. */
 FC_MUST_USE enum fc_err fc_xml_grammar_create(struct fc_rdf_reader *reader,
                                               struct fc_xml_grammar **grammar);
 void fc_xml_grammar_destroy(struct fc_xml_grammar *grammar); /* NULL is fine */
 
-/* Each returns FC_OK or a fatal error: FC_E_FORMAT and FC_E_BOUND with the fault, FC_E_NOMEM.
- * `attributes`: alternating names and values, ending with NULL. */
+/* The handlers of XML events. Their errors are fatal: FC_E_FORMAT or FC_E_BOUND with details in the
+ * reader, or FC_E_NOMEM. `attributes` has alternating names and values, and ends with NULL. */
 FC_MUST_USE enum fc_err fc_xml_grammar_start(struct fc_xml_grammar *grammar, unsigned line,
                                              const char *name, const char **attributes);
 FC_MUST_USE enum fc_err fc_xml_grammar_end(struct fc_xml_grammar *grammar, const char *name);
@@ -74,17 +85,19 @@ void fc_xml_grammar_instruction(struct fc_xml_grammar *grammar, const char *targ
                                 const char *data);
 /* Whether no element is open. */
 bool fc_xml_grammar_is_outside(const struct fc_xml_grammar *grammar);
-/* Of the current position. */
+/* Returns the line of the element or text being processed. */
 unsigned fc_xml_grammar_line(const struct fc_xml_grammar *grammar);
 
 /* -- xml_literal.c ----------------------------------------------------------------------------- */
 
-struct fc_xml_literal { /* all zero is empty */
-    struct fc_buf text; /* at most one byte longer than the limit for a term */
-    struct fc_xml_names shown;
+/* An XML literal being serialised. Start with a zeroed struct. */
+struct fc_xml_literal {
+    struct fc_buf text;        /* at most one byte longer than the limit for a term */
+    struct fc_xml_names shown; /* the namespaces in scope in `text` */
 };
 void fc_xml_literal_finish(struct fc_xml_literal *literal);
-/* These take the arguments of expat's handlers; `depth` as in `names`. */
+/* These append one XML event each, and take the arguments of expat's handlers. `depth` is that of
+ * the element in the document. */
 FC_MUST_USE enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal,
                                              const struct fc_xml_names *names, const char *name,
                                              const char **attributes, unsigned depth);
