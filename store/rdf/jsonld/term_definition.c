@@ -4,6 +4,8 @@
 
 #include "store/rdf/jsonld/reader.h"
 
+enum { DEFINITION_STEPS = 8 }; /* what one definition takes from the work budget */
+
 /* The members of a definition, by keyword. */
 struct entries {
     const struct fc_json_view *by_keyword[FC_LD_KEYWORDS];
@@ -45,6 +47,11 @@ static bool looks_like_iri(struct fc_span name)
 {
     const uint8_t *colon = name.len > 2 ? memchr(name.data + 1, ':', name.len - 2) : NULL;
     return colon || memchr(name.data, '/', name.len);
+}
+
+static bool is_iri_or_blank(struct fc_span text)
+{
+    return text.data && (fc_ld_is_iri(text) || fc_ld_is_blank(text));
 }
 
 /* Defines `name` now, if it is still pending in the same local context. */
@@ -104,8 +111,9 @@ static enum fc_err set_type(struct definition *def)
     bool needs_1_1 = iri->keyword == FC_LD_AT_JSON || iri->keyword == FC_LD_AT_NONE;
     bool is_type_keyword =
         needs_1_1 || iri->keyword == FC_LD_AT_ID || iri->keyword == FC_LD_AT_VOCAB;
-    if ((is_type_keyword && !(needs_1_1 && def->ld->options.mode_1_0)) ||
-        (iri->text.data && fc_ld_is_iri(iri->text)))
+    if (is_type_keyword && !(needs_1_1 && def->ld->options.mode_1_0))
+        return FC_OK;
+    if (iri->text.data && fc_ld_is_iri(iri->text))
         return FC_OK;
     *iri = (struct fc_ld_iri){0};
     return ignore_entry(def, FC_LD_TYPE_MAPPING,
@@ -128,8 +136,7 @@ static enum fc_err set_reverse(struct definition *def)
 
     def->term->reverse = true;
     enum fc_err err = expand_iri(def, reverse->text, iri);
-    if (err == FC_OK &&
-        (!iri->text.data || !(fc_ld_is_iri(iri->text) || fc_ld_is_blank(iri->text))))
+    if (err == FC_OK && !is_iri_or_blank(iri->text))
         err = drop_term(def, FC_LD_IRI_MAPPING, "its @reverse is not an IRI");
     return err;
 }
@@ -169,17 +176,15 @@ static enum fc_err set_id(struct definition *def)
     enum fc_err err = expand_iri(def, id->text, iri);
     if (err != FC_OK)
         return err;
-    if (!iri->keyword &&
-        !(iri->text.data && (fc_ld_is_iri(iri->text) || fc_ld_is_blank(iri->text))))
+    if (!iri->keyword && !is_iri_or_blank(iri->text))
         return drop_term(def, FC_LD_IRI_MAPPING, "the term maps to a value that is not an IRI");
     if (iri->keyword == FC_LD_AT_CONTEXT)
         return drop_term(def, FC_LD_KEYWORD_ALIAS, "@context cannot be aliased");
 
     bool plain = !memchr(name.data, ':', name.len) && !memchr(name.data, '/', name.len);
-    def->term->prefix =
-        plain &&
-        (def->ld->options.mode_1_0 ||
-         (def->entries->simple && (ends_with_delimiter(iri->text) || fc_ld_is_blank(iri->text))));
+    bool implies_prefix =
+        def->entries->simple && (ends_with_delimiter(iri->text) || fc_ld_is_blank(iri->text));
+    def->term->prefix = plain && (def->ld->options.mode_1_0 || implies_prefix);
     def->term->namespace = plain && !def->term->prefix &&
                            !def->entries->by_keyword[FC_LD_AT_PREFIX] &&
                            ends_with_delimiter(iri->text);
@@ -265,8 +270,10 @@ static bool same_json(const struct fc_json_view *a, const struct fc_json_view *b
     if (a->kind != FC_JSON_ARRAY && a->kind != FC_JSON_OBJECT)
         return a->kind == FC_JSON_NULL || fc_span_eq(a->text, b->text);
     const struct fc_json_view *x = a->first, *y = b->first;
-    for (; x && y && fc_span_eq(x->name, y->name) && same_json(x, y); x = x->next)
+    while (x && y && fc_span_eq(x->name, y->name) && same_json(x, y)) {
+        x = x->next;
         y = y->next;
+    }
     return !x && !y;
 }
 
@@ -290,7 +297,9 @@ static bool same_term(const struct fc_ld_term *a, const struct fc_ld_term *b)
 static bool is_type_definition(const struct entries *entries, const struct fc_json_view *value)
 {
     const struct fc_json_view *container = entries->by_keyword[FC_LD_AT_CONTAINER];
-    uint32_t known = (container != NULL) + (entries->by_keyword[FC_LD_AT_PROTECTED] != NULL);
+    uint32_t known = container ? 1 : 0;
+    if (entries->by_keyword[FC_LD_AT_PROTECTED])
+        known++;
     return value->kind == FC_JSON_OBJECT && value->count > 0 && value->count == known &&
            (!container || fc_json_view_is(container, "@set"));
 }
@@ -320,8 +329,8 @@ static enum fc_err set_container(struct definition *def)
     if (def->term->reverse && (bits & ~reversible))
         return ignore_entry(def, FC_LD_REVERSE_PROPERTY,
                             "the @container of a reverse term must be @set or @index");
-    if ((bits & ~known) || !is_valid_container(bits) ||
-        (def->ld->options.mode_1_0 && ((bits & since_1_1) || container->kind != FC_JSON_TEXT)))
+    const bool needs_1_1 = (bits & since_1_1) || container->kind != FC_JSON_TEXT;
+    if ((bits & ~known) || !is_valid_container(bits) || (needs_1_1 && def->ld->options.mode_1_0))
         return ignore_entry(def, FC_LD_CONTAINER_MAPPING, "its @container is invalid");
     def->term->container = bits;
 
@@ -344,7 +353,9 @@ static enum fc_err set_index(struct definition *def)
     bool allowed = !def->ld->options.mode_1_0 &&
                    (def->term->container & FC_LD_BIT(FC_LD_AT_INDEX)) &&
                    index->kind == FC_JSON_TEXT;
-    enum fc_err err = allowed ? expand_iri(def, index->text, &iri) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (allowed)
+        err = expand_iri(def, index->text, &iri);
     if (err == FC_OK && (!iri.text.data || !fc_ld_is_iri(iri.text)))
         return ignore_entry(def, FC_LD_TERM_DEFINITION,
                             "its @index is not a property, or its @container lacks @index");
@@ -380,9 +391,9 @@ static enum fc_err set_nest(struct definition *def)
     const struct fc_json_view *nest = def->entries->by_keyword[FC_LD_AT_NEST];
     if (!nest)
         return FC_OK;
-    enum fc_ld_keyword keyword =
-        nest->kind == FC_JSON_TEXT ? fc_ld_keyword(nest->text) : FC_LD_AT_ID;
-    if (keyword && keyword != FC_LD_AT_NEST)
+    const bool is_string = nest->kind == FC_JSON_TEXT;
+    enum fc_ld_keyword keyword = is_string ? fc_ld_keyword(nest->text) : FC_LD_NO_KEYWORD;
+    if (!is_string || (keyword && keyword != FC_LD_AT_NEST))
         return ignore_entry(def, FC_LD_NEST_VALUE, "its @nest is not a term");
     def->term->nest = nest->text;
     return FC_OK;
@@ -400,9 +411,9 @@ static enum fc_err set_prefix(struct definition *def)
     if (prefix->kind != FC_JSON_BOOL)
         return ignore_entry(def, FC_LD_PREFIX_VALUE, "its @prefix must be true or false");
     def->term->prefix = prefix->truth;
-    return prefix->truth && def->term->iri.keyword
-               ? ignore_entry(def, FC_LD_TERM_DEFINITION, "a keyword alias cannot be a prefix")
-               : FC_OK;
+    if (prefix->truth && def->term->iri.keyword)
+        return ignore_entry(def, FC_LD_TERM_DEFINITION, "a keyword alias cannot be a prefix");
+    return FC_OK;
 }
 
 /* Reports entries that are not allowed, and otherwise sets whether the term is protected. */
@@ -463,9 +474,12 @@ static void install_term(struct fc_ld_context *context, struct fc_ld_word *symbo
                          const struct fc_ld_term *term, const struct fc_ld_term *previous)
 {
     symbol->term = term;
-    context->protected_count += term && term->protect;
-    context->protected_count -= previous && previous->protect;
-    context->scoped = context->scoped || (term && term->context);
+    if (term && term->protect)
+        context->protected_count++;
+    if (previous && previous->protect)
+        context->protected_count--;
+    if (term && term->context)
+        context->scoped = true;
     if (term && term->iri.keyword && symbol->name.len > context->aliases)
         context->aliases = symbol->name.len;
 }
@@ -486,16 +500,19 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
     read_entries(symbol->entry, &entries);
     if (!may_define(ld, symbol, &entries, &code)) {
         symbol->state = FC_LD_KNOWN;
-        return code ? fc_ld_odd(ld, code, symbol->name, symbol->entry->at,
-                                code == FC_LD_KEYWORD_REDEFINITION ? "keywords cannot be redefined"
-                                                                   : "not a valid term definition")
-                    : FC_OK;
+        if (code == FC_LD_NO_FAULT)
+            return FC_OK;
+        const char *message = code == FC_LD_KEYWORD_REDEFINITION ? "keywords cannot be redefined"
+                                                                 : "not a valid term definition";
+        return fc_ld_odd(ld, code, symbol->name, symbol->entry->at, message);
     }
 
     symbol->state = FC_LD_AT_WORK;
     symbol->term = NULL;
     def.term = fc_ld_new(ld, sizeof *def.term);
-    enum fc_err err = def.term ? fc_ld_spend(ld, 8) : fc_ld_no_memory(ld);
+    enum fc_err err = def.term ? FC_OK : fc_ld_no_memory(ld);
+    if (err == FC_OK)
+        err = fc_ld_spend(ld, DEFINITION_STEPS);
     if (err == FC_OK)
         err = build_term(&def);
     symbol->state = FC_LD_KNOWN;

@@ -44,8 +44,7 @@ static inline struct fc_ld_word *find_own(struct fc_ld *ld, const struct fc_ld_c
 {
     struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
     struct fc_ld_word *symbol = probe_for(context, name, &probe);
-    uint32_t skipped = fc_ld_table_skipped(&probe);
-    ld->steps -= skipped < ld->steps ? skipped : ld->steps;
+    fc_ld_spend_unchecked(ld, fc_ld_table_skipped(&probe));
     return symbol;
 }
 
@@ -56,9 +55,9 @@ static struct fc_ld_word *find_inherited(struct fc_ld *ld, const struct fc_ld_co
     struct fc_ld_word *symbol = NULL;
     /* Charge for the whole chain, whichever symbols earlier documents have cached. */
     if (ld->lossless && context)
-        ld->steps -= context->depth < ld->steps ? context->depth : ld->steps;
+        fc_ld_spend_unchecked(ld, context->depth);
     for (; context && !symbol; context = context->outer) {
-        ld->steps -= ld->steps > 0;
+        fc_ld_spend_unchecked(ld, 1);
         symbol = find_own(ld, context, name, hash);
     }
     return symbol;

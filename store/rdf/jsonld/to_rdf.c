@@ -55,9 +55,10 @@ static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *cac
     if (!label)
         return fc_ld_no_memory(ld);
     uint32_t number = ld->blanks++;
-    do
+    do {
         *--first = (uint8_t)('0' + number % 10);
-    while ((number /= 10) > 0);
+        number /= 10;
+    } while (number > 0);
     fill_part(out, FC_RDF_BLANK, fc_span(first, (size_t)(label + LABEL_BYTES - first)), at,
               cache_slot);
     return FC_OK;
@@ -110,7 +111,8 @@ static enum fc_err copy_lower_case(struct fc_ld *ld, struct fc_span text, struct
     if (!copy)
         return fc_ld_no_memory(ld);
     for (size_t i = 0; i < text.len; i++)
-        copy[i] = text.data[i] >= 'A' && text.data[i] <= 'Z' ? text.data[i] + 32 : text.data[i];
+        copy[i] =
+            text.data[i] >= 'A' && text.data[i] <= 'Z' ? text.data[i] - 'A' + 'a' : text.data[i];
     *out = fc_span(copy, text.len);
     return FC_OK;
 }
@@ -277,7 +279,8 @@ static bool is_iri(struct fc_span text)
 {
     unsigned fragments = 0;
     for (size_t i = 0; i < text.len; i++) {
-        fragments += text.data[i] == '#';
+        if (text.data[i] == '#')
+            fragments++;
         if (text.data[i] <= ' ' || strchr("<>\"{}|\\^`", text.data[i]))
             return false;
     }
@@ -291,9 +294,11 @@ bool fc_ld_well_formed(const struct fc_ld_statement *statement, bool generalized
         bool is_default_graph = i == FC_LD_GRAPH && term->text.len == 0;
         if (term->kind == FC_RDF_IRI && !is_default_graph && !is_iri(term->text))
             return false;
-        if (term->kind == FC_RDF_LITERAL &&
-            ((term->datatype.len && !fc_rdf_iri_ok(term->datatype)) ||
-             (term->language.len && !fc_rdf_language_ok(term->language))))
+        if (term->kind != FC_RDF_LITERAL)
+            continue;
+        if (term->datatype.len > 0 && !fc_rdf_iri_ok(term->datatype))
+            return false;
+        if (term->language.len > 0 && !fc_rdf_language_ok(term->language))
             return false;
     }
     return generalized || statement->parts[FC_LD_PREDICATE]->term.kind == FC_RDF_IRI;

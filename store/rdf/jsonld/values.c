@@ -151,8 +151,9 @@ static enum fc_err add_key_as_type(struct fc_ld *ld, struct fc_ld_context *conte
 {
     struct fc_ld_iri iri;
     struct fc_ld_name *type = fc_ld_new(ld, sizeof *type);
-    enum fc_err err = type ? fc_ld_expand_id(ld, context, key->name, key->at, FC_LD_AS_WORD, &iri)
-                           : fc_ld_no_memory(ld);
+    if (!type)
+        return fc_ld_no_memory(ld);
+    enum fc_err err = fc_ld_expand_id(ld, context, key->name, key->at, FC_LD_AS_WORD, &iri);
     if (err != FC_OK)
         return err;
     *type = (struct fc_ld_name){item->types, iri.text, key->at};

@@ -37,7 +37,9 @@ static void blank_invalid_lines(const struct fc_rdf_stream *stream, uint8_t *tex
         line++;
         if (fc_utf8_valid(fc_span(text + from, to - from)) && !memchr(text + from, 0, to - from))
             continue;
-        for (ascii_end = from; text[ascii_end] > 0 && text[ascii_end] < 0x80;)
+
+        ascii_end = from;
+        while (text[ascii_end] > 0 && text[ascii_end] < 0x80)
             ascii_end++;
         struct fc_rdf_diagnostic *diagnostic = fc_rdf_diagnostics_add(
             stream->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(text + from, ascii_end - from),
@@ -54,9 +56,10 @@ static enum fc_err parse_chunk(const struct fc_rdf_stream *stream, struct fc_spa
     struct fc_rdf *rdf;
     const struct fc_rdf_from from = {.base = stream->base};
     enum fc_err err = fc_rdf_create(&rdf);
-    if (err == FC_OK)
-        err = (stream->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
-            rdf, stream->syntax, chunk, &from, stream->odds, fault);
+    if (err == FC_OK && stream->strict)
+        err = fc_rdf_read_strictly(rdf, stream->syntax, chunk, &from, stream->odds, fault);
+    else if (err == FC_OK)
+        err = fc_rdf_read_from(rdf, stream->syntax, chunk, &from, stream->odds, fault);
     if (err == FC_OK)
         err = stream->take(stream->ctx, rdf);
     else if (fault->line > 0)

@@ -85,7 +85,7 @@ static void add_starts(struct fc_rdf_lines *lines)
                        first_has_line = lines->items[first].line > 0;
             if (lines->items[at].triple.s != s)
                 break;
-            if (has_line > first_has_line || (has_line == first_has_line && at < first))
+            if ((has_line && !first_has_line) || (has_line == first_has_line && at < first))
                 first = at;
         }
         lines->starts[lines->start_count++] = first;
