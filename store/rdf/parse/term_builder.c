@@ -1,3 +1,4 @@
+/* `reader->odds` is the diagnostics list, so a test of it is a test for lenient mode. */
 #include "store/rdf/parse/term_builder.h"
 
 #include <stdlib.h>
@@ -11,29 +12,30 @@
 
 /* Label prefix of blank nodes that replace a node whose IRI is unknown; labels in a document never
  * have it. */
-#define NAMELESS "?"
+#define UNRESOLVED_PREFIX "?"
 
 enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnostic_kind kind,
-                              struct fc_span text, struct fc_span instead)
+                              struct fc_span text, struct fc_span detail)
 {
     if (reader->odds) {
-        struct fc_rdf_diagnostic *odd = fc_rdf_diagnostics_add(reader->odds, kind, text, instead);
-        if (odd)
-            odd->line = reader->odds->lines_before + reader->line_of(reader->ctx, text);
+        struct fc_rdf_diagnostic *diagnostic =
+            fc_rdf_diagnostics_add(reader->odds, kind, text, detail);
+        if (diagnostic)
+            diagnostic->line = reader->odds->lines_before + reader->line_of(reader->ctx, text);
         return FC_OK;
     }
-    char said[200];
-    fc_rdf_diagnostic_say(kind, text, instead, said, sizeof said);
-    fc_rdf_say(reader->fault, reader->line_of(reader->ctx, text), 0, "%s", said);
+    char message[200];
+    fc_rdf_diagnostic_say(kind, text, detail, message, sizeof message);
+    fc_rdf_say(reader->fault, reader->line_of(reader->ctx, text), 0, "%s", message);
     return FC_E_FORMAT;
 }
 
-static struct fc_span none(void)
+static struct fc_span empty_span(void)
 {
     return fc_span("", 0);
 }
 
-static void say_limit(struct fc_rdf_reader *reader, const struct fc_rdf_term *term)
+static void report_limit(struct fc_rdf_reader *reader, const struct fc_rdf_term *term)
 {
     unsigned line = reader->line_of(reader->ctx, term->text);
     if (term->text.len > FC_RDF_TERM_BYTES_MAX || term->datatype.len > FC_RDF_TERM_BYTES_MAX ||
@@ -52,14 +54,12 @@ static enum fc_err intern(struct fc_rdf_reader *reader, const struct fc_rdf_term
 {
     enum fc_err err = fc_rdf_intern(reader->rdf, term, id);
     if (err == FC_E_BOUND)
-        say_limit(reader, term);
+        report_limit(reader, term);
     return err;
 }
 
-/* IRIs. */
-
 /* Fast path: whether an absolute IRI needs no repair, as most do not. */
-static bool is_plain(struct fc_span text)
+static bool is_plain_iri(struct fc_span text)
 {
     const uint8_t *colon = text.len ? memchr(text.data, ':', text.len) : NULL;
     size_t at = colon ? (size_t)(colon - text.data) + 1 : 0;
@@ -71,7 +71,7 @@ static bool is_plain(struct fc_span text)
 
 /* A prefixed name such as "dct:title" where an IRI is expected. No registered scheme has the name
  * of a well-known prefix, so it is expanded. */
-static enum fc_err spell_out(struct fc_rdf_reader *reader, struct fc_buf *iri)
+static enum fc_err expand_known_prefix(struct fc_rdf_reader *reader, struct fc_buf *iri)
 {
     struct fc_span text = fc_buf_span(iri);
     const uint8_t *colon = memchr(text.data, ':', text.len);
@@ -81,6 +81,7 @@ static enum fc_err spell_out(struct fc_rdf_reader *reader, struct fc_buf *iri)
     struct fc_buf full = {0};
     if (!reader->odds || !ns || (local.len >= 2 && memcmp(local.data, "//", 2) == 0))
         return FC_OK;
+
     fc_buf_append(&full, ns, strlen(ns));
     fc_buf_append(&full, local.data, local.len);
     enum fc_err err = fc_buf_check(&full);
@@ -93,40 +94,41 @@ static enum fc_err spell_out(struct fc_rdf_reader *reader, struct fc_buf *iri)
 
 enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, struct fc_buf *iri)
 {
-    struct fc_buf mended = {0};
+    struct fc_buf repaired = {0};
     if (reader->odds && fc_iri_typed(text, iri)) {
         enum fc_err typed = fc_buf_check(iri);
         return typed == FC_OK
                    ? fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NAME, text, fc_buf_span(iri))
                    : typed;
     }
+
     if (reader->odds)
-        fc_iri_mend(text, &mended);
+        fc_iri_mend(text, &repaired);
     else
-        fc_buf_append(&mended, text.data, text.len);
-    enum fc_err err = fc_buf_check(&mended);
-    struct fc_span is = fc_buf_span(&mended);
-    if (err == FC_OK && (fc_iri_is_absolute(is) || reader->base.len > 0))
-        fc_iri_resolve(reader->base, is, iri);
-    if (err == FC_OK && iri->len > 0 && !fc_span_eq(is, text))
+        fc_buf_append(&repaired, text.data, text.len);
+    enum fc_err err = fc_buf_check(&repaired);
+    struct fc_span reference = fc_buf_span(&repaired);
+    if (err == FC_OK && (fc_iri_is_absolute(reference) || reader->base.len > 0))
+        fc_iri_resolve(reader->base, reference, iri);
+    if (err == FC_OK && iri->len > 0 && !fc_span_eq(reference, text))
         err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_IRI, text, fc_buf_span(iri));
-    fc_buf_finish(&mended);
+    fc_buf_finish(&repaired);
     if (err == FC_OK && iri->len > 0)
-        err = spell_out(reader, iri);
+        err = expand_known_prefix(reader, iri);
     return err == FC_OK ? fc_buf_check(iri) : err;
 }
 
 bool fc_rdf_take_plain(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
 {
     const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = iri};
-    if (fc_rdf_recall(reader->rdf, iri, id)) /* it is valid, then */
+    if (fc_rdf_recall(reader->rdf, iri, id)) /* a recently interned IRI is known to be valid */
         return true;
-    return is_plain(iri) && fc_rdf_intern(reader->rdf, &term, id) == FC_OK;
+    return is_plain_iri(iri) && fc_rdf_intern(reader->rdf, &term, id) == FC_OK;
 }
 
-/* *relative: it is relative and there is no base. */
-static enum fc_err take_iri(struct fc_rdf_reader *reader, struct fc_span text, fc_rdf_id *id,
-                            bool *relative)
+/* Sets `*relative`, and interns nothing, if the IRI is relative and there is no base. */
+static enum fc_err intern_iri(struct fc_rdf_reader *reader, struct fc_span text, fc_rdf_id *id,
+                              bool *relative)
 {
     struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = text};
     struct fc_buf iri = {0};
@@ -134,13 +136,14 @@ static enum fc_err take_iri(struct fc_rdf_reader *reader, struct fc_span text, f
     if (fc_rdf_take_plain(reader, text, id))
         return FC_OK;
     *id = FC_RDF_NONE;
-    if (is_plain(text)) /* then something is wrong */
+    if (is_plain_iri(text)) /* the fast path failed to intern it: repeat that to get the error */
         return intern(reader, &term, id);
+
     enum fc_err err = fc_rdf_make_iri(reader, text, &iri);
     term.text = fc_buf_span(&iri);
     if (err == FC_OK && iri.len == 0) {
         *relative = true;
-        err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_RELATIVE, text, none());
+        err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_RELATIVE, text, empty_span());
     } else if (err == FC_OK) {
         err = intern(reader, &term, id);
         if (err == FC_E_FORMAT)
@@ -154,7 +157,7 @@ static enum fc_err take_iri(struct fc_rdf_reader *reader, struct fc_span text, f
 enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
 {
     bool relative;
-    enum fc_err err = take_iri(reader, iri, id, &relative);
+    enum fc_err err = intern_iri(reader, iri, id, &relative);
     return err == FC_OK && relative ? fc_rdf_take_nameless(reader, iri, id) : err;
 }
 
@@ -164,7 +167,7 @@ static bool is_word(struct fc_span text)
     return text.len > 0 && fc_span_is_made_of(text, FC_ASCII_ALNUM "-_+");
 }
 
-static bool wants_type(const struct fc_rdf_reader *reader, fc_rdf_id property)
+static bool expects_file_type(const struct fc_rdf_reader *reader, fc_rdf_id property)
 {
     static const char *const names[] = {FC_DCT "format", FC_DCAT "mediaType",
                                         FC_DCAT "compressFormat", FC_DCAT "packageFormat", NULL};
@@ -178,24 +181,22 @@ enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property,
     if (fc_rdf_take_plain(reader, iri, id))
         return FC_OK;
     *id = FC_RDF_NONE;
-    if (!reader->odds || !is_word(iri) || !wants_type(reader, property))
+    if (!reader->odds || !is_word(iri) || !expects_file_type(reader, property))
         return fc_rdf_take_node(reader, iri, id);
-    enum fc_err err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_WORD, iri, none());
-    return err == FC_OK ? fc_rdf_take_literal(reader, iri, none(), none(), id) : err;
+    enum fc_err err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_WORD, iri, empty_span());
+    return err == FC_OK ? fc_rdf_take_literal(reader, iri, empty_span(), empty_span(), id) : err;
 }
 
 enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
 {
     bool relative;
-    return take_iri(reader, iri, id, &relative);
+    return intern_iri(reader, iri, id, &relative);
 }
-
-/* Other terms. */
 
 enum fc_err fc_rdf_take_nameless(struct fc_rdf_reader *reader, struct fc_span label, fc_rdf_id *id)
 {
     struct fc_buf marked = {0};
-    fc_buf_append(&marked, NAMELESS, strlen(NAMELESS));
+    fc_buf_append(&marked, UNRESOLVED_PREFIX, strlen(UNRESOLVED_PREFIX));
     fc_buf_append(&marked, label.data, label.len);
     enum fc_err err = fc_buf_check(&marked);
     if (err == FC_OK)
@@ -231,8 +232,8 @@ enum fc_err fc_rdf_take_unlabelled(struct fc_rdf_reader *reader, fc_rdf_id *id)
 }
 
 /* Repairs a language tag; the most common mistake is "de_DE". */
-static enum fc_err mend_language(struct fc_rdf_reader *reader, struct fc_span given,
-                                 struct fc_buf *language)
+static enum fc_err repair_language(struct fc_rdf_reader *reader, struct fc_span given,
+                                   struct fc_buf *language)
 {
     for (size_t i = 0; i < given.len; i++)
         fc_buf_append(language, given.data[i] == '_' ? "-" : (const char *)&given.data[i], 1);
@@ -243,20 +244,20 @@ static enum fc_err mend_language(struct fc_rdf_reader *reader, struct fc_span gi
         return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_LANGUAGE, given,
                                  fc_span_str("the literal is kept without it"));
     }
-    char instead[96];
-    fc_rdf_format(instead, sizeof instead, "read as \"%.*s\"", (int)language->len,
+    char detail[96];
+    fc_rdf_format(detail, sizeof detail, "read as \"%.*s\"", (int)language->len,
                   (const char *)language->data);
-    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_LANGUAGE, given, fc_span_str(instead));
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_LANGUAGE, given, fc_span_str(detail));
 }
 
-static enum fc_err mend_datatype(struct fc_rdf_reader *reader, struct fc_span given,
-                                 struct fc_buf *datatype)
+static enum fc_err repair_datatype(struct fc_rdf_reader *reader, struct fc_span given,
+                                   struct fc_buf *datatype)
 {
     enum fc_err err = fc_rdf_make_iri(reader, given, datatype);
     if (err != FC_OK || (datatype->len > 0 && fc_rdf_iri_ok(fc_buf_span(datatype))))
         return err;
     fc_buf_clear(datatype);
-    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATATYPE, given, none());
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATATYPE, given, empty_span());
 }
 
 /* An invalid date is kept as it is: any repair would be a guess. Searches read all of
@@ -278,30 +279,32 @@ enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span tex
                                 struct fc_span datatype, struct fc_span language, fc_rdf_id *id)
 {
     struct fc_rdf_term term = {FC_RDF_LITERAL, text, datatype, language};
-    struct fc_buf extra = {0};
+    struct fc_buf repaired = {0};
     enum fc_err err = FC_OK;
     *id = FC_RDF_NONE;
     if (text.len > FC_RDF_TERM_BYTES_MAX && reader->odds)
         return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_TEXT, text,
                                  fc_span_str("is longer than 1 MiB: skipped"));
+
     if (language.len > 0 && !fc_rdf_language_ok(language)) {
-        err = mend_language(reader, language, &extra);
-        term.language = fc_buf_span(&extra);
-    } else if (language.len == 0 && datatype.len > 0 && !is_plain(datatype)) {
-        err = mend_datatype(reader, datatype, &extra);
-        term.datatype = fc_buf_span(&extra);
+        err = repair_language(reader, language, &repaired);
+        term.language = fc_buf_span(&repaired);
+    } else if (language.len == 0 && datatype.len > 0 && !is_plain_iri(datatype)) {
+        err = repair_datatype(reader, datatype, &repaired);
+        term.datatype = fc_buf_span(&repaired);
     }
     if (err == FC_OK && reader->odds && term.datatype.len > 0)
         err = check_date(reader, &term);
+
     if (err == FC_OK)
         err = intern(reader, &term, id);
     if (err == FC_E_FORMAT && !reader->fault->text[0]) {
-        bool zero = text.len > 0 && memchr(text.data, 0, text.len);
+        bool has_nul = text.len > 0 && memchr(text.data, 0, text.len);
         err = fc_rdf_diagnostic(
             reader, FC_RDF_DIAGNOSTIC_TEXT, text,
-            fc_span_str(zero ? "contains a zero byte: skipped" : "is not valid text: skipped"));
+            fc_span_str(has_nul ? "contains a zero byte: skipped" : "is not valid text: skipped"));
     }
-    fc_buf_finish(&extra);
+    fc_buf_finish(&repaired);
     return err;
 }
 
@@ -312,7 +315,7 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
     enum fc_err err = fc_rdf_add_in(reader->rdf, reader->graph, s, p, o);
     if (reader->lines && err == FC_OK)
         fc_rdf_lines_add(reader->lines, (struct fc_rdf_triple){s, p, o},
-                         reader->line ? reader->line : reader->line_of(reader->ctx, none()));
+                         reader->line ? reader->line : reader->line_of(reader->ctx, empty_span()));
     if (err != FC_E_FORMAT)
         return err;
     return fc_rdf_diagnostic(
@@ -320,41 +323,42 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
         fc_span_str("a statement has a literal where a node is required: skipped"));
 }
 
-/* Finishing. */
-
-struct dangling {
+struct subject_set {
     const struct fc_rdf *rdf;
     uint8_t *subjects; /* a bit for each term */
 };
-static bool leads_somewhere(void *ctx, const struct fc_rdf_triple *triple)
+
+/* A statement is dangling if its object is an unresolved node that is never a subject. */
+static bool is_not_dangling(void *ctx, const struct fc_rdf_triple *triple)
 {
-    const struct dangling *dangling = ctx;
-    struct fc_rdf_term o = fc_rdf_term(dangling->rdf, triple->o);
+    const struct subject_set *set = ctx;
+    struct fc_rdf_term o = fc_rdf_term(set->rdf, triple->o);
     const char *label = (const char *)o.text.data;
     size_t digits = strspn(label, "0123456789");
     if (digits > 0 && label[digits] == '/') /* the document's number */
         label += digits + 1;
-    if (o.kind != FC_RDF_BLANK || strncmp(label, NAMELESS, strlen(NAMELESS)) != 0)
+    if (o.kind != FC_RDF_BLANK || strncmp(label, UNRESOLVED_PREFIX, strlen(UNRESOLVED_PREFIX)) != 0)
         return true;
-    return dangling->subjects[triple->o / 8] & (1u << (triple->o % 8));
+    return set->subjects[triple->o / 8] & (1u << (triple->o % 8));
 }
 
 enum fc_err fc_rdf_take_end(struct fc_rdf_reader *reader)
 {
     size_t count, named_count;
-    const struct fc_rdf_triple *all = fc_rdf_all(reader->rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(reader->rdf, &count);
     const struct fc_rdf_quad *named = fc_rdf_named(reader->rdf, &named_count);
-    struct dangling dangling = {.rdf = reader->rdf};
+    struct subject_set set = {.rdf = reader->rdf};
     if (!reader->nameless)
         return FC_OK;
-    dangling.subjects = calloc(fc_rdf_term_count(reader->rdf) / 8 + 1, 1);
-    if (!dangling.subjects)
+
+    set.subjects = calloc(fc_rdf_term_count(reader->rdf) / 8 + 1, 1);
+    if (!set.subjects)
         return FC_E_NOMEM;
     for (size_t i = 0; i < count; i++)
-        dangling.subjects[all[i].s / 8] |= (uint8_t)(1u << (all[i].s % 8));
+        set.subjects[triples[i].s / 8] |= (uint8_t)(1u << (triples[i].s % 8));
     for (size_t i = 0; i < named_count; i++)
-        dangling.subjects[named[i].triple.s / 8] |= (uint8_t)(1u << (named[i].triple.s % 8));
-    fc_rdf_filter(reader->rdf, leads_somewhere, &dangling);
-    free(dangling.subjects);
+        set.subjects[named[i].triple.s / 8] |= (uint8_t)(1u << (named[i].triple.s % 8));
+    fc_rdf_filter(reader->rdf, is_not_dangling, &set);
+    free(set.subjects);
     return FC_OK;
 }

@@ -1,6 +1,10 @@
 /* Term construction, shared by all parsers: validates and repairs terms and adds them to a graph.
- * With a diagnostics list, a malformed value is skipped with a warning; without one it is an error.
- */
+ * With a diagnostics list (lenient mode), a malformed value is repaired or skipped with a warning;
+ * without one (strict mode) it is an error.
+ *
+ * The fc_rdf_take_* functions with an `id` parameter intern a term and give its id, or FC_RDF_NONE
+ * after reporting an invalid one. They return FC_E_FORMAT or FC_E_BOUND with details in
+ * `reader->fault`, or FC_E_NOMEM. */
 #ifndef FC_STORE_RDF_PARSE_TERM_BUILDER_H
 #define FC_STORE_RDF_PARSE_TERM_BUILDER_H
 
@@ -8,57 +12,61 @@
 #include "store/rdf/parse/read.h"
 #include "store/rdf/parse/source_locations.h"
 
+/* The state that all parsers share. All pointers are borrowed. */
 struct fc_rdf_reader {
     struct fc_rdf *rdf;
     struct fc_error *fault;
-    struct fc_rdf_diagnostics *odds; /* NULL: strict, every warning is an error */
+    struct fc_rdf_diagnostics *odds; /* collects the warnings; NULL in strict mode */
     const struct fc_contexts *contexts;
-    struct fc_span document_base; /* the document's URL; empty: unknown */
-    struct fc_span base;          /* the current base IRI; empty: none */
+    struct fc_span document_base; /* the document's URL, or empty if unknown */
+    struct fc_span base;          /* the current base IRI; may be empty */
     uint32_t document;            /* keeps the blank nodes of different documents apart */
-    fc_rdf_id graph;              /* the target graph; FC_RDF_NONE: the default graph */
-    bool nameless;                /* some relative IRIs became blank nodes */
+    fc_rdf_id graph;              /* the target graph, or FC_RDF_NONE for the default graph */
+    bool nameless;                /* some unresolved IRIs became blank nodes */
     uint32_t unlabelled;          /* counts the blank nodes without a label */
-    void *ctx;
-    /* The line of a value that was just read; 0: unknown. */
+    void *ctx;                    /* the parser's state, for `line_of` */
+    /* Returns the line of a value that was just read, or 0 if it is unknown. */
     unsigned (*line_of)(void *ctx, struct fc_span text);
-    struct fc_rdf_lines *lines; /* NULL: lines are not recorded */
-    unsigned line;              /* of the next statement, if they are; 0: ask `line_of` */
+    struct fc_rdf_lines *lines; /* records the line of each statement; may be NULL */
+    unsigned line;              /* the line to record next, or 0 to ask `line_of` */
 };
 
-/* Reports a warning: FC_OK, or in strict mode FC_E_FORMAT with the fault. */
+/* Reports a warning about `text`. In strict mode, sets `reader->fault` and returns FC_E_FORMAT
+ * instead. */
 FC_MUST_USE enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader,
                                           enum fc_rdf_diagnostic_kind kind, struct fc_span text,
-                                          struct fc_span instead);
+                                          struct fc_span detail);
 
 /* Appends a text as an IRI, resolved against reader->base and repaired; nothing if it is relative
  * and there is no base. In strict mode it is only resolved. */
 FC_MUST_USE enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text,
                                         struct fc_buf *iri);
 
-/* These return FC_RDF_NONE for an invalid term, after reporting it. FC_E_FORMAT, FC_E_BOUND with
- * the fault, FC_E_NOMEM.
- *
- * A subject or object IRI. A relative one without a base is local to its document and becomes a
- * blank node, so that its statements are kept. */
+/* Interns a subject or object IRI. A relative one without a base is local to its document and
+ * becomes a blank node, so that its statements are kept. */
 FC_MUST_USE enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri,
                                          fc_rdf_id *id);
-/* An object IRI; where a file type is expected, a bare name becomes a literal. */
+/* Interns an object IRI. Where `property` expects a file type, a bare word becomes a literal. */
 FC_MUST_USE enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property,
                                            struct fc_span iri, fc_rdf_id *id);
-/* Fast path for any of these, if the IRI needs no checks; else false. */
+/* Fast path: interns an IRI that needs no resolution or repair. Otherwise returns false and reports
+ * nothing. */
 bool fc_rdf_take_plain(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id);
-/* A property. */
+/* Interns a property's IRI. */
 FC_MUST_USE enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span iri,
                                              fc_rdf_id *id);
-/* A node whose IRI is unknown becomes a blank node, identified by `label` in its document. */
+/* Interns a blank node for a node whose IRI cannot be resolved. `label` identifies it in its
+ * document. */
 FC_MUST_USE enum fc_err fc_rdf_take_nameless(struct fc_rdf_reader *reader, struct fc_span label,
                                              fc_rdf_id *id);
+/* Interns a blank node. After the first document, labels get the document's number as a prefix:
+ * "2/label". */
 FC_MUST_USE enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label,
                                           fc_rdf_id *id);
-/* A new blank node without a label; a document's own labels have no colon. */
+/* Creates a fresh blank node. Its label has a colon, unlike a document's own labels. */
 FC_MUST_USE enum fc_err fc_rdf_take_unlabelled(struct fc_rdf_reader *reader, fc_rdf_id *id);
-/* An invalid datatype or language is dropped, and the string is kept. */
+/* Interns a literal. A datatype or language that cannot be repaired is dropped, and the string is
+ * kept. */
 FC_MUST_USE enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span text,
                                             struct fc_span datatype, struct fc_span language,
                                             fc_rdf_id *id);
@@ -72,7 +80,7 @@ static inline void fc_rdf_take_start(struct fc_rdf_reader *reader, fc_rdf_id nod
         fc_rdf_lines_add(reader->lines, (struct fc_rdf_triple){node, FC_RDF_NONE, FC_RDF_NONE},
                          line);
 }
-/* After parsing: drops references to nodes without a known IRI that have no statements. */
+/* Call after parsing. Drops references to unresolved nodes that have no statements of their own. */
 FC_MUST_USE enum fc_err fc_rdf_take_end(struct fc_rdf_reader *reader);
 
 /* One parser for each syntax or family; fc_rdf_read calls them. */

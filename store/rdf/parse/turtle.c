@@ -7,290 +7,297 @@
 
 enum { DEPTH_MAX = 256 };
 
-static enum fc_err read_object(struct fc_turtle *r, fc_rdf_id *id);
-static enum fc_err read_properties(struct fc_turtle *r, fc_rdf_id subject);
+static enum fc_err read_object(struct fc_turtle *parser, fc_rdf_id *id);
+static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject);
 
-/* The line of the next token, if lines are recorded; else 0. */
-static inline unsigned next_line(struct fc_turtle *r)
+/* Returns the line of the next token, or 0 if lines are not recorded. */
+static inline unsigned next_line(struct fc_turtle *parser)
 {
-    if (!r->reader->lines)
+    if (!parser->reader->lines)
         return 0;
-    (void)fc_turtle_next(&r->text);
-    return fc_turtle_line(&r->text, r->text.at);
+    (void)fc_turtle_next(&parser->text);
+    return fc_turtle_line(&parser->text, parser->text.at);
 }
 
-static enum fc_err deeper(struct fc_turtle *r)
+/* Enters "[" or "(". The caller decrements the depth, even after an error. */
+static enum fc_err enter_nesting(struct fc_turtle *parser)
 {
-    if (++r->depth > DEPTH_MAX)
-        return fc_turtle_fault(&r->text, r->text.at, "nested more than 256 levels deep");
-    return fc_turtle_only(r);
+    if (++parser->depth > DEPTH_MAX)
+        return fc_turtle_fault(&parser->text, parser->text.at, "nested more than 256 levels deep");
+    return fc_turtle_only(parser);
 }
 
-/* [ ... ]; *empty: there is nothing in it. */
-static enum fc_err read_nested(struct fc_turtle *r, fc_rdf_id *id, bool *empty)
+/* Reads "[ ... ]" as a new blank node. Sets `*empty` if there is nothing between the brackets. */
+static enum fc_err read_blank_node_properties(struct fc_turtle *parser, fc_rdf_id *id, bool *empty)
 {
-    const unsigned line = next_line(r);
-    enum fc_err err = deeper(r);
-    r->text.at++;
+    const unsigned line = next_line(parser);
+    enum fc_err err = enter_nesting(parser);
+    parser->text.at++;
     if (err == FC_OK)
-        err = fc_rdf_take_unlabelled(r->reader, id);
+        err = fc_rdf_take_unlabelled(parser->reader, id);
     if (err == FC_OK)
-        fc_rdf_take_start(r->reader, *id, line);
-    *empty = fc_turtle_next(&r->text) == ']';
+        fc_rdf_take_start(parser->reader, *id, line);
+    *empty = fc_turtle_next(&parser->text) == ']';
     if (err == FC_OK && !*empty)
-        err = read_properties(r, *id);
-    if (err == FC_OK && !fc_turtle_take(&r->text, ']'))
-        err = fc_turtle_fault(&r->text, r->text.at, "expected \"]\", \";\" or \",\"");
-    r->depth--;
+        err = read_properties(parser, *id);
+    if (err == FC_OK && !fc_turtle_take(&parser->text, ']'))
+        err = fc_turtle_fault(&parser->text, parser->text.at, "expected \"]\", \";\" or \",\"");
+    parser->depth--;
     return err;
 }
 
-/* ( ... ), a list of cells. */
-static enum fc_err read_list(struct fc_turtle *r, fc_rdf_id *id)
+/* Reads "( ... )" as a chain of rdf:first and rdf:rest. `*id` is its first cell, or rdf:nil. */
+static enum fc_err read_collection(struct fc_turtle *parser, fc_rdf_id *id)
 {
-    enum fc_err err = deeper(r);
+    enum fc_err err = enter_nesting(parser);
     fc_rdf_id cell = FC_RDF_NONE, next, item;
-    r->text.at++;
-    *id = r->nil;
-    while (err == FC_OK && !fc_turtle_take(&r->text, ')')) {
-        r->reader->line = next_line(r);
-        err = fc_rdf_take_unlabelled(r->reader, &next);
+    parser->text.at++;
+    *id = parser->nil;
+    while (err == FC_OK && !fc_turtle_take(&parser->text, ')')) {
+        parser->reader->line = next_line(parser);
+        err = fc_rdf_take_unlabelled(parser->reader, &next);
         if (err == FC_OK && cell == FC_RDF_NONE)
             *id = next;
         else if (err == FC_OK)
-            err = fc_rdf_take_triple(r->reader, cell, r->rest, next);
+            err = fc_rdf_take_triple(parser->reader, cell, parser->rest, next);
         if (err == FC_OK)
-            err = read_object(r, &item);
+            err = read_object(parser, &item);
         if (err == FC_OK)
-            err = fc_rdf_take_triple(r->reader, next, r->first, item);
+            err = fc_rdf_take_triple(parser->reader, next, parser->first, item);
         cell = next;
     }
     if (err == FC_OK)
-        err = fc_rdf_take_triple(r->reader, cell, r->rest, r->nil);
-    r->depth--;
+        err = fc_rdf_take_triple(parser->reader, cell, parser->rest, parser->nil);
+    parser->depth--;
     return err;
 }
 
-static enum fc_err read_address(struct fc_turtle *r, fc_rdf_id *id)
+static enum fc_err read_object_iri(struct fc_turtle *parser, fc_rdf_id *id)
 {
     struct fc_span iri;
-    enum fc_err err = fc_turtle_address(&r->text, &r->word, &iri);
+    enum fc_err err = fc_turtle_address(&parser->text, &parser->word, &iri);
     *id = FC_RDF_NONE;
-    return err == FC_OK ? fc_rdf_take_object(r->reader, r->property, iri, id) : err;
+    return err == FC_OK ? fc_rdf_take_object(parser->reader, parser->property, iri, id) : err;
 }
 
-static enum fc_err read_object(struct fc_turtle *r, fc_rdf_id *id)
+static enum fc_err read_object(struct fc_turtle *parser, fc_rdf_id *id)
 {
     bool empty;
-    uint8_t next = fc_turtle_next(&r->text);
+    uint8_t next = fc_turtle_next(&parser->text);
     if (next == '<')
-        return read_address(r, id);
+        return read_object_iri(parser, id);
     if (next == '_')
-        return fc_turtle_label(r, id);
+        return fc_turtle_label(parser, id);
     if (next == '"' || next == '\'')
-        return fc_turtle_literal(r, id);
+        return fc_turtle_literal(parser, id);
     if (next == '[')
-        return read_nested(r, id, &empty);
+        return read_blank_node_properties(parser, id, &empty);
     if (next == '(')
-        return read_list(r, id);
-    return fc_turtle_plain(r, id);
+        return read_collection(parser, id);
+    return fc_turtle_plain(parser, id);
 }
 
-static enum fc_err read_property(struct fc_turtle *r, fc_rdf_id *id)
+static enum fc_err read_property(struct fc_turtle *parser, fc_rdf_id *id)
 {
-    (void)fc_turtle_next(&r->text);
-    if (!fc_turtle_take_word(&r->text, "a", false))
-        return fc_turtle_iri(r, true, id);
-    *id = r->type;
-    return fc_turtle_only(r);
+    (void)fc_turtle_next(&parser->text);
+    if (!fc_turtle_take_word(&parser->text, "a", false))
+        return fc_turtle_iri(parser, true, id);
+    *id = parser->type;
+    return fc_turtle_only(parser);
 }
 
 /* Whether `syntax` is being read, or the parser is lenient. */
-static bool reads(const struct fc_turtle *r, enum fc_rdf_syntax syntax)
+static bool allows_syntax(const struct fc_turtle *parser, enum fc_rdf_syntax syntax)
 {
-    return r->syntax == syntax || !r->text.strict;
+    return parser->syntax == syntax || !parser->text.strict;
 }
 
 /* After an object in N-Quads: the optional graph name. Only a full stop may follow it. */
-static enum fc_err read_name(struct fc_turtle *r)
+static enum fc_err read_graph_label(struct fc_turtle *parser)
 {
-    uint8_t next = fc_turtle_next(&r->text);
-    const uint8_t *start = r->text.at;
-    if ((next != '<' && next != '_') || r->depth > 0 || r->braced || !reads(r, FC_RDF_NQUADS))
+    uint8_t next = fc_turtle_next(&parser->text);
+    const uint8_t *start = parser->text.at;
+    if ((next != '<' && next != '_') || parser->depth > 0 || parser->braced ||
+        !allows_syntax(parser, FC_RDF_NQUADS))
         return FC_OK;
-    enum fc_err err = next == '<' ? fc_turtle_iri(r, false, &r->reader->graph)
-                                  : fc_turtle_label(r, &r->reader->graph);
-    if (err == FC_OK && fc_turtle_next(&r->text) != '.')
-        err = fc_turtle_fault(&r->text, start, "expected \".\", \";\" or \",\"");
+    enum fc_err err = next == '<' ? fc_turtle_iri(parser, false, &parser->reader->graph)
+                                  : fc_turtle_label(parser, &parser->reader->graph);
+    if (err == FC_OK && fc_turtle_next(&parser->text) != '.')
+        err = fc_turtle_fault(&parser->text, start, "expected \".\", \";\" or \",\"");
     return err;
 }
 
-static enum fc_err read_properties(struct fc_turtle *r, fc_rdf_id subject)
+/* Reads a subject's properties, separated by ";", each with its objects, separated by ",". */
+static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject)
 {
     fc_rdf_id property, object;
     enum fc_err err = FC_OK;
     do {
-        err = read_property(r, &property);
+        err = read_property(parser, &property);
         do {
-            const unsigned line = next_line(r);
-            r->property = property;
+            const unsigned line = next_line(parser);
+            parser->property = property;
             if (err == FC_OK)
-                err = read_object(r, &object);
+                err = read_object(parser, &object);
             if (err == FC_OK)
-                err = read_name(r);
-            r->reader->line = line;
+                err = read_graph_label(parser);
+            parser->reader->line = line;
             if (err == FC_OK)
-                err = fc_rdf_take_triple(r->reader, subject, property, object);
-        } while (err == FC_OK && fc_turtle_take(&r->text, ',') &&
-                 (err = fc_turtle_only(r)) == FC_OK);
-        bool more = false;
-        while (err == FC_OK && fc_turtle_take(&r->text, ';')) {
-            err = fc_turtle_only(r);
-            more = true;
+                err = fc_rdf_take_triple(parser->reader, subject, property, object);
+        } while (err == FC_OK && fc_turtle_take(&parser->text, ',') &&
+                 (err = fc_turtle_only(parser)) == FC_OK);
+        bool has_semicolon = false;
+        while (err == FC_OK && fc_turtle_take(&parser->text, ';')) {
+            err = fc_turtle_only(parser);
+            has_semicolon = true;
         }
-        uint8_t next = fc_turtle_next(&r->text);
-        if (!more || next == '.' || next == ']' || next == '}')
+        uint8_t next = fc_turtle_next(&parser->text);
+        if (!has_semicolon || next == '.' || next == ']' || next == '}')
             break;
     } while (err == FC_OK);
     return err;
 }
 
-/* A statement without its terminator. `graph`: it may instead be a graph name followed by "{",
- * which is returned in `subject`. */
-static enum fc_err read_triples(struct fc_turtle *r, bool *graph, fc_rdf_id *subject)
+/* Reads a subject and its properties, without the terminator. If `*is_graph` is true on entry, the
+ * subject may instead be a graph name followed by "{". On return, `*is_graph` says whether it
+ * was. */
+static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf_id *subject)
 {
-    bool nested = false, empty = true, named = *graph;
-    const unsigned line = next_line(r);
+    bool nested = false, empty = true, may_name_graph = *is_graph;
+    const unsigned line = next_line(parser);
     enum fc_err err;
-    *graph = false;
-    switch (fc_turtle_next(&r->text)) {
+    *is_graph = false;
+    switch (fc_turtle_next(&parser->text)) {
     case '_':
-        err = fc_turtle_label(r, subject);
+        err = fc_turtle_label(parser, subject);
         break;
     case '(':
-        err = read_list(r, subject);
-        named = false;
+        err = read_collection(parser, subject);
+        may_name_graph = false;
         break;
     case '[':
-        err = read_nested(r, subject, &empty);
+        err = read_blank_node_properties(parser, subject, &empty);
         nested = true;
         break;
     default:
-        err = fc_turtle_iri(r, false, subject);
+        err = fc_turtle_iri(parser, false, subject);
     }
-    uint8_t next = err == FC_OK ? fc_turtle_next(&r->text) : 0;
-    *graph = named && empty && next == '{';
-    if (err != FC_OK || *graph || (nested && !empty && (next == '.' || next == '}')))
+    uint8_t next = err == FC_OK ? fc_turtle_next(&parser->text) : 0;
+    *is_graph = may_name_graph && empty && next == '{';
+    if (err != FC_OK || *is_graph || (nested && !empty && (next == '.' || next == '}')))
         return err;
-    if (line != next_line(r))
-        fc_rdf_take_start(r->reader, *subject, line);
-    return read_properties(r, *subject);
+    if (line != next_line(parser))
+        fc_rdf_take_start(parser->reader, *subject, line);
+    return read_properties(parser, *subject);
 }
 
-/* { ... }, the statements of a graph. */
-static enum fc_err read_graph(struct fc_turtle *r, fc_rdf_id name)
+/* Reads "{ ... }" into the graph `name`. */
+static enum fc_err read_graph(struct fc_turtle *parser, fc_rdf_id name)
 {
     fc_rdf_id subject;
     enum fc_err err = FC_OK;
-    if (!fc_turtle_take(&r->text, '{'))
-        return fc_turtle_fault(&r->text, r->text.at, "expected \"{\"");
-    r->reader->graph = name;
-    r->braced = true;
-    while (err == FC_OK && !fc_turtle_take(&r->text, '}')) {
-        bool graph = false;
-        err = read_triples(r, &graph, &subject);
-        if (err == FC_OK && !fc_turtle_take(&r->text, '.') && fc_turtle_next(&r->text) != '}')
-            err = fc_turtle_fault(&r->text, r->text.at, "expected \".\", \"}\", \";\" or \",\"");
+    if (!fc_turtle_take(&parser->text, '{'))
+        return fc_turtle_fault(&parser->text, parser->text.at, "expected \"{\"");
+    parser->reader->graph = name;
+    parser->braced = true;
+    while (err == FC_OK && !fc_turtle_take(&parser->text, '}')) {
+        bool is_graph = false;
+        err = read_triples(parser, &is_graph, &subject);
+        if (err == FC_OK && !fc_turtle_take(&parser->text, '.') &&
+            fc_turtle_next(&parser->text) != '}')
+            err = fc_turtle_fault(&parser->text, parser->text.at,
+                                  "expected \".\", \"}\", \";\" or \",\"");
     }
-    r->braced = false;
-    r->reader->graph = FC_RDF_NONE;
-    if (err == FC_OK && !r->text.strict) /* earlier TriG had one */
-        (void)fc_turtle_take(&r->text, '.');
+    parser->braced = false;
+    parser->reader->graph = FC_RDF_NONE;
+    if (err == FC_OK && !parser->text.strict) /* drafts of TriG allowed a full stop here */
+        (void)fc_turtle_take(&parser->text, '.');
     return err;
 }
 
-/* After "GRAPH". */
-static enum fc_err read_named_graph(struct fc_turtle *r)
+/* Reads the name and the statements that follow the keyword GRAPH. */
+static enum fc_err read_named_graph(struct fc_turtle *parser)
 {
     fc_rdf_id name;
     bool empty = true;
-    uint8_t next = fc_turtle_next(&r->text);
-    enum fc_err err = next == '_'   ? fc_turtle_label(r, &name)
-                      : next == '[' ? read_nested(r, &name, &empty)
-                                    : fc_turtle_iri(r, false, &name);
+    uint8_t next = fc_turtle_next(&parser->text);
+    enum fc_err err = next == '_'   ? fc_turtle_label(parser, &name)
+                      : next == '[' ? read_blank_node_properties(parser, &name, &empty)
+                                    : fc_turtle_iri(parser, false, &name);
     if (err == FC_OK && !empty)
-        err = fc_turtle_fault(&r->text, r->text.word, "invalid graph name");
-    return err == FC_OK ? read_graph(r, name) : err;
+        err = fc_turtle_fault(&parser->text, parser->text.word, "invalid graph name");
+    return err == FC_OK ? read_graph(parser, name) : err;
 }
 
-static enum fc_err read_statement(struct fc_turtle *r)
+static enum fc_err read_statement(struct fc_turtle *parser)
 {
     fc_rdf_id subject;
-    bool graph = reads(r, FC_RDF_TRIG);
-    r->any = true;
-    if (graph && fc_turtle_next(&r->text) == '{')
-        return read_graph(r, FC_RDF_NONE);
-    if (graph && fc_turtle_take_word(&r->text, "graph", true))
-        return read_named_graph(r);
-    enum fc_err err = read_triples(r, &graph, &subject);
-    if (err == FC_OK && graph)
-        return read_graph(r, subject);
-    if (err == FC_OK && !fc_turtle_take(&r->text, '.'))
-        err = fc_turtle_fault(&r->text, r->text.at, "expected \".\", \";\" or \",\"");
-    r->reader->graph = FC_RDF_NONE;
+    bool is_graph = allows_syntax(parser, FC_RDF_TRIG);
+    parser->any = true;
+    if (is_graph && fc_turtle_next(&parser->text) == '{')
+        return read_graph(parser, FC_RDF_NONE);
+    if (is_graph && fc_turtle_take_word(&parser->text, "graph", true))
+        return read_named_graph(parser);
+    enum fc_err err = read_triples(parser, &is_graph, &subject);
+    if (err == FC_OK && is_graph)
+        return read_graph(parser, subject);
+    if (err == FC_OK && !fc_turtle_take(&parser->text, '.'))
+        err = fc_turtle_fault(&parser->text, parser->text.at, "expected \".\", \";\" or \",\"");
+    parser->reader->graph = FC_RDF_NONE;
     return err;
 }
 
-static enum fc_err read_next(struct fc_turtle *r)
+/* Reads one directive, statement or graph. */
+static enum fc_err read_next(struct fc_turtle *parser)
 {
-    bool any_case = !r->text.strict;
-    if (fc_turtle_take(&r->text, '@')) {
-        if (fc_turtle_take_word(&r->text, "prefix", any_case))
-            return fc_turtle_directive(r, true, true);
-        if (fc_turtle_take_word(&r->text, "base", any_case))
-            return fc_turtle_directive(r, false, true);
-        return fc_turtle_fault(&r->text, r->text.word, "expected @prefix or @base");
+    bool any_case = !parser->text.strict;
+    if (fc_turtle_take(&parser->text, '@')) {
+        if (fc_turtle_take_word(&parser->text, "prefix", any_case))
+            return fc_turtle_directive(parser, true, true);
+        if (fc_turtle_take_word(&parser->text, "base", any_case))
+            return fc_turtle_directive(parser, false, true);
+        return fc_turtle_fault(&parser->text, parser->text.word, "expected @prefix or @base");
     }
-    if (!fc_ascii_letter(*r->text.at)) /* nor a keyword */
-        return read_statement(r);
-    if (fc_turtle_take_word(&r->text, "prefix", true))
-        return fc_turtle_directive(r, true, false);
-    if (fc_turtle_take_word(&r->text, "base", true))
-        return fc_turtle_directive(r, false, false);
-    return read_statement(r);
+    if (!fc_ascii_letter(*parser->text.at)) /* fast path: it cannot be PREFIX or BASE */
+        return read_statement(parser);
+    if (fc_turtle_take_word(&parser->text, "prefix", true))
+        return fc_turtle_directive(parser, true, false);
+    if (fc_turtle_take_word(&parser->text, "base", true))
+        return fc_turtle_directive(parser, false, false);
+    return read_statement(parser);
 }
 
 /* Error recovery: reports the line on which the statement starts and continues after it. */
-static void leave_line(struct fc_turtle *r, const uint8_t *start)
+static void skip_bad_line(struct fc_turtle *parser, const uint8_t *start)
 {
-    struct fc_rdf_diagnostics *odds = r->reader->odds;
-    const uint8_t *end = memchr(start, '\n', (size_t)(r->text.end - start));
-    r->text.at = end ? end : r->text.end;
-    struct fc_rdf_diagnostic *odd = fc_rdf_diagnostics_add(
-        odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(start, (size_t)(r->text.at - start)),
-        fc_span_str(r->reader->fault->text));
-    if (odd)
-        odd->line = odds->lines_before + fc_turtle_line(&r->text, start);
-    fc_error_clear(r->reader->fault);
-    r->reader->graph = FC_RDF_NONE;
-    r->braced = false;
-    r->depth = 0;
+    struct fc_rdf_diagnostics *diagnostics = parser->reader->odds;
+    const uint8_t *end = memchr(start, '\n', (size_t)(parser->text.end - start));
+    parser->text.at = end ? end : parser->text.end;
+    struct fc_rdf_diagnostic *diagnostic = fc_rdf_diagnostics_add(
+        diagnostics, FC_RDF_DIAGNOSTIC_PLACE, fc_span(start, (size_t)(parser->text.at - start)),
+        fc_span_str(parser->reader->fault->text));
+    if (diagnostic)
+        diagnostic->line = diagnostics->lines_before + fc_turtle_line(&parser->text, start);
+    fc_error_clear(parser->reader->fault);
+    parser->reader->graph = FC_RDF_NONE;
+    parser->braced = false;
+    parser->depth = 0;
 }
 
 enum fc_err fc_rdf_read_turtle(struct fc_rdf_reader *reader, enum fc_rdf_syntax syntax,
                                struct fc_span bytes)
 {
-    struct fc_turtle r;
-    enum fc_err err = fc_turtle_create(&r, reader, syntax, bytes);
-    bool alone = reader->odds && reader->odds->lines_alone;
-    while (err == FC_OK && fc_turtle_next(&r.text)) {
-        const uint8_t *start = r.text.at;
-        err = read_next(&r);
-        if (err == FC_E_FORMAT && alone) {
-            leave_line(&r, start);
+    struct fc_turtle parser;
+    enum fc_err err = fc_turtle_create(&parser, reader, syntax, bytes);
+    bool skip_bad_lines = reader->odds && reader->odds->lines_alone;
+    while (err == FC_OK && fc_turtle_next(&parser.text)) {
+        const uint8_t *start = parser.text.at;
+        err = read_next(&parser);
+        if (err == FC_E_FORMAT && skip_bad_lines) {
+            skip_bad_line(&parser, start);
             err = FC_OK;
         }
     }
-    fc_turtle_finish(&r);
+    fc_turtle_finish(&parser);
     return err;
 }

@@ -1,5 +1,8 @@
-/* Turtle term parser: turns prefixed names, IRIs, blank nodes and literals into the terms of a
- * graph. */
+/* The Turtle parser's state, and the parsing of directives and terms.
+ *
+ * The functions with an `id` parameter read the next term and intern it. They give FC_RDF_NONE for
+ * one that was skipped with a warning, and return FC_E_FORMAT or FC_E_BOUND with details in the
+ * reader, or FC_E_NOMEM. */
 #ifndef FC_STORE_RDF_PARSE_TURTLE_TERM_H
 #define FC_STORE_RDF_PARSE_TURTLE_TERM_H
 
@@ -8,8 +11,9 @@
 
 struct fc_turtle_prefix;
 enum { FC_TURTLE_NAMES = 64 };
-struct fc_turtle_named { /* a cached prefixed name, valid until its prefix changes */
-    struct fc_span name; /* as it is written; empty: none */
+/* A cached prefixed name. Every prefix declaration clears the cache. */
+struct fc_turtle_named {
+    struct fc_span name; /* as it is written; empty in an unused slot */
     fc_rdf_id id;
 };
 struct fc_turtle {
@@ -18,31 +22,34 @@ struct fc_turtle {
     enum fc_rdf_syntax syntax;
     struct fc_turtle_prefix *prefixes; /* in order of name */
     size_t prefix_count;
-    struct fc_turtle_named names[FC_TURTLE_NAMES]; /* indexed by their last bytes */
-    struct fc_buf base;
-    struct fc_buf word, string, full; /* scratch buffers */
-    fc_rdf_id property;               /* whose value is being read */
-    fc_rdf_id type, first, rest, nil; /* RDF terms that have abbreviations */
-    unsigned depth;
-    bool any;    /* statements since the prefixes */
+    struct fc_turtle_named names[FC_TURTLE_NAMES]; /* a direct-mapped cache */
+    struct fc_buf base;                            /* holds the IRI of the last base directive */
+    struct fc_buf word, string, full;              /* scratch buffers */
+    fc_rdf_id property;                            /* whose value is being read */
+    fc_rdf_id type, first, rest, nil;              /* RDF terms that have abbreviations */
+    unsigned depth;                                /* the nesting of [ ] and ( ) */
+    bool any;    /* a statement was read since the last prefix declaration */
     bool braced; /* inside the { } of a graph */
 };
-/* Starts a text; `reader` determines how strict parsing is. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_turtle_create(struct fc_turtle *r, struct fc_rdf_reader *reader,
+/* Starts parsing `bytes`, which it borrows. `reader` determines how strict parsing is. Returns
+ * FC_E_NOMEM on failure; call fc_turtle_finish even then. */
+FC_MUST_USE enum fc_err fc_turtle_create(struct fc_turtle *parser, struct fc_rdf_reader *reader,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes);
-void fc_turtle_finish(struct fc_turtle *r);
+void fc_turtle_finish(struct fc_turtle *parser);
 
-/* FC_E_FORMAT where abbreviations are not allowed: in N-Triples and N-Quads. */
-FC_MUST_USE enum fc_err fc_turtle_only(struct fc_turtle *r);
-/* After "@prefix" or "PREFIX", "@base" or "BASE"; `dot`: the "@" form. */
-FC_MUST_USE enum fc_err fc_turtle_directive(struct fc_turtle *r, bool prefix, bool dot);
+/* Call this for syntax that only Turtle and TriG have. It returns FC_E_FORMAT in strict N-Triples
+ * and N-Quads. */
+FC_MUST_USE enum fc_err fc_turtle_only(struct fc_turtle *parser);
+/* Reads the rest of a prefix or base directive. `has_at_sign` is true for "@prefix" and "@base",
+ * which end with a full stop, and false for "PREFIX" and "BASE". */
+FC_MUST_USE enum fc_err fc_turtle_directive(struct fc_turtle *parser, bool is_prefix,
+                                            bool has_at_sign);
 
-/* Each parses the next term, and gives FC_RDF_NONE for one that was skipped with a warning.
- * FC_E_FORMAT and FC_E_BOUND with the fault, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_turtle_iri(struct fc_turtle *r, bool property, fc_rdf_id *id);
-FC_MUST_USE enum fc_err fc_turtle_label(struct fc_turtle *r, fc_rdf_id *id);
-FC_MUST_USE enum fc_err fc_turtle_literal(struct fc_turtle *r, fc_rdf_id *id);
-/* A number, true or false; an IRI when it is none of them. */
-FC_MUST_USE enum fc_err fc_turtle_plain(struct fc_turtle *r, fc_rdf_id *id);
+/* Reads an IRI in angle brackets, or a prefixed name. */
+FC_MUST_USE enum fc_err fc_turtle_iri(struct fc_turtle *parser, bool is_property, fc_rdf_id *id);
+FC_MUST_USE enum fc_err fc_turtle_label(struct fc_turtle *parser, fc_rdf_id *id);
+FC_MUST_USE enum fc_err fc_turtle_literal(struct fc_turtle *parser, fc_rdf_id *id);
+/* Reads a number, true or false, or else an IRI. */
+FC_MUST_USE enum fc_err fc_turtle_plain(struct fc_turtle *parser, fc_rdf_id *id);
 
 #endif
