@@ -96,10 +96,9 @@ enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, s
 {
     struct fc_buf repaired = {0};
     if (reader->odds && fc_iri_typed(text, iri)) {
-        enum fc_err typed = fc_buf_check(iri);
-        return typed == FC_OK
-                   ? fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NAME, text, fc_buf_span(iri))
-                   : typed;
+        if (iri->failed)
+            return fc_buf_check(iri);
+        return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NAME, text, fc_buf_span(iri));
     }
 
     if (reader->odds)
@@ -158,7 +157,9 @@ enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri, f
 {
     bool relative;
     enum fc_err err = intern_iri(reader, iri, id, &relative);
-    return err == FC_OK && relative ? fc_rdf_take_nameless(reader, iri, id) : err;
+    if (err == FC_OK && relative)
+        err = fc_rdf_take_nameless(reader, iri, id);
+    return err;
 }
 
 /* "CSV" is a file type, not a relative reference to a file. */
@@ -267,8 +268,9 @@ static enum fc_err check_date(struct fc_rdf_reader *reader, const struct fc_rdf_
     static const char date[] = FC_XSD "date", time[] = FC_XSD "dateTime";
     struct fc_date parsed;
     bool is_time = fc_span_eq(literal->datatype, fc_span(time, sizeof time - 1));
-    if ((!is_time && !fc_span_eq(literal->datatype, fc_span(date, sizeof date - 1))) ||
-        fc_date_parse(literal->text, FC_DATE_XSD, &parsed) ||
+    if (!is_time && !fc_span_eq(literal->datatype, fc_span(date, sizeof date - 1)))
+        return FC_OK;
+    if (fc_date_parse(literal->text, FC_DATE_XSD, &parsed) ||
         fc_date_parse(literal->text, FC_DATE_ISO8601, &parsed))
         return FC_OK;
     return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATE, literal->text,
@@ -313,9 +315,12 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
     if (s == FC_RDF_NONE || p == FC_RDF_NONE || o == FC_RDF_NONE)
         return FC_OK;
     enum fc_err err = fc_rdf_add_in(reader->rdf, reader->graph, s, p, o);
-    if (reader->lines && err == FC_OK)
-        fc_rdf_lines_add(reader->lines, (struct fc_rdf_triple){s, p, o},
-                         reader->line ? reader->line : reader->line_of(reader->ctx, empty_span()));
+    if (reader->lines && err == FC_OK) {
+        unsigned line = reader->line;
+        if (line == 0)
+            line = reader->line_of(reader->ctx, empty_span());
+        fc_rdf_lines_add(reader->lines, (struct fc_rdf_triple){s, p, o}, line);
+    }
     if (err != FC_E_FORMAT)
         return err;
     return fc_rdf_diagnostic(

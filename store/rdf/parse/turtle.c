@@ -117,11 +117,16 @@ static enum fc_err read_graph_label(struct fc_turtle *parser)
 {
     uint8_t next = fc_turtle_next(&parser->text);
     const uint8_t *start = parser->text.at;
-    if ((next != '<' && next != '_') || parser->depth > 0 || parser->braced ||
-        !allows_syntax(parser, FC_RDF_NQUADS))
+    if (next != '<' && next != '_')
         return FC_OK;
-    enum fc_err err = next == '<' ? fc_turtle_iri(parser, false, &parser->reader->graph)
-                                  : fc_turtle_label(parser, &parser->reader->graph);
+    if (parser->depth > 0 || parser->braced || !allows_syntax(parser, FC_RDF_NQUADS))
+        return FC_OK;
+
+    enum fc_err err;
+    if (next == '<')
+        err = fc_turtle_iri(parser, false, &parser->reader->graph);
+    else
+        err = fc_turtle_label(parser, &parser->reader->graph);
     if (err == FC_OK && fc_turtle_next(&parser->text) != '.')
         err = fc_turtle_fault(&parser->text, start, "expected \".\", \";\" or \",\"");
     return err;
@@ -144,8 +149,11 @@ static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject)
             parser->reader->line = line;
             if (err == FC_OK)
                 err = fc_rdf_take_triple(parser->reader, subject, property, object);
-        } while (err == FC_OK && fc_turtle_take(&parser->text, ',') &&
-                 (err = fc_turtle_only(parser)) == FC_OK);
+            if (err != FC_OK || !fc_turtle_take(&parser->text, ','))
+                break;
+            err = fc_turtle_only(parser);
+        } while (err == FC_OK);
+
         bool has_semicolon = false;
         while (err == FC_OK && fc_turtle_take(&parser->text, ';')) {
             err = fc_turtle_only(parser);
@@ -182,10 +190,15 @@ static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf
     default:
         err = fc_turtle_iri(parser, false, subject);
     }
-    uint8_t next = err == FC_OK ? fc_turtle_next(&parser->text) : 0;
-    *is_graph = may_name_graph && empty && next == '{';
-    if (err != FC_OK || *is_graph || (nested && !empty && (next == '.' || next == '}')))
+    if (err != FC_OK)
         return err;
+
+    uint8_t next = fc_turtle_next(&parser->text);
+    *is_graph = may_name_graph && empty && next == '{';
+    /* "[ :p :o ] ." needs no further properties. */
+    const bool is_complete = nested && !empty && (next == '.' || next == '}');
+    if (*is_graph || is_complete)
+        return FC_OK;
     if (line != next_line(parser))
         fc_rdf_take_start(parser->reader, *subject, line);
     return read_properties(parser, *subject);
@@ -221,9 +234,13 @@ static enum fc_err read_named_graph(struct fc_turtle *parser)
     fc_rdf_id name;
     bool empty = true;
     uint8_t next = fc_turtle_next(&parser->text);
-    enum fc_err err = next == '_'   ? fc_turtle_label(parser, &name)
-                      : next == '[' ? read_blank_node_properties(parser, &name, &empty)
-                                    : fc_turtle_iri(parser, false, &name);
+    enum fc_err err;
+    if (next == '_')
+        err = fc_turtle_label(parser, &name);
+    else if (next == '[')
+        err = read_blank_node_properties(parser, &name, &empty);
+    else
+        err = fc_turtle_iri(parser, false, &name);
     if (err == FC_OK && !empty)
         err = fc_turtle_fault(&parser->text, parser->text.word, "invalid graph name");
     return err == FC_OK ? read_graph(parser, name) : err;

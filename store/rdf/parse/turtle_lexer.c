@@ -37,12 +37,14 @@ static const uint8_t *skip_name(const struct fc_turtle_text *lexer, const uint8_
     /* fast path for ASCII */
     at += fc_bytes_of(FC_BYTE_NAME, fc_span(at, (size_t)(lexer->end - at)));
     const uint8_t *end = at;
-    for (uint32_t code; (code = code_at(lexer, at, &len)) == '.' || fc_rdf_in_name(code);) {
+    for (;;) {
+        const uint32_t code = code_at(lexer, at, &len);
+        if (code != '.' && !fc_rdf_in_name(code))
+            return end;
         at += len;
         if (code != '.')
             end = at;
     }
-    return end;
 }
 
 uint8_t fc_turtle_next(struct fc_turtle_text *lexer)
@@ -80,9 +82,12 @@ bool fc_turtle_take_word(struct fc_turtle_text *lexer, const char *word, bool an
     size_t len = strlen(word);
     const char *input = (const char *)lexer->at;
     unsigned next_len;
-    if ((size_t)(lexer->end - lexer->at) < len ||
-        (any_case ? strncasecmp(input, word, len) : strncmp(input, word, len)) != 0)
+    if ((size_t)(lexer->end - lexer->at) < len)
         return false;
+    const int order = any_case ? strncasecmp(input, word, len) : strncmp(input, word, len);
+    if (order != 0)
+        return false;
+
     uint32_t next = code_at(lexer, lexer->at + len, &next_len);
     bool follows_at_sign =
         lexer->at > lexer->begin && lexer->at[-1] == '@'; /* "@prefix:" declares ":" */
@@ -123,8 +128,9 @@ static bool decode_unicode_escape(const struct fc_turtle_text *lexer, const uint
     if (!read_unicode_escape(lexer, at, &code))
         return false;
     const uint8_t *next = *at;
-    if (!lexer->strict && code >= 0xd800 && code < 0xdc00 &&
-        read_unicode_escape(lexer, &next, &second) && second >= 0xdc00 && second < 0xe000) {
+    const bool is_high_surrogate = code >= 0xd800 && code < 0xdc00;
+    if (!lexer->strict && is_high_surrogate && read_unicode_escape(lexer, &next, &second) &&
+        second >= 0xdc00 && second < 0xe000) {
         code = 0x10000 + ((code - 0xd800) << 10) + (second - 0xdc00);
         *at = next;
     }
@@ -132,6 +138,13 @@ static bool decode_unicode_escape(const struct fc_turtle_text *lexer, const uint
         return false;
     fc_rdf_put_code(scratch, code);
     return true;
+}
+
+/* Whether IRIREF excludes this byte. */
+static bool is_forbidden_in_iri(uint8_t c)
+{
+    return c <= ' ' || c == '<' || c == '>' || c == '"' || c == '{' || c == '}' || c == '|' ||
+           c == '^' || c == '`' || c == '\\';
 }
 
 /* Returns the ">" that ends an IRI, or NULL if it is unterminated. Sets `*plain` if the IRI has no
@@ -146,17 +159,26 @@ static const uint8_t *find_iri_end(const struct fc_turtle_text *lexer, bool *pla
         return first;
 
     for (const uint8_t *at = lexer->at; at < lexer->end; at++) {
-        if (*at > '>' && *at != '\\' && *at != '^' && *at != '`' && (*at < '{' || *at > '}'))
+        if (*at == '>') {
+            /* After an inner "<", as in "<<http://a>" and "<http://a/<id>>", a delimiter must
+             * follow. */
+            if (!nested || at + 1 == lexer->end || strchr(" \t\r\n,;.)]", at[1]))
+                return at;
             continue;
-        if (*at == '>' && (!nested || at + 1 == lexer->end || strchr(" \t\r\n,;.)]", at[1])))
-            return at;
-        if ((*at == '<' && (has_space || lexer->strict)) ||
-            (has_newline && (*at == ';' || *at == '"')))
+        }
+
+        /* Signs that the ">" is missing and the next term or statement has begun. */
+        if (*at == '<' && (has_space || lexer->strict))
             return NULL;
-        nested = nested || *at == '<'; /* "<<http://a>" and "<http://a/<id>>" */
-        has_space = has_space || *at <= ' ';
-        has_newline = has_newline || *at == '\n';
-        *plain = *plain && *at > ' ' && *at != '"' && *at != '<' && *at <= '>';
+        if (has_newline && (*at == ';' || *at == '"'))
+            return NULL;
+
+        if (is_forbidden_in_iri(*at)) {
+            *plain = false;
+            nested = nested || *at == '<';
+            has_space = has_space || *at <= ' ';
+            has_newline = has_newline || *at == '\n';
+        }
     }
     return NULL;
 }
@@ -180,7 +202,7 @@ enum fc_err fc_turtle_address(struct fc_turtle_text *lexer, struct fc_buf *scrat
         size_t before = scratch->len;
         bool escaped = decode_unicode_escape(lexer, &at, scratch) && !scratch->failed;
         uint8_t c = escaped ? scratch->data[before] : *start;
-        if (lexer->strict && (c <= ' ' || strchr("<>\"{}|^`\\", c)))
+        if (lexer->strict && is_forbidden_in_iri(c))
             return fc_turtle_fault(lexer, start,
                                    "this character is not allowed in an IRI: write it as %XX");
         if (at == start)
@@ -204,8 +226,10 @@ static const uint8_t *find_short_string_end(struct fc_turtle_text *lexer, uint8_
 
     for (; at < lexer->end && *at != quote; at++) {
         has_newline = has_newline || *at == '\n' || *at == '\r';
-        *escaped = *escaped || *at == '\\';
-        at += *at == '\\';
+        if (*at == '\\') {
+            *escaped = true;
+            at++;
+        }
     }
     if (at >= lexer->end || (has_newline && lexer->strict))
         return NULL;
@@ -260,8 +284,10 @@ static enum fc_err unescape(struct fc_turtle_text *lexer, struct fc_span from,
             if (lexer->strict)
                 return fc_turtle_fault(lexer, backslash, "invalid escape sequence");
             *warning = "contains an invalid escape sequence";
-            fc_buf_append(scratch, "\\", at == backslash ? 1 : 0);
-            at = at == backslash ? backslash + 1 : at;
+            if (at == backslash) { /* not an escape at all: keep the backslash */
+                fc_buf_append(scratch, "\\", 1);
+                at++;
+            }
         }
     }
     return fc_buf_check(scratch);
@@ -271,12 +297,15 @@ enum fc_err fc_turtle_string(struct fc_turtle_text *lexer, struct fc_buf *scratc
                              struct fc_span *string, const char **warning)
 {
     uint8_t quote = *lexer->at;
-    bool escaped = false,
-         is_long = lexer->end - lexer->at >= 3 && lexer->at[1] == quote && lexer->at[2] == quote;
+    bool escaped = false;
+    bool is_long = lexer->end - lexer->at >= 3 && lexer->at[1] == quote && lexer->at[2] == quote;
     unsigned quotes = is_long ? 3 : 1;
     lexer->word = lexer->at;
-    const uint8_t *end = is_long ? find_long_string_end(lexer, quote, &escaped)
-                                 : find_short_string_end(lexer, quote, &escaped, warning);
+    const uint8_t *end;
+    if (is_long)
+        end = find_long_string_end(lexer, quote, &escaped);
+    else
+        end = find_short_string_end(lexer, quote, &escaped, warning);
     if (!end)
         return fc_turtle_fault(lexer, lexer->word, "unterminated string");
 
@@ -301,11 +330,24 @@ enum fc_err fc_turtle_language(struct fc_turtle_text *lexer, struct fc_span *tag
     return FC_OK;
 }
 
+/* Whether a character can be part of a local name. A slash and similar characters should be
+ * escaped, but are unambiguous without, so lenient mode accepts them. */
+static bool is_local_name_character(uint32_t code, bool is_first, bool strict)
+{
+    if (code == ':' || code == '%')
+        return true;
+    if (is_first)
+        return fc_rdf_begins_name(code) || fc_ascii_digit(code) || code == '_';
+    if (code == '.' || fc_rdf_in_name(code))
+        return true;
+    return !strict && code != 0 && code <= '~' && strchr("/=?&+~!$*", (int)code);
+}
+
 /* Returns the end of a local name, excluding trailing dots. Returns NULL if it has a stray
  * backslash or, in strict mode, a stray percent sign. */
 static const uint8_t *skip_local_name(const struct fc_turtle_text *lexer, bool *escaped)
 {
-    static const char may_be_escaped[] = "_~.-!$&'()*+,;=/?#@%", plain[] = "/=?&+~!$*";
+    static const char may_be_escaped[] = "_~.-!$&'()*+,;=/?#@%";
     const uint8_t *at = lexer->at, *end = at;
     unsigned len;
     if (at < lexer->end && *at != '-') {
@@ -325,19 +367,12 @@ static const uint8_t *skip_local_name(const struct fc_turtle_text *lexer, bool *
             len = 3;
         } else if (code == '\\' || (code == '%' && lexer->strict)) {
             return NULL;
-        } else if (code != ':' && code != '.' && code != '%' &&
-                   (at == lexer->at
-                        ? !fc_rdf_begins_name(code) && !fc_ascii_digit(code) && code != '_'
-                        : !fc_rdf_in_name(code)) &&
-                   (lexer->strict || at == lexer->at || !code || code > '~' ||
-                    !strchr(plain, (int)code))) {
+        } else if (!is_local_name_character(code, at == lexer->at, lexer->strict)) {
             return end;
         }
         at += len;
         if (code != '.')
             end = at;
-        else if (at == lexer->at + len)
-            return end;
     }
 }
 
@@ -365,7 +400,8 @@ enum fc_err fc_turtle_name(struct fc_turtle_text *lexer, struct fc_buf *scratch,
 
     fc_buf_clear(scratch);
     for (size_t i = 0; i < local->len; i++) {
-        i += local->data[i] == '\\';
+        if (local->data[i] == '\\')
+            i++;
         fc_buf_append(scratch, &local->data[i], 1);
     }
     *local = fc_buf_span(scratch);
@@ -388,37 +424,50 @@ enum fc_err fc_turtle_blank(struct fc_turtle_text *lexer, struct fc_span *label)
     return FC_OK;
 }
 
+static const uint8_t *skip_sign(const uint8_t *at, const uint8_t *end)
+{
+    return at < end && (*at == '+' || *at == '-') ? at + 1 : at;
+}
+
+static const uint8_t *skip_digits(const uint8_t *at, const uint8_t *end)
+{
+    while (at < end && fc_ascii_digit(*at))
+        at++;
+    return at;
+}
+
+static bool starts_exponent(const uint8_t *at, const uint8_t *end)
+{
+    return at < end && (*at == 'e' || *at == 'E');
+}
+
 enum fc_err fc_turtle_number(struct fc_turtle_text *lexer, struct fc_span *number,
                              const char **type)
 {
-    const uint8_t *at = lexer->word = lexer->at, *dot;
-    at += *at == '+' || *at == '-';
-    const uint8_t *digits = at;
+    const uint8_t *end = lexer->end;
+    const uint8_t *digits = skip_sign(lexer->at, end);
+    const uint8_t *at = skip_digits(digits, end);
+    bool valid = at > digits;
+    lexer->word = lexer->at;
     *type = FC_XSD "integer";
-    while (at < lexer->end && fc_ascii_digit(*at))
-        at++;
-    size_t whole = (size_t)(at - digits), part = 0;
-    dot = at;
-    if (at < lexer->end && *at == '.') {
-        for (at++; at < lexer->end && fc_ascii_digit(*at); at++)
-            part++;
-        bool exponent = at < lexer->end && (*at | 0x20) == 'e';
-        if (part == 0 && !(whole > 0 && exponent))
-            at = dot; /* it ends the statement */
-        else
+
+    /* A dot belongs to the number in "1.5", ".5" and "1.e3". Otherwise it ends the statement. */
+    if (at < end && *at == '.') {
+        const uint8_t *fraction_end = skip_digits(at + 1, end);
+        if (fraction_end > at + 1 || (valid && starts_exponent(fraction_end, end))) {
+            at = fraction_end;
+            valid = true;
             *type = FC_XSD "decimal";
+        }
     }
-    if (whole + part > 0 && at < lexer->end && (*at | 0x20) == 'e') {
-        at++;
-        at += at < lexer->end && (*at == '+' || *at == '-');
-        const uint8_t *exponent = at;
-        while (at < lexer->end && fc_ascii_digit(*at))
-            at++;
+    if (valid && starts_exponent(at, end)) {
+        digits = skip_sign(at + 1, end);
+        at = skip_digits(digits, end);
+        valid = at > digits;
         *type = FC_XSD "double";
-        part = at > exponent ? part : 0;
-        whole = at > exponent ? whole : 0;
     }
-    if (whole + part == 0)
+
+    if (!valid)
         return fc_turtle_fault(lexer, lexer->word, "expected an IRI, a string or a number");
     *number = fc_span(lexer->at, (size_t)(at - lexer->at));
     lexer->at = at;

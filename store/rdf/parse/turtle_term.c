@@ -33,10 +33,10 @@ static bool forbids_abbreviations(const struct fc_turtle *parser)
 
 enum fc_err fc_turtle_only(struct fc_turtle *parser)
 {
-    return forbids_abbreviations(parser)
-               ? fc_turtle_fault(&parser->text, parser->text.at,
-                                 "this abbreviation is only allowed in Turtle")
-               : FC_OK;
+    if (!forbids_abbreviations(parser))
+        return FC_OK;
+    return fc_turtle_fault(&parser->text, parser->text.at,
+                           "this abbreviation is only allowed in Turtle");
 }
 
 /* Returns the index of a prefix, or where it would be inserted. */
@@ -48,28 +48,39 @@ static size_t find_prefix(const struct fc_turtle *parser, struct fc_span name, b
     return at;
 }
 
+static enum fc_err insert_prefix(struct fc_turtle *parser, size_t at, struct fc_span name)
+{
+    if (parser->prefix_count == PREFIXES_MAX)
+        return fc_turtle_fault(&parser->text, parser->text.word, "more than 16,384 prefixes");
+    char *copy = (char *)fc_span_dup(name);
+    if (!copy || !fc_list_room_of(parser->prefixes, parser->prefix_count)) {
+        free(copy);
+        return FC_E_NOMEM;
+    }
+
+    for (size_t i = parser->prefix_count; i > at; i--)
+        parser->prefixes[i] = parser->prefixes[i - 1];
+    parser->prefixes[at] = (struct fc_turtle_prefix){.name = copy};
+    parser->prefix_count++;
+    return FC_OK;
+}
+
 static enum fc_err declare_prefix(struct fc_turtle *parser, struct fc_span name, struct fc_span iri)
 {
     bool found;
     size_t at = find_prefix(parser, name, &found);
-    if (!found && parser->prefix_count == PREFIXES_MAX)
-        return fc_turtle_fault(&parser->text, parser->text.word, "more than 16,384 prefixes");
-    char *copy = found ? NULL : (char *)fc_span_dup(name);
-    if (!found && (!copy || !fc_list_room_of(parser->prefixes, parser->prefix_count))) {
-        free(copy);
-        return FC_E_NOMEM;
-    }
-    struct fc_turtle_prefix *prefix = &parser->prefixes[at];
     if (!found) {
-        for (size_t i = parser->prefix_count++; i > at; i--)
-            parser->prefixes[i] = parser->prefixes[i - 1];
-        *prefix = (struct fc_turtle_prefix){.name = copy};
-    } else if (parser->any &&
-               parser->reader->odds) { /* a concatenated file starts, with its own blank nodes */
+        enum fc_err err = insert_prefix(parser, at, name);
+        if (err != FC_OK)
+            return err;
+    } else if (parser->any && !parser->text.strict) {
+        /* A repeated prefix is taken to start a concatenated file, with its own blank nodes. */
         parser->reader->document = fc_rdf_next_document(parser->reader->rdf);
     }
     parser->any = false;
     memset(parser->names, 0, sizeof parser->names);
+
+    struct fc_turtle_prefix *prefix = &parser->prefixes[at];
     fc_buf_clear(&prefix->ns);
     if (parser->reader->base.len > 0)
         fc_iri_resolve(parser->reader->base, iri, &prefix->ns);
@@ -109,10 +120,16 @@ enum fc_err fc_turtle_directive(struct fc_turtle *parser, bool is_prefix, bool h
         err = fc_turtle_fault(&parser->text, parser->text.at, "expected an IRI in < >");
     if (err == FC_OK)
         err = fc_turtle_address(&parser->text, &parser->word, &iri);
-    if (err == FC_OK)
-        err = is_prefix ? declare_prefix(parser, name, iri) : set_base(parser, iri);
-    if (err == FC_OK && (has_at_sign || !parser->text.strict) &&
-        !fc_turtle_take(&parser->text, '.') && parser->text.strict)
+    if (err == FC_OK && is_prefix)
+        err = declare_prefix(parser, name, iri);
+    else if (err == FC_OK)
+        err = set_base(parser, iri);
+    if (err != FC_OK)
+        return err;
+
+    if (!parser->text.strict) /* the full stop is then optional in both forms */
+        (void)fc_turtle_take(&parser->text, '.');
+    else if (has_at_sign && !fc_turtle_take(&parser->text, '.'))
         err = fc_turtle_fault(&parser->text, parser->text.at, "expected a full stop");
     return err;
 }
@@ -132,9 +149,11 @@ static enum fc_err expand_name(struct fc_turtle *parser, struct fc_span prefix,
         const char *usual = fc_rdf_namespace((const char *)prefix.data, prefix.len);
         *known = usual != NULL;
         ns = usual ? fc_span_str(usual) : written;
-        err = fc_rdf_diagnostic(
-            parser->reader, usual ? FC_RDF_DIAGNOSTIC_KNOWN_PREFIX : FC_RDF_DIAGNOSTIC_NO_PREFIX,
-            written, usual ? ns : fc_span("", 0));
+        if (usual)
+            err = fc_rdf_diagnostic(parser->reader, FC_RDF_DIAGNOSTIC_KNOWN_PREFIX, written, ns);
+        else
+            err = fc_rdf_diagnostic(parser->reader, FC_RDF_DIAGNOSTIC_NO_PREFIX, written,
+                                    fc_span("", 0));
     }
 
     fc_buf_clear(&parser->full);
@@ -195,9 +214,12 @@ static enum fc_err read_prefixed_name(struct fc_turtle *parser, bool is_property
     if (err != FC_OK || (is_property && !known))
         return err;
     struct fc_span iri = fc_buf_span(&parser->full);
-    err = is_property ? fc_rdf_take_property(parser->reader, iri, id)
-          : known     ? fc_rdf_take_node(parser->reader, iri, id)
-                      : fc_rdf_take_nameless(parser->reader, iri, id);
+    if (is_property)
+        err = fc_rdf_take_property(parser->reader, iri, id);
+    else if (known)
+        err = fc_rdf_take_node(parser->reader, iri, id);
+    else
+        err = fc_rdf_take_nameless(parser->reader, iri, id);
     if (err == FC_OK && known)
         cache_name(parser, name, prefix, *id);
     return err;
@@ -212,8 +234,9 @@ enum fc_err fc_turtle_iri(struct fc_turtle *parser, bool is_property, fc_rdf_id 
     enum fc_err err = fc_turtle_address(&parser->text, &parser->word, &iri);
     if (err != FC_OK)
         return err;
-    return is_property ? fc_rdf_take_property(parser->reader, iri, id)
-                       : fc_rdf_take_node(parser->reader, iri, id);
+    if (is_property)
+        return fc_rdf_take_property(parser->reader, iri, id);
+    return fc_rdf_take_node(parser->reader, iri, id);
 }
 
 enum fc_err fc_turtle_label(struct fc_turtle *parser, fc_rdf_id *id)
@@ -238,8 +261,9 @@ enum fc_err fc_turtle_literal(struct fc_turtle *parser, fc_rdf_id *id)
     struct fc_span string, datatype = {0}, language = {0};
     const char *warning = NULL;
     enum fc_err err = FC_OK;
-    if (*parser->text.at == '\'' || (parser->text.end - parser->text.at > 2 &&
-                                     parser->text.at[1] == '"' && parser->text.at[2] == '"'))
+    const uint8_t *at = parser->text.at;
+    const bool is_triple_quoted = parser->text.end - at > 2 && at[1] == '"' && at[2] == '"';
+    if (*at == '\'' || is_triple_quoted)
         err = fc_turtle_only(parser);
     if (err == FC_OK)
         err = fc_turtle_string(&parser->text, &parser->string, &string, &warning);
@@ -254,9 +278,10 @@ enum fc_err fc_turtle_literal(struct fc_turtle *parser, fc_rdf_id *id)
             err = fc_rdf_diagnostic(parser->reader, FC_RDF_DIAGNOSTIC_LANGUAGE, fc_span_str("@"),
                                     fc_span_str("the literal is kept without it"));
     } else if (err == FC_OK && fc_turtle_take(&parser->text, '^')) {
-        err = fc_turtle_take(&parser->text, '^')
-                  ? read_datatype(parser, &datatype)
-                  : fc_turtle_fault(&parser->text, parser->text.at, "expected a datatype after ^^");
+        if (fc_turtle_take(&parser->text, '^'))
+            err = read_datatype(parser, &datatype);
+        else
+            err = fc_turtle_fault(&parser->text, parser->text.at, "expected a datatype after ^^");
     }
     parser->text.word = string_start;
     return err == FC_OK ? fc_rdf_take_literal(parser->reader, string, datatype, language, id) : err;
