@@ -7,22 +7,26 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/list.h"
 
-enum fc_err fc_xml_odd(struct fc_rdf_reader *reader, const char *name, const char *what)
+enum fc_err fc_xml_odd(struct fc_rdf_reader *reader, const char *name, const char *message)
 {
-    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(name), fc_span_str(what));
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(name),
+                             fc_span_str(message));
 }
 
 enum fc_err fc_xml_namespace(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
-                             const char *name, bool element, const char **ns, struct fc_span *local)
+                             const char *name, bool is_element, const char **ns,
+                             struct fc_span *local)
 {
     struct fc_span prefix;
     *local = fc_xml_local(name, &prefix);
-    *ns = prefix.len > 0 || element ? fc_xml_names_find(names, prefix) : NULL;
+    *ns = prefix.len > 0 || is_element ? fc_xml_names_find(names, prefix) : NULL;
     if (*ns && **ns)
         return FC_OK;
     *ns = NULL;
     if (prefix.len == 0)
         return fc_xml_odd(reader, name, "has no namespace: skipped");
+
+    /* An undeclared but well-known prefix gets its usual meaning. */
     *ns = fc_rdf_namespace(name, prefix.len);
     return fc_rdf_diagnostic(
         reader, *ns ? FC_RDF_DIAGNOSTIC_KNOWN_PREFIX : FC_RDF_DIAGNOSTIC_NO_PREFIX,
@@ -42,27 +46,29 @@ bool fc_xml_is_grammar(const char *ns, struct fc_span local)
     return strcmp(ns, FC_RDF_NS) == 0 && fc_span_is_one_of(local, words);
 }
 
-static enum fc_err keep_attribute(struct fc_xml_attributes *a, const char *ns, struct fc_span local,
-                                  const char *value)
+static enum fc_err add_property(struct fc_xml_attributes *attributes, const char *ns,
+                                struct fc_span local, const char *value)
 {
-    if (!fc_list_room_of(a->said, a->count))
+    if (!fc_list_room_of(attributes->said, attributes->count))
         return FC_E_NOMEM;
-    a->said[a->count++] = (struct fc_xml_attribute){ns, value, local};
+    attributes->said[attributes->count++] = (struct fc_xml_attribute){ns, value, local};
     return FC_OK;
 }
 
-static enum fc_err sort_attribute(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
-                                  const char *name, const char *value, struct fc_xml_attributes *a)
+static enum fc_err classify_attribute(struct fc_rdf_reader *reader,
+                                      const struct fc_xml_names *names, const char *name,
+                                      const char *value, struct fc_xml_attributes *attributes)
 {
     const struct {
-        const char *name, **place;
+        const char *name, **target;
         bool bare; /* old files write it without a prefix */
-    } known[] = {{"ID", &a->id, true},
-                 {"about", &a->about, true},
-                 {"nodeID", &a->node_id, false},
-                 {"resource", &a->resource, true},
-                 {"datatype", &a->datatype, false},
-                 {"parseType", &a->parse_type, true}};
+    } known[] = {{"ID", &attributes->id, true},
+                 {"about", &attributes->about, true},
+                 {"nodeID", &attributes->node_id, false},
+                 {"resource", &attributes->resource, true},
+                 {"datatype", &attributes->datatype, false},
+                 {"parseType", &attributes->parse_type, true}};
+
     const char *ns = FC_RDF_NS;
     struct fc_span local = fc_span_str(name);
     bool bare = strcmp(name, "type") == 0;
@@ -71,24 +77,25 @@ static enum fc_err sort_attribute(struct fc_rdf_reader *reader, const struct fc_
     enum fc_err err = bare ? FC_OK : fc_xml_namespace(reader, names, name, false, &ns, &local);
     if (err != FC_OK || !ns)
         return err;
+
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
         if (fc_xml_is_rdf(ns, local, known[i].name)) {
-            *known[i].place = value;
+            *known[i].target = value;
             return FC_OK;
         }
     if (fc_xml_is_grammar(ns, local) || fc_xml_is_rdf(ns, local, "Description") ||
         fc_xml_is_rdf(ns, local, "li"))
         return fc_xml_odd(reader, name, "not allowed as a property: skipped");
-    return keep_attribute(a, ns, local, value);
+    return add_property(attributes, ns, local, value);
 }
 
-/* xmlns and what begins with "xml" are not for RDF. */
+/* Names that begin with "xml", such as xmlns, are reserved by XML and are skipped. */
 enum fc_err fc_xml_attributes_sort(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
-                                   const char **given, struct fc_xml_attributes *a)
+                                   const char **pairs, struct fc_xml_attributes *attributes)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; given[i] && err == FC_OK; i += 2)
-        if (strncasecmp(given[i], "xml", 3) != 0)
-            err = sort_attribute(reader, names, given[i], given[i + 1], a);
+    for (size_t i = 0; pairs[i] && err == FC_OK; i += 2)
+        if (strncasecmp(pairs[i], "xml", 3) != 0)
+            err = classify_attribute(reader, names, pairs[i], pairs[i + 1], attributes);
     return err;
 }

@@ -5,20 +5,26 @@
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/parse_error.h"
 
-/* A return that is not FC_OK stops and is returned. */
+/* The handlers. If one returns an error, parsing stops with that error. */
 struct fc_xml_events {
     void *ctx;
     /* Names keep their prefixes; attributes are alternating names and values, ending with NULL.
      * `tag` is the source text: all tags and the text between them point into one buffer. */
     enum fc_err (*start)(void *ctx, const char *name, const char **attributes, struct fc_span tag);
-    enum fc_err (*end)(void *ctx, const char *name, struct fc_span tag); /* of <a/>: empty */
-    enum fc_err (*text)(void *ctx, struct fc_span text);                 /* a piece of it */
+    /* `tag` is empty for a self-closing element such as <a/>. */
+    enum fc_err (*end)(void *ctx, const char *name, struct fc_span tag);
+    /* Character data, which may arrive in several pieces. */
+    enum fc_err (*text)(void *ctx, struct fc_span text);
 };
-/* Recoverable problems are repaired and reported in `odds`. `events` may be NULL. FC_E_FORMAT with
- * the fault: the XML is malformed or truncated, or fc_rdf_xml_prolog refuses it; FC_E_NOMEM. */
+/* Parses a document. Recoverable problems are repaired and reported in `diagnostics`. `events` may
+ * be NULL. Returns FC_E_FORMAT with `fault` if the XML is malformed or truncated, or if
+ * fc_rdf_xml_prolog refuses it; or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
-                                           struct fc_rdf_diagnostics *odds, struct fc_error *fault);
+                                           struct fc_rdf_diagnostics *diagnostics,
+                                           struct fc_error *fault);
+/* Returns the part of a name after its prefix. */
 const char *fc_xml_local_name(const char *name);
+/* Returns the value of the attribute `name`, or `otherwise` if there is none. */
 const char *fc_xml_attribute_of(const char **attributes, const char *name, const char *otherwise);
 
 #endif

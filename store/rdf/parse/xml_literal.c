@@ -14,11 +14,13 @@ void fc_xml_literal_finish(struct fc_xml_literal *literal)
     fc_xml_names_finish(&literal->shown);
 }
 
+/* Appends text, but stops one byte past the limit for a term, which is enough to get it
+ * rejected. */
 static void put(struct fc_xml_literal *literal, struct fc_span text)
 {
-    size_t room = FC_RDF_TERM_BYTES_MAX + 1 - literal->text.len;
-    if (text.len > 0 && room > 0)
-        fc_buf_append(&literal->text, text.data, text.len < room ? text.len : room);
+    size_t space_left = FC_RDF_TERM_BYTES_MAX + 1 - literal->text.len;
+    if (text.len > 0 && space_left > 0)
+        fc_buf_append(&literal->text, text.data, text.len < space_left ? text.len : space_left);
 }
 
 static void put_str(struct fc_xml_literal *literal, const char *text)
@@ -26,9 +28,11 @@ static void put_str(struct fc_xml_literal *literal, const char *text)
     put(literal, fc_span_str(text));
 }
 
-/* As canonical XML prescribes. Not fc_buf_escape, because `put` stops at the limit. */
-static void put_escaped(struct fc_xml_literal *literal, struct fc_span text, bool attribute)
+/* Escapes text as canonical XML prescribes. It cannot use fc_buf_escape, because `put` must stop at
+ * the limit. */
+static void put_escaped(struct fc_xml_literal *literal, struct fc_span text, bool in_attribute)
 {
+    /* The first table is for character data, the second for attribute values. */
     static const char *const escapes[2]['>' + 1] = {
         {['&'] = "&amp;", ['<'] = "&lt;", ['\r'] = "&#xD;", ['>'] = "&gt;"},
         {['&'] = "&amp;",
@@ -39,7 +43,7 @@ static void put_escaped(struct fc_xml_literal *literal, struct fc_span text, boo
          ['\n'] = "&#xA;"}};
     size_t start = 0;
     for (size_t i = 0; i < text.len; i++) {
-        const char *escape = text.data[i] <= '>' ? escapes[attribute][text.data[i]] : NULL;
+        const char *escape = text.data[i] <= '>' ? escapes[in_attribute][text.data[i]] : NULL;
         if (escape) {
             put(literal, fc_span(text.data + start, i - start));
             put_str(literal, escape);
@@ -49,32 +53,33 @@ static void put_escaped(struct fc_xml_literal *literal, struct fc_span text, boo
     put(literal, fc_span_from(text, start));
 }
 
-/* Sort key of an attribute: namespace, then name; namespace declarations come first, by prefix. */
+/* An attribute with its sort key: the namespace, and then the local name. */
 struct attribute {
     const char *name, *value;
     const char *ns; /* "" for none */
     struct fc_span local;
 };
 
-static int by_name(const void *a, const void *b)
+static int compare_attributes(const void *a, const void *b)
 {
     const struct attribute *x = a, *y = b;
     int order = strcmp(x->ns, y->ns);
     return order ? order : fc_span_cmp(x->local, y->local);
 }
 
-static bool declares(const char *name)
+static bool is_namespace_declaration(const char *name)
 {
     return strncmp(name, "xmlns", 5) == 0 && (name[5] == '\0' || name[5] == ':');
 }
 
 /* Declares the namespace of a name unless an enclosing element in the output already does. */
-static enum fc_err show(struct fc_xml_literal *literal, const struct fc_xml_names *names,
-                        struct fc_span prefix, unsigned depth)
+static enum fc_err declare_namespace(struct fc_xml_literal *literal,
+                                     const struct fc_xml_names *names, struct fc_span prefix,
+                                     unsigned depth)
 {
     const char *iri = fc_xml_names_find(names, prefix);
-    const char *shown = fc_xml_names_find(&literal->shown, prefix);
-    if (strcmp(iri ? iri : "", shown ? shown : "") == 0)
+    const char *declared = fc_xml_names_find(&literal->shown, prefix);
+    if (strcmp(iri ? iri : "", declared ? declared : "") == 0)
         return FC_OK;
     put_str(literal, prefix.len ? " xmlns:" : " xmlns");
     put(literal, prefix);
@@ -84,37 +89,43 @@ static enum fc_err show(struct fc_xml_literal *literal, const struct fc_xml_name
     return fc_xml_names_declare(&literal->shown, prefix, iri ? iri : "", depth);
 }
 
+/* Writes a start tag: first the declarations of the prefixes that it uses, then its attributes,
+ * both sorted. prefixes[0] is reserved for the element's own prefix. */
 enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc_xml_names *names,
                                  const char *name, const char **attributes, unsigned depth)
 {
-    size_t count = 0, kept = 0, used = 1;
+    size_t count = 0, attribute_count = 0, prefix_count = 1;
     while (attributes[count])
         count += 2;
     struct attribute *list = calloc(count / 2 + 1, sizeof *list);
     struct fc_span *prefixes = calloc(count / 2 + 2, sizeof *prefixes);
     enum fc_err err = list && prefixes ? FC_OK : FC_E_NOMEM;
+
     for (size_t i = 0; i < count && err == FC_OK; i += 2) {
-        if (declares(attributes[i]))
+        if (is_namespace_declaration(attributes[i]))
             continue;
-        struct attribute *one = &list[kept];
-        one->name = attributes[i];
-        one->value = attributes[i + 1];
-        one->local = fc_xml_local(one->name, &prefixes[used]);
-        const char *ns = prefixes[used].len ? fc_xml_names_find(names, prefixes[used]) : NULL;
-        one->ns = ns ? ns : "";
-        used += prefixes[used].len > 0; /* one without a prefix is in no namespace */
-        kept++;
+        struct attribute *attribute = &list[attribute_count];
+        attribute->name = attributes[i];
+        attribute->value = attributes[i + 1];
+        attribute->local = fc_xml_local(attribute->name, &prefixes[prefix_count]);
+        const char *ns =
+            prefixes[prefix_count].len ? fc_xml_names_find(names, prefixes[prefix_count]) : NULL;
+        attribute->ns = ns ? ns : "";
+        prefix_count +=
+            prefixes[prefix_count].len > 0; /* one without a prefix is in no namespace */
+        attribute_count++;
     }
+
     put_str(literal, "<");
     put_str(literal, name);
     if (err == FC_OK) {
         (void)fc_xml_local(name, &prefixes[0]);
-        qsort(prefixes, used, sizeof *prefixes, fc_compare_spans);
-        qsort(list, kept, sizeof *list, by_name);
+        qsort(prefixes, prefix_count, sizeof *prefixes, fc_compare_spans);
+        qsort(list, attribute_count, sizeof *list, compare_attributes);
     }
-    for (size_t i = 0; i < used && err == FC_OK; i++)
-        err = show(literal, names, prefixes[i], depth);
-    for (size_t i = 0; i < kept && err == FC_OK; i++) {
+    for (size_t i = 0; i < prefix_count && err == FC_OK; i++)
+        err = declare_namespace(literal, names, prefixes[i], depth);
+    for (size_t i = 0; i < attribute_count && err == FC_OK; i++) {
         put_str(literal, " ");
         put_str(literal, list[i].name);
         put_str(literal, "=\"");
@@ -122,6 +133,7 @@ enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc
         put_str(literal, "\"");
     }
     put_str(literal, ">");
+
     free(list);
     free(prefixes);
     return err;

@@ -6,56 +6,56 @@
 #include "store/rdf/graph/characters.h"
 #include "store/util/simd.h"
 
-struct mending {
+struct repair {
     struct fc_rdf_reader *reader;
     struct fc_span text;
-    size_t at;    /* the current position */
-    size_t taken; /* bytes copied to `out`, once copying has begun */
+    size_t at;     /* the current position */
+    size_t copied; /* the input before this offset is in `out`; 0 until the first repair */
     struct fc_spill_text *out;
-    bool declares; /* the document declares entities */
-    size_t counted;
+    bool has_entities; /* the document declares entities */
+    size_t counted;    /* the offset that `line` refers to */
     unsigned line;
 };
 
 static unsigned line_of(void *ctx, struct fc_span text)
 {
-    struct mending *m = ctx;
+    struct repair *repair = ctx;
     (void)text;
-    for (; m->counted < m->at; m->counted++)
-        m->line += m->text.data[m->counted] == '\n';
-    return m->line;
+    for (; repair->counted < repair->at; repair->counted++)
+        repair->line += repair->text.data[repair->counted] == '\n';
+    return repair->line;
 }
 
-static struct fc_span rest_of(const struct mending *m)
+static struct fc_span rest_of(const struct repair *repair)
 {
-    return fc_span(m->text.data + m->at, m->text.len - m->at);
+    return fc_span(repair->text.data + repair->at, repair->text.len - repair->at);
 }
 
-/* Skips a construct that starts here, if any; its content is literal. */
-static bool skip(struct mending *m, const char *start, const char *end)
+/* If the text continues with `start`, skips to after `end` and returns true. */
+static bool skip_section(struct repair *repair, const char *start, const char *end)
 {
-    struct fc_span rest = rest_of(m);
+    struct fc_span rest = rest_of(repair);
     if (!fc_span_begins(rest, fc_span_str(start)))
         return false;
     const uint8_t *found = memmem(rest.data, rest.len, end, strlen(end));
-    m->at = found ? (size_t)(found - m->text.data) + strlen(end) : m->text.len;
+    repair->at = found ? (size_t)(found - repair->text.data) + strlen(end) : repair->text.len;
     return true;
 }
 
 /* Skips the DOCTYPE; entity declarations in [ ] are checked elsewhere. */
-static bool skip_type(struct mending *m)
+static bool skip_doctype(struct repair *repair)
 {
-    struct fc_span rest = rest_of(m);
+    struct fc_span rest = rest_of(repair);
     if (!fc_span_begins(rest, fc_span_str("<!DOCTYPE")))
         return false;
     const uint8_t *end = memchr(rest.data, '>', rest.len);
-    const uint8_t *own = memchr(rest.data, '[', rest.len);
-    m->declares = own && (!end || own < end);
-    return skip(m, "<!DOCTYPE", m->declares ? "]" : ">");
+    const uint8_t *subset = memchr(rest.data, '[', rest.len);
+    repair->has_entities = subset && (!end || subset < end);
+    return skip_section(repair, "<!DOCTYPE", repair->has_entities ? "]" : ">");
 }
 
 /* HTML entity names in code point order from U+00A0. */
-static const char latin[] =
+static const char latin1_entities[] =
     " nbsp iexcl cent pound curren yen brvbar sect uml copy ordf laquo not shy reg macr deg plusmn "
     "sup2 sup3 acute micro para middot cedil sup1 ordm raquo frac14 frac12 frac34 iquest Agrave "
     "Aacute Acirc Atilde Auml Aring AElig Ccedil Egrave Eacute Ecirc Euml Igrave Iacute Icirc Iuml "
@@ -65,8 +65,8 @@ static const char latin[] =
     "ucirc "
     "uuml yacute thorn yuml ";
 
-/* The character's number; 0: no such name. */
-static unsigned named_character(struct fc_span name)
+/* Returns the code point of an HTML entity name, or 0 if it is unknown. */
+static unsigned html_entity_code(struct fc_span name)
 {
     static const struct {
         const char *name;
@@ -81,24 +81,27 @@ static unsigned named_character(struct fc_span name)
     if (name.len + 3 > sizeof wanted)
         return 0;
     fc_rdf_format(wanted, sizeof wanted, " %.*s ", (int)name.len, (const char *)name.data);
-    const char *found = strstr(latin, wanted);
+    const char *found = strstr(latin1_entities, wanted);
     unsigned code = 0xa0;
-    for (const char *c = latin; found && c < found; c++)
+    for (const char *c = latin1_entities; found && c < found; c++)
         code += *c == ' ';
     return found ? code : 0;
 }
 
-static enum fc_err replace(struct mending *m, size_t len, const char *with, struct fc_span told,
-                           const char *what)
+/* Replaces the next `len` bytes, and warns about the text `reported`. */
+static enum fc_err replace(struct repair *repair, size_t len, const char *replacement,
+                           struct fc_span reported, const char *message)
 {
-    struct fc_span before = fc_span(m->text.data + m->taken, m->at - m->taken);
-    enum fc_err err = fc_spill_text_add(m->out, before);
+    struct fc_span before =
+        fc_span(repair->text.data + repair->copied, repair->at - repair->copied);
+    enum fc_err err = fc_spill_text_add(repair->out, before);
     if (err == FC_OK)
-        err = fc_spill_text_add(m->out, fc_span_str(with));
+        err = fc_spill_text_add(repair->out, fc_span_str(replacement));
     if (err == FC_OK)
-        err = fc_rdf_diagnostic(m->reader, FC_RDF_DIAGNOSTIC_TEXT, told, fc_span_str(what));
-    m->at += len;
-    m->taken = m->at;
+        err = fc_rdf_diagnostic(repair->reader, FC_RDF_DIAGNOSTIC_TEXT, reported,
+                                fc_span_str(message));
+    repair->at += len;
+    repair->copied = repair->at;
     return err;
 }
 
@@ -119,35 +122,38 @@ static bool is_allowed_reference(struct fc_span name)
 }
 
 /* An "&" either starts a reference or is a literal ampersand. */
-static enum fc_err look_at_reference(struct mending *m)
+static enum fc_err repair_ampersand(struct repair *repair)
 {
-    static const char *const xml[] = {"amp", "lt", "gt", "quot", "apos", NULL};
-    struct fc_span rest = rest_of(m);
+    static const char *const predefined[] = {"amp", "lt", "gt", "quot", "apos", NULL};
+    struct fc_span rest = rest_of(repair);
     size_t len = 1;
-    bool number = rest.len > 1 && rest.data[1] == '#';
+    bool is_numeric = rest.len > 1 && rest.data[1] == '#';
     while (len < rest.len && len < 32 && rest.data[len] > ' ' && rest.data[len] < 0x80 &&
            !strchr("&;<>\"'=/", rest.data[len]))
         len++;
-    struct fc_span name = fc_span(rest.data + 1, len - 1), whole = fc_span(rest.data, len + 1);
-    bool ends = name.len > 0 && len < rest.len && rest.data[len] == ';';
-    unsigned code = ends ? named_character(name) : 0;
-    if (ends && number && !is_allowed_reference(name))
-        return replace(m, whole.len, " ", whole, forbidden);
-    if (ends && (number || m->declares || fc_span_is_one_of(name, xml))) {
-        m->at++;
+    struct fc_span name = fc_span(rest.data + 1, len - 1), written = fc_span(rest.data, len + 1);
+    bool has_semicolon = name.len > 0 && len < rest.len && rest.data[len] == ';';
+    unsigned code = has_semicolon ? html_entity_code(name) : 0;
+
+    if (has_semicolon && is_numeric && !is_allowed_reference(name))
+        return replace(repair, written.len, " ", written, forbidden);
+    if (has_semicolon &&
+        (is_numeric || repair->has_entities || fc_span_is_one_of(name, predefined))) {
+        repair->at++;
         return FC_OK;
     }
     if (code > 0) {
         char reference[16];
         fc_rdf_format(reference, sizeof reference, "&#%u;", code);
-        return replace(m, whole.len, reference, whole,
+        return replace(repair, written.len, reference, written,
                        "is not an XML entity: read as the HTML entity");
     }
-    return replace(m, 1, "&amp;", fc_span(rest.data, len + ends),
+    return replace(repair, 1, "&amp;", fc_span(rest.data, len + has_semicolon),
                    "starts with an unescaped \"&\": read as &amp;");
 }
 
-/* Skips text that needs no closer look, sixteen bytes at a time. */
+/* Skips text that needs no repair, sixteen bytes at a time. It stops at "&", "<!", "<?", a control
+ * character, or the first byte of U+FFFE and U+FFFF, and always before the end. */
 static size_t skip_plain(struct fc_span text, size_t at)
 {
     for (unsigned plain = 16; plain == 16 && text.len - at > 17; at += plain) {
@@ -162,45 +168,46 @@ static size_t skip_plain(struct fc_span text, size_t at)
 enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
                              struct fc_spill_text *out)
 {
-    struct mending m = {.reader = reader, .text = text, .out = out, .line = 1};
+    struct repair repair = {.reader = reader, .text = text, .out = out, .line = 1};
     enum fc_err err = FC_OK;
-    reader->ctx = &m;
+    reader->ctx = &repair;
     reader->line_of = line_of;
-    while (m.at < text.len && err == FC_OK) {
-        m.at = skip_plain(text, m.at);
-        uint8_t c = text.data[m.at];
+    while (repair.at < text.len && err == FC_OK) {
+        repair.at = skip_plain(text, repair.at);
+        uint8_t c = text.data[repair.at];
         if (c == '&')
-            err = look_at_reference(&m);
+            err = repair_ampersand(&repair);
         else if (c < ' ' && c != '\t' && c != '\n' && c != '\r')
-            err = replace(&m, 1, " ", fc_span(text.data + m.at, 1), forbidden);
-        else if (c == 0xef && text.len - m.at > 2 && text.data[m.at + 1] == 0xbf &&
-                 (text.data[m.at + 2] & 0xfe) == 0xbe) /* U+FFFE, U+FFFF */
-            err = replace(&m, 3, " ", fc_span(text.data + m.at, 3), forbidden);
-        else if (c != '<' || !(skip(&m, "<!--", "-->") || skip(&m, "<![CDATA[", "]]>") ||
-                               skip(&m, "<?", "?>") || skip_type(&m)))
-            m.at++;
+            err = replace(&repair, 1, " ", fc_span(text.data + repair.at, 1), forbidden);
+        else if (c == 0xef && text.len - repair.at > 2 && text.data[repair.at + 1] == 0xbf &&
+                 (text.data[repair.at + 2] & 0xfe) == 0xbe) /* U+FFFE, U+FFFF */
+            err = replace(&repair, 3, " ", fc_span(text.data + repair.at, 3), forbidden);
+        else if (c != '<' || !(skip_section(&repair, "<!--", "-->") ||
+                               skip_section(&repair, "<![CDATA[", "]]>") ||
+                               skip_section(&repair, "<?", "?>") || skip_doctype(&repair)))
+            repair.at++;
     }
-    if (err == FC_OK && m.taken > 0)
-        err = fc_spill_text_add(out, fc_span(text.data + m.taken, text.len - m.taken));
+    if (err == FC_OK && repair.copied > 0)
+        err = fc_spill_text_add(out, fc_span(text.data + repair.copied, text.len - repair.copied));
     return err;
 }
 
-/* The span from "encoding" to the closing quote, if the declaration names one of these encodings.
- */
-static struct fc_span find_latin(struct fc_span text)
+/* If the XML declaration names a Latin-1 encoding, returns the span from "encoding" to the closing
+ * quote. Otherwise returns an empty span. */
+static struct fc_span find_latin_declaration(struct fc_span text)
 {
     static const char *const names[] = {"iso-8859-1", "iso8859-1", "latin1", "windows-1252",
                                         "cp1252"};
     const uint8_t *end = memmem(text.data, text.len < 256 ? text.len : 256, "?>", 2);
     size_t len = end ? (size_t)(end - text.data) : 0;
-    const uint8_t *at = memmem(text.data, len, "encoding", 8), *value = at;
-    while (value && value < end && *value != '"' && *value != '\'')
-        value++;
-    for (size_t i = 0; value && value < end && i < sizeof names / sizeof names[0]; i++) {
-        size_t name = strlen(names[i]);
-        if ((size_t)(end - value) >= name + 2 && value[name + 1] == *value &&
-            strncasecmp((const char *)value + 1, names[i], name) == 0)
-            return fc_span(at, (size_t)(value - at) + name + 2);
+    const uint8_t *at = memmem(text.data, len, "encoding", 8), *quote = at;
+    while (quote && quote < end && *quote != '"' && *quote != '\'')
+        quote++;
+    for (size_t i = 0; quote && quote < end && i < sizeof names / sizeof names[0]; i++) {
+        size_t name_len = strlen(names[i]);
+        if ((size_t)(end - quote) >= name_len + 2 && quote[name_len + 1] == *quote &&
+            strncasecmp((const char *)quote + 1, names[i], name_len) == 0)
+            return fc_span(at, (size_t)(quote - at) + name_len + 2);
     }
     return fc_span(NULL, 0);
 }
@@ -213,19 +220,21 @@ enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *ou
         0x2039, 0x152,  0xfffd, 0x17d,  0xfffd, 0xfffd, 0x2018, 0x2019, 0x201c, 0x201d, 0x2022,
         0x2013, 0x2014, 0x2dc,  0x2122, 0x161,  0x203a, 0x153,  0xfffd, 0x17e,  0x178};
     enum { PIECE_BYTES = 64 * 1024 };
-    struct fc_span says = find_latin(text);
+    struct fc_span declaration = find_latin_declaration(text);
     struct fc_buf piece = {0};
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < text.len && says.len > 0 && err == FC_OK; i++) {
+    for (size_t i = 0; i < text.len && declaration.len > 0 && err == FC_OK; i++) {
         const uint8_t *at = text.data + i;
         uint32_t code = *at;
         if (code == '<' && text.len - i > 5 && memcmp(at, "<?xml", 5) == 0)
-            says = find_latin(fc_span(at, text.len - i)); /* a concatenated file starts */
-        if (at >= says.data && at < says.data + says.len)
+            declaration =
+                find_latin_declaration(fc_span(at, text.len - i)); /* a concatenated file starts */
+        if (at >= declaration.data && at < declaration.data + declaration.len)
             code = ' ';
         if (code >= 0x80 && code < 0xa0)
             code = windows[code - 0x80];
         fc_rdf_put_code(&piece, code);
+
         if (piece.len < PIECE_BYTES && i + 1 < text.len)
             continue;
         err = fc_buf_check(&piece);

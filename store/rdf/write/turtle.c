@@ -1,3 +1,6 @@
+/* Turtle and TriG writer (declared in write.h). It writes a series of sorted graphs as one
+ * document. A statement's full stop is held back until the next statement is known, because that
+ * may continue it with ";" or ",", even from the next graph. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,25 +13,23 @@
 
 struct fc_rdf_turtle {
     FILE *out;
-    struct fc_buf text;               /* of the current graph */
+    struct fc_buf text;               /* not yet written to `out` */
     struct fc_buf subject, predicate; /* of the last statement, which the next may continue */
-    bool open;                        /* there is such a statement */
-    bool ended;                       /* the last one has its full stop */
-    uint32_t graphs;
-    bool trig;
+    bool open;                        /* the last statement still lacks its full stop */
+    bool ended;                       /* end_statement has closed a statement before */
+    uint32_t graph_count;
+    bool trig; /* named graphs are written too */
 };
 
 /* Writer state for one graph. */
-struct writing {
+struct writer {
     struct fc_buf *out;
     const struct fc_rdf *rdf;
-    const uint32_t *names; /* of blank nodes */
-    uint32_t graph;
+    const uint32_t *labels; /* of blank nodes, indexed by term id */
+    uint32_t graph;         /* its number, which keeps the labels of different graphs apart */
 };
 
-/* -- terms ------------------------------------------------------------------------------------- */
-
-static bool is_word(struct fc_span text)
+static bool is_alphanumeric(struct fc_span text)
 {
     size_t i = 0;
     while (i < text.len && fc_ascii_alnum(text.data[i]))
@@ -36,7 +37,8 @@ static bool is_word(struct fc_span text)
     return i == text.len;
 }
 
-/* Its prefix, also for a namespace itself: "dct:". */
+/* Returns the well-known prefix of an IRI or NULL, and sets `*local` to the offset of the rest.
+ * Unlike fc_rdf_prefix_of, it also matches a bare namespace, which is written like "dct:". */
 static const struct fc_rdf_prefix *prefix_of(struct fc_span iri, size_t *local)
 {
     const struct fc_rdf_prefix *prefix = fc_rdf_prefix_of(iri, local);
@@ -55,7 +57,7 @@ static void put_iri(struct fc_buf *out, struct fc_span iri)
     size_t local;
     const struct fc_rdf_prefix *prefix = prefix_of(iri, &local);
     struct fc_span name = prefix ? fc_span(iri.data + local, iri.len - local) : iri;
-    if (prefix && is_word(name)) {
+    if (prefix && is_alphanumeric(name)) {
         fc_buf_text(out, prefix->prefix);
         fc_buf_text(out, ":");
         fc_buf_put(out, name);
@@ -77,38 +79,36 @@ static void put_predicate(struct fc_buf *out, struct fc_span iri)
 
 enum { LABEL_BYTES = 32 };
 
-/* An IRI, or a blank node by its name. */
-static struct fc_span name_of(const struct writing *w, fc_rdf_id id, char label[LABEL_BYTES])
+/* Returns a node's IRI, or a blank node's label, which is written to `label`. */
+static struct fc_span name_of(const struct writer *writer, fc_rdf_id id, char label[LABEL_BYTES])
 {
-    if (fc_rdf_kind(w->rdf, id) != FC_RDF_BLANK)
-        return fc_rdf_term(w->rdf, id).text;
-    snprintf(label, LABEL_BYTES, "_:g%ub%u", w->graph, w->names[id]);
+    if (fc_rdf_kind(writer->rdf, id) != FC_RDF_BLANK)
+        return fc_rdf_term(writer->rdf, id).text;
+    snprintf(label, LABEL_BYTES, "_:g%ub%u", writer->graph, writer->labels[id]);
     return fc_span_str(label);
 }
 
 /* rdf:nil is written as an empty list where a node is allowed. */
-static void put_node(const struct writing *w, fc_rdf_id id)
+static void put_node(const struct writer *writer, fc_rdf_id id)
 {
     static const char nil[] = FC_RDF_NS "nil";
     char label[LABEL_BYTES];
-    struct fc_span name = name_of(w, id, label);
+    struct fc_span name = name_of(writer, id, label);
     if (fc_span_eq(name, fc_span(nil, sizeof nil - 1)))
-        fc_buf_text(w->out, "()");
+        fc_buf_text(writer->out, "()");
     else if (name.data[0] == '_')
-        fc_buf_put(w->out, name);
+        fc_buf_put(writer->out, name);
     else
-        put_iri(w->out, name);
+        put_iri(writer->out, name);
 }
 
-/* -- literals ---------------------------------------------------------------------------------- */
-
-static size_t digits(const char *text)
+static size_t count_digits(const char *text)
 {
     return strspn(text, "0123456789");
 }
 
 /* Whether Turtle allows a value of this type without quotes. */
-static bool reads_bare(const char *text, struct fc_span datatype)
+static bool can_omit_quotes(const char *text, struct fc_span datatype)
 {
     const char *type = (const char *)datatype.data + sizeof FC_XSD - 1;
     const char *number = text + (*text == '+' || *text == '-');
@@ -119,17 +119,18 @@ static bool reads_bare(const char *text, struct fc_span datatype)
     bool integer = strcmp(type, "integer") == 0;
     if (!integer && strcmp(type, "decimal") != 0)
         return false;
-    size_t whole = digits(number);
+    size_t integer_digits = count_digits(number);
     if (integer)
-        return whole > 0 && number[whole] == '\0';
-    size_t rest = number[whole] == '.' ? digits(number + whole + 1) : 0;
-    return rest > 0 && number[whole + 1 + rest] == '\0';
+        return integer_digits > 0 && number[integer_digits] == '\0';
+    size_t fraction_digits =
+        number[integer_digits] == '.' ? count_digits(number + integer_digits + 1) : 0;
+    return fraction_digits > 0 && number[integer_digits + 1 + fraction_digits] == '\0';
 }
 
 /* Appends a character as an escape; a multi-line string keeps line breaks and tabs as they are. */
-static void put_escaped(struct fc_buf *out, uint8_t character, bool lines)
+static void put_escaped(struct fc_buf *out, uint8_t character, bool triple_quoted)
 {
-    if (lines && character && strchr("\n\r\t\f", character))
+    if (triple_quoted && character && strchr("\n\r\t\f", character))
         fc_buf_append(out, &character, 1);
     else if (character == '\\')
         fc_buf_text(out, "\\\\");
@@ -144,7 +145,7 @@ static void put_escaped(struct fc_buf *out, uint8_t character, bool lines)
 }
 
 /* A triple-quoted string may contain two quotes in a row, but not at its end. */
-static void put_text(struct fc_buf *out, struct fc_span text, bool lines)
+static void put_string(struct fc_buf *out, struct fc_span text, bool triple_quoted)
 {
     size_t quotes = 0, i = 0;
     while (i < text.len) {
@@ -160,23 +161,24 @@ static void put_text(struct fc_buf *out, struct fc_span text, bool lines)
         if (character == '"')
             fc_buf_text(out, quotes >= 3 || i == text.len ? "\\\"" : "\"");
         else
-            put_escaped(out, character, lines);
+            put_escaped(out, character, triple_quoted);
     }
 }
 
 static void put_literal(struct fc_buf *out, const struct fc_rdf_term *literal)
 {
     struct fc_span text = literal->text;
-    bool lines =
+    bool triple_quoted =
         text.len > 0 && (memchr(text.data, '"', text.len) || memchr(text.data, '\n', text.len) ||
                          memchr(text.data, '\r', text.len));
-    if (literal->datatype.len > 0 && reads_bare((const char *)text.data, literal->datatype)) {
+    if (literal->datatype.len > 0 && can_omit_quotes((const char *)text.data, literal->datatype)) {
         fc_buf_put(out, text);
         return;
     }
-    fc_buf_text(out, lines ? "\"\"\"" : "\"");
-    put_text(out, text, lines);
-    fc_buf_text(out, lines ? "\"\"\"" : "\"");
+
+    fc_buf_text(out, triple_quoted ? "\"\"\"" : "\"");
+    put_string(out, text, triple_quoted);
+    fc_buf_text(out, triple_quoted ? "\"\"\"" : "\"");
     if (literal->language.len > 0) {
         fc_buf_text(out, "@");
         fc_buf_put(out, literal->language);
@@ -186,48 +188,45 @@ static void put_literal(struct fc_buf *out, const struct fc_rdf_term *literal)
     }
 }
 
-/* -- statements -------------------------------------------------------------------------------- */
-
-static void put_object(const struct writing *w, fc_rdf_id id)
+static void put_object(const struct writer *writer, fc_rdf_id id)
 {
-    struct fc_rdf_term term = fc_rdf_term(w->rdf, id);
+    struct fc_rdf_term term = fc_rdf_term(writer->rdf, id);
     if (term.kind == FC_RDF_LITERAL)
-        put_literal(w->out, &term);
+        put_literal(writer->out, &term);
     else
-        put_node(w, id);
+        put_node(writer, id);
 }
 
 /* Writes a statement, abbreviating the terms that it shares with the previous one. */
-static void put_statement(const struct writing *w, const struct fc_rdf_triple *triple, bool subject,
-                          bool predicate)
+static void put_statement(const struct writer *writer, const struct fc_rdf_triple *triple,
+                          bool same_subject, bool same_predicate)
 {
-    if (!subject) {
-        put_node(w, triple->s);
-        fc_buf_text(w->out, "\n\t");
+    if (!same_subject) {
+        put_node(writer, triple->s);
+        fc_buf_text(writer->out, "\n\t");
     } else {
-        fc_buf_text(w->out, predicate ? " ,\n\t\t" : " ;\n\t");
+        fc_buf_text(writer->out, same_predicate ? " ,\n\t\t" : " ;\n\t");
     }
-    if (!subject || !predicate) {
-        put_predicate(w->out, fc_rdf_term(w->rdf, triple->p).text);
-        fc_buf_text(w->out, " ");
+    if (!same_subject || !same_predicate) {
+        put_predicate(writer->out, fc_rdf_term(writer->rdf, triple->p).text);
+        fc_buf_text(writer->out, " ");
     }
-    put_object(w, triple->o);
+    put_object(writer, triple->o);
 }
 
-static void put_statements(const struct writing *w, const struct fc_rdf_triple *triples,
-                           size_t count)
+/* Writes all statements but the first, which the caller has written. */
+static void put_remaining_statements(const struct writer *writer,
+                                     const struct fc_rdf_triple *triples, size_t count)
 {
     for (size_t i = 1; i < count; i++) {
-        bool subject = triples[i].s == triples[i - 1].s;
-        if (!subject)
-            fc_buf_text(w->out, " .\n\n");
-        put_statement(w, &triples[i], subject, triples[i].p == triples[i - 1].p);
+        bool same_subject = triples[i].s == triples[i - 1].s;
+        if (!same_subject)
+            fc_buf_text(writer->out, " .\n\n");
+        put_statement(writer, &triples[i], same_subject, triples[i].p == triples[i - 1].p);
     }
 }
 
-/* -- graphs ------------------------------------------------------------------------------------ */
-
-static enum fc_err hand_on(struct fc_rdf_turtle *turtle)
+static enum fc_err flush_text(struct fc_rdf_turtle *turtle)
 {
     struct fc_span text = fc_buf_span(&turtle->text);
     enum fc_err err = fc_buf_check(&turtle->text);
@@ -237,32 +236,34 @@ static enum fc_err hand_on(struct fc_rdf_turtle *turtle)
     return err;
 }
 
-static bool goes_on(const struct writing *w, const struct fc_buf *last, fc_rdf_id id)
+static bool is_same_as_last(const struct writer *writer, const struct fc_buf *last, fc_rdf_id id)
 {
     char label[LABEL_BYTES];
-    return fc_span_eq(fc_buf_span(last), name_of(w, id, label));
+    return fc_span_eq(fc_buf_span(last), name_of(writer, id, label));
 }
 
-static void remember(const struct writing *w, struct fc_buf *last, fc_rdf_id id)
+static void remember_name(const struct writer *writer, struct fc_buf *last, fc_rdf_id id)
 {
     char label[LABEL_BYTES];
     fc_buf_clear(last);
-    fc_buf_put(last, name_of(w, id, label));
+    fc_buf_put(last, name_of(writer, id, label));
 }
 
-static void put_run(struct fc_rdf_turtle *turtle, const struct writing *w,
-                    const struct fc_rdf_triple *triples, size_t count)
+/* Writes statements, continuing the open one if the first has the same subject. */
+static void put_triples(struct fc_rdf_turtle *turtle, const struct writer *writer,
+                        const struct fc_rdf_triple *triples, size_t count)
 {
     if (count == 0)
         return;
     const struct fc_rdf_triple *last = &triples[count - 1];
-    bool subject = turtle->open && goes_on(w, &turtle->subject, triples->s);
+    bool subject = turtle->open && is_same_as_last(writer, &turtle->subject, triples->s);
     if (!subject)
-        fc_buf_text(w->out, turtle->open ? " .\n\n" : turtle->ended ? " " : "\n");
-    put_statement(w, triples, subject, subject && goes_on(w, &turtle->predicate, triples->p));
-    put_statements(w, triples, count);
-    remember(w, &turtle->subject, last->s);
-    remember(w, &turtle->predicate, last->p);
+        fc_buf_text(writer->out, turtle->open ? " .\n\n" : turtle->ended ? " " : "\n");
+    put_statement(writer, triples, subject,
+                  subject && is_same_as_last(writer, &turtle->predicate, triples->p));
+    put_remaining_statements(writer, triples, count);
+    remember_name(writer, &turtle->subject, last->s);
+    remember_name(writer, &turtle->predicate, last->p);
     turtle->open = true;
 }
 
@@ -274,56 +275,57 @@ static void end_statement(struct fc_rdf_turtle *turtle)
     turtle->open = false;
 }
 
-static void put_graph(struct fc_rdf_turtle *turtle, const struct writing *w,
-                      const struct fc_rdf_quad *quads, size_t count)
+static void put_named_graph(struct fc_rdf_turtle *turtle, const struct writer *writer,
+                            const struct fc_rdf_quad *quads, size_t count)
 {
     char label[LABEL_BYTES];
-    struct fc_span name = name_of(w, quads->graph, label);
+    struct fc_span name = name_of(writer, quads->graph, label);
     bool blank = name.data[0] == '_';
     end_statement(turtle);
-    fc_buf_text(w->out, blank ? "\n" : "\n<");
-    fc_buf_put(w->out, name);
-    fc_buf_text(w->out, blank ? " {\n" : "> {\n");
+    fc_buf_text(writer->out, blank ? "\n" : "\n<");
+    fc_buf_put(writer->out, name);
+    fc_buf_text(writer->out, blank ? " {\n" : "> {\n");
     for (size_t i = 0; i < count; i++)
-        put_run(turtle, w, &quads[i].triple, 1);
+        put_triples(turtle, writer, &quads[i].triple, 1);
     end_statement(turtle);
-    fc_buf_text(w->out, "}\n");
+    fc_buf_text(writer->out, "}\n");
 }
 
 enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf)
 {
     size_t count;
-    uint32_t *names = NULL;
+    uint32_t *labels = NULL;
     enum fc_err err = fc_rdf_strict(rdf, NULL);
-    err = err == FC_OK ? fc_rdf_blank_names(rdf, &names, NULL) : err;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    err = err == FC_OK ? fc_rdf_blank_names(rdf, &labels, NULL) : err;
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     if (err != FC_OK)
         return err;
-    const struct writing w = {&turtle->text, rdf, names, turtle->graphs++};
-    put_run(turtle, &w, all, count);
+
+    const struct writer writer = {&turtle->text, rdf, labels, turtle->graph_count++};
+    put_triples(turtle, &writer, triples, count);
     const struct fc_rdf_quad *named = fc_rdf_named(rdf, &count);
     for (size_t i = 0, end; i < count && turtle->trig; i = end) {
         for (end = i + 1; end < count && named[end].graph == named[i].graph;)
             end++;
-        put_graph(turtle, &w, named + i, end - i);
+        put_named_graph(turtle, &writer, named + i, end - i);
     }
-    free(names);
-    return hand_on(turtle);
+    free(labels);
+    return flush_text(turtle);
 }
 
 enum fc_err fc_rdf_turtle_write(struct fc_rdf *rdf, uint32_t number, struct fc_buf *text)
 {
     size_t count;
-    uint32_t *names = NULL;
+    uint32_t *labels = NULL;
     enum fc_err err = fc_rdf_strict(rdf, NULL);
-    err = err == FC_OK ? fc_rdf_blank_names(rdf, &names, NULL) : err;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
-    const struct writing w = {text, rdf, names, number};
+    err = err == FC_OK ? fc_rdf_blank_names(rdf, &labels, NULL) : err;
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
+    const struct writer writer = {text, rdf, labels, number};
     if (err == FC_OK && count > 0) {
-        put_statement(&w, all, false, false);
-        put_statements(&w, all, count);
+        put_statement(&writer, triples, false, false);
+        put_remaining_statements(&writer, triples, count);
     }
-    free(names);
+    free(labels);
     return err == FC_OK ? fc_buf_check(text) : err;
 }
 
@@ -335,31 +337,32 @@ static void remember_term(struct fc_buf *last, const struct fc_rdf *rdf, fc_rdf_
     fc_buf_put(last, term.kind == FC_RDF_BLANK ? fc_span_str("_:") : term.text);
 }
 
+/* Adds a graph that fc_rdf_turtle_write has already formatted as `text`. That text fits only after
+ * an open statement with another subject; otherwise the graph is formatted again. */
 enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf,
                                       struct fc_span text)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     if (count == 0 || !turtle->open ||
-        fc_span_eq(fc_buf_span(&turtle->subject), fc_rdf_term(rdf, all->s).text))
-        return fc_rdf_turtle_add(turtle, rdf); /* it continues the last statement */
+        fc_span_eq(fc_buf_span(&turtle->subject), fc_rdf_term(rdf, triples->s).text))
+        return fc_rdf_turtle_add(turtle, rdf);
+
     fc_buf_text(&turtle->text, " .\n\n");
-    enum fc_err err = hand_on(turtle);
+    enum fc_err err = flush_text(turtle);
     if (err == FC_OK && fwrite(text.data, 1, text.len, turtle->out) != text.len)
         err = FC_E_IO;
-    remember_term(&turtle->subject, rdf, all[count - 1].s);
-    remember_term(&turtle->predicate, rdf, all[count - 1].p);
-    turtle->graphs++;
+    remember_term(&turtle->subject, rdf, triples[count - 1].s);
+    remember_term(&turtle->predicate, rdf, triples[count - 1].p);
+    turtle->graph_count++;
     return err;
 }
 
 enum fc_err fc_rdf_turtle_end(struct fc_rdf_turtle *turtle)
 {
     end_statement(turtle);
-    return hand_on(turtle);
+    return flush_text(turtle);
 }
-
-/* -- beginning --------------------------------------------------------------------------------- */
 
 enum fc_err fc_rdf_turtle_create(FILE *out, struct fc_rdf_turtle **turtle)
 {
