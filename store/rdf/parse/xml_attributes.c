@@ -28,9 +28,11 @@ enum fc_err fc_xml_namespace(struct fc_rdf_reader *reader, const struct fc_xml_n
 
     /* An undeclared but well-known prefix gets its usual meaning. */
     *ns = fc_rdf_namespace(name, prefix.len);
-    return fc_rdf_diagnostic(
-        reader, *ns ? FC_RDF_DIAGNOSTIC_KNOWN_PREFIX : FC_RDF_DIAGNOSTIC_NO_PREFIX,
-        fc_span(name, prefix.len + 1), *ns ? fc_span_str(*ns) : fc_span("", 0));
+    const struct fc_span with_colon = fc_span(name, prefix.len + 1);
+    if (*ns)
+        return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_KNOWN_PREFIX, with_colon,
+                                 fc_span_str(*ns));
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NO_PREFIX, with_colon, fc_span("", 0));
 }
 
 bool fc_xml_is_rdf(const char *ns, struct fc_span local, const char *word)
@@ -74,7 +76,9 @@ static enum fc_err classify_attribute(struct fc_rdf_reader *reader,
     bool bare = strcmp(name, "type") == 0;
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
         bare = bare || (known[i].bare && strcmp(known[i].name, name) == 0);
-    enum fc_err err = bare ? FC_OK : fc_xml_namespace(reader, names, name, false, &ns, &local);
+    enum fc_err err = FC_OK;
+    if (!bare)
+        err = fc_xml_namespace(reader, names, name, false, &ns, &local);
     if (err != FC_OK || !ns)
         return err;
 

@@ -111,8 +111,8 @@ enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc
         const char *ns =
             prefixes[prefix_count].len ? fc_xml_names_find(names, prefixes[prefix_count]) : NULL;
         attribute->ns = ns ? ns : "";
-        prefix_count +=
-            prefixes[prefix_count].len > 0; /* one without a prefix is in no namespace */
+        if (prefixes[prefix_count].len > 0) /* an attribute without a prefix is in no namespace */
+            prefix_count++;
         attribute_count++;
     }
 

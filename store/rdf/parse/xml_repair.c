@@ -82,10 +82,14 @@ static unsigned html_entity_code(struct fc_span name)
         return 0;
     fc_rdf_format(wanted, sizeof wanted, " %.*s ", (int)name.len, (const char *)name.data);
     const char *found = strstr(latin1_entities, wanted);
+    if (!found)
+        return 0;
+
     unsigned code = 0xa0;
-    for (const char *c = latin1_entities; found && c < found; c++)
-        code += *c == ' ';
-    return found ? code : 0;
+    for (const char *c = latin1_entities; c < found; c++)
+        if (*c == ' ')
+            code++;
+    return code;
 }
 
 /* Replaces the next `len` bytes, and warns about the text `reported`. */
@@ -112,13 +116,21 @@ static bool is_allowed_reference(struct fc_span name)
 {
     char digits[32], *end;
     bool hex = name.len > 1 && name.data[1] == 'x';
-    fc_rdf_format(digits, sizeof digits, "%.*s", (int)name.len - 1 - hex,
-                  (const char *)name.data + 1 + hex);
+    int prefix_len = hex ? 2 : 1;
+    fc_rdf_format(digits, sizeof digits, "%.*s", (int)name.len - prefix_len,
+                  (const char *)name.data + prefix_len);
     unsigned long code = strtoul(digits, &end, hex ? 16 : 10);
     if (*end || end == digits)
         return true; /* not a number: the parser reports it */
     return code == '\t' || code == '\n' || code == '\r' || (code >= ' ' && code < 0xd800) ||
            (code >= 0xe000 && code < 0xfffe) || (code >= 0x10000 && code <= 0x10ffff);
+}
+
+enum { REFERENCE_BYTES_MAX = 32 };
+
+static bool is_reference_character(uint8_t c)
+{
+    return c > ' ' && c < 0x80 && !strchr("&;<>\"'=/", c);
 }
 
 /* An "&" either starts a reference or is a literal ampersand. */
@@ -128,8 +140,7 @@ static enum fc_err repair_ampersand(struct repair *repair)
     struct fc_span rest = rest_of(repair);
     size_t len = 1;
     bool is_numeric = rest.len > 1 && rest.data[1] == '#';
-    while (len < rest.len && len < 32 && rest.data[len] > ' ' && rest.data[len] < 0x80 &&
-           !strchr("&;<>\"'=/", rest.data[len]))
+    while (len < rest.len && len < REFERENCE_BYTES_MAX && is_reference_character(rest.data[len]))
         len++;
     struct fc_span name = fc_span(rest.data + 1, len - 1), written = fc_span(rest.data, len + 1);
     bool has_semicolon = name.len > 0 && len < rest.len && rest.data[len] == ';';
@@ -148,7 +159,7 @@ static enum fc_err repair_ampersand(struct repair *repair)
         return replace(repair, written.len, reference, written,
                        "is not an XML entity: read as the HTML entity");
     }
-    return replace(repair, 1, "&amp;", fc_span(rest.data, len + has_semicolon),
+    return replace(repair, 1, "&amp;", has_semicolon ? written : fc_span(rest.data, len),
                    "starts with an unescaped \"&\": read as &amp;");
 }
 
@@ -163,6 +174,13 @@ static size_t skip_plain(struct fc_span text, size_t at)
                                         ((c == '<') & ((next == '!') | (next == '?')))));
     }
     return at;
+}
+
+/* Skips a comment, CDATA section, processing instruction or DOCTYPE, if one starts here. */
+static bool skip_verbatim(struct repair *repair)
+{
+    return skip_section(repair, "<!--", "-->") || skip_section(repair, "<![CDATA[", "]]>") ||
+           skip_section(repair, "<?", "?>") || skip_doctype(repair);
 }
 
 enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
@@ -182,9 +200,7 @@ enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
         else if (c == 0xef && text.len - repair.at > 2 && text.data[repair.at + 1] == 0xbf &&
                  (text.data[repair.at + 2] & 0xfe) == 0xbe) /* U+FFFE, U+FFFF */
             err = replace(&repair, 3, " ", fc_span(text.data + repair.at, 3), forbidden);
-        else if (c != '<' || !(skip_section(&repair, "<!--", "-->") ||
-                               skip_section(&repair, "<![CDATA[", "]]>") ||
-                               skip_section(&repair, "<?", "?>") || skip_doctype(&repair)))
+        else if (c != '<' || !skip_verbatim(&repair))
             repair.at++;
     }
     if (err == FC_OK && repair.copied > 0)
@@ -198,12 +214,19 @@ static struct fc_span find_latin_declaration(struct fc_span text)
 {
     static const char *const names[] = {"iso-8859-1", "iso8859-1", "latin1", "windows-1252",
                                         "cp1252"};
-    const uint8_t *end = memmem(text.data, text.len < 256 ? text.len : 256, "?>", 2);
-    size_t len = end ? (size_t)(end - text.data) : 0;
-    const uint8_t *at = memmem(text.data, len, "encoding", 8), *quote = at;
-    while (quote && quote < end && *quote != '"' && *quote != '\'')
+    enum { DECLARATION_BYTES_MAX = 256 };
+    const size_t searched = text.len < DECLARATION_BYTES_MAX ? text.len : DECLARATION_BYTES_MAX;
+    const uint8_t *end = memmem(text.data, searched, "?>", 2);
+    if (!end)
+        return fc_span(NULL, 0);
+    const uint8_t *at = memmem(text.data, (size_t)(end - text.data), "encoding", 8);
+    if (!at)
+        return fc_span(NULL, 0);
+
+    const uint8_t *quote = at;
+    while (quote < end && *quote != '"' && *quote != '\'')
         quote++;
-    for (size_t i = 0; quote && quote < end && i < sizeof names / sizeof names[0]; i++) {
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         size_t name_len = strlen(names[i]);
         if ((size_t)(end - quote) >= name_len + 2 && quote[name_len + 1] == *quote &&
             strncasecmp((const char *)quote + 1, names[i], name_len) == 0)

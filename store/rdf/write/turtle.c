@@ -111,7 +111,7 @@ static size_t count_digits(const char *text)
 static bool can_omit_quotes(const char *text, struct fc_span datatype)
 {
     const char *type = (const char *)datatype.data + sizeof FC_XSD - 1;
-    const char *number = text + (*text == '+' || *text == '-');
+    const char *number = *text == '+' || *text == '-' ? text + 1 : text;
     if (datatype.len < sizeof FC_XSD || memcmp(datatype.data, FC_XSD, sizeof FC_XSD - 1) != 0)
         return false;
     if (strcmp(type, "boolean") == 0)
@@ -156,12 +156,17 @@ static void put_string(struct fc_buf *out, struct fc_span text, bool triple_quot
         fc_buf_put(out, fc_span(text.data + from, i - from));
         if (i == text.len)
             break;
+        if (i > from)
+            quotes = 0;
+
         uint8_t character = text.data[i++];
-        quotes = character != '"' ? 0 : i - 1 > from ? 1 : quotes + 1;
-        if (character == '"')
+        if (character == '"') {
+            quotes++;
             fc_buf_text(out, quotes >= 3 || i == text.len ? "\\\"" : "\"");
-        else
+        } else {
+            quotes = 0;
             put_escaped(out, character, triple_quoted);
+        }
     }
 }
 
@@ -256,11 +261,14 @@ static void put_triples(struct fc_rdf_turtle *turtle, const struct writer *write
     if (count == 0)
         return;
     const struct fc_rdf_triple *last = &triples[count - 1];
-    bool subject = turtle->open && is_same_as_last(writer, &turtle->subject, triples->s);
-    if (!subject)
-        fc_buf_text(writer->out, turtle->open ? " .\n\n" : turtle->ended ? " " : "\n");
-    put_statement(writer, triples, subject,
-                  subject && is_same_as_last(writer, &turtle->predicate, triples->p));
+    bool same_subject = turtle->open && is_same_as_last(writer, &turtle->subject, triples->s);
+    bool same_predicate = same_subject && is_same_as_last(writer, &turtle->predicate, triples->p);
+    if (!turtle->open)
+        fc_buf_text(writer->out, turtle->ended ? " " : "\n");
+    else if (!same_subject)
+        fc_buf_text(writer->out, " .\n\n");
+
+    put_statement(writer, triples, same_subject, same_predicate);
     put_remaining_statements(writer, triples, count);
     remember_name(writer, &turtle->subject, last->s);
     remember_name(writer, &turtle->predicate, last->p);
@@ -305,7 +313,8 @@ enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, struct fc_rdf *rdf)
     put_triples(turtle, &writer, triples, count);
     const struct fc_rdf_quad *named = fc_rdf_named(rdf, &count);
     for (size_t i = 0, end; i < count && turtle->trig; i = end) {
-        for (end = i + 1; end < count && named[end].graph == named[i].graph;)
+        end = i + 1;
+        while (end < count && named[end].graph == named[i].graph)
             end++;
         put_named_graph(turtle, &writer, named + i, end - i);
     }
