@@ -10,21 +10,23 @@
 #include "store/rdf/write/write.h"
 #include "store/util/append.h"
 
-struct writing {
+struct writer {
     const struct fc_rdf *rdf;
-    struct fc_rdf_diagnostics *odds;
-    bool piece;        /* one of several graphs in a document: see fc_rdf_xml_nodes */
-    const char *label; /* of blank nodes, before their number */
+    struct fc_rdf_diagnostics *diagnostics;
+    /* The graph is one of several in a document (fc_rdf_xml_nodes). There are no diagnostics then:
+     * a skipped statement leaves a comment, and forbidden characters are replaced. */
+    bool is_fragment;
+    const char *label; /* the prefix of blank node labels */
     struct fc_buf *text;
 };
 
-static void put(struct writing *w, const char *text)
+static void put(struct writer *writer, const char *text)
 {
-    fc_buf_append(w->text, text, strlen(text));
+    fc_buf_append(writer->text, text, strlen(text));
 }
 
 /* The length of the character at `at` if XML does not allow it, else 0. */
-static size_t forbidden_at(struct fc_span text, size_t at)
+static size_t forbidden_len(struct fc_span text, size_t at)
 {
     uint8_t c = text.data[at];
     if (c < ' ')
@@ -34,20 +36,22 @@ static size_t forbidden_at(struct fc_span text, size_t at)
     return non_character ? 3 : 0;
 }
 
+/* The callback for fc_buf_escape. Returns the replacement for the next character, or NULL to keep
+ * it. A forbidden character becomes U+FFFD. */
 static inline const char *escape(struct fc_span rest, size_t *len)
 {
     static const char *const references['>' + 1] = {
         ['&'] = "&amp;", ['\r'] = "&#13;", ['<'] = "&#60;", ['>'] = "&#62;", ['"'] = "&#34;"};
-    size_t forbidden = forbidden_at(rest, 0);
+    size_t forbidden = forbidden_len(rest, 0);
     if (forbidden == 0)
         return rest.data[0] <= '>' ? references[rest.data[0]] : NULL;
     *len = forbidden;
     return "\xef\xbf\xbd";
 }
 
-static void put_escaped(struct writing *w, struct fc_span text)
+static void put_escaped(struct writer *writer, struct fc_span text)
 {
-    fc_buf_escape(w->text, text, escape);
+    fc_buf_escape(writer->text, text, escape);
 }
 
 /* The suffix of an IRI that can be a local name; empty if there is none. */
@@ -63,7 +67,7 @@ static struct fc_span local_of(struct fc_span iri)
 }
 
 /* rdf: names that have a syntactic meaning as element names. */
-static bool is_grammar(struct fc_span iri)
+static bool is_syntax_term(struct fc_span iri)
 {
     static const char *const words[] = {
         "RDF",         "ID",        "about", "parseType", "resource",        "nodeID", "datatype",
@@ -72,32 +76,34 @@ static bool is_grammar(struct fc_span iri)
     return fc_span_begins(iri, ns) && fc_span_is_one_of(fc_span_from(iri, ns.len), words);
 }
 
-static bool is_text(struct fc_span text)
+static bool is_valid_xml_text(struct fc_span text)
 {
     for (size_t i = 0; i < text.len; i++)
-        if (forbidden_at(text, i))
+        if (forbidden_len(text, i))
             return false;
     return true;
 }
 
-static void leave_out(struct writing *w, struct fc_span what, const char *why)
+static void report_skipped(struct writer *writer, struct fc_span value, const char *reason)
 {
-    if (w->piece)
-        fc_buf_format(w->text, "    <!-- %s -->\n", why);
+    if (writer->is_fragment)
+        fc_buf_format(writer->text, "    <!-- %s -->\n", reason);
     else
-        (void)fc_rdf_diagnostics_add(w->odds, FC_RDF_DIAGNOSTIC_PLACE, what, fc_span_str(why));
+        (void)fc_rdf_diagnostics_add(writer->diagnostics, FC_RDF_DIAGNOSTIC_PLACE, value,
+                                     fc_span_str(reason));
 }
 
-/* ` rdf:about="https://..."`, or ` rdf:nodeID="b7"`. */
-static void put_reference(struct writing *w, fc_rdf_id id, const char *attribute)
+/* Appends an attribute that refers to a node: rdf:nodeID for a blank node, and otherwise
+ * `attribute`, which includes the opening quote. */
+static void put_reference(struct writer *writer, fc_rdf_id id, const char *attribute)
 {
-    struct fc_rdf_term term = fc_rdf_term(w->rdf, id);
+    struct fc_rdf_term term = fc_rdf_term(writer->rdf, id);
     char label[64];
-    put(w, term.kind == FC_RDF_BLANK ? " rdf:nodeID=\"" : attribute);
+    put(writer, term.kind == FC_RDF_BLANK ? " rdf:nodeID=\"" : attribute);
     if (term.kind == FC_RDF_BLANK)
-        snprintf(label, sizeof label, "%s%u", w->label, id);
-    put_escaped(w, term.kind == FC_RDF_BLANK ? fc_span_str(label) : term.text);
-    put(w, "\"");
+        snprintf(label, sizeof label, "%s%u", writer->label, id);
+    put_escaped(writer, term.kind == FC_RDF_BLANK ? fc_span_str(label) : term.text);
+    put(writer, "\"");
 }
 
 /* The well-known prefix of a namespace, or NULL. */
@@ -109,68 +115,73 @@ static const char *prefix_of(struct fc_span ns)
     return NULL;
 }
 
-static void put_value(struct writing *w, fc_rdf_id id)
+/* Completes a property's start tag with its value. A node closes the element; after a literal, the
+ * caller writes the end tag. */
+static void put_value(struct writer *writer, fc_rdf_id id)
 {
-    struct fc_rdf_term object = fc_rdf_term(w->rdf, id);
+    struct fc_rdf_term object = fc_rdf_term(writer->rdf, id);
     if (object.kind != FC_RDF_LITERAL) {
-        put_reference(w, id, " rdf:resource=\"");
-        put(w, "/>\n");
+        put_reference(writer, id, " rdf:resource=\"");
+        put(writer, "/>\n");
         return;
     }
     if (object.language.len + object.datatype.len > 0) {
-        put(w, object.language.len > 0 ? " xml:lang=\"" : " rdf:datatype=\"");
-        put_escaped(w, object.language.len > 0 ? object.language : object.datatype);
-        put(w, "\"");
+        put(writer, object.language.len > 0 ? " xml:lang=\"" : " rdf:datatype=\"");
+        put_escaped(writer, object.language.len > 0 ? object.language : object.datatype);
+        put(writer, "\"");
     }
-    put(w, ">");
-    put_escaped(w, object.text);
+    put(writer, ">");
+    put_escaped(writer, object.text);
 }
 
-static void put_property(struct writing *w, const struct fc_rdf_triple *triple)
+static void put_property(struct writer *writer, const struct fc_rdf_triple *triple)
 {
-    struct fc_span iri = fc_rdf_term(w->rdf, triple->p).text, local = local_of(iri);
+    struct fc_span iri = fc_rdf_term(writer->rdf, triple->p).text, local = local_of(iri);
     struct fc_span ns = fc_span(iri.data, iri.len - local.len);
-    struct fc_rdf_term object = fc_rdf_term(w->rdf, triple->o);
+    struct fc_rdf_term object = fc_rdf_term(writer->rdf, triple->o);
     const char *prefix = prefix_of(ns);
-    if (local.len == 0 || ns.len == 0 || is_grammar(iri) ||
+    if (local.len == 0 || ns.len == 0 || is_syntax_term(iri) ||
         fc_span_eq(ns, fc_span_str("http://www.w3.org/2000/xmlns/"))) { /* reserved by XML */
-        leave_out(w, iri, "this property cannot be written in RDF/XML: skipped");
+        report_skipped(writer, iri, "this property cannot be written in RDF/XML: skipped");
         return;
     }
-    if (!w->piece && !is_text(object.text)) {
-        leave_out(w, object.text, "contains a character that XML does not allow: skipped");
+    if (!writer->is_fragment && !is_valid_xml_text(object.text)) {
+        report_skipped(writer, object.text,
+                       "contains a character that XML does not allow: skipped");
         return;
     }
-    put(w, "    <");
-    put(w, prefix ? prefix : "ns");
-    put(w, ":");
-    fc_buf_append(w->text, local.data, local.len);
+
+    put(writer, "    <");
+    put(writer, prefix ? prefix : "ns");
+    put(writer, ":");
+    fc_buf_append(writer->text, local.data, local.len);
     if (!prefix) {
-        put(w, " xmlns:ns=\"");
-        put_escaped(w, ns);
-        put(w, "\"");
+        put(writer, " xmlns:ns=\"");
+        put_escaped(writer, ns);
+        put(writer, "\"");
     }
-    put_value(w, triple->o);
+    put_value(writer, triple->o);
     if (object.kind != FC_RDF_LITERAL)
         return;
-    put(w, "</");
-    put(w, prefix ? prefix : "ns");
-    put(w, ":");
-    fc_buf_append(w->text, local.data, local.len);
-    put(w, ">\n");
+
+    put(writer, "</");
+    put(writer, prefix ? prefix : "ns");
+    put(writer, ":");
+    fc_buf_append(writer->text, local.data, local.len);
+    put(writer, ">\n");
 }
 
 /* Writes the statements of the subject at `at`, and returns where the next subject begins. */
-static size_t put_subject(struct writing *w, const struct fc_rdf_triple *all, size_t count,
+static size_t put_subject(struct writer *writer, const struct fc_rdf_triple *triples, size_t count,
                           size_t at)
 {
-    fc_rdf_id subject = all[at].s;
-    put(w, "<rdf:Description");
-    put_reference(w, subject, " rdf:about=\"");
-    put(w, ">\n");
-    for (; at < count && all[at].s == subject; at++)
-        put_property(w, &all[at]);
-    put(w, "</rdf:Description>\n");
+    fc_rdf_id subject = triples[at].s;
+    put(writer, "<rdf:Description");
+    put_reference(writer, subject, " rdf:about=\"");
+    put(writer, ">\n");
+    for (; at < count && triples[at].s == subject; at++)
+        put_property(writer, &triples[at]);
+    put(writer, "</rdf:Description>\n");
     return at;
 }
 
@@ -187,12 +198,12 @@ enum fc_err fc_rdf_xml_nodes(struct fc_rdf *rdf, uint32_t number, struct fc_buf 
 {
     char label[16];
     snprintf(label, sizeof label, "g%ub", number);
-    struct writing w = {.rdf = rdf, .piece = true, .label = label, .text = text};
+    struct writer writer = {.rdf = rdf, .is_fragment = true, .label = label, .text = text};
     size_t count;
     enum fc_err err = fc_rdf_strict(rdf, NULL);
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t at = 0; at < count;)
-        at = put_subject(&w, all, count, at);
+        at = put_subject(&writer, triples, count, at);
     return err == FC_OK ? fc_buf_check(text) : err;
 }
 
@@ -205,20 +216,21 @@ static enum fc_err flush(struct fc_buf *text, FILE *out)
     return err;
 }
 
-enum fc_err fc_rdf_write_xml(FILE *out, struct fc_rdf *rdf, struct fc_rdf_diagnostics *odds)
+enum fc_err fc_rdf_write_xml(FILE *out, struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics)
 {
     struct fc_buf text = {0};
-    struct writing w = {.rdf = rdf, .odds = odds, .label = "b", .text = &text};
+    struct writer writer = {.rdf = rdf, .diagnostics = diagnostics, .label = "b", .text = &text};
     size_t count;
     enum fc_err err = fc_rdf_strict(rdf, NULL);
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
-    put(&w, FC_RDF_XML_DECLARATION);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
+
+    put(&writer, FC_RDF_XML_DECLARATION);
     err = err == FC_OK ? fc_rdf_xml_open(&text) : err;
     for (size_t at = 0; at < count && err == FC_OK;) {
-        at = put_subject(&w, all, count, at);
+        at = put_subject(&writer, triples, count, at);
         err = flush(&text, out);
     }
-    put(&w, FC_RDF_XML_CLOSE);
+    put(&writer, FC_RDF_XML_CLOSE);
     if (err == FC_OK)
         err = flush(&text, out);
     fc_buf_finish(&text);
