@@ -30,7 +30,7 @@ static size_t forbidden_len(struct fc_span text, size_t at)
 {
     uint8_t c = text.data[at];
     if (c < ' ')
-        return c != '\t' && c != '\n' && c != '\r';
+        return c == '\t' || c == '\n' || c == '\r' ? 0 : 1;
     bool non_character = c == 0xef && text.len - at > 2 && text.data[at + 1] == 0xbf &&
                          text.data[at + 2] >= 0xbe; /* U+FFFE, U+FFFF */
     return non_character ? 3 : 0;
@@ -99,10 +99,14 @@ static void put_reference(struct writer *writer, fc_rdf_id id, const char *attri
 {
     struct fc_rdf_term term = fc_rdf_term(writer->rdf, id);
     char label[64];
-    put(writer, term.kind == FC_RDF_BLANK ? " rdf:nodeID=\"" : attribute);
-    if (term.kind == FC_RDF_BLANK)
+    if (term.kind == FC_RDF_BLANK) {
         snprintf(label, sizeof label, "%s%u", writer->label, id);
-    put_escaped(writer, term.kind == FC_RDF_BLANK ? fc_span_str(label) : term.text);
+        put(writer, " rdf:nodeID=\"");
+        put_escaped(writer, fc_span_str(label));
+    } else {
+        put(writer, attribute);
+        put_escaped(writer, term.text);
+    }
     put(writer, "\"");
 }
 
