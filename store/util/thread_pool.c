@@ -44,7 +44,7 @@ static struct slot *slot_of(struct fc_thread_pool *pool, uint64_t number)
     return &pool->ring[number % FC_THREAD_POOL_JOBS];
 }
 
-/* Whether a job is queued, and the results that wait to be taken leave space for its result. */
+/* Whether a job is queued, and the results that wait to be taken are below their limit. */
 static bool may_start_job(const struct fc_thread_pool *pool)
 {
     return pool->next_to_run < pool->next_to_put && pool->bytes < pool->plan.bytes_max;

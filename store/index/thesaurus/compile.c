@@ -33,15 +33,15 @@ enum {
     CONCEPTS_MAX = 16 * 1024,
     WORDS_MAX = 512 * 1024,
     CONCEPT_WORDS_MAX = UINT8_MAX,
-    FIELDS = 64,
+    SUBJECT_FIELDS = 64,
     LINE_MAX = 4096,
     TEXTS_MAX = 1 << 20
 };
 
-static const char *const official[] = {"bg", "cs", "da", "de", "el", "en", "es", "et",
-                                       "fi", "fr", "ga", "hr", "hu", "it", "lt", "lv",
-                                       "mt", "nl", "pl", "pt", "ro", "sk", "sl", "sv"};
-enum { OFFICIAL = sizeof official / sizeof official[0] };
+static const char *const official_languages[] = {"bg", "cs", "da", "de", "el", "en", "es", "et",
+                                                 "fi", "fr", "ga", "hr", "hu", "it", "lt", "lv",
+                                                 "mt", "nl", "pl", "pt", "ro", "sk", "sl", "sv"};
+enum { OFFICIAL_LANGUAGES = sizeof official_languages / sizeof official_languages[0] };
 enum { PAIR_BYTES = (FC_STEM_LANGUAGES << FC_PAIR_BITS) / 8 };
 
 struct concept
@@ -241,8 +241,8 @@ static bool is_stop_word_list(const struct table *table, const struct concept *c
 
 static int official_language(const char *code)
 {
-    for (size_t i = 0; i < OFFICIAL; i++)
-        if (strcmp(official[i], code) == 0)
+    for (size_t i = 0; i < OFFICIAL_LANGUAGES; i++)
+        if (strcmp(official_languages[i], code) == 0)
             return fc_stem_language(code);
     return -1;
 }
@@ -321,7 +321,7 @@ static void read_file(struct table *table, uint32_t file)
         perror(table->files[file]);
         exit(1);
     }
-    if (file >= FIELDS)
+    if (file >= SUBJECT_FIELDS)
         report_error(table, file, 1, "too many word files", "");
     table->file = file;
     for (table->line = 1; fgets(line, sizeof line, in); table->line++)
@@ -333,10 +333,10 @@ static void read_file(struct table *table, uint32_t file)
 
 static void check_languages(struct table *table, const struct concept *concept)
 {
-    for (size_t i = 0; i < OFFICIAL && !concept->specific; i++)
-        if (!(concept->languages & 1u << fc_stem_language(official[i])))
+    for (size_t i = 0; i < OFFICIAL_LANGUAGES && !concept->specific; i++)
+        if (!(concept->languages & 1u << fc_stem_language(official_languages[i])))
             report_error(table, concept->file, concept->line, "this concept has no word in ",
-                         official[i]);
+                         official_languages[i]);
 }
 
 static bool equal_when_folded(struct fc_span a, struct fc_span b)

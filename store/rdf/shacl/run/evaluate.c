@@ -151,6 +151,8 @@ static void check_property(struct fc_shacl_evaluator *evaluator, struct fc_shacl
         check->failed = true;
 }
 
+/* The component table lists the simple components first, then the logical ones, and the qualified
+ * counts last. */
 static void check_constraint(struct fc_shacl_evaluator *evaluator, struct fc_shacl_check *check)
 {
     if (check->constraint->component < FC_SHACL_NOT)
@@ -205,6 +207,7 @@ static bool assume_conforms(struct fc_shacl_evaluator *evaluator, uint32_t index
         solver->waiting = true;
         fc_shacl_nodes_push(evaluator->run, &solver->stack, index);
     } else if (memo->holds && !solver->waiting && fc_shacl_run_spend(evaluator->run, 4)) {
+        /* Prepend a link to the memo's list of dependents (see internal.h). */
         fc_shacl_nodes_push(evaluator->run, &evaluator->dependents, solver->current);
         fc_shacl_nodes_push(evaluator->run, &evaluator->dependents, memo->first);
         memo->first = evaluator->dependents.count;
@@ -308,6 +311,8 @@ void fc_shacl_evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_sha
                        fc_shacl_node focus, struct fc_shacl_results *results)
 {
     evaluator->reports++;
+    /* A recursive property shape may lead back to this focus node, which must not be reported
+     * twice. */
     if (shape->path && traits_of(evaluator, shape)->cycle != 0 &&
         !conforms(evaluator, shape, focus))
         mark_reported(evaluator, shape, focus);

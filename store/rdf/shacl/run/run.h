@@ -13,7 +13,7 @@ typedef uint64_t fc_shacl_node;
 enum fc_shacl_origin { FC_SHACL_IN_DATA, FC_SHACL_IN_BACKGROUND, FC_SHACL_IN_SHAPES };
 #define FC_SHACL_NO_NODE UINT64_MAX
 
-/* A growable array of nodes. Some also hold indexes. */
+/* A growable array of nodes. It is also used for indexes of memos and shapes. */
 struct fc_shacl_nodes {
     fc_shacl_node *at;
     size_t count, cap;
