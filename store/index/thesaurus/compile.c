@@ -329,7 +329,7 @@ static void read_file(struct table *table, uint32_t file)
     fclose(in);
 }
 
-/* -- what holds for all of them ---------------------------------------------------------------- */
+/* -- checks across all files ------------------------------------------------------------------- */
 
 static void check_languages(struct table *table, const struct concept *concept)
 {
@@ -551,7 +551,7 @@ static uint32_t write_names(struct fc_buf *out)
     return names.slots;
 }
 
-/* -- entry points ------------------------------------------------------------------------------ */
+/* -- output files ------------------------------------------------------------------------------ */
 
 /* Appends only the strings that rows refer to, and updates the offsets in concepts and words. */
 static void put_texts(struct table *table, struct fc_buf *out)
@@ -583,9 +583,9 @@ static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[F
     for (uint32_t i = 0; i < table->word_count; i++)
         put_word(&table->words[i], out);
     for (uint32_t i = 0; i < table->stem_slots; i++) {
-        put_number(out, table->stems[i], 3);
-        put_number(
-            out, table->stems[i] ? fc_concept_mark(table->words[table->stems[i] - 1].hash) : 0, 1);
+        uint32_t stored = table->stems[i]; /* the word's index plus 1 */
+        put_number(out, stored, 3);
+        put_number(out, stored ? fc_concept_mark(table->words[stored - 1].hash) : 0, 1);
     }
 
     fc_buf_append(out, forms.data, forms.len);
