@@ -110,10 +110,11 @@ static enum fc_err emit_attributes(struct fc_xml_grammar *grammar, fc_rdf_id nod
         err = join_name(grammar, attribute->ns, attribute->local, &name);
         if (err == FC_OK)
             err = fc_rdf_take_property(grammar->reader, name, &property);
-        if (err == FC_OK)
-            err = is_type ? fc_rdf_take_node(grammar->reader, value, &object)
-                          : fc_rdf_take_literal(grammar->reader, value, empty_span(),
-                                                fc_span_str(language_of(grammar)), &object);
+        if (err == FC_OK && is_type)
+            err = fc_rdf_take_node(grammar->reader, value, &object);
+        else if (err == FC_OK)
+            err = fc_rdf_take_literal(grammar->reader, value, empty_span(),
+                                      fc_span_str(language_of(grammar)), &object);
         if (err == FC_OK)
             err = fc_rdf_take_triple(grammar->reader, node, property, object);
     }
@@ -158,24 +159,26 @@ static enum fc_err intern_node_id(struct fc_xml_grammar *grammar, const char *na
 {
     if (!is_ncname(name) && !grammar->reader->odds)
         return report_problem(grammar, name, "rdf:nodeID must be a name without a colon or slash");
-    return *name ? fc_rdf_take_blank(grammar->reader, fc_span_str(name), id)
-                 : fc_rdf_take_unlabelled(grammar->reader, id);
+    if (*name == '\0')
+        return fc_rdf_take_unlabelled(grammar->reader, id);
+    return fc_rdf_take_blank(grammar->reader, fc_span_str(name), id);
 }
 
 static enum fc_err identify_node(struct fc_xml_grammar *grammar,
                                  const struct fc_xml_attributes *attributes, fc_rdf_id *id)
 {
-    if ((attributes->about != NULL) + (attributes->id != NULL) + (attributes->node_id != NULL) >
-            1 &&
-        !grammar->reader->odds)
+    const int identifier_count =
+        (attributes->about != NULL) + (attributes->id != NULL) + (attributes->node_id != NULL);
+    if (identifier_count > 1 && !grammar->reader->odds)
         return report_problem(grammar, "rdf:about",
                               "a node can have only one of rdf:about, rdf:ID and rdf:nodeID");
     if (attributes->about)
         return fc_rdf_take_node(grammar->reader, fc_span_str(attributes->about), id);
     if (attributes->id)
         return intern_rdf_id(grammar, attributes->id, id);
-    return attributes->node_id ? intern_node_id(grammar, attributes->node_id, id)
-                               : fc_rdf_take_unlabelled(grammar->reader, id);
+    if (attributes->node_id)
+        return intern_node_id(grammar, attributes->node_id, id);
+    return fc_rdf_take_unlabelled(grammar->reader, id);
 }
 
 /* Starts a node element. `*id` is its term, or FC_RDF_NONE if it is skipped. */
@@ -270,9 +273,9 @@ static enum fc_err start_parse_type(struct fc_xml_grammar *grammar, struct eleme
 {
     fc_rdf_id node;
     enum fc_err err = FC_OK;
-    if ((attributes->resource || attributes->node_id || attributes->datatype ||
-         attributes->count > 0) &&
-        !grammar->reader->odds)
+    const bool has_other_attributes = attributes->resource || attributes->node_id ||
+                                      attributes->datatype || attributes->count > 0;
+    if (has_other_attributes && !grammar->reader->odds)
         return report_problem(grammar, "rdf:parseType", "can only be combined with rdf:ID");
 
     if (strcmp(attributes->parse_type, "Resource") == 0) {
@@ -303,10 +306,14 @@ static enum fc_err start_empty_property(struct fc_xml_grammar *grammar, struct e
         !grammar->reader->odds)
         return report_problem(grammar, "rdf:resource",
                               "cannot be combined with rdf:datatype or rdf:nodeID");
-    err = attributes->resource  ? fc_rdf_take_object(grammar->reader, element->property,
-                                                     fc_span_str(attributes->resource), &object)
-          : attributes->node_id ? intern_node_id(grammar, attributes->node_id, &object)
-                                : fc_rdf_take_unlabelled(grammar->reader, &object);
+
+    if (attributes->resource)
+        err = fc_rdf_take_object(grammar->reader, element->property,
+                                 fc_span_str(attributes->resource), &object);
+    else if (attributes->node_id)
+        err = intern_node_id(grammar, attributes->node_id, &object);
+    else
+        err = fc_rdf_take_unlabelled(grammar->reader, &object);
     if (err == FC_OK)
         err = emit_property(grammar, element, object);
     return err == FC_OK ? emit_attributes(grammar, object, attributes) : err;
@@ -334,8 +341,12 @@ static enum fc_err start_property(struct fc_xml_grammar *grammar, struct element
         err = report_problem(grammar, "rdf:about", "not allowed on a property: ignored");
     if (err == FC_OK && attributes.id)
         err = intern_rdf_id(grammar, attributes.id, &element->statement);
-    if (err == FC_OK && attributes.datatype && !(element->datatype = strdup(attributes.datatype)))
-        err = FC_E_NOMEM;
+    if (err == FC_OK && attributes.datatype) {
+        element->datatype = strdup(attributes.datatype);
+        if (!element->datatype)
+            err = FC_E_NOMEM;
+    }
+
     fc_buf_clear(&grammar->text);
     if (err == FC_OK && attributes.parse_type)
         err = start_parse_type(grammar, element, &attributes);
@@ -376,13 +387,21 @@ static enum fc_err apply_xml_attributes(struct fc_xml_grammar *grammar, struct e
     return err;
 }
 
+/* Links a cell or rdf:nil to the end of a collection. The first one is the property's value. */
+static enum fc_err link_cell(struct fc_xml_grammar *grammar, const struct element *list,
+                             fc_rdf_id cell)
+{
+    if (list->cell == FC_RDF_NONE)
+        return emit_property(grammar, list, cell);
+    return emit_triple(grammar, list->cell, FC_RDF_NS "rest", cell);
+}
+
 static enum fc_err add_to_list(struct fc_xml_grammar *grammar, struct element *list, fc_rdf_id item)
 {
     fc_rdf_id cell;
     enum fc_err err = fc_rdf_take_unlabelled(grammar->reader, &cell);
     if (err == FC_OK)
-        err = list->cell == FC_RDF_NONE ? emit_property(grammar, list, cell)
-                                        : emit_triple(grammar, list->cell, FC_RDF_NS "rest", cell);
+        err = link_cell(grammar, list, cell);
     list->cell = cell;
     return err == FC_OK ? emit_triple(grammar, cell, FC_RDF_NS "first", item) : err;
 }
@@ -394,8 +413,11 @@ static bool is_markup(struct fc_xml_grammar *grammar, const char *name)
     struct fc_span prefix;
     (void)fc_xml_local(name, &prefix);
     const char *ns = fc_xml_names_find(&grammar->names, prefix);
-    return !fc_span_is_made_of(fc_buf_span(&grammar->text), " \t\r\n") ||
-           (!ns && prefix.len == 0) || (ns && strcmp(ns, "http://www.w3.org/1999/xhtml") == 0);
+    if (!fc_span_is_made_of(fc_buf_span(&grammar->text), " \t\r\n"))
+        return true;
+    if (!ns)
+        return prefix.len == 0;
+    return strcmp(ns, "http://www.w3.org/1999/xhtml") == 0;
 }
 
 /* Whether an element in property position has an identifier, which only nodes have. */
@@ -481,7 +503,9 @@ static enum fc_err start_element(struct fc_xml_grammar *grammar, struct element 
         return err == FC_OK ? emit_property(grammar, parent, node) : err;
     case COLLECTION:
         err = start_node(grammar, element, name, pairs, &node);
-        return err == FC_OK && node != FC_RDF_NONE ? add_to_list(grammar, parent, node) : err;
+        if (err == FC_OK && node != FC_RDF_NONE)
+            err = add_to_list(grammar, parent, node);
+        return err;
     case XML_LITERAL:
         element->state = XML_LITERAL;
         return fc_xml_literal_start(&grammar->literal, &grammar->names, name, pairs,
@@ -527,9 +551,7 @@ static enum fc_err end_element(struct fc_xml_grammar *grammar, const struct elem
         err = fc_rdf_intern_iri(grammar->reader->rdf, FC_RDF_NS "nil", &object);
         if (err != FC_OK)
             return err;
-        return element->cell == FC_RDF_NONE
-                   ? emit_property(grammar, element, object)
-                   : emit_triple(grammar, element->cell, FC_RDF_NS "rest", object);
+        return link_cell(grammar, element, object);
     case MARKUP:
         separate_blocks(grammar, name);
         return fc_buf_check(&grammar->text);
@@ -567,8 +589,9 @@ enum fc_err fc_xml_grammar_create(struct fc_rdf_reader *reader, struct fc_xml_gr
         return FC_E_NOMEM;
     grammar->reader = reader;
     grammar->elements = calloc(DEPTH_MAX + 1, sizeof *grammar->elements);
-    return grammar->elements ? fc_rdf_intern_iri(reader->rdf, FC_RDF_TYPE, &grammar->type)
-                             : FC_E_NOMEM;
+    if (!grammar->elements)
+        return FC_E_NOMEM;
+    return fc_rdf_intern_iri(reader->rdf, FC_RDF_TYPE, &grammar->type);
 }
 
 void fc_xml_grammar_destroy(struct fc_xml_grammar *grammar)
