@@ -17,7 +17,7 @@ struct fc_rdf_diagnostics;
  * NUL-terminated. */
 struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch);
 /* Returns the likely original of a repaired IRI, for looking up keys: decodes the ASCII characters
- * that fc_strict_iri would encode. */
+ * that fc_iri_strict would encode. */
 struct fc_span fc_iri_original(struct fc_span iri, struct fc_buf *scratch);
 /* Returns the leading subtags that make a well-formed tag, such as "en" of "en-a". The result
  * points into `tag` and may be empty. */

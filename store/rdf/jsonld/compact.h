@@ -50,8 +50,8 @@ struct fc_ld_choices {
     struct fc_ld_table firsts; /* the first candidate for each hash of an IRI */
 };
 /* Gets a context's inverse context, building it on first use. */
-FC_MUST_USE enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *context,
-                                      const struct fc_ld_choices **inverse);
+FC_MUST_USE enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
+                                          const struct fc_ld_choices **inverse);
 
 /* Which mapping of a term is compared with the preferred values. */
 enum fc_ld_by { FC_LD_BY_LANGUAGE, FC_LD_BY_TYPE, FC_LD_BY_ANY };

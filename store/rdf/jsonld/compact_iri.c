@@ -190,7 +190,7 @@ static enum fc_err select_term(struct fc_ld *ld, struct fc_ld_context *context, 
     const struct fc_ld_choices *inverse;
     struct fc_ld_wanted preferences = {.container_count = 0};
     char key[FC_LD_KEY_BYTES] = "";
-    enum fc_err err = fc_ld_choices(ld, context, &inverse);
+    enum fc_err err = fc_ld_get_inverse(ld, context, &inverse);
     if (err != FC_OK)
         return err;
 
@@ -275,7 +275,7 @@ enum fc_err fc_ld_shorten(struct fc_ld *ld, struct fc_ld_context *context, struc
     if (!iri.data)
         return FC_OK;
 
-    enum fc_err err = fc_ld_choices(ld, context, &inverse);
+    enum fc_err err = fc_ld_get_inverse(ld, context, &inverse);
     if (err == FC_OK && (flags & FC_LD_AS_WORD))
         err = select_term(ld, context, iri, value, flags, out);
     if (err != FC_OK || out->data)

@@ -19,7 +19,7 @@ struct remote_chain {
 /* The parameters of context processing. */
 struct params {
     struct fc_span base_url;
-    unsigned how;                      /* FC_LD_OVERRIDE, FC_LD_NO_PROPAGATE */
+    unsigned flags;                    /* FC_LD_OVERRIDE, FC_LD_NO_PROPAGATE */
     bool validate_only;                /* a term's scoped context is being checked, not used */
     const struct remote_chain *remote; /* NULL outside remote contexts */
 };
@@ -86,13 +86,13 @@ static enum fc_err compile_shared(struct fc_ld *ld, struct fc_ld_context *shared
                                   const struct fc_json_view *local, const struct params *params,
                                   struct fc_ld_context **result)
 {
-    enum fc_err err = find_cached(ld, shared, local, params->how, result);
+    enum fc_err err = find_cached(ld, shared, local, params->flags, result);
     if (err != FC_OK || *result)
         return err;
     ld->into = &ld->shared;
     err = apply_context(ld, shared, local, params, result);
     if (err == FC_OK)
-        err = cache_result(ld, shared, local, params->how, *result);
+        err = cache_result(ld, shared, local, params->flags, *result);
     ld->into = &ld->arena;
     return err;
 }
@@ -197,7 +197,7 @@ static enum fc_err collect_entries(struct fc_ld *ld, struct fc_ld_context *conte
             settings->by_keyword[keyword] = member;
             continue;
         }
-        err = fc_ld_word(ld, context, member->name, member->hash, &symbol);
+        err = fc_ld_ensure_symbol(ld, context, member->name, member->hash, &symbol);
         if (err != FC_OK)
             break;
         symbol->entry = member;
@@ -212,8 +212,8 @@ static enum fc_err import_context(struct fc_ld *ld, struct fc_ld_context *contex
 {
     struct fc_ld_document *document;
     if (reference->kind != FC_JSON_TEXT)
-        return fc_ld_odd(ld, FC_LD_IMPORT_VALUE, reference->name, reference->at,
-                         "not a URL: ignored");
+        return fc_ld_warn(ld, FC_LD_IMPORT_VALUE, reference->name, reference->at,
+                          "not a URL: ignored");
     struct fc_span address;
     enum fc_err err = resolve(ld, params->base_url, reference->text, &address);
     if (err == FC_OK)
@@ -237,7 +237,7 @@ static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
                                 const struct params *params)
 {
     struct params inner = {.base_url = params->base_url,
-                           .how = FC_LD_OVERRIDE,
+                           .flags = FC_LD_OVERRIDE,
                            .validate_only = true,
                            .remote = params->remote};
     enum fc_err err = FC_OK;
@@ -281,9 +281,9 @@ static enum fc_err set_base(struct fc_ld *ld, struct fc_ld_context *context,
     }
     bool is_string = base->kind == FC_JSON_TEXT;
     if (!is_string || (!fc_iri_is_absolute(base->text) && !context->base.data))
-        return fc_ld_odd(ld, FC_LD_BASE_IRI, base->name, base->at,
-                         is_string ? "relative, and there is no base IRI: ignored"
-                                   : "expected an IRI or null: ignored");
+        return fc_ld_warn(ld, FC_LD_BASE_IRI, base->name, base->at,
+                          is_string ? "relative, and there is no base IRI: ignored"
+                                    : "expected an IRI or null: ignored");
     return resolve(ld, context->base, base->text, &context->base);
 }
 
@@ -309,8 +309,8 @@ static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
         return err;
 
     if (!iri.text.data)
-        return fc_ld_odd(ld, FC_LD_VOCAB_MAPPING, vocab->name, vocab->at,
-                         "expected an IRI or null: ignored");
+        return fc_ld_warn(ld, FC_LD_VOCAB_MAPPING, vocab->name, vocab->at,
+                          "expected an IRI or null: ignored");
     if (iri.text.len > FC_LD_TERM_BYTES_MAX)
         return fc_ld_refuse(ld, FC_LD_NO_FAULT, vocab->name, vocab->at,
                             "expands to more than 4,096 bytes");
@@ -328,8 +328,8 @@ static enum fc_err set_language(struct fc_ld *ld, struct fc_ld_context *context,
     else if (is_null(language))
         context->language = fc_span(NULL, 0);
     else if (language)
-        err = fc_ld_odd(ld, FC_LD_DEFAULT_LANGUAGE, language->name, language->at,
-                        "expected a language tag or null: ignored");
+        err = fc_ld_warn(ld, FC_LD_DEFAULT_LANGUAGE, language->name, language->at,
+                         "expected a language tag or null: ignored");
     if (err != FC_OK || !direction)
         return err;
 
@@ -338,8 +338,8 @@ static enum fc_err set_language(struct fc_ld *ld, struct fc_ld_context *context,
     else if (fc_json_view_is(direction, "ltr") || fc_json_view_is(direction, "rtl"))
         context->direction = fc_json_view_is(direction, "ltr") ? FC_LD_LTR : FC_LD_RTL;
     else
-        err = fc_ld_odd(ld, FC_LD_BASE_DIRECTION, direction->name, direction->at,
-                        "expected \"ltr\", \"rtl\" or null: ignored");
+        err = fc_ld_warn(ld, FC_LD_BASE_DIRECTION, direction->name, direction->at,
+                         "expected \"ltr\", \"rtl\" or null: ignored");
     return err;
 }
 
@@ -354,8 +354,8 @@ static enum fc_err check_settings(struct fc_ld *ld, const struct settings *setti
     bool number = version && (version->kind == FC_JSON_REAL || version->kind == FC_JSON_INT);
     enum fc_err err = FC_OK;
     if (version && !(number && fc_json_view_real(version) == 1.1))
-        err = fc_ld_odd(ld, FC_LD_VERSION_VALUE, version->name, version->at,
-                        "expected 1.1: read as 1.1");
+        err = fc_ld_warn(ld, FC_LD_VERSION_VALUE, version->name, version->at,
+                         "expected 1.1: read as 1.1");
     else if (version && ld->options.mode_1_0)
         err = fc_ld_refuse(ld, FC_LD_PROCESSING_MODE, version->name, version->at,
                            "not allowed in JSON-LD 1.0 processing mode");
@@ -363,15 +363,15 @@ static enum fc_err check_settings(struct fc_ld *ld, const struct settings *setti
     for (size_t i = 0; ld->options.mode_1_0 && i < 3 && err == FC_OK; i++)
         if (settings->by_keyword[since_1_1[i]])
             err =
-                fc_ld_odd(ld, FC_LD_CONTEXT_ENTRY, settings->by_keyword[since_1_1[i]]->name,
-                          settings->by_keyword[since_1_1[i]]->at, "requires JSON-LD 1.1: ignored");
+                fc_ld_warn(ld, FC_LD_CONTEXT_ENTRY, settings->by_keyword[since_1_1[i]]->name,
+                           settings->by_keyword[since_1_1[i]]->at, "requires JSON-LD 1.1: ignored");
 
     if (err == FC_OK && propagate && propagate->kind != FC_JSON_BOOL)
-        err = fc_ld_odd(ld, FC_LD_PROPAGATE_VALUE, propagate->name, propagate->at,
-                        "expected true or false: ignored");
+        err = fc_ld_warn(ld, FC_LD_PROPAGATE_VALUE, propagate->name, propagate->at,
+                         "expected true or false: ignored");
     if (err == FC_OK && protect && protect->kind != FC_JSON_BOOL)
-        err = fc_ld_odd(ld, FC_LD_PROTECTED_VALUE, protect->name, protect->at,
-                        "expected true or false: ignored");
+        err = fc_ld_warn(ld, FC_LD_PROTECTED_VALUE, protect->name, protect->at,
+                         "expected true or false: ignored");
     return err;
 }
 
@@ -412,7 +412,7 @@ static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
                                  .base_url = params->base_url,
                                  .protect =
                                      protect && protect->kind == FC_JSON_BOOL && protect->truth,
-                                 .override = params->how & FC_LD_OVERRIDE};
+                                 .override = params->flags & FC_LD_OVERRIDE};
     if (err == FC_OK && settings.imported)
         err = define_all(ld, &target, settings.imported);
     if (err == FC_OK)
@@ -430,14 +430,14 @@ static enum fc_err apply_null(struct fc_ld *ld, struct fc_ld_context *active,
                               struct fc_ld_context **result)
 {
     *result = active;
-    if (active->protected_count > 0 && !(params->how & FC_LD_OVERRIDE))
-        return fc_ld_odd(ld, FC_LD_CONTEXT_NULLIFICATION, fc_span_str("@context"), local->at,
-                         "null cannot clear protected terms: they stay defined");
+    if (active->protected_count > 0 && !(params->flags & FC_LD_OVERRIDE))
+        return fc_ld_warn(ld, FC_LD_CONTEXT_NULLIFICATION, fc_span_str("@context"), local->at,
+                          "null cannot clear protected terms: they stay defined");
     enum fc_err err = derive_context(ld, ld->nothing, result);
     if (err != FC_OK)
         return err;
     (*result)->stands_for = ld->nothing;
-    if (params->how & FC_LD_NO_PROPAGATE)
+    if (params->flags & FC_LD_NO_PROPAGATE)
         (*result)->previous = active;
     return FC_OK;
 }
@@ -453,8 +453,8 @@ static enum fc_err apply_one(struct fc_ld *ld, struct fc_ld_context *active,
         return apply_remote(ld, active, local, params, result);
     if (local->kind == FC_JSON_OBJECT)
         return apply_object(ld, active, local, params, result);
-    return fc_ld_odd(ld, FC_LD_LOCAL_CONTEXT, fc_span_str("@context"), local->at,
-                     "expected an object or a URL: ignored");
+    return fc_ld_warn(ld, FC_LD_LOCAL_CONTEXT, fc_span_str("@context"), local->at,
+                      "expected an object or a URL: ignored");
 }
 
 /* Applies one context or a list of them. */
@@ -469,15 +469,15 @@ static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
     *result = active;
     if (propagate && propagate->kind == FC_JSON_BOOL && !ld->options.mode_1_0) {
         if (propagate->truth)
-            params.how &= ~(unsigned)FC_LD_NO_PROPAGATE;
+            params.flags &= ~(unsigned)FC_LD_NO_PROPAGATE;
         else
-            params.how |= FC_LD_NO_PROPAGATE;
+            params.flags |= FC_LD_NO_PROPAGATE;
     }
     if (local->kind == FC_JSON_ARRAY && local->count > FC_LD_CONTEXTS_MAX)
         return fc_ld_refuse(ld, FC_LD_CONTEXT_OVERFLOW, fc_span_str("@context"), local->at,
                             "more than 64 contexts in a list");
 
-    if ((params.how & FC_LD_NO_PROPAGATE) && !active->previous) {
+    if ((params.flags & FC_LD_NO_PROPAGATE) && !active->previous) {
         *result = fc_ld_context_derive(ld, active);
         if (!*result)
             return fc_ld_no_memory(ld);
@@ -492,9 +492,9 @@ static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
 
 enum fc_err fc_ld_context_apply(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_json_view *local, struct fc_span base_url,
-                                unsigned how, struct fc_ld_context **result)
+                                unsigned flags, struct fc_ld_context **result)
 {
-    struct params params = {.base_url = base_url, .how = how};
+    struct params params = {.base_url = base_url, .flags = flags};
     enum fc_err err = apply_context(ld, active, local, &params, result);
     if (err == FC_OK && *result != active)
         (*result)->ready = true;

@@ -61,8 +61,8 @@ static enum fc_err expand_reverse(struct fc_ld_object *object, const struct fc_j
     for (const struct fc_ld_property *property = inner->reverse ? inner->reverse->first : NULL;
          property && err == FC_OK; property = property->next) {
         struct fc_ld_property *own;
-        err = fc_ld_property(object->ld, &object->node.properties, property->iri, property->hash,
-                             property->at, &own);
+        err = fc_ld_ensure_property(object->ld, &object->node.properties, property->iri,
+                                    property->hash, property->at, &own);
         if (err == FC_OK)
             fc_ld_append_all(&own->items, property->items);
     }
@@ -126,7 +126,7 @@ static enum fc_err expand_map(struct fc_ld_object *object, const struct fc_json_
         struct fc_ld_word *symbol;
         if ((term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && context->previous)
             context = context->previous;
-        err = fc_ld_word(object->ld, context, member->name, member->hash, &symbol);
+        err = fc_ld_ensure_symbol(object->ld, context, member->name, member->hash, &symbol);
         if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && symbol->term &&
             symbol->term->context)
             err = fc_ld_scope(object->ld, context, symbol->term, FC_LD_NO_PROPAGATE, &context);
@@ -199,8 +199,8 @@ static enum fc_err expand_property(struct fc_ld_object *object, const struct fc_
     const uint8_t *at = member->at;
     if (symbol->term && symbol->term->reverse)
         return fc_ld_object_reverse(object, symbol->iri.text, symbol->iri_hash, at, result.items);
-    err = fc_ld_property(object->ld, &object->node.properties, symbol->iri.text, symbol->iri_hash,
-                         at, &property);
+    err = fc_ld_ensure_property(object->ld, &object->node.properties, symbol->iri.text,
+                                symbol->iri_hash, at, &property);
     if (err == FC_OK)
         fc_ld_append_all(&property->items, result.items);
     return err;
@@ -356,8 +356,8 @@ static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *pla
     *out = (struct fc_ld_result){0};
     if (place->under != FC_LD_UNDER_KEY) {
         out->none = true;
-        return fc_ld_odd(ld, FC_LD_ALONE, fc_ld_named(value), value->at,
-                         "a value outside any property is not an object: ignored");
+        return fc_ld_warn(ld, FC_LD_ALONE, fc_ld_named(value), value->at,
+                          "a value outside any property is not an object: ignored");
     }
 
     enum fc_err err = FC_OK;
@@ -389,10 +389,10 @@ static enum fc_err expand_array(struct fc_ld *ld, const struct fc_ld_place *plac
         bool is_nested_list =
             expanded.array || (expanded.items.first && expanded.items.first->kind == FC_LD_LIST);
         if (err == FC_OK && in_list && is_nested_list && ld->options.mode_1_0)
-            err = fc_ld_odd(ld, FC_LD_LIST_OF_LISTS, fc_ld_named(array), entry->at,
-                            "JSON-LD 1.0 does not allow lists of lists");
+            err = fc_ld_warn(ld, FC_LD_LIST_OF_LISTS, fc_ld_named(array), entry->at,
+                             "JSON-LD 1.0 does not allow lists of lists");
         if (err == FC_OK && in_list && expanded.array) {
-            struct fc_ld_item *item = fc_ld_item(ld, FC_LD_LIST, entry->at);
+            struct fc_ld_item *item = fc_ld_new_item(ld, FC_LD_LIST, entry->at);
             if (!item)
                 return fc_ld_no_memory(ld);
             item->list = expanded.items;
@@ -422,7 +422,7 @@ static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *pla
     if (!reference && !fc_ld_is_simple_string(place->term, element))
         return FC_OK;
 
-    *item = fc_ld_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, element->at);
+    *item = fc_ld_new_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, element->at);
     if (!*item)
         return fc_ld_no_memory(ld);
     if (!reference) {

@@ -196,7 +196,7 @@ static enum fc_err read_at_once(const struct fc_ld_handing *emitter)
 
 enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_take callback, void *ctx, bool *more)
 {
-    const struct fc_ld_handing emitter = fc_ld_handing(ld, callback, ctx);
+    const struct fc_ld_handing emitter = fc_ld_make_emitter(ld, callback, ctx);
     struct fc_ld_place place = {.under = FC_LD_UNDER_GRAPH};
     *more = !ld->rest.done;
     if (ld->rest.done)

@@ -144,8 +144,8 @@ FC_MUST_USE enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc
                                    struct fc_span *out);
 /* Reports a malformed key or value. FC_OK means that the caller continues without it. In strict
  * mode it fails with FC_E_FORMAT, unless the specification ignores the case. */
-FC_MUST_USE enum fc_err fc_ld_odd(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                                  const uint8_t *at, const char *message);
+FC_MUST_USE enum fc_err fc_ld_warn(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
+                                   const uint8_t *at, const char *message);
 /* Fails with FC_E_FORMAT, even in lenient mode. */
 FC_MUST_USE enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
                                      const uint8_t *at, const char *message);
@@ -239,8 +239,9 @@ struct fc_ld_context {
 /* Returns a new context that inherits from `outer`, or NULL if memory runs out. */
 struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_context *outer);
 /* Finds a name's symbol, or adds one with the definition from the outer contexts, if any. */
-FC_MUST_USE enum fc_err fc_ld_word(struct fc_ld *ld, struct fc_ld_context *context,
-                                   struct fc_span name, uint32_t hash, struct fc_ld_word **symbol);
+FC_MUST_USE enum fc_err fc_ld_ensure_symbol(struct fc_ld *ld, struct fc_ld_context *context,
+                                            struct fc_span name, uint32_t hash,
+                                            struct fc_ld_word **symbol);
 /* Finds a symbol without looking in outer contexts. Returns NULL if there is none. */
 struct fc_ld_word *fc_ld_word_here(const struct fc_ld_context *context, struct fc_span name,
                                    uint32_t hash);
@@ -332,11 +333,11 @@ FC_MUST_USE enum fc_err fc_ld_cache_embedded(struct fc_ld *ld, const struct fc_j
 void fc_ld_append(struct fc_ld_items *items, struct fc_ld_item *item);
 void fc_ld_append_all(struct fc_ld_items *items, struct fc_ld_items more);
 /* Returns a new, empty item, or NULL if memory runs out. */
-struct fc_ld_item *fc_ld_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at);
+struct fc_ld_item *fc_ld_new_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at);
 /* Finds or adds the property with this name. */
-FC_MUST_USE enum fc_err fc_ld_property(struct fc_ld *ld, struct fc_ld_properties *properties,
-                                       struct fc_span iri, uint32_t hash, const uint8_t *at,
-                                       struct fc_ld_property **property);
+FC_MUST_USE enum fc_err fc_ld_ensure_property(struct fc_ld *ld, struct fc_ld_properties *properties,
+                                              struct fc_span iri, uint32_t hash, const uint8_t *at,
+                                              struct fc_ld_property **property);
 
 /* -- values.c ---------------------------------------------------------------------------------- */
 
@@ -382,7 +383,7 @@ struct fc_ld_handing {
     struct fc_ld_part graph;
 };
 /* Returns an emitter for the default graph. */
-struct fc_ld_handing fc_ld_handing(struct fc_ld *ld, fc_ld_take callback, void *ctx);
+struct fc_ld_handing fc_ld_make_emitter(struct fc_ld *ld, fc_ld_take callback, void *ctx);
 /* Passes a statement to the consumer, or drops it if one of its terms is absent. */
 FC_MUST_USE enum fc_err fc_ld_say(const struct fc_ld_handing *emitter, const struct fc_ld_part *s,
                                   const struct fc_ld_part *p, const struct fc_ld_part *o);

@@ -65,8 +65,8 @@ static enum fc_err index_candidate(struct fc_ld *ld, struct fc_ld_table *by_iri,
     return err;
 }
 
-enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *context,
-                          const struct fc_ld_choices **out)
+enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
+                              const struct fc_ld_choices **out)
 {
     *out = context->choices;
     if (context->choices)

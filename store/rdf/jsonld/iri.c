@@ -114,7 +114,7 @@ enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context, s
 static enum fc_err expand_new_key(struct fc_ld *ld, struct fc_ld_context *context,
                                   struct fc_span name, uint32_t hash, struct fc_ld_word **out)
 {
-    enum fc_err err = fc_ld_word(ld, context, name, hash, out);
+    enum fc_err err = fc_ld_ensure_symbol(ld, context, name, hash, out);
     struct fc_ld_word *symbol = *out;
     if (err != FC_OK || symbol->expanded)
         return err;

@@ -89,9 +89,9 @@ static enum fc_err store_value(struct fc_ld_object *object, const struct fc_json
     if (allowed)
         object->value = member;
     else
-        err = fc_ld_odd(object->ld, FC_LD_VALUE_OBJECT_VALUE,
-                        fc_ld_named(object->key ? object->key : member), member->at,
-                        "expected a scalar value, not an object or an array: ignored");
+        err = fc_ld_warn(object->ld, FC_LD_VALUE_OBJECT_VALUE,
+                         fc_ld_named(object->key ? object->key : member), member->at,
+                         "expected a scalar value, not an object or an array: ignored");
     return err;
 }
 

@@ -62,7 +62,7 @@ static enum fc_err write_json(struct fc_ld *ld, const struct fc_json_view *value
     fc_buf_clear(&ld->buf);
     enum fc_err err = fc_jcs_write_view(value, &ld->buf, &fault);
     if (err == FC_E_FORMAT)
-        return fc_ld_odd(ld, FC_LD_JSON_LITERAL, fc_ld_named(value), value->at, fault.text);
+        return fc_ld_warn(ld, FC_LD_JSON_LITERAL, fc_ld_named(value), value->at, fault.text);
     term->datatype = fc_span_str(FC_RDF_NS "JSON");
     return err == FC_OK ? fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), &term->text) : err;
 }

@@ -6,13 +6,13 @@
 enum fc_err fc_ld_object_odd(const struct fc_ld_object *object, enum fc_ld_code code,
                              const struct fc_json_view *value, const char *message)
 {
-    return fc_ld_odd(object->ld, code, fc_ld_named(value), value->at, message);
+    return fc_ld_warn(object->ld, code, fc_ld_named(value), value->at, message);
 }
 
 enum fc_err fc_ld_result_json(struct fc_ld *ld, const struct fc_json_view *value,
                               struct fc_ld_result *out)
 {
-    struct fc_ld_item *item = fc_ld_item(ld, FC_LD_VALUE, value->at);
+    struct fc_ld_item *item = fc_ld_new_item(ld, FC_LD_VALUE, value->at);
     *out = (struct fc_ld_result){0};
     if (!item)
         return fc_ld_no_memory(ld);
@@ -26,7 +26,7 @@ enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint
                               struct fc_ld_result *result)
 {
     struct fc_ld_items items = result->items;
-    struct fc_ld_item *wrapper = fc_ld_item(ld, kind, items.first ? items.first->at : at);
+    struct fc_ld_item *wrapper = fc_ld_new_item(ld, kind, items.first ? items.first->at : at);
     if (!wrapper)
         return fc_ld_no_memory(ld);
     if (kind == FC_LD_LIST) {
@@ -42,7 +42,7 @@ enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint
         wrapper->has_graph = true;
         fc_ld_append(&wrapper->graph, item);
         fc_ld_append(&result->items, wrapper);
-        wrapper = next ? fc_ld_item(ld, kind, next->at) : wrapper;
+        wrapper = next ? fc_ld_new_item(ld, kind, next->at) : wrapper;
         if (!wrapper)
             return fc_ld_no_memory(ld);
     }
@@ -58,15 +58,16 @@ enum fc_err fc_ld_object_reverse(struct fc_ld_object *object, struct fc_span iri
     if (!object->node.reverse)
         return fc_ld_no_memory(object->ld);
 
-    enum fc_err err = fc_ld_property(object->ld, object->node.reverse, iri, hash, at, &property);
+    enum fc_err err =
+        fc_ld_ensure_property(object->ld, object->node.reverse, iri, hash, at, &property);
     for (struct fc_ld_item *item = items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
         item->next = NULL;
         if (item->kind == FC_LD_NODE)
             fc_ld_append(&property->items, item);
         else
-            err = fc_ld_odd(object->ld, FC_LD_REVERSE_PROPERTY_VALUE, iri, item->at,
-                            "not a node, and only nodes can have properties: ignored");
+            err = fc_ld_warn(object->ld, FC_LD_REVERSE_PROPERTY_VALUE, iri, item->at,
+                             "not a node, and only nodes can have properties: ignored");
     }
     return err;
 }
@@ -100,11 +101,11 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
         return err;
 
     if (type && type->next)
-        err = fc_ld_odd(object->ld, FC_LD_TYPED_VALUE, type->next->iri, type->next->at,
-                        "a value can have only one type: the first is used");
+        err = fc_ld_warn(object->ld, FC_LD_TYPED_VALUE, type->next->iri, type->next->at,
+                         "a value can have only one type: the first is used");
     if (err == FC_OK && type && !fc_ld_is_iri(type->iri)) {
-        err = fc_ld_odd(object->ld, FC_LD_TYPED_VALUE, type->iri, type->at,
-                        "the type of a value is not an IRI: read without it");
+        err = fc_ld_warn(object->ld, FC_LD_TYPED_VALUE, type->iri, type->at,
+                         "the type of a value is not an IRI: read without it");
         type = NULL;
     }
     if (err != FC_OK)
@@ -122,7 +123,7 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
 static enum fc_err finish_value(struct fc_ld_object *object, struct fc_ld_result *out)
 {
     bool is_json = object->node.types && is_json_type(&object->node.types->iri);
-    struct fc_ld_item *item = fc_ld_item(object->ld, FC_LD_VALUE, object->element->at);
+    struct fc_ld_item *item = fc_ld_new_item(object->ld, FC_LD_VALUE, object->element->at);
     if (!item)
         return fc_ld_no_memory(object->ld);
     item->value = object->value;
@@ -152,7 +153,7 @@ static enum fc_err finish_list(struct fc_ld_object *object, struct fc_ld_result 
     if (err != FC_OK || !(keywords & FC_LD_BIT(FC_LD_AT_LIST)))
         return err;
 
-    struct fc_ld_item *item = fc_ld_item(object->ld, FC_LD_LIST, object->element->at);
+    struct fc_ld_item *item = fc_ld_new_item(object->ld, FC_LD_LIST, object->element->at);
     if (!item)
         return fc_ld_no_memory(object->ld);
     item->list = object->within.items;
@@ -164,7 +165,7 @@ static enum fc_err finish_list(struct fc_ld_object *object, struct fc_ld_result 
 /* Appends the properties of a value, list or set object as a node. */
 static enum fc_err keep_properties(struct fc_ld_object *object, struct fc_ld_result *out)
 {
-    struct fc_ld_item *item = fc_ld_item(object->ld, FC_LD_NODE, object->element->at);
+    struct fc_ld_item *item = fc_ld_new_item(object->ld, FC_LD_NODE, object->element->at);
     if (!item)
         return fc_ld_no_memory(object->ld);
     item->properties = object->node.properties;
@@ -213,7 +214,7 @@ enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_
         return FC_OK;
 
     /* What remains is a node. */
-    struct fc_ld_item *item = fc_ld_item(object->ld, FC_LD_NODE, object->element->at);
+    struct fc_ld_item *item = fc_ld_new_item(object->ld, FC_LD_NODE, object->element->at);
     if (!item)
         return fc_ld_no_memory(object->ld);
     *item = object->node;

@@ -20,7 +20,7 @@ void fc_ld_append_all(struct fc_ld_items *items, struct fc_ld_items more)
     items->last = more.last;
 }
 
-struct fc_ld_item *fc_ld_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at)
+struct fc_ld_item *fc_ld_new_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at)
 {
     enum { HALF = sizeof(struct fc_ld_item) / 2 };
     struct fc_ld_item *item = fc_arena_take(ld->into, sizeof *item);
@@ -74,9 +74,9 @@ static struct fc_ld_property *find_property(const struct fc_ld_properties *prope
     return property;
 }
 
-enum fc_err fc_ld_property(struct fc_ld *ld, struct fc_ld_properties *properties,
-                           struct fc_span iri, uint32_t hash, const uint8_t *at,
-                           struct fc_ld_property **out)
+enum fc_err fc_ld_ensure_property(struct fc_ld *ld, struct fc_ld_properties *properties,
+                                  struct fc_span iri, uint32_t hash, const uint8_t *at,
+                                  struct fc_ld_property **out)
 {
     uint64_t steps;
     struct fc_ld_property *property = find_property(properties, iri, hash, &steps);

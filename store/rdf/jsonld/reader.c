@@ -119,8 +119,8 @@ enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span 
     return FC_E_FORMAT;
 }
 
-enum fc_err fc_ld_odd(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                      const uint8_t *at, const char *message)
+enum fc_err fc_ld_warn(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
+                       const uint8_t *at, const char *message)
 {
     bool in_document = at && at >= ld->text.data && at <= ld->text.data + ld->text.len;
     const struct fc_ld_odd warning = {code, name, in_document ? at : NULL, message, fc_span("", 0)};

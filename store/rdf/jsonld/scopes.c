@@ -12,7 +12,7 @@ enum fc_err fc_ld_place_move(struct fc_ld *ld, const struct fc_ld_place *from,
     to->context = context;
     if (context == from->context || from->under != FC_LD_UNDER_KEY)
         return FC_OK;
-    enum fc_err err = fc_ld_word(ld, context, from->key->name, from->key->hash, &symbol);
+    enum fc_err err = fc_ld_ensure_symbol(ld, context, from->key->name, from->key->hash, &symbol);
     if (err == FC_OK)
         to->term = symbol->term;
     return err;
@@ -88,8 +88,8 @@ static enum fc_err find_scoped_types(const struct fc_ld_object *object, struct s
              item = item->next) {
             if (item->kind != FC_JSON_TEXT)
                 continue;
-            err = fc_ld_word(object->ld, object->type_context, item->text,
-                             fc_json_view_hash(item->text), &symbol);
+            err = fc_ld_ensure_symbol(object->ld, object->type_context, item->text,
+                                      fc_json_view_hash(item->text), &symbol);
             if (err != FC_OK || !symbol->term || !symbol->term->context)
                 continue;
             if (*count < cap)

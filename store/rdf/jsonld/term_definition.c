@@ -27,14 +27,14 @@ struct definition {
 static enum fc_err drop_term(struct definition *def, enum fc_ld_code code, const char *message)
 {
     def->dropped = true;
-    return fc_ld_odd(def->ld, code, def->symbol->name, def->symbol->entry->at, message);
+    return fc_ld_warn(def->ld, code, def->symbol->name, def->symbol->entry->at, message);
 }
 
 /* Reports and ignores an invalid entry; the term is defined without it. */
 static enum fc_err ignore_entry(const struct definition *def, enum fc_ld_code code,
                                 const char *message)
 {
-    return fc_ld_odd(def->ld, code, def->symbol->name, def->symbol->entry->at, message);
+    return fc_ld_warn(def->ld, code, def->symbol->name, def->symbol->entry->at, message);
 }
 
 static bool ends_with_delimiter(struct fc_span iri)
@@ -494,8 +494,8 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
     if (symbol->state == FC_LD_KNOWN)
         return FC_OK;
     if (symbol->state == FC_LD_AT_WORK)
-        return fc_ld_odd(ld, FC_LD_CYCLIC_IRI_MAPPING, symbol->name, symbol->entry->at,
-                         "its definition is circular: ignored");
+        return fc_ld_warn(ld, FC_LD_CYCLIC_IRI_MAPPING, symbol->name, symbol->entry->at,
+                          "its definition is circular: ignored");
 
     read_entries(symbol->entry, &entries);
     if (!may_define(ld, symbol, &entries, &code)) {
@@ -504,7 +504,7 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
             return FC_OK;
         const char *message = code == FC_LD_KEYWORD_REDEFINITION ? "keywords cannot be redefined"
                                                                  : "not a valid term definition";
-        return fc_ld_odd(ld, code, symbol->name, symbol->entry->at, message);
+        return fc_ld_warn(ld, code, symbol->name, symbol->entry->at, message);
     }
 
     symbol->state = FC_LD_AT_WORK;
@@ -522,8 +522,8 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
     const struct fc_ld_term *term = def.dropped ? NULL : def.term;
     if (!local->override && previous && previous->protect) {
         if (!term || !same_term(term, previous))
-            err = fc_ld_odd(ld, FC_LD_PROTECTED_REDEFINITION, symbol->name, symbol->entry->at,
-                            "an earlier context protects this term: that definition is kept");
+            err = fc_ld_warn(ld, FC_LD_PROTECTED_REDEFINITION, symbol->name, symbol->entry->at,
+                             "an earlier context protects this term: that definition is kept");
         term = previous;
     }
     install_term(local->context, symbol, term, previous);

@@ -80,8 +80,8 @@ static enum fc_err add_symbol(struct fc_ld *ld, struct fc_ld_context *context, s
     return fc_ld_table_add(ld, &context->words, hash, symbol);
 }
 
-enum fc_err fc_ld_word(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
-                       uint32_t hash, struct fc_ld_word **out)
+enum fc_err fc_ld_ensure_symbol(struct fc_ld *ld, struct fc_ld_context *context,
+                                struct fc_span name, uint32_t hash, struct fc_ld_word **out)
 {
     *out = find_own(ld, context, name, hash);
     enum fc_err err = fc_ld_spend(ld, 1);

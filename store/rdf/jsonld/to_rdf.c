@@ -262,7 +262,7 @@ static enum fc_err emit_node(const struct fc_ld_handing *emitter, struct fc_ld_i
     return fc_ld_hand_nodes(&inner, &node->graph);
 }
 
-struct fc_ld_handing fc_ld_handing(struct fc_ld *ld, fc_ld_take callback, void *ctx)
+struct fc_ld_handing fc_ld_make_emitter(struct fc_ld *ld, fc_ld_take callback, void *ctx)
 {
     return (struct fc_ld_handing){ld, callback, ctx, iri_part("", NULL)};
 }
@@ -270,7 +270,7 @@ struct fc_ld_handing fc_ld_handing(struct fc_ld *ld, fc_ld_take callback, void *
 enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items, fc_ld_take callback,
                          void *ctx)
 {
-    const struct fc_ld_handing emitter = fc_ld_handing(ld, callback, ctx);
+    const struct fc_ld_handing emitter = fc_ld_make_emitter(ld, callback, ctx);
     return fc_ld_hand_nodes(&emitter, items);
 }
 

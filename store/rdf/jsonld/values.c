@@ -45,7 +45,7 @@ enum fc_err fc_ld_value(struct fc_ld *ld, struct fc_ld_context *context,
 {
     bool reference = fc_ld_names_node(term, value);
     struct fc_ld_item *item = *out =
-        fc_ld_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, value->at);
+        fc_ld_new_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, value->at);
     if (!item)
         return fc_ld_no_memory(ld);
     if (!reference) {
@@ -84,12 +84,12 @@ enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
             if (value->kind == FC_JSON_NULL)
                 continue;
             if (value->kind != FC_JSON_TEXT) {
-                err = fc_ld_odd(ld, FC_LD_LANGUAGE_MAP_VALUE, member->name, value->at,
-                                "a value in a language map is not a string: ignored");
+                err = fc_ld_warn(ld, FC_LD_LANGUAGE_MAP_VALUE, member->name, value->at,
+                                 "a value in a language map is not a string: ignored");
                 continue;
             }
 
-            struct fc_ld_item *item = fc_ld_item(ld, FC_LD_VALUE, value->at);
+            struct fc_ld_item *item = fc_ld_new_item(ld, FC_LD_VALUE, value->at);
             if (!item)
                 return fc_ld_no_memory(ld);
             item->value = value == &single ? member : value; /* `single` is only a local copy */
@@ -104,7 +104,7 @@ enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
 
 static enum fc_err wrap_in_graph(struct fc_ld *ld, struct fc_ld_item **item)
 {
-    struct fc_ld_item *graph = fc_ld_item(ld, FC_LD_NODE, (*item)->at);
+    struct fc_ld_item *graph = fc_ld_new_item(ld, FC_LD_NODE, (*item)->at);
     if (!graph)
         return fc_ld_no_memory(ld);
     (*item)->next = NULL;
@@ -127,15 +127,15 @@ static enum fc_err add_key_as_property(struct fc_ld *ld, struct fc_ld_context *c
         return fc_ld_no_memory(ld);
     *text = (struct fc_json_view){.at = key->at, .kind = FC_JSON_TEXT, .text = key->name};
     if (item->kind != FC_LD_NODE)
-        return fc_ld_odd(ld, FC_LD_VALUE_OBJECT, key->name, key->at,
-                         "not a node, so the map key cannot apply to it: ignored");
+        return fc_ld_warn(ld, FC_LD_VALUE_OBJECT, key->name, key->at,
+                          "not a node, so the map key cannot apply to it: ignored");
 
     enum fc_err err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &symbol);
     if (err == FC_OK)
         err = fc_ld_value(ld, context, symbol->term, text, &value);
     if (err == FC_OK)
-        err = fc_ld_property(ld, &item->properties, symbol->iri.text, symbol->iri_hash, key->at,
-                             &property);
+        err = fc_ld_ensure_property(ld, &item->properties, symbol->iri.text, symbol->iri_hash,
+                                    key->at, &property);
     if (err != FC_OK)
         return err;
 

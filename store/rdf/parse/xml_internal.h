@@ -70,7 +70,7 @@ FC_MUST_USE enum fc_err fc_xml_odd(struct fc_rdf_reader *reader, const char *nam
 struct fc_xml_grammar;
 /* The grammar borrows `reader`. Returns FC_E_NOMEM on failure; destroy the grammar even then. */
 FC_MUST_USE enum fc_err fc_xml_grammar_create(struct fc_rdf_reader *reader,
-                                              struct fc_xml_grammar **grammar);
+                                              struct fc_xml_grammar **out);
 void fc_xml_grammar_destroy(struct fc_xml_grammar *grammar); /* NULL is fine */
 
 /* The handlers of XML events. Their errors are fatal: FC_E_FORMAT or FC_E_BOUND with details in the

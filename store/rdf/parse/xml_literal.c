@@ -16,7 +16,7 @@ void fc_xml_literal_finish(struct fc_xml_literal *literal)
 
 /* Appends text, but stops one byte past the limit for a term, which is enough to get it
  * rejected. */
-static void put(struct fc_xml_literal *literal, struct fc_span text)
+static void put_span(struct fc_xml_literal *literal, struct fc_span text)
 {
     size_t space_left = FC_RDF_TERM_BYTES_MAX + 1 - literal->text.len;
     if (text.len > 0 && space_left > 0)
@@ -25,11 +25,11 @@ static void put(struct fc_xml_literal *literal, struct fc_span text)
 
 static void put_str(struct fc_xml_literal *literal, const char *text)
 {
-    put(literal, fc_span_str(text));
+    put_span(literal, fc_span_str(text));
 }
 
-/* Escapes text as canonical XML prescribes. It cannot use fc_buf_escape, because `put` must stop at
- * the limit. */
+/* Escapes text as canonical XML prescribes. It cannot use fc_buf_escape, because put_span must stop
+ * at the limit. */
 static void put_escaped(struct fc_xml_literal *literal, struct fc_span text, bool in_attribute)
 {
     /* The first table is for character data, the second for attribute values. */
@@ -45,12 +45,12 @@ static void put_escaped(struct fc_xml_literal *literal, struct fc_span text, boo
     for (size_t i = 0; i < text.len; i++) {
         const char *escape = text.data[i] <= '>' ? escapes[in_attribute][text.data[i]] : NULL;
         if (escape) {
-            put(literal, fc_span(text.data + start, i - start));
+            put_span(literal, fc_span(text.data + start, i - start));
             put_str(literal, escape);
             start = i + 1;
         }
     }
-    put(literal, fc_span_from(text, start));
+    put_span(literal, fc_span_from(text, start));
 }
 
 /* An attribute with its sort key: the namespace, and then the local name. */
@@ -82,7 +82,7 @@ static enum fc_err declare_namespace(struct fc_xml_literal *literal,
     if (strcmp(iri ? iri : "", declared ? declared : "") == 0)
         return FC_OK;
     put_str(literal, prefix.len ? " xmlns:" : " xmlns");
-    put(literal, prefix);
+    put_span(literal, prefix);
     put_str(literal, "=\"");
     put_escaped(literal, fc_span_str(iri ? iri : ""), true);
     put_str(literal, "\"");

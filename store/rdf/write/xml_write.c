@@ -20,7 +20,7 @@ struct writer {
     struct fc_buf *text;
 };
 
-static void put(struct writer *writer, const char *text)
+static void put_raw(struct writer *writer, const char *text)
 {
     fc_buf_append(writer->text, text, strlen(text));
 }
@@ -101,13 +101,13 @@ static void put_reference(struct writer *writer, fc_rdf_id id, const char *attri
     char label[64];
     if (term.kind == FC_RDF_BLANK) {
         snprintf(label, sizeof label, "%s%u", writer->label, id);
-        put(writer, " rdf:nodeID=\"");
+        put_raw(writer, " rdf:nodeID=\"");
         put_escaped(writer, fc_span_str(label));
     } else {
-        put(writer, attribute);
+        put_raw(writer, attribute);
         put_escaped(writer, term.text);
     }
-    put(writer, "\"");
+    put_raw(writer, "\"");
 }
 
 /* The well-known prefix of a namespace, or NULL. */
@@ -126,15 +126,15 @@ static void put_value(struct writer *writer, fc_rdf_id id)
     struct fc_rdf_term object = fc_rdf_term(writer->rdf, id);
     if (object.kind != FC_RDF_LITERAL) {
         put_reference(writer, id, " rdf:resource=\"");
-        put(writer, "/>\n");
+        put_raw(writer, "/>\n");
         return;
     }
     if (object.language.len + object.datatype.len > 0) {
-        put(writer, object.language.len > 0 ? " xml:lang=\"" : " rdf:datatype=\"");
+        put_raw(writer, object.language.len > 0 ? " xml:lang=\"" : " rdf:datatype=\"");
         put_escaped(writer, object.language.len > 0 ? object.language : object.datatype);
-        put(writer, "\"");
+        put_raw(writer, "\"");
     }
-    put(writer, ">");
+    put_raw(writer, ">");
     put_escaped(writer, object.text);
 }
 
@@ -155,24 +155,24 @@ static void put_property(struct writer *writer, const struct fc_rdf_triple *trip
         return;
     }
 
-    put(writer, "    <");
-    put(writer, prefix ? prefix : "ns");
-    put(writer, ":");
+    put_raw(writer, "    <");
+    put_raw(writer, prefix ? prefix : "ns");
+    put_raw(writer, ":");
     fc_buf_append(writer->text, local.data, local.len);
     if (!prefix) {
-        put(writer, " xmlns:ns=\"");
+        put_raw(writer, " xmlns:ns=\"");
         put_escaped(writer, ns);
-        put(writer, "\"");
+        put_raw(writer, "\"");
     }
     put_value(writer, triple->o);
     if (object.kind != FC_RDF_LITERAL)
         return;
 
-    put(writer, "</");
-    put(writer, prefix ? prefix : "ns");
-    put(writer, ":");
+    put_raw(writer, "</");
+    put_raw(writer, prefix ? prefix : "ns");
+    put_raw(writer, ":");
     fc_buf_append(writer->text, local.data, local.len);
-    put(writer, ">\n");
+    put_raw(writer, ">\n");
 }
 
 /* Writes the statements of the subject at `at`, and returns where the next subject begins. */
@@ -180,12 +180,12 @@ static size_t put_subject(struct writer *writer, const struct fc_rdf_triple *tri
                           size_t at)
 {
     fc_rdf_id subject = triples[at].s;
-    put(writer, "<rdf:Description");
+    put_raw(writer, "<rdf:Description");
     put_reference(writer, subject, " rdf:about=\"");
-    put(writer, ">\n");
+    put_raw(writer, ">\n");
     for (; at < count && triples[at].s == subject; at++)
         put_property(writer, &triples[at]);
-    put(writer, "</rdf:Description>\n");
+    put_raw(writer, "</rdf:Description>\n");
     return at;
 }
 
@@ -228,13 +228,13 @@ enum fc_err fc_rdf_write_xml(FILE *out, struct fc_rdf *rdf, struct fc_rdf_diagno
     enum fc_err err = fc_rdf_strict(rdf, NULL);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
 
-    put(&writer, FC_RDF_XML_DECLARATION);
+    put_raw(&writer, FC_RDF_XML_DECLARATION);
     err = err == FC_OK ? fc_rdf_xml_open(&text) : err;
     for (size_t at = 0; at < count && err == FC_OK;) {
         at = put_subject(&writer, triples, count, at);
         err = flush(&text, out);
     }
-    put(&writer, FC_RDF_XML_CLOSE);
+    put_raw(&writer, FC_RDF_XML_CLOSE);
     if (err == FC_OK)
         err = flush(&text, out);
     fc_buf_finish(&text);
