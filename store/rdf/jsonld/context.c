@@ -231,42 +231,6 @@ static enum fc_err import_context(struct fc_ld *ld, struct fc_ld_context *contex
     return collect_entries(ld, context, document->context, settings);
 }
 
-/* Validates the scoped contexts of the new terms, so that errors are reported even before they are
- * used. */
-static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct params *params)
-{
-    struct params inner = {.base_url = params->base_url,
-                           .flags = FC_LD_OVERRIDE,
-                           .validate_only = true,
-                           .remote = params->remote};
-    enum fc_err err = FC_OK;
-    for (uint32_t i = 0; i < context->words.index.count && err == FC_OK; i++) {
-        const struct fc_ld_word *symbol = context->words.items[i];
-        struct fc_ld_context *unused;
-        if (!symbol->entry || !symbol->term || !symbol->term->context)
-            continue;
-        err = apply_context(ld, context, symbol->term->context, &inner, &unused);
-        if (err == FC_E_FORMAT)
-            ld->fault.code = FC_LD_SCOPED_CONTEXT;
-    }
-    return err;
-}
-
-/* Defines the pending terms in document order, so that the same input gives the same errors. */
-static enum fc_err define_all(struct fc_ld *ld, const struct fc_ld_local *target,
-                              const struct fc_json_view *local)
-{
-    enum fc_err err = FC_OK;
-    for (const struct fc_json_view *member = local->first; member && err == FC_OK;
-         member = member->next) {
-        struct fc_ld_word *symbol = fc_ld_word_here(target->context, member->name, member->hash);
-        if (symbol && symbol->entry)
-            err = fc_ld_define(ld, target, symbol);
-    }
-    return err;
-}
-
 static bool is_null(const struct fc_json_view *value)
 {
     return value && value->kind == FC_JSON_NULL;
@@ -387,6 +351,42 @@ static enum fc_err apply_settings(struct fc_ld *ld, struct fc_ld_context *contex
     if (err == FC_OK)
         err = set_language(ld, context, settings->by_keyword[FC_LD_AT_LANGUAGE],
                            settings->by_keyword[FC_LD_AT_DIRECTION]);
+    return err;
+}
+
+/* Defines the pending terms in document order, so that the same input gives the same errors. */
+static enum fc_err define_all(struct fc_ld *ld, const struct fc_ld_local *target,
+                              const struct fc_json_view *local)
+{
+    enum fc_err err = FC_OK;
+    for (const struct fc_json_view *member = local->first; member && err == FC_OK;
+         member = member->next) {
+        struct fc_ld_word *symbol = fc_ld_word_here(target->context, member->name, member->hash);
+        if (symbol && symbol->entry)
+            err = fc_ld_define(ld, target, symbol);
+    }
+    return err;
+}
+
+/* Validates the scoped contexts of the new terms, so that errors are reported even before they are
+ * used. */
+static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
+                                const struct params *params)
+{
+    struct params inner = {.base_url = params->base_url,
+                           .flags = FC_LD_OVERRIDE,
+                           .validate_only = true,
+                           .remote = params->remote};
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < context->words.index.count && err == FC_OK; i++) {
+        const struct fc_ld_word *symbol = context->words.items[i];
+        struct fc_ld_context *unused;
+        if (!symbol->entry || !symbol->term || !symbol->term->context)
+            continue;
+        err = apply_context(ld, context, symbol->term->context, &inner, &unused);
+        if (err == FC_E_FORMAT)
+            ld->fault.code = FC_LD_SCOPED_CONTEXT;
+    }
     return err;
 }
 

@@ -228,26 +228,6 @@ static enum fc_err set_iri(struct definition *def)
     return set_iri_from_name(def);
 }
 
-static void read_entries(const struct fc_json_view *value, struct entries *entries)
-{
-    static const unsigned known =
-        FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_REVERSE) | FC_LD_BIT(FC_LD_AT_CONTAINER) |
-        FC_LD_BIT(FC_LD_AT_CONTEXT) | FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_INDEX) |
-        FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_NEST) | FC_LD_BIT(FC_LD_AT_PREFIX) |
-        FC_LD_BIT(FC_LD_AT_PROTECTED) | FC_LD_BIT(FC_LD_AT_TYPE);
-    *entries = (struct entries){.simple = value->kind == FC_JSON_TEXT};
-    if (value->kind != FC_JSON_OBJECT) {
-        entries->by_keyword[FC_LD_AT_ID] = value;
-        return;
-    }
-    for (const struct fc_json_view *member = value->first; member; member = member->next) {
-        enum fc_ld_keyword keyword = fc_ld_keyword(member->name);
-        entries->by_keyword[keyword] = member;
-        if (!(known & FC_LD_BIT(keyword)))
-            entries->unknown = member;
-    }
-}
-
 /* Whether a set of keywords is a valid combination for @container. */
 static bool is_valid_container(unsigned bits)
 {
@@ -258,50 +238,6 @@ static bool is_valid_container(unsigned bits)
         return others == 0 || others == FC_LD_BIT(FC_LD_AT_ID) ||
                others == FC_LD_BIT(FC_LD_AT_INDEX);
     return bits != 0 && (others & (others - 1)) == 0; /* at most one besides @set */
-}
-
-/* Compares two values, either of which may be NULL. The order of members matters. */
-static bool same_json(const struct fc_json_view *a, const struct fc_json_view *b)
-{
-    if (a == b || !a || !b || a->kind != b->kind)
-        return a == b;
-    if (a->kind == FC_JSON_BOOL)
-        return a->truth == b->truth;
-    if (a->kind != FC_JSON_ARRAY && a->kind != FC_JSON_OBJECT)
-        return a->kind == FC_JSON_NULL || fc_span_eq(a->text, b->text);
-    const struct fc_json_view *x = a->first, *y = b->first;
-    while (x && y && fc_span_eq(x->name, y->name) && same_json(x, y)) {
-        x = x->next;
-        y = y->next;
-    }
-    return !x && !y;
-}
-
-static bool same_iri(const struct fc_ld_iri *a, const struct fc_ld_iri *b)
-{
-    return a->keyword == b->keyword && fc_span_eq(a->text, b->text);
-}
-
-/* Whether two definitions are equal apart from @protected. */
-static bool same_term(const struct fc_ld_term *a, const struct fc_ld_term *b)
-{
-    return same_iri(&a->iri, &b->iri) && same_iri(&a->type, &b->type) &&
-           fc_span_eq(a->language, b->language) && fc_span_eq(a->index, b->index) &&
-           fc_span_eq(a->nest, b->nest) && a->direction == b->direction &&
-           a->has_language == b->has_language && a->has_direction == b->has_direction &&
-           a->prefix == b->prefix && a->reverse == b->reverse && a->container == b->container &&
-           same_json(a->context, b->context);
-}
-
-/* "@type" may only be defined as a set or as protected. */
-static bool is_type_definition(const struct entries *entries, const struct fc_json_view *value)
-{
-    const struct fc_json_view *container = entries->by_keyword[FC_LD_AT_CONTAINER];
-    uint32_t known = container ? 1 : 0;
-    if (entries->by_keyword[FC_LD_AT_PROTECTED])
-        known++;
-    return value->kind == FC_JSON_OBJECT && value->count > 0 && value->count == known &&
-           (!container || fc_json_view_is(container, "@set"));
 }
 
 static enum fc_err set_container(struct definition *def)
@@ -449,6 +385,37 @@ static enum fc_err build_term(struct definition *def)
     return err;
 }
 
+static void read_entries(const struct fc_json_view *value, struct entries *entries)
+{
+    static const unsigned known =
+        FC_LD_BIT(FC_LD_AT_ID) | FC_LD_BIT(FC_LD_AT_REVERSE) | FC_LD_BIT(FC_LD_AT_CONTAINER) |
+        FC_LD_BIT(FC_LD_AT_CONTEXT) | FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_INDEX) |
+        FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_NEST) | FC_LD_BIT(FC_LD_AT_PREFIX) |
+        FC_LD_BIT(FC_LD_AT_PROTECTED) | FC_LD_BIT(FC_LD_AT_TYPE);
+    *entries = (struct entries){.simple = value->kind == FC_JSON_TEXT};
+    if (value->kind != FC_JSON_OBJECT) {
+        entries->by_keyword[FC_LD_AT_ID] = value;
+        return;
+    }
+    for (const struct fc_json_view *member = value->first; member; member = member->next) {
+        enum fc_ld_keyword keyword = fc_ld_keyword(member->name);
+        entries->by_keyword[keyword] = member;
+        if (!(known & FC_LD_BIT(keyword)))
+            entries->unknown = member;
+    }
+}
+
+/* "@type" may only be defined as a set or as protected. */
+static bool is_type_definition(const struct entries *entries, const struct fc_json_view *value)
+{
+    const struct fc_json_view *container = entries->by_keyword[FC_LD_AT_CONTAINER];
+    uint32_t known = container ? 1 : 0;
+    if (entries->by_keyword[FC_LD_AT_PROTECTED])
+        known++;
+    return value->kind == FC_JSON_OBJECT && value->count > 0 && value->count == known &&
+           (!container || fc_json_view_is(container, "@set"));
+}
+
 /* Whether a name can be defined. If not, `*code` is the error, or FC_LD_NO_CODE if the name is to
  * be ignored silently. */
 static bool may_define(const struct fc_ld *ld, const struct fc_ld_word *symbol,
@@ -466,6 +433,39 @@ static bool may_define(const struct fc_ld *ld, const struct fc_ld_word *symbol,
     else if (symbol->name.len == 0 || !is_definition)
         *code = FC_LD_TERM_DEFINITION;
     return !*code && !fc_ld_like_keyword(symbol->name);
+}
+
+/* Compares two values, either of which may be NULL. The order of members matters. */
+static bool same_json(const struct fc_json_view *a, const struct fc_json_view *b)
+{
+    if (a == b || !a || !b || a->kind != b->kind)
+        return a == b;
+    if (a->kind == FC_JSON_BOOL)
+        return a->truth == b->truth;
+    if (a->kind != FC_JSON_ARRAY && a->kind != FC_JSON_OBJECT)
+        return a->kind == FC_JSON_NULL || fc_span_eq(a->text, b->text);
+    const struct fc_json_view *x = a->first, *y = b->first;
+    while (x && y && fc_span_eq(x->name, y->name) && same_json(x, y)) {
+        x = x->next;
+        y = y->next;
+    }
+    return !x && !y;
+}
+
+static bool same_iri(const struct fc_ld_iri *a, const struct fc_ld_iri *b)
+{
+    return a->keyword == b->keyword && fc_span_eq(a->text, b->text);
+}
+
+/* Whether two definitions are equal apart from @protected. */
+static bool same_term(const struct fc_ld_term *a, const struct fc_ld_term *b)
+{
+    return same_iri(&a->iri, &b->iri) && same_iri(&a->type, &b->type) &&
+           fc_span_eq(a->language, b->language) && fc_span_eq(a->index, b->index) &&
+           fc_span_eq(a->nest, b->nest) && a->direction == b->direction &&
+           a->has_language == b->has_language && a->has_direction == b->has_direction &&
+           a->prefix == b->prefix && a->reverse == b->reverse && a->container == b->container &&
+           same_json(a->context, b->context);
 }
 
 /* Replaces the definition `previous` with `term`, and updates the context's summary of its terms.

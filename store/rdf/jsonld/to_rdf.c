@@ -1,6 +1,5 @@
 /* Deserialize JSON-LD to RDF (API, 8.1 to 8.3), directly from the expanded form: statements are
  * emitted in document order and may be repeated. */
-#include <string.h>
 
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/reader.h"
@@ -272,34 +271,4 @@ enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items, fc_l
 {
     const struct fc_ld_handing emitter = fc_ld_make_emitter(ld, callback, ctx);
     return fc_ld_hand_nodes(&emitter, items);
-}
-
-/* Checks the characters against RFC 3987; lenient readers accept more. */
-static bool is_iri(struct fc_span text)
-{
-    unsigned fragments = 0;
-    for (size_t i = 0; i < text.len; i++) {
-        if (text.data[i] == '#')
-            fragments++;
-        if (text.data[i] <= ' ' || strchr("<>\"{}|\\^`", text.data[i]))
-            return false;
-    }
-    return fragments < 2 && fc_rdf_iri_ok(text);
-}
-
-bool fc_ld_well_formed(const struct fc_ld_statement *statement, bool generalized)
-{
-    for (size_t i = 0; i < FC_LD_TERMS; i++) {
-        const struct fc_rdf_term *term = &statement->parts[i]->term;
-        bool is_default_graph = i == FC_LD_GRAPH && term->text.len == 0;
-        if (term->kind == FC_RDF_IRI && !is_default_graph && !is_iri(term->text))
-            return false;
-        if (term->kind != FC_RDF_LITERAL)
-            continue;
-        if (term->datatype.len > 0 && !fc_rdf_iri_ok(term->datatype))
-            return false;
-        if (term->language.len > 0 && !fc_rdf_language_ok(term->language))
-            return false;
-    }
-    return generalized || statement->parts[FC_LD_PREDICATE]->term.kind == FC_RDF_IRI;
 }
