@@ -13,7 +13,7 @@ struct settings {
 /* The remote contexts that led to the current one. */
 struct remote_chain {
     const struct remote_chain *parent;
-    struct fc_span address;
+    struct fc_span url;
     unsigned depth;
 };
 /* The parameters of context processing. */
@@ -59,11 +59,11 @@ static enum fc_err find_cached(struct fc_ld *ld, const struct fc_ld_context *act
                                const struct fc_json_view *local, unsigned flags,
                                struct fc_ld_context **context)
 {
-    const struct fc_ld_made *made = active->made;
+    const struct fc_ld_made *cached = active->made;
     uint64_t steps = 1;
-    for (; made && (made->local != local || made->how != flags); steps++)
-        made = made->next;
-    *context = made ? made->context : NULL;
+    for (; cached && (cached->local != local || cached->how != flags); steps++)
+        cached = cached->next;
+    *context = cached ? cached->context : NULL;
     return fc_ld_spend(ld, steps);
 }
 
@@ -72,11 +72,11 @@ static enum fc_err cache_result(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_json_view *local, unsigned flags,
                                 struct fc_ld_context *context)
 {
-    struct fc_ld_made *made = fc_ld_new(ld, sizeof *made);
-    if (!made)
+    struct fc_ld_made *cached = fc_ld_new(ld, sizeof *cached);
+    if (!cached)
         return fc_ld_no_memory(ld);
-    *made = (struct fc_ld_made){active->made, local, flags, context};
-    active->made = made;
+    *cached = (struct fc_ld_made){active->made, local, flags, context};
+    active->made = cached;
     return FC_OK;
 }
 
@@ -143,11 +143,11 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
         return fc_ld_refuse(ld, FC_LD_LOADING_DOCUMENT, local->text, local->at,
                             "the context URL is relative: specify --base");
 
-    enum fc_err err = resolve(ld, params->base_url, local->text, &link.address);
+    enum fc_err err = resolve(ld, params->base_url, local->text, &link.url);
     *result = active;
     for (const struct remote_chain *earlier = params->remote; earlier && err == FC_OK;
          earlier = earlier->parent) {
-        bool is_cycle = fc_span_eq(earlier->address, link.address);
+        bool is_cycle = fc_span_eq(earlier->url, link.url);
         if (is_cycle && params->validate_only)
             return FC_OK;
         if (is_cycle && ld->options.mode_1_0)
@@ -159,7 +159,7 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
                             "the chain of remote contexts is too long");
 
     if (err == FC_OK)
-        err = fc_ld_load(ld, link.address, local, &document);
+        err = fc_ld_load(ld, link.url, local, &document);
     if (err != FC_OK || document->missing)
         return err;
     if (!document->context) {
@@ -214,10 +214,10 @@ static enum fc_err import_context(struct fc_ld *ld, struct fc_ld_context *contex
     if (reference->kind != FC_JSON_TEXT)
         return fc_ld_warn(ld, FC_LD_IMPORT_VALUE, reference->name, reference->at,
                           "not a URL: ignored");
-    struct fc_span address;
-    enum fc_err err = resolve(ld, params->base_url, reference->text, &address);
+    struct fc_span url;
+    enum fc_err err = resolve(ld, params->base_url, reference->text, &url);
     if (err == FC_OK)
-        err = fc_ld_load(ld, address, reference, &document);
+        err = fc_ld_load(ld, url, reference, &document);
     if (err != FC_OK || document->missing)
         return err;
 
@@ -259,12 +259,12 @@ static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
         context->vocab = fc_span(NULL, 0);
         return FC_OK;
     }
-    bool is_string = vocab->kind == FC_JSON_TEXT, relative = false;
-    if (is_string && ld->options.mode_1_0 && !fc_ld_is_iri(vocab->text) &&
+    bool usable = vocab->kind == FC_JSON_TEXT, relative = false;
+    if (usable && ld->options.mode_1_0 && !fc_ld_is_iri(vocab->text) &&
         !fc_ld_is_blank(vocab->text))
-        is_string = false;
+        usable = false;
     enum fc_err err = FC_OK;
-    if (is_string)
+    if (usable)
         err = fc_ld_expand_name(ld, context, vocab->text, fc_json_view_hash(vocab->text), &iri,
                                 &relative);
     if (err == FC_OK && relative)
@@ -418,7 +418,6 @@ static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
     if (err == FC_OK)
         err = define_all(ld, &target, local);
 
-    /* Only strict mode, which has no warning callback, checks scoped contexts early. */
     if (err == FC_OK && context->scoped && !ld->options.odd)
         err = check_scoped(ld, context, params);
     return err;

@@ -1,5 +1,5 @@
-/* Internals of the JSON-LD processor, grouped by the file that implements them. Each file depends
- * only on earlier ones. "API" is the specification named in jsonld.h.
+/* Internals of the JSON-LD processor, grouped by the file that implements them, lowest layer first.
+ * "API" is the specification named in jsonld.h.
  *
  * Everything is allocated from the reader's two arenas, and nothing is freed singly. A span with
  * NULL data is absent. `at` is a position in the input, for messages, and `hash` is
@@ -208,7 +208,7 @@ struct fc_ld_word {
     bool property;                    /* `iri` is usable as a property */
     enum fc_ld_keyword likely;        /* @id or @type, for an undefined "id" or "type" */
     uint32_t iri_hash;
-    uint32_t note;        /* what `note` points to in statements with this property */
+    uint32_t note;        /* for the consumer's id of this property: see struct fc_ld_part */
     struct fc_ld_iri iri; /* its expansion as a property */
 };
 /* A cached result of applying the context `local` to an active context. */

@@ -89,8 +89,8 @@ bool fc_turtle_take_word(struct fc_turtle_text *lexer, const char *word, bool an
         return false;
 
     uint32_t next = code_at(lexer, lexer->at + len, &next_len);
-    bool follows_at_sign =
-        lexer->at > lexer->begin && lexer->at[-1] == '@'; /* "@prefix:" declares ":" */
+    /* In "@prefix:", the colon is the prefix being declared and does not continue a name. */
+    bool follows_at_sign = lexer->at > lexer->begin && lexer->at[-1] == '@';
     if ((next == ':' && !follows_at_sign) || fc_rdf_in_name(next))
         return false;
     lexer->word = lexer->at;
@@ -118,9 +118,10 @@ static bool read_unicode_escape(const struct fc_turtle_text *lexer, const uint8_
     return true;
 }
 
-/* Appends the character of the Unicode escape at `*at`. In lenient mode, a JSON-style surrogate
- * pair is one character. Returns false if there is no escape, or if it is not a character, such as
- * a lone surrogate. `*at` moves past the escape in that case too. */
+/* Appends the character of the Unicode escape at `*at`, and moves past it. In lenient mode, a
+ * JSON-style surrogate pair is one character. Returns false without moving if there is no escape.
+ * An escape for something that is not a character, such as a lone surrogate, is skipped and also
+ * gives false. */
 static bool decode_unicode_escape(const struct fc_turtle_text *lexer, const uint8_t **at,
                                   struct fc_buf *scratch)
 {
@@ -321,6 +322,7 @@ enum fc_err fc_turtle_string(struct fc_turtle_text *lexer, struct fc_buf *scratc
 enum fc_err fc_turtle_language(struct fc_turtle_text *lexer, struct fc_span *tag)
 {
     const uint8_t *start = lexer->at;
+    /* Read up to the next delimiter, so that a malformed tag can be repaired later. */
     while (lexer->at < lexer->end && (fc_ascii_letter(*lexer->at) || *lexer->at == '-' ||
                                       !strchr(" \t\r\n,;.])#\"'<>@^", *lexer->at)))
         lexer->at++;
