@@ -31,10 +31,11 @@ static enum fc_err apply_context(struct fc_ld *ld, struct fc_ld_context *active,
 static enum fc_err derive_context(struct fc_ld *ld, struct fc_ld_context *from,
                                   struct fc_ld_context **out)
 {
+    enum { DERIVE_STEPS = 4 };
     *out = fc_ld_context_derive(ld, from);
     if (!*out)
-        return fc_ld_no_memory(ld) == FC_E_BOUND ? FC_E_BOUND : FC_E_NOMEM;
-    return fc_ld_spend(ld, 4);
+        return fc_ld_no_memory(ld);
+    return fc_ld_spend(ld, DERIVE_STEPS);
 }
 
 /* Resolves a reference against `base`. The result is in the current arena. */
@@ -324,11 +325,12 @@ static enum fc_err check_settings(struct fc_ld *ld, const struct settings *setti
         err = fc_ld_refuse(ld, FC_LD_PROCESSING_MODE, version->name, version->at,
                            "not allowed in JSON-LD 1.0 processing mode");
 
-    for (size_t i = 0; ld->options.mode_1_0 && i < 3 && err == FC_OK; i++)
-        if (settings->by_keyword[since_1_1[i]])
-            err =
-                fc_ld_warn(ld, FC_LD_CONTEXT_ENTRY, settings->by_keyword[since_1_1[i]]->name,
-                           settings->by_keyword[since_1_1[i]]->at, "requires JSON-LD 1.1: ignored");
+    for (size_t i = 0; ld->options.mode_1_0 && i < sizeof since_1_1 / sizeof since_1_1[0]; i++) {
+        const struct fc_json_view *entry = settings->by_keyword[since_1_1[i]];
+        if (err == FC_OK && entry)
+            err = fc_ld_warn(ld, FC_LD_CONTEXT_ENTRY, entry->name, entry->at,
+                             "requires JSON-LD 1.1: ignored");
+    }
 
     if (err == FC_OK && propagate && propagate->kind != FC_JSON_BOOL)
         err = fc_ld_warn(ld, FC_LD_PROPAGATE_VALUE, propagate->name, propagate->at,

@@ -105,6 +105,12 @@ struct fc_ld {
     } cache;
 };
 
+/* The warning callback, `options.odd`, selects lenient mode. */
+static inline bool fc_ld_is_lenient(const struct fc_ld *ld)
+{
+    return ld->options.odd != NULL;
+}
+
 /* What fc_ld_cache_leave needs to undo fc_ld_cache_enter. */
 struct fc_ld_outside {
     struct fc_arena *into;
