@@ -139,7 +139,9 @@ static enum fc_err compact_reference(struct fc_ld *ld, struct fc_ld_context *con
     if (err != FC_OK)
         return err;
     *out = fc_ld_out_text(ld, name);
-    return *out ? FC_OK : fc_ld_no_memory(ld);
+    if (!*out)
+        return fc_ld_no_memory(ld);
+    return FC_OK;
 }
 
 /* If a member's first value is a string, removes it and stores it in `*key`. Otherwise `*key` gets
@@ -194,7 +196,9 @@ static enum fc_err wrap_in_keyword(struct fc_ld *ld, struct fc_ld_context *conte
 {
     struct fc_ld_out *inner = *value;
     *value = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
-    return *value ? set_keyword(ld, context, *value, keyword, inner) : fc_ld_no_memory(ld);
+    if (!*value)
+        return fc_ld_no_memory(ld);
+    return set_keyword(ld, context, *value, keyword, inner);
 }
 
 /* Finds the object that receives a term's values: the node itself, or its @nest object, which is
@@ -438,8 +442,10 @@ static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
     for (const struct fc_ld_name *type = types; type; type = type->next)
         count++;
     names = fc_ld_new(ld, (count + 1) * sizeof *names);
-    enum fc_err err = names && list ? FC_OK : fc_ld_no_memory(ld);
+    if (!names || !list)
+        return fc_ld_no_memory(ld);
 
+    enum fc_err err = FC_OK;
     count = 0;
     for (const struct fc_ld_name *type = types; type && err == FC_OK; type = type->next) {
         err = fc_ld_shorten(ld, outer_context, type->iri, NULL, FC_LD_AS_WORD, &names[count]);
@@ -490,8 +496,11 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
 {
     struct fc_ld_out *object = *out = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
     struct fc_span id;
-    enum fc_err err = object ? FC_OK : fc_ld_no_memory(ld);
-    if (err == FC_OK && node->types)
+    if (!object)
+        return fc_ld_no_memory(ld);
+
+    enum fc_err err = FC_OK;
+    if (node->types)
         err = add_types(ld, &context, object, node->types);
     if (err == FC_OK && node->id.data && node->has_id) {
         err = fc_ld_shorten(ld, context, node->id, NULL, 0, &id);
@@ -556,7 +565,9 @@ static enum fc_err compact_top(struct fc_ld *ld, struct fc_ld_context *context,
     if ((*out)->count > 0)
         return wrap_in_keyword(ld, context, FC_LD_AT_GRAPH, out);
     *out = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
-    return *out ? FC_OK : fc_ld_no_memory(ld);
+    if (!*out)
+        return fc_ld_no_memory(ld);
+    return FC_OK;
 }
 
 enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items *items, struct fc_span context,

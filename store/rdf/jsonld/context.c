@@ -105,7 +105,7 @@ static enum fc_err skip_remote_context(struct fc_ld *ld, const struct fc_json_vi
 {
     const struct fc_ld_odd warning = {FC_LD_REMOTE_CONTEXT, local->text, local->at, message,
                                       fc_span("", 0)};
-    if (!ld->options.odd)
+    if (!fc_ld_is_lenient(ld))
         return err;
     ld->fault = (struct fc_ld_fault){0};
     return ld->options.odd(ld->options.ctx, &warning);
@@ -420,7 +420,7 @@ static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
     if (err == FC_OK)
         err = define_all(ld, &target, local);
 
-    if (err == FC_OK && context->scoped && !ld->options.odd)
+    if (err == FC_OK && context->scoped && !fc_ld_is_lenient(ld))
         err = check_scoped(ld, context, params);
     return err;
 }

@@ -241,13 +241,13 @@ static enum fc_err expand_member_losslessly(struct fc_ld_object *object,
     return err;
 }
 
-/* The value of an undefined key adds nothing to the object. In lenient mode (`options.odd` is set),
+/* The value of an undefined key adds nothing to the object. In lenient mode,
  * a value with its own context is still read, as if it were under @included. */
 enum fc_err fc_ld_object_unknown(struct fc_ld_object *object, const struct fc_json_view *member)
 {
     struct fc_json_view single;
     const struct fc_json_view *first = fc_ld_listed(member, &single);
-    bool is_document = object->ld->options.odd && first && fc_json_view_get(first, "@context");
+    bool is_document = fc_ld_is_lenient(object->ld) && first && fc_json_view_get(first, "@context");
     enum fc_err err = fc_ld_object_odd(object, FC_LD_KEY, member,
                                        "is neither a term of the context nor an IRI: ignored");
 

@@ -32,9 +32,8 @@ static enum fc_err check_prefix(struct fc_ld *ld, struct fc_span name,
     *is_prefix = term && term->prefix && term->iri.text.data;
     if (!term || !term->namespace)
         return FC_OK;
-    const bool lenient = ld->options.odd != NULL;
     const bool compiling_remote_context = ld->into == &ld->shared && !ld->lossless;
-    if (!lenient || compiling_remote_context)
+    if (!fc_ld_is_lenient(ld) || compiling_remote_context)
         return FC_OK;
 
     const struct fc_ld_odd warning = {FC_LD_PREFIX, name, name.data,
@@ -134,7 +133,7 @@ static enum fc_err expand_new_key(struct fc_ld *ld, struct fc_ld_context *contex
     symbol->iri_hash = fc_json_view_hash(symbol->iri.text);
     /* A property needs a colon. In lenient mode, it must not be a relative reference either. */
     symbol->property = memchr(symbol->iri.text.data, ':', symbol->iri.text.len) &&
-                       !(symbol->relative && ld->options.odd);
+                       !(symbol->relative && fc_ld_is_lenient(ld));
     return FC_OK;
 }
 

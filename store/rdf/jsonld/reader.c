@@ -73,7 +73,9 @@ enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
     ld->fault.line = json_error.line + line;
     ld->fault.column = json_error.line > 1 ? json_error.column : json_error.column + column;
     fc_error_copy_text(&json_error, ld->fault.text, sizeof ld->fault.text);
-    return json_error.text[0] ? FC_E_FORMAT : fc_ld_no_memory(ld);
+    if (!json_error.text[0])
+        return fc_ld_no_memory(ld);
+    return FC_E_FORMAT;
 }
 
 void fc_ld_say_bound(struct fc_ld *ld)
@@ -124,7 +126,7 @@ enum fc_err fc_ld_warn(struct fc_ld *ld, enum fc_ld_code code, struct fc_span na
 {
     bool in_document = at && at >= ld->text.data && at <= ld->text.data + ld->text.len;
     const struct fc_ld_odd warning = {code, name, in_document ? at : NULL, message, fc_span("", 0)};
-    if (ld->options.odd)
+    if (fc_ld_is_lenient(ld))
         return ld->options.odd(ld->options.ctx, &warning);
     if (code == FC_LD_KEY || code == FC_LD_ALONE) /* the specification ignores these */
         return FC_OK;

@@ -38,7 +38,7 @@ static enum fc_err report_missing(struct fc_ld *ld, struct fc_span url, const ui
     static const char text[] = "this context is unknown, and contexts are never fetched: expand "
                                "the file first, or use Turtle";
     const struct fc_ld_odd warning = {FC_LD_LOADING_CONTEXT, url, at, text, fc_span("", 0)};
-    if (ld->options.odd)
+    if (fc_ld_is_lenient(ld))
         return ld->options.odd(ld->options.ctx, &warning);
     return fc_ld_refuse(ld, FC_LD_LOADING_CONTEXT, url, at, text);
 }

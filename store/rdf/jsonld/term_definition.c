@@ -510,8 +510,10 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
     symbol->state = FC_LD_AT_WORK;
     symbol->term = NULL;
     def.term = fc_ld_new(ld, sizeof *def.term);
-    enum fc_err err = def.term ? FC_OK : fc_ld_no_memory(ld);
-    if (err == FC_OK)
+    enum fc_err err;
+    if (!def.term)
+        err = fc_ld_no_memory(ld);
+    else
         err = fc_ld_spend(ld, DEFINITION_STEPS);
     if (err == FC_OK)
         err = build_term(&def);

@@ -57,10 +57,10 @@ enum fc_err fc_ld_value(struct fc_ld *ld, struct fc_ld_context *context,
 }
 
 /* Real documents also put a value object there: {"@value": "T", "@language": "en"}. Lenient mode
- * (`options.odd` is set) recognises it by its keywords. */
+ * recognises it by its keywords. */
 bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map)
 {
-    for (const struct fc_json_view *member = map->first; member && ld->options.odd;
+    for (const struct fc_json_view *member = map->first; member && fc_ld_is_lenient(ld);
          member = member->next) {
         enum fc_ld_keyword keyword = fc_ld_keyword(member->name);
         if (keyword && keyword != FC_LD_AT_NONE)

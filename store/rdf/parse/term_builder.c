@@ -1,4 +1,3 @@
-/* `reader->odds` is the diagnostics list, so a test of it is a test for lenient mode. */
 #include "store/rdf/parse/term_builder.h"
 
 #include <stdlib.h>
@@ -17,7 +16,7 @@
 enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnostic_kind kind,
                               struct fc_span text, struct fc_span detail)
 {
-    if (reader->odds) {
+    if (!fc_rdf_is_strict(reader)) {
         struct fc_rdf_diagnostic *diagnostic =
             fc_rdf_diagnostics_add(reader->odds, kind, text, detail);
         if (diagnostic)
@@ -79,7 +78,7 @@ static enum fc_err expand_known_prefix(struct fc_rdf_reader *reader, struct fc_b
     const char *ns = colon ? fc_rdf_namespace((const char *)text.data, len) : NULL;
     struct fc_span local = fc_span(text.data + len + 1, text.len - len - 1);
     struct fc_buf full = {0};
-    if (!reader->odds || !ns || (local.len >= 2 && memcmp(local.data, "//", 2) == 0))
+    if (fc_rdf_is_strict(reader) || !ns || (local.len >= 2 && memcmp(local.data, "//", 2) == 0))
         return FC_OK;
 
     fc_buf_append(&full, ns, strlen(ns));
@@ -95,13 +94,13 @@ static enum fc_err expand_known_prefix(struct fc_rdf_reader *reader, struct fc_b
 enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, struct fc_buf *iri)
 {
     struct fc_buf repaired = {0};
-    if (reader->odds && fc_iri_typed(text, iri)) {
+    if (!fc_rdf_is_strict(reader) && fc_iri_typed(text, iri)) {
         if (iri->failed)
             return fc_buf_check(iri);
         return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NAME, text, fc_buf_span(iri));
     }
 
-    if (reader->odds)
+    if (!fc_rdf_is_strict(reader))
         fc_iri_mend(text, &repaired);
     else
         fc_buf_append(&repaired, text.data, text.len);
@@ -182,7 +181,7 @@ enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property,
     if (fc_rdf_take_plain(reader, iri, id))
         return FC_OK;
     *id = FC_RDF_NONE;
-    if (!reader->odds || !is_word(iri) || !expects_file_type(reader, property))
+    if (fc_rdf_is_strict(reader) || !is_word(iri) || !expects_file_type(reader, property))
         return fc_rdf_take_node(reader, iri, id);
     enum fc_err err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_WORD, iri, empty_span());
     return err == FC_OK ? fc_rdf_take_literal(reader, iri, empty_span(), empty_span(), id) : err;
@@ -284,7 +283,7 @@ enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span tex
     struct fc_buf repaired = {0};
     enum fc_err err = FC_OK;
     *id = FC_RDF_NONE;
-    if (text.len > FC_RDF_TERM_BYTES_MAX && reader->odds)
+    if (text.len > FC_RDF_TERM_BYTES_MAX && !fc_rdf_is_strict(reader))
         return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_TEXT, text,
                                  fc_span_str("is longer than 1 MiB: skipped"));
 
@@ -295,7 +294,7 @@ enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span tex
         err = repair_datatype(reader, datatype, &repaired);
         term.datatype = fc_buf_span(&repaired);
     }
-    if (err == FC_OK && reader->odds && term.datatype.len > 0)
+    if (err == FC_OK && !fc_rdf_is_strict(reader) && term.datatype.len > 0)
         err = check_date(reader, &term);
 
     if (err == FC_OK)

@@ -31,6 +31,11 @@ struct fc_rdf_reader {
     unsigned line;              /* the line to record next, or 0 to ask `line_of` */
 };
 
+static inline bool fc_rdf_is_strict(const struct fc_rdf_reader *reader)
+{
+    return reader->odds == NULL;
+}
+
 /* Reports a warning about `text`. In strict mode, sets `reader->fault` and returns FC_E_FORMAT
  * instead. */
 FC_MUST_USE enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader,

@@ -1,8 +1,7 @@
 /* RDF/XML grammar (RDF 1.1 XML Syntax, section 7), driven by XML parser events.
  *
  * It keeps a stack of the open elements. The state of an element's parent decides how its start tag
- * is read (start_element), and its own state what its end tag adds (end_element). `reader->odds` is
- * the diagnostics list, so a test of it is a test for lenient mode. */
+ * is read (start_element), and its own state what its end tag adds (end_element). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -127,7 +126,7 @@ static enum fc_err intern_rdf_id(struct fc_xml_grammar *grammar, const char *nam
     struct fc_buf iri = {0};
     enum fc_err err = FC_OK;
     *id = FC_RDF_NONE;
-    if (!is_ncname(name) && !grammar->reader->odds)
+    if (!is_ncname(name) && fc_rdf_is_strict(grammar->reader))
         return report_problem(grammar, name, "rdf:ID must be a name without a colon or slash");
 
     fc_buf_append(&iri, "#", 1);
@@ -136,7 +135,7 @@ static enum fc_err intern_rdf_id(struct fc_xml_grammar *grammar, const char *nam
     if (err == FC_OK)
         err = fc_rdf_take_node(grammar->reader, fc_buf_span(&iri), id);
     fc_buf_finish(&iri);
-    if (err != FC_OK || grammar->reader->odds || *id == FC_RDF_NONE)
+    if (err != FC_OK || !fc_rdf_is_strict(grammar->reader) || *id == FC_RDF_NONE)
         return err;
 
     if (*id / 8 >= grammar->used_ids_len) {
@@ -157,7 +156,7 @@ static enum fc_err intern_rdf_id(struct fc_xml_grammar *grammar, const char *nam
 
 static enum fc_err intern_node_id(struct fc_xml_grammar *grammar, const char *name, fc_rdf_id *id)
 {
-    if (!is_ncname(name) && !grammar->reader->odds)
+    if (!is_ncname(name) && fc_rdf_is_strict(grammar->reader))
         return report_problem(grammar, name, "rdf:nodeID must be a name without a colon or slash");
     if (*name == '\0')
         return fc_rdf_take_unlabelled(grammar->reader, id);
@@ -169,7 +168,7 @@ static enum fc_err identify_node(struct fc_xml_grammar *grammar,
 {
     const int identifier_count =
         (attributes->about != NULL) + (attributes->id != NULL) + (attributes->node_id != NULL);
-    if (identifier_count > 1 && !grammar->reader->odds)
+    if (identifier_count > 1 && fc_rdf_is_strict(grammar->reader))
         return report_problem(grammar, "rdf:about",
                               "a node can have only one of rdf:about, rdf:ID and rdf:nodeID");
     if (attributes->about)
@@ -275,7 +274,7 @@ static enum fc_err start_parse_type(struct fc_xml_grammar *grammar, struct eleme
     enum fc_err err = FC_OK;
     const bool has_other_attributes = attributes->resource || attributes->node_id ||
                                       attributes->datatype || attributes->count > 0;
-    if (has_other_attributes && !grammar->reader->odds)
+    if (has_other_attributes && fc_rdf_is_strict(grammar->reader))
         return report_problem(grammar, "rdf:parseType", "can only be combined with rdf:ID");
 
     if (strcmp(attributes->parse_type, "Resource") == 0) {
@@ -303,7 +302,7 @@ static enum fc_err start_empty_property(struct fc_xml_grammar *grammar, struct e
     enum fc_err err;
     element->state = EMPTY_PROPERTY;
     if ((attributes->datatype || (attributes->resource && attributes->node_id)) &&
-        !grammar->reader->odds)
+        fc_rdf_is_strict(grammar->reader))
         return report_problem(grammar, "rdf:resource",
                               "cannot be combined with rdf:datatype or rdf:nodeID");
 
@@ -475,7 +474,8 @@ static enum fc_err start_element(struct fc_xml_grammar *grammar, struct element 
     case OUTSIDE:
         local = fc_xml_local(name, &prefix);
         ns = fc_xml_names_find(&grammar->names, prefix);
-        if (ns && strncmp(ns, CSW_NAMESPACE, strlen(CSW_NAMESPACE)) == 0 && grammar->reader->odds)
+        if (ns && strncmp(ns, CSW_NAMESPACE, strlen(CSW_NAMESPACE)) == 0 &&
+            !fc_rdf_is_strict(grammar->reader))
             return open_envelope(grammar, pairs); /* still outside */
         if (!fc_span_eq(local, fc_span_str("RDF")))
             return start_node(grammar, element, name, pairs, &node);
@@ -485,7 +485,7 @@ static enum fc_err start_element(struct fc_xml_grammar *grammar, struct element 
     case NODES:
         return start_node(grammar, element, name, pairs, &node);
     case NODE:
-        if (!grammar->reader->odds || !has_rdf_about(grammar, pairs))
+        if (fc_rdf_is_strict(grammar->reader) || !has_rdf_about(grammar, pairs))
             return start_property(grammar, parent, element, name, pairs);
         err = report_problem(grammar, name,
                              "expected a property but found a node: read as a separate node");

@@ -1,5 +1,6 @@
 /* Conversion of XML from ISO-8859-1 or Windows-1252 to UTF-8 (declared in xml_repair.h). */
 #include <string.h>
+#include <strings.h>
 
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/parse/xml_repair.h"
