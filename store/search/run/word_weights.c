@@ -1,4 +1,7 @@
-/* Ranking words: the postings of each. */
+/* Units: the query words that affect ranking, each with its weight and its documents. A unit has a
+ * set of documents for each "place" where the word can match: in each tier as itself, in each tier
+ * as a synonym (FC_TIERS + tier), or as a related concept. The functions are described in
+ * priv.h. */
 #include "store/search/run/priv.h"
 
 const uint8_t fc_places_by_weight[FC_PLACES] = {
@@ -24,7 +27,7 @@ void fc_tiers_finish(struct fc_docs *tiers[FC_TIERS])
     }
 }
 
-static void move(struct fc_docs **to, struct fc_docs **from)
+static void move_docs(struct fc_docs **to, struct fc_docs **from)
 {
     if (*to) {
         fc_docs_or(*to, *from);
@@ -38,13 +41,13 @@ static void move(struct fc_docs **to, struct fc_docs **from)
 void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS])
 {
     for (unsigned tier = 0; tier < FC_TIERS; tier++)
-        move(&to[tier], &from[tier]);
+        move_docs(&to[tier], &from[tier]);
 }
 
 void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS])
 {
-    move(&tiers[FC_TIER_TEXT], &tiers[FC_TIER_KEYWORD]);
-    move(&tiers[FC_TIER_KEYWORD], &tiers[FC_TIER_NAME]);
+    move_docs(&tiers[FC_TIER_TEXT], &tiers[FC_TIER_KEYWORD]);
+    move_docs(&tiers[FC_TIER_KEYWORD], &tiers[FC_TIER_NAME]);
 }
 
 bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS])
@@ -66,14 +69,15 @@ unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc)
 void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more)
 {
     for (unsigned place = 0; place < FC_PLACES; place++)
-        move(&unit->tiers[place], &more->tiers[place]);
+        move_docs(&unit->tiers[place], &more->tiers[place]);
 }
 
-/* 16 times the binary logarithm, rounded down. */
-static uint32_t log16(uint64_t value)
+/* 16 times the binary logarithm, rounded down. The mantissa is in [1, 2), with 31 fractional bits;
+ * each squaring yields one more bit of the result. */
+static uint32_t log2_sixteenths(uint64_t value)
 {
-    uint32_t whole = 63 - (uint32_t)__builtin_clzll(value | 1), fraction = 0;
-    uint64_t mantissa = whole >= 31 ? value >> (whole - 31) : value << (31 - whole);
+    uint32_t integer = 63 - (uint32_t)__builtin_clzll(value | 1), fraction = 0;
+    uint64_t mantissa = integer >= 31 ? value >> (integer - 31) : value << (31 - integer);
     for (unsigned bit = 0; bit < 4; bit++) {
         mantissa = mantissa * mantissa >> 31;
         fraction <<= 1;
@@ -82,46 +86,48 @@ static uint32_t log16(uint64_t value)
             mantissa >>= 1;
         }
     }
-    return 16 * whole + fraction;
+    return 16 * integer + fraction;
 }
 
+/* The inverse document frequency. */
 uint32_t fc_run_rarity(const struct fc_search_run *run, const struct fc_docs *docs)
 {
-    uint64_t all = fc_docs_count(run->seen), having = fc_docs_count_and(docs, run->seen);
-    uint32_t weight = log16(1 + all / (having + 1));
+    uint64_t all = fc_docs_count(run->seen), with_word = fc_docs_count_and(docs, run->seen);
+    uint32_t weight = log2_sixteenths(1 + all / (with_word + 1));
     return weight > 1000 ? 1000 : weight;
 }
 
-/* When the list is full, a rarer word replaces the most frequent one. */
-static void take_place(struct fc_search_run *run, struct fc_unit *unit)
+/* Moves the unit into the run. If that is full, it replaces the lightest one, provided that it
+ * weighs more. */
+static void insert_unit(struct fc_search_run *run, struct fc_unit *unit)
 {
-    uint32_t place = run->unit_count;
-    if (place == FC_UNITS_MAX) {
-        place = 0;
+    uint32_t slot = run->unit_count;
+    if (slot == FC_UNITS_MAX) {
+        slot = 0;
         for (uint32_t i = 1; i < FC_UNITS_MAX; i++)
-            if (run->units[i].weight < run->units[place].weight)
-                place = i;
-        if (run->units[place].weight >= unit->weight)
+            if (run->units[i].weight < run->units[slot].weight)
+                slot = i;
+        if (run->units[slot].weight >= unit->weight)
             return;
-        fc_unit_finish(&run->units[place]);
+        fc_unit_finish(&run->units[slot]);
     } else {
         run->unit_count++;
     }
-    run->units[place] = *unit;
+    run->units[slot] = *unit;
     *unit = (struct fc_unit){0};
 }
 
 void fc_unit_finish(struct fc_unit *unit)
 {
-    for (unsigned tier = 0; tier < FC_PLACES; tier++)
-        fc_docs_destroy(unit->tiers[tier]);
+    for (unsigned place = 0; place < FC_PLACES; place++)
+        fc_docs_destroy(unit->tiers[place]);
     *unit = (struct fc_unit){0};
 }
 
-static bool has_tiers(const struct fc_unit *unit)
+static bool has_any_set(const struct fc_unit *unit)
 {
-    for (unsigned tier = 0; tier < FC_PLACES; tier++)
-        if (unit->tiers[tier])
+    for (unsigned place = 0; place < FC_PLACES; place++)
+        if (unit->tiers[place])
             return true;
     return false;
 }
@@ -129,7 +135,7 @@ static bool has_tiers(const struct fc_unit *unit)
 void fc_run_take_unit(struct fc_search_run *run, struct fc_unit *unit)
 {
     unit->group = run->origin.group;
-    if (has_tiers(unit))
-        take_place(run, unit);
+    if (has_any_set(unit))
+        insert_unit(run, unit);
     fc_unit_finish(unit);
 }

@@ -13,15 +13,15 @@ struct fc_concept_row {
     uint32_t first, scheme; /* its labels are consecutive */
 };
 struct fc_thesaurus {
-    struct fc_buf texts;
+    struct fc_buf texts; /* of all labels, concatenated */
     struct fc_label_row *labels;
     struct fc_concept_row *concepts;
     size_t label_cap, concept_cap;
     struct fc_hash_table keys;  /* lookup key and language -> label */
     struct fc_hash_table words; /* folded word -> languages */
     struct fc_thesaurus_counts counts;
-    uint32_t next_scheme;
-    bool concept_open; /* the last concept takes more labels */
+    uint32_t next_scheme; /* for the concept that is being added */
+    bool concept_open;    /* that concept has a label, and therefore a row */
 };
 
 #endif

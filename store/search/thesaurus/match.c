@@ -6,15 +6,15 @@
 enum {
     LANGUAGES = FC_LABEL_UNTAGGED + 1,
     ALL_LANGUAGES = (1 << FC_STEM_LANGUAGES) - 1,
-    CANDIDATES = 16,
+    CANDIDATES_MAX = 16,
     SHORT_LETTERS = 5, /* most false friends are this short */
     READER_SCORE = 6,
 };
 
 struct token { /* a typed word */
     struct fc_word word;
-    size_t first, end; /* its expansion words */
-    uint32_t stop_word_in, known_in;
+    size_t first, end;               /* its expansion words */
+    uint32_t stop_word_in, known_in; /* sets of languages */
 };
 struct matcher {
     const struct fc_thesaurus *thesaurus;
@@ -24,7 +24,7 @@ struct matcher {
     size_t word_count, token_count;
     struct token tokens[FC_EXPANSION_WORDS_MAX];
     struct fc_language_guess guess;
-    int reader;
+    int reader_language;
 };
 struct candidate {
     uint32_t concept, languages;
@@ -32,18 +32,19 @@ struct candidate {
 };
 struct phrase { /* consecutive tokens, and the concepts that have them as a label */
     const struct token *first, *last;
-    struct candidate candidates[CANDIDATES];
+    struct candidate candidates[CANDIDATES_MAX];
     size_t count;
-    bool overflow;
+    bool overflow; /* it has too many candidates, so it is not expanded */
 };
 
-static struct fc_span folded(const struct token *token)
+static struct fc_span token_text(const struct token *token)
 {
     return fc_span(token->word.text, token->word.len);
 }
 
 /* -- tokens and their languages ---------------------------------------------------------------- */
 
+/* Makes one token of each typed word, which rejoins the parts of a compound. */
 static void read_tokens(struct matcher *matcher)
 {
     for (size_t first = 0, end = 0; first < matcher->word_count; first = end) {
@@ -56,20 +57,23 @@ static void read_tokens(struct matcher *matcher)
             struct fc_word_reader reader = fc_word_reader(typed);
             (void)fc_word_next(&reader, &token->word);
         }
-        struct fc_known_word known = fc_known_word(folded(token));
+
+        struct fc_known_word known = fc_known_word(token_text(token));
         token->stop_word_in = known.small;
-        token->known_in = known.small | known.languages |
-                          (fc_thesaurus_word(matcher->thesaurus, folded(token)) & ALL_LANGUAGES);
+        token->known_in =
+            known.small | known.languages |
+            (fc_thesaurus_word(matcher->thesaurus, token_text(token)) & ALL_LANGUAGES);
         fc_language_guess_count(&matcher->guess, token->known_in);
     }
 }
 
-static uint32_t best_score(const struct fc_language_guess *guess, int reader, uint32_t languages)
+static uint32_t best_score(const struct fc_language_guess *guess, int reader_language,
+                           uint32_t languages)
 {
     uint32_t best = 0;
     for (; languages; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
-        uint32_t score = guess->scores[language] + (language == reader ? READER_SCORE : 0);
+        uint32_t score = guess->scores[language] + (language == reader_language ? READER_SCORE : 0);
         best = score > best ? score : best;
     }
     return best;
@@ -80,11 +84,11 @@ static uint32_t best_score(const struct fc_language_guess *guess, int reader, ui
 static bool is_foreign(const struct matcher *matcher, const struct token *token, uint32_t languages)
 {
     struct fc_language_guess others = {0};
-    if (best_score(&matcher->guess, matcher->reader, languages) <
-        best_score(&matcher->guess, matcher->reader, token->known_in)) {
+    if (best_score(&matcher->guess, matcher->reader_language, languages) <
+        best_score(&matcher->guess, matcher->reader_language, token->known_in)) {
         return true;
     }
-    if (fc_utf8_length(folded(token)) > SHORT_LETTERS)
+    if (fc_utf8_length(token_text(token)) > SHORT_LETTERS)
         return false;
     for (size_t i = 0; i < matcher->token_count; i++)
         if (&matcher->tokens[i] != token)
@@ -94,8 +98,9 @@ static bool is_foreign(const struct matcher *matcher, const struct token *token,
 
 /* -- candidates -------------------------------------------------------------------------------- */
 
-/* The next word of a label that is part of its key. */
-static bool next_word(struct fc_word_reader *reader, uint32_t skip_stop_words, struct fc_word *word)
+/* Reads a label's next word, skipping the stop words of the languages in `skip_stop_words`. */
+static bool next_key_word(struct fc_word_reader *reader, uint32_t skip_stop_words,
+                          struct fc_word *word)
 {
     while (fc_word_next(reader, word))
         if (!(fc_small_word(fc_span(word->text, word->len)) & skip_stop_words))
@@ -104,10 +109,11 @@ static bool next_word(struct fc_word_reader *reader, uint32_t skip_stop_words, s
 }
 
 /* Whether each token is the label's word or an inflection of it. */
-static bool compare(const struct phrase *phrase, const struct fc_concept_phrase *key,
-                    const struct fc_label *label, bool *exact)
+static bool matches_label(const struct phrase *phrase, const struct fc_concept_phrase *key,
+                          const struct fc_label *label, bool *exact)
 {
     int language = fc_label_stemmer(label->language);
+    /* As in the key, stop words are ignored if at least two other words remain. */
     uint32_t skip = key->others > 1 ? 1u << language : 0;
     struct fc_word_reader reader = fc_word_reader(label->text);
     struct fc_word word;
@@ -115,24 +121,26 @@ static bool compare(const struct phrase *phrase, const struct fc_concept_phrase 
     for (const struct token *token = phrase->first; token <= phrase->last; token++) {
         if (token->stop_word_in & skip)
             continue;
-        if (!next_word(&reader, skip, &word) ||
-            !fc_is_inflected(language, folded(token), fc_span(word.text, word.len))) {
+        if (!next_key_word(&reader, skip, &word) ||
+            !fc_is_inflected(language, token_text(token), fc_span(word.text, word.len))) {
             return false;
         }
-        *exact = *exact && fc_span_eq(folded(token), fc_span(word.text, word.len));
+        *exact = *exact && fc_span_eq(token_text(token), fc_span(word.text, word.len));
     }
-    return !next_word(&reader, skip, &word);
+    return !next_key_word(&reader, skip, &word);
 }
 
+/* Records a matching label for its concept. Exact matches supersede inflected ones. */
 static void add_candidate(struct phrase *phrase, const struct fc_label *label, bool exact)
 {
     size_t i = 0;
     while (i < phrase->count && phrase->candidates[i].concept != label->concept)
         i++;
-    if (i == CANDIDATES) {
+    if (i == CANDIDATES_MAX) {
         phrase->overflow = true;
         return;
     }
+
     struct candidate *candidate = &phrase->candidates[i];
     if (i == phrase->count || (exact && !candidate->exact)) {
         *candidate = (struct candidate){.concept = label->concept, .exact = exact};
@@ -145,9 +153,10 @@ static void add_candidate(struct phrase *phrase, const struct fc_label *label, b
     }
 }
 
-/* `keys` has the phrase's key in each language. */
-static void look_up(const struct matcher *matcher, const struct fc_concept_phrase keys[LANGUAGES],
-                    struct phrase *phrase)
+/* `keys` has the phrase's key in each language. An acronym must be typed exactly as it is
+ * written. */
+static void find_candidates(const struct matcher *matcher,
+                            const struct fc_concept_phrase keys[LANGUAGES], struct phrase *phrase)
 {
     struct fc_span typed = matcher->matches[phrase->first->first].typed;
     for (int language = 0; language < LANGUAGES; language++) {
@@ -159,7 +168,7 @@ static void look_up(const struct matcher *matcher, const struct fc_concept_phras
             fc_thesaurus_probe(matcher->thesaurus, &keys[language], language);
         while (fc_thesaurus_next(matcher->thesaurus, &probe, &label)) {
             if (label.language == language && (!label.acronym || fc_span_eq(typed, label.text)) &&
-                compare(phrase, &keys[language], &label, &exact)) {
+                matches_label(phrase, &keys[language], &label, &exact)) {
                 add_candidate(phrase, &label, exact);
             }
         }
@@ -176,10 +185,10 @@ static void find_longest(const struct matcher *matcher, size_t from, struct phra
         struct phrase phrase = {.first = longest->first, .last = &matcher->tokens[i]};
         for (uint32_t rest = languages; rest; rest &= rest - 1) {
             fc_label_key_add(&keys[__builtin_ctz(rest)], matcher->stemmer, __builtin_ctz(rest),
-                             folded(phrase.last), phrase.last->stop_word_in);
+                             token_text(phrase.last), phrase.last->stop_word_in);
         }
         if (!matcher->words[phrase.last->end - 1].small)
-            look_up(matcher, keys, &phrase);
+            find_candidates(matcher, keys, &phrase);
         if (phrase.count > 0)
             *longest = phrase;
     }
@@ -190,8 +199,8 @@ static void find_longest(const struct matcher *matcher, size_t from, struct phra
 enum { SAME = 1, OTHER = 2, AMBIGUOUS = 4 };
 
 /* What the built-in table has for a text, compared with `concept`: a set of the flags above. */
-static unsigned built_in(struct fc_stemmer *stemmer, int language, struct fc_span text,
-                         uint16_t concept)
+static unsigned compare_with_built_in(struct fc_stemmer *stemmer, int language, struct fc_span text,
+                                      uint16_t concept)
 {
     struct fc_phrase_stems stems;
     struct fc_concept_word found;
@@ -219,7 +228,8 @@ static bool has_other_meaning(const struct matcher *matcher, const struct candid
          fc_thesaurus_label(matcher->thesaurus, candidate->concept, i, &label) && label.preferred;
          i++) {
         if (label.language != FC_LABEL_UNTAGGED && !(candidate->languages & 1u << label.language)) {
-            unsigned flags = built_in(matcher->stemmer, label.language, label.text, concept);
+            unsigned flags =
+                compare_with_built_in(matcher->stemmer, label.language, label.text, concept);
             votes += flags & SAME ? -1 : (flags & OTHER) != 0;
         }
     }
@@ -230,7 +240,8 @@ static bool is_ambiguous(const struct matcher *matcher, const struct token *toke
                          uint32_t languages)
 {
     for (languages &= token->known_in; languages; languages &= languages - 1) {
-        if (built_in(matcher->stemmer, __builtin_ctz(languages), folded(token), FC_CONCEPT_NONE) &
+        if (compare_with_built_in(matcher->stemmer, __builtin_ctz(languages), token_text(token),
+                                  FC_CONCEPT_NONE) &
             AMBIGUOUS) {
             return true;
         }
@@ -259,29 +270,32 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
 
 enum { DETAIL_BITS = 8 };
 
-/* 0: rejected. The high bits prefer an exact word, then the likelier language. The low bits decide
- * within a vocabulary: a preferred label, then the meaning that the word has in most languages. */
-static uint32_t weigh(const struct matcher *matcher, const struct phrase *phrase,
-                      const struct candidate *candidate)
+/* Returns 0 for a rejected candidate. The high bits prefer an exact word, then the likelier
+ * language. The low DETAIL_BITS decide within a vocabulary: a preferred label, then the meaning
+ * that the word has in most languages. */
+static uint32_t weigh_candidate(const struct matcher *matcher, const struct phrase *phrase,
+                                const struct candidate *candidate)
 {
     if (!is_acceptable(matcher, phrase, candidate))
         return 0;
     return (uint32_t)candidate->exact << 30 |
-           best_score(&matcher->guess, matcher->reader, candidate->languages) << DETAIL_BITS |
+           best_score(&matcher->guess, matcher->reader_language, candidate->languages)
+               << DETAIL_BITS |
            (uint32_t)candidate->preferred << (DETAIL_BITS - 1) |
            (uint32_t)__builtin_popcount(candidate->languages);
 }
 
 /* Each vocabulary contributes its best concept, or none on a tie. */
-static void choose(const struct matcher *matcher, const struct phrase *phrase,
-                   struct fc_label_match *match)
+static void choose_concepts(const struct matcher *matcher, const struct phrase *phrase,
+                            struct fc_label_match *match)
 {
-    uint32_t weights[CANDIDATES], schemes[CANDIDATES], best = 0;
+    uint32_t weights[CANDIDATES_MAX], schemes[CANDIDATES_MAX], best = 0;
     for (size_t i = 0; i < phrase->count; i++) {
-        weights[i] = weigh(matcher, phrase, &phrase->candidates[i]);
+        weights[i] = weigh_candidate(matcher, phrase, &phrase->candidates[i]);
         schemes[i] = fc_thesaurus_scheme(matcher->thesaurus, phrase->candidates[i].concept);
         best = weights[i] > best ? weights[i] : best;
     }
+
     for (size_t i = 0; i < phrase->count && match->concept_count < FC_LABEL_CONCEPTS_MAX; i++) {
         bool wins = weights[i] > 0 && weights[i] >> DETAIL_BITS == best >> DETAIL_BITS;
         for (size_t k = 0; k < phrase->count && wins; k++)
@@ -293,26 +307,27 @@ static void choose(const struct matcher *matcher, const struct phrase *phrase,
     }
 }
 
-void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer, int reader,
-                    const struct fc_expansion_word *words, struct fc_label_match *matches,
-                    size_t count)
+void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
+                    int reader_language, const struct fc_expansion_word *words,
+                    struct fc_label_match *matches, size_t count)
 {
     struct matcher matcher = {.thesaurus = thesaurus,
                               .stemmer = stemmer,
                               .words = words,
                               .matches = matches,
                               .word_count = count,
-                              .reader = reader};
+                              .reader_language = reader_language};
     for (size_t i = 0; i < count; i++)
         matches[i].words = matches[i].concept_count = 0;
     read_tokens(&matcher);
+
     for (size_t i = 0; i < matcher.token_count; i++) {
         struct phrase phrase;
         if (words[matcher.tokens[i].first].small)
             continue;
         find_longest(&matcher, i, &phrase);
         if (!phrase.overflow)
-            choose(&matcher, &phrase, &matches[phrase.first->first]);
+            choose_concepts(&matcher, &phrase, &matches[phrase.first->first]);
         i += (size_t)(phrase.last - phrase.first);
     }
 }

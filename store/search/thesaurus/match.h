@@ -17,10 +17,11 @@ struct fc_label_match { /* one for each expansion word */
     uint8_t words, concept_count;
     uint32_t concepts[FC_LABEL_CONCEPTS_MAX];
 };
-/* `reader` and `words` as passed to fc_expansion, which must have run. */
-void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer, int reader,
-                    const struct fc_expansion_word *words, struct fc_label_match *matches,
-                    size_t count);
+/* Fills in `matches`. `reader_language` and `words` are as for fc_expansion, which must have
+ * run. */
+void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
+                    int reader_language, const struct fc_expansion_word *words,
+                    struct fc_label_match *matches, size_t count);
 /* Whether a folded word is part of a label, or an inflection of a one-word label, and so needs no
  * spelling correction. `thesaurus` may be NULL. */
 bool fc_label_knows(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,

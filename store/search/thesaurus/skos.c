@@ -12,50 +12,57 @@ static const char *const iris[] = {
     SKOS "ConceptScheme",     SKOS "Collection",
     SKOS "OrderedCollection",
 };
-enum { FIRST_ALTERNATIVE = 2, LITERAL_FORM = 6, TYPE = 7, IRIS = sizeof iris / sizeof iris[0] };
+/* Positions in `iris`. */
+enum {
+    FIRST_ALTERNATIVE = 2,
+    LITERAL_FORM = 6,
+    TYPE = 7,
+    IRI_COUNT = sizeof iris / sizeof iris[0]
+};
 
 struct reader {
     struct fc_rdf *rdf;
-    fc_rdf_id ids[IRIS];
+    fc_rdf_id ids[IRI_COUNT]; /* of `iris` in this graph */
     size_t label_statements;
     struct fc_stemmer *stemmer;
     struct fc_thesaurus *thesaurus;
 };
 
-static struct reader reader_of(struct fc_rdf *rdf)
+static struct reader make_reader(struct fc_rdf *rdf)
 {
     struct reader reader = {.rdf = rdf};
-    for (size_t i = 0; i < IRIS; i++)
+    for (size_t i = 0; i < IRI_COUNT; i++)
         reader.ids[i] = fc_rdf_find_iri(rdf, iris[i]);
     return reader;
 }
 
-/* A term's position in `iris`, or IRIS. */
+/* A term's position in `iris`, or IRI_COUNT if it is not there. */
 static size_t position_of(const struct reader *reader, fc_rdf_id id)
 {
     size_t at = 0;
-    while (at < IRIS && reader->ids[at] != id)
+    while (at < IRI_COUNT && reader->ids[at] != id)
         at++;
     return at;
 }
 
+/* Whether the triple says that its subject is a scheme or a collection. */
 static bool rules_out_concept(const struct reader *reader, const struct fc_rdf_triple *triple)
 {
-    size_t type = triple->p == reader->ids[TYPE] ? position_of(reader, triple->o) : IRIS;
-    return type > TYPE && type < IRIS;
+    size_t type = triple->p == reader->ids[TYPE] ? position_of(reader, triple->o) : IRI_COUNT;
+    return type > TYPE && type < IRI_COUNT;
 }
 
 static bool is_needed(void *ctx, const struct fc_rdf_triple *triple)
 {
     struct reader *reader = ctx;
-    bool label = position_of(reader, triple->p) <= LITERAL_FORM;
-    reader->label_statements += label;
-    return label || rules_out_concept(reader, triple);
+    bool is_label = position_of(reader, triple->p) <= LITERAL_FORM;
+    reader->label_statements += is_label;
+    return is_label || rules_out_concept(reader, triple);
 }
 
 size_t fc_skos_prune(struct fc_rdf *rdf)
 {
-    struct reader reader = reader_of(rdf);
+    struct reader reader = make_reader(rdf);
     fc_rdf_filter(rdf, is_needed, &reader);
     return reader.label_statements;
 }
@@ -141,18 +148,20 @@ static enum fc_err add_concept(struct reader *reader, const struct fc_rdf_triple
 
 enum fc_err fc_skos_read(struct fc_rdf *rdf, struct fc_thesaurus **thesaurus)
 {
-    struct reader reader = reader_of(rdf);
+    struct reader reader = make_reader(rdf);
     size_t count;
     fc_rdf_sort(rdf);
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     enum fc_err err = fc_thesaurus_create(&reader.thesaurus);
     if (err == FC_OK)
         err = fc_stemmer_create(&reader.stemmer);
+
     for (size_t first = 0, end = 0; first < count && err == FC_OK; first = end) {
         while (end < count && triples[end].s == triples[first].s)
             end++;
         err = add_concept(&reader, triples + first, end - first);
     }
+
     fc_stemmer_destroy(reader.stemmer);
     if (err != FC_OK)
         fc_thesaurus_destroy(reader.thesaurus);

@@ -8,7 +8,7 @@
 
 struct fc_thesaurus_slot;
 /* Creates an empty slot for the replica and for readers opened from now on. Destroy it after their
- * last search. FC_E_NOMEM. */
+ * last search. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_thesaurus_slot_create(struct fc_replica *replica,
                                                  struct fc_thesaurus_slot **slot);
 void fc_thesaurus_slot_destroy(struct fc_thesaurus_slot *slot); /* accepts NULL */
@@ -21,7 +21,7 @@ struct fc_thesaurus *fc_thesaurus_slot_swap(struct fc_thesaurus_slot *slot,
 void fc_thesaurus_slot_defer(struct fc_thesaurus_slot *slot,
                              struct fc_thesaurus *(*load)(void *ctx), void *ctx);
 
-/* NULL: there is no slot, or it is empty. Pass any other result to fc_thesaurus_slot_release. */
+/* Returns NULL if `slot` is NULL or empty. Pass any other result to fc_thesaurus_slot_release. */
 const struct fc_thesaurus *fc_thesaurus_slot_acquire(struct fc_thesaurus_slot *slot);
 void fc_thesaurus_slot_release(struct fc_thesaurus_slot *slot,
                                const struct fc_thesaurus *thesaurus);

@@ -22,8 +22,8 @@ static void table_sizes(const struct header *header, size_t sizes[TABLES])
     sizes[WORDS] = header->word_slots * sizeof(struct fc_hash_slot);
 }
 
-/* It also covers everything that the lookup keys depend on. */
-static enum fc_err checksum(struct fc_span body, struct fc_span source, struct fc_hash *sum)
+/* The checksum also covers the source, and everything that the lookup keys depend on. */
+static enum fc_err compute_checksum(struct fc_span body, struct fc_span source, struct fc_hash *sum)
 {
     struct fc_stemmer *stemmer;
     enum fc_err err = fc_stemmer_create(&stemmer);
@@ -57,21 +57,24 @@ enum fc_err fc_thesaurus_encode(const struct fc_thesaurus *thesaurus, struct fc_
     const void *const tables[TABLES] = {thesaurus->texts.data, thesaurus->labels,
                                         thesaurus->concepts, thesaurus->keys.slots,
                                         thesaurus->words.slots};
+
     size_t sizes[TABLES];
     struct fc_hash sum = {0};
     table_sizes(&header, sizes);
-    fc_buf_append(out, &sum, sizeof sum);
+    fc_buf_append(out, &sum, sizeof sum); /* filled in below */
     fc_buf_append(out, &header, sizeof header);
     for (size_t i = 0; i < TABLES; i++)
         fc_buf_append(out, tables[i], sizes[i]);
     enum fc_err err = fc_buf_check(out);
     if (err == FC_OK) {
-        err = checksum(fc_span(out->data + sizeof sum, out->len - sizeof sum), source, &sum);
+        err =
+            compute_checksum(fc_span(out->data + sizeof sum, out->len - sizeof sum), source, &sum);
         memcpy(out->data, &sum, sizeof sum);
     }
     return err;
 }
 
+/* Even after an error, `thesaurus` owns the tables that were copied. */
 static enum fc_err copy_tables(const struct header *header, struct fc_span rest,
                                struct fc_thesaurus *thesaurus)
 {
@@ -88,6 +91,7 @@ static enum fc_err copy_tables(const struct header *header, struct fc_span rest,
         rest = fc_span(rest.data + sizes[i], rest.len - sizes[i]);
         err = tables[i] ? FC_OK : FC_E_NOMEM;
     }
+
     *thesaurus = (struct fc_thesaurus){
         .texts = {.data = tables[TEXTS], .len = header->text_bytes, .cap = header->text_bytes},
         .labels = tables[LABELS],
@@ -111,7 +115,7 @@ enum fc_err fc_thesaurus_decode(struct fc_span snapshot, struct fc_span source,
     if (snapshot.len < sizeof sum + sizeof header)
         return FC_E_STALE;
     struct fc_span body = fc_span(snapshot.data + sizeof sum, snapshot.len - sizeof sum);
-    enum fc_err err = checksum(body, source, &sum);
+    enum fc_err err = compute_checksum(body, source, &sum);
     if (err == FC_OK) {
         err = memcmp(snapshot.data, &sum, sizeof sum) == 0 ? fc_thesaurus_create(thesaurus)
                                                            : FC_E_STALE;

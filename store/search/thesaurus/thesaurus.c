@@ -113,21 +113,21 @@ struct analysis {
     size_t words;
 };
 
-/* False: the label is too long, or has only stop words and single letters, as "A&E" has. */
-static bool analyse(struct fc_stemmer *stemmer, int language, struct fc_span text,
-                    struct analysis *out)
+/* Returns false if the label is too long, or has only stop words and single letters, like "A&E". */
+static bool analyse_label(struct fc_stemmer *stemmer, int language, struct fc_span text,
+                          struct analysis *out)
 {
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
     bool searchable = false;
     while (fc_word_next(&reader, &word)) {
         struct fc_span folded = fc_span(word.text, word.len);
-        uint8_t others = out->key.others;
+        uint8_t content_words = out->key.others;
         if (out->words == FC_LABEL_WORDS_MAX)
             return false;
         out->hashes[out->words++] = (uint32_t)fc_concept_hash(folded);
         fc_label_key_add(&out->key, stemmer, language, folded, fc_small_word(folded));
-        searchable = searchable || (out->key.others > others && fc_utf8_length(folded) > 1);
+        searchable = searchable || (out->key.others > content_words && fc_utf8_length(folded) > 1);
     }
     return searchable && text.len <= FC_PHRASE_BYTES_MAX;
 }
@@ -137,6 +137,7 @@ static bool is_acronym(struct fc_span text)
     return text.len <= ACRONYM_LETTERS && fc_span_is_made_of(text, FC_ASCII_UPPER);
 }
 
+/* Whether the current concept already has this label. */
 static bool is_repeated(const struct fc_thesaurus *thesaurus, const struct analysis *analysis,
                         int language, struct fc_span text)
 {
@@ -151,7 +152,7 @@ static bool is_repeated(const struct fc_thesaurus *thesaurus, const struct analy
     return false;
 }
 
-static enum fc_err reserve(struct fc_thesaurus *thesaurus, struct fc_span text)
+static enum fc_err reserve_label(struct fc_thesaurus *thesaurus, struct fc_span text)
 {
     if (thesaurus->texts.len + text.len > UINT32_MAX)
         return FC_E_BOUND;
@@ -187,21 +188,23 @@ enum fc_err fc_thesaurus_add(struct fc_thesaurus *thesaurus, struct fc_stemmer *
     struct fc_thesaurus_counts *counts = &thesaurus->counts;
     struct analysis analysis = {0};
     int language = tag ? fc_stem_language(tag) : FC_LABEL_UNTAGGED;
-    if (language < 0 || !analyse(stemmer, language, text, &analysis)) {
+    if (language < 0 || !analyse_label(stemmer, language, text, &analysis)) {
         counts->unsupported += language < 0;
         counts->unsearchable += language >= 0;
         return FC_OK;
     }
     if (is_repeated(thesaurus, &analysis, language, text))
         return FC_OK;
+
     uint32_t at = (uint32_t)thesaurus->texts.len;
-    enum fc_err err = reserve(thesaurus, text);
+    enum fc_err err = reserve_label(thesaurus, text);
     if (err == FC_OK) {
         fc_buf_append(&thesaurus->texts, text.data, text.len);
         err = fc_buf_check(&thesaurus->texts);
     }
     if (err != FC_OK)
         return err;
+
     if (!thesaurus->concept_open) {
         thesaurus->concepts[counts->concepts++] =
             (struct fc_concept_row){counts->labels, thesaurus->next_scheme};

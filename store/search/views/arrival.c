@@ -2,7 +2,9 @@
 
 #include "store/search/read/joint_search.h"
 
-/* A mark's key has the view's next document number, so it covers the documents below that. */
+/* A mark is an FC_INDEX_ARRIVED row of a view. Its key has the view's next document number, so it
+ * covers the documents below that. Its value is the public index's epoch (8 bytes) and next
+ * document number (4). */
 enum { MARK_KEY_BYTES = 5, MARK_BYTES = 12 };
 
 static bool is_mark(struct fc_span key)
@@ -17,9 +19,10 @@ static uint32_t public_before(struct fc_span mark, const struct fc_index *index)
     return valid ? fc_get_be32(mark.data + 8) : 0;
 }
 
-/* `*before` never decreases from mark to mark, even if `public` is an older snapshot. */
-static enum fc_err next_mark(struct fc_index *index, const struct fc_index *public, bool *needed,
-                             uint32_t *before)
+/* Finds whether the view has documents that no mark covers, and how many public ones come before
+ * them. `*before` never decreases from mark to mark, even if `public` is an older snapshot. */
+static enum fc_err plan_next_mark(struct fc_index *index, const struct fc_index *public,
+                                  bool *needed, uint32_t *before)
 {
     struct fc_index_key end = fc_index_key_doc(FC_INDEX_ARRIVED + 1, 0);
     struct fc_kv_cursor *cursor;
@@ -47,16 +50,19 @@ enum fc_err fc_query_view_mark(struct fc_replica *view, const struct fc_replica 
     bool needed;
     if (fc_index_idle(index) || !replica->index)
         return FC_OK;
-    enum fc_err err = index->txn ? next_mark(index, replica->index, &needed, &before) : FC_E_ARG;
+    enum fc_err err =
+        index->txn ? plan_next_mark(index, replica->index, &needed, &before) : FC_E_ARG;
     if (err != FC_OK || !needed)
         return err;
+
     struct fc_index_key key = fc_index_key_doc(FC_INDEX_ARRIVED, index->next_doc);
     fc_put_be64(row, replica->index->epoch);
     fc_put_be32(row + 8, before);
     return fc_index_row_put(index, &key, fc_span(row, sizeof row));
 }
 
-/* The upper half is a public document's number, or that of the next public one to arrive. */
+/* The upper 32 bits are a public document's number or, in a view, that of the next public one to
+ * arrive. The lower bits put a view's documents before that public one. */
 static enum fc_err arrival_in(struct fc_search_run *part, uint32_t doc, uint64_t *arrival)
 {
     if (part->view == 0) {
@@ -84,9 +90,9 @@ enum fc_err fc_part_arrived_from(struct fc_search_run *part, uint64_t arrival, u
     enum fc_err err = FC_OK;
     while (low < high && err == FC_OK) {
         uint32_t middle = low + (high - low) / 2;
-        uint64_t its;
-        err = arrival_in(part, middle, &its);
-        if (its < arrival)
+        uint64_t middle_arrival;
+        err = arrival_in(part, middle, &middle_arrival);
+        if (middle_arrival < arrival)
             low = middle + 1;
         else
             high = middle;

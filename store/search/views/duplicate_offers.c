@@ -7,10 +7,12 @@
 
 enum { OWN, OTHER, SIDES };
 
+/* One of two views, as it was when they were last compared. */
 struct side {
-    uint64_t epoch, number; /* of its index, and of the commit that was compared */
-    struct fc_docs *seen;   /* in that commit */
+    uint64_t epoch, commit;
+    struct fc_docs *seen; /* its visible documents */
 };
+/* The numbers of one offer in both views. */
 struct pair {
     uint32_t docs[SIDES];
 };
@@ -43,6 +45,8 @@ void fc_copies_destroy(struct fc_copies *copies)
     free(copies);
 }
 
+/* Returns the cached overlap with the view of this epoch, or else empties the oldest slot for
+ * it. */
 static struct overlap *overlap_with(struct fc_copies *copies, uint64_t epoch)
 {
     for (size_t i = 0; i < FC_QUERY_VIEWS_MAX; i++)
@@ -53,21 +57,21 @@ static struct overlap *overlap_with(struct fc_copies *copies, uint64_t epoch)
     return oldest;
 }
 
-/* The document of `to` with the same participant and key. FC_E_MISSING. */
+/* Finds the visible document of `to` with the same participant and key, or returns FC_E_MISSING. */
 static enum fc_err find_copy(struct fc_search_run *from, uint32_t doc, struct fc_search_run *to,
                              uint32_t *copy)
 {
-    struct fc_index_doc place;
-    struct fc_index_generation of;
+    struct fc_index_doc location;
+    struct fc_index_generation generation;
     struct fc_replica_row row;
-    enum fc_err err = fc_run_doc(from, doc, &place);
+    enum fc_err err = fc_run_doc(from, doc, &location);
     if (err == FC_OK)
-        err = fc_index_generation_get(from->txn, place.generation, &of);
+        err = fc_index_generation_get(from->txn, location.generation, &generation);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    err = fc_replica_row_get(to->replica, &of.participant, &row);
+    err = fc_replica_row_get(to->replica, &generation.participant, &row);
     if (err == FC_OK)
-        err = fc_index_doc_find(to->txn, row.feed.generation, &place.key_hash, copy);
+        err = fc_index_doc_find(to->txn, row.feed.generation, &location.key_hash, copy);
     return err == FC_OK && !fc_docs_has(to->seen, *copy) ? FC_E_MISSING : err;
 }
 
@@ -93,20 +97,20 @@ static enum fc_err add_pairs(struct overlap *overlap, struct fc_search_run *cons
 {
     enum { BATCH = 256 };
     uint32_t list[BATCH], from = 0;
-    struct fc_docs *fresh = fc_docs_copy(parts[side]->seen);
-    enum fc_err err = fresh ? FC_OK : FC_E_NOMEM;
-    if (fresh && overlap->sides[side].seen)
-        fc_docs_minus(fresh, overlap->sides[side].seen);
-    for (size_t count; err == FC_OK && (count = fc_docs_up(fresh, from, list, BATCH)) > 0;) {
+    struct fc_docs *added = fc_docs_copy(parts[side]->seen);
+    enum fc_err err = added ? FC_OK : FC_E_NOMEM;
+    if (added && overlap->sides[side].seen)
+        fc_docs_minus(added, overlap->sides[side].seen);
+    for (size_t count; err == FC_OK && (count = fc_docs_up(added, from, list, BATCH)) > 0;) {
         for (size_t i = 0; i < count && err == FC_OK; i++)
             err = add_pair(overlap, parts, side, list[i]);
         from = list[count - 1] + 1;
     }
-    fc_docs_destroy(fresh);
+    fc_docs_destroy(added);
     return err;
 }
 
-static void drop_pairs(struct overlap *overlap, struct fc_search_run *const parts[SIDES])
+static void drop_stale_pairs(struct overlap *overlap, struct fc_search_run *const parts[SIDES])
 {
     size_t kept = 0;
     for (size_t i = 0; i < overlap->count; i++) {
@@ -124,26 +128,29 @@ static void drop_pairs(struct overlap *overlap, struct fc_search_run *const part
 /* Document numbers are reassigned with a new index and after an aborted transaction. */
 static bool has_same_numbers(const struct side *side, const struct fc_search_run *part)
 {
-    return side->number > 0 && part->number > 0 && side->epoch == part->index->epoch;
+    return side->commit > 0 && part->number > 0 && side->epoch == part->index->epoch;
 }
 
-static enum fc_err update(struct overlap *overlap, struct fc_search_run *const parts[SIDES])
+/* Starts afresh if either view's numbers may have changed, and otherwise applies only the
+ * changes. */
+static enum fc_err update_overlap(struct overlap *overlap, struct fc_search_run *const parts[SIDES])
 {
     enum fc_err err = FC_OK;
     if (!has_same_numbers(&overlap->sides[OWN], parts[OWN]) ||
         !has_same_numbers(&overlap->sides[OTHER], parts[OTHER])) {
         overlap_finish(overlap);
         overlap->docs = fc_docs_create();
-        bool fewer = fc_docs_count(parts[OWN]->seen) <= fc_docs_count(parts[OTHER]->seen);
-        err = overlap->docs ? add_pairs(overlap, parts, fewer ? OWN : OTHER) : FC_E_NOMEM;
-    } else if (overlap->sides[OWN].number != parts[OWN]->number ||
-               overlap->sides[OTHER].number != parts[OTHER]->number) {
-        drop_pairs(overlap, parts);
+        bool own_is_smaller = fc_docs_count(parts[OWN]->seen) <= fc_docs_count(parts[OTHER]->seen);
+        err = overlap->docs ? add_pairs(overlap, parts, own_is_smaller ? OWN : OTHER) : FC_E_NOMEM;
+    } else if (overlap->sides[OWN].commit != parts[OWN]->number ||
+               overlap->sides[OTHER].commit != parts[OTHER]->number) {
+        drop_stale_pairs(overlap, parts);
         err = add_pairs(overlap, parts, OWN);
         err = err == FC_OK ? add_pairs(overlap, parts, OTHER) : err;
     } else {
         return FC_OK;
     }
+
     for (unsigned i = 0; i < SIDES && err == FC_OK; i++) {
         fc_docs_destroy(overlap->sides[i].seen);
         overlap->sides[i] =
@@ -159,12 +166,14 @@ static enum fc_err add_copies(struct fc_search_run *part, struct fc_search_run *
     struct fc_copies **copies = &part->memory->copies;
     if (!*copies && !(*copies = calloc(1, sizeof **copies)))
         return FC_E_NOMEM;
+
     struct overlap *overlap = overlap_with(*copies, other->index->epoch);
-    enum fc_err err = update(overlap, parts);
+    enum fc_err err = update_overlap(overlap, parts);
     if (err != FC_OK) {
         overlap_finish(overlap);
         return err;
     }
+
     if (overlap->count == 0)
         return FC_OK;
     if (!part->copies && !(part->copies = fc_docs_create()))
