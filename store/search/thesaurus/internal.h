@@ -5,12 +5,14 @@
 #include "store/search/thesaurus/thesaurus.h"
 
 struct fc_label_row {
-    uint32_t text, concept;
+    uint32_t text; /* an offset in `texts` */
+    uint32_t concept;
     uint8_t len, language;
     bool preferred, acronym;
 };
 struct fc_concept_row {
-    uint32_t first, scheme; /* its labels are consecutive */
+    uint32_t first;  /* the index of its first label; the others follow it */
+    uint32_t scheme; /* the hash of its vocabulary's name */
 };
 struct fc_thesaurus {
     struct fc_buf texts; /* of all labels, concatenated */

@@ -142,10 +142,11 @@ static void add_candidate(struct phrase *phrase, const struct fc_label *label, b
     }
 
     struct candidate *candidate = &phrase->candidates[i];
-    if (i == phrase->count || (exact && !candidate->exact)) {
+    const bool is_new = i == phrase->count;
+    if (is_new)
+        phrase->count++;
+    if (is_new || (exact && !candidate->exact))
         *candidate = (struct candidate){.concept = label->concept, .exact = exact};
-        phrase->count += i == phrase->count;
-    }
     if (exact == candidate->exact) {
         candidate->languages |=
             label->language == FC_LABEL_UNTAGGED ? ALL_LANGUAGES : 1u << label->language;
@@ -211,7 +212,8 @@ static unsigned compare_with_built_in(struct fc_stemmer *stemmer, int language, 
            fc_concept_find(stemmer, language, fc_span(stems.text, stems.len), &at, &found)) {
         if (found.related)
             continue;
-        flags |= found.loose ? AMBIGUOUS : 0;
+        if (found.loose)
+            flags |= AMBIGUOUS;
         flags |= found.concept == concept ? SAME : OTHER;
     }
     return flags;
@@ -230,7 +232,10 @@ static bool has_other_meaning(const struct matcher *matcher, const struct candid
         if (label.language != FC_LABEL_UNTAGGED && !(candidate->languages & 1u << label.language)) {
             unsigned flags =
                 compare_with_built_in(matcher->stemmer, label.language, label.text, concept);
-            votes += flags & SAME ? -1 : (flags & OTHER) != 0;
+            if (flags & SAME)
+                votes--;
+            else if (flags & OTHER)
+                votes++;
         }
     }
     return votes > 0;
@@ -257,10 +262,15 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
     bool single = phrase->first == phrase->last;
     if (single && is_foreign(matcher, phrase->first, candidate->languages))
         return false;
-    if (matcher->words[end - 1].first < end - 1 - first)
-        return true; /* it spans several built-in words or phrases */
-    if (word->first > 0 || (end < matcher->word_count && matcher->words[end].first > 0))
-        return false; /* it is a part of a built-in phrase */
+
+    const bool spans_built_in_phrases = matcher->words[end - 1].first < end - 1 - first;
+    if (spans_built_in_phrases)
+        return true;
+    const bool starts_inside_phrase = word->first > 0;
+    const bool ends_inside_phrase = end < matcher->word_count && matcher->words[end].first > 0;
+    if (starts_inside_phrase || ends_inside_phrase)
+        return false;
+
     if (word->concept != FC_CONCEPT_NONE)
         return !has_other_meaning(matcher, candidate, word->concept);
     return !single || !is_ambiguous(matcher, phrase->first, candidate->languages);
@@ -268,7 +278,7 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
 
 /* -- choosing ---------------------------------------------------------------------------------- */
 
-enum { DETAIL_BITS = 8 };
+enum { DETAIL_BITS = 8, PREFERRED_BIT = 1 << (DETAIL_BITS - 1), EXACT_BIT = 1 << 30 };
 
 /* Returns 0 for a rejected candidate. The high bits prefer an exact word, then the likelier
  * language. The low DETAIL_BITS decide within a vocabulary: a preferred label, then the meaning
@@ -278,11 +288,14 @@ static uint32_t weigh_candidate(const struct matcher *matcher, const struct phra
 {
     if (!is_acceptable(matcher, phrase, candidate))
         return 0;
-    return (uint32_t)candidate->exact << 30 |
-           best_score(&matcher->guess, matcher->reader_language, candidate->languages)
-               << DETAIL_BITS |
-           (uint32_t)candidate->preferred << (DETAIL_BITS - 1) |
-           (uint32_t)__builtin_popcount(candidate->languages);
+    const uint32_t score =
+        best_score(&matcher->guess, matcher->reader_language, candidate->languages);
+    uint32_t weight = score << DETAIL_BITS | (uint32_t)__builtin_popcount(candidate->languages);
+    if (candidate->exact)
+        weight |= EXACT_BIT;
+    if (candidate->preferred)
+        weight |= PREFERRED_BIT;
+    return weight;
 }
 
 /* Each vocabulary contributes its best concept, or none on a tie. */
@@ -299,7 +312,8 @@ static void choose_concepts(const struct matcher *matcher, const struct phrase *
     for (size_t i = 0; i < phrase->count && match->concept_count < FC_LABEL_CONCEPTS_MAX; i++) {
         bool wins = weights[i] > 0 && weights[i] >> DETAIL_BITS == best >> DETAIL_BITS;
         for (size_t k = 0; k < phrase->count && wins; k++)
-            wins = k == i || schemes[k] != schemes[i] || weights[k] < weights[i];
+            if (k != i && schemes[k] == schemes[i] && weights[k] >= weights[i])
+                wins = false;
         if (wins) {
             match->concepts[match->concept_count++] = phrase->candidates[i].concept;
             match->words = (uint8_t)(phrase->last->end - phrase->first->first);
@@ -335,8 +349,10 @@ void fc_label_match(const struct fc_thesaurus *thesaurus, struct fc_stemmer *ste
 bool fc_label_knows(const struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
                     struct fc_span word)
 {
-    if (!thesaurus || fc_thesaurus_word(thesaurus, word))
-        return thesaurus != NULL;
+    if (!thesaurus)
+        return false;
+    if (fc_thesaurus_word(thesaurus, word))
+        return true;
     for (uint32_t rest = fc_thesaurus_counts(thesaurus).languages; rest; rest &= rest - 1) {
         struct fc_concept_phrase key = {0};
         struct fc_label label;

@@ -56,7 +56,8 @@ static bool is_needed(void *ctx, const struct fc_rdf_triple *triple)
 {
     struct reader *reader = ctx;
     bool is_label = position_of(reader, triple->p) <= LITERAL_FORM;
-    reader->label_statements += is_label;
+    if (is_label)
+        reader->label_statements++;
     return is_label || rules_out_concept(reader, triple);
 }
 
@@ -77,21 +78,32 @@ static bool is_space(uint8_t c)
  * word alone is ambiguous. A result that fills `out` is too long for a label. */
 static struct fc_span normalise(struct fc_span text, uint8_t *out, size_t size)
 {
-    size_t len = 0, open = SIZE_MAX;
+    size_t len = 0;
+    size_t open = SIZE_MAX; /* the position in `out` of the current word's unclosed '(' */
     for (size_t i = 0; i < text.len && len < size; i++) {
-        uint8_t c = is_space(text.data[i]) ? ' ' : text.data[i];
-        bool closes = c == ')' && open != SIZE_MAX;
-        if (closes && ((open > 0 && out[open - 1] != ' ') ||
-                       (i + 1 < text.len && !is_space(text.data[i + 1])))) {
+        const uint8_t c = is_space(text.data[i]) ? ' ' : text.data[i];
+        bool closes_optional_part = false;
+        if (c == ')' && open != SIZE_MAX) {
+            const bool joins_before = open > 0 && out[open - 1] != ' ';
+            const bool joins_after = i + 1 < text.len && !is_space(text.data[i + 1]);
+            closes_optional_part = joins_before || joins_after;
+        }
+        const bool is_extra_space = c == ' ' && (len == 0 || out[len - 1] == ' ');
+
+        if (closes_optional_part) {
             len--;
-            memmove(out + open, out + open + 1, len - open);
-        } else if (c != ' ' || (len > 0 && out[len - 1] != ' ')) {
+            memmove(out + open, out + open + 1, len - open); /* removes the '(' */
+        } else if (!is_extra_space) {
             out[len++] = c;
         }
-        if (c == '(' || c == ')' || c == ' ')
-            open = c == '(' ? len - 1 : SIZE_MAX;
+        if (c == '(')
+            open = len - 1;
+        else if (c == ')' || c == ' ')
+            open = SIZE_MAX;
     }
-    return fc_span(out, len - (len > 0 && len < size && out[len - 1] == ' '));
+    if (len > 0 && len < size && out[len - 1] == ' ')
+        len--;
+    return fc_span(out, len);
 }
 
 static enum fc_err add_literal(struct reader *reader, fc_rdf_id id, bool preferred)

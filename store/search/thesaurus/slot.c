@@ -9,7 +9,8 @@ struct fc_thesaurus_slot {
     pthread_mutex_t mutex; /* guards the members below */
     pthread_cond_t released;
     struct fc_thesaurus *thesaurus;
-    unsigned users, previous_users; /* the latter only during a swap */
+    unsigned users;          /* searches that have acquired `thesaurus` */
+    unsigned previous_users; /* during a swap, those that still have the previous one */
     struct fc_thesaurus *(*load)(void *ctx);
     void *ctx;
 };
@@ -66,7 +67,8 @@ const struct fc_thesaurus *fc_thesaurus_slot_acquire(struct fc_thesaurus_slot *s
     }
     pthread_mutex_lock(&slot->mutex);
     const struct fc_thesaurus *thesaurus = slot->thesaurus;
-    slot->users += thesaurus != NULL;
+    if (thesaurus)
+        slot->users++;
     pthread_mutex_unlock(&slot->mutex);
     return thesaurus;
 }

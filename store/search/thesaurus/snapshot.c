@@ -116,10 +116,12 @@ enum fc_err fc_thesaurus_decode(struct fc_span snapshot, struct fc_span source,
         return FC_E_STALE;
     struct fc_span body = fc_span(snapshot.data + sizeof sum, snapshot.len - sizeof sum);
     enum fc_err err = compute_checksum(body, source, &sum);
-    if (err == FC_OK) {
-        err = memcmp(snapshot.data, &sum, sizeof sum) == 0 ? fc_thesaurus_create(thesaurus)
-                                                           : FC_E_STALE;
-    }
+    if (err != FC_OK)
+        return err;
+    if (memcmp(snapshot.data, &sum, sizeof sum) != 0)
+        return FC_E_STALE;
+
+    err = fc_thesaurus_create(thesaurus);
     if (err == FC_OK) {
         memcpy(&header, body.data, sizeof header);
         err = copy_tables(&header, fc_span(body.data + sizeof header, body.len - sizeof header),

@@ -188,9 +188,12 @@ enum fc_err fc_thesaurus_add(struct fc_thesaurus *thesaurus, struct fc_stemmer *
     struct fc_thesaurus_counts *counts = &thesaurus->counts;
     struct analysis analysis = {0};
     int language = tag ? fc_stem_language(tag) : FC_LABEL_UNTAGGED;
-    if (language < 0 || !analyse_label(stemmer, language, text, &analysis)) {
-        counts->unsupported += language < 0;
-        counts->unsearchable += language >= 0;
+    if (language < 0) {
+        counts->unsupported++;
+        return FC_OK;
+    }
+    if (!analyse_label(stemmer, language, text, &analysis)) {
+        counts->unsearchable++;
         return FC_OK;
     }
     if (is_repeated(thesaurus, &analysis, language, text))

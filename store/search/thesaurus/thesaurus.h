@@ -21,10 +21,10 @@ struct fc_label {
 };
 struct fc_thesaurus_counts {
     uint32_t concepts, labels;
-    uint32_t languages; /* a bit for each, including FC_LABEL_UNTAGGED */
-    /* Skipped labels: in a language without a stemmer; too long or without a searchable word. */
-    uint32_t unsupported, unsearchable;
-    size_t bytes;
+    uint32_t languages;    /* a bit for each, including FC_LABEL_UNTAGGED */
+    uint32_t unsupported;  /* labels skipped because their language has no stemmer */
+    uint32_t unsearchable; /* labels skipped as too long, or without a searchable word */
+    size_t bytes;          /* of memory */
 };
 
 struct fc_thesaurus;

@@ -50,8 +50,9 @@ enum fc_err fc_query_view_mark(struct fc_replica *view, const struct fc_replica 
     bool needed;
     if (fc_index_idle(index) || !replica->index)
         return FC_OK;
-    enum fc_err err =
-        index->txn ? plan_next_mark(index, replica->index, &needed, &before) : FC_E_ARG;
+    if (!index->txn)
+        return FC_E_ARG;
+    enum fc_err err = plan_next_mark(index, replica->index, &needed, &before);
     if (err != FC_OK || !needed)
         return err;
 
@@ -72,8 +73,9 @@ static enum fc_err arrival_in(struct fc_search_run *part, uint32_t doc, uint64_t
     struct fc_index_key from = fc_index_key_doc(FC_INDEX_ARRIVED, doc + 1);
     struct fc_span key, mark;
     enum fc_err err = fc_kv_seek(part->cursor, fc_index_span(&from), &key, &mark);
-    uint64_t before = err == FC_OK && is_mark(key) ? public_before(mark, fc_run_public(part)->index)
-                                                   : FC_PART_PUBLIC_DOCS;
+    uint64_t before = FC_PART_PUBLIC_DOCS; /* without a mark, it follows all public documents */
+    if (err == FC_OK && is_mark(key))
+        before = public_before(mark, fc_run_public(part)->index);
     *arrival = before << 32 | fc_part_joint_doc(part, doc);
     return err == FC_E_MISSING ? FC_OK : err;
 }

@@ -98,10 +98,16 @@ static enum fc_err add_pairs(struct overlap *overlap, struct fc_search_run *cons
     enum { BATCH = 256 };
     uint32_t list[BATCH], from = 0;
     struct fc_docs *added = fc_docs_copy(parts[side]->seen);
-    enum fc_err err = added ? FC_OK : FC_E_NOMEM;
-    if (added && overlap->sides[side].seen)
+    if (!added)
+        return FC_E_NOMEM;
+    if (overlap->sides[side].seen)
         fc_docs_minus(added, overlap->sides[side].seen);
-    for (size_t count; err == FC_OK && (count = fc_docs_up(added, from, list, BATCH)) > 0;) {
+
+    enum fc_err err = FC_OK;
+    while (err == FC_OK) {
+        const size_t count = fc_docs_up(added, from, list, BATCH);
+        if (count == 0)
+            break;
         for (size_t i = 0; i < count && err == FC_OK; i++)
             err = add_pair(overlap, parts, side, list[i]);
         from = list[count - 1] + 1;
@@ -140,8 +146,10 @@ static enum fc_err update_overlap(struct overlap *overlap, struct fc_search_run 
         !has_same_numbers(&overlap->sides[OTHER], parts[OTHER])) {
         overlap_finish(overlap);
         overlap->docs = fc_docs_create();
+        if (!overlap->docs)
+            return FC_E_NOMEM;
         bool own_is_smaller = fc_docs_count(parts[OWN]->seen) <= fc_docs_count(parts[OTHER]->seen);
-        err = overlap->docs ? add_pairs(overlap, parts, own_is_smaller ? OWN : OTHER) : FC_E_NOMEM;
+        err = add_pairs(overlap, parts, own_is_smaller ? OWN : OTHER);
     } else if (overlap->sides[OWN].commit != parts[OWN]->number ||
                overlap->sides[OTHER].commit != parts[OTHER]->number) {
         drop_stale_pairs(overlap, parts);
@@ -164,7 +172,9 @@ static enum fc_err add_copies(struct fc_search_run *part, struct fc_search_run *
 {
     struct fc_search_run *const parts[SIDES] = {part, other};
     struct fc_copies **copies = &part->memory->copies;
-    if (!*copies && !(*copies = calloc(1, sizeof **copies)))
+    if (!*copies)
+        *copies = calloc(1, sizeof **copies);
+    if (!*copies)
         return FC_E_NOMEM;
 
     struct overlap *overlap = overlap_with(*copies, other->index->epoch);
@@ -176,7 +186,9 @@ static enum fc_err add_copies(struct fc_search_run *part, struct fc_search_run *
 
     if (overlap->count == 0)
         return FC_OK;
-    if (!part->copies && !(part->copies = fc_docs_create()))
+    if (!part->copies)
+        part->copies = fc_docs_create();
+    if (!part->copies)
         return FC_E_NOMEM;
     fc_docs_or(part->copies, overlap->docs);
     return FC_OK;
