@@ -9,18 +9,18 @@
 struct candidate {
     struct fc_ranked ranked;
     uint64_t arrival;
-    size_t key_at, key_len; /* its name's sort key */
+    size_t key_at, key_len; /* its name's sort key, in the merge's `keys` */
 };
 struct merge {
     struct fc_search_run *run;
     bool by_name;
-    struct fc_collation *collation; /* NULL: names are sorted in folded form, or not at all */
+    struct fc_collation *collation; /* NULL if names are sorted in folded form, or not at all */
     struct fc_buf keys;
     struct candidate *list;
     size_t count;
 };
 
-static int compare(const void *a, const void *b, void *ctx)
+static int compare_candidates(const void *a, const void *b, void *ctx)
 {
     const struct candidate *left = a, *right = b;
     const struct merge *merge = ctx;
@@ -43,13 +43,14 @@ static enum fc_err add_name_key(struct merge *merge, uint32_t doc)
         merge->collation ? fc_run_written_name(part, doc, &row.name) : fc_run_doc(part, doc, &row);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+
     if (merge->collation)
         return fc_collation_key(merge->collation, row.name, &merge->keys);
     fc_buf_append(&merge->keys, row.name.data, row.name.len);
     return fc_buf_check(&merge->keys);
 }
 
-static enum fc_err add(struct merge *merge, struct fc_ranked ranked)
+static enum fc_err add_candidate(struct merge *merge, struct fc_ranked ranked)
 {
     struct candidate *added = &merge->list[merge->count++];
     *added = (struct candidate){.ranked = ranked, .key_at = merge->keys.len};
@@ -58,19 +59,19 @@ static enum fc_err add(struct merge *merge, struct fc_ranked ranked)
     return err == FC_OK ? fc_run_arrival(merge->run, ranked.doc, &added->arrival) : err;
 }
 
-/* The same position in a part's own numbers. */
-static enum fc_err start_in(const struct merge *merge, struct fc_search_run *part,
-                            struct fc_page_start *start)
+/* Converts `start` to the same position in a part's own numbers. */
+static enum fc_err translate_start(const struct merge *merge, struct fc_search_run *part,
+                                   struct fc_page_start *start)
 {
     uint32_t doc = start->doc, up = fc_sort_ascends(merge->run->query->sort);
-    struct fc_search_run *holder = fc_run_locate(merge->run, &doc);
+    struct fc_search_run *owner = fc_run_locate(merge->run, &doc);
     uint64_t arrival;
     enum fc_err err = fc_run_arrival(merge->run, start->doc, &arrival);
     if (err == FC_OK && merge->by_name) {
-        err = fc_run_cursor_name(holder, doc, &start->name, &start->name.whole);
+        err = fc_run_cursor_name(owner, doc, &start->name, &start->name.whole);
         start->name.has_whole = true;
     }
-    if (err == FC_OK && holder != part) {
+    if (err == FC_OK && owner != part) {
         err = fc_part_arrived_from(part, arrival, &doc);
         doc -= up; /* an ascending page starts at the next number, modulo 2^32 */
     }
@@ -78,6 +79,7 @@ static enum fc_err start_in(const struct merge *merge, struct fc_search_run *par
     return err;
 }
 
+/* Calls `find` on the joint run, whose matches are temporarily narrowed to one part's. */
 static enum fc_err rank_part(struct fc_search_run *part, fc_page_finder *find,
                              struct fc_page_start start, uint32_t wanted, struct fc_ranked *list,
                              uint32_t *count)
@@ -92,21 +94,22 @@ static enum fc_err rank_part(struct fc_search_run *part, fc_page_finder *find,
     return err;
 }
 
+/* Adds a part's own page to the candidates. `list` is scratch space. */
 static enum fc_err add_part(struct merge *merge, struct fc_search_run *part, fc_page_finder *find,
                             struct fc_page_start start, uint32_t wanted, struct fc_ranked *list)
 {
-    bool ranks = merge->run->query->sort == FC_QUERY_BEST;
+    bool by_relevance = merge->run->query->sort == FC_QUERY_BEST;
     uint32_t count = 0;
-    enum fc_err err = start.given ? start_in(merge, part, &start) : FC_OK;
-    if (err == FC_OK && !ranks)
+    enum fc_err err = start.given ? translate_start(merge, part, &start) : FC_OK;
+    if (err == FC_OK && !by_relevance)
         err = fc_part_share_found(part);
     if (err == FC_OK) {
-        err = ranks ? rank_part(part, find, start, wanted, list, &count)
-                    : find(part, &start, wanted, list, &count);
+        err = by_relevance ? rank_part(part, find, start, wanted, list, &count)
+                           : find(part, &start, wanted, list, &count);
     }
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
-        list[i].doc = ranks ? list[i].doc : fc_part_joint_doc(part, list[i].doc);
-        err = add(merge, list[i]);
+        list[i].doc = by_relevance ? list[i].doc : fc_part_joint_doc(part, list[i].doc);
+        err = add_candidate(merge, list[i]);
     }
     return err;
 }
@@ -117,6 +120,7 @@ enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
 {
     if (!fc_run_is_joint(run))
         return find(run, start, wanted, list, count);
+
     enum fc_query_sort sort = run->query->sort;
     struct merge merge = {.run = run,
                           .by_name = sort == FC_QUERY_NAME_UP || sort == FC_QUERY_NAME_DOWN,
@@ -126,13 +130,15 @@ enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
         err = fc_collation_create(run->query->language, &merge.collation);
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++)
         err = add_part(&merge, run->parts[i], find, *start, wanted, list);
+
     *count = 0;
     if (err == FC_OK) {
-        qsort_r(merge.list, merge.count, sizeof *merge.list, compare, &merge);
+        qsort_r(merge.list, merge.count, sizeof *merge.list, compare_candidates, &merge);
         *count = merge.count < wanted ? (uint32_t)merge.count : wanted;
     }
     for (uint32_t i = 0; i < *count; i++)
         list[i] = merge.list[i].ranked;
+
     fc_collation_destroy(merge.collation);
     fc_buf_finish(&merge.keys);
     free(merge.list);

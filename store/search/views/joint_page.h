@@ -6,16 +6,16 @@
 #include "store/search/read/sort_by_name.h"
 
 struct fc_page_start { /* a page starts after this position */
-    bool given;
+    bool given;        /* false for the first page */
     uint32_t score, doc;
-    struct fc_name_cursor name; /* instead of all that, in a search by name */
+    struct fc_name_cursor name; /* used instead when sorting by name */
 };
-/* Finds the first `wanted` of run->found after `start`; `list` has room for twice as many. */
+/* Finds the first `wanted` of run->found after `start`. `list` has capacity for twice as many. */
 typedef enum fc_err fc_page_finder(struct fc_search_run *run, const struct fc_page_start *start,
                                    uint32_t wanted, struct fc_ranked *list, uint32_t *count);
 
-/* Does that for any run, with a finder that handles one part. To rank by relevance it is called
- * with the joint run, which has the ranking words; otherwise with the part. */
+/* Finds the page of any run, using a finder that handles one part. To rank by relevance, `find` is
+ * called with the joint run, which has the ranking words; otherwise with the part. */
 FC_MUST_USE enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
                                           const struct fc_page_start *start, uint32_t wanted,
                                           struct fc_ranked *list, uint32_t *count);
