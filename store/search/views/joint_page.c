@@ -39,8 +39,11 @@ static enum fc_err add_name_key(struct merge *merge, uint32_t doc)
 {
     struct fc_search_run *part = fc_run_locate(merge->run, &doc);
     struct fc_index_doc row;
-    enum fc_err err =
-        merge->collation ? fc_run_written_name(part, doc, &row.name) : fc_run_doc(part, doc, &row);
+    enum fc_err err;
+    if (merge->collation)
+        err = fc_run_written_name(part, doc, &row.name);
+    else
+        err = fc_run_doc(part, doc, &row);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 
@@ -54,7 +57,9 @@ static enum fc_err add_candidate(struct merge *merge, struct fc_ranked ranked)
 {
     struct candidate *added = &merge->list[merge->count++];
     *added = (struct candidate){.ranked = ranked, .key_at = merge->keys.len};
-    enum fc_err err = merge->by_name ? add_name_key(merge, ranked.doc) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (merge->by_name)
+        err = add_name_key(merge, ranked.doc);
     added->key_len = merge->keys.len - added->key_at;
     return err == FC_OK ? fc_run_arrival(merge->run, ranked.doc, &added->arrival) : err;
 }
@@ -63,7 +68,7 @@ static enum fc_err add_candidate(struct merge *merge, struct fc_ranked ranked)
 static enum fc_err translate_start(const struct merge *merge, struct fc_search_run *part,
                                    struct fc_page_start *start)
 {
-    uint32_t doc = start->doc, up = fc_sort_ascends(merge->run->query->sort);
+    uint32_t doc = start->doc;
     struct fc_search_run *owner = fc_run_locate(merge->run, &doc);
     uint64_t arrival;
     enum fc_err err = fc_run_arrival(merge->run, start->doc, &arrival);
@@ -73,7 +78,9 @@ static enum fc_err translate_start(const struct merge *merge, struct fc_search_r
     }
     if (err == FC_OK && owner != part) {
         err = fc_part_arrived_from(part, arrival, &doc);
-        doc -= up; /* an ascending page starts at the next number, modulo 2^32 */
+        /* An ascending page starts at the number after `doc`, modulo 2^32. */
+        if (fc_sort_ascends(merge->run->query->sort))
+            doc--;
     }
     start->doc = start->name.doc = doc;
     return err;
@@ -100,12 +107,18 @@ static enum fc_err add_part(struct merge *merge, struct fc_search_run *part, fc_
 {
     bool by_relevance = merge->run->query->sort == FC_QUERY_BEST;
     uint32_t count = 0;
-    enum fc_err err = start.given ? translate_start(merge, part, &start) : FC_OK;
-    if (err == FC_OK && !by_relevance)
+    enum fc_err err = FC_OK;
+    if (start.given)
+        err = translate_start(merge, part, &start);
+    if (err != FC_OK)
+        return err;
+
+    if (by_relevance) {
+        err = rank_part(part, find, start, wanted, list, &count);
+    } else {
         err = fc_part_share_found(part);
-    if (err == FC_OK) {
-        err = by_relevance ? rank_part(part, find, start, wanted, list, &count)
-                           : find(part, &start, wanted, list, &count);
+        if (err == FC_OK)
+            err = find(part, &start, wanted, list, &count);
     }
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         list[i].doc = by_relevance ? list[i].doc : fc_part_joint_doc(part, list[i].doc);
