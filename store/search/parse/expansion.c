@@ -148,7 +148,7 @@ static void find_candidates(const struct analysis *analysis, size_t from, size_t
     char text[FC_PHRASE_BYTES_MAX], folded[UINT8_MAX];
     struct fc_span typed = fc_span(text, join_words(analysis, from, count, text));
     const struct fc_word *first = &analysis->words[from].word;
-    /* folding an accent would shorten it */
+    /* Folding removes accents, which makes a word shorter. */
     bool typed_unaccented = first->end - first->at == first->len;
     *segment = (struct segment){.word_count = count};
     for (; languages; languages &= languages - 1) {

@@ -111,6 +111,7 @@ static enum fc_err visit_row(struct walk *walk, uint32_t generation, struct fc_s
                              struct fc_span value)
 {
     struct fc_hash key_hash;
+    /* An index row holds the document's number. For a row by version, it has to be looked up. */
     uint32_t doc = value.len == 4 ? fc_get_be32(value.data) : UINT32_MAX;
     if (walk->rows++ >= rows_allowed(walk))
         return FC_E_BOUND;
@@ -318,6 +319,7 @@ enum fc_err fc_key_order_page(const struct fc_query_matches *matches, const stru
                               struct fc_query_document *page)
 {
     uint64_t total = fc_docs_count(docs), rest = total - start - count;
+    /* The numbers of documents on either side of the page, in ascending order. */
     uint64_t below = order.descending ? rest : start, above = order.descending ? start : rest;
     struct walk walk = {
         .ranges = {.run = matches->run, .docs = docs, .by_time = order.by_time, .few = order.few},

@@ -50,7 +50,7 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
         run->origin.expansion = fc_run_keep(run, fc_folded_text(word));
     }
 
-    /* First, while the cursor is still at the word's page of the dictionary. */
+    /* Compounds go first, while the cursor is still at the word's page of the dictionary. */
     enum fc_err err = fc_run_compounds(run, fc_folded_text(word), unit);
     if (typed->senses[i].concept != FC_CONCEPT_NONE) /* English "use" is not Catalan "ús" */
         run->word_languages = fc_known_word(fc_folded_text(word)).languages;
