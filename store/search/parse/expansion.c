@@ -17,8 +17,8 @@ struct candidate {
     uint32_t ambiguous; /* those in which the thesaurus marks it as ambiguous */
     uint32_t exact;     /* those that have the exact word, not just its stem */
     bool is_synonym;    /* the word is more than merely related to the concept */
-    bool typed_in_full; /* one of its words was typed with its accents, and at most an ending added
-                         */
+    /* One of its words was typed with its accents, and at most an ending added. */
+    bool typed_in_full;
 };
 /* A word or phrase of the query. Arrays of segments are indexed by the position of their first
  * word, so the elements for a phrase's other words are unused. */
@@ -31,9 +31,10 @@ struct analysis {
     struct fc_expansion_word *words;
     size_t count;
     uint32_t scores[FC_STEM_LANGUAGES]; /* the evidence for each language */
-    uint32_t
-        stop_languages[FC_EXPANSION_WORDS_MAX]; /* the languages in which a word is a stop word */
-    uint32_t known[FC_EXPANSION_WORDS_MAX];     /* those in which the thesaurus has it */
+    /* For each word, the languages in which it is a stop word, and in which the thesaurus has it.
+     */
+    uint32_t stop_languages[FC_EXPANSION_WORDS_MAX];
+    uint32_t known[FC_EXPANSION_WORDS_MAX];
 };
 
 /* -- languages --------------------------------------------------------------------------------- */
@@ -198,15 +199,15 @@ static void find_longest_match(const struct analysis *analysis, size_t from,
                                struct segment *segment)
 {
     uint32_t languages[PHRASE_WORDS_MAX];
-    size_t left = analysis->count - from,
-           words_max = left < PHRASE_WORDS_MAX ? left : PHRASE_WORDS_MAX;
+    const size_t remaining = analysis->count - from;
+    const size_t words_max = remaining < PHRASE_WORDS_MAX ? remaining : PHRASE_WORDS_MAX;
     find_phrase_languages(analysis, from, words_max, languages);
     for (size_t count = words_max; count > 0; count--) {
         bool ends_in_stop_word = count > 1 && analysis->words[from + count - 1].small;
-        *segment = (struct segment){0};
-        if (!ends_in_stop_word && languages[count - 1])
-            find_candidates(analysis, from, count, languages[count - 1], segment);
-        if (!ends_in_stop_word && segment->count > 0)
+        if (ends_in_stop_word || !languages[count - 1])
+            continue;
+        find_candidates(analysis, from, count, languages[count - 1], segment);
+        if (segment->count > 0)
             return;
     }
     *segment = (struct segment){.word_count = 1};

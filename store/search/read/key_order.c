@@ -135,8 +135,8 @@ static enum fc_err visit_row(struct walk *walk, uint32_t generation, struct fc_s
 static enum fc_err walk_range(struct walk *walk, const struct fc_key_range *range)
 {
     const struct fc_index_key first = store_key_at(walk, range->generation, &range->first);
-    struct fc_index_key last = store_key_at(walk, range->generation, &range->last),
-                        upper_bound = last;
+    const struct fc_index_key last = store_key_at(walk, range->generation, &range->last);
+    struct fc_index_key upper_bound = last;
     const struct fc_search_run *run = walk->ranges.run;
     struct fc_kv_cursor *cursor = NULL;
     struct fc_span key, value;
@@ -281,7 +281,9 @@ static enum fc_err walk_to_page(struct walk *walk, const struct fc_key_range *so
                                 bool descending, struct fc_query_document *page)
 {
     size_t count = walk->wanted, range_count = walk->ranges.count;
-    enum fc_err err = walk->skip + count > rows_allowed(walk) ? FC_E_BOUND : FC_OK;
+    if (walk->skip + count > rows_allowed(walk))
+        return FC_E_BOUND;
+    enum fc_err err = FC_OK;
     for (size_t i = 0; err == FC_OK && i < range_count && walk->found_count < count; i++)
         err = walk_range(walk, &sorted[walk->backward ? range_count - 1 - i : i]);
     if (err != FC_OK)
@@ -388,8 +390,10 @@ static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
 static enum fc_err apply_kept_ranges(struct walk *walk, struct fc_docs *docs, enum fc_err err)
 {
     struct fc_docs *kept = fc_docs_create();
+    if (err == FC_OK && !kept)
+        err = FC_E_NOMEM;
     if (err == FC_OK)
-        err = kept ? walk_kept(walk, kept) : FC_E_NOMEM;
+        err = walk_kept(walk, kept);
     if (err == FC_E_BOUND) {
         fc_docs_and(kept, NULL); /* empties it */
         err = fc_key_ranges_filter(&walk->ranges, kept);

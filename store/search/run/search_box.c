@@ -45,7 +45,8 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
     const struct fc_typed_word *source = &typed->words[i];
     const struct fc_word *word = &typed->senses[i].word;
     struct fc_search_run *run = typed->run;
-    if (source->is_part || source->respelled) {
+    const bool is_derived = source->is_part || source->respelled;
+    if (is_derived) {
         run->origin.via = source->is_part ? FC_VIA_PART : FC_VIA_SPELLING;
         run->origin.expansion = fc_run_keep(run, fc_folded_text(word));
     }
@@ -55,11 +56,10 @@ static enum fc_err find_word(struct fc_typed_query *typed, size_t i, struct fc_u
     if (typed->senses[i].concept != FC_CONCEPT_NONE) /* English "use" is not Catalan "ús" */
         run->word_languages = fc_known_word(fc_folded_text(word)).languages;
     if (err == FC_OK)
-        err = fc_run_word(
-            run, FC_QUERY_WORD, word,
-            source->is_part || source->respelled ? fc_folded_text(word) : source->text, unit);
+        err = fc_run_word(run, FC_QUERY_WORD, word,
+                          is_derived ? fc_folded_text(word) : source->text, unit);
     run->word_languages = 0;
-    if (err == FC_OK && (source->is_part || source->respelled))
+    if (err == FC_OK && is_derived)
         fc_tiers_merge(unit->tiers + FC_TIERS, unit->tiers);
 
     run->origin = (struct fc_origin){.group = run->origin.group, .language = -1};
