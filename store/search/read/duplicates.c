@@ -178,7 +178,9 @@ static enum fc_err list_namesakes(struct fc_search_run *run, uint32_t doc,
     struct fc_docs *docs = fc_docs_create();
     char name[FC_INDEX_NAME_BYTES];
     struct fc_search_run *part = fc_run_locate(run, &doc);
-    enum fc_err err = docs ? fc_run_doc(part, doc, &location) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (docs)
+        err = fc_run_doc(part, doc, &location);
     size_t len = err == FC_OK ? location.name.len : 0;
     *count = 0;
     if (len > 0 && len <= sizeof name) {

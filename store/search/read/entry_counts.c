@@ -98,8 +98,9 @@ enum fc_err fc_search_counts_of(const struct fc_search_counts *counts,
 
     struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, feed.generation);
     struct fc_docs *feed_docs = fc_docs_create();
-    err =
-        feed_docs ? fc_index_docs_all(counts->txn, fc_index_span(&prefix), feed_docs) : FC_E_NOMEM;
+    if (!feed_docs)
+        return FC_E_NOMEM;
+    err = fc_index_docs_all(counts->txn, fc_index_span(&prefix), feed_docs);
     if (err == FC_OK)
         *out = fc_docs_count_and(feed_docs, counts->merged);
     for (size_t i = 0; i < counts->unmerged_count; i++)

@@ -240,7 +240,9 @@ static enum fc_err update_chunk(struct fc_facet_cache *cache, struct fc_search_r
         chunk = &cache->chunks[cache->count++];
         *chunk = (struct chunk){.number = number, .loaded = fc_docs_create()};
     }
-    enum fc_err err = chunk->loaded ? load_chunk(run, chunk) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (chunk->loaded)
+        err = load_chunk(run, chunk);
     if (err != FC_OK)
         drop_chunk(cache, chunk);
     fc_cache_claim_set(&cache->claim, memory_used(cache));

@@ -163,7 +163,9 @@ static enum fc_err keep_intersecting(struct fc_search_run *run, struct fc_span t
         return FC_E_ARG;
     const struct fc_column_box box = fc_column_of_box(&degrees);
     struct fc_docs *found = fc_docs_create();
-    enum fc_err err = found ? fc_run_narrow(run, FC_COLUMN_SOUTH, 0, box.north, docs) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (found)
+        err = fc_run_narrow(run, FC_COLUMN_SOUTH, 0, box.north, docs);
     if (err == FC_OK)
         err = fc_run_narrow(run, FC_COLUMN_NORTH, box.south, UINT32_MAX, docs);
     for (int64_t turn = -FC_COLUMN_TURN; turn <= FC_COLUMN_TURN && err == FC_OK;
@@ -196,25 +198,35 @@ static enum fc_err keep_priced(struct fc_search_run *run, const struct fc_price_
                : err;
 }
 
+static enum fc_err keep_matching(struct fc_search_run *run, const struct fc_query_term *term,
+                                 struct fc_docs *docs)
+{
+    const struct fc_span value = fc_run_value(run, term);
+    if (term->field == FC_QUERY_PLACE) {
+        if (!fc_query_has_word(value))
+            return FC_E_ARG;
+        return keep_place_words(run, value, docs);
+    }
+    if (term->field == FC_QUERY_PRICE) {
+        struct fc_price_range range;
+        if (!fc_range_price_read(value, &range))
+            return FC_E_ARG;
+        return keep_priced(run, &range, docs);
+    }
+    if (term->field == FC_QUERY_BBOX)
+        return keep_intersecting(run, value, docs);
+    return keep_dated(run, term, docs);
+}
+
 /* For the filters that narrow a set: applies one to all visible documents, and adds what
  * remains. */
 static enum fc_err add_by_narrowing(struct fc_search_run *run, const struct fc_query_term *term,
                                     struct fc_docs *docs)
 {
-    struct fc_span value = fc_run_value(run, term);
-    struct fc_price_range range;
     struct fc_docs *kept = fc_docs_copy(run->seen);
-    enum fc_err err;
     if (!kept)
         return FC_E_NOMEM;
-    if (term->field == FC_QUERY_PLACE)
-        err = fc_query_has_word(value) ? keep_place_words(run, value, kept) : FC_E_ARG;
-    else if (term->field == FC_QUERY_BBOX)
-        err = keep_intersecting(run, value, kept);
-    else if (term->field == FC_QUERY_PRICE)
-        err = fc_range_price_read(value, &range) ? keep_priced(run, &range, kept) : FC_E_ARG;
-    else
-        err = keep_dated(run, term, kept);
+    enum fc_err err = keep_matching(run, term, kept);
     fc_docs_or(docs, kept);
     fc_docs_destroy(kept);
     return err;

@@ -108,7 +108,9 @@ static enum fc_err count_lapsed(struct fc_search_run *run, struct fc_span name,
                                 struct fc_span pending, uint64_t *count)
 {
     struct fc_docs *lapsed = fc_docs_create(), *counted = fc_docs_create();
-    enum fc_err err = lapsed && counted ? add_lapsed(run, name, pending, lapsed) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (lapsed && counted)
+        err = add_lapsed(run, name, pending, lapsed);
     if (err == FC_OK)
         fc_docs_and(lapsed, run->found);
     if (err == FC_OK && fc_docs_count(lapsed) > 0)

@@ -35,7 +35,9 @@ enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet, str
     struct fc_docs *with_value = fc_docs_create();
 
     fc_query_init(&query);
-    enum fc_err err = with_value ? fc_query_matches_open(replica, &query, &all) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (with_value)
+        err = fc_query_matches_open(replica, &query, &all);
     if (err == FC_OK && prefix)
         fc_run_pending(all.run, term.tag, item, true, with_value);
     else if (err == FC_OK)

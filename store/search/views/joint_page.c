@@ -95,7 +95,9 @@ static enum fc_err rank_part(struct fc_search_run *part, fc_page_finder *find,
     struct fc_docs *found = run->found;
     start.doc = start.given ? fc_part_joint_doc(part, start.doc) : start.doc;
     run->found = fc_docs_and_of(found, part->shown);
-    enum fc_err err = run->found ? find(run, &start, wanted, list, count) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (run->found)
+        err = find(run, &start, wanted, list, count);
     fc_docs_destroy(run->found);
     run->found = found;
     return err;
