@@ -15,8 +15,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_error fault = {0};
     if (fc_rdf_create(&catalogue.rdf) != FC_OK)
         abort();
-    (void)fc_iso_converter.is(file.bytes);
-    enum fc_err err = fc_iso_converter.convert(&catalogue, &file, &fault);
+    (void)fc_iso_is_file(file.bytes);
+    enum fc_err err = fc_iso_add_file(&catalogue, &file, &fault);
     if (err == FC_E_FORMAT && !fault.text[0])
         abort();
     (void)fc_oai_dc_converter.is(file.bytes);

@@ -11,11 +11,12 @@
 #include "node/control/cli/key_report.h"
 #include "node/control/cli/mistyped_option.h"
 #include "node/formats/convert/schema_org.h"
+#include "node/formats/convert/sheet.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/input/catalogue_file.h"
 #include "node/formats/input/diagnostics.h"
-#include "node/formats/sheet/converter.h"
 #include "node/formats/table/workbook.h"
+#include "node/ingest/import/dkan_keys.h"
 #include "node/ingest/import/unnamed_keys.h"
 #include "node/ingest/publish/existing_entries.h"
 #include "node/state/home/restored.h"
@@ -23,7 +24,6 @@
 #include "store/util/config/quantity.h"
 #include "store/util/os/spill.h"
 #include "store/util/url.h"
-#include "node/ingest/import/dkan_keys.h"
 
 struct input {
     struct fc_publisher_options key;

@@ -3,8 +3,8 @@
 #ifndef FC_NODE_FORMATS_CONVERT_CKAN_PACKAGE_H
 #define FC_NODE_FORMATS_CONVERT_CKAN_PACKAGE_H
 
+#include "node/formats/convert/converter.h"
 #include "node/formats/convert/json_map/json_map.h"
-#include "node/formats/dcat_import/converter.h"
 
 /* Adds a package and reports it in the inventory. `site` is the portal's URL, without a trailing
  * slash; empty: unknown. The key is SITE/dataset/ID, as CKAN's DCAT extension has it, or else a

@@ -4,7 +4,7 @@
 #ifndef FC_NODE_FORMATS_CONVERT_DATA_JSON_H
 #define FC_NODE_FORMATS_CONVERT_DATA_JSON_H
 
-#include "node/formats/dcat_import/converter.h"
+#include "node/formats/convert/converter.h"
 
 /* Every DKAN 2 portal calls itself "http://dkan/data.json". Its records' keys start like this if
  * its real address is unknown. */

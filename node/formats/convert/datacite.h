@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_CONVERT_DATACITE_H
 #define FC_NODE_FORMATS_CONVERT_DATACITE_H
 
-#include "node/formats/dcat_import/converter.h"
+#include "node/formats/convert/converter.h"
 
 /* Adds the record of a document to the catalogue's graph, which exists, as the entry `key`.
  * FC_E_FORMAT with the fault; FC_E_BOUND, FC_E_NOMEM. */

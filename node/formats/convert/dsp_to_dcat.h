@@ -4,7 +4,7 @@
 #ifndef FC_NODE_FORMATS_CONVERT_DSP_TO_DCAT_H
 #define FC_NODE_FORMATS_CONVERT_DSP_TO_DCAT_H
 
-#include "node/formats/dcat_import/converter.h"
+#include "node/formats/convert/converter.h"
 
 /* Adds a Dataspace Protocol Catalog of any version, with its nested catalogues; datasets that were
  * already added are skipped. `connector`: the URL that qualifies ids which are not IRIs; `name`: as

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_CONVERT_OAI_DC_H
 #define FC_NODE_FORMATS_CONVERT_OAI_DC_H
 
-#include "node/formats/dcat_import/converter.h"
+#include "node/formats/convert/converter.h"
 #include "store/model/codes/codes.h"
 
 /* Adds the record of a document to the catalogue's graph, which exists, as the entry `key`.

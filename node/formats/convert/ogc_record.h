@@ -2,8 +2,8 @@
 #ifndef FC_NODE_FORMATS_CONVERT_OGC_RECORD_H
 #define FC_NODE_FORMATS_CONVERT_OGC_RECORD_H
 
+#include "node/formats/convert/converter.h"
 #include "node/formats/convert/json_map/json_map.h"
-#include "node/formats/dcat_import/converter.h"
 
 /* Adds a record, unless it was added before, and reports it in the inventory. Its key is its URL
  * below `items`, which has no query; if that is empty, its "self" link or else its identifier. */

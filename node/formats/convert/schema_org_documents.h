@@ -3,7 +3,7 @@
 #ifndef FC_NODE_FORMATS_CONVERT_SCHEMA_ORG_DOCUMENTS_H
 #define FC_NODE_FORMATS_CONVERT_SCHEMA_ORG_DOCUMENTS_H
 
-#include "node/formats/dcat_import/converter.h"
+#include "node/formats/convert/converter.h"
 
 /* HTML with <script type="application/ld+json">. */
 extern const struct fc_converter fc_web_page_converter;

@@ -3,17 +3,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/formats/convert/ckan_package.h"
-#include "node/formats/convert/data_json.h"
-#include "node/formats/convert/datacite.h"
 #include "node/formats/convert/dsp_to_dcat.h"
-#include "node/formats/convert/iso/record.h"
-#include "node/formats/convert/oai_dc.h"
-#include "node/formats/convert/ogc_record.h"
-#include "node/formats/convert/schema_org_documents.h"
+#include "node/formats/convert/sheet.h"
 #include "node/formats/input/archive.h"
 #include "node/formats/input/diagnostics.h"
-#include "node/formats/sheet/converter.h"
 #include "node/formats/table/workbook.h"
 #include "store/util/bytes.h"
 #include "store/util/text_encoding.h"
@@ -229,15 +222,3 @@ enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
     }
     return err == FC_OK && catalogue->strict && catalogue->unread_files > 0 ? FC_E_FORMAT : err;
 }
-
-/* -- converters -------------------------------------------------------------------------------- */
-
-/* The list of converters, more specific ones first. */
-
-const struct fc_converter *const fc_converters[] = {
-    &fc_web_page_converter, &fc_croissant_converter,
-    &fc_ckan_converter,     &fc_ogc_records_converter,
-    &fc_datacite_converter, &fc_iso_converter,
-    &fc_oai_dc_converter,   &fc_data_json_converter,
-    &fc_sheet_converter,    NULL,
-};

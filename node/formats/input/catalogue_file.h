@@ -3,13 +3,7 @@
 #ifndef FC_NODE_FORMATS_INPUT_CATALOGUE_FILE_H
 #define FC_NODE_FORMATS_INPUT_CATALOGUE_FILE_H
 
-#include "node/formats/dcat_import/converter.h"
-
-/* The list of converters. */
-
-/* NULL-terminated. A file belongs to the first converter that recognises it; if none does, it is
- * read as RDF. */
-extern const struct fc_converter *const fc_converters[];
+#include "node/formats/convert/converter.h"
 
 struct fc_file_format { /* all zero: detect it */
     enum fc_rdf_syntax syntax;

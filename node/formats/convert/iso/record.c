@@ -148,7 +148,7 @@ enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, st
 }
 
 /* The first element that is a record or RDF decides. */
-static bool is_iso(struct fc_span text)
+bool fc_iso_is_file(struct fc_span text)
 {
     enum { HEAD_BYTES = 64 * 1024 };
     char name[FC_XML_NAME_BYTES];
@@ -168,8 +168,8 @@ static bool is_iso(struct fc_span text)
     return false;
 }
 
-static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                           struct fc_error *fault)
+enum fc_err fc_iso_add_file(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+                            struct fc_error *fault)
 {
     struct reading reading = {.catalogue = catalogue};
     struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};
@@ -179,5 +179,3 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     catalogue->inventory.unidentified += records.skipped;
     return err;
 }
-
-const struct fc_converter fc_iso_converter = {.name = "iso19139", .is = is_iso, .convert = convert};

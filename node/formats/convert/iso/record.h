@@ -4,7 +4,8 @@
 #define FC_NODE_FORMATS_CONVERT_ISO_RECORD_H
 
 #include "node/formats/convert/xml_map/xml_tree.h"
-#include "node/formats/dcat_import/converter.h"
+#include "node/formats/dcat_import/catalogue.h"
+#include "node/formats/dcat_import/source_file.h"
 
 /* Keys come from the record's identifier. A UUID becomes urn:uuid:..., an IRI stays, and any other
  * is appended to the service's URL after "#", or without a service to this prefix. */
@@ -27,7 +28,11 @@ FC_MUST_USE enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct 
 FC_MUST_USE enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key,
                                          struct fc_span bytes);
 
-/* For files with one record or many, in any envelope. */
-extern const struct fc_converter fc_iso_converter;
+/* The two functions of the converter "iso19139", for files with one record or many, in any
+ * envelope. node/formats/convert/converter.h describes them. */
+bool fc_iso_is_file(struct fc_span text);
+FC_MUST_USE enum fc_err fc_iso_add_file(struct fc_catalogue *catalogue,
+                                        const struct fc_catalogue_file *file,
+                                        struct fc_error *fault);
 
 #endif

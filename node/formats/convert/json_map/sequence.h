@@ -3,7 +3,8 @@
 #define FC_NODE_FORMATS_CONVERT_JSON_MAP_SEQUENCE_H
 
 #include "node/formats/convert/json_map/json_map.h"
-#include "node/formats/dcat_import/converter.h"
+#include "node/formats/dcat_import/catalogue.h"
+#include "node/formats/dcat_import/source_file.h"
 
 struct fc_json_sequence {
     uint64_t records;

@@ -28,9 +28,9 @@ static struct fc_catalogue convert(struct fc_span bytes)
     struct fc_catalogue catalogue = {0};
     const struct fc_catalogue_file file = {"test", NULL, bytes};
     struct fc_error fault = {0};
-    assert_true(fc_iso_converter.is(bytes));
+    assert_true(fc_iso_is_file(bytes));
     assert_int_equal(fc_rdf_create(&catalogue.rdf), FC_OK);
-    assert_int_equal(fc_iso_converter.convert(&catalogue, &file, &fault), FC_OK);
+    assert_int_equal(fc_iso_add_file(&catalogue, &file, &fault), FC_OK);
     fc_rdf_sort(catalogue.rdf);
     return catalogue;
 }
@@ -123,10 +123,10 @@ static void a_response_with_bad_records(void **state)
 static void rdf_is_not_claimed(void **state)
 {
     (void)state;
-    assert_false(fc_iso_converter.is(fc_span_str(
+    assert_false(fc_iso_is_file(fc_span_str(
         "<rdf:RDF xmlns:g='http://www.isotc211.org/2005/gmd'><g:MD_Metadata/></rdf:RDF>")));
     assert_false(
-        fc_iso_converter.is(fc_span_str("<http://www.isotc211.org/a> <b:c> '<MD_Metadata>' .")));
+        fc_iso_is_file(fc_span_str("<http://www.isotc211.org/a> <b:c> '<MD_Metadata>' .")));
 }
 
 static void a_real_series_in_iso_19115_3(void **state)

@@ -1,9 +1,9 @@
 /* Converts a spreadsheet into a catalogue, for harvested sources and for validation. `fedcat
  * import` does not use this, because it applies rows to the existing entries. */
-#ifndef FC_NODE_FORMATS_SHEET_CONVERTER_H
-#define FC_NODE_FORMATS_SHEET_CONVERTER_H
+#ifndef FC_NODE_FORMATS_CONVERT_SHEET_H
+#define FC_NODE_FORMATS_CONVERT_SHEET_H
 
-#include "node/formats/dcat_import/converter.h"
+#include "node/formats/convert/converter.h"
 
 extern const struct fc_converter fc_sheet_converter;
 

@@ -1,16 +1,11 @@
 /* Converter interface, one per catalogue format that is not RDF: recognises a file and converts its
- * records to DCAT statements. node/formats/input/catalogue_file.c lists them. */
-#ifndef FC_NODE_FORMATS_DCAT_IMPORT_CONVERTER_H
-#define FC_NODE_FORMATS_DCAT_IMPORT_CONVERTER_H
+ * records to DCAT statements. To add a format, implement it in this folder and list it in
+ * converter.c. */
+#ifndef FC_NODE_FORMATS_CONVERT_CONVERTER_H
+#define FC_NODE_FORMATS_CONVERT_CONVERTER_H
 
 #include "node/formats/dcat_import/catalogue.h"
-
-/* A file, a member of an archive, or the body of a response. */
-struct fc_catalogue_file {
-    const char *name; /* path or URL, for messages; valid for the catalogue's lifetime */
-    const char *base; /* its URL (--base), for relative references; NULL: unknown */
-    struct fc_span bytes;
-};
+#include "node/formats/dcat_import/source_file.h"
 
 /* Converters get text that is unpacked, has no byte order mark and is not UTF-16. It may still be
  * invalid UTF-8, such as XML that declares ISO-8859-1. */
@@ -24,5 +19,9 @@ struct fc_converter {
     enum fc_err (*convert)(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                            struct fc_error *fault);
 };
+
+/* All converters, NULL-terminated. A file belongs to the first one that recognises it; if none
+ * does, it is read as RDF. */
+extern const struct fc_converter *const fc_converters[];
 
 #endif

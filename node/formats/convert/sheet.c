@@ -1,4 +1,4 @@
-#include "node/formats/sheet/converter.h"
+#include "node/formats/convert/sheet.h"
 
 #include "node/formats/sheet/sheet.h"
 #include "store/rdf/parse/source_locations.h"
