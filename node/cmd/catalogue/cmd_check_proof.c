@@ -95,7 +95,8 @@ static enum fc_exit check_same_federation(struct fc_cli *cli, const struct fc_pr
 
 /* -- today's governance ------------------------------------------------------------------------ */
 
-static bool ledger_has_mark(const struct fc_ledger *ledger, const struct fc_hash *participant)
+static bool ledger_shows_imposed_keys(const struct fc_ledger *ledger,
+                                      const struct fc_hash *participant)
 {
     const struct fc_held *held;
     for (size_t i = 0; (held = fc_ledger_certificate_at(ledger, participant, i)); i++)
@@ -104,6 +105,7 @@ static bool ledger_has_mark(const struct fc_ledger *ledger, const struct fc_hash
     return false;
 }
 
+/* Compares the proof's head with the head of the same version that this node holds, if any. */
 static enum fc_err compare_head(struct fc_client *client, const struct fc_proof *proof,
                                 enum fc_head_comparison *out)
 {
@@ -111,9 +113,11 @@ static enum fc_err compare_head(struct fc_client *client, const struct fc_proof 
     struct fc_record record;
     struct fc_head head;
     *out = FC_HEAD_NOT_HELD;
+
     enum fc_err err = fc_client_history(client, &proof->participant, proof->version + 1, 1, &in);
     if (err != FC_OK || fc_unpack_array(&in, 0, 1) == 0)
         return err == FC_E_MISSING ? FC_OK : err;
+
     fc_unpack_array(&in, 2, 2);
     err = fc_record_parse(fc_unpack_bin(&in, FC_RECORD_BYTES_MAX), &record);
     if (err == FC_OK)
@@ -123,14 +127,16 @@ static enum fc_err compare_head(struct fc_client *client, const struct fc_proof 
     return err;
 }
 
-/* A node knows more than its records: the heads that it received, and marks that have lapsed. */
-static enum fc_exit ask_node(struct fc_cli *cli, struct fc_proof_report *report,
-                             struct fc_ledger **ledger)
+/* Loads the node's ledger, and what only the node knows: the heads that it received, and keys that
+ * were imposed on the participant in the past. */
+static enum fc_exit load_node_governance(struct fc_cli *cli, struct fc_proof_report *report,
+                                         struct fc_ledger **ledger)
 {
     struct fc_client *client = NULL;
     struct fc_message_participant member;
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
+
     enum fc_exit status = fc_governance_from(cli, client, ledger);
     enum fc_err err = FC_E_MISSING;
     if (status == FC_EXIT_OK)
@@ -148,16 +154,17 @@ static enum fc_exit ask_node(struct fc_cli *cli, struct fc_proof_report *report,
 static enum fc_exit load_governance(struct fc_cli *cli, const struct input *input,
                                     struct fc_proof_report *report, struct fc_ledger **ledger)
 {
-    const enum fc_exit status = input->current ? ask_node(cli, report, ledger)
+    const enum fc_exit status = input->current ? load_node_governance(cli, report, ledger)
                                                : fc_governance_open(cli, input->records, ledger);
     if (status != FC_EXIT_OK)
         return status;
+
     report->ledger = *ledger;
     report->records = input->records;
-    /* Not the file's own time, which copying renews. */
+    /* The records are dated by their newest checkpoint, because copying changes the file's time. */
     const struct fc_held *newest = input->records ? fc_records_newest_checkpoint(*ledger) : NULL;
     report->records_ms = newest ? newest->checkpoint.time_ms : 0;
-    if (ledger_has_mark(*ledger, &report->proof->participant))
+    if (ledger_shows_imposed_keys(*ledger, &report->proof->participant))
         report->has_imposed_keys = true;
     return check_same_federation(cli, report);
 }
@@ -180,6 +187,7 @@ static enum fc_exit demand_receipt(struct fc_cli *cli, const struct input *input
         if (status != FC_EXIT_OK)
             return status;
     }
+
     uint32_t i = 0;
     while (i < proof->receipt_count && !fc_hash_eq(&proof->receipts[i].witness, &member.id))
         i++;
@@ -191,6 +199,7 @@ static enum fc_exit demand_receipt(struct fc_cli *cli, const struct input *input
                         : "");
         return FC_EXIT_REFUSED;
     }
+
     const enum fc_receipt_validity validity =
         fc_receipt_validity(report->ledger, &proof->receipts[i]);
     if (validity != FC_RECEIPT_VALID) {
@@ -202,8 +211,8 @@ static enum fc_exit demand_receipt(struct fc_cli *cli, const struct input *input
     return FC_EXIT_OK;
 }
 
-static enum fc_exit decide(struct fc_cli *cli, const struct input *input,
-                           struct fc_proof_report *report)
+static enum fc_exit check_validity_and_witnesses(struct fc_cli *cli, const struct input *input,
+                                                 struct fc_proof_report *report)
 {
     const enum fc_proof_validity validity =
         report->ledger ? fc_proof_validity(report->ledger, report->proof) : FC_PROOF_VALID;
@@ -220,13 +229,14 @@ static enum fc_exit decide(struct fc_cli *cli, const struct input *input,
     return status;
 }
 
-static enum fc_exit check_bytes(struct fc_cli *cli, const struct input *input,
-                                const struct fc_hash *federation, struct fc_span bytes)
+static enum fc_exit check_and_print_proof(struct fc_cli *cli, const struct input *input,
+                                          const struct fc_hash *federation, struct fc_span bytes)
 {
     struct fc_proof proof;
     struct fc_proof_report report = {.proof = &proof, .federation = *federation};
     struct fc_ledger *ledger = NULL;
     enum fc_exit status = FC_EXIT_OK;
+
     enum fc_err err = fc_proof_check(bytes, federation, fc_verifier_plain(), &proof);
     if (err == FC_E_FORMAT)
         return refuse(cli, input, "the file is malformed: it is damaged, or is not a proof");
@@ -234,15 +244,17 @@ static enum fc_exit check_bytes(struct fc_cli *cli, const struct input *input,
         fc_cli_fail(cli, err, "%s: not proven", input->file);
         return FC_EXIT_REFUSED;
     }
+
     if (input->records || input->current)
         status = load_governance(cli, input, &report, &ledger);
     if (status == FC_EXIT_OK)
-        status = decide(cli, input, &report);
+        status = check_validity_and_witnesses(cli, input, &report);
     if (status == FC_EXIT_OK)
         status = fc_proof_report_print(cli, &report);
     fc_ledger_destroy(ledger);
     if (status != FC_EXIT_OK || !input->content)
         return status;
+
     if (!proof.has_content) {
         fc_cli_warn(cli, "%s was not written: the proof has no document", input->content);
         return FC_EXIT_OK;
@@ -262,7 +274,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
     const enum fc_err err = fc_file_read(input.file, FC_RESPONSE_BYTES_MAX, &bytes);
-    status = err == FC_OK ? check_bytes(cli, &input, &federation, fc_buf_span(&bytes))
+    status = err == FC_OK ? check_and_print_proof(cli, &input, &federation, fc_buf_span(&bytes))
                           : fc_cli_fail(cli, err, "%s", input.file);
     fc_buf_finish(&bytes);
     return status;

@@ -1,3 +1,5 @@
+/* `fedcat convert`: converts a file to another RDF syntax. Conversions between N-Triples and
+ * N-Quads are streamed; all others build the whole graph in memory. */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,11 +24,11 @@
  * per statement takes about as long as parsing it. */
 enum { CANON_STEPS_MAX = 5500 * 1000, CANON_STATEMENT_STEPS_MAX = 16 };
 
-enum form { TURTLE = 1, NTRIPLES, NQUADS, TRIG, JSON_LD, RDF_XML, CANONICAL };
+enum output_format { TURTLE = 1, NTRIPLES, NQUADS, TRIG, JSON_LD, RDF_XML, CANONICAL };
 static const struct {
     const char *name;
-    bool graphs; /* supports named graphs */
-} forms[] = {
+    bool has_graphs; /* supports named graphs */
+} output_formats[] = {
     [TURTLE] = {"turtle", false},      [NTRIPLES] = {"ntriples", false},
     [NQUADS] = {"nquads", true},       [TRIG] = {"trig", true},
     [JSON_LD] = {"jsonld", true},      [RDF_XML] = {"rdfxml", false},
@@ -36,7 +38,7 @@ static const struct {
 struct input {
     const char *path, *from, *to, *base;
     struct fc_file_format format;
-    enum form form;
+    enum output_format output_format;
     bool strict;
     uint64_t max_steps;
 };
@@ -61,10 +63,10 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    for (size_t i = 1; input->to && i < sizeof forms / sizeof forms[0]; i++)
-        if (strcmp(forms[i].name, input->to) == 0)
-            input->form = (enum form)i;
-    if (input->to && !input->form)
+    for (size_t i = 1; input->to && i < sizeof output_formats / sizeof output_formats[0]; i++)
+        if (strcmp(output_formats[i].name, input->to) == 0)
+            input->output_format = (enum output_format)i;
+    if (input->to && !input->output_format)
         argp_error(state,
                    "unknown format \"%s\": expected turtle, ntriples, nquads, trig, jsonld, rdfxml "
                    "or canonical",
@@ -78,27 +80,26 @@ static void check(struct argp_state *state)
                    input->base);
 }
 
-struct work {
+struct conversion {
     struct fc_cli *cli;
     struct fc_contexts contexts;
     const struct input *input;
     FILE *in;
-    FILE *out;                     /* standard output; with --strict, a temporary file */
-    struct fc_buf begun;           /* the prefix that was read to detect the format */
-    struct fc_catalogue catalogue; /* of a file that is not plain RDF; `odds` borrows its names */
+    FILE *out;            /* standard output; with --strict, a temporary file */
+    struct fc_buf prefix; /* the prefix that was read to detect the format */
+    /* Used for input that is not plain RDF. The diagnostics borrow its file names. */
+    struct fc_catalogue catalogue;
     struct fc_rdf_diagnostics odds;
     struct fc_error fault;
-    bool any;       /* statements were written */
-    bool unwritten; /* the error occurred while writing */
+    bool wrote_statements; /* statements were written */
+    bool write_failed;     /* the error occurred while writing */
 };
 
-/* Writing. */
-
-static enum fc_err write_turtle(FILE *out, struct fc_rdf *rdf, bool graphs)
+static enum fc_err write_turtle(FILE *out, struct fc_rdf *rdf, bool has_graphs)
 {
     struct fc_rdf_turtle *turtle = NULL;
     enum fc_err err =
-        graphs ? fc_rdf_trig_create(out, &turtle) : fc_rdf_turtle_create(out, &turtle);
+        has_graphs ? fc_rdf_trig_create(out, &turtle) : fc_rdf_turtle_create(out, &turtle);
     if (err == FC_OK)
         err = fc_rdf_turtle_add(turtle, rdf);
     if (err == FC_OK)
@@ -107,241 +108,256 @@ static enum fc_err write_turtle(FILE *out, struct fc_rdf *rdf, bool graphs)
     return err;
 }
 
-static enum fc_err write_canonical(struct work *work, const struct fc_rdf *rdf, size_t statements)
+static enum fc_err write_canonical(struct conversion *conversion, const struct fc_rdf *rdf,
+                                   size_t statements)
 {
     struct fc_buf out = {0};
     struct fc_error fault = {0};
-    uint64_t steps = work->input->max_steps;
+    uint64_t steps = conversion->input->max_steps;
     if (steps == 0)
         steps = CANON_STEPS_MAX + (uint64_t)CANON_STATEMENT_STEPS_MAX * statements;
     enum fc_err err = fc_canon_explained(rdf, FC_CANON_SHA256, steps, &out, NULL, &fault);
-    work->any = work->any && err == FC_OK;
+    conversion->wrote_statements = conversion->wrote_statements && err == FC_OK;
     if (err == FC_E_BOUND)
-        fc_rdf_say(&work->fault, 0, 0, "%s; give them IRIs%s", fault.text,
+        fc_rdf_say(&conversion->fault, 0, 0, "%s; give them IRIs%s", fault.text,
                    strstr(fault.text, "steps") ? ", or allow more with --max-steps" : "");
-    if (err == FC_OK && fwrite(out.data, 1, out.len, work->out) != out.len)
+    if (err == FC_OK && fwrite(out.data, 1, out.len, conversion->out) != out.len)
         err = FC_E_IO;
     fc_buf_finish(&out);
     return err;
 }
 
-static enum fc_err write_rdf(struct work *work, struct fc_rdf *rdf)
+static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
 {
     size_t count, named;
     const struct fc_rdf_quad *quads = fc_rdf_named(rdf, &named);
-    enum form form = work->input->form ? work->input->form : named > 0 ? TRIG : TURTLE;
+    enum output_format output_format = conversion->input->output_format
+                                           ? conversion->input->output_format
+                                       : named > 0 ? TRIG
+                                                   : TURTLE;
     fc_rdf_all(rdf, &count);
-    if (count + named == 0 && (work->fault.text[0] || fc_rdf_diagnostics_values(&work->odds) > 0))
+    if (count + named == 0 &&
+        (conversion->fault.text[0] || fc_rdf_diagnostics_values(&conversion->odds) > 0))
         return FC_OK; /* nothing was parsed: write nothing, not even a header */
-    work->any = work->any || count + named > 0;
-    if (named > 0 && !forms[form].graphs) {
+    conversion->wrote_statements = conversion->wrote_statements || count + named > 0;
+
+    if (named > 0 && !output_formats[output_format].has_graphs) {
         char what[96];
         fc_rdf_format(what, sizeof what,
                       "%s has no named graphs: graph names omitted (trig and nquads keep them)",
-                      forms[form].name);
-        (void)fc_rdf_diagnostics_add(&work->odds, FC_RDF_DIAGNOSTIC_PLACE,
+                      output_formats[output_format].name);
+        (void)fc_rdf_diagnostics_add(&conversion->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_rdf_term(rdf, quads->graph).text, fc_span_str(what));
         enum fc_err err = fc_rdf_join_graphs(rdf);
         if (err != FC_OK)
             return err;
     }
+
     fc_rdf_sort(rdf);
-    /* The writers would repair it silently. */
-    if (form != CANONICAL && fc_rdf_strict(rdf, &work->odds) != FC_OK)
+    /* Repair and report invalid terms here, because the writers would repair them silently. */
+    if (output_format != CANONICAL && fc_rdf_strict(rdf, &conversion->odds) != FC_OK)
         return FC_E_NOMEM;
-    switch (form) {
+    switch (output_format) {
     case NTRIPLES:
     case NQUADS:
-        return fc_nquads_print(rdf, form == NQUADS, work->out);
+        return fc_nquads_print(rdf, output_format == NQUADS, conversion->out);
     case TURTLE:
     case TRIG:
-        return write_turtle(work->out, rdf, form == TRIG);
+        return write_turtle(conversion->out, rdf, output_format == TRIG);
     case JSON_LD:
-        return fc_rdf_json_print(rdf, work->out);
+        return fc_rdf_json_print(rdf, conversion->out);
     case RDF_XML:
-        return fc_rdf_write_xml(work->out, rdf, &work->odds);
+        return fc_rdf_write_xml(conversion->out, rdf, &conversion->odds);
     case CANONICAL:
-        return write_canonical(work, rdf, count + named);
+        return write_canonical(conversion, rdf, count + named);
     }
     return FC_E_ARG;
 }
 
 static enum fc_err write_piece(void *ctx, struct fc_rdf *rdf)
 {
-    struct work *work = ctx;
-    enum fc_err err = write_rdf(work, rdf);
-    work->unwritten = err == FC_E_IO;
+    struct conversion *conversion = ctx;
+    enum fc_err err = write_rdf(conversion, rdf);
+    conversion->write_failed = err == FC_E_IO;
     return err;
 }
 
-/* Reading. */
-
-static const char undetected[] =
+static const char unknown_format_message[] =
     "cannot detect the format from the file's name or content: specify --from";
 
-static enum fc_err begin(struct work *work)
+static enum fc_err read_prefix(struct conversion *conversion)
 {
-    uint8_t *room = fc_buf_extend(&work->begun, FC_RDF_PIECE_BYTES);
-    if (!room)
+    uint8_t *space = fc_buf_extend(&conversion->prefix, FC_RDF_PIECE_BYTES);
+    if (!space)
         return FC_E_NOMEM;
-    work->begun.len = fread(room, 1, FC_RDF_PIECE_BYTES, work->in);
-    return ferror(work->in) ? FC_E_IO : FC_OK;
+    conversion->prefix.len = fread(space, 1, FC_RDF_PIECE_BYTES, conversion->in);
+    return ferror(conversion->in) ? FC_E_IO : FC_OK;
 }
 
 /* Converts the whole file in memory. Statements before an error are still written. */
-static enum fc_err convert_whole(struct work *work, enum fc_rdf_syntax syntax)
+static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_syntax syntax)
 {
     struct fc_rdf *rdf = NULL;
     struct fc_spill_text text = {0};
-    const struct fc_rdf_from from = {work->input->base, &work->contexts};
-    enum fc_err err = fc_spill_text_add(&text, fc_buf_span(&work->begun));
+    const struct fc_rdf_from from = {conversion->input->base, &conversion->contexts};
+    enum fc_err err = fc_spill_text_add(&text, fc_buf_span(&conversion->prefix));
     if (err == FC_OK)
-        err = fc_spill_text_read(&text, work->in);
+        err = fc_spill_text_read(&text, conversion->in);
     if (err == FC_OK)
         err = fc_rdf_create(&rdf);
     if (err == FC_OK)
-        err = (work->input->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
-            rdf, syntax, fc_spill_text_span(&text), &from, &work->odds, &work->fault);
+        err = (conversion->input->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
+            rdf, syntax, fc_spill_text_span(&text), &from, &conversion->odds, &conversion->fault);
     fc_spill_text_finish(&text); /* free it before writing allocates more */
-    if (err == FC_OK || (!work->input->strict && (err == FC_E_FORMAT || err == FC_E_BOUND))) {
-        enum fc_err written = write_piece(work, rdf);
-        err = err == FC_OK || work->unwritten ? written : err;
+
+    if (err == FC_OK || (!conversion->input->strict && (err == FC_E_FORMAT || err == FC_E_BOUND))) {
+        enum fc_err written = write_piece(conversion, rdf);
+        err = err == FC_OK || conversion->write_failed ? written : err;
     }
-    if (err == FC_E_FORMAT && !work->any && !work->input->format.syntax) /* say what it is */
-        (void)fc_cause_not_rdf(fc_buf_span(&work->begun), &work->fault);
+    /* If the input is not RDF at all, report what it appears to be. */
+    if (err == FC_E_FORMAT && !conversion->wrote_statements && !conversion->input->format.syntax)
+        (void)fc_cause_not_rdf(fc_buf_span(&conversion->prefix), &conversion->fault);
     fc_rdf_destroy(rdf);
     return err;
 }
 
 /* Reads an archive, or a format that is not RDF, as import does. */
-static enum fc_err convert_catalogue(struct work *work)
+static enum fc_err convert_catalogue(struct conversion *conversion)
 {
-    const struct input *input = work->input;
-    struct fc_catalogue *catalogue = &work->catalogue;
+    const struct input *input = conversion->input;
+    struct fc_catalogue *catalogue = &conversion->catalogue;
     struct fc_spill_text text = {0};
-    *catalogue = (struct fc_catalogue){.contexts = work->contexts, .strict = input->strict};
-    enum fc_err err = fc_spill_text_add(&text, fc_buf_span(&work->begun));
+    *catalogue = (struct fc_catalogue){.contexts = conversion->contexts, .strict = input->strict};
+    enum fc_err err = fc_spill_text_add(&text, fc_buf_span(&conversion->prefix));
     if (err == FC_OK)
-        err = fc_spill_text_read(&text, work->in);
+        err = fc_spill_text_read(&text, conversion->in);
     const struct fc_catalogue_file file = {input->path, input->base, fc_spill_text_span(&text)};
     if (err == FC_OK)
-        err = fc_catalogue_file_add(catalogue, &file, &input->format, &work->fault);
+        err = fc_catalogue_file_add(catalogue, &file, &input->format, &conversion->fault);
     fc_spill_text_finish(&text);
-    work->odds = catalogue->odds;
+
+    conversion->odds = catalogue->odds;
     catalogue->odds = (struct fc_rdf_diagnostics){0};
     if (err == FC_E_ARG)
-        fc_rdf_say(&work->fault, 0, 0, "%s", undetected);
-    return err == FC_OK && catalogue->rdf ? write_piece(work, catalogue->rdf) : err;
+        fc_rdf_say(&conversion->fault, 0, 0, "%s", unknown_format_message);
+    return err == FC_OK && catalogue->rdf ? write_piece(conversion, catalogue->rdf) : err;
 }
 
-/* Croissant has a converter, but is JSON-LD as it stands. */
-static bool is_catalogue_file(const struct input *input, struct fc_span begins)
+/* Whether the input must be unpacked or converted to DCAT first. Croissant has a converter, but is
+ * already JSON-LD. */
+static bool is_catalogue_file(const struct input *input, struct fc_span prefix)
 {
-    if (input->format.converter || fc_packed_is(begins))
+    if (input->format.converter || fc_packed_is(prefix))
         return true;
-    return !input->format.syntax && fc_catalogue_file_is_converted(begins) &&
-           !fc_croissant_converter.is(begins);
+    return !input->format.syntax && fc_catalogue_file_is_converted(prefix) &&
+           !fc_croissant_converter.is(prefix);
 }
 
-static enum fc_err convert(struct work *work)
+static enum fc_err convert(struct conversion *conversion)
 {
-    const struct input *input = work->input;
-    enum fc_err err = begin(work);
-    struct fc_span begins = fc_buf_span(&work->begun);
-    if (err == FC_OK && is_catalogue_file(input, begins))
-        return convert_catalogue(work);
+    const struct input *input = conversion->input;
+    enum fc_err err = read_prefix(conversion);
+    struct fc_span prefix = fc_buf_span(&conversion->prefix);
+    if (err == FC_OK && is_catalogue_file(input, prefix))
+        return convert_catalogue(conversion);
+
     enum fc_rdf_syntax syntax =
-        input->format.syntax ? input->format.syntax : fc_rdf_guess(input->path, begins);
+        input->format.syntax ? input->format.syntax : fc_rdf_guess(input->path, prefix);
     if (err == FC_OK && !syntax) {
-        fc_rdf_say(&work->fault, 0, 0, "%s", undetected);
+        fc_rdf_say(&conversion->fault, 0, 0, "%s", unknown_format_message);
         return FC_E_FORMAT;
     }
-    bool lines = (syntax == FC_RDF_NTRIPLES || syntax == FC_RDF_NQUADS) && fc_rdf_is_lines(begins);
-    if (err != FC_OK || !lines || (input->form != NTRIPLES && input->form != NQUADS))
-        return err == FC_OK ? convert_whole(work, syntax) : err;
-    struct fc_rdf_stream stream = {work->in,      syntax, input->base, &work->odds,
-                                   input->strict, work,   write_piece};
-    return fc_rdf_stream_read(&stream, &work->begun, &work->fault);
+    bool lines = (syntax == FC_RDF_NTRIPLES || syntax == FC_RDF_NQUADS) && fc_rdf_is_lines(prefix);
+    if (err != FC_OK || !lines ||
+        (input->output_format != NTRIPLES && input->output_format != NQUADS))
+        return err == FC_OK ? convert_in_memory(conversion, syntax) : err;
+    struct fc_rdf_stream stream = {conversion->in, syntax,     input->base, &conversion->odds,
+                                   input->strict,  conversion, write_piece};
+    return fc_rdf_stream_read(&stream, &conversion->prefix, &conversion->fault);
 }
 
 /* Copies the buffered output to standard output, once the input is known to be valid. */
-static enum fc_err let_out(FILE *held)
+static enum fc_err copy_to_stdout(FILE *buffered)
 {
     char piece[64 * 1024];
     size_t len;
-    if (fflush(held) != 0)
+    if (fflush(buffered) != 0)
         return FC_E_IO;
-    rewind(held);
-    while ((len = fread(piece, 1, sizeof piece, held)) > 0)
+    rewind(buffered);
+    while ((len = fread(piece, 1, sizeof piece, buffered)) > 0)
         if (fwrite(piece, 1, len, stdout) != len)
             return FC_E_IO;
-    return ferror(held) ? FC_E_IO : FC_OK;
+    return ferror(buffered) ? FC_E_IO : FC_OK;
 }
 
-static enum fc_err convert_strictly(struct work *work)
+static enum fc_err convert_strictly(struct conversion *conversion)
 {
-    work->out = tmpfile();
-    enum fc_err err = work->out ? convert(work) : FC_E_IO;
-    work->unwritten = work->unwritten || !work->out;
-    if (err == FC_OK && !fc_rdf_diagnostics_any(&work->odds)) {
-        err = let_out(work->out);
-        work->unwritten = err != FC_OK;
+    conversion->out = tmpfile();
+    enum fc_err err = conversion->out ? convert(conversion) : FC_E_IO;
+    conversion->write_failed = conversion->write_failed || !conversion->out;
+    if (err == FC_OK && !fc_rdf_diagnostics_any(&conversion->odds)) {
+        err = copy_to_stdout(conversion->out);
+        conversion->write_failed = err != FC_OK;
     }
-    if (work->out)
-        (void)fclose(work->out);
+    if (conversion->out)
+        (void)fclose(conversion->out);
     return err;
 }
 
-static enum fc_exit report(struct work *work, enum fc_err err)
+static enum fc_exit report_result(struct conversion *conversion, enum fc_err err)
 {
-    const char *path = !work->out        ? "a temporary file"
-                       : work->unwritten ? "standard output"
-                                         : work->input->path;
-    const struct fc_error *fault = &work->fault;
-    bool refused = work->input->strict && fc_rdf_diagnostics_any(&work->odds);
-    fc_rdf_diagnostics_print(&work->odds, refused || !work->cli->quiet);
-    if (work->unwritten || (err != FC_OK && !fault->text[0] && !refused))
-        return fc_cli_fail(work->cli, err, "%s", path);
+    const char *path = !conversion->out           ? "a temporary file"
+                       : conversion->write_failed ? "standard output"
+                                                  : conversion->input->path;
+    const struct fc_error *fault = &conversion->fault;
+    bool refused = conversion->input->strict && fc_rdf_diagnostics_any(&conversion->odds);
+    fc_rdf_diagnostics_print(&conversion->odds, refused || !conversion->cli->quiet);
+    if (conversion->write_failed || (err != FC_OK && !fault->text[0] && !refused))
+        return fc_cli_fail(conversion->cli, err, "%s", path);
     if (err != FC_OK && fault->line > 0)
-        fc_cli_warn(work->cli, "%s:%u: %s", path, fault->line, fault->text);
+        fc_cli_warn(conversion->cli, "%s:%u: %s", path, fault->line, fault->text);
     else if (err != FC_OK && fault->text[0])
-        fc_cli_warn(work->cli, "%s: %s", path, fault->text);
-    if (work->input->strict && (refused || err != FC_OK)) {
-        fc_cli_warn(work->cli, "%s: nothing was written; fix the input or omit --strict", path);
+        fc_cli_warn(conversion->cli, "%s: %s", path, fault->text);
+
+    if (conversion->input->strict && (refused || err != FC_OK)) {
+        fc_cli_warn(conversion->cli, "%s: nothing was written; fix the input or omit --strict",
+                    path);
         return FC_EXIT_FAILED;
     }
-    if (err == FC_OK && fc_rdf_diagnostics_values(&work->odds) == 0)
+    if (err == FC_OK && fc_rdf_diagnostics_values(&conversion->odds) == 0)
         return FC_EXIT_OK;
-    return work->any ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
+    return conversion->wrote_statements ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
-    struct work work = {.cli = cli, .input = &input, .out = stdout};
+    struct conversion conversion = {.cli = cli, .input = &input, .out = stdout};
     char *folder = NULL;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
     if (fc_context_folder(cli, &folder) != FC_OK)
         return cli->status;
-    work.contexts.folder = folder;
-    bool standard = strcmp(input.path, "-") == 0;
-    work.odds.file = input.path;
-    work.in = standard ? stdin : fopen(input.path, "re");
-    enum fc_err err = !work.in       ? fc_file_error(errno)
-                      : input.strict ? convert_strictly(&work)
-                                     : convert(&work);
+
+    conversion.contexts.folder = folder;
+    bool is_stdin = strcmp(input.path, "-") == 0;
+    conversion.odds.file = input.path;
+    conversion.in = is_stdin ? stdin : fopen(input.path, "re");
+    enum fc_err err = !conversion.in ? fc_file_error(errno)
+                      : input.strict ? convert_strictly(&conversion)
+                                     : convert(&conversion);
     if (err == FC_OK && fflush(stdout) != 0) {
         err = FC_E_IO;
-        work.unwritten = true;
+        conversion.write_failed = true;
     }
-    status = report(&work, err);
-    if (work.in && !standard)
-        (void)fclose(work.in);
-    fc_buf_finish(&work.begun);
-    fc_rdf_diagnostics_finish(&work.odds);
-    fc_catalogue_finish(&work.catalogue);
+
+    status = report_result(&conversion, err);
+    if (conversion.in && !is_stdin)
+        (void)fclose(conversion.in);
+    fc_buf_finish(&conversion.prefix);
+    fc_rdf_diagnostics_finish(&conversion.odds);
+    fc_catalogue_finish(&conversion.catalogue);
     free(folder);
     return status;
 }

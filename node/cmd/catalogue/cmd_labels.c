@@ -30,87 +30,91 @@ struct listing {
     struct fc_hash participant;
     bool only_problems, restricted;
     uint64_t now_ms, shown;
-    struct fc_json *json; /* an open array; NULL: text is printed */
+    struct fc_json *json; /* the JSON output being built, or NULL to print text */
     struct fc_arena arena;
 };
 
 /* -- one offer --------------------------------------------------------------------------------- */
 
-static void print_text(const char *before, const char *text)
+static void print_text(const char *prefix, const char *text)
 {
-    printf("%s", before);
+    printf("%s", prefix);
     fc_terminal_put_unwrapped(stdout, fc_span_str(text ? text : "(unknown)"));
 }
 
-static void print_attestation(const struct fc_attestation *one, uint64_t now_ms)
+static void print_attestation(const struct fc_attestation *attestation, uint64_t now_ms)
 {
     char date[FC_DATE_TEXT_BYTES], text[FC_LABEL_TEXT_BYTES];
-    printf("  %-8s", fc_attestation_state_name(fc_attestation_state(one, now_ms)));
-    print_text(" ", one->scheme ? one->scheme->name : "A label");
-    print_text(" from ", one->issuer_name ? one->issuer_name : one->issuer);
-    if (one->until_ms >
+    printf("  %-8s", fc_attestation_state_name(fc_attestation_state(attestation, now_ms)));
+    print_text(" ", attestation->scheme ? attestation->scheme->name : "A label");
+    print_text(" from ", attestation->issuer_name ? attestation->issuer_name : attestation->issuer);
+    if (attestation->until_ms >
         0) /* the last second, so that a register's last day is not shown as the next */
-        printf(", until %s", fc_date_text(one->until_ms - 1, date));
-    print_text(one->kind == FC_ATTESTATION_LABEL ? "\n           label "
-                                                 : "\n           register row ",
-               one->key);
-    if (fc_label_explanation(one, now_ms, text))
+        printf(", until %s", fc_date_text(attestation->until_ms - 1, date));
+    print_text(attestation->kind == FC_ATTESTATION_LABEL ? "\n           label "
+                                                         : "\n           register row ",
+               attestation->key);
+    if (fc_label_explanation(attestation, now_ms, text))
         print_text("\n           ", text);
     (void)putchar('\n');
 }
 
-static void put_offer(const struct listing *listing, const char *key, struct fc_attestations all)
+static void write_offer_json(const struct listing *listing, const char *key,
+                             struct fc_attestations attestations)
 {
     struct fc_json *json = listing->json;
     fc_json_object(json, NULL);
     fc_json_text(json, "key", key[0] ? key : NULL);
     fc_json_bool(json, "restricted", listing->restricted);
     fc_json_array(json, "attestations");
-    for (uint32_t i = 0; i < all.count; i++) {
+    for (uint32_t i = 0; i < attestations.count; i++) {
         char text[FC_LABEL_TEXT_BYTES];
         fc_json_object(json, NULL);
-        fc_attestation_members_json(json, &all.items[i], listing->now_ms);
+        fc_attestation_members_json(json, &attestations.items[i], listing->now_ms);
         fc_json_text(json, "explanation",
-                     fc_label_explanation(&all.items[i], listing->now_ms, text));
+                     fc_label_explanation(&attestations.items[i], listing->now_ms, text));
         fc_json_end(json);
     }
     fc_json_end(json);
     fc_json_end(json);
 }
 
-static bool has_problem(struct fc_attestations all, uint64_t now_ms)
+static bool has_problem(struct fc_attestations attestations, uint64_t now_ms)
 {
-    for (uint32_t i = 0; i < all.count; i++) {
-        const struct fc_attestation *one = &all.items[i];
-        if (fc_attestation_state(one, now_ms) != FC_ATTESTATION_CURRENT ||
-            (one->until_ms > 0 && fc_expiry_soon(one->until_ms, now_ms)))
+    for (uint32_t i = 0; i < attestations.count; i++) {
+        const struct fc_attestation *attestation = &attestations.items[i];
+        if (fc_attestation_state(attestation, now_ms) != FC_ATTESTATION_CURRENT ||
+            (attestation->until_ms > 0 && fc_expiry_soon(attestation->until_ms, now_ms)))
             return true;
     }
     return false;
 }
 
+/* Reads one [key, attestations] pair and prints it. An empty key stands for the participant
+ * itself. */
 static enum fc_err show_offer(struct listing *listing, struct fc_unpack *in)
 {
-    struct fc_attestations all;
+    struct fc_attestations attestations;
     fc_arena_clear(&listing->arena);
     fc_unpack_array(in, 2, 2);
     const char *key = fc_arena_copy(&listing->arena, fc_unpack_bin(in, FC_KEY_BYTES_MAX));
     const struct fc_span packed = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
     if (!key)
         return FC_E_NOMEM;
-    const enum fc_err err = fc_attestations_unpack(packed, &listing->arena, &all);
-    if (err != FC_OK || all.count == 0 ||
-        (listing->only_problems && !has_problem(all, listing->now_ms)))
+    const enum fc_err err = fc_attestations_unpack(packed, &listing->arena, &attestations);
+    if (err != FC_OK || attestations.count == 0 ||
+        (listing->only_problems && !has_problem(attestations, listing->now_ms)))
         return err;
+
     listing->shown++;
     if (listing->json) {
-        put_offer(listing, key, all);
+        write_offer_json(listing, key, attestations);
         return FC_OK;
     }
     print_text("", key[0] ? key : "The participant itself");
     (void)puts(listing->restricted ? "  (restricted)" : "");
-    for (uint32_t i = 0; i < all.count; i++)
-        print_attestation(&all.items[i], listing->now_ms);
+    for (uint32_t i = 0; i < attestations.count; i++)
+        print_attestation(&attestations.items[i], listing->now_ms);
     return FC_OK;
 }
 
@@ -130,6 +134,9 @@ static enum fc_err show_pages(struct listing *listing)
         err = fc_client_call(listing->client, FC_VERB_LABELS, &arguments, &in);
         if (err != FC_OK)
             break;
+
+        /* The reply is [offers, more, source, position]; the last two are the cursor of the next
+         * page. */
         fc_unpack_array(&in, 4, 4);
         const uint32_t count = fc_unpack_array(&in, 0, UINT32_MAX);
         for (uint32_t i = 0; i < count && err == FC_OK && in.err == FC_OK; i++)
@@ -148,7 +155,8 @@ static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
     return FC_E_KNOWN;
 }
 
-/* False: there may be some that are not shown. */
+/* Lists the participant's restricted offers, if it has any. Returns false if they could not all be
+ * listed. */
 static bool show_restricted(struct listing *listing)
 {
     enum fc_err err =
@@ -179,6 +187,7 @@ static enum fc_exit show_all(struct listing *listing)
     struct fc_json *json = listing->json;
     fc_client_await_offers(listing->client, FC_AWAIT_LABELS_US);
     const uint64_t pending = count_pending(listing->client);
+
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &listing->participant);
     fc_json_uint(json, "pending_offers", pending);
@@ -192,10 +201,12 @@ static enum fc_exit show_all(struct listing *listing)
                          "with this one");
         return fc_cli_exit(err);
     }
-    const bool has_restricted = show_restricted(listing);
+
+    const bool includes_restricted = show_restricted(listing);
     fc_json_end(json);
-    fc_json_bool(json, "includes_restricted", has_restricted);
+    fc_json_bool(json, "includes_restricted", includes_restricted);
     fc_json_end(json);
+
     if (pending > 0)
         fc_cli_note(cli, "about %" PRIu64 " %s not checked yet; try again in a moment", pending,
                     pending == 1 ? "entry is" : "entries are");
@@ -207,9 +218,9 @@ static enum fc_exit show_all(struct listing *listing)
     return cli->json ? fc_cli_print_json(cli, json) : FC_EXIT_OK;
 }
 
-static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *from)
+static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *parsed_input)
 {
-    const struct input *input = from;
+    const struct input *input = parsed_input;
     struct listing listing = {.cli = cli, .client = client, .only_problems = input->problems};
     enum fc_exit status = fc_client_participant_or_operator(cli, client, input->participant,
                                                             "a participant", &listing.participant);

@@ -17,9 +17,8 @@
 #include "store/util/config/quantity.h"
 #include "store/util/date.h"
 
-/* The options of `fedcat source` that say where a source's access token comes from. */
-
-struct fc_token_options { /* NULL: not given */
+/* Options that were not given are NULL. */
+struct fc_token_options {
     const char *file, *command, *url, *client_id, *client_secret_file;
     const char *audience, *scope, *bearer_access_scope;
 };
@@ -57,7 +56,7 @@ static bool has_text(const char *text)
     return text && text[0];
 }
 
-static void check_service(struct argp_state *state, const struct fc_token_options *options)
+static void check_token_endpoint(struct argp_state *state, const struct fc_token_options *options)
 {
     if (strncmp(options->url, "https://", 8) != 0 && strncmp(options->url, "http://", 7) != 0)
         argp_error(state, "--token-url must be an http or https URL");
@@ -81,14 +80,16 @@ static void token_options_check(struct argp_state *state, const struct fc_token_
     if (options->command && !has_text(options->command))
         argp_error(state, "--token-command is empty");
     if (options->url)
-        check_service(state, options);
+        check_token_endpoint(state, options);
     else if (options->client_id || options->client_secret_file || options->audience ||
              options->scope || options->bearer_access_scope)
         argp_error(state, "--client-id, --client-secret-file, --audience, --scope and "
                           "--bearer-access-scope require --token-url");
 }
 
-static bool copy(struct fc_cli *cli, const char *name, const char *text, char *out, size_t size)
+/* Copies `text` (NULL counts as empty) to `out`. Warns and returns false if it does not fit. */
+static bool copy_setting(struct fc_cli *cli, const char *name, const char *text, char *out,
+                         size_t size)
 {
     bool fits = (size_t)snprintf(out, size, "%s", text ? text : "") < size;
     if (!fits)
@@ -97,9 +98,11 @@ static bool copy(struct fc_cli *cli, const char *name, const char *text, char *o
     return fits;
 }
 
-/* Symbolic links stay: mounted secrets are rotated by pointing a link at a new file. The result is
- * cut only if it is too long for any setting. */
-static const char *absolute(const char *path, const char *quote, char out[PATH_MAX])
+/* Prefixes a relative path with the working directory, enclosed in `quote`. Returns `out`, or
+ * `path` if it is unchanged. Symbolic links are not resolved, because mounted secrets are rotated
+ * by pointing a link at a new file. The result is truncated only if it is too long for any
+ * setting. */
+static const char *make_absolute(const char *path, const char *quote, char out[PATH_MAX])
 {
     char folder[PATH_MAX];
     if (!has_text(path) || path[0] == '/' || !getcwd(folder, sizeof folder))
@@ -114,7 +117,7 @@ static bool is_relative(const char *command)
     return program[0] != '/' && memchr(program, '/', strcspn(program, " \t"));
 }
 
-/* fc_credential_create that reports its errors. */
+/* Creates the source's credential and reports any error. The caller destroys the credential. */
 static enum fc_exit token_options_open(struct fc_cli *cli, const struct fc_source *source,
                                        struct fc_crawl_credential **credential)
 {
@@ -135,14 +138,16 @@ static enum fc_exit token_options_apply(struct fc_cli *cli, const struct fc_toke
     struct fc_token_options full = *options;
     if (!token_options_given(options))
         return FC_EXIT_OK;
-    full.client_secret_file = absolute(options->client_secret_file, "", secret_path);
+
+    full.client_secret_file = make_absolute(options->client_secret_file, "", secret_path);
     if (options->command && is_relative(options->command))
-        full.command = absolute(options->command, "\"", path);
+        full.command = make_absolute(options->command, "\"", path);
     else
-        full.file = absolute(options->file, "", path);
-    bool fits = copy(cli, "file", full.file, source->token_file, sizeof source->token_file);
+        full.file = make_absolute(options->file, "", path);
+
+    bool fits = copy_setting(cli, "file", full.file, source->token_file, sizeof source->token_file);
 #define COPY(name, bytes_max)                                                                      \
-    fits &= copy(cli, #name, full.name, source->token.name, sizeof source->token.name);
+    fits &= copy_setting(cli, #name, full.name, source->token.name, sizeof source->token.name);
     FC_TOKEN_SUPPLY_TABLE(COPY)
 #undef COPY
     if (!fits)
@@ -153,11 +158,11 @@ static enum fc_exit token_options_apply(struct fc_cli *cli, const struct fc_toke
 }
 
 struct input {
-    const char *verb, *what, *as, *name, *limit, *group;
+    const char *verb, *target, *as, *name, *max_delete, *group;
     struct fc_token_options token;
     uint64_t every_ms;
     bool any_address, anew, scheduled, dry_run, public, not_public, take_over;
-    char trimmed[FC_FETCH_URL_BYTES]; /* `what` without surrounding blanks */
+    char trimmed[FC_FETCH_URL_BYTES]; /* `target` without surrounding blanks */
 };
 
 static const struct fc_option options[] = {
@@ -181,7 +186,7 @@ static const struct fc_option options[] = {
     {"max-delete", 0, "N|N%",
      "run: allow deleting this many entries that the source no longer has (default: 10% or 10 "
      "entries, but never all)",
-     FC_TEXT(limit)},
+     FC_TEXT(max_delete)},
     {"anew", 0, NULL, "run: fetch everything, even if it has not changed", FC_FLAG(anew)},
     {"take-over", 0, NULL,
      "run: replace entries that were published by hand under the source's keys",
@@ -190,12 +195,12 @@ static const struct fc_option options[] = {
      FC_FLAG(scheduled)},
     {"dry-run", 0, NULL, "run: only show what would be done", FC_FLAG(dry_run)},
     FC_ARGUMENT(verb, NULL),
-    FC_ARGUMENT(what, NULL),
+    FC_ARGUMENT(target, NULL),
     {0}};
 
 /* -- subcommands ------------------------------------------------------------------------------- */
 
-static enum fc_exit find(struct fc_cli *cli, const char *text, struct fc_source *source)
+static enum fc_exit find_source(struct fc_cli *cli, const char *text, struct fc_source *source)
 {
     enum fc_err err = fc_source_find(&cli->home, text, source);
     if (err == FC_E_MISSING) {
@@ -205,7 +210,7 @@ static enum fc_exit find(struct fc_cli *cli, const char *text, struct fc_source 
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", text);
 }
 
-static void show(struct fc_cli *cli, const struct fc_source *source)
+static void print_source(struct fc_cli *cli, const struct fc_source *source)
 {
     char last[FC_DATE_TEXT_BYTES], next[FC_DATE_TEXT_BYTES];
     char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
@@ -224,6 +229,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
            source->counts.entries,
            source->ended_ms ? fc_date_text(source->ended_ms, last) : "not yet harvested   ",
            fc_source_url(source->catalogue, url));
+
     if (strcmp(source->url, source->catalogue) != 0)
         printf("  found from %s\n", fc_source_url(source->url, url));
     if (source->reading)
@@ -242,6 +248,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
     if (source->text[0] && (!source->restored.pause_reason[0] || source->restored.resumes_itself))
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
     fc_source_missing_print(&cli->home, source, "  ", stdout);
+
     if (source->paused || source->reading || source->failures == 0 || source->next_ms == 0)
         return;
     if (source->started_ms > source->ended_ms)
@@ -260,7 +267,7 @@ static enum fc_exit run_list(struct fc_cli *cli)
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "sources");
     for (size_t i = 0; i < count; i++)
-        show(cli, &list[i]);
+        print_source(cli, &list[i]);
     if (count == 0)
         fc_cli_note(cli, "no sources yet; add one with fedcat source add URL");
     free(list);
@@ -291,7 +298,7 @@ static enum fc_exit check_group(struct fc_cli *cli, const struct input *input, c
     return status;
 }
 
-static enum fc_exit refuse_known(struct fc_cli *cli, const char *url)
+static enum fc_exit refuse_duplicate(struct fc_cli *cli, const char *url)
 {
     struct fc_source known;
     if (fc_source_find(&cli->home, url, &known) != FC_OK)
@@ -315,7 +322,7 @@ static enum fc_exit refuse_too_long(struct fc_cli *cli, const char *url)
     return fc_cli_exit(FC_E_ARG);
 }
 
-static void note_access(struct fc_cli *cli, const struct fc_source *source)
+static void print_access_note(struct fc_cli *cli, const struct fc_source *source)
 {
     if (source->access == FC_SOURCE_PUBLIC)
         fc_cli_note(
@@ -333,8 +340,8 @@ static void note_access(struct fc_cli *cli, const struct fc_source *source)
         fc_audience_print_limits(cli, source->group);
 }
 
-static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
-                              const struct fc_source *source)
+static enum fc_exit save_new_source(struct fc_cli *cli, const struct input *input,
+                                    const struct fc_source *source)
 {
     enum fc_err err = fc_source_write(&cli->home, source, true);
     if (err == FC_E_KNOWN)
@@ -349,8 +356,9 @@ static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
         return fc_cli_fail(cli, err, "%s", source->name);
     if (err != FC_OK)
         return FC_EXIT_USAGE;
-    show(cli, source);
-    note_access(cli, source);
+
+    print_source(cli, source);
+    print_access_note(cli, source);
     fc_cli_note(cli,
                 "a running node will harvest it shortly and then at every interval; otherwise use "
                 "fedcat source run %s",
@@ -358,23 +366,25 @@ static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
-/* Only --public opens a source that is restricted as a whole, and an existing source with a
- * credential gets a group only by --for. */
+/* Sets the source's group and access mode. A fully restricted source stays so unless --public is
+ * given. An existing source with a credential gets a group only through --for. */
 static void choose_access(const struct input *input, struct fc_source *source)
 {
     const bool credential = fc_source_has_credential(source);
-    const bool whole = source->access == FC_SOURCE_RESTRICTED || (input->group && !credential);
+    const bool fully_restricted =
+        source->access == FC_SOURCE_RESTRICTED || (input->group && !credential);
     if (input->group)
         snprintf(source->group, sizeof source->group, "%s", input->group);
-    else if (input->public || (input->not_public && !whole))
+    else if (input->public || (input->not_public && !fully_restricted))
         source->group[0] = 0;
     else if (credential && source->access == FC_SOURCE_ANONYMOUS && !source->group[0])
         snprintf(source->group, sizeof source->group, "%s", FC_GROUP_OF_MEMBERS);
+
     source->publishes_marked_rows = input->public;
-    source->access = whole && !input->public ? FC_SOURCE_RESTRICTED
-                     : !credential           ? FC_SOURCE_ANONYMOUS
-                     : input->public         ? FC_SOURCE_PUBLIC
-                                             : FC_SOURCE_FILTERED;
+    source->access = fully_restricted && !input->public ? FC_SOURCE_RESTRICTED
+                     : !credential                      ? FC_SOURCE_ANONYMOUS
+                     : input->public                    ? FC_SOURCE_PUBLIC
+                                                        : FC_SOURCE_FILTERED;
 }
 
 /* Records the credential, from the options or from the URL, and what is published with it. */
@@ -397,11 +407,12 @@ static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
 static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
                                   struct fc_source *source)
 {
-    if (fc_login_in(input->what).data) { /* it replaces the credential that the source had */
-        snprintf(source->url, sizeof source->url, "%s", input->what);
+    if (fc_login_in(input->target).data) { /* it replaces the credential that the source had */
+        snprintf(source->url, sizeof source->url, "%s", input->target);
         source->token_file[0] = 0;
         source->token = (struct fc_token_supply){.command = ""};
     }
+
     struct fc_crawl_credential *credential = NULL;
     enum fc_exit status = set_access(cli, input, source);
     if (status == FC_EXIT_OK && token_options_given(&input->token)) /* is its file readable? */
@@ -409,6 +420,7 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
     fc_credential_destroy(credential);
     if (status != FC_EXIT_OK)
         return status;
+
     if (input->public || input->not_public || input->group)
         fc_source_confirm_audience(source, input->public);
     source->next_ms = 0;
@@ -418,8 +430,9 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
         err = fc_source_write_state(&cli->home, source);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", source->name);
-    show(cli, source);
-    note_access(cli, source);
+
+    print_source(cli, source);
+    print_access_note(cli, source);
     fc_cli_note(cli, "its entries keep their audience until the next harvest: fedcat source run %s",
                 source->name);
     return FC_EXIT_OK;
@@ -429,29 +442,32 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
     struct fc_find find = {.url = source.url, .any_address = input->any_address};
-    if (strlen(input->what) >= sizeof source.url)
-        return refuse_too_long(cli, input->what);
+    if (strlen(input->target) >= sizeof source.url)
+        return refuse_too_long(cli, input->target);
     if ((input->name && strlen(input->name) >= sizeof source.name) ||
         (input->as && strlen(input->as) >= sizeof source.as)) {
         fc_cli_warn(cli, "--name or --as is longer than the limit of %zu bytes",
                     sizeof source.name - 1);
         return FC_EXIT_USAGE;
     }
-    snprintf(source.url, sizeof source.url, "%s", input->what);
+
+    snprintf(source.url, sizeof source.url, "%s", input->target);
     enum fc_exit status = set_access(cli, input, &source);
-    status = status == FC_EXIT_OK ? refuse_known(cli, source.url) : status;
+    status = status == FC_EXIT_OK ? refuse_duplicate(cli, source.url) : status;
     status = status == FC_EXIT_OK ? token_options_open(cli, &source, &find.credential) : status;
     if (status != FC_EXIT_OK)
         return status;
+
     enum fc_err err = fc_discover_catalogue(&find);
     fc_credential_destroy(find.credential);
     if (err != FC_OK)
         return fc_source_refuse(cli, source.url, err, find.fault.text);
     if (strlen(find.found) >= sizeof source.catalogue)
         return refuse_too_long(cli, find.found);
-    status = refuse_known(cli, find.found);
+    status = refuse_duplicate(cli, find.found);
     if (status != FC_EXIT_OK)
         return status;
+
     (void)fc_source_url(find.found, source.catalogue);
     snprintf(source.kind, sizeof source.kind, "%s", find.kind->name);
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
@@ -462,7 +478,7 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
                                                                          : find.found,
                                    source.name)) != FC_OK)
         return err == FC_E_BOUND ? refuse_too_many(cli) : fc_cli_fail(cli, err, "sources");
-    return write_new(cli, input, &source);
+    return save_new_source(cli, input, &source);
 }
 
 static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
@@ -472,8 +488,8 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
     if (status != FC_EXIT_OK)
         return status;
     bool changes = token_options_given(&input->token) || input->public || input->not_public ||
-                   input->group || fc_login_in(input->what).data;
-    if (changes && fc_source_find(&cli->home, input->what, &known) == FC_OK)
+                   input->group || fc_login_in(input->target).data;
+    if (changes && fc_source_find(&cli->home, input->target, &known) == FC_OK)
         return change_access(cli, input, &known);
     return add_new(cli, input);
 }
@@ -486,7 +502,7 @@ static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
     if (status == FC_EXIT_OK)
         status = token_options_open(cli, &source, &credential);
     if (status == FC_EXIT_OK)
-        status = fc_source_check(cli, input->what, input->any_address, credential);
+        status = fc_source_check(cli, input->target, input->any_address, credential);
     fc_credential_destroy(credential);
     return status;
 }
@@ -494,19 +510,20 @@ static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
 static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struct fc_source *source)
 {
     struct fc_harvest_order order = {.dry_run = input->dry_run,
-                                     .anew = input->anew || input->limit,
+                                     .anew = input->anew || input->max_delete,
                                      .scheduled = input->scheduled,
                                      .takes_over = input->take_over,
-                                     .limited = input->limit != NULL};
-    if (input->limit &&
-        fc_number_share(input->limit, &order.deletes_max, &order.percent) != FC_OK) {
+                                     .limited = input->max_delete != NULL};
+    if (input->max_delete &&
+        fc_number_share(input->max_delete, &order.deletes_max, &order.percent) != FC_OK) {
         fc_cli_warn(cli, "--max-delete must be a number of entries or a percentage such as 20%%");
         return FC_EXIT_USAGE;
     }
     return fc_source_harvest(cli, source, order);
 }
 
-/* Harvests all sources that are not paused; returns the worst exit status. */
+/* Harvests all sources that are not paused. Returns FC_EXIT_PARTLY if any harvest does not
+ * succeed. */
 static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source *list;
@@ -526,13 +543,14 @@ static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
 
 static enum fc_exit set_paused(struct fc_cli *cli, struct fc_source *source, bool paused)
 {
-    const bool was_held = source->restored.pause_reason[0];
+    const bool was_auto_paused = source->restored.pause_reason[0];
     if (paused)
         fc_source_pause(source);
     else
         fc_source_resume(source);
     enum fc_err err = fc_source_write(&cli->home, source, false);
-    if (err == FC_OK && was_held && !paused) { /* the harvest that paused it counts as failed */
+    if (err == FC_OK && was_auto_paused &&
+        !paused) { /* the harvest that paused it counts as failed */
         source->next_ms = 0;
         source->text[0] = 0;
         err = fc_source_write_state(&cli->home, source);
@@ -576,11 +594,11 @@ static const char *const verbs[] = {"add",   "list",   "check",  "run", "report"
 /* A pasted URL often has blanks around it. One that is too long is refused later. */
 static void trim_argument(struct input *input)
 {
-    if (!input->what || strlen(input->what) >= sizeof input->trimmed)
+    if (!input->target || strlen(input->target) >= sizeof input->trimmed)
         return;
-    const struct fc_span text = fc_ascii_strip(fc_span_str(input->what));
+    const struct fc_span text = fc_ascii_strip(fc_span_str(input->target));
     snprintf(input->trimmed, sizeof input->trimmed, "%.*s", (int)text.len, (const char *)text.data);
-    input->what = input->trimmed;
+    input->target = input->trimmed;
 }
 
 static void check(struct argp_state *state)
@@ -588,16 +606,16 @@ static void check(struct argp_state *state)
     struct input *input = state->input;
     trim_argument(input);
     fc_cli_check_subcommand(state, input->verb, verbs);
-    bool alone = strcmp(input->verb, "list") == 0, free = strcmp(input->verb, "run") == 0;
-    if (alone && input->what)
+    bool is_list = strcmp(input->verb, "list") == 0, is_run = strcmp(input->verb, "run") == 0;
+    if (is_list && input->target)
         argp_error(state, "list takes no argument");
-    if (!alone && !free && !input->what)
+    if (!is_list && !is_run && !input->target)
         argp_error(state, "missing argument: %s requires a URL or a source name", input->verb);
     if (input->public && input->not_public)
         argp_error(state, "--public and --no-public are mutually exclusive");
     if ((input->public || input->not_public) && strcmp(input->verb, "add") != 0)
         argp_error(state, "--public and --no-public are options of \"source add\"");
-    if (input->take_over && (!free || !input->what))
+    if (input->take_over && (!is_run || !input->target))
         argp_error(state, "--take-over is an option of \"source run SOURCE\"");
     if (input->group && strcmp(input->verb, "add") != 0)
         argp_error(state, "--for is an option of \"source add\"");
@@ -615,6 +633,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
+
     bool has_home = fc_home_exists(&cli->home) || fc_home_turn_to_system(&cli->home);
     fc_config_apply_outbound(&cli->home);
     if (strcmp(input.verb, "check") == 0)
@@ -627,9 +646,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return run_list(cli);
     if (strcmp(input.verb, "add") == 0)
         return run_add(cli, &input);
-    if (!input.what)
+    if (!input.target)
         return run_all(cli, &input);
-    status = find(cli, input.what, &source);
+
+    status = find_source(cli, input.target, &source);
     if (status != FC_EXIT_OK)
         return status;
     if (strcmp(input.verb, "run") == 0)
