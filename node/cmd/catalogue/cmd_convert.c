@@ -131,10 +131,9 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
 {
     size_t count, named;
     const struct fc_rdf_quad *quads = fc_rdf_named(rdf, &named);
-    enum output_format output_format = conversion->input->output_format
-                                           ? conversion->input->output_format
-                                       : named > 0 ? TRIG
-                                                   : TURTLE;
+    enum output_format output_format = conversion->input->output_format;
+    if (!output_format)
+        output_format = named > 0 ? TRIG : TURTLE;
     fc_rdf_all(rdf, &count);
     if (count + named == 0 &&
         (conversion->fault.text[0] || fc_rdf_diagnostics_values(&conversion->odds) > 0))
@@ -205,9 +204,15 @@ static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_
         err = fc_spill_text_read(&text, conversion->in);
     if (err == FC_OK)
         err = fc_rdf_create(&rdf);
-    if (err == FC_OK)
-        err = (conversion->input->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
-            rdf, syntax, fc_spill_text_span(&text), &from, &conversion->odds, &conversion->fault);
+    if (err == FC_OK) {
+        const struct fc_span bytes = fc_spill_text_span(&text);
+        if (conversion->input->strict)
+            err = fc_rdf_read_strictly(rdf, syntax, bytes, &from, &conversion->odds,
+                                       &conversion->fault);
+        else
+            err =
+                fc_rdf_read_from(rdf, syntax, bytes, &from, &conversion->odds, &conversion->fault);
+    }
     fc_spill_text_finish(&text); /* free it before writing allocates more */
 
     if (err == FC_OK || (!conversion->input->strict && (err == FC_E_FORMAT || err == FC_E_BOUND))) {
@@ -267,10 +272,14 @@ static enum fc_err convert(struct conversion *conversion)
         fc_rdf_say(&conversion->fault, 0, 0, "%s", unknown_format_message);
         return FC_E_FORMAT;
     }
-    bool lines = (syntax == FC_RDF_NTRIPLES || syntax == FC_RDF_NQUADS) && fc_rdf_is_lines(prefix);
-    if (err != FC_OK || !lines ||
-        (input->output_format != NTRIPLES && input->output_format != NQUADS))
-        return err == FC_OK ? convert_in_memory(conversion, syntax) : err;
+    if (err != FC_OK)
+        return err;
+
+    const bool reads_lines =
+        (syntax == FC_RDF_NTRIPLES || syntax == FC_RDF_NQUADS) && fc_rdf_is_lines(prefix);
+    const bool writes_lines = input->output_format == NTRIPLES || input->output_format == NQUADS;
+    if (!reads_lines || !writes_lines)
+        return convert_in_memory(conversion, syntax);
     struct fc_rdf_stream stream = {conversion->in, syntax,     input->base, &conversion->odds,
                                    input->strict,  conversion, write_piece};
     return fc_rdf_stream_read(&stream, &conversion->prefix, &conversion->fault);
@@ -306,9 +315,12 @@ static enum fc_err convert_strictly(struct conversion *conversion)
 
 static enum fc_exit report_result(struct conversion *conversion, enum fc_err err)
 {
-    const char *path = !conversion->out           ? "a temporary file"
-                       : conversion->write_failed ? "standard output"
-                                                  : conversion->input->path;
+    const char *path = conversion->input->path;
+    if (!conversion->out)
+        path = "a temporary file";
+    else if (conversion->write_failed)
+        path = "standard output";
+
     const struct fc_error *fault = &conversion->fault;
     bool refused = conversion->input->strict && fc_rdf_diagnostics_any(&conversion->odds);
     fc_rdf_diagnostics_print(&conversion->odds, refused || !conversion->cli->quiet);
@@ -344,9 +356,13 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     bool is_stdin = strcmp(input.path, "-") == 0;
     conversion.odds.file = input.path;
     conversion.in = is_stdin ? stdin : fopen(input.path, "re");
-    enum fc_err err = !conversion.in ? fc_file_error(errno)
-                      : input.strict ? convert_strictly(&conversion)
-                                     : convert(&conversion);
+    enum fc_err err;
+    if (!conversion.in)
+        err = fc_file_error(errno);
+    else if (input.strict)
+        err = convert_strictly(&conversion);
+    else
+        err = convert(&conversion);
     if (err == FC_OK && fflush(stdout) != 0) {
         err = FC_E_IO;
         conversion.write_failed = true;

@@ -48,8 +48,8 @@ static void print_attestation(const struct fc_attestation *attestation, uint64_t
     printf("  %-8s", fc_attestation_state_name(fc_attestation_state(attestation, now_ms)));
     print_text(" ", attestation->scheme ? attestation->scheme->name : "A label");
     print_text(" from ", attestation->issuer_name ? attestation->issuer_name : attestation->issuer);
-    if (attestation->until_ms >
-        0) /* the last second, so that a register's last day is not shown as the next */
+    /* Print the last valid moment, so that a register's last day is not shown as the next. */
+    if (attestation->until_ms > 0)
         printf(", until %s", fc_date_text(attestation->until_ms - 1, date));
     print_text(attestation->kind == FC_ATTESTATION_LABEL ? "\n           label "
                                                          : "\n           register row ",

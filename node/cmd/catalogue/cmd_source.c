@@ -210,6 +210,13 @@ static enum fc_exit find_source(struct fc_cli *cli, const char *text, struct fc_
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", text);
 }
 
+static const char *source_state_name(const struct fc_source *source)
+{
+    if (source->reading)
+        return "reading";
+    return source->paused ? "paused" : fc_source_end_name(source->end);
+}
+
 static void print_source(struct fc_cli *cli, const struct fc_source *source)
 {
     char last[FC_DATE_TEXT_BYTES], next[FC_DATE_TEXT_BYTES];
@@ -222,10 +229,7 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
             fc_cli_warn(cli, "cannot write the output");
         return;
     }
-    printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name,
-           source->reading  ? "reading"
-           : source->paused ? "paused"
-                            : fc_source_end_name(source->end),
+    printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name, source_state_name(source),
            source->counts.entries,
            source->ended_ms ? fc_date_text(source->ended_ms, last) : "not yet harvested   ",
            fc_source_url(source->catalogue, url));
@@ -381,10 +385,12 @@ static void choose_access(const struct input *input, struct fc_source *source)
         snprintf(source->group, sizeof source->group, "%s", FC_GROUP_OF_MEMBERS);
 
     source->publishes_marked_rows = input->public;
-    source->access = fully_restricted && !input->public ? FC_SOURCE_RESTRICTED
-                     : !credential                      ? FC_SOURCE_ANONYMOUS
-                     : input->public                    ? FC_SOURCE_PUBLIC
-                                                        : FC_SOURCE_FILTERED;
+    if (fully_restricted && !input->public)
+        source->access = FC_SOURCE_RESTRICTED;
+    else if (!credential)
+        source->access = FC_SOURCE_ANONYMOUS;
+    else
+        source->access = input->public ? FC_SOURCE_PUBLIC : FC_SOURCE_FILTERED;
 }
 
 /* Records the credential, from the options or from the URL, and what is published with it. */
@@ -471,13 +477,16 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     (void)fc_source_url(find.found, source.catalogue);
     snprintf(source.kind, sizeof source.kind, "%s", find.kind->name);
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
-    if (input->name)
+    if (input->name) {
         snprintf(source.name, sizeof source.name, "%s", input->name);
-    else if ((err = fc_source_name(&cli->home,
-                                   source.access == FC_SOURCE_RESTRICTED ? FC_SOURCE_UNNAMED
-                                                                         : find.found,
-                                   source.name)) != FC_OK)
-        return err == FC_E_BOUND ? refuse_too_many(cli) : fc_cli_fail(cli, err, "sources");
+    } else {
+        const char *basis = source.access == FC_SOURCE_RESTRICTED ? FC_SOURCE_UNNAMED : find.found;
+        err = fc_source_name(&cli->home, basis, source.name);
+        if (err == FC_E_BOUND)
+            return refuse_too_many(cli);
+        if (err != FC_OK)
+            return fc_cli_fail(cli, err, "sources");
+    }
     return save_new_source(cli, input, &source);
 }
 
@@ -533,9 +542,10 @@ static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "sources");
     for (size_t i = 0; i < count; i++) {
-        const bool skips = list[i].paused && !list[i].restored.resumes_itself;
-        enum fc_exit status = skips ? FC_EXIT_OK : run_one(cli, input, &list[i]);
-        worst = status != FC_EXIT_OK ? FC_EXIT_PARTLY : worst;
+        if (list[i].paused && !list[i].restored.resumes_itself)
+            continue;
+        if (run_one(cli, input, &list[i]) != FC_EXIT_OK)
+            worst = FC_EXIT_PARTLY;
     }
     free(list);
     return worst;
@@ -577,11 +587,14 @@ static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *sourc
         fc_cli_note(cli, "%s has not been harvested yet", source->name);
     else if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", source->name);
-    if (err == FC_OK)
+
+    enum fc_exit status = FC_EXIT_MISSING;
+    if (err == FC_OK) {
         fc_json_made(json, NULL, fc_buf_span(&text));
-    enum fc_exit status = err == FC_OK ? fc_cli_print_json(cli, json) : FC_EXIT_MISSING;
-    if (err != FC_OK)
+        status = fc_cli_print_json(cli, json);
+    } else {
         fc_json_destroy(json);
+    }
     fc_buf_finish(&text);
     return status;
 }
