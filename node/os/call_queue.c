@@ -24,8 +24,8 @@ static void assign(struct worker *worker, struct fc_background_call *call)
 }
 
 /* Removes the oldest waiting call of this kind or, with `kind` NULL, of this group. */
-static struct fc_background_call *take_waiting(const struct fc_call_kind *kind,
-                                               const struct fc_call_group *group)
+static struct fc_background_call *dequeue_waiting(const struct fc_call_kind *kind,
+                                                  const struct fc_call_group *group)
 {
     struct fc_background_call **link = &waiting;
     while (*link && (kind ? (*link)->kind != kind : (*link)->group != group))
@@ -36,13 +36,14 @@ static struct fc_background_call *take_waiting(const struct fc_call_kind *kind,
     return call;
 }
 
-/* Releases the lock meanwhile. */
-static void complete(struct fc_background_call *call, bool runs)
+/* Runs or cancels the call, and wakes those who wait for it. The caller holds the lock, which is
+ * released during the callbacks. */
+static void complete_call(struct fc_background_call *call, bool should_run)
 {
     const bool is_awaited = !call->then;
-    call->has_run = runs;
+    call->has_run = should_run;
     pthread_mutex_unlock(&lock);
-    if (runs) {
+    if (should_run) {
         fc_thread_become(call->kind->name, call->kind->role);
         call->run(call->arg);
     }
@@ -54,19 +55,20 @@ static void complete(struct fc_background_call *call, bool runs)
     pthread_cond_broadcast(&finished);
 }
 
-static void *work(void *arg)
+static void *worker_main(void *arg)
 {
     struct worker *worker = arg;
     pthread_mutex_lock(&lock);
     for (;;) {
         while (!worker->call)
             pthread_cond_wait(&worker->assigned, &lock);
-        complete(worker->call, true);
-        assign(worker, take_waiting(worker->kind, NULL));
+        complete_call(worker->call, true);
+        assign(worker, dequeue_waiting(worker->kind, NULL));
     }
     return NULL;
 }
 
+/* Starts a new worker if none is idle. Returns NULL if that fails. */
 static struct worker *find_idle_worker(void)
 {
     struct worker *worker = workers;
@@ -75,7 +77,7 @@ static struct worker *find_idle_worker(void)
     if (worker || !(worker = malloc(sizeof *worker)))
         return worker;
     *worker = (struct worker){.assigned = PTHREAD_COND_INITIALIZER, .next = workers};
-    if (fc_thread_start(NULL, "call-queue", FC_THREAD_BLOCKING, work, worker))
+    if (fc_thread_start(NULL, "call-queue", FC_THREAD_BLOCKING, worker_main, worker))
         return workers = worker;
     free(worker);
     return NULL;
@@ -87,6 +89,7 @@ static enum fc_err submit_locked(struct fc_background_call *call)
     unsigned running = 0, ahead = 0;
     if (call->group && call->group->is_closed)
         return FC_E_CLOSED;
+
     for (const struct worker *worker = workers; worker; worker = worker->next)
         running += worker->kind == kind;
     struct worker *worker =
@@ -96,6 +99,8 @@ static enum fc_err submit_locked(struct fc_background_call *call)
         pthread_cond_signal(&worker->assigned);
         return FC_OK;
     }
+
+    /* A call can only wait behind a running call of its kind, and only if the kind has a limit. */
     if (running == 0 || kind->running_max == 0)
         return FC_E_NOMEM;
     struct fc_background_call **link = &waiting;
@@ -154,8 +159,8 @@ void fc_call_group_close(struct fc_call_group *group)
 {
     pthread_mutex_lock(&lock);
     group->is_closed = true;
-    for (struct fc_background_call *call; (call = take_waiting(NULL, group));)
-        complete(call, false);
+    for (struct fc_background_call *call; (call = dequeue_waiting(NULL, group));)
+        complete_call(call, false);
     while (has_running_call(group))
         pthread_cond_wait(&finished, &lock);
     pthread_mutex_unlock(&lock);

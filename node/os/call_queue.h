@@ -12,11 +12,13 @@ struct fc_call_kind {
     unsigned running_max, waiting_max; /* 0: no limit */
 };
 
-struct fc_call_group { /* calls that are cancelled together; all zero is open */
+/* Calls that are cancelled together. A zeroed group is open. */
+struct fc_call_group {
     bool is_closed;
 };
 
-struct fc_background_call { /* all zero: done */
+/* One call of `run(arg)`. The caller owns it. A zeroed call counts as done. */
+struct fc_background_call {
     const struct fc_call_kind *kind;
     void (*run)(void *arg);
     void *arg;
@@ -29,10 +31,12 @@ struct fc_background_call { /* all zero: done */
     struct fc_background_call *next;
 };
 
-/* Borrows the call until it is done. FC_E_AGAIN: too many wait. FC_E_CLOSED: its group is closed.
- * FC_E_NOMEM: there is no thread for it. */
+/* Queues the call, and borrows it until it is done. Returns FC_E_AGAIN if too many calls of its
+ * kind are waiting, FC_E_CLOSED if its group is closed, and FC_E_NOMEM if there is no thread for
+ * it. */
 FC_MUST_USE enum fc_err fc_call_submit(struct fc_background_call *call);
-/* Submits a call that is done, or runs it at once if that fails. */
+/* Fills in and submits `call`, which must not be pending. If it cannot be submitted, it runs at
+ * once in this thread. */
 void fc_call_start(struct fc_background_call *call, const struct fc_call_kind *kind,
                    void (*run)(void *arg), void *arg);
 bool fc_call_is_done(const struct fc_background_call *call);

@@ -17,7 +17,7 @@ struct fc_dns_lookup {
     struct fc_dns_query query;
     struct fc_dns_answer answer;
     atomic_bool done;
-    atomic_int users; /* the caller and the thread; the last one frees it */
+    atomic_int references; /* the caller and the thread; the last one frees it */
     uint8_t packet[NS_MAXMSG];
 };
 
@@ -109,7 +109,7 @@ static enum fc_dns_result resolve(struct fc_dns_lookup *lookup, res_state resolv
     return FC_DNS_FAILED;
 }
 
-static void run(void *arg)
+static void run_lookup(void *arg)
 {
     struct fc_dns_lookup *lookup = arg;
     struct __res_state resolver = {0};
@@ -121,7 +121,7 @@ static void run(void *arg)
     atomic_store(&lookup->done, true);
 }
 
-static void release(struct fc_background_call *call)
+static void release_lookup(struct fc_background_call *call)
 {
     fc_dns_release(call->arg);
 }
@@ -135,8 +135,8 @@ struct fc_dns_lookup *fc_dns_start(const struct fc_dns_query *query)
     lookup->query = *query;
     lookup->answer = (struct fc_dns_answer){.result = FC_DNS_FAILED, .ttl_seconds = UINT32_MAX};
     atomic_init(&lookup->done, false);
-    atomic_init(&lookup->users, 2);
-    lookup->call = (struct fc_background_call){&kind, run, lookup, release};
+    atomic_init(&lookup->references, 2);
+    lookup->call = (struct fc_background_call){&kind, run_lookup, lookup, release_lookup};
     if (fc_call_submit(&lookup->call) != FC_OK) {
         free(lookup);
         return NULL;
@@ -151,7 +151,7 @@ const struct fc_dns_answer *fc_dns_poll(const struct fc_dns_lookup *lookup)
 
 void fc_dns_release(struct fc_dns_lookup *lookup)
 {
-    if (lookup && atomic_fetch_sub(&lookup->users, 1) == 1) {
+    if (lookup && atomic_fetch_sub(&lookup->references, 1) == 1) {
         fc_buf_finish(&lookup->answer.texts);
         free(lookup);
     }

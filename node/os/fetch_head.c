@@ -9,16 +9,16 @@
 bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES])
 {
     CURLU *url = curl_url();
-    char *whole = NULL;
+    char *absolute = NULL;
     bool resolved = url && !curl_url_set(url, CURLUPART_URL, base, 0) &&
                     !curl_url_set(url, CURLUPART_URL, address, CURLU_URLENCODE) &&
                     !curl_url_set(url, CURLUPART_FRAGMENT, NULL, 0) &&
-                    !curl_url_get(url, CURLUPART_URL, &whole, 0) &&
-                    strlen(whole) < FC_FETCH_URL_BYTES;
+                    !curl_url_get(url, CURLUPART_URL, &absolute, 0) &&
+                    strlen(absolute) < FC_FETCH_URL_BYTES;
     out[0] = 0;
     if (resolved)
-        memcpy(out, whole, strlen(whole) + 1);
-    curl_free(whole);
+        memcpy(out, absolute, strlen(absolute) + 1);
+    curl_free(absolute);
     curl_url_cleanup(url);
     return resolved;
 }
@@ -38,7 +38,7 @@ static void read_header(CURL *curl, const char *name, char *out, size_t size)
     copy_if_it_fits(out, size, found ? header->value : NULL);
 }
 
-/* Whether the parameters of a link, up to `end`, say rel=next, perhaps among others. */
+/* Whether a link's parameters, from `at` to `end`, have a `rel` whose value includes "next". */
 static bool has_rel_next(const char *at, const char *end)
 {
     for (; at < end; at++) {
@@ -53,7 +53,7 @@ static bool has_rel_next(const char *at, const char *end)
     return false;
 }
 
-/* Link: <page?n=2>; rel="next", <page?n=9>; rel="last" */
+/* Sets head->next from a Link header, such as: <page?n=2>; rel="next", <page?n=9>; rel="last" */
 static void read_links(const char *value, struct fc_fetch_head *head)
 {
     const char *open = strchr(value, '<');
@@ -76,23 +76,25 @@ static bool is_throttled(CURL *curl)
 {
     static const char *const remaining[] = {"X-RateLimit-Remaining", "X-Rate-Limit-Remaining",
                                             "RateLimit-Remaining"};
-    static const char *const signs[] = {"Retry-After", "cf-mitigated", "x-amzn-waf-action"};
+    static const char *const throttle_headers[] = {"Retry-After", "cf-mitigated",
+                                                   "x-amzn-waf-action"};
     char value[64];
     for (size_t i = 0; i < sizeof remaining / sizeof remaining[0]; i++) {
         read_header(curl, remaining[i], value, sizeof value);
         if (strcmp(value, "0") == 0)
             return true;
     }
-    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
-        read_header(curl, signs[i], value, sizeof value);
+    for (size_t i = 0; i < sizeof throttle_headers / sizeof throttle_headers[0]; i++) {
+        read_header(curl, throttle_headers[i], value, sizeof value);
         if (value[0])
             return true;
     }
     return false;
 }
 
-/* The library's own value is cut to six hours in some versions. A date counts from the server's
- * clock (RFC 9110, 10.2.3). */
+/* Returns the delay that Retry-After asks for, or 0. Some versions of libcurl cap their own value
+ * at six hours, so the header is parsed here. A date counts from the server's clock (RFC 9110,
+ * 10.2.3). */
 static uint64_t read_retry_ms(CURL *curl)
 {
     char value[64], date[64];
@@ -119,12 +121,14 @@ void fc_fetch_head_read(CURL *curl, struct fc_fetch_head *head)
     head->type[strcspn(head->type, "; \t")] = 0;
     for (char *at = head->type; *at; at++)
         *at = (char)tolower((unsigned char)*at);
+
     read_header(curl, "ETag", head->etag, sizeof head->etag);
     read_header(curl, "Last-Modified", head->modified, sizeof head->modified);
     read_header(curl, "Cache-Control", caching, sizeof caching);
     head->final = strcasestr(caching, "immutable") != NULL;
     head->throttled = is_throttled(curl);
     head->retry_ms = read_retry_ms(curl);
+
     for (size_t i = 0;
          !head->next[0] && curl_easy_header(curl, "Link", i, CURLH_HEADER, -1, &link) == CURLHE_OK;
          i++) {

@@ -4,8 +4,8 @@
 
 #include "store/util/bytes.h"
 
-/* Appends each port once for every socket, as two bytes in network order. Errors of listing
- * /proc/self/fd. */
+/* Appends the port of every listening socket, as two bytes in network order. Fails if /proc/self/fd
+ * cannot be listed. */
 FC_MUST_USE enum fc_err fc_listening_ports(struct fc_buf *out);
 
 #endif

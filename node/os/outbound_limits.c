@@ -29,16 +29,16 @@ bool fc_confinement_is_set(void)
 
 static bool is_listed(const struct fc_confinement *confinement, const struct sockaddr *address)
 {
-    const bool six = address->sa_family == AF_INET6;
-    if (!six && address->sa_family != AF_INET)
+    const bool is_ipv6 = address->sa_family == AF_INET6;
+    if (!is_ipv6 && address->sa_family != AF_INET)
         return false;
     const uint8_t *bytes =
-        (const uint8_t *)address +
-        (six ? offsetof(struct sockaddr_in6, sin6_addr) : offsetof(struct sockaddr_in, sin_addr));
+        (const uint8_t *)address + (is_ipv6 ? offsetof(struct sockaddr_in6, sin6_addr)
+                                            : offsetof(struct sockaddr_in, sin_addr));
     for (size_t i = 0; i < confinement->network_count; i++) {
         struct fc_ip_network network;
         if (fc_network_read(confinement->networks[i], &network) &&
-            fc_network_has(&network, bytes, six)) {
+            fc_network_has(&network, bytes, is_ipv6)) {
             return true;
         }
     }
@@ -73,6 +73,7 @@ bool fc_confinement_refuses_host(const struct fc_confinement *confinement, struc
     const struct addrinfo hints = {.ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_STREAM};
     struct addrinfo *found = NULL;
     char text[64];
+    /* Strip the brackets of an IPv6 address. */
     if (host.len > 1 && host.data[0] == '[')
         host = fc_span(host.data + 1, host.len - 1 - (host.data[host.len - 1] == ']'));
     if (host.len == 0 || host.len >= sizeof text)

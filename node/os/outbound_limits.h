@@ -19,7 +19,8 @@ void fc_confinement_set(const struct fc_confinement *confinement);
 bool fc_confinement_is_set(void);
 /* Whether the address is in one of the networks of the confinement that is set. */
 bool fc_confinement_allows(const struct sockaddr *address);
-/* Counts requests and bytes received. False: a limit is exceeded. True without a confinement. */
+/* Adds to the counts of requests made and bytes received. Returns false if a limit is now exceeded,
+ * and always true if no confinement is set. */
 bool fc_confinement_spend(uint64_t requests, uint64_t bytes);
 /* Returns FC_E_BOUND, with a sentence that names the limits. */
 enum fc_err fc_confinement_explain(struct fc_error *fault);

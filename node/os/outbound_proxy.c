@@ -28,8 +28,9 @@ void fc_outbound_proxy_set(const char *proxy, const char *no_proxy)
     pthread_mutex_unlock(&mutex);
 }
 
-/* Copies a host without its brackets, IPv6 zone and trailing dots. False: empty or too long. */
-static bool bare_host(const char *host, char out[HOST_BYTES])
+/* Copies a host without its brackets, IPv6 zone and trailing dots. Returns false if the result is
+ * empty or too long. */
+static bool copy_bare_host(const char *host, char out[HOST_BYTES])
 {
     bool bracketed = host[0] == '[';
     size_t len = bracketed ? strcspn(++host, "%]") : strlen(host);
@@ -44,17 +45,18 @@ static bool bare_host(const char *host, char out[HOST_BYTES])
 
 static bool is_in_domain(const char *host, const char *domain)
 {
-    size_t len = strlen(host), tail = strlen(domain);
-    return len >= tail && strcasecmp(host + len - tail, domain) == 0 &&
-           (len == tail || host[len - tail - 1] == '.');
+    size_t len = strlen(host), domain_len = strlen(domain);
+    return len >= domain_len && strcasecmp(host + len - domain_len, domain) == 0 &&
+           (len == domain_len || host[len - domain_len - 1] == '.');
 }
 
-/* `prefix` is the network's length in bits; NULL: a single address. Unlike in the configuration,
- * whatever follows its digits is ignored. */
-static bool is_in_network(int family, const uint8_t *address, const char *first, const char *prefix)
+/* `prefix` is the network's length in bits, or NULL for a single address. Unlike in the
+ * configuration, whatever follows its digits is ignored. */
+static bool is_in_network(int family, const uint8_t *address, const char *base_address,
+                          const char *prefix)
 {
     struct fc_ip_network network;
-    if (!fc_network_read(first, &network) || (prefix && !isdigit((unsigned char)prefix[0])))
+    if (!fc_network_read(base_address, &network) || (prefix && !isdigit((unsigned char)prefix[0])))
         return false;
     unsigned long bits = prefix ? strtoul(prefix, NULL, 10) : network.bits;
     if (bits > network.bits)
@@ -63,22 +65,27 @@ static bool is_in_network(int family, const uint8_t *address, const char *first,
     return fc_network_has(&network, address, family == AF_INET6);
 }
 
+/* Whether one item of a no_proxy list matches the host and port. Modifies `item`. */
 static bool item_matches(char *item, const char *host, const char *port)
 {
     char name[HOST_BYTES];
     uint8_t address[16];
     if (strcmp(item, "*") == 0)
         return true;
+
     char *slash = strchr(item, '/');
     if (slash)
         *slash = 0;
     char *colon = strrchr(item, ':');
+    /* A colon starts a port if it follows "]" or is the only one; others belong to an IPv6
+     * address. */
     if (colon && colon > item && (colon[-1] == ']' || strchr(item, ':') == colon)) {
         if (strcmp(colon + 1, port) != 0)
             return false;
         *colon = 0;
     }
-    if (!bare_host(item + strspn(item, "*."), name))
+
+    if (!copy_bare_host(item + strspn(item, "*."), name))
         return false;
     int family = strchr(host, ':') ? AF_INET6 : AF_INET;
     return inet_pton(family, host, address) == 1
@@ -90,7 +97,7 @@ bool fc_outbound_proxy_excepts(const char *list, const char *host, const char *p
 {
     static const char separators[] = ", \t\r\n";
     char name[HOST_BYTES], item[HOST_BYTES];
-    if (!bare_host(host, name))
+    if (!copy_bare_host(host, name))
         return false;
     for (list += strspn(list, separators); *list; list += strspn(list, separators)) {
         size_t len = strcspn(list, separators);
@@ -105,7 +112,7 @@ bool fc_outbound_proxy_excepts(const char *list, const char *host, const char *p
     return false;
 }
 
-static const char *variable(const char *lower, const char *upper)
+static const char *getenv_either(const char *lower, const char *upper)
 {
     const char *value = getenv(lower);
     if (!value || !value[0])
@@ -119,12 +126,12 @@ bool fc_outbound_proxy_for(const char *scheme, const char *host, const char *por
     pthread_mutex_lock(&mutex);
     const char *proxy = configured_proxy;
     if (!proxy[0])
-        proxy = strcasecmp(scheme, "https") == 0 ? variable("https_proxy", "HTTPS_PROXY")
-                                                 : variable("http_proxy", "HTTP_PROXY");
+        proxy = strcasecmp(scheme, "https") == 0 ? getenv_either("https_proxy", "HTTPS_PROXY")
+                                                 : getenv_either("http_proxy", "HTTP_PROXY");
     if (!proxy)
-        proxy = variable("all_proxy", "ALL_PROXY");
+        proxy = getenv_either("all_proxy", "ALL_PROXY");
     const char *exceptions =
-        configured_exceptions[0] ? configured_exceptions : variable("no_proxy", "NO_PROXY");
+        configured_exceptions[0] ? configured_exceptions : getenv_either("no_proxy", "NO_PROXY");
     bool proxied = proxy && !(exceptions && fc_outbound_proxy_excepts(exceptions, host, port));
     (void)snprintf(out, FC_OUTBOUND_SETTING_BYTES + 1, "%s", proxied ? proxy : "");
     pthread_mutex_unlock(&mutex);
@@ -148,7 +155,7 @@ static bool is_local_name(const char *name)
     return !dot || isdigit((unsigned char)dot[1]);
 }
 
-static enum fc_outbound_host resolve(const char *name, int flags)
+static enum fc_outbound_host classify_addresses(const char *name, int flags)
 {
     const struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = flags};
     struct addrinfo *list = NULL;
@@ -164,15 +171,15 @@ static enum fc_outbound_host resolve(const char *name, int flags)
 enum fc_outbound_host fc_outbound_host_classify(const char *host)
 {
     char name[HOST_BYTES];
-    if (!bare_host(host, name))
+    if (!copy_bare_host(host, name))
         return FC_OUTBOUND_PRIVATE;
-    enum fc_outbound_host literal = resolve(name, AI_NUMERICHOST);
+    enum fc_outbound_host literal = classify_addresses(name, AI_NUMERICHOST);
     if (literal != FC_OUTBOUND_UNRESOLVED)
         return literal;
-    return is_local_name(name) ? FC_OUTBOUND_PRIVATE : resolve(name, 0);
+    return is_local_name(name) ? FC_OUTBOUND_PRIVATE : classify_addresses(name, 0);
 }
 
-static bool is_exception(const char *item)
+static bool is_valid_exception(const char *item)
 {
     struct fc_ip_network network;
     if (strchr(item, '/'))
@@ -187,7 +194,7 @@ bool fc_outbound_proxy_find_bad_exception(const char *list, char out[FC_OUTBOUND
     for (list += strspn(list, separators); *list; list += strspn(list, separators)) {
         const size_t len = strcspn(list, separators);
         (void)snprintf(out, FC_OUTBOUND_ITEM_BYTES, "%.*s", (int)len, list);
-        if (!is_exception(out))
+        if (!is_valid_exception(out))
             return true;
         list += len;
     }

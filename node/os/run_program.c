@@ -17,6 +17,7 @@
 #include "store/util/crypto.h"
 
 enum { POLL_MS = 10 };
+/* The child's descriptors for {in} and {out}, which follow the three standard ones. */
 enum { INPUT_FILE = 3, OUTPUT_FILE = 4, FILE_COUNT = 5 };
 
 struct limits {
@@ -24,8 +25,9 @@ struct limits {
     size_t bytes_max;
 };
 
-/* Splits `text` in place. `words` has room for every word and the closing NULL. */
-static bool split(char *text, char **words)
+/* Splits `text` in place. `words` must have space for every word and the closing NULL. Returns
+ * false if there are no words or a quote is left open. */
+static bool split_words(char *text, char **words)
 {
     char quote = 0, *to = text;
     size_t count = 0;
@@ -48,12 +50,12 @@ static bool split(char *text, char **words)
     return count > 0 && !quote;
 }
 
-/* How a program is connected. Each of `files` becomes the descriptor of its index; -1: /dev/null
- * for the first three, and otherwise none. */
+/* How a program is connected. `files[i]` becomes its descriptor i. A value of -1 means /dev/null
+ * for a standard stream, and closed for the others. */
 struct setup {
     int files[FILE_COUNT];
     bool in_root; /* it runs in "/" */
-    int terminal; /* whose foreground job it becomes; or -1 */
+    int terminal; /* the terminal whose foreground job it becomes, or -1 */
 };
 
 static bool add_files(posix_spawn_file_actions_t *actions, const struct setup *setup)
@@ -61,7 +63,8 @@ static bool add_files(posix_spawn_file_actions_t *actions, const struct setup *s
     if (setup->terminal >= 0 &&
         posix_spawn_file_actions_addtcsetpgrp_np(actions, setup->terminal) != 0)
         return false;
-    /* By way of high descriptors, because one file may have the number that another is to get. */
+    /* Copy the files to spare descriptors first, because one file may have the number that another
+     * is to get. */
     int spare = FILE_COUNT, error = 0;
     for (int i = 0; i < FILE_COUNT; i++)
         if (setup->files[i] >= spare)
@@ -80,8 +83,8 @@ static bool add_files(posix_spawn_file_actions_t *actions, const struct setup *s
            (!setup->in_root || posix_spawn_file_actions_addchdir_np(actions, "/") == 0);
 }
 
-/* Starts it in a process group of its own. Returns 0 or an errno value. */
-static int start(char *const *words, const struct setup *setup, pid_t *pid)
+/* Starts the program in a process group of its own. Returns 0 or an errno value. */
+static int spawn_program(char *const *words, const struct setup *setup, pid_t *pid)
 {
     posix_spawn_file_actions_t actions;
     posix_spawnattr_t attributes;
@@ -94,6 +97,7 @@ static int start(char *const *words, const struct setup *setup, pid_t *pid)
         posix_spawn_file_actions_destroy(&actions);
         return ENOMEM;
     }
+
     bool ready =
         add_files(&actions, setup) && posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
         posix_spawnattr_setsigdefault(&attributes, &all) == 0 &&
@@ -107,8 +111,8 @@ static int start(char *const *words, const struct setup *setup, pid_t *pid)
 
 /* Reads until the program has exited, not until the pipe closes: an agent that it started may keep
  * the pipe open. The program is left to be reaped, so that its id stays reserved. */
-static enum fc_err collect(pid_t pid, int input, uint64_t until_ms, size_t len_max,
-                           struct fc_buf *out)
+static enum fc_err collect_output(pid_t pid, int input, uint64_t deadline_ms, size_t len_max,
+                                  struct fc_buf *out)
 {
     struct pollfd pipe_end = {.fd = input, .events = POLLIN};
     for (;;) {
@@ -129,23 +133,26 @@ static enum fc_err collect(pid_t pid, int input, uint64_t until_ms, size_t len_m
             return FC_E_BOUND;
         if (exited && len <= 0)
             return fc_buf_check(out);
-        if (fc_clock_mono_us() / 1000 >= until_ms)
+        if (fc_clock_mono_us() / 1000 >= deadline_ms)
             return FC_E_AGAIN;
     }
 }
 
+/* Collects the program's output, kills it if it exceeds a limit, reaps it, and describes any
+ * failure. */
 static enum fc_err supervise(pid_t pid, int input, struct limits limits, struct fc_buf *out,
                              struct fc_error *fault)
 {
     const uint64_t timeout_ms = limits.timeout_ms;
     const size_t bytes_max = limits.bytes_max;
     int status = 0;
-    enum fc_err err =
-        collect(pid, input, fc_clock_mono_us() / 1000 + timeout_ms, out->len + bytes_max, out);
+    enum fc_err err = collect_output(pid, input, fc_clock_mono_us() / 1000 + timeout_ms,
+                                     out->len + bytes_max, out);
     if (err == FC_E_AGAIN || err == FC_E_BOUND)
         (void)kill(-pid, SIGKILL);
     while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
         continue;
+
     if (err == FC_E_AGAIN)
         fc_error_set(fault, err, "did not finish within %" PRIu64 " s", timeout_ms / 1000);
     else if (err == FC_E_BOUND)
@@ -165,29 +172,30 @@ static enum fc_err run_line(const char *line, struct setup *setup, int output, s
 {
     char *text = strdup(line);
     char **words = (char **)calloc(strlen(line) / 2 + 2, sizeof *words);
-    int ends[2] = {-1, -1}, error = 0;
+    int pipe_fds[2] = {-1, -1}, error = 0;
     pid_t pid = 0;
     enum fc_err err = FC_E_NOMEM;
     fc_error_clear(fault);
     if (!text || !words)
         goto out;
-    if (!split(text, words)) {
+    if (!split_words(text, words)) {
         err = fc_error_set(fault, FC_E_ARG, "is empty or has an unclosed quotation mark");
         goto out;
     }
-    error = pipe2(ends, O_CLOEXEC) == 0 ? 0 : errno;
+
+    error = pipe2(pipe_fds, O_CLOEXEC) == 0 ? 0 : errno;
     if (error == 0) {
-        setup->files[output] = ends[1];
-        error = start(words, setup, &pid);
-        close(ends[1]);
+        setup->files[output] = pipe_fds[1];
+        error = spawn_program(words, setup, &pid);
+        close(pipe_fds[1]);
     }
     if (error == 0)
-        err = supervise(pid, ends[0], limits, out, fault);
+        err = supervise(pid, pipe_fds[0], limits, out, fault);
     else
         err = fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(error));
 out:
-    if (ends[0] >= 0)
-        close(ends[0]);
+    if (pipe_fds[0] >= 0)
+        close(pipe_fds[0]);
     free((void *)words);
     free(text);
     return err;
@@ -225,7 +233,7 @@ static void take_terminal_back(int terminal, const struct termios *modes)
 }
 
 /* Appends the line with the paths of the two files in place of their placeholders, and a NUL. */
-static void name_files(const char *line, struct fc_buf *out)
+static void expand_placeholders(const char *line, struct fc_buf *out)
 {
     for (struct fc_span rest = fc_span_str(line); rest.len > 0;) {
         size_t taken = 1;
@@ -243,7 +251,8 @@ static void name_files(const char *line, struct fc_buf *out)
     fc_buf_append(out, "", 1);
 }
 
-/* A file and not a pipe, because some programs ask for the size of their input. -1 on failure. */
+/* Returns an in-memory file with the input, or -1. A pipe would not do, because some programs ask
+ * for the size of their input. */
 static int make_input_file(struct fc_span input)
 {
     const int file = memfd_create("input", MFD_CLOEXEC);
@@ -257,7 +266,7 @@ enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, u
                                        size_t bytes_max, struct fc_buf *out, struct fc_error *fault)
 {
     struct termios modes = {0};
-    struct fc_buf named = {0};
+    struct fc_buf expanded = {0};
     /* Prompts go to standard error, so that they never mix with this program's own output. */
     struct setup setup = {.files = {STDIN_FILENO, STDERR_FILENO, STDERR_FILENO, -1, -1}};
     const int file = make_input_file(input);
@@ -265,15 +274,16 @@ enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, u
         return fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(errno));
     setup.files[strstr(line, FC_PROGRAM_INPUT) ? INPUT_FILE : STDIN_FILENO] = file;
     setup.terminal = open_terminal(&modes);
-    name_files(line, &named);
-    enum fc_err err = fc_buf_check(&named);
+
+    expand_placeholders(line, &expanded);
+    enum fc_err err = fc_buf_check(&expanded);
     if (err == FC_OK)
-        err = run_line((const char *)named.data, &setup,
+        err = run_line((const char *)expanded.data, &setup,
                        strstr(line, FC_PROGRAM_OUTPUT) ? OUTPUT_FILE : STDOUT_FILENO,
                        (struct limits){timeout_ms, bytes_max}, out, fault);
     if (setup.terminal >= 0)
         take_terminal_back(setup.terminal, &modes);
-    fc_buf_finish(&named);
+    fc_buf_finish(&expanded);
     close(file);
     return err;
 }

@@ -31,17 +31,17 @@ static pid_t spawn(const char *const *arguments, const int streams[3])
         posix_spawn_file_actions_destroy(&files);
         return 0;
     }
-    bool good = posix_spawn_file_actions_adddup2(&files, streams[0], 0) == 0 &&
-                posix_spawn_file_actions_adddup2(&files, streams[1], 1) == 0 &&
-                posix_spawn_file_actions_adddup2(&files, streams[2], 2) == 0 &&
-                posix_spawn_file_actions_addclosefrom_np(&files, 3) == 0 &&
-                posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
-                posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK) == 0 &&
-                posix_spawn(&pid, "/proc/self/exe", &files, &attributes,
-                            (char *const *)(uintptr_t)arguments, environ) == 0;
+    bool started = posix_spawn_file_actions_adddup2(&files, streams[0], 0) == 0 &&
+                   posix_spawn_file_actions_adddup2(&files, streams[1], 1) == 0 &&
+                   posix_spawn_file_actions_adddup2(&files, streams[2], 2) == 0 &&
+                   posix_spawn_file_actions_addclosefrom_np(&files, 3) == 0 &&
+                   posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
+                   posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK) == 0 &&
+                   posix_spawn(&pid, "/proc/self/exe", &files, &attributes,
+                               (char *const *)(uintptr_t)arguments, environ) == 0;
     posix_spawn_file_actions_destroy(&files);
     posix_spawnattr_destroy(&attributes);
-    return good ? pid : 0;
+    return started ? pid : 0;
 }
 
 pid_t fc_spawn_self(const char *const *arguments)
@@ -56,13 +56,13 @@ pid_t fc_spawn_self(const char *const *arguments)
     return pid;
 }
 
-static enum fc_err await(pid_t pid, struct fc_self_run *run)
+static enum fc_err wait_for_exit(pid_t pid, struct fc_self_run *run)
 {
-    uint64_t until_us = fc_clock_mono_us() + run->timeout_ms * 1000;
+    uint64_t deadline_us = fc_clock_mono_us() + run->timeout_ms * 1000;
     int status = 0;
     pid_t ended;
     while ((ended = waitpid(pid, &status, WNOHANG)) == 0) {
-        if (fc_clock_mono_us() >= until_us || run->stop(run->ctx)) {
+        if (fc_clock_mono_us() >= deadline_us || run->stop(run->ctx)) {
             (void)kill(pid, SIGKILL);
             (void)waitpid(pid, NULL, 0);
             return FC_E_AGAIN;
@@ -73,7 +73,7 @@ static enum fc_err await(pid_t pid, struct fc_self_run *run)
     return ended == pid && WIFEXITED(status) ? FC_OK : FC_E_IO;
 }
 
-static enum fc_err read_back(int fd, size_t bytes_max, struct fc_buf *out)
+static enum fc_err read_output_file(int fd, size_t bytes_max, struct fc_buf *out)
 {
     off_t size = lseek(fd, 0, SEEK_END);
     if (size <= 0)
@@ -86,22 +86,23 @@ static enum fc_err read_back(int fd, size_t bytes_max, struct fc_buf *out)
 
 enum fc_err fc_run_self(struct fc_self_run *run)
 {
-    int ends[2];
+    int pipe_fds[2];
     if (run->input.len > PIPE_BUF)
         return FC_E_ARG;
-    if (pipe2(ends, O_CLOEXEC) != 0)
+    if (pipe2(pipe_fds, O_CLOEXEC) != 0)
         return FC_E_IO;
-    enum fc_err err = fc_file_write_all(ends[1], run->input);
-    close(ends[1]);
-    const int streams[] = {ends[0], memfd_create("output", MFD_CLOEXEC),
+    enum fc_err err = fc_file_write_all(pipe_fds[1], run->input);
+    close(pipe_fds[1]);
+
+    const int streams[] = {pipe_fds[0], memfd_create("output", MFD_CLOEXEC),
                            memfd_create("errors", MFD_CLOEXEC)};
     pid_t pid =
         err == FC_OK && streams[1] >= 0 && streams[2] >= 0 ? spawn(run->arguments, streams) : 0;
-    err = pid > 0 ? await(pid, run) : FC_E_IO;
+    err = pid > 0 ? wait_for_exit(pid, run) : FC_E_IO;
     if (err == FC_OK)
-        err = read_back(streams[1], run->bytes_max, &run->output);
+        err = read_output_file(streams[1], run->bytes_max, &run->output);
     if (err == FC_OK)
-        err = read_back(streams[2], run->bytes_max, &run->errors);
+        err = read_output_file(streams[2], run->bytes_max, &run->errors);
     for (int i = 0; i < 3; i++)
         if (streams[i] >= 0)
             close(streams[i]);

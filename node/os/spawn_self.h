@@ -10,19 +10,20 @@
  * inherits no descriptors, and its output is discarded. Returns its id, or 0 on failure. */
 pid_t fc_spawn_self(const char *const *arguments);
 
+/* The arguments and results of running this program as a child and capturing its output. */
 struct fc_self_run {
     const char *const *arguments;
     struct fc_span input; /* at most PIPE_BUF bytes; it only ever passes through a pipe */
     uint64_t timeout_ms;
     size_t bytes_max;        /* of each of the two outputs */
-    bool (*stop)(void *ctx); /* true: give up now */
+    bool (*stop)(void *ctx); /* polled; returning true kills the child */
     void *ctx;
     struct fc_buf output, errors; /* results; the caller finishes them */
     int status;                   /* result: the exit status */
 };
-/* Runs the child to its end, at normal priority. FC_E_AGAIN: it was killed, because time ran out or
- * `stop` said so; FC_E_IO: it could not be started, or crashed; FC_E_ARG; FC_E_BOUND; FC_E_NOMEM.
- */
+/* Runs the child to its end, at normal priority. Returns FC_E_AGAIN if it was killed because of the
+ * timeout or `stop`, FC_E_IO if it could not be started or crashed, FC_E_ARG if the input is too
+ * long, FC_E_BOUND if an output is, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_run_self(struct fc_self_run *run);
 
 #endif

@@ -7,7 +7,7 @@
 #include "store/util/text.h"
 
 /* Length in bytes of the UTF-8 character at `at`; 0 if it is invalid or a control character. */
-static size_t printable(const uint8_t *at, size_t left)
+static size_t printable_len(const uint8_t *at, size_t left)
 {
     if (at[0] < 0x80)
         return at[0] >= 0x20 && at[0] != 0x7f ? 1 : 0;
@@ -25,7 +25,7 @@ static bool is_longer(struct fc_span text, unsigned columns)
 {
     unsigned count = 0;
     for (size_t at = 0, len; at < text.len && count <= columns; at += len ? len : 1) {
-        len = printable(text.data + at, text.len - at);
+        len = printable_len(text.data + at, text.len - at);
         count += !fc_utf8_begins_bidi_control(fc_span(text.data + at, len));
     }
     return count > columns;
@@ -33,12 +33,12 @@ static bool is_longer(struct fc_span text, unsigned columns)
 
 void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
 {
-    enum { CUT_VISIBLY = 4 }; /* narrower fields hold codes, which get no ellipsis */
+    enum { ELLIPSIS_COLUMNS_MIN = 4 }; /* narrower fields hold codes, which get no ellipsis */
     unsigned shown = 0;
     size_t at = 0;
-    bool cut = columns >= CUT_VISIBLY && is_longer(text, columns);
-    while (at < text.len && shown + cut < columns) {
-        size_t len = printable(text.data + at, text.len - at);
+    bool truncated = columns >= ELLIPSIS_COLUMNS_MIN && is_longer(text, columns);
+    while (at < text.len && shown + truncated < columns) {
+        size_t len = printable_len(text.data + at, text.len - at);
         if (fc_utf8_begins_bidi_control(fc_span(text.data + at, len))) {
             at += len;
             continue;
@@ -50,7 +50,7 @@ void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
         at += len ? len : 1;
         shown++;
     }
-    if (cut) {
+    if (truncated) {
         fputs("\xe2\x80\xa6", out);
         shown++;
     }
@@ -77,6 +77,7 @@ void fc_terminal_put_unwrapped(FILE *out, struct fc_span text)
     }
 }
 
+/* The state of a stream that sanitises text on its way to `out`. */
 struct filter {
     FILE *out;
     bool standard; /* of stdout or stderr, and not allocated */
@@ -85,7 +86,7 @@ struct filter {
     size_t len;
 };
 
-static void end_character(struct filter *filter)
+static void flush_character(struct filter *filter)
 {
     fc_terminal_put(filter->out, fc_span(filter->character, filter->len), UINT_MAX, false);
     filter->len = 0;
@@ -97,8 +98,8 @@ static ssize_t filter_write(void *cookie, const char *bytes, size_t count)
     struct filter *filter = cookie;
     for (size_t i = 0; i < count; i++) {
         const uint8_t byte = (uint8_t)bytes[i], colour = byte - (uint8_t)FC_TERMINAL_PLAIN[0];
-        if ((byte & 0xc0) != 0x80)
-            end_character(filter);
+        if ((byte & 0xc0) != 0x80) /* not a UTF-8 continuation byte */
+            flush_character(filter);
         if (filter->colours && colour < sizeof colours / sizeof colours[0])
             fputs(colours[colour], filter->out);
         else if (byte == '\n' || byte == '\t')
@@ -106,8 +107,8 @@ static ssize_t filter_write(void *cookie, const char *bytes, size_t count)
         else if (byte != '\r')
             filter->character[filter->len++] = byte;
         if (filter->len == sizeof filter->character ||
-            (filter->len > 0 && printable(filter->character, filter->len)))
-            end_character(filter);
+            (filter->len > 0 && printable_len(filter->character, filter->len)))
+            flush_character(filter);
     }
     return fflush(filter->out) == 0 && !ferror(filter->out) ? (ssize_t)count : 0;
 }
@@ -115,7 +116,7 @@ static ssize_t filter_write(void *cookie, const char *bytes, size_t count)
 static int filter_close(void *cookie)
 {
     struct filter *filter = cookie;
-    end_character(filter);
+    flush_character(filter);
     int result = fclose(filter->out);
     if (!filter->standard)
         free(filter);

@@ -18,9 +18,9 @@ void fc_terminal_put_unwrapped(FILE *out, struct fc_span text);
  * way, but keeps line feeds and tabs. Closing it closes `out`. Otherwise, or when out of memory,
  * returns `out`. */
 FILE *fc_terminal_filter(FILE *out);
-/* Filters stdout and stderr from now on. Returns whether stdout is a terminal, which then takes
- * these bytes for colours. They never occur in UTF-8, so unlike escape sequences they are not in
- * any entry. */
+/* Filters stdout and stderr from now on. Returns whether stdout is a terminal, in which case its
+ * filter turns the four bytes below into colours. They never occur in UTF-8, so unlike escape
+ * sequences they cannot come from an entry. */
 bool fc_terminal_filter_standard(void);
 #define FC_TERMINAL_PLAIN "\xf8"
 #define FC_TERMINAL_BOLD  "\xf9"
