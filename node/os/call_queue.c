@@ -74,13 +74,19 @@ static struct worker *find_idle_worker(void)
     struct worker *worker = workers;
     while (worker && worker->kind)
         worker = worker->next;
-    if (worker || !(worker = malloc(sizeof *worker)))
+    if (worker)
         return worker;
+
+    worker = malloc(sizeof *worker);
+    if (!worker)
+        return NULL;
     *worker = (struct worker){.assigned = PTHREAD_COND_INITIALIZER, .next = workers};
-    if (fc_thread_start(NULL, "call-queue", FC_THREAD_BLOCKING, worker_main, worker))
-        return workers = worker;
-    free(worker);
-    return NULL;
+    if (!fc_thread_start(NULL, "call-queue", FC_THREAD_BLOCKING, worker_main, worker)) {
+        free(worker);
+        return NULL;
+    }
+    workers = worker;
+    return worker;
 }
 
 static enum fc_err submit_locked(struct fc_background_call *call)
@@ -91,9 +97,11 @@ static enum fc_err submit_locked(struct fc_background_call *call)
         return FC_E_CLOSED;
 
     for (const struct worker *worker = workers; worker; worker = worker->next)
-        running += worker->kind == kind;
-    struct worker *worker =
-        kind->running_max == 0 || running < kind->running_max ? find_idle_worker() : NULL;
+        if (worker->kind == kind)
+            running++;
+    struct worker *worker = NULL;
+    if (kind->running_max == 0 || running < kind->running_max)
+        worker = find_idle_worker();
     if (worker) {
         assign(worker, call);
         pthread_cond_signal(&worker->assigned);
@@ -105,7 +113,8 @@ static enum fc_err submit_locked(struct fc_background_call *call)
         return FC_E_NOMEM;
     struct fc_background_call **link = &waiting;
     for (; *link; link = &(*link)->next)
-        ahead += (*link)->kind == kind;
+        if ((*link)->kind == kind)
+            ahead++;
     if (kind->waiting_max > 0 && ahead == kind->waiting_max)
         return FC_E_AGAIN;
     *link = call;

@@ -42,13 +42,15 @@ static void read_header(CURL *curl, const char *name, char *out, size_t size)
 static bool has_rel_next(const char *at, const char *end)
 {
     for (; at < end; at++) {
-        size_t quoted = at[0] == ';' ? strspn(at + 1, " \t") + 1 : 0;
-        if (quoted && strncasecmp(at + quoted, "rel=", 4) == 0) {
-            const char *value = at + quoted + 4;
-            size_t len = value[0] == '"' ? strcspn(value + 1, "\"") + 1 : strcspn(value, ";, ");
-            const char *found = memmem(value, len, "next", 4);
-            return found && !isalnum((unsigned char)found[4]) && !isalnum((unsigned char)found[-1]);
-        }
+        if (at[0] != ';')
+            continue;
+        const char *parameter = at + 1 + strspn(at + 1, " \t");
+        if (strncasecmp(parameter, "rel=", 4) != 0)
+            continue;
+        const char *value = parameter + 4;
+        size_t len = value[0] == '"' ? strcspn(value + 1, "\"") + 1 : strcspn(value, ";, ");
+        const char *found = memmem(value, len, "next", 4);
+        return found && !isalnum((unsigned char)found[4]) && !isalnum((unsigned char)found[-1]);
     }
     return false;
 }

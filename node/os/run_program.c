@@ -39,8 +39,10 @@ static bool split_words(char *text, char **words)
             words[count++] = to;
         if (blank && in_word)
             *to++ = 0;
-        else if (quote ? byte == quote : byte == '\'' || byte == '"')
-            quote = (char)(quote ? 0 : byte);
+        else if (quote && byte == quote)
+            quote = 0;
+        else if (!quote && (byte == '\'' || byte == '"'))
+            quote = byte;
         else if (!blank)
             *to++ = byte;
         in_word = !blank;

@@ -81,7 +81,9 @@ static enum fc_err read_output_file(int fd, size_t bytes_max, struct fc_buf *out
     if ((uint64_t)size > bytes_max)
         return FC_E_BOUND;
     uint8_t *to = fc_buf_extend(out, (size_t)size);
-    return !to ? FC_E_NOMEM : pread(fd, to, (size_t)size, 0) == size ? FC_OK : FC_E_IO;
+    if (!to)
+        return FC_E_NOMEM;
+    return pread(fd, to, (size_t)size, 0) == size ? FC_OK : FC_E_IO;
 }
 
 enum fc_err fc_run_self(struct fc_self_run *run)
@@ -96,9 +98,12 @@ enum fc_err fc_run_self(struct fc_self_run *run)
 
     const int streams[] = {pipe_fds[0], memfd_create("output", MFD_CLOEXEC),
                            memfd_create("errors", MFD_CLOEXEC)};
-    pid_t pid =
-        err == FC_OK && streams[1] >= 0 && streams[2] >= 0 ? spawn(run->arguments, streams) : 0;
-    err = pid > 0 ? wait_for_exit(pid, run) : FC_E_IO;
+    pid_t pid = 0;
+    if (err == FC_OK && streams[1] >= 0 && streams[2] >= 0)
+        pid = spawn(run->arguments, streams);
+    err = FC_E_IO;
+    if (pid > 0)
+        err = wait_for_exit(pid, run);
     if (err == FC_OK)
         err = read_output_file(streams[1], run->bytes_max, &run->output);
     if (err == FC_OK)

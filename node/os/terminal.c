@@ -11,8 +11,14 @@ static size_t printable_len(const uint8_t *at, size_t left)
 {
     if (at[0] < 0x80)
         return at[0] >= 0x20 && at[0] != 0x7f ? 1 : 0;
-    size_t len = at[0] >= 0xf0 ? 4 : at[0] >= 0xe0 ? 3 : 2;
-    if (at[0] < 0xc2 || at[0] > 0xf4 || len > left || (at[0] == 0xc2 && at[1] < 0xa0))
+    size_t len = 2;
+    if (at[0] >= 0xf0)
+        len = 4;
+    else if (at[0] >= 0xe0)
+        len = 3;
+    if (at[0] < 0xc2 || at[0] > 0xf4 || len > left)
+        return 0;
+    if (at[0] == 0xc2 && at[1] < 0xa0) /* a C1 control character */
         return 0;
     for (size_t i = 1; i < len; i++)
         if ((at[i] & 0xc0) != 0x80)
@@ -26,7 +32,8 @@ static bool is_longer(struct fc_span text, unsigned columns)
     unsigned count = 0;
     for (size_t at = 0, len; at < text.len && count <= columns; at += len ? len : 1) {
         len = printable_len(text.data + at, text.len - at);
-        count += !fc_utf8_begins_bidi_control(fc_span(text.data + at, len));
+        if (!fc_utf8_begins_bidi_control(fc_span(text.data + at, len)))
+            count++;
     }
     return count > columns;
 }
@@ -37,7 +44,8 @@ void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
     unsigned shown = 0;
     size_t at = 0;
     bool truncated = columns >= ELLIPSIS_COLUMNS_MIN && is_longer(text, columns);
-    while (at < text.len && shown + truncated < columns) {
+    const unsigned text_columns = truncated ? columns - 1 : columns;
+    while (at < text.len && shown < text_columns) {
         size_t len = printable_len(text.data + at, text.len - at);
         if (fc_utf8_begins_bidi_control(fc_span(text.data + at, len))) {
             at += len;
