@@ -14,8 +14,8 @@
 static const char *const series_names[] = {"signed-in", "anonymous"};
 
 /* Generation 0 is the newest file. */
-static void path_of(const struct fc_home *home, const char *series, int generation,
-                    char path[PATH_MAX])
+static void format_log_path(const struct fc_home *home, const char *series, int generation,
+                            char path[PATH_MAX])
 {
     if (generation == 0)
         (void)snprintf(path, PATH_MAX, "%s/audit/%s.log", home->path, series);
@@ -66,6 +66,7 @@ static enum fc_err format_event(const struct fc_audit_event *event, struct fc_bu
     fc_json_uint(json, "status", event->status);
     put_access(json, &event->access);
     fc_json_end(json);
+
     enum fc_err err = fc_json_write(json, line);
     fc_json_destroy(json);
     fc_buf_append(line, "\n", 1);
@@ -76,8 +77,8 @@ static void rotate(const struct fc_home *home, const char *series)
 {
     char from[PATH_MAX], to[PATH_MAX];
     for (int generation = FC_AUDIT_FILES_KEPT - 1; generation > 0; generation--) {
-        path_of(home, series, generation - 1, from);
-        path_of(home, series, generation, to);
+        format_log_path(home, series, generation - 1, from);
+        format_log_path(home, series, generation, to);
         (void)rename(from, to); /* older generations may not exist yet */
     }
 }
@@ -88,10 +89,11 @@ static enum fc_err append_line(const struct fc_home *home, const char *series, s
     char path[PATH_MAX];
     (void)snprintf(path, sizeof path, "%s/audit", home->path);
     (void)mkdir(path, 0700);
-    path_of(home, series, 0, path);
+    format_log_path(home, series, 0, path);
     int fd = open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
     if (fd < 0)
         return fc_file_error(errno);
+
     off_t size = lseek(fd, 0, SEEK_END);
     enum fc_err err = fc_file_write_all(fd, line);
     if (err != FC_OK && size >= 0 && ftruncate(fd, size) != 0)
@@ -117,50 +119,54 @@ enum fc_err fc_audit_append(const struct fc_home *home, const struct fc_audit_ev
     return err;
 }
 
+/* Reads the lines of one series, from its oldest file to its newest. */
 struct cursor {
     const char *series;
     int generation;
     FILE *file;
     char *line;
     size_t capacity;
-    ssize_t len; /* negative: the series has ended */
+    ssize_t len; /* length of `line`; negative once the series has ended */
 };
 
-static enum fc_err advance(const struct fc_home *home, struct cursor *cursor)
+static enum fc_err read_next_line(const struct fc_home *home, struct cursor *cursor)
 {
     char path[PATH_MAX];
     for (;;) {
         cursor->len = cursor->file ? getline(&cursor->line, &cursor->capacity, cursor->file) : -1;
         if (cursor->len > 0 || cursor->generation == 0)
             return cursor->file && ferror(cursor->file) ? FC_E_IO : FC_OK;
+
         if (cursor->file)
             (void)fclose(cursor->file);
-        path_of(home, cursor->series, --cursor->generation, path);
+        format_log_path(home, cursor->series, --cursor->generation, path);
         cursor->file = fopen(path, "re");
         if (!cursor->file && errno != ENOENT)
             return FC_E_IO;
     }
 }
 
-enum fc_err fc_audit_read(const struct fc_home *home, void (*each)(void *ctx, struct fc_span line),
+enum fc_err fc_audit_read(const struct fc_home *home, void (*visit)(void *ctx, struct fc_span line),
                           void *ctx)
 {
-    struct cursor both[2] = {{.series = series_names[0], .generation = FC_AUDIT_FILES_KEPT},
-                             {.series = series_names[1], .generation = FC_AUDIT_FILES_KEPT}};
-    enum fc_err err = advance(home, &both[0]);
+    struct cursor cursors[2] = {{.series = series_names[0], .generation = FC_AUDIT_FILES_KEPT},
+                                {.series = series_names[1], .generation = FC_AUDIT_FILES_KEPT}};
+    enum fc_err err = read_next_line(home, &cursors[0]);
     if (err == FC_OK)
-        err = advance(home, &both[1]);
-    while (err == FC_OK && (both[0].len > 0 || both[1].len > 0)) {
-        bool second =
-            both[0].len <= 0 || (both[1].len > 0 && strcmp(both[1].line, both[0].line) < 0);
-        struct cursor *older = &both[second];
-        each(ctx, fc_span(older->line, strcspn(older->line, "\n")));
-        err = advance(home, older);
+        err = read_next_line(home, &cursors[1]);
+
+    while (err == FC_OK && (cursors[0].len > 0 || cursors[1].len > 0)) {
+        bool second = cursors[0].len <= 0 ||
+                      (cursors[1].len > 0 && strcmp(cursors[1].line, cursors[0].line) < 0);
+        struct cursor *older = &cursors[second];
+        visit(ctx, fc_span(older->line, strcspn(older->line, "\n")));
+        err = read_next_line(home, older);
     }
+
     for (size_t i = 0; i < 2; i++) {
-        if (both[i].file)
-            (void)fclose(both[i].file);
-        free(both[i].line);
+        if (cursors[i].file)
+            (void)fclose(cursors[i].file);
+        free(cursors[i].line);
     }
     return err;
 }

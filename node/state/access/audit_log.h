@@ -8,24 +8,26 @@
 
 enum { FC_AUDIT_FILE_BYTES_MAX = 16 * 1024 * 1024, FC_AUDIT_FILES_KEPT = 8 };
 
-struct fc_audit_access { /* a user who gains or loses roles; without a role, there is none */
+/* A user who gains or loses roles. If no role is set, the event changed nobody's access. */
+struct fc_audit_access {
     struct fc_hash user;
     char name[FC_CALLER_TEXT_BYTES];
     bool roles[FC_GRANT_ROLES];
 };
 struct fc_audit_event {
     uint64_t time_ms;
-    const struct fc_caller *caller; /* NULL: the operator, with a command */
+    const struct fc_caller *caller; /* NULL if the operator made the change with a command */
     const char *method, *path;
-    struct fc_hash participant, key; /* all zero: none */
+    struct fc_hash participant, key; /* each is all zero if it does not apply */
     struct fc_audit_access access;
-    unsigned status; /* 0: the client left before the result was known */
+    unsigned status; /* HTTP status, or 0 if the client left before the result was known */
 };
-/* Thread-safe. FC_E_FULL, FC_E_IO, FC_E_NOMEM. */
+/* Appends a line for the event. Thread-safe. Fails with FC_E_FULL, FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_audit_append(const struct fc_home *home,
                                         const struct fc_audit_event *event);
-/* Calls `each` for every line, without its newline, oldest first. FC_E_IO, FC_E_NOMEM. */
+/* Calls `visit` for every line, without its newline, oldest first. The line is valid only during
+ * the call. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_audit_read(const struct fc_home *home,
-                                      void (*each)(void *ctx, struct fc_span line), void *ctx);
+                                      void (*visit)(void *ctx, struct fc_span line), void *ctx);
 
 #endif

@@ -34,10 +34,12 @@ enum fc_err fc_caller_add_reading(struct fc_caller *caller, const struct fc_hash
         return FC_OK;
     if (caller->reads_for_count == FC_CALLER_PARTICIPANTS_MAX)
         return FC_E_BOUND;
-    uint32_t at = caller->reads_for_count++;
-    for (; at > 0 && memcmp(&caller->reads_for[at - 1], participant, sizeof *participant) > 0; at--)
-        caller->reads_for[at] = caller->reads_for[at - 1];
-    caller->reads_for[at] = *participant;
+
+    uint32_t pos = caller->reads_for_count++;
+    for (; pos > 0 && memcmp(&caller->reads_for[pos - 1], participant, sizeof *participant) > 0;
+         pos--)
+        caller->reads_for[pos] = caller->reads_for[pos - 1];
+    caller->reads_for[pos] = *participant;
     return FC_OK;
 }
 
@@ -49,14 +51,15 @@ bool fc_caller_has_role(const struct fc_caller *caller)
 
 /* The length of the control character that `text` begins with (C0, DEL, C1, line separators and
  * bidirectional overrides), or 0. */
-static size_t control_bytes(const uint8_t *text, size_t len)
+static size_t control_char_length(const uint8_t *text, size_t len)
 {
     if (text[0] < ' ' || text[0] == 0x7f)
         return 1;
-    if (len >= 2 && text[0] == 0xc2 && text[1] < 0xa0)
+    if (len >= 2 && text[0] == 0xc2 && text[1] < 0xa0) /* U+0080 to U+009F */
         return 2;
     if (len < 3 || text[0] != 0xe2)
         return 0;
+    /* U+2028 to U+202E, and U+2066 to U+2069. */
     bool separator_or_override = text[1] == 0x80 && text[2] >= 0xa8 && text[2] <= 0xae;
     bool isolate = text[1] == 0x81 && text[2] >= 0xa6 && text[2] <= 0xa9;
     return separator_or_override || isolate ? 3 : 0;
@@ -65,12 +68,14 @@ static size_t control_bytes(const uint8_t *text, size_t len)
 void fc_caller_set_text(char field[FC_CALLER_TEXT_BYTES], struct fc_span text)
 {
     size_t len = text.len < FC_CALLER_TEXT_BYTES ? text.len : FC_CALLER_TEXT_BYTES - 1, used = 0;
+    /* Do not cut before a UTF-8 continuation byte. */
     while (len > 0 && len < text.len && (text.data[len] & 0xc0) == 0x80)
         len--;
-    for (size_t at = 0; at < len;) {
-        size_t control = control_bytes(text.data + at, len - at);
-        field[used++] = (char)(control ? ' ' : text.data[at]);
-        at += control ? control : 1;
+
+    for (size_t pos = 0; pos < len;) {
+        size_t control_len = control_char_length(text.data + pos, len - pos);
+        field[used++] = (char)(control_len ? ' ' : text.data[pos]);
+        pos += control_len ? control_len : 1;
     }
     field[used] = 0;
 }

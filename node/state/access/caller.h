@@ -14,16 +14,17 @@ struct fc_caller {
     /* Stable for one person or token. A new token under an old name has a new id. */
     struct fc_hash id;
     char issuer[FC_CALLER_TEXT_BYTES];  /* empty for a token */
-    char subject[FC_CALLER_TEXT_BYTES]; /* of a token: its name */
+    char subject[FC_CALLER_TEXT_BYTES]; /* for a token, the token's name */
     char name[FC_CALLER_TEXT_BYTES];    /* for display only */
     char email[FC_CALLER_TEXT_BYTES];   /* empty unless the provider has verified it */
     uint64_t token_created_ms;
 
-    bool may_apply; /* and receive grants; false for a publisher's or reader's token */
+    /* May apply for admission and receive grants. False for a publisher's or reader's token. */
+    bool may_apply;
     bool governor;
     bool any_participant; /* publishes for every participant whose key is on this node */
     uint32_t participant_count;
-    struct fc_hash participants[FC_CALLER_PARTICIPANTS_MAX];
+    struct fc_hash participants[FC_CALLER_PARTICIPANTS_MAX]; /* those it may publish for */
 
     bool reader; /* may read a private node, whatever becomes of any participant */
     uint32_t reads_for_count;
@@ -31,17 +32,16 @@ struct fc_caller {
     struct fc_hash reads_for[FC_CALLER_PARTICIPANTS_MAX];
 };
 
-/* The holder of a token that fc_token_check has returned, without any grants. */
 struct fc_token;
 void fc_caller_of_token(const struct fc_token *token, struct fc_caller *caller);
 
 bool fc_caller_publishes(const struct fc_caller *caller, const struct fc_hash *participant);
-/* Makes the caller a publisher of `participant`. FC_E_BOUND: it has too many. */
+/* Makes the caller a publisher of `participant`. Returns FC_E_BOUND if its list is full. */
 FC_MUST_USE enum fc_err fc_caller_add_participant(struct fc_caller *caller,
                                                   const struct fc_hash *participant);
 /* Whether the caller may see the restricted offers that the participant's reading key opens. */
 bool fc_caller_reads(const struct fc_caller *caller, const struct fc_hash *participant);
-/* Lets the caller read for `participant`. FC_E_BOUND: it reads for too many. */
+/* Lets the caller read for `participant`. Returns FC_E_BOUND if its list is full. */
 FC_MUST_USE enum fc_err fc_caller_add_reading(struct fc_caller *caller,
                                               const struct fc_hash *participant);
 /* False for anonymous callers, applicants, and users whose claims give them nothing. */

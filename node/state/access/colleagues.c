@@ -9,7 +9,7 @@
 enum { TOKEN_NAME_RANDOM_BYTES = 6 };
 
 enum fc_err fc_user_token_new(const struct fc_home *home, const char *prefix, uint64_t now_ms,
-                              struct fc_token *token, char text[FC_TOKEN_TEXT_BYTES])
+                              struct fc_token *token, char token_text[FC_TOKEN_TEXT_BYTES])
 {
     uint8_t random[TOKEN_NAME_RANDOM_BYTES];
     char digits[2 * sizeof random + 1];
@@ -19,11 +19,13 @@ enum fc_err fc_user_token_new(const struct fc_home *home, const char *prefix, ui
     *token = (struct fc_token){.role = FC_TOKEN_APPLICANT, .created_ms = now_ms};
     fc_hex(random, sizeof random, digits);
     (void)snprintf(token->name, sizeof token->name, "%s-%s", prefix, digits);
-    return fc_token_new(home, token, text);
+    return fc_token_new(home, token, token_text);
 }
 
-static enum fc_err describe(const struct fc_home *home, const struct fc_hash *participant,
-                            const struct fc_token *token, struct fc_colleague *out)
+/* Works out the name of a token's holder and their roles for the participant, if any. */
+static enum fc_err describe_token_holder(const struct fc_home *home,
+                                         const struct fc_hash *participant,
+                                         const struct fc_token *token, struct fc_colleague *out)
 {
     struct fc_caller holder;
     struct fc_grant *grants = NULL;
@@ -33,6 +35,7 @@ static enum fc_err describe(const struct fc_home *home, const struct fc_hash *pa
     out->roles[FC_GRANT_PUBLISHER] = !token->any && fc_caller_publishes(&holder, participant);
     out->roles[FC_GRANT_READER] = fc_caller_reads(&holder, participant);
     const bool only_for_participant = out->roles[FC_GRANT_PUBLISHER] || out->roles[FC_GRANT_READER];
+
     enum fc_err err = fc_grant_list_of(home, &holder.id, &grants, &count);
     bool granted_elsewhere = false;
     for (size_t i = 0; i < count; i++) {
@@ -43,6 +46,7 @@ static enum fc_err describe(const struct fc_home *home, const struct fc_hash *pa
         if (grants[i].name[0] && fc_hash_eq(&grants[i].participant, participant))
             memcpy(holder.name, grants[i].name, sizeof holder.name);
     }
+
     /* A role that is written into a token can only be taken away with the token. */
     out->shared = !only_for_participant && (granted_elsewhere || fc_caller_has_role(&holder));
     memcpy(out->name, holder.name, sizeof out->name);
@@ -59,16 +63,17 @@ enum fc_err fc_colleagues_list(const struct fc_home *home, const struct fc_hash 
     *count = 0;
     enum fc_err err = fc_token_list(home, &tokens, &token_count);
     for (size_t i = 0; i < token_count && err == FC_OK; i++) {
-        struct fc_colleague it;
-        /* One that others can read works again after a chmod, so it must be removable. */
+        struct fc_colleague colleague;
+        /* Skip unusable tokens, except one whose file others can read: it works again after a
+         * chmod, so it must be removable. */
         if (tokens[i].fault != FC_OK && tokens[i].fault != FC_E_PERMISSION)
             continue;
-        err = describe(home, participant, &tokens[i], &it);
-        if (!it.roles[FC_GRANT_PUBLISHER] && !it.roles[FC_GRANT_READER] &&
-            !it.roles[FC_GRANT_ADMIN])
+        err = describe_token_holder(home, participant, &tokens[i], &colleague);
+        if (!colleague.roles[FC_GRANT_PUBLISHER] && !colleague.roles[FC_GRANT_READER] &&
+            !colleague.roles[FC_GRANT_ADMIN])
             continue;
         if (fc_list_room_of(*colleagues, *count))
-            (*colleagues)[(*count)++] = it;
+            (*colleagues)[(*count)++] = colleague;
         else
             err = FC_E_NOMEM;
     }
@@ -78,30 +83,32 @@ enum fc_err fc_colleagues_list(const struct fc_home *home, const struct fc_hash 
 
 /* The person's name is only in the grants: the names of tokens go into logs and backups. */
 enum fc_err fc_colleague_add(const struct fc_home *home, const struct fc_hash *participant,
-                             struct fc_colleague *it, uint64_t now_ms,
-                             char text[FC_TOKEN_TEXT_BYTES])
+                             struct fc_colleague *colleague, uint64_t now_ms,
+                             char token_text[FC_TOKEN_TEXT_BYTES])
 {
     struct fc_caller holder;
-    enum fc_err err = fc_user_token_new(home, "colleague", now_ms, &it->token, text);
+    enum fc_err err = fc_user_token_new(home, "colleague", now_ms, &colleague->token, token_text);
     if (err != FC_OK)
         return err;
-    fc_caller_of_token(&it->token, &holder);
-    memcpy(holder.name, it->name, sizeof holder.name);
-    it->user = holder.id;
-    it->shared = false;
+
+    fc_caller_of_token(&colleague->token, &holder);
+    memcpy(holder.name, colleague->name, sizeof holder.name);
+    colleague->user = holder.id;
+    colleague->shared = false;
     for (enum fc_grant_role role = 0; role < FC_GRANT_ROLES && err == FC_OK; role++)
-        if (it->roles[role])
+        if (colleague->roles[role])
             err = fc_grant_add(home, &holder, participant, role, now_ms);
     if (err != FC_OK)
-        (void)!fc_colleague_remove(home, participant, it);
+        (void)!fc_colleague_remove(home, participant, colleague);
     return err;
 }
 
 enum fc_err fc_colleague_remove(const struct fc_home *home, const struct fc_hash *participant,
-                                const struct fc_colleague *it)
+                                const struct fc_colleague *colleague)
 {
-    struct fc_grant grant = {.user = it->user, .participant = *participant};
-    enum fc_err err = it->shared ? FC_OK : fc_token_revoke(home, it->token.name);
+    struct fc_grant grant = {.user = colleague->user, .participant = *participant};
+    enum fc_err err = colleague->shared ? FC_OK : fc_token_revoke(home, colleague->token.name);
+    /* Revoke every role. A token or grant that is already gone is no error. */
     for (; grant.role < FC_GRANT_ROLES && (err == FC_OK || err == FC_E_MISSING); grant.role++)
         err = fc_grant_revoke(home, &grant);
     return err == FC_E_MISSING ? FC_OK : err;

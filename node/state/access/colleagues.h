@@ -6,7 +6,8 @@
 #include "node/state/access/grant.h"
 #include "node/state/home/token.h"
 
-enum { FC_COLLEAGUES_MAX = 500 }; /* of one participant, before an administrator can add no more */
+/* An administrator cannot add a colleague to a participant that has this many. */
+enum { FC_COLLEAGUES_MAX = 500 };
 
 struct fc_colleague {
     struct fc_hash user; /* fc_caller.id */
@@ -16,25 +17,27 @@ struct fc_colleague {
     bool shared; /* the token has other roles too, and keeps them when the colleague is removed */
 };
 
-/* In the order of their tokens' names. The caller frees them either way. FC_E_IO, FC_E_NOMEM. */
+/* Lists the participant's colleagues in the order of their tokens' names. The caller frees
+ * `*colleagues`, even on failure. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_colleagues_list(const struct fc_home *home,
                                            const struct fc_hash *participant,
                                            struct fc_colleague **colleagues, size_t *count);
-/* Makes a token with the name and roles of `it`, for this participant alone, and sets the other
- * members. Errors of fc_token_new and fc_grant_add. */
+/* Creates a token with the name and roles given in `colleague`, for this participant alone, and
+ * sets the struct's other members. `token_text` receives the secret. Returns the errors of
+ * fc_token_new and fc_grant_add. */
 FC_MUST_USE enum fc_err fc_colleague_add(const struct fc_home *home,
-                                         const struct fc_hash *participant, struct fc_colleague *it,
-                                         uint64_t now_ms, char text[FC_TOKEN_TEXT_BYTES]);
-/* Takes away its roles for the participant, and revokes a token that is not shared. FC_E_IO,
- * FC_E_NOMEM. */
+                                         const struct fc_hash *participant,
+                                         struct fc_colleague *colleague, uint64_t now_ms,
+                                         char token_text[FC_TOKEN_TEXT_BYTES]);
+/* Removes the colleague's roles for the participant, and revokes the token unless it is shared.
+ * Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_colleague_remove(const struct fc_home *home,
                                             const struct fc_hash *participant,
-                                            const struct fc_colleague *it);
+                                            const struct fc_colleague *colleague);
 
-/* Makes a token without any role, named PREFIX-RANDOM. Errors of
- * fc_token_new. */
+/* Creates a token without any role, named PREFIX-RANDOM. Returns the errors of fc_token_new. */
 FC_MUST_USE enum fc_err fc_user_token_new(const struct fc_home *home, const char *prefix,
                                           uint64_t now_ms, struct fc_token *token,
-                                          char text[FC_TOKEN_TEXT_BYTES]);
+                                          char token_text[FC_TOKEN_TEXT_BYTES]);
 
 #endif

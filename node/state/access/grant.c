@@ -10,12 +10,13 @@
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 
-enum { FOLDER_BYTES = sizeof "grants/" + 64 };
+enum { FOLDER_BYTES = sizeof "grants/" + 64 }; /* followed by the user's id in hex */
 
 const char *const fc_grant_role_names[] = {"publisher", "reader", "admin"};
 
-static struct fc_hash_folder folder_of(const struct fc_hash *user, enum fc_grant_role role,
-                                       char path[FOLDER_BYTES])
+/* Returns the folder of a user's grants of one role. The result points into `path`. */
+static struct fc_hash_folder grant_folder(const struct fc_hash *user, enum fc_grant_role role,
+                                          char path[FOLDER_BYTES])
 {
     static const char *const suffixes[FC_GRANT_ROLES] = {".grant", ".read", ".admin"};
     (void)snprintf(path, FOLDER_BYTES, "grants/%s", fc_hex_of(user));
@@ -41,7 +42,7 @@ enum fc_err fc_grant_add(const struct fc_home *home, const struct fc_caller *cal
                          uint64_t now_ms)
 {
     char path[FOLDER_BYTES];
-    struct fc_hash_folder folder = folder_of(&caller->id, role, path);
+    struct fc_hash_folder folder = grant_folder(&caller->id, role, path);
     struct fc_hash_files files = {0};
     if (fc_hash_folder_has(home, &folder, participant))
         return FC_OK;
@@ -55,7 +56,7 @@ enum fc_err fc_grant_add(const struct fc_home *home, const struct fc_caller *cal
 enum fc_err fc_grant_revoke(const struct fc_home *home, const struct fc_grant *grant)
 {
     char path[FOLDER_BYTES];
-    struct fc_hash_folder folder = folder_of(&grant->user, grant->role, path);
+    struct fc_hash_folder folder = grant_folder(&grant->user, grant->role, path);
     char *file = fc_hash_folder_path(home, &folder, &grant->participant);
     if (!file)
         return FC_E_NOMEM;
@@ -68,7 +69,7 @@ bool fc_grant_has(const struct fc_home *home, const struct fc_hash *user,
                   const struct fc_hash *participant, enum fc_grant_role role)
 {
     char path[FOLDER_BYTES];
-    const struct fc_hash_folder folder = folder_of(user, role, path);
+    const struct fc_hash_folder folder = grant_folder(user, role, path);
     return fc_hash_folder_has(home, &folder, participant);
 }
 
@@ -79,7 +80,8 @@ static void read_text(const struct fc_json_value *value, const char *key,
     fc_caller_set_text(field, fc_span_str(text ? text : ""));
 }
 
-/* The file's name is the grant. If its content is damaged, the grant is listed without a name. */
+/* The file's name alone confers the role. If its content is damaged, the grant is listed without
+ * the user's details. */
 static void read_details(const struct fc_home *home, const struct fc_hash_folder *folder,
                          struct fc_grant *grant)
 {
@@ -96,7 +98,7 @@ static enum fc_err list_role(const struct fc_home *home, const struct fc_hash *u
                              enum fc_grant_role role, struct fc_grant **grants, size_t *count)
 {
     char path[FOLDER_BYTES];
-    struct fc_hash_folder folder = folder_of(user, role, path);
+    struct fc_hash_folder folder = grant_folder(user, role, path);
     struct fc_hash_files files = {0};
     enum fc_err err = fc_hash_folder_list(home, &folder, &files);
     for (size_t i = 0; err == FC_OK && i < files.count; i++) {

@@ -12,10 +12,10 @@
 #include "node/state/pending/intake.h"
 #include "store/util/os/entropy.h"
 
-enum { SEED_BYTES = 32, ID_DIGITS = 8, STATES = FC_HOSTING_EXPIRED + 1 };
+enum { SEED_BYTES = 32, ID_DIGITS = 8, STATE_COUNT = FC_HOSTING_EXPIRED + 1 };
 static const uint64_t day_ms = 86400000, lifetime_ms = FC_APPLICATION_DAYS * 86400000ULL;
-static const char *const state_names[STATES] = {"waiting", "admitted", "declined", "expired"};
-static const enum fc_key_kind kinds[] = {FC_KEY_FEED, FC_KEY_RECOVERY};
+static const char *const state_names[STATE_COUNT] = {"waiting", "admitted", "declined", "expired"};
+static const enum fc_key_kind key_kinds[] = {FC_KEY_FEED, FC_KEY_RECOVERY};
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards hosted applications */
 
 const char *fc_hosting_state_name(enum fc_hosting_state state)
@@ -23,31 +23,32 @@ const char *fc_hosting_state_name(enum fc_hosting_state state)
     return state_names[state];
 }
 
-static enum fc_err save(const struct fc_home *home, const struct fc_hosting *it)
+static enum fc_err save_application(const struct fc_home *home, const struct fc_hosting *hosting)
 {
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    fc_json_text(json, "state", state_names[it->state]);
-    fc_json_text(json, "name", it->name);
-    fc_json_text(json, "country", it->country);
-    fc_json_text(json, "url", it->url);
-    fc_json_text(json, "user_issuer", it->user.issuer);
-    fc_json_text(json, "user_subject", it->user.subject);
-    fc_json_text(json, "user_name", it->user.name);
-    fc_json_bool(json, "owns_token", it->owns_token);
-    fc_json_hash(json, "participant", &it->participant);
-    fc_json_hash(json, "subject", &it->subject);
-    fc_json_key(json, "feed_key", &it->feed_key);
-    fc_json_key(json, "recovery_key", &it->recovery_key);
-    fc_json_text(json, "key_name", it->key_name);
-    fc_json_uint(json, "applied_ms", it->applied_ms);
-    fc_json_uint(json, "changed_ms", it->changed_ms);
-    fc_json_uint(json, "overdue_ms", it->overdue_ms);
-    fc_json_uint(json, "signatures", it->signatures);
+    fc_json_text(json, "state", state_names[hosting->state]);
+    fc_json_text(json, "name", hosting->name);
+    fc_json_text(json, "country", hosting->country);
+    fc_json_text(json, "url", hosting->url);
+    fc_json_text(json, "user_issuer", hosting->user.issuer);
+    fc_json_text(json, "user_subject", hosting->user.subject);
+    fc_json_text(json, "user_name", hosting->user.name);
+    fc_json_bool(json, "owns_token", hosting->owns_token);
+    fc_json_hash(json, "participant", &hosting->participant);
+    fc_json_hash(json, "subject", &hosting->subject);
+    fc_json_key(json, "feed_key", &hosting->feed_key);
+    fc_json_key(json, "recovery_key", &hosting->recovery_key);
+    fc_json_text(json, "key_name", hosting->key_name);
+    fc_json_uint(json, "applied_ms", hosting->applied_ms);
+    fc_json_uint(json, "changed_ms", hosting->changed_ms);
+    fc_json_uint(json, "overdue_ms", hosting->overdue_ms);
+    fc_json_uint(json, "signatures", hosting->signatures);
     fc_json_end(json);
-    return fc_hash_folder_write_json(home, &fc_folder_hosting, &it->user.id, json);
+    return fc_hash_folder_write_json(home, &fc_folder_hosting, &hosting->user.id, json);
 }
 
+/* Copies a string member to `out`. Returns false if it is missing or too long. */
 static bool get_text(const struct fc_json_value *value, const char *key, char *out, size_t size)
 {
     const char *text = fc_json_get_text(value, key);
@@ -57,7 +58,7 @@ static bool get_text(const struct fc_json_value *value, const char *key, char *o
 static bool get_state(const struct fc_json_value *value, enum fc_hosting_state *out)
 {
     const char *name = fc_json_get_text(value, "state");
-    for (int i = 0; name && i < STATES; i++) {
+    for (int i = 0; name && i < STATE_COUNT; i++) {
         *out = (enum fc_hosting_state)i;
         if (strcmp(name, state_names[i]) == 0)
             return true;
@@ -65,7 +66,9 @@ static bool get_state(const struct fc_json_value *value, enum fc_hosting_state *
     return false;
 }
 
-static bool load(const struct fc_home *home, const struct fc_hash *user, struct fc_hosting *out)
+/* Returns false if the user has no application, or its file is unreadable. */
+static bool load_application(const struct fc_home *home, const struct fc_hash *user,
+                             struct fc_hosting *out)
 {
     struct fc_json_value *value = fc_hash_folder_read_json(home, &fc_folder_hosting, user);
     memset(out, 0, sizeof *out);
@@ -91,28 +94,29 @@ static bool load(const struct fc_home *home, const struct fc_hash *user, struct 
     return found;
 }
 
-static void discard_keys(const struct fc_home *home, const struct fc_hosting *it)
+static void discard_keys(const struct fc_home *home, const struct fc_hosting *hosting)
 {
     for (size_t i = 0; i < 2; i++) {
         char *path = NULL;
-        if (fc_home_key_path(home, fc_key_kind_name(kinds[i]), it->key_name, &path) == FC_OK)
+        if (fc_home_key_path(home, fc_key_kind_name(key_kinds[i]), hosting->key_name, &path) ==
+            FC_OK)
             fc_keyfile_discard(path);
         free(path);
     }
 }
 
-/* After a crash while applying, or if the operator has deleted it. */
-static bool lacks_feed_key(const struct fc_home *home, const struct fc_hosting *it)
+/* The key can be missing after a crash while applying, or if the operator has deleted it. */
+static bool is_feed_key_missing(const struct fc_home *home, const struct fc_hosting *hosting)
 {
     struct fc_keyfile key;
     char *path = NULL;
-    bool lacks = fc_home_key_path(home, "feed", it->key_name, &path) == FC_OK &&
-                 fc_keyfile_read(path, &key) == FC_E_MISSING;
+    bool missing = fc_home_key_path(home, "feed", hosting->key_name, &path) == FC_OK &&
+                   fc_keyfile_read(path, &key) == FC_E_MISSING;
     free(path);
-    return lacks;
+    return missing;
 }
 
-struct settling {
+struct update_context {
     const struct fc_home *home;
     const struct fc_ledger *ledger;
     uint64_t now_ms;
@@ -120,89 +124,98 @@ struct settling {
 };
 
 /* The holder of a token made for applying has no name of her own, unless she gave one. */
-static enum fc_err grant_all(const struct settling *at, struct fc_hosting *it)
+static enum fc_err grant_all_roles(const struct update_context *update, struct fc_hosting *hosting)
 {
     enum fc_err err = FC_OK;
-    if (it->owns_token && strcmp(it->user.name, it->user.subject) == 0)
-        fc_caller_set_text(it->user.name, fc_span_str(it->name));
+    if (hosting->owns_token && strcmp(hosting->user.name, hosting->user.subject) == 0)
+        fc_caller_set_text(hosting->user.name, fc_span_str(hosting->name));
     for (enum fc_grant_role role = 0; role < FC_GRANT_ROLES && err == FC_OK; role++)
-        err = fc_grant_add(at->home, &it->user, &it->participant, role, at->now_ms);
+        err =
+            fc_grant_add(update->home, &hosting->user, &hosting->participant, role, update->now_ms);
     return err;
 }
 
-/* The effect comes before the file, so that a crash in between repeats it. */
-static enum fc_err settle_one(const struct settling *at, struct fc_hosting *it)
+/* Moves a waiting application to its next state, if one is due. Grants are added and keys deleted
+ * before the new state is saved, so that the step is repeated after a crash in between. */
+static enum fc_err update_application(const struct update_context *update,
+                                      struct fc_hosting *hosting)
 {
-    const struct fc_held *held = fc_ledger_charter(at->ledger, NULL);
+    const struct fc_held *current = fc_ledger_charter(update->ledger, NULL);
     struct fc_decision_progress progress;
     struct fc_participant member;
-    if (it->state != FC_HOSTING_WAITING || !held)
+    if (hosting->state != FC_HOSTING_WAITING || !current)
         return FC_OK;
-    fc_progress_of(at->home, &held->charter, &at->records, &it->subject, &progress);
-    if (fc_ledger_participant(at->ledger, &it->participant, &member) == FC_OK) {
-        enum fc_err err = grant_all(at, it);
+
+    fc_progress_of(update->home, &current->charter, &update->records, &hosting->subject, &progress);
+    if (fc_ledger_participant(update->ledger, &hosting->participant, &member) == FC_OK) {
+        enum fc_err err = grant_all_roles(update, hosting);
         if (err != FC_OK)
             return err;
-        it->state = FC_HOSTING_ADMITTED;
-    } else if (fc_declines_reject(&progress.declines, &held->charter)) {
-        discard_keys(at->home, it);
-        it->state = FC_HOSTING_DECLINED;
-    } else if (progress.signatures > it->signatures) {
-        it->signatures = progress.signatures;
-        it->overdue_ms = 0;
-    } else if (!it->overdue_ms && it->changed_ms + lifetime_ms < at->now_ms) {
-        it->overdue_ms = at->now_ms; /* a node that was down has yet to hear of the certificate */
-    } else if ((it->overdue_ms && it->overdue_ms + day_ms < at->now_ms) ||
-               lacks_feed_key(at->home, it)) {
-        discard_keys(at->home, it);
-        it->state = FC_HOSTING_EXPIRED;
+        hosting->state = FC_HOSTING_ADMITTED;
+    } else if (fc_declines_reject(&progress.declines, &current->charter)) {
+        discard_keys(update->home, hosting);
+        hosting->state = FC_HOSTING_DECLINED;
+    } else if (progress.signatures > hosting->signatures) {
+        hosting->signatures = progress.signatures;
+        hosting->overdue_ms = 0;
+    } else if (!hosting->overdue_ms && hosting->changed_ms + lifetime_ms < update->now_ms) {
+        /* Allow another day: a node that was down may not have received the certificate yet. */
+        hosting->overdue_ms = update->now_ms;
+    } else if ((hosting->overdue_ms && hosting->overdue_ms + day_ms < update->now_ms) ||
+               is_feed_key_missing(update->home, hosting)) {
+        discard_keys(update->home, hosting);
+        hosting->state = FC_HOSTING_EXPIRED;
     } else {
         return FC_OK;
     }
-    if (it->state != FC_HOSTING_WAITING)
-        it->user.name[0] = 0; /* personal data, which only the grants need */
-    it->changed_ms = at->now_ms;
-    return save(at->home, it);
+
+    if (hosting->state != FC_HOSTING_WAITING)
+        hosting->user.name[0] = 0; /* personal data, which only the grants need */
+    hosting->changed_ms = update->now_ms;
+    return save_application(update->home, hosting);
 }
 
-static void forget(const struct fc_home *home, const struct fc_hosting *it)
+static void remove_application(const struct fc_home *home, const struct fc_hosting *hosting)
 {
-    enum fc_err err = it->owns_token && it->state != FC_HOSTING_ADMITTED
-                          ? fc_token_revoke(home, it->user.subject)
+    enum fc_err err = hosting->owns_token && hosting->state != FC_HOSTING_ADMITTED
+                          ? fc_token_revoke(home, hosting->user.subject)
                           : FC_OK;
     if (err != FC_E_IO)
-        fc_hash_folder_remove(home, &fc_folder_hosting, &it->user.id);
+        fc_hash_folder_remove(home, &fc_folder_hosting, &hosting->user.id);
 }
 
-static enum fc_err settle_all(struct settling *at, struct fc_hosting_waiting *out)
+static enum fc_err update_all(struct update_context *update, struct fc_hosting_waiting *out)
 {
     struct fc_hash_files list;
-    struct fc_hosting it;
-    enum fc_err first = fc_hash_folder_list(at->home, &fc_folder_hosting, &list);
+    struct fc_hosting hosting;
+    enum fc_err first_err = fc_hash_folder_list(update->home, &fc_folder_hosting, &list);
     out->count = 0;
-    if (first == FC_OK && list.count > 0)
-        first = fc_pending_records_read(at->home, &at->records);
+    if (first_err == FC_OK && list.count > 0)
+        first_err = fc_pending_records_read(update->home, &update->records);
+
     for (size_t i = 0; i < list.count; i++) {
-        if (!load(at->home, &list.files[i].name, &it))
+        if (!load_application(update->home, &list.files[i].name, &hosting))
             continue;
-        enum fc_err err = settle_one(at, &it);
-        first = first == FC_OK ? err : first;
-        if (it.state == FC_HOSTING_WAITING && out->count < FC_HOSTING_WAITING_MAX)
-            out->subjects[out->count++] = it.subject;
-        else if (it.state != FC_HOSTING_WAITING && it.changed_ms + lifetime_ms < at->now_ms)
-            forget(at->home, &it);
+        enum fc_err err = update_application(update, &hosting);
+        first_err = first_err == FC_OK ? err : first_err;
+        if (hosting.state == FC_HOSTING_WAITING && out->count < FC_HOSTING_WAITING_MAX)
+            out->subjects[out->count++] = hosting.subject;
+        else if (hosting.state != FC_HOSTING_WAITING &&
+                 hosting.changed_ms + lifetime_ms < update->now_ms)
+            remove_application(update->home, &hosting);
     }
-    fc_pending_records_finish(&at->records);
+
+    fc_pending_records_finish(&update->records);
     free(list.files);
-    return first;
+    return first_err;
 }
 
 enum fc_err fc_hosting_settle(const struct fc_home *home, const struct fc_ledger *ledger,
                               uint64_t now_ms, struct fc_hosting_waiting *out)
 {
-    struct settling at = {.home = home, .ledger = ledger, .now_ms = now_ms};
+    struct update_context update = {.home = home, .ledger = ledger, .now_ms = now_ms};
     pthread_mutex_lock(&lock);
-    enum fc_err err = settle_all(&at, out);
+    enum fc_err err = update_all(&update, out);
     pthread_mutex_unlock(&lock);
     return err;
 }
@@ -210,33 +223,36 @@ enum fc_err fc_hosting_settle(const struct fc_home *home, const struct fc_ledger
 enum fc_err fc_hosting_find(const struct fc_home *home, const struct fc_ledger *ledger,
                             const struct fc_hash *user, uint64_t now_ms, struct fc_hosting *out)
 {
-    struct settling at = {.home = home, .ledger = ledger, .now_ms = now_ms};
+    struct update_context update = {.home = home, .ledger = ledger, .now_ms = now_ms};
     pthread_mutex_lock(&lock);
-    enum fc_err err = load(home, user, out) ? FC_OK : FC_E_MISSING;
+    enum fc_err err = load_application(home, user, out) ? FC_OK : FC_E_MISSING;
     if (err == FC_OK && out->state == FC_HOSTING_WAITING)
-        err = fc_pending_records_read(home, &at.records);
+        err = fc_pending_records_read(home, &update.records);
     if (err == FC_OK)
-        err = settle_one(&at, out);
+        err = update_application(&update, out);
     pthread_mutex_unlock(&lock);
-    fc_pending_records_finish(&at.records);
+    fc_pending_records_finish(&update.records);
     return err;
 }
 
+/* Derives the keys and the participant's id, and writes the signed application to `out`. `seeds`
+ * holds the feed key's seed followed by the recovery key's. */
 static enum fc_err sign_application(const struct fc_hash *federation, const uint8_t *seeds,
-                                    struct fc_hosting *it, struct fc_buf *out)
+                                    struct fc_hosting *hosting, struct fc_buf *out)
 {
     struct fc_sign_key feed, recovery;
-    fc_sign_key_from_seed(seeds, &feed, &it->feed_key);
-    fc_sign_key_from_seed(seeds + SEED_BYTES, &recovery, &it->recovery_key);
-    it->participant = fc_participant_id(&it->feed_key, &it->recovery_key);
+    fc_sign_key_from_seed(seeds, &feed, &hosting->feed_key);
+    fc_sign_key_from_seed(seeds + SEED_BYTES, &recovery, &hosting->recovery_key);
+    hosting->participant = fc_participant_id(&hosting->feed_key, &hosting->recovery_key);
+
     const struct fc_application application = {.wanted = {.federation = *federation,
-                                                          .participant = it->participant,
+                                                          .participant = hosting->participant,
                                                           .incarnation = 1,
-                                                          .name = fc_span_str(it->name),
-                                                          .country = fc_span_str(it->country),
-                                                          .url = fc_span_str(it->url),
-                                                          .feed_key = it->feed_key,
-                                                          .recovery_key = it->recovery_key}};
+                                                          .name = fc_span_str(hosting->name),
+                                                          .country = fc_span_str(hosting->country),
+                                                          .url = fc_span_str(hosting->url),
+                                                          .feed_key = hosting->feed_key,
+                                                          .recovery_key = hosting->recovery_key}};
     enum fc_err err = fc_applications_sign(&application, &feed, &recovery, out);
     fc_wipe(&feed, sizeof feed);
     fc_wipe(&recovery, sizeof recovery);
@@ -244,73 +260,79 @@ static enum fc_err sign_application(const struct fc_hash *federation, const uint
 }
 
 /* The id in the name keeps a stranger from taking the name that `fedcat host` would choose. */
-static void name_keys(struct fc_hosting *it)
+static void choose_key_name(struct fc_hosting *hosting)
 {
     char base[FC_HOME_NAME_BYTES_MAX + 1];
-    fc_hosted_key(it->url, base);
-    (void)snprintf(it->key_name, sizeof it->key_name, "%.*s-%.*s",
+    fc_hosted_key(hosting->url, base);
+    (void)snprintf(hosting->key_name, sizeof hosting->key_name, "%.*s-%.*s",
                    FC_HOME_NAME_BYTES_MAX - ID_DIGITS - 1, base, ID_DIGITS,
-                   fc_hex_of(&it->participant));
+                   fc_hex_of(&hosting->participant));
 }
 
-static enum fc_err write_keys(const struct fc_home *home, const struct fc_hosting *it,
+static enum fc_err write_keys(const struct fc_home *home, const struct fc_hosting *hosting,
                               const uint8_t *seeds)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < 2 && err == FC_OK; i++) {
         struct fc_key public_key;
         char *path = NULL;
-        err = fc_home_key_path(home, fc_key_kind_name(kinds[i]), it->key_name, &path);
+        err = fc_home_key_path(home, fc_key_kind_name(key_kinds[i]), hosting->key_name, &path);
         if (err == FC_OK)
-            err = fc_keyfile_create(path, kinds[i], seeds + i * SEED_BYTES, fc_span(NULL, 0),
+            err = fc_keyfile_create(path, key_kinds[i], seeds + i * SEED_BYTES, fc_span(NULL, 0),
                                     &public_key);
         free(path);
     }
     return err;
 }
 
-static enum fc_err queue(const struct settling *at, const struct fc_record *application,
-                         const struct fc_contact *contact)
+static enum fc_err queue_application(const struct update_context *update,
+                                     const struct fc_record *application,
+                                     const struct fc_contact *contact)
 {
-    const struct fc_pending_intake intake = {.now_ms = at->now_ms};
+    const struct fc_pending_intake intake = {.now_ms = update->now_ms};
     fc_intake_lock();
-    enum fc_err err = fc_intake_check(at->home, at->ledger, &intake, application);
+    enum fc_err err = fc_intake_check(update->home, update->ledger, &intake, application);
     if (err == FC_OK)
-        err = fc_intake_keep(at->home, at->ledger, &intake, application);
-    if (err == FC_OK && (err = fc_contact_keep(at->home, application, contact)) != FC_OK)
-        fc_hash_folder_remove(at->home, &fc_folder_applications, &application->hash);
+        err = fc_intake_keep(update->home, update->ledger, &intake, application);
+    if (err == FC_OK && (err = fc_contact_keep(update->home, application, contact)) != FC_OK)
+        fc_hash_folder_remove(update->home, &fc_folder_applications, &application->hash);
     fc_intake_unlock();
     return err;
 }
 
-/* The file comes before the keys, so that no crash leaves keys that nothing refers to. */
-static enum fc_err create(const struct settling *at, struct fc_hosting *it)
+/* The application's file is written before the keys, so that no crash leaves keys that nothing
+ * refers to. */
+static enum fc_err create_application(const struct update_context *update,
+                                      struct fc_hosting *hosting)
 {
-    const struct fc_held *first = fc_ledger_charter_version(at->ledger, 1);
+    const struct fc_held *first_charter = fc_ledger_charter_version(update->ledger, 1);
     uint8_t seeds[2 * SEED_BYTES];
     struct fc_buf bytes = {0};
     struct fc_record record;
-    enum fc_err err = first ? fc_entropy_fill(seeds, sizeof seeds) : FC_E_FEDERATION;
+    enum fc_err err = first_charter ? fc_entropy_fill(seeds, sizeof seeds) : FC_E_FEDERATION;
     if (err == FC_OK)
-        err = sign_application(&first->record.hash, seeds, it, &bytes);
+        err = sign_application(&first_charter->record.hash, seeds, hosting, &bytes);
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&bytes), &record);
+
     if (err == FC_OK) {
-        name_keys(it);
-        it->subject = fc_decline_subject(&record, NULL);
-        it->state = FC_HOSTING_WAITING;
-        it->signatures = it->overdue_ms = 0;
-        it->applied_ms = it->changed_ms = at->now_ms;
-        err = save(at->home, it);
+        choose_key_name(hosting);
+        hosting->subject = fc_decline_subject(&record, NULL);
+        hosting->state = FC_HOSTING_WAITING;
+        hosting->signatures = hosting->overdue_ms = 0;
+        hosting->applied_ms = hosting->changed_ms = update->now_ms;
+        err = save_application(update->home, hosting);
     }
+
     if (err == FC_OK) {
-        err = write_keys(at->home, it, seeds);
-        err = err == FC_OK ? queue(at, &record, it->contact) : err;
+        err = write_keys(update->home, hosting, seeds);
+        err = err == FC_OK ? queue_application(update, &record, hosting->contact) : err;
         if (err != FC_OK) {
-            discard_keys(at->home, it);
-            fc_hash_folder_remove(at->home, &fc_folder_hosting, &it->user.id);
+            discard_keys(update->home, hosting);
+            fc_hash_folder_remove(update->home, &fc_folder_hosting, &hosting->user.id);
         }
     }
+
     fc_wipe(seeds, sizeof seeds);
     fc_buf_finish(&bytes);
     return err;
@@ -319,17 +341,18 @@ static enum fc_err create(const struct settling *at, struct fc_hosting *it)
 enum fc_err fc_hosting_apply(const struct fc_home *home, const struct fc_ledger *ledger,
                              struct fc_hosting *hosting, uint64_t now_ms)
 {
-    struct settling at = {.home = home, .ledger = ledger, .now_ms = now_ms};
+    struct update_context update = {.home = home, .ledger = ledger, .now_ms = now_ms};
     struct fc_hosting_waiting waiting;
     struct fc_hosting previous;
     pthread_mutex_lock(&lock);
-    enum fc_err err = settle_all(&at, &waiting);
-    if (err == FC_OK && load(home, &hosting->user.id, &previous)) {
+    enum fc_err err = update_all(&update, &waiting);
+    if (err == FC_OK && load_application(home, &hosting->user.id, &previous)) {
         hosting->owns_token = previous.owns_token && previous.state != FC_HOSTING_ADMITTED;
         err = previous.state == FC_HOSTING_WAITING ? FC_E_KNOWN : FC_OK;
     }
     if (err == FC_OK)
-        err = waiting.count < FC_HOSTING_WAITING_MAX ? create(&at, hosting) : FC_E_AGAIN;
+        err = waiting.count < FC_HOSTING_WAITING_MAX ? create_application(&update, hosting)
+                                                     : FC_E_AGAIN;
     pthread_mutex_unlock(&lock);
     return err;
 }

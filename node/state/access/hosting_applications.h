@@ -24,22 +24,28 @@ struct fc_hosting {
     char name[FC_TEXT_BYTES_MAX + 1], country[3], url[FC_TEXT_BYTES_MAX + 1];
     const struct fc_contact *contact; /* stored with the pending application, not here */
     struct fc_caller user;            /* only its id, issuer, subject and name are stored */
-    bool owns_token; /* the user is a token made for applying, which ends with the application */
+    /* The user's token was created just for applying. Unless she is admitted, it is revoked when
+     * the application is removed. */
+    bool owns_token;
 
     enum fc_hosting_state state;
-    struct fc_hash participant, subject; /* fc_decline_subject */
+    /* `subject` identifies the application in governors' decisions: see fc_decline_subject. */
+    struct fc_hash participant, subject;
     struct fc_key feed_key, recovery_key;
     char key_name[FC_HOME_NAME_BYTES_MAX + 1]; /* in keys/ */
+    /* `signatures` is the most governors' signatures seen so far on the pending certificate. */
     uint64_t applied_ms, changed_ms, signatures;
     uint64_t overdue_ms; /* when it was found to have waited too long; it expires a day later */
 };
 
-/* Makes the keys and queues the application. The caller sets the first group of members, and this
- * function the rest. FC_E_KNOWN: the user's previous application still waits; FC_E_AGAIN: too many
- * wait; FC_E_FEDERATION: the node has no charter; FC_E_ARG, FC_E_FULL, FC_E_IO, FC_E_NOMEM. */
+/* Creates the keys and queues the application. The caller sets the members of `hosting` up to
+ * `owns_token`, and this function the rest. Returns FC_E_KNOWN if the user's previous application
+ * is still waiting, FC_E_AGAIN if too many are waiting, and FC_E_FEDERATION if the node has no
+ * charter. Also fails with FC_E_ARG, FC_E_FULL, FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hosting_apply(const struct fc_home *home, const struct fc_ledger *ledger,
                                          struct fc_hosting *hosting, uint64_t now_ms);
-/* Brings the user's application up to date and returns it. FC_E_MISSING, FC_E_IO, FC_E_NOMEM. */
+/* Brings the user's application up to date and copies it to `out`. Returns FC_E_MISSING if she has
+ * none; also fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hosting_find(const struct fc_home *home, const struct fc_ledger *ledger,
                                         const struct fc_hash *user, uint64_t now_ms,
                                         struct fc_hosting *out);

@@ -92,9 +92,9 @@ bool fc_privacy_state_is_private(const struct fc_privacy_state *state)
                                                 : state->setting == FC_PRIVACY_ALWAYS;
 }
 
-const char *fc_privacy_state_push_refusal(const struct fc_privacy_state *state, bool consent)
+const char *fc_privacy_state_push_refusal(const struct fc_privacy_state *state, bool allow_private)
 {
-    if (consent || !fc_privacy_state_is_private(state))
+    if (allow_private || !fc_privacy_state_is_private(state))
         return NULL;
     if (state->setting == FC_PRIVACY_ALWAYS)
         return "this node is private (http.private is true)";

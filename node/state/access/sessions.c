@@ -6,7 +6,8 @@
 #include "store/util/os/entropy.h"
 
 struct slot {
-    struct fc_hash name; /* derived from the secret, so that the time of a search reveals nothing */
+    /* A keyed hash, so that the duration of a search reveals nothing about any secret. */
+    struct fc_hash secret_hash;
     uint64_t started_ms, used_ms;
     struct fc_web_session *session;
 };
@@ -14,7 +15,7 @@ struct slot {
 struct fc_sessions {
     pthread_mutex_t mutex; /* guards the members below */
     struct fc_hash key;
-    unsigned owners;
+    unsigned ref_count;
     size_t count;
     struct slot slots[FC_SESSIONS_MAX];
 };
@@ -29,20 +30,20 @@ enum fc_err fc_sessions_create(struct fc_sessions **out)
         return err;
     }
     pthread_mutex_init(&sessions->mutex, NULL);
-    sessions->owners = 1;
+    sessions->ref_count = 1;
     *out = sessions;
     return FC_OK;
 }
 
 struct fc_sessions *fc_sessions_share(struct fc_sessions *sessions)
 {
-    __atomic_add_fetch(&sessions->owners, 1, __ATOMIC_ACQ_REL);
+    __atomic_add_fetch(&sessions->ref_count, 1, __ATOMIC_ACQ_REL);
     return sessions;
 }
 
 void fc_sessions_destroy(struct fc_sessions *sessions)
 {
-    if (!sessions || __atomic_sub_fetch(&sessions->owners, 1, __ATOMIC_ACQ_REL) > 0)
+    if (!sessions || __atomic_sub_fetch(&sessions->ref_count, 1, __ATOMIC_ACQ_REL) > 0)
         return;
     for (size_t i = 0; i < sessions->count; i++)
         free(sessions->slots[i].session);
@@ -57,16 +58,16 @@ struct fc_hash fc_sessions_derive(const struct fc_sessions *sessions, const char
     return fc_hash2(purpose, fc_span(sessions->key.b, sizeof sessions->key.b), bytes);
 }
 
-static struct fc_hash name_of(const struct fc_sessions *sessions, const struct fc_hash *secret)
+static struct fc_hash hash_secret(const struct fc_sessions *sessions, const struct fc_hash *secret)
 {
     return fc_sessions_derive(sessions, "fedcat.session", fc_span(secret->b, sizeof secret->b));
 }
 
 static struct slot *find_slot(struct fc_sessions *sessions, const struct fc_hash *secret)
 {
-    const struct fc_hash name = name_of(sessions, secret);
+    const struct fc_hash secret_hash = hash_secret(sessions, secret);
     for (size_t i = 0; i < sessions->count; i++)
-        if (fc_hash_eq(&sessions->slots[i].name, &name))
+        if (fc_hash_eq(&sessions->slots[i].secret_hash, &secret_hash))
             return &sessions->slots[i];
     return NULL;
 }
@@ -83,25 +84,26 @@ static struct slot *less_recent(struct slot *best, struct slot *other)
 }
 
 /* Anyone may be able to register with the identity provider, so users without a role go first. */
-static void make_room(struct fc_sessions *sessions, const struct fc_hash *user)
+static void evict_if_at_limit(struct fc_sessions *sessions, const struct fc_hash *user)
 {
-    struct slot *own = NULL, *without_role = NULL, *any = NULL;
+    struct slot *oldest_own = NULL, *oldest_without_role = NULL, *oldest = NULL;
     size_t own_count = 0;
     for (size_t i = 0; i < sessions->count; i++) {
         struct slot *slot = &sessions->slots[i];
         const struct fc_caller *caller = &slot->session->caller;
-        any = less_recent(any, slot);
+        oldest = less_recent(oldest, slot);
         if (!fc_caller_has_role(caller))
-            without_role = less_recent(without_role, slot);
+            oldest_without_role = less_recent(oldest_without_role, slot);
         if (fc_hash_eq(&caller->id, user)) {
-            own = less_recent(own, slot);
+            oldest_own = less_recent(oldest_own, slot);
             own_count++;
         }
     }
-    if (own && own_count >= FC_SESSIONS_PER_USER_MAX)
-        remove_slot(sessions, own);
-    else if (any && sessions->count == FC_SESSIONS_MAX)
-        remove_slot(sessions, without_role ? without_role : any);
+
+    if (oldest_own && own_count >= FC_SESSIONS_PER_USER_MAX)
+        remove_slot(sessions, oldest_own);
+    else if (oldest && sessions->count == FC_SESSIONS_MAX)
+        remove_slot(sessions, oldest_without_role ? oldest_without_role : oldest);
 }
 
 enum fc_err fc_sessions_start(struct fc_sessions *sessions, const struct fc_web_session *session,
@@ -112,10 +114,11 @@ enum fc_err fc_sessions_start(struct fc_sessions *sessions, const struct fc_web_
     if (!copy)
         return err == FC_OK ? FC_E_NOMEM : err;
     *copy = *session;
+
     pthread_mutex_lock(&sessions->mutex);
-    make_room(sessions, &session->caller.id);
+    evict_if_at_limit(sessions, &session->caller.id);
     sessions->slots[sessions->count++] =
-        (struct slot){name_of(sessions, secret), now_ms, now_ms, copy};
+        (struct slot){hash_secret(sessions, secret), now_ms, now_ms, copy};
     pthread_mutex_unlock(&sessions->mutex);
     return FC_OK;
 }

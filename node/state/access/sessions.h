@@ -9,8 +9,8 @@ enum { FC_SESSIONS_MAX = 4096, FC_SESSIONS_PER_USER_MAX = 16 };
 
 struct fc_web_session {
     struct fc_caller caller; /* without grants, which are read on every request */
-    /* The session is valid only while this is: the hash of its token, or of the identity
-     * provider's settings. */
+    /* The hash of the session's token, or of the identity provider's settings. The session is valid
+     * only while that token or those settings are. */
     struct fc_hash basis;
 };
 struct fc_session_limits {
@@ -18,21 +18,24 @@ struct fc_session_limits {
 };
 
 struct fc_sessions;
-/* FC_E_NOMEM, FC_E_IO. */
+/* Creates an empty table with one reference. Fails with FC_E_NOMEM or FC_E_IO. */
 FC_MUST_USE enum fc_err fc_sessions_create(struct fc_sessions **sessions);
-/* Adds an owner; each owner destroys it. Returns `sessions`. */
+/* Adds a reference, and returns `sessions`. */
 struct fc_sessions *fc_sessions_share(struct fc_sessions *sessions);
-void fc_sessions_destroy(struct fc_sessions *sessions); /* NULL is fine */
+/* Drops a reference, and frees the table with the last one. Accepts NULL. */
+void fc_sessions_destroy(struct fc_sessions *sessions);
 /* A hash of `bytes` that only this table's owners can compute. */
 struct fc_hash fc_sessions_derive(const struct fc_sessions *sessions, const char *purpose,
                                   struct fc_span bytes);
 
-/* Starts a session and returns its secret. At a limit, it replaces the least recently used one: of
- * the same user, else of those without a role, else of all. FC_E_NOMEM, FC_E_IO. */
+/* Starts a session and sets `*secret`. At the per-user limit, it evicts that user's least recently
+ * used session. If the table is full, it evicts the least recently used session without a role, or
+ * failing that of any user. Fails with FC_E_NOMEM or FC_E_IO. */
 FC_MUST_USE enum fc_err fc_sessions_start(struct fc_sessions *sessions,
                                           const struct fc_web_session *session, uint64_t now_ms,
                                           struct fc_hash *secret);
-/* Copies a session and counts that as activity. False: it is unknown or has expired. */
+/* Copies a session to `out` and resets its idle time. Returns false if it is unknown or has
+ * expired. */
 bool fc_sessions_find(struct fc_sessions *sessions, const struct fc_hash *secret,
                       struct fc_session_limits limits, uint64_t now_ms, struct fc_web_session *out);
 void fc_sessions_end(struct fc_sessions *sessions, const struct fc_hash *secret);
