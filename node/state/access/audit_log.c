@@ -11,6 +11,7 @@
 #include "store/util/json/json.h"
 #include "store/util/os/file.h"
 
+enum series { SIGNED_IN, ANONYMOUS };
 static const char *const series_names[] = {"signed-in", "anonymous"};
 
 /* Generation 0 is the newest file. */
@@ -112,7 +113,8 @@ enum fc_err fc_audit_append(const struct fc_home *home, const struct fc_audit_ev
     if (err == FC_OK) {
         const bool anonymous = event->caller && event->caller->method == FC_CALLER_ANONYMOUS;
         pthread_mutex_lock(&mutex);
-        err = append_line(home, series_names[anonymous], fc_buf_span(&line));
+        err =
+            append_line(home, series_names[anonymous ? ANONYMOUS : SIGNED_IN], fc_buf_span(&line));
         pthread_mutex_unlock(&mutex);
     }
     fc_buf_finish(&line);
@@ -146,6 +148,16 @@ static enum fc_err read_next_line(const struct fc_home *home, struct cursor *cur
     }
 }
 
+/* At least one cursor must have a line. Lines begin with their time, so they compare as text. */
+static struct cursor *older_cursor(struct cursor *a, struct cursor *b)
+{
+    if (a->len <= 0)
+        return b;
+    if (b->len <= 0)
+        return a;
+    return strcmp(b->line, a->line) < 0 ? b : a;
+}
+
 enum fc_err fc_audit_read(const struct fc_home *home, void (*visit)(void *ctx, struct fc_span line),
                           void *ctx)
 {
@@ -156,9 +168,7 @@ enum fc_err fc_audit_read(const struct fc_home *home, void (*visit)(void *ctx, s
         err = read_next_line(home, &cursors[1]);
 
     while (err == FC_OK && (cursors[0].len > 0 || cursors[1].len > 0)) {
-        bool second = cursors[0].len <= 0 ||
-                      (cursors[1].len > 0 && strcmp(cursors[1].line, cursors[0].line) < 0);
-        struct cursor *older = &cursors[second];
+        struct cursor *older = older_cursor(&cursors[0], &cursors[1]);
         visit(ctx, fc_span(older->line, strcspn(older->line, "\n")));
         err = read_next_line(home, older);
     }

@@ -33,6 +33,8 @@ struct fc_caller {
 };
 
 struct fc_token;
+
+/* Fills `caller` with the holder of a token that fc_token_check has returned, without grants. */
 void fc_caller_of_token(const struct fc_token *token, struct fc_caller *caller);
 
 bool fc_caller_publishes(const struct fc_caller *caller, const struct fc_hash *participant);

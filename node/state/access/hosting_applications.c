@@ -177,9 +177,9 @@ static enum fc_err update_application(const struct update_context *update,
 
 static void remove_application(const struct fc_home *home, const struct fc_hosting *hosting)
 {
-    enum fc_err err = hosting->owns_token && hosting->state != FC_HOSTING_ADMITTED
-                          ? fc_token_revoke(home, hosting->user.subject)
-                          : FC_OK;
+    enum fc_err err = FC_OK;
+    if (hosting->owns_token && hosting->state != FC_HOSTING_ADMITTED)
+        err = fc_token_revoke(home, hosting->user.subject);
     if (err != FC_E_IO)
         fc_hash_folder_remove(home, &fc_folder_hosting, &hosting->user.id);
 }
@@ -294,8 +294,11 @@ static enum fc_err queue_application(const struct update_context *update,
     enum fc_err err = fc_intake_check(update->home, update->ledger, &intake, application);
     if (err == FC_OK)
         err = fc_intake_keep(update->home, update->ledger, &intake, application);
-    if (err == FC_OK && (err = fc_contact_keep(update->home, application, contact)) != FC_OK)
-        fc_hash_folder_remove(update->home, &fc_folder_applications, &application->hash);
+    if (err == FC_OK) {
+        err = fc_contact_keep(update->home, application, contact);
+        if (err != FC_OK)
+            fc_hash_folder_remove(update->home, &fc_folder_applications, &application->hash);
+    }
     fc_intake_unlock();
     return err;
 }
@@ -350,9 +353,10 @@ enum fc_err fc_hosting_apply(const struct fc_home *home, const struct fc_ledger 
         hosting->owns_token = previous.owns_token && previous.state != FC_HOSTING_ADMITTED;
         err = previous.state == FC_HOSTING_WAITING ? FC_E_KNOWN : FC_OK;
     }
+    if (err == FC_OK && waiting.count >= FC_HOSTING_WAITING_MAX)
+        err = FC_E_AGAIN;
     if (err == FC_OK)
-        err = waiting.count < FC_HOSTING_WAITING_MAX ? create_application(&update, hosting)
-                                                     : FC_E_AGAIN;
+        err = create_application(&update, hosting);
     pthread_mutex_unlock(&lock);
     return err;
 }
