@@ -3,89 +3,97 @@
 
 #include "node/control/cli/client.h"
 
-enum { SLICE_ENTRIES = 64, SLICE_BYTES = 512 * 1024 };
+enum { BATCH_ENTRIES = 64, BATCH_BYTES = 512 * 1024 };
 
 struct item {
     struct fc_message_entry entry;
-    size_t key, media_type; /* offsets into the string buffer */
-    enum fc_err held;
+    /* The offsets of the entry's two strings in the batch's `strings`. */
+    size_t key, media_type;
+    enum fc_err content_err; /* the result of fetching `content` */
     struct fc_buf content;
 };
-struct gathering {
+
+/* Entries that have been listed, and whose documents will be fetched together. */
+struct batch {
     struct fc_client *client;
     const struct fc_client_documents *wanted;
-    struct item items[SLICE_ENTRIES];
-    struct fc_hash key_hashes[SLICE_ENTRIES];
+    struct item items[BATCH_ENTRIES];
+    struct fc_hash key_hashes[BATCH_ENTRIES];
     size_t count;
-    uint64_t bytes;
-    struct fc_buf texts;
+    uint64_t bytes;        /* the total size of the documents */
+    struct fc_buf strings; /* copies of the entries' keys and media types */
 };
 
-static enum fc_err take_content(void *ctx, size_t index, enum fc_err code, struct fc_span content)
+static enum fc_err store_content(void *ctx, size_t index, enum fc_err code, struct fc_span content)
 {
-    struct item *item = &((struct gathering *)ctx)->items[index];
-    item->held = code;
+    struct item *item = &((struct batch *)ctx)->items[index];
+    item->content_err = code;
     fc_buf_append(&item->content, content.data, content.len);
     return fc_buf_check(&item->content);
 }
 
-static enum fc_err give(struct gathering *all, struct item *item)
+/* Passes an entry and its document to the caller's callback. */
+static enum fc_err deliver_item(struct batch *batch, struct item *item)
 {
     struct fc_entry *entry = &item->entry.entry;
-    const uint8_t *texts = all->texts.data;
-    entry->key = fc_span(texts + item->key, entry->key.len);
-    entry->media_type = fc_span(texts + item->media_type, entry->media_type.len);
-    if (item->held != FC_OK && item->held != FC_E_MISSING && item->held != FC_E_WITHHELD)
-        item->held = fc_client_content(all->client, &item->entry.participant, &entry->key_hash,
-                                       &item->content); /* retry alone to get the node's error */
-    return all->wanted->each(all->wanted->ctx, &item->entry, item->held,
-                             fc_buf_span(&item->content));
+    const uint8_t *strings = batch->strings.data;
+    entry->key = fc_span(strings + item->key, entry->key.len);
+    entry->media_type = fc_span(strings + item->media_type, entry->media_type.len);
+    if (item->content_err != FC_OK && item->content_err != FC_E_MISSING &&
+        item->content_err != FC_E_WITHHELD)
+        item->content_err =
+            fc_client_content(batch->client, &item->entry.participant, &entry->key_hash,
+                              &item->content); /* retry alone to get the node's error */
+    return batch->wanted->each(batch->wanted->ctx, &item->entry, item->content_err,
+                               fc_buf_span(&item->content));
 }
 
-static enum fc_err give_slice(struct gathering *all)
+/* Fetches the documents, delivers every item and empties the batch. */
+static enum fc_err flush_batch(struct batch *batch)
 {
-    const struct fc_client_wanted contents = {all->wanted->participant, all->key_hashes, all->count,
-                                              all, take_content};
-    enum fc_err err = all->count > 0 ? fc_client_contents(all->client, &contents) : FC_OK;
-    for (size_t i = 0; i < all->count; i++) {
+    const struct fc_client_wanted contents = {batch->wanted->participant, batch->key_hashes,
+                                              batch->count, batch, store_content};
+    enum fc_err err = batch->count > 0 ? fc_client_contents(batch->client, &contents) : FC_OK;
+    for (size_t i = 0; i < batch->count; i++) {
         if (err == FC_OK)
-            err = give(all, &all->items[i]);
-        fc_buf_finish(&all->items[i].content);
+            err = deliver_item(batch, &batch->items[i]);
+        fc_buf_finish(&batch->items[i].content);
     }
-    fc_buf_clear(&all->texts);
-    all->count = 0;
-    all->bytes = 0;
+    fc_buf_clear(&batch->strings);
+    batch->count = 0;
+    batch->bytes = 0;
     return err;
 }
 
-static enum fc_err add(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry)
 {
-    struct gathering *all = ctx;
+    struct batch *batch = ctx;
     struct fc_span key = entry->entry.key, media_type = entry->entry.media_type;
-    if (all->wanted->is_wanted && !all->wanted->is_wanted(entry))
+    if (batch->wanted->is_wanted && !batch->wanted->is_wanted(entry))
         return FC_OK;
-    all->key_hashes[all->count] = entry->entry.key_hash;
-    all->items[all->count++] = (struct item){
-        .entry = *entry, .key = all->texts.len, .media_type = all->texts.len + key.len};
-    fc_buf_append(&all->texts, key.data, key.len);
-    fc_buf_append(&all->texts, media_type.data, media_type.len);
-    all->bytes += entry->entry.size;
-    if (fc_buf_check(&all->texts) != FC_OK)
+    batch->key_hashes[batch->count] = entry->entry.key_hash;
+    batch->items[batch->count++] = (struct item){
+        .entry = *entry, .key = batch->strings.len, .media_type = batch->strings.len + key.len};
+    fc_buf_append(&batch->strings, key.data, key.len);
+    fc_buf_append(&batch->strings, media_type.data, media_type.len);
+    batch->bytes += entry->entry.size;
+    if (fc_buf_check(&batch->strings) != FC_OK)
         return FC_E_NOMEM;
-    return all->count == SLICE_ENTRIES || all->bytes >= SLICE_BYTES ? give_slice(all) : FC_OK;
+    return batch->count == BATCH_ENTRIES || batch->bytes >= BATCH_BYTES ? flush_batch(batch)
+                                                                        : FC_OK;
 }
 
 enum fc_err fc_client_documents(struct fc_client *client, const struct fc_client_documents *wanted)
 {
-    struct gathering *all = calloc(1, sizeof *all);
-    if (!all)
+    struct batch *batch = calloc(1, sizeof *batch);
+    if (!batch)
         return FC_E_NOMEM;
-    all->client = client;
-    all->wanted = wanted;
-    enum fc_err err = fc_client_entries(client, wanted->participant, add, all);
+    batch->client = client;
+    batch->wanted = wanted;
+    enum fc_err err = fc_client_entries(client, wanted->participant, add_entry, batch);
     if (err == FC_OK)
-        err = give_slice(all);
-    fc_buf_finish(&all->texts);
-    free(all);
+        err = flush_batch(batch);
+    fc_buf_finish(&batch->strings);
+    free(batch);
     return err;
 }

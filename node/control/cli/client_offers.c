@@ -8,13 +8,13 @@ enum { POLL_US = 3 * 1000, LONG_QUEUE = 2000 };
 
 bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us)
 {
-    const uint64_t until_us = fc_clock_mono_us() + timeout_us;
+    const uint64_t deadline_us = fc_clock_mono_us() + timeout_us;
     struct fc_unpack in;
     while (fc_client_call(client, FC_VERB_PENDING_OFFERS, NULL, &in) == FC_OK) {
         fc_unpack_array(&in, 1, 1);
         const uint64_t pending = fc_unpack_uint(&in, UINT64_MAX);
         if (pending == 0 || pending > LONG_QUEUE || !fc_client_running(client) ||
-            fc_clock_mono_us() >= until_us)
+            fc_clock_mono_us() >= deadline_us)
             return pending == 0;
         usleep(POLL_US);
     }

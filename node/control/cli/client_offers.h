@@ -6,12 +6,14 @@
 #include "node/control/cli/client.h"
 #include "store/derived/offers/lookup.h"
 
-/* Gives the node a moment to take in what was just published, unless it has a long queue. Without a
- * running node, all pending work is done. Returns whether nothing is pending. */
+/* Waits up to `timeout_us` for the node to process the offers that were just published; does not
+ * wait if its queue is long. If no node is running, the call itself does the pending work. Returns
+ * whether nothing is pending. */
 bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us);
-/* Before a read, which a busy node must not delay much; and before reporting on labels. */
+/* Timeouts for fc_client_await_offers: one before a read, which a busy node must not delay much,
+ * and one before a report on labels. */
 enum { FC_AWAIT_READ_US = 500 * 1000, FC_AWAIT_LABELS_US = 5 * 1000 * 1000 };
-/* Replaces what `out` held. */
+/* Fetches an offer's supplement and attestations, replacing the contents of `out`. */
 FC_MUST_USE enum fc_err fc_client_extras(struct fc_client *client,
                                          const struct fc_hash *participant,
                                          const struct fc_hash *key_hash,

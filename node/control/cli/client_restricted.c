@@ -2,6 +2,7 @@
 
 #include "node/state/home/keyfile.h"
 
+/* Visits the offers of one response, [[offer...], more], and advances the cursor `after`. */
 static enum fc_err visit_page(struct fc_span page, struct fc_hash *after, bool *more,
                               fc_own_offer_visit *each, void *ctx)
 {
@@ -35,6 +36,7 @@ enum fc_err fc_client_own_offers(struct fc_client *client, const struct fc_hash 
         err = fc_client_call(client, FC_VERB_OWN_OFFERS, &arguments, &in);
         if (err == FC_E_FORMAT && first)
             return FC_OK; /* the node runs a release without restricted offers */
+        /* Copy the page, because a call from `each` would overwrite the response. */
         if (err == FC_OK) {
             fc_buf_append(&page, in.data, in.len);
             err = fc_buf_check(&page);
@@ -68,23 +70,23 @@ enum fc_err fc_client_encrypted_keys(struct fc_client *client, const struct fc_h
                                      struct fc_buf *out)
 {
     enum fc_err err = FC_OK;
-    size_t at = 0;
+    size_t done = 0;
     do {
-        const size_t step = count - at < FC_OPS_MAX ? count - at : FC_OPS_MAX;
+        const size_t batch_count = count - done < FC_OPS_MAX ? count - done : FC_OPS_MAX;
         struct fc_buf arguments = {0};
         struct fc_unpack in;
         fc_pack_array(&arguments, 2);
         fc_message_put_hash(&arguments, participant);
-        fc_pack_bin(&arguments,
-                    fc_span(step > 0 ? &key_hashes[at] : NULL, step * sizeof *key_hashes));
+        fc_pack_bin(&arguments, fc_span(batch_count > 0 ? &key_hashes[done] : NULL,
+                                        batch_count * sizeof *key_hashes));
         err = fc_client_call(client, FC_VERB_ENCRYPTED_KEYS, &arguments, &in);
         if (err != FC_OK)
             return err;
         fc_unpack_array(&in, 1, 1);
-        const struct fc_span hashes = fc_unpack_bin(&in, step * sizeof *key_hashes);
+        const struct fc_span hashes = fc_unpack_bin(&in, batch_count * sizeof *key_hashes);
         fc_buf_append(out, hashes.data, hashes.len);
         err = fc_unpack_end(&in);
-        at += step;
-    } while (err == FC_OK && at < count);
+        done += batch_count;
+    } while (err == FC_OK && done < count);
     return err == FC_OK ? fc_buf_check(out) : err;
 }

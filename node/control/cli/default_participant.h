@@ -4,8 +4,9 @@
 
 #include "node/control/cli/client.h"
 
-/* As fc_client_find_participant; without a name, the node's operator. Prints what is wrong.
- * `argument` is how that message refers to the name, such as "--participant". */
+/* Looks up a participant like fc_client_find_participant, but defaults to the node's operator if
+ * `name` is NULL. Prints any error. `argument` is how the message refers to the name, such as
+ * "--participant". */
 enum fc_exit fc_client_participant_or_operator(struct fc_cli *cli, struct fc_client *client,
                                                const char *name, const char *argument,
                                                struct fc_hash *id);

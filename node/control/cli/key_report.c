@@ -19,6 +19,7 @@ void fc_key_report_fetch(struct fc_client *client, struct fc_buf *report)
         fc_buf_append(report, in.data, in.len);
 }
 
+/* Starts reading a report, and returns its number of rows. */
 static uint32_t open_report(struct fc_unpack *in, struct fc_span report)
 {
     fc_unpack_init(in, report);

@@ -1,4 +1,6 @@
-/* The part of `status` on feed keys that cannot sign. */
+/* The part of `fedcat status` that lists feed keys which cannot sign. A report is the node's
+ * response to FC_VERB_KEY_PROBLEMS: a MessagePack array of [reason, key name, participant,
+ * participant's name]. */
 #ifndef FC_NODE_CONTROL_CLI_KEY_REPORT_H
 #define FC_NODE_CONTROL_CLI_KEY_REPORT_H
 

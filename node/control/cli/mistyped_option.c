@@ -8,7 +8,7 @@
 #include "store/util/text/words.h"
 
 /* The length of the dash at `text`, or 0. */
-static size_t dash_at(const char *text)
+static size_t dash_length(const char *text)
 {
     /* Hyphens, dashes and minus signs, also the small and the full-width ones. */
     static const char *const dashes[] = {"-",      "\u2010", "\u2011", "\u2012", "\u2013",
@@ -20,16 +20,18 @@ static size_t dash_at(const char *text)
     return 0;
 }
 
-/* A dash at the start, or before a later word: pasted text may have a non-breaking space, at which
- * the shell does not split. "Prices - 2026.json" has neither. */
+/* Whether a dash starts the argument or one of its words. Later words count because pasted text may
+ * have a non-breaking space, at which the shell does not split. A dash on its own, as in "Prices -
+ * 2026.json", does not count. */
 static bool has_leading_dash(const char *argument)
 {
     const struct fc_span text = fc_span_str(argument);
     bool starts_word = true;
     for (size_t at = 0; at < text.len;) {
-        const size_t dash = dash_at(argument + at);
+        const size_t dash = dash_length(argument + at);
         if (dash > 0 && starts_word && (at == 0 || fc_blank_at(text, at + dash) == 0))
             return true;
+        /* Both white space and invisible characters separate words. */
         size_t gap = fc_blank_at(text, at);
         gap = gap > 0 ? gap : fc_unseen_at(text, at);
         starts_word = gap > 0;
@@ -56,7 +58,8 @@ static bool is_in_table(struct fc_span typed, const struct fc_option *option)
 
 static bool is_option_name(const struct fc_cli *cli, struct fc_span typed)
 {
-    /* These count even for a command that lacks them: its user expects them to hold it back. */
+    /* These count even if the command has no such option, because the user expects them to limit
+     * what it does. "fro" is a typo of "for". */
     static const char *const expected[] = {"as", "dry-run", "dryrun", "fro", "help"};
     for (size_t i = 0; i < sizeof expected / sizeof expected[0]; i++)
         if (is_same_name(typed, expected[i]))
@@ -90,9 +93,9 @@ enum fc_exit fc_mistyped_option_refuse(const struct fc_cli *cli, const char *arg
 
 enum fc_exit fc_mistyped_option_check_paths(const struct fc_cli *cli, char *const *paths, int count)
 {
-    struct stat about;
+    struct stat info;
     for (int i = 0; i < count; i++)
-        if (strcmp(paths[i], "-") != 0 && lstat(paths[i], &about) != 0 &&
+        if (strcmp(paths[i], "-") != 0 && lstat(paths[i], &info) != 0 &&
             fc_mistyped_option_is(cli, paths[i]))
             return fc_mistyped_option_refuse(cli, paths[i], "file");
     return FC_EXIT_OK;

@@ -9,19 +9,22 @@
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
+/* Whether everyone who validly signed `old` has also signed `copy`. */
 static bool has_signatures_of(const struct fc_record *copy, const struct fc_record *old)
 {
     for (uint32_t i = 0; i < old->signature_count; i++) {
-        struct fc_signature one;
-        fc_record_signature(old, i, &one);
-        if (!fc_record_signed_by(copy, &one.signer) && fc_record_signed_by(old, &one.signer))
+        struct fc_signature signature;
+        fc_record_signature(old, i, &signature);
+        if (!fc_record_signed_by(copy, &signature.signer) &&
+            fc_record_signed_by(old, &signature.signer))
             return false;
     }
     return true;
 }
 
-/* The search starts at the same place, because a file that was signed keeps its order. */
-static bool is_lost(const struct fc_record *old, size_t place, const struct fc_ledger *ledger,
+/* Whether replacing the file by `next` would lose the record `old`. The search starts at
+ * `old_index`, because signing a file does not reorder its records. */
+static bool is_lost(const struct fc_record *old, size_t old_index, const struct fc_ledger *ledger,
                     const struct fc_record_file *next)
 {
     if (old->type == FC_RECORD_APPLICATION) /* a new application is meant to replace the old */
@@ -30,7 +33,7 @@ static bool is_lost(const struct fc_record *old, size_t place, const struct fc_l
         old->signature_count == 0 || (ledger && fc_ledger_find(ledger, &old->hash)))
         return false;
     for (size_t i = 0; i < next->count; i++) {
-        const struct fc_record *copy = &next->records[(place + i) % next->count];
+        const struct fc_record *copy = &next->records[(old_index + i) % next->count];
         if (fc_hash_eq(&copy->hash, &old->hash) && has_signatures_of(copy, old))
             return false;
     }
@@ -54,20 +57,22 @@ static enum fc_err save_copy(const struct fc_cli *cli, const char *path, struct 
 enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
                            const char *path, struct fc_span next)
 {
-    struct fc_record_file old, file = {0};
+    struct fc_record_file old, replacement = {0};
     enum fc_err err = fc_path_is_regular(path) ? fc_record_file_read(path, &old) : FC_E_MISSING;
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
-    fc_buf_put(&file.bytes, next);
-    if (fc_buf_check(&file.bytes) != FC_OK || fc_record_file_split(&file) != FC_OK)
-        file.count = 0;
+
+    fc_buf_put(&replacement.bytes, next);
+    if (fc_buf_check(&replacement.bytes) != FC_OK || fc_record_file_split(&replacement) != FC_OK)
+        replacement.count = 0;
+
     bool lost = false;
     for (size_t i = 0; i < old.count && !lost; i++)
-        lost = is_lost(&old.records[i], i, ledger, &file);
+        lost = is_lost(&old.records[i], i, ledger, &replacement);
     if (lost)
         err = save_copy(cli, path, fc_buf_span(&old.bytes));
     fc_record_file_finish(&old);
-    fc_record_file_finish(&file);
+    fc_record_file_finish(&replacement);
     return err;
 }
 
@@ -92,6 +97,6 @@ enum fc_err fc_output_write(const struct fc_cli *cli, const struct fc_ledger *le
         err = fc_file_write_all(draft.fd, bytes); /* unlike fwrite, this reports a full disk */
     else if (bytes.len > 0)
         (void)fwrite(bytes.data, 1, bytes.len, draft.stream); /* closing reports errors */
-    enum fc_err closed = fc_file_draft_close(&draft, mode, err == FC_OK);
-    return err == FC_OK ? closed : err;
+    enum fc_err close_err = fc_file_draft_close(&draft, mode, err == FC_OK);
+    return err == FC_OK ? close_err : err;
 }

@@ -18,13 +18,13 @@ void fc_ask_finish(struct fc_ask *ask)
 }
 
 /* Reads a line and trims it; returns NULL at the end of input. */
-static const char *answer(struct fc_ask *ask, const char *words, const char *otherwise)
+static const char *read_answer(struct fc_ask *ask, const char *prompt, const char *default_answer)
 {
     char *line = NULL;
     size_t size = 0;
-    fputs(words, stderr);
-    if (otherwise && otherwise[0])
-        fprintf(stderr, " [%s]", otherwise);
+    fputs(prompt, stderr);
+    if (default_answer && default_answer[0])
+        fprintf(stderr, " [%s]", default_answer);
     fputs(": ", stderr);
     ssize_t len = ask->count < FC_ASK_ANSWERS_MAX ? getline(&line, &size, stdin) : -1;
     if (len < 0) {
@@ -40,7 +40,7 @@ static const char *answer(struct fc_ask *ask, const char *words, const char *oth
     return line + strspn(line, " \t");
 }
 
-static void miss(struct fc_ask *ask, const char *option)
+static void add_missing_option(struct fc_ask *ask, const char *option)
 {
     size_t len = strlen(ask->missing);
     snprintf(ask->missing + len, sizeof ask->missing - len, "%s%s", len ? ", " : "", option);
@@ -53,15 +53,16 @@ void fc_ask_text(struct fc_ask *ask, const struct fc_question *question, const c
         return;
     if (*value || !ask->terminal) {
         if (!*value && !question->otherwise)
-            miss(ask, question->option);
+            add_missing_option(ask, question->option);
         else if (!*value)
             *value = question->otherwise;
         if (*value && **value && check)
             ask->status = check(ask->cli, question->option, *value);
         return;
     }
+
     while (!*value) {
-        const char *text = answer(ask, question->words, question->otherwise);
+        const char *text = read_answer(ask, question->words, question->otherwise);
         if (!text)
             return;
         if (!*text && question->otherwise)
@@ -74,14 +75,14 @@ void fc_ask_text(struct fc_ask *ask, const struct fc_question *question, const c
     }
 }
 
-bool fc_ask_yes(struct fc_ask *ask, const char *words, bool otherwise)
+bool fc_ask_yes(struct fc_ask *ask, const char *prompt, bool default_answer)
 {
     if (ask->status != FC_EXIT_OK || !ask->terminal)
-        return otherwise;
+        return default_answer;
     for (;;) {
-        const char *text = answer(ask, words, otherwise ? "yes" : "no");
+        const char *text = read_answer(ask, prompt, default_answer ? "yes" : "no");
         if (!text || !*text)
-            return text && otherwise;
+            return text && default_answer;
         if (strcasecmp(text, "yes") == 0 || strcasecmp(text, "y") == 0)
             return true;
         if (strcasecmp(text, "no") == 0 || strcasecmp(text, "n") == 0)

@@ -122,9 +122,7 @@ enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *ma
     return fc_section_join(manifest, fetch_piece, client, out);
 }
 
-/* -- ruleset client ---------------------------------------------------------------------------- */
-
-static enum fc_err hash_in_force(struct fc_client *client, struct fc_hash *hash)
+static enum fc_err fetch_hash_in_force(struct fc_client *client, struct fc_hash *hash)
 {
     struct fc_unpack in;
     enum fc_err err = fc_client_call(client, FC_VERB_RULESET, NULL, &in);
@@ -143,7 +141,7 @@ enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *ha
 {
     struct fc_hash current;
     struct fc_buf data = {0};
-    enum fc_err err = hash ? FC_OK : hash_in_force(client, &current);
+    enum fc_err err = hash ? FC_OK : fetch_hash_in_force(client, &current);
     *out = NULL;
     if (err == FC_OK) {
         err = fc_client_section(client, hash ? hash : &current, &data);

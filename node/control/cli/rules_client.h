@@ -1,4 +1,5 @@
-/* Asks a node about the rules: blocked keys, the entries they cover, and sections. */
+/* Asks a node about the rules: blocked keys, the entries they cover, decisions, sections and rule
+ * sets. */
 #ifndef FC_NODE_CONTROL_CLI_RULES_CLIENT_H
 #define FC_NODE_CONTROL_CLI_RULES_CLIENT_H
 
@@ -17,35 +18,36 @@ struct fc_block {
 };
 typedef enum fc_err fc_block_each(void *ctx, const struct fc_block *block);
 
-/* In order of participant and H(key); with `hosted`, only of participants whose feed key is in the
- * node's home. Spans are valid during the callback, which makes no calls. A node of an earlier
- * release has no blocks. */
+/* Lists the blocks in order of participant and key hash. With `hosted`, lists only those of
+ * participants whose feed key is in the node's home. Spans are valid during the callback, which
+ * must not use the client. A node of an earlier release has no blocks. */
 FC_MUST_USE enum fc_err fc_client_blocks(struct fc_client *client,
                                          const struct fc_hash *participant /* or NULL */,
                                          bool hosted, fc_block_each *each, void *ctx);
 
 enum fc_covered { FC_COVERED_ENTRY, FC_COVERED_PARTS, FC_COVERED_BLOCKED };
-/* The entry with this H(key), its parts, or all entries of the feed that blocks cover (`key_hash`
- * is ignored). The callback makes no calls. FC_E_VERSION: the node is of an earlier release. */
+/* Visits, depending on `which`, the entry with this key hash, that entry's parts, or all entries of
+ * the feed that blocks cover (`key_hash` is then ignored). The callback must not use the client.
+ * Returns FC_E_VERSION if the node is of an earlier release. */
 FC_MUST_USE enum fc_err fc_client_covered(
     struct fc_client *client, const struct fc_hash *participant, const struct fc_hash *key_hash,
     enum fc_covered which, enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
     void *ctx);
 
-/* The key is valid until the next call. A node of an earlier release has no details. */
+/* Fetches what the node knows about a governance record. `out->key` is valid until the next call.
+ * The details are all zero if the node lacks the record or is of an earlier release. */
 FC_MUST_USE enum fc_err fc_client_decision_details(struct fc_client *client,
                                                    const struct fc_hash *record,
                                                    struct fc_decision_details *out);
 
-/* Appends the data of the section whose manifest has this hash. FC_E_MISSING: the node lacks some
- * of it. Errors of fc_section_join. */
+/* Appends the data of the section whose manifest has this hash. Returns FC_E_MISSING if the node
+ * lacks some of it, or another error of fc_section_join. */
 FC_MUST_USE enum fc_err fc_client_section(struct fc_client *client, const struct fc_hash *manifest,
                                           struct fc_buf *out);
 
-/* Fetches rule sets from the node and compiles them in this process. */
-
-/* The rule set with this hash, or with NULL the one in force. Errors as for fc_ruleset_in_force,
- * and those of the call; all of them set the fault. A node of an earlier release has none. */
+/* Fetches the rule set with this hash, or the one in force if `hash` is NULL, and compiles it in
+ * this process. The caller destroys `*out`. Returns the errors of fc_ruleset_in_force and of the
+ * call, and describes them in `fault`. A node of an earlier release has no rule set. */
 FC_MUST_USE enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *hash,
                                           struct fc_ruleset **out, struct fc_error *fault);
 

@@ -5,7 +5,8 @@
 
 #include "node/os/terminal.h"
 
-enum { INDENT = 14, STATUS_INDENT = 12 }; /* of the values in `get --about` and `status` */
+/* The columns at which values start in `get --about` and in `status`. */
+enum { INDENT = 14, STATUS_INDENT = 12 };
 
 static void print_member(const struct fc_json_value *object, const char *member)
 {
@@ -36,13 +37,14 @@ void fc_verdict_print_violation(const struct fc_json_value *violation, int inden
     print_line(violation, "fix", "fix: ", indent);
 }
 
-/* *answer is NULL if there is nothing to show. */
-static enum fc_err fetch(struct fc_client *client, const struct fc_message_entry *entry,
-                         struct fc_json_value **answer)
+/* Fetches an entry's verdict as JSON, which the caller frees. `*verdict` is NULL if there is
+ * nothing to show. */
+static enum fc_err fetch_verdict(struct fc_client *client, const struct fc_message_entry *entry,
+                                 struct fc_json_value **verdict)
 {
     struct fc_buf arguments = {0};
     struct fc_unpack in;
-    *answer = NULL;
+    *verdict = NULL;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, &entry->participant);
     fc_message_put_hash(&arguments, &entry->entry.key_hash);
@@ -50,10 +52,10 @@ static enum fc_err fetch(struct fc_client *client, const struct fc_message_entry
     if (err != FC_OK)
         return err == FC_E_FORMAT || err == FC_E_MISSING ? FC_OK : err;
     fc_unpack_array(&in, 1, 1);
-    err = fc_json_parse(fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX), answer, NULL);
-    if (err == FC_OK && !fc_json_get_text(*answer, "conforms")) {
-        fc_json_free(*answer);
-        *answer = NULL;
+    err = fc_json_parse(fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX), verdict, NULL);
+    if (err == FC_OK && !fc_json_get_text(*verdict, "conforms")) {
+        fc_json_free(*verdict);
+        *verdict = NULL;
     }
     return err;
 }
@@ -68,38 +70,38 @@ enum fc_err fc_verdict_print_entry(struct fc_client *client, const struct fc_mes
         [FC_VERDICT_UNCHECKED] = "could not be checked",
         [FC_VERDICT_PENDING] = "pending: not checked against the rules in force yet",
     };
-    struct fc_json_value *answer;
-    enum fc_err err = fetch(client, entry, &answer);
-    if (!answer)
+    struct fc_json_value *verdict;
+    enum fc_err err = fetch_verdict(client, entry, &verdict);
+    if (!verdict)
         return err;
-    const struct fc_json_value *results = fc_json_get(answer, "results");
-    int64_t total = fc_json_as_int(fc_json_get(answer, "violations")) +
-                    fc_json_as_int(fc_json_get(answer, "warnings"));
+    const struct fc_json_value *results = fc_json_get(verdict, "results");
+    int64_t total = fc_json_as_int(fc_json_get(verdict, "violations")) +
+                    fc_json_as_int(fc_json_get(verdict, "warnings"));
     printf("%-*s%s\n", INDENT, "conforms",
-           words[fc_verdict_find(fc_span_str(fc_json_get_text(answer, "conforms")))]);
-    print_line(answer, "detail", "", INDENT);
+           words[fc_verdict_find(fc_span_str(fc_json_get_text(verdict, "conforms")))]);
+    print_line(verdict, "detail", "", INDENT);
     for (size_t i = 0; i < fc_json_count(results); i++) {
         printf("%*s- ", INDENT, "");
         fc_verdict_print_violation(fc_json_at(results, i), INDENT + 2);
     }
     if (total > (int64_t)fc_json_count(results))
         printf("%*sand %" PRId64 " more\n", INDENT, "", total - (int64_t)fc_json_count(results));
-    fc_json_free(answer);
+    fc_json_free(verdict);
     return FC_OK;
 }
 
 enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client,
                                   const struct fc_message_entry *entry)
 {
-    struct fc_json_value *answer;
+    struct fc_json_value *verdict;
     struct fc_buf text = {0};
-    enum fc_err err = fetch(client, entry, &answer);
-    if (answer && (err = fc_json_dump(answer, &text)) == FC_OK) {
-        fc_json_text(json, "conforms", fc_json_get_text(answer, "conforms"));
+    enum fc_err err = fetch_verdict(client, entry, &verdict);
+    if (verdict && (err = fc_json_dump(verdict, &text)) == FC_OK) {
+        fc_json_text(json, "conforms", fc_json_get_text(verdict, "conforms"));
         fc_json_made(json, "validation", fc_buf_span(&text));
     }
     fc_buf_finish(&text);
-    fc_json_free(answer);
+    fc_json_free(verdict);
     return err;
 }
 

@@ -5,18 +5,20 @@
 #include "node/control/cli/client.h"
 #include "store/derived/rules/verdict.h"
 
-/* An entry's verdict with its violations. Nothing is shown without rules in force, or if the node
- * is of an earlier release. The second adds "conforms" and "validation" to an open object. */
+/* Prints an entry's verdict and violations. Prints nothing if no rules are in force, or if the node
+ * is of an earlier release. */
 FC_MUST_USE enum fc_err fc_verdict_print_entry(struct fc_client *client,
                                                const struct fc_message_entry *entry);
+/* Adds the same information to an open JSON object, as "conforms" and "validation". */
 FC_MUST_USE enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client,
                                               const struct fc_message_entry *entry);
 
-/* The lines of `status`; nothing without rules in force. */
+/* Prints the "validation" lines of `fedcat status`, unless no rules are in force. */
 void fc_verdict_print_status(const struct fc_verdict_counts *counts, bool running);
-/* "3 conform, 1 does not, ...", without a line break. */
+/* Prints "3 entries conform, 1 does not, ...", without a line break. */
 void fc_verdict_print_counts(const uint64_t entries[FC_VERDICTS]);
-/* One violation, given as JSON: the rest of the current line, then lines with this indent. */
+/* Prints one violation, given as JSON. It starts on the current line; further lines are indented by
+ * `indent`. */
 void fc_verdict_print_violation(const struct fc_json_value *violation, int indent);
 
 #endif

@@ -63,6 +63,7 @@ enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms
     return err;
 }
 
+/* Handles FC_VERB_CONDITIONS. The response holds the conditions as JSON. */
 enum fc_err fc_service_conditions(struct fc_call *call)
 {
     struct fc_conditions conditions = {0};

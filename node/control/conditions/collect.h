@@ -8,15 +8,17 @@
 
 struct fc_condition_inputs {
     const struct fc_home *home;
-    struct fc_replica *replica;             /* the event loop's, or a reader's */
-    struct fc_board *board;                 /* NULL: the node is stopped */
+    struct fc_replica *replica; /* the event loop's, or a reader's */
+    /* the conditions that the daemon's tasks have raised; NULL if the node is stopped */
+    struct fc_board *board;
     const struct fc_message_status *status; /* from FC_VERB_HEALTH */
 };
 
-/* Adds them to `out`. A check that fails counts as FC_CONDITION_TASK_FAILING, so that it hides
- * neither itself nor the others. */
+/* Runs all checks and adds the conditions that hold to `out`. A check that fails is reported as
+ * FC_CONDITION_TASK_FAILING, and the others still run. */
 void fc_conditions_collect(const struct fc_condition_inputs *inputs, struct fc_conditions *out);
-/* The same, with the status that the service gives. Errors of FC_VERB_HEALTH. */
+/* Like fc_conditions_collect, but gets the status from the service. Returns the errors of
+ * FC_VERB_HEALTH. */
 FC_MUST_USE enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms,
                                                  struct fc_conditions *out);
 

@@ -6,10 +6,11 @@
 #include "node/state/pending/renewals.h"
 #include "node/state/pending/summary.h"
 
-static const uint64_t last_week_ms = 7ULL * 86400 * 1000;
+static const uint64_t week_ms = 7ULL * 86400 * 1000;
 
-static void add_ending(const struct fc_condition_check *check, enum fc_condition condition,
-                       struct fc_span name, uint64_t until_ms)
+static void add_expiring_certificate(const struct fc_condition_check *check,
+                                     enum fc_condition condition, struct fc_span name,
+                                     uint64_t until_ms)
 {
     char text[FC_EXPIRY_TEXT_BYTES];
     fc_conditions_add(check->out, condition, "%.*s: the certificate %s", (int)name.len,
@@ -20,14 +21,14 @@ enum fc_err fc_conditions_check_membership(const struct fc_condition_check *chec
 {
     const struct fc_message_status *status = check->status;
     for (uint32_t i = 0; i < status->ending_count; i++)
-        add_ending(check, FC_CONDITION_CERTIFICATE_ENDING, status->endings[i].name,
-                   status->endings[i].until_ms);
+        add_expiring_certificate(check, FC_CONDITION_CERTIFICATE_ENDING, status->endings[i].name,
+                                 status->endings[i].until_ms);
     fc_conditions_count(check->out, FC_CONDITION_CERTIFICATE_ENDING,
                         status->ending_total - status->ending_count);
-    if (status->certificate_ms > 0 && status->certificate_ms < check->now_ms + last_week_ms &&
+    if (status->certificate_ms > 0 && status->certificate_ms < check->now_ms + week_ms &&
         status->health.membership == FC_MEMBERSHIP_MEMBER)
-        add_ending(check, FC_CONDITION_OPERATOR_CERTIFICATE_ENDING, fc_span_str("the operator"),
-                   status->certificate_ms);
+        add_expiring_certificate(check, FC_CONDITION_OPERATOR_CERTIFICATE_ENDING,
+                                 fc_span_str("the operator"), status->certificate_ms);
     fc_conditions_count(check->out, FC_CONDITION_ENTRIES_BLOCKED,
                         fc_blocked_entries(check->replica, check->home));
     return FC_OK;
@@ -53,6 +54,7 @@ enum fc_err fc_conditions_check_findings(const struct fc_condition_check *check)
     return fc_findings_each(check->home, check->replica, check->now_ms, add_finding, check->out);
 }
 
+/* Reports members whose certificates are due for renewal, if this node deals with renewals. */
 static void check_renewals(const struct fc_condition_check *check)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(check->replica);
@@ -64,8 +66,8 @@ static void check_renewals(const struct fc_condition_check *check)
         fc_ledger_participant_at(ledger, i, &member);
         const struct fc_certificate *certificate = &member.certificate->certificate;
         if (fc_renewal_is_due(&member, check->now_ms))
-            add_ending(check, FC_CONDITION_RENEWALS_WAITING, certificate->name,
-                       certificate->not_after_ms);
+            add_expiring_certificate(check, FC_CONDITION_RENEWALS_WAITING, certificate->name,
+                                     certificate->not_after_ms);
     }
 }
 
