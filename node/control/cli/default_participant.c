@@ -5,9 +5,12 @@ enum fc_exit fc_client_participant_or_operator(struct fc_cli *cli, struct fc_cli
                                                struct fc_hash *id)
 {
     struct fc_message_status status;
-    if (name)
-        return fc_client_find_participant(cli, client, name, id) == FC_OK ? FC_EXIT_OK
-                                                                          : cli->status;
+    if (name) {
+        if (fc_client_find_participant(cli, client, name, id) != FC_OK)
+            return cli->status;
+        return FC_EXIT_OK;
+    }
+
     enum fc_err err = fc_client_status(client, &status);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "status");

@@ -45,7 +45,8 @@ bool fc_key_report_has(struct fc_span report, const struct fc_hash *participant,
 {
     struct fc_unpack in;
     struct row row;
-    for (uint32_t left = open_report(&in, report); left-- && read_row(&in, &row);)
+    uint32_t count = open_report(&in, report);
+    for (uint32_t i = 0; i < count && read_row(&in, &row); i++)
         if (row.reason == reason && fc_hash_eq(&row.participant, participant))
             return true;
     return false;

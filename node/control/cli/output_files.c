@@ -29,8 +29,10 @@ static bool is_lost(const struct fc_record *old, size_t old_index, const struct 
 {
     if (old->type == FC_RECORD_APPLICATION) /* a new application is meant to replace the old */
         return !fc_record_file_last(next, FC_RECORD_APPLICATION);
-    if ((old->type != FC_RECORD_CHARTER && !fc_record_is_governed(old->type)) ||
-        old->signature_count == 0 || (ledger && fc_ledger_find(ledger, &old->hash)))
+    const bool needs_governors = old->type == FC_RECORD_CHARTER || fc_record_is_governed(old->type);
+    if (!needs_governors || old->signature_count == 0)
+        return false;
+    if (ledger && fc_ledger_find(ledger, &old->hash))
         return false;
     for (size_t i = 0; i < next->count; i++) {
         const struct fc_record *copy = &next->records[(old_index + i) % next->count];

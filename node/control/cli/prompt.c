@@ -67,11 +67,13 @@ void fc_ask_text(struct fc_ask *ask, const struct fc_question *question, const c
             return;
         if (!*text && question->otherwise)
             text = question->otherwise;
-        bool wanted = *text || !question->otherwise;
-        if ((wanted && !*text) ||
-            (wanted && check && check(ask->cli, question->option, text) != FC_EXIT_OK))
-            continue;
-        *value = text;
+        bool is_valid;
+        if (!*text)
+            is_valid = question->otherwise != NULL;
+        else
+            is_valid = !check || check(ask->cli, question->option, text) == FC_EXIT_OK;
+        if (is_valid)
+            *value = text;
     }
 }
 
@@ -81,8 +83,10 @@ bool fc_ask_yes(struct fc_ask *ask, const char *prompt, bool default_answer)
         return default_answer;
     for (;;) {
         const char *text = read_answer(ask, prompt, default_answer ? "yes" : "no");
-        if (!text || !*text)
-            return text && default_answer;
+        if (!text)
+            return false;
+        if (!*text)
+            return default_answer;
         if (strcasecmp(text, "yes") == 0 || strcasecmp(text, "y") == 0)
             return true;
         if (strcasecmp(text, "no") == 0 || strcasecmp(text, "n") == 0)

@@ -136,12 +136,23 @@ static enum fc_err fetch_hash_in_force(struct fc_client *client, struct fc_hash 
     return err == FC_OK && fc_hash_is_zero(hash) ? FC_E_MISSING : err;
 }
 
+static const char *ruleset_error_text(struct fc_client *client, enum fc_err err)
+{
+    if (err == FC_E_MISSING)
+        return "the federation has no rule set";
+    if (err == FC_E_AGAIN)
+        return "the rule set has not reached this node yet; try again later";
+    return fc_client_explain(client, err);
+}
+
 enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *hash,
                               struct fc_ruleset **out, struct fc_error *fault)
 {
     struct fc_hash current;
     struct fc_buf data = {0};
-    enum fc_err err = hash ? FC_OK : fetch_hash_in_force(client, &current);
+    enum fc_err err = FC_OK;
+    if (!hash)
+        err = fetch_hash_in_force(client, &current);
     *out = NULL;
     if (err == FC_OK) {
         err = fc_client_section(client, hash ? hash : &current, &data);
@@ -150,11 +161,7 @@ enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *ha
     if (err == FC_OK)
         err = fc_ruleset_create(fc_buf_span(&data), out, fault);
     else
-        fc_error_set(fault, err, "%s",
-                     err == FC_E_MISSING ? "the federation has no rule set"
-                     : err == FC_E_AGAIN
-                         ? "the rule set has not reached this node yet; try again later"
-                         : fc_client_explain(client, err));
+        fc_error_set(fault, err, "%s", ruleset_error_text(client, err));
     fc_buf_finish(&data);
     return err;
 }

@@ -96,7 +96,9 @@ enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client
     struct fc_json_value *verdict;
     struct fc_buf text = {0};
     enum fc_err err = fetch_verdict(client, entry, &verdict);
-    if (verdict && (err = fc_json_dump(verdict, &text)) == FC_OK) {
+    if (verdict)
+        err = fc_json_dump(verdict, &text);
+    if (verdict && err == FC_OK) {
         fc_json_text(json, "conforms", fc_json_get_text(verdict, "conforms"));
         fc_json_made(json, "validation", fc_buf_span(&text));
     }
