@@ -1,4 +1,5 @@
-/* Carry lists: which records under older charters still count. */
+/* Carry lists. A decision of the governors stays in force ("counts") only while every later charter
+ * has its hash in its carry list. store/core/README.md explains roll, slot, fact and party. */
 #include <string.h>
 
 #include "store/core/ledger/lapse.h"
@@ -6,7 +7,7 @@
 #include "store/util/merkle.h"
 #include "store/util/sorted.h"
 
-static bool commits(const struct fc_charter *charter, const struct fc_carry *carry)
+static bool commits_to(const struct fc_charter *charter, const struct fc_carry *carry)
 {
     if (charter->carried_count == 0 || carry->version != charter->version ||
         carry->count != charter->carried_count)
@@ -15,26 +16,28 @@ static bool commits(const struct fc_charter *charter, const struct fc_carry *car
     return fc_hash_eq(&root, &charter->carried);
 }
 
+/* Links a new charter to its carry list, or a new carry list to the charters that commit to it. */
 void fc_ledger_match(struct roll *roll, struct slot *slot)
 {
     if (slot->fact->held.record.type == FC_RECORD_CHARTER) {
         for (size_t i = 0; i < roll->carries.count && !slot->carry; i++)
-            if (commits(&slot->fact->held.charter, &roll->carries.list[i]->fact->held.carry))
+            if (commits_to(&slot->fact->held.charter, &roll->carries.list[i]->fact->held.carry))
                 slot->carry = roll->carries.list[i];
     } else if (slot->fact->held.record.type == FC_RECORD_CARRY) {
         for (size_t i = 0; i < roll->charters.count; i++)
-            if (commits(&roll->charters.list[i]->fact->held.charter, &slot->fact->held.carry))
+            if (commits_to(&roll->charters.list[i]->fact->held.charter, &slot->fact->held.carry))
                 roll->charters.list[i]->carry = slot;
     }
 }
 
-/* A list has no signature, so anyone can write one. Only a charter makes it genuine. */
+/* Checks whether a carry list may be added. It has no signature, so anyone can write one: only a
+ * charter that commits to it makes it genuine. */
 enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot)
 {
     enum fc_err err = FC_E_UNKNOWN;
     for (size_t i = 0; i < roll->charters.count && err != FC_OK; i++) {
         const struct slot *charter = roll->charters.list[i];
-        if (commits(&charter->fact->held.charter, &slot->fact->held.carry))
+        if (commits_to(&charter->fact->held.charter, &slot->fact->held.carry))
             err = fc_roll_excludes(roll, charter) ? FC_E_EXCLUDED : FC_OK;
     }
     return err;
@@ -44,7 +47,7 @@ bool fc_ledger_commits_to(const struct fc_ledger *ledger, const struct fc_carry 
 {
     const struct slots *charters = &ledger->roll->charters;
     for (size_t i = 0; i < charters->count; i++)
-        if (commits(&charters->list[i]->fact->held.charter, carry))
+        if (commits_to(&charters->list[i]->fact->held.charter, carry))
             return true;
     return false;
 }
@@ -56,53 +59,56 @@ bool fc_carry_lists(struct fc_span hashes, const struct fc_hash *hash)
     return at < count && memcmp(hashes.data + 32 * at, hash->b, 32) == 0;
 }
 
-static bool carries(const struct slot *carry, const struct fc_hash *record)
+static bool is_carried(const struct slot *carry, const struct fc_hash *record)
 {
     return fc_carry_lists(carry->fact->held.carry.hashes, record);
 }
 
+/* Whether a record signed under `charter` is in force. `chain_at` counts from 1, so it is also the
+ * index of the next charter. */
 bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,
                       const struct fc_hash *record)
 {
-    const struct slot *under = fc_ledger_held_charter(roll, charter);
-    if (!under || under->chain_at == 0)
+    const struct slot *issued_under = fc_ledger_held_charter(roll, charter);
+    if (!issued_under || issued_under->chain_at == 0)
         return false;
-    for (size_t later = under->chain_at; later < roll->chain.count; later++) {
+    for (size_t later = issued_under->chain_at; later < roll->chain.count; later++) {
         const struct slot *carry = roll->chain.list[later]->carry;
-        if (!carry || !carries(carry, record))
+        if (!carry || !is_carried(carry, record))
             return false;
     }
     return true;
 }
 
-/* Whether all (`every`) or some of the chains of held charters that follow `from` omit it. */
-static bool omitted_after(const struct roll *roll, const struct slot *from,
-                          const struct fc_hash *record, bool every)
+/* Rival charters form a tree below `from`. Returns whether all its branches (if `by_all`), or else
+ * at least one, omit the record from a carry list. */
+static bool is_omitted_after(const struct roll *roll, const struct slot *from,
+                             const struct fc_hash *record, bool by_all)
 {
-    bool followed = false;
+    bool has_successor = false;
     for (size_t i = 0; i < roll->charters.count; i++) {
         const struct slot *next = roll->charters.list[i];
         if (!fc_hash_eq(&next->fact->held.charter.previous, &from->fact->held.record.hash))
             continue;
-        followed = true;
-        bool omitted = !next->carry || !carries(next->carry, record) ||
-                       omitted_after(roll, next, record, every);
-        if (omitted != every)
+        has_successor = true;
+        bool omitted = !next->carry || !is_carried(next->carry, record) ||
+                       is_omitted_after(roll, next, record, by_all);
+        if (omitted != by_all)
             return omitted;
     }
-    return followed && every;
+    return has_successor && by_all;
 }
 
 bool fc_ledger_pin_may_end(const struct roll *roll, const struct fc_hash *record)
 {
     return roll->disputed &&
-           omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, false);
+           is_omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, false);
 }
 
 bool fc_ledger_every_pin_ends(const struct roll *roll, const struct fc_hash *record)
 {
     return roll->disputed &&
-           omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, true);
+           is_omitted_after(roll, roll->chain.list[roll->chain.count - 1], record, true);
 }
 
 bool fc_ledger_pin_may_expel(const struct fc_ledger *ledger, const struct fc_hash *participant)
@@ -111,13 +117,17 @@ bool fc_ledger_pin_may_expel(const struct fc_ledger *ledger, const struct fc_has
     const struct party *party = roll->disputed ? fc_ledger_party(roll, participant) : NULL;
     if (!party || !party->certificate)
         return false;
+
+    /* A pin may bring a revocation into force that was signed under one of the rivals. */
     for (size_t i = 0; i < party->revocations.count; i++) {
         const struct fc_held *held = &party->revocations.list[i]->fact->held;
-        const struct slot *under = fc_ledger_held_charter(roll, &held->governed.charter);
-        if (under && under->chain_at == 0 &&
+        const struct slot *issued_under = fc_ledger_held_charter(roll, &held->governed.charter);
+        if (issued_under && issued_under->chain_at == 0 &&
             held->revocation.g >= party->certificate->fact->held.certificate.g)
             return true;
     }
+
+    /* Otherwise the participant is safe if its certificate survives every pin. */
     for (size_t i = 0; i < party->certificates.count; i++) {
         const struct slot *slot = party->certificates.list[i];
         const struct fc_held *held = &slot->fact->held;

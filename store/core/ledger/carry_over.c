@@ -4,7 +4,8 @@
 
 #include "store/core/ledger/priv.h"
 
-/* A later certificate fully supersedes this one, and no recovery extends it. */
+/* Whether a later certificate fully supersedes this one, and no recovery (r > 0) extends it.
+ * `lined` marks the certificates whose heads are, or were, the feed's. */
 static bool is_renewed(const struct party *party, const struct slot *slot)
 {
     const struct fc_certificate *old = &slot->fact->held.certificate;
@@ -21,8 +22,9 @@ static bool is_renewed(const struct party *party, const struct slot *slot)
     return renewed && slot->lined;
 }
 
-/* Nothing depends on it. A recovery is counted with the certificate that it extends. */
-static bool is_spare(const struct roll *roll, const struct slot *slot)
+/* Whether the record can be left out without effect. A recovery always can: it is in force whenever
+ * the certificate that it extends is. */
+static bool is_droppable(const struct roll *roll, const struct slot *slot)
 {
     const struct fc_held *held = &slot->fact->held;
     if (held->record.type == FC_RECORD_CERTIFICATE)
@@ -33,7 +35,7 @@ static bool is_spare(const struct roll *roll, const struct slot *slot)
            held->revocation.g < party->certificate->fact->held.certificate.g;
 }
 
-static size_t signed_under(const struct roll *roll, const struct fc_held *held)
+static size_t charter_version_of(const struct roll *roll, const struct fc_held *held)
 {
     const struct fc_hash *charter = held->record.type == FC_RECORD_CERTIFICATE
                                         ? &held->certificate.charter
@@ -43,23 +45,24 @@ static size_t signed_under(const struct roll *roll, const struct fc_held *held)
 
 struct carried {
     struct fc_hash hash;
-    size_t since; /* the charter version it was signed under; 0: it must be carried over */
+    /* The version of the charter that it was signed under, or 0 if it must be carried over. */
+    size_t droppable_since;
 };
 
-static int by_age(const void *a, const void *b)
+static int compare_by_age(const void *a, const void *b)
 {
     const struct carried *x = a, *y = b;
-    if (x->since != y->since)
-        return x->since < y->since ? -1 : 1;
+    if (x->droppable_since != y->droppable_since)
+        return x->droppable_since < y->droppable_since ? -1 : 1;
     return fc_hash_cmp(&x->hash, &y->hash);
 }
 
-static int by_hash(const void *a, const void *b)
+static int compare_by_hash(const void *a, const void *b)
 {
     return fc_hash_cmp(&((const struct carried *)a)->hash, &((const struct carried *)b)->hash);
 }
 
-/* All records in force. */
+/* Fills `list` with all decisions in force, and returns their number. */
 static size_t list_carried(const struct roll *roll, struct carried *list)
 {
     size_t count = 0;
@@ -67,8 +70,8 @@ static size_t list_carried(const struct roll *roll, struct carried *list)
         const struct slot *slot = roll->records.list[i];
         const struct fc_held *held = &slot->fact->held;
         if (slot->counts && fc_record_is_governed(held->record.type))
-            list[count++] = (struct carried){held->record.hash,
-                                             is_spare(roll, slot) ? signed_under(roll, held) : 0};
+            list[count++] = (struct carried){
+                held->record.hash, is_droppable(roll, slot) ? charter_version_of(roll, held) : 0};
     }
     return count;
 }
@@ -79,18 +82,22 @@ enum fc_err fc_ledger_carry_over(const struct fc_ledger *ledger, size_t most, st
     struct carried *list = calloc(roll->records.count + 1, sizeof *list);
     if (!list)
         return FC_E_NOMEM;
-    size_t count = list_carried(roll, list), first = 0, kept = 0;
+
+    size_t count = list_carried(roll, list), required = 0, written = 0;
     if (count > most) {
-        qsort(list, count, sizeof *list, by_age);
-        while (first < count && list[first].since == 0)
-            first++;
-        size_t spare = count - first, behind = count - most < spare ? count - most : spare;
-        memmove(list + first, list + first + behind, (spare - behind) * sizeof *list);
-        count -= behind;
+        /* Required records sort first. Drop the oldest of those that follow them. */
+        qsort(list, count, sizeof *list, compare_by_age);
+        while (required < count && list[required].droppable_since == 0)
+            required++;
+        size_t droppable = count - required,
+               dropped = count - most < droppable ? count - most : droppable;
+        memmove(list + required, list + required + dropped, (droppable - dropped) * sizeof *list);
+        count -= dropped;
     }
-    qsort(list, count, sizeof *list, by_hash);
-    while (kept < count && count <= most)
-        fc_buf_append(hashes, list[kept++].hash.b, sizeof list->hash.b);
+
+    qsort(list, count, sizeof *list, compare_by_hash);
+    while (written < count && count <= most)
+        fc_buf_append(hashes, list[written++].hash.b, sizeof list->hash.b);
     free(list);
     return count > most ? FC_E_BOUND : fc_buf_check(hashes);
 }

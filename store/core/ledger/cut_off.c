@@ -4,7 +4,7 @@
 
 #include "store/core/ledger/priv.h"
 
-#define TAG "[fedcat: void the keys before "
+#define REGION_PREFIX "[fedcat: void the keys before "
 
 /* The lowest key, so that a cut-off comes first and no other node of its signer displaces it. */
 static const struct fc_key no_node = {.b[sizeof no_node.b - 1] = 1};
@@ -13,7 +13,7 @@ struct fc_descriptor fc_cut_off_make(const struct fc_key *signer, uint64_t signe
                                      char region[FC_TEXT_BYTES_MAX])
 {
     const char *hex = fc_hex_of(signer);
-    (void)snprintf(region, FC_TEXT_BYTES_MAX, TAG "%s]", hex);
+    (void)snprintf(region, FC_TEXT_BYTES_MAX, REGION_PREFIX "%s]", hex);
     return (struct fc_descriptor){.node_key = no_node,
                                   .region = fc_span_str(region),
                                   .seq = signed_count + 1,
@@ -23,9 +23,10 @@ struct fc_descriptor fc_cut_off_make(const struct fc_key *signer, uint64_t signe
 bool fc_cut_off_is(const struct fc_descriptor *descriptor)
 {
     return fc_key_eq(&descriptor->node_key, &no_node) && descriptor->retired &&
-           fc_span_begins(descriptor->region, fc_span_str(TAG));
+           fc_span_begins(descriptor->region, fc_span_str(REGION_PREFIX));
 }
 
+/* Whether this is a cut-off whose text names another key than the one that signed it. */
 bool fc_cut_off_is_copy(const struct fact *fact)
 {
     char region[FC_TEXT_BYTES_MAX];
@@ -34,7 +35,7 @@ bool fc_cut_off_is_copy(const struct fact *fact)
                        fc_cut_off_make(&fact->signer, 0, region).region);
 }
 
-/* The last incarnation of the feed under this key; 0: there was none. */
+/* Returns the feed's last incarnation under this key, or 0 if there was none. */
 static uint16_t incarnation_of(const struct party *party, const struct fc_key *key)
 {
     uint16_t last = 0;
@@ -48,8 +49,9 @@ static uint16_t incarnation_of(const struct party *party, const struct fc_key *k
     return last;
 }
 
-/* A thief's copy of a descriptor has the same hash and keeps the original out, so it counts here.
- */
+/* Whether all descriptors that were signed with the cut-off have arrived; its `seq` is their
+ * number, including itself. A copy signed by a thief has the same hash and keeps the original out,
+ * so a matching time counts too. */
 static bool is_complete(const struct party *party, const struct fact *cut_off)
 {
     uint64_t count = 0;
@@ -81,7 +83,8 @@ bool fc_party_is_void(const struct party *party, struct cut_off cut_off,
 {
     if (cut_off.incarnation == 0 || incarnation_of(party, signer) >= cut_off.incarnation)
         return false;
-    /* A restore from an old backup alone cannot know how far the incarnations have come. */
+    /* A provisional key stays valid for what it signs after the cut-off: an owner who restores from
+     * an old backup cannot know the current incarnation. */
     for (size_t i = 0; i < party->certificates.count && time_ms > cut_off.time_ms; i++) {
         const struct fc_certificate *other = &party->certificates.list[i]->fact->held.certificate;
         if (other->floor == FC_PROVISIONAL_FLOOR && fc_key_eq(&other->feed_key, signer))

@@ -10,9 +10,9 @@
  * key is derived from the recovery key and never stored, so nobody can steal it from a node. */
 #define FC_PROVISIONAL_FLOOR (UINT64_C(1) << 40)
 
-/* The caller adds federation, participant and time; `region` gets its text. It takes effect once
- * `signed_count` other descriptors with its time are held, so that no order of arrival shuts out a
- * node that stays. */
+/* Builds a cut-off, which borrows `region` for its text. The caller adds the federation,
+ * participant and time. It takes effect once `signed_count` other descriptors with its time are
+ * held, so that no order of arrival shuts out a node that stays. */
 struct fc_descriptor fc_cut_off_make(const struct fc_key *signer, uint64_t signed_count,
                                      char region[FC_TEXT_BYTES_MAX]);
 bool fc_cut_off_is(const struct fc_descriptor *descriptor);

@@ -2,8 +2,9 @@
 
 #include "store/core/ledger/priv.h"
 
-/* Signed after the version where a later incarnation began, or in an abandoned incarnation. */
-static bool is_lost(const struct fc_freeze *freeze, fc_version version)
+/* Whether the version is in an abandoned incarnation, or beyond the point where a later one
+ * began. */
+static bool is_rolled_back(const struct fc_freeze *freeze, fc_version version)
 {
     uint16_t incarnation = fc_version_incarnation(version);
     return incarnation > freeze->incarnation ||
@@ -13,15 +14,17 @@ static bool is_lost(const struct fc_freeze *freeze, fc_version version)
 bool fc_frozen_by(const struct fc_ledger *ledger, const struct fc_hash *participant,
                   fc_version held, struct fc_freeze *out)
 {
-    struct fc_participant who;
-    if (fc_ledger_participant(ledger, participant, &who) != FC_OK)
+    struct fc_participant member;
+    if (fc_ledger_participant(ledger, participant, &member) != FC_OK)
         return false;
-    const struct fc_revocation *revocation = who.revocation ? &who.revocation->revocation : NULL;
+
+    const struct fc_revocation *revocation =
+        member.revocation ? &member.revocation->revocation : NULL;
     *out = (struct fc_freeze){.last_valid = UINT64_MAX,
-                              .incarnation = who.certificate->certificate.incarnation,
-                              .floor = who.certificate->certificate.floor};
+                              .incarnation = member.certificate->certificate.incarnation,
+                              .floor = member.certificate->certificate.floor};
     if (!revocation)
-        return held != 0 && is_lost(out, held);
+        return held != 0 && is_rolled_back(out, held);
     out->last_valid = revocation->last_valid;
     out->last_head = revocation->last_head;
     return revocation->mode == FC_REVOKE_FREEZE;
@@ -37,12 +40,12 @@ bool fc_frozen_prefers(const struct fc_freeze *freeze, struct fc_frozen_head a,
 {
     if (a.named != b.named)
         return a.named;
-    if (is_lost(freeze, a.version) != is_lost(freeze, b.version))
-        return is_lost(freeze, b.version);
-    bool has_all = a.version >= freeze->last_valid;
-    if (has_all != (b.version >= freeze->last_valid))
-        return has_all;
-    return has_all ? a.version < b.version : a.version > b.version;
+    if (is_rolled_back(freeze, a.version) != is_rolled_back(freeze, b.version))
+        return is_rolled_back(freeze, b.version);
+    bool covers_valid_versions = a.version >= freeze->last_valid;
+    if (covers_valid_versions != (b.version >= freeze->last_valid))
+        return covers_valid_versions;
+    return covers_valid_versions ? a.version < b.version : a.version > b.version;
 }
 
 bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *certificate)
@@ -52,10 +55,12 @@ bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *
     const struct fc_held *held = in_force && disputed ? fc_ledger_find(ledger, certificate) : NULL;
     if (!held || held->record.type != FC_RECORD_CERTIFICATE)
         return false;
+
     const struct party *party = fc_ledger_party(ledger->roll, &held->certificate.participant);
     if (party->revocation &&
         fc_ledger_pin_may_end(ledger->roll, &party->revocation->fact->held.record.hash))
         return true;
+
     const struct fc_held *charter = fc_ledger_find(ledger, &held->certificate.charter);
     return charter && charter->record.type == FC_RECORD_CHARTER &&
            charter->charter.version > in_force->charter.version;
@@ -65,13 +70,14 @@ bool fc_frozen_out(const struct fc_ledger *ledger, const struct fc_hash *partici
                    const struct fc_hash *certificate, fc_version version,
                    const struct fc_hash *head)
 {
-    struct fc_participant who;
+    struct fc_participant member;
     struct fc_freeze freeze;
     enum fc_err verdict = fc_ledger_judge_again(ledger, certificate, version);
     if (verdict != FC_E_DENIED && verdict != FC_E_STALE && verdict != FC_E_REVOKED)
         return false;
-    if (fc_ledger_participant(ledger, participant, &who) == FC_OK && who.recovery_frozen)
+    if (fc_ledger_participant(ledger, participant, &member) == FC_OK && member.recovery_frozen)
         return false;
+    /* A stale head stays valid if a freeze names it. */
     return verdict != FC_E_STALE || !fc_frozen_by(ledger, participant, version, &freeze) ||
            !fc_frozen_names(&freeze, head);
 }

@@ -8,13 +8,15 @@ const char *fc_imposed_name(enum fc_imposed imposed)
     return names[imposed];
 }
 
-/* What the owner has said about one feed key. */
+/* When and how often the owner chose one feed key. */
 struct key_history {
-    const struct fc_certificate *first; /* NULL: the participant is unknown */
+    /* The certificate with the participant's first keys, or NULL if it is unknown. */
+    const struct fc_certificate *first;
     uint16_t chosen_in; /* the last incarnation for which it chose the key; 0: never */
     uint32_t choices;   /* recoveries that name the key */
 };
 
+/* Whether the certificate is a recovery (r > 0) signed with the first recovery key. */
 static bool is_owners_recovery(const struct fc_certificate *first, const struct slot *slot)
 {
     const struct fc_certificate *certificate = &slot->fact->held.certificate;
@@ -26,6 +28,7 @@ static struct key_history history_of(const struct party *party, const struct fc_
     struct key_history history = {.first = party ? party->first : NULL};
     if (!history.first)
         return history;
+    /* The first feed key was chosen for incarnation 1. */
     history.chosen_in = fc_key_eq(key, &history.first->feed_key);
     for (size_t i = 0; i < party->certificates.count; i++) {
         const struct slot *slot = party->certificates.list[i];
@@ -39,13 +42,15 @@ static struct key_history history_of(const struct party *party, const struct fc_
     return history;
 }
 
-static bool replaces(const struct key_history *history, const struct slot *slot)
+/* Whether the certificate is a recovery that the owner signed after last choosing the key. */
+static bool replaces_key(const struct key_history *history, const struct slot *slot)
 {
     return is_owners_recovery(history->first, slot) &&
            slot->fact->held.certificate.incarnation > history->chosen_in;
 }
 
-static enum fc_imposed imposes(const struct party *party, const struct fc_certificate *certificate)
+static enum fc_imposed classify_keys(const struct party *party,
+                                     const struct fc_certificate *certificate)
 {
     const struct key_history history = history_of(party, &certificate->feed_key);
     if (!history.first)
@@ -56,10 +61,11 @@ static enum fc_imposed imposes(const struct party *party, const struct fc_certif
         return FC_IMPOSED_NOTHING;
     if (history.chosen_in == 0)
         return FC_IMPOSED_FEED_KEY;
-    /* A renewal that crosses a recovery names the old key too, but in its old incarnation. */
+    /* A renewal signed concurrently with a recovery names the old key too, but in its old
+     * incarnation. */
     for (size_t i = 0; i < party->certificates.count; i++) {
         const struct slot *slot = party->certificates.list[i];
-        if (replaces(&history, slot) &&
+        if (replaces_key(&history, slot) &&
             certificate->incarnation > slot->fact->held.certificate.incarnation)
             return FC_IMPOSED_REPLACED_KEY;
     }
@@ -69,7 +75,7 @@ static enum fc_imposed imposes(const struct party *party, const struct fc_certif
 enum fc_imposed fc_ledger_imposes(const struct fc_ledger *ledger,
                                   const struct fc_certificate *certificate)
 {
-    return imposes(fc_ledger_party(ledger->roll, &certificate->participant), certificate);
+    return classify_keys(fc_ledger_party(ledger->roll, &certificate->participant), certificate);
 }
 
 bool fc_party_has_foreign_keys(const struct party *party)
@@ -78,7 +84,7 @@ bool fc_party_has_foreign_keys(const struct party *party)
         const struct slot *slot = party->certificates.list[i];
         const struct fc_certificate *certificate = &slot->fact->held.certificate;
         if ((certificate->r > 0 && !slot->counts) ||
-            imposes(party, certificate) != FC_IMPOSED_NOTHING)
+            classify_keys(party, certificate) != FC_IMPOSED_NOTHING)
             return true;
     }
     return false;
@@ -90,12 +96,13 @@ bool fc_ledger_has_foreign_keys(const struct fc_ledger *ledger, const struct fc_
     return party && party->has_foreign_keys;
 }
 
+/* Whether the owner replaced the key with a recovery that is no longer in force. */
 static bool replacement_was_dropped(const struct party *party, const struct fc_key *key)
 {
     const struct key_history history = history_of(party, key);
     for (size_t i = 0; history.first && i < party->certificates.count; i++) {
         const struct slot *slot = party->certificates.list[i];
-        if (!slot->counts && !slot->conflicted && replaces(&history, slot))
+        if (!slot->counts && !slot->conflicted && replaces_key(&history, slot))
             return true;
     }
     return false;
@@ -108,7 +115,7 @@ enum fc_imposed fc_ledger_imposes_now(const struct fc_ledger *ledger, const stru
     const struct slot *slot = fc_ledger_slot(roll, &held->record.hash);
     if (!slot->counts || !party->has_foreign_keys)
         return FC_IMPOSED_NOTHING;
-    const enum fc_imposed imposed = imposes(party, &held->certificate);
+    const enum fc_imposed imposed = classify_keys(party, &held->certificate);
     if (imposed == FC_IMPOSED_NOTHING && slot == party->certificate && !roll->disputed &&
         !roll->waiting && replacement_was_dropped(party, &held->certificate.feed_key))
         return FC_IMPOSED_REPLACED_KEY;

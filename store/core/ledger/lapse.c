@@ -40,6 +40,8 @@ static enum fc_err sort_or_clear(struct fc_decisions *decisions, enum fc_err err
     return err;
 }
 
+/* `g` numbers the certificates that governors issue to a participant, `r` the recoveries of each,
+ * and `counts` means "is in force". */
 static bool is_certificate_superseded(const struct party *party, const struct fc_certificate *old)
 {
     for (size_t i = 0; i < party->certificates.count; i++) {
@@ -56,9 +58,9 @@ static bool is_revocation_superseded(const struct party *party, const struct fc_
         return true;
     if (!party->revocation)
         return false;
-    const struct fc_revocation *standing = &party->revocation->fact->held.revocation;
-    return standing->mode == FC_REVOKE_REMOVE ||
-           (old->mode == FC_REVOKE_FREEZE && standing->last_valid <= old->last_valid);
+    const struct fc_revocation *current = &party->revocation->fact->held.revocation;
+    return current->mode == FC_REVOKE_REMOVE ||
+           (old->mode == FC_REVOKE_FREEZE && current->last_valid <= old->last_valid);
 }
 
 static bool has_lapsed(const struct fc_ledger *ledger, const struct slot *slot)
@@ -67,9 +69,11 @@ static bool has_lapsed(const struct fc_ledger *ledger, const struct slot *slot)
     if (slot->counts || !fc_record_is_governed(held->record.type) ||
         fc_ledger_is_far_ahead(ledger, held))
         return false;
+
     enum fc_decision_effect effect = fc_ledger_effect(ledger, &held->record);
     if (effect != FC_DECISION_NORMAL && effect != FC_DECISION_READMITS)
         return false;
+
     const struct party *party = fc_ledger_party(ledger->roll, participant_of(held));
     if (held->record.type == FC_RECORD_CERTIFICATE)
         return held->certificate.r == 0 && !is_certificate_superseded(party, &held->certificate);
@@ -100,6 +104,7 @@ enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span has
         struct fc_hash hash;
         memcpy(hash.b, needed.data + at, 32);
         const struct fc_held *held = fc_ledger_find(ledger, &hash), *decisive = held;
+        /* A recovery stays in force if the certificate that it extends is carried. */
         if (held->record.type == FC_RECORD_CERTIFICATE && held->certificate.r > 0) {
             const struct party *party = fc_ledger_party(ledger->roll, participant_of(held));
             decisive = &fc_party_base(party, &held->certificate)->fact->held;
@@ -136,9 +141,11 @@ static void follow_recoveries(const struct party *party, struct fc_certificate *
             fc_certificate_same_line(other, certificate))
             latest = other;
     }
+
     if (party->certificate &&
         party->certificate->fact->held.certificate.incarnation >= latest->incarnation)
         latest = &party->certificate->fact->held.certificate;
+
     if (certificate->g == 1 && !fc_certificate_same_heads(latest, certificate))
         certificate->g = 2; /* a first certificate names the first keys */
     certificate->feed_key = latest->feed_key;
@@ -187,6 +194,7 @@ enum fc_err fc_ledger_reissue(const struct fc_ledger *ledger, const struct fc_re
     const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
     if (!charter || !fc_record_is_governed(record->type))
         return FC_E_ARG;
+
     union fc_record_any *body = calloc(1, sizeof *body);
     struct fc_buf bytes = {0};
     enum fc_err err = body ? fc_record_read_body(record, body) : FC_E_NOMEM;

@@ -11,11 +11,13 @@ struct fc_decisions {
     size_t count;
 };
 
-/* The held decisions that do not count, and that no decision in force repeats or supersedes. There
- * are none while the chain of charters is disputed or lacks a carry list. FC_E_NOMEM. */
+/* Lists the stored decisions that are not in force, and that no decision in force repeats or
+ * supersedes. There are none while the chain of charters is disputed or lacks a carry list. Can
+ * fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions *out);
-/* The decisions in force that a next charter would undo if it carried only `hashes` (ascending).
- * A recovery is listed only with the certificate that it extends. FC_E_BOUND, FC_E_NOMEM. */
+/* Lists the decisions in force that the next charter would undo if it carried only `hashes`
+ * (ascending). A recovery is listed only with the certificate that it extends. Returns the errors
+ * of fc_ledger_carry_over. */
 FC_MUST_USE enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span hashes,
                                           struct fc_decisions *out);
 /* Whether the ascending `hashes` of a carry list contain `hash`. */
@@ -26,7 +28,8 @@ const struct fc_held *fc_ledger_charter_of(const struct fc_ledger *ledger,
                                            const struct fc_record *record);
 /* Appends the same decision under the charter in force, unsigned. A certificate gets the feed key
  * of the latest recovery. Nodes with equal ledgers write equal bytes, so their governors'
- * signatures can be merged. FC_E_ARG if it is no decision of governors; FC_E_FORMAT, FC_E_NOMEM. */
+ * signatures can be merged. Returns FC_E_ARG if the record is not a decision of the governors,
+ * FC_E_FORMAT or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ledger_reissue(const struct fc_ledger *ledger,
                                           const struct fc_record *record, struct fc_buf *out);
 /* A held charter that follows `previous`, the one with the lowest hash; NULL if there is none. */

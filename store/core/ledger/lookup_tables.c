@@ -1,4 +1,5 @@
-/* Lookup tables of a roll: records by hash, parties by id. */
+/* The containers of a roll, which is the ledger's state: lists of slots (stored records), records
+ * by hash, and parties (participants) by id. priv.h declares the functions. */
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
@@ -97,7 +98,7 @@ void fc_roll_release(struct roll *roll)
 
 /* -- records by hash --------------------------------------------------------------------------- */
 
-static uint32_t hash_of(const struct slot *slot)
+static uint32_t table_hash(const struct slot *slot)
 {
     return fc_get_be32(slot->fact->held.record.hash.b);
 }
@@ -124,6 +125,7 @@ struct slot *fc_ledger_held_charter(const struct roll *roll, const struct fc_has
     return slot && slot->fact->held.record.type == FC_RECORD_CHARTER ? slot : NULL;
 }
 
+/* Adds a hash to the order-independent sum that identifies the roll's records, or subtracts it. */
 void fc_roll_sum(struct roll *roll, const struct fc_hash *hash, bool takes_away)
 {
     roll->digest_known = false;
@@ -133,8 +135,9 @@ void fc_roll_sum(struct roll *roll, const struct fc_hash *hash, bool takes_away)
     }
 }
 
-/* Retired governors can sign such records without end, themselves or with keys that they certify.
- */
+/* Whether the record is subject to the limit on "idle" records, which are stored but not in force.
+ * Retired governors can sign such records without end, themselves or with keys that they
+ * certify. */
 static bool may_be_idle(const struct slot *slot)
 {
     const enum fc_record_type type = slot->fact->held.record.type;
@@ -148,6 +151,7 @@ enum fc_err fc_roll_check_idle(const struct roll *roll, bool counts)
     return !counts && roll->idle_count >= LEDGER_IDLE_MAX ? FC_E_AGAIN : FC_OK;
 }
 
+/* Adds a record, which is idle until fc_ledger_count says otherwise. */
 enum fc_err fc_roll_enter(struct roll *roll, struct slot *slot)
 {
     enum fc_err err = fc_hash_table_reserve(&roll->table, 1);
@@ -156,12 +160,14 @@ enum fc_err fc_roll_enter(struct roll *roll, struct slot *slot)
         err = fc_slots_add(&roll->records, slot);
     if (err != FC_OK)
         return err;
-    fc_hash_table_add(&roll->table, hash_of(slot), (uint32_t)slot->at);
+
+    fc_hash_table_add(&roll->table, table_hash(slot), (uint32_t)slot->at);
     roll->idle_count += may_be_idle(slot);
     fc_roll_sum(roll, &slot->fact->id, false);
     return FC_OK;
 }
 
+/* Sets whether a record is in force. */
 void fc_ledger_count(struct roll *roll, struct slot *slot, bool counts)
 {
     if (slot->counts == counts)
@@ -170,16 +176,18 @@ void fc_ledger_count(struct roll *roll, struct slot *slot, bool counts)
     roll->idle_count += counts ? (size_t)-1 : 1;
 }
 
+/* Removes and destroys a record. The last one in the list takes its position. */
 void fc_roll_forget(struct roll *roll, struct slot *slot)
 {
     roll->idle_count -= may_be_idle(slot) && !slot->counts;
     assert(roll->records.list[slot->at] == slot);
-    fc_hash_table_remove(&roll->table, hash_of(slot), (uint32_t)slot->at);
+    fc_hash_table_remove(&roll->table, table_hash(slot), (uint32_t)slot->at);
     fc_roll_sum(roll, &slot->fact->id, true);
+
     struct slot *last = roll->records.list[--roll->records.count];
     if (last != slot) {
-        fc_hash_table_remove(&roll->table, hash_of(last), (uint32_t)last->at);
-        fc_hash_table_add(&roll->table, hash_of(last), (uint32_t)slot->at);
+        fc_hash_table_remove(&roll->table, table_hash(last), (uint32_t)last->at);
+        fc_hash_table_add(&roll->table, table_hash(last), (uint32_t)slot->at);
     }
     roll->records.list[slot->at] = last;
     last->at = slot->at;
@@ -188,23 +196,25 @@ void fc_roll_forget(struct roll *roll, struct slot *slot)
 
 /* -- parties by id ----------------------------------------------------------------------------- */
 
-static size_t party_place(const struct roll *roll, const struct fc_hash *id)
+static size_t party_position(const struct roll *roll, const struct fc_hash *id)
 {
     return fc_lower_bound(i, roll->party_count, fc_hash_cmp(&roll->parties[i]->id, id) < 0);
 }
 
 struct party *fc_ledger_party(const struct roll *roll, const struct fc_hash *id)
 {
-    size_t at = party_place(roll, id);
+    size_t at = party_position(roll, id);
     bool found = at < roll->party_count && fc_hash_eq(&roll->parties[at]->id, id);
     return found ? roll->parties[at] : NULL;
 }
 
+/* Finds or creates a party. */
 enum fc_err fc_roll_party(struct roll *roll, const struct fc_hash *id, struct party **out)
 {
     *out = fc_ledger_party(roll, id);
     if (*out)
         return FC_OK;
+
     if (!fc_list_room(roll->parties, roll->party_count, roll->party_cap) ||
         !fc_list_room(roll->certified, roll->party_count, roll->certified_cap))
         return FC_E_NOMEM;
@@ -212,7 +222,8 @@ enum fc_err fc_roll_party(struct roll *roll, const struct fc_hash *id, struct pa
     if (!party)
         return FC_E_NOMEM;
     party->id = *id;
-    size_t at = party_place(roll, id);
+
+    size_t at = party_position(roll, id);
     memmove(roll->parties + at + 1, roll->parties + at,
             (roll->party_count - at) * sizeof roll->parties[0]);
     roll->parties[at] = party;

@@ -3,8 +3,8 @@
 #include "store/core/ledger/priv.h"
 #include "store/core/record/rule.h"
 
-/* A search for the highest number among the records that count, and those up to `lapsed_max`.
- * Unless that is 0, it also takes the records that may yet count. */
+/* A search for the highest number among the records in force. Unless `lapsed_max` is 0, it includes
+ * lapsed records with numbers up to that, and all records that may yet come into force. */
 struct search {
     const struct roll *roll;
     uint64_t lapsed_max, highest;
@@ -24,7 +24,7 @@ bool fc_ledger_may_yet_count(const struct fc_ledger *ledger, const struct fc_hel
     return may_yet_count(ledger->roll, decision);
 }
 
-static void consider(struct search *search, const struct slot *slot, uint64_t number)
+static void update_highest(struct search *search, const struct slot *slot, uint64_t number)
 {
     if (number > search->highest &&
         (slot->counts || number <= search->lapsed_max ||
@@ -37,11 +37,11 @@ static uint64_t highest_g(const struct roll *roll, const struct party *party, ui
     struct search search = {.roll = roll, .lapsed_max = lapsed_max};
     for (size_t i = 0; party && i < party->certificates.count; i++) {
         const struct slot *slot = party->certificates.list[i];
-        consider(&search, slot, slot->fact->held.certificate.g);
+        update_highest(&search, slot, slot->fact->held.certificate.g);
     }
     for (size_t i = 0; party && i < party->revocations.count; i++) {
         const struct slot *slot = party->revocations.list[i];
-        consider(&search, slot, slot->fact->held.revocation.g);
+        update_highest(&search, slot, slot->fact->held.revocation.g);
     }
     return search.highest;
 }
@@ -65,7 +65,7 @@ static uint16_t highest_incarnation(const struct roll *roll, const struct party 
     struct search search = {.roll = roll, .lapsed_max = lapsed_max};
     for (size_t i = 0; party && i < party->certificates.count; i++) {
         const struct slot *slot = party->certificates.list[i];
-        consider(&search, slot, slot->fact->held.certificate.incarnation);
+        update_highest(&search, slot, slot->fact->held.certificate.incarnation);
     }
     return (uint16_t)search.highest;
 }
@@ -93,7 +93,7 @@ static uint64_t highest_serial(const struct roll *roll, const struct party *part
     for (size_t i = 0; i < count; i++) {
         struct fc_rule rule;
         if (fc_rule_read(slots[i]->fact->held.takedown.reason, &rule))
-            consider(&search, slots[i], rule.serial);
+            update_highest(&search, slots[i], rule.serial);
     }
     return search.highest;
 }

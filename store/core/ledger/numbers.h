@@ -1,8 +1,9 @@
-/* The numbers that an author gives a new record: g, incarnation and a rule's serial.
+/* Numbering of new records: g (which numbers the certificates that governors issue to a
+ * participant), the incarnation, and a rule's serial.
  *
- * They rise above those of the records that count. They also skip the numbers of lapsed records,
- * which governors may sign again, but only those that are close by. Retired keys can sign any
- * number, and would otherwise use them all up. Records that may yet count are all skipped. */
+ * A new number exceeds those of all records that are in force ("count") or may yet come into force.
+ * It also skips the numbers of lapsed records, which governors may sign again, but only those that
+ * are close by: retired keys can sign any number, and would otherwise use them all up. */
 #ifndef FC_STORE_CORE_LEDGER_NUMBERS_H
 #define FC_STORE_CORE_LEDGER_NUMBERS_H
 
