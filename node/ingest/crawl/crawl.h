@@ -23,20 +23,25 @@ enum {
 /* The Accept header for the supported catalogue formats. */
 extern const char fc_crawl_accepted[];
 
+/* One page of a crawl. It owns its strings. */
 struct fc_crawl_page {
     char *url;                    /* as requested */
-    char *from;                   /* after redirects; NULL: the same */
+    char *from;                   /* the URL after redirects, or NULL if there were none */
     char *type, *etag, *modified; /* response headers; "" if absent */
     char **links;                 /* to the following pages */
     size_t link_count;
-    char *problem;   /* why a listed document failed; NULL: it did not */
-    unsigned waste;  /* set by `look`; 0: it has new entries; 1: as much as a usual empty page */
-    unsigned wasted; /* the sum over the pages that led here since the last new entry */
-    unsigned file;   /* its body is pages/<file>; 0: unchanged or lost */
-    bool fresh;      /* downloaded in this crawl */
-    bool final;      /* it will never change */
-    bool lost;       /* it is unavailable */
-    bool erased;     /* lost for now, and the body of an earlier crawl is no longer stored */
+    char *problem; /* why a listed document failed, or NULL */
+    /* `waste` limits chains of pages without new entries. The callback that examines a page sets
+     * it: to 0 if the page has new entries, to 1 for an empty page where those are usual, and
+     * otherwise higher. `chain_waste` is its sum over the pages that led here since the last new
+     * entry. Links are not followed once the sum reaches FC_CRAWL_EMPTY_PAGES_MAX. */
+    unsigned waste;
+    unsigned wasted;
+    unsigned file; /* its body is pages/<file>; 0: unchanged or lost */
+    bool fresh;    /* downloaded in this crawl */
+    bool final;    /* it will never change */
+    bool lost;     /* it is unavailable */
+    bool erased;   /* lost for now, and the body of an earlier crawl is no longer stored */
 };
 /* The base URL for the page's relative references. */
 static inline const char *fc_crawl_page_base(const struct fc_crawl_page *page)
@@ -46,8 +51,8 @@ static inline const char *fc_crawl_page_base(const struct fc_crawl_page *page)
 /* What the last response says about access, if the crawl has ended with FC_E_DENIED. */
 enum fc_crawl_refusal {
     FC_REFUSAL_LOGIN,     /* the catalogue needs a credential */
-    FC_REFUSAL_FORBIDDEN, /* it may, but a firewall answers in the same way */
-    FC_REFUSAL_PASSING,   /* nothing: a rate limiter, a bot protection or a later page refused */
+    FC_REFUSAL_FORBIDDEN, /* it may need one, or a firewall refused */
+    FC_REFUSAL_PASSING,   /* a rate limiter, a bot protection or a later page refused */
 };
 struct fc_crawl { /* all zero is empty */
     struct fc_crawl_page *pages;
@@ -57,8 +62,8 @@ struct fc_crawl { /* all zero is empty */
     enum fc_crawl_refusal refusal;
     uint64_t bytes;
     uint64_t retry_ms;  /* the server's Retry-After; 0: none */
-    char missing[300];  /* an unavailable later page, and why; "": none */
-    const char *folder; /* the source's folder */
+    char missing[300];  /* an unavailable later page and the reason, or "" */
+    const char *folder; /* the source's folder; borrowed from the setup */
 };
 struct fc_crawl_setup {
     const struct fc_harvester *kind; /* the source's harvester */
@@ -73,21 +78,23 @@ struct fc_crawl_setup {
                         struct fc_crawl_page *page, struct fc_error *fault);
     void (*progress)(void *ctx, uint64_t pages, uint64_t bytes);
 };
-/* FC_E_AGAIN: temporarily unavailable, and the next run resumes here; FC_E_DENIED, FC_E_MISSING:
- * unavailable; FC_E_STALE (node/state/sources/harvester.h); FC_E_BOUND, FC_E_FORMAT, FC_E_FULL.
- * Each comes with a message in `fault`. File errors. */
-FC_MUST_USE enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *visit,
+/* Downloads the source's pages. The caller finishes `crawl`, also after a failure. Returns file
+ * errors, or one of these with a message in `fault`:
+ * - FC_E_AGAIN if the source is temporarily unavailable; the next run resumes here.
+ * - FC_E_DENIED or FC_E_MISSING if it is unavailable.
+ * - FC_E_STALE (see node/state/sources/harvester.h), FC_E_BOUND, FC_E_FORMAT or FC_E_FULL. */
+FC_MUST_USE enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *crawl,
                                      struct fc_error *fault);
 /* Reads a page's body; `body` must be empty. */
-FC_MUST_USE enum fc_err fc_crawl_body(const struct fc_crawl *visit,
+FC_MUST_USE enum fc_err fc_crawl_body(const struct fc_crawl *crawl,
                                       const struct fc_crawl_page *page, struct fc_spill_text *body);
 /* Call after processing all pages: saves the cache validators for the next crawl, and deletes the
  * bodies (or only the superseded ones). */
-FC_MUST_USE enum fc_err fc_crawl_done(const struct fc_crawl *visit);
+FC_MUST_USE enum fc_err fc_crawl_done(const struct fc_crawl *crawl);
 /* Deletes the bodies, as if this crawl had fetched nothing. */
-FC_MUST_USE enum fc_err fc_crawl_drop(const struct fc_crawl *visit);
-/* Likewise, and also forgets earlier crawls. */
-FC_MUST_USE enum fc_err fc_crawl_forget(const struct fc_crawl *visit);
-void fc_crawl_finish(struct fc_crawl *visit);
+FC_MUST_USE enum fc_err fc_crawl_drop(const struct fc_crawl *crawl);
+/* Deletes all bodies, and forgets earlier crawls too. */
+FC_MUST_USE enum fc_err fc_crawl_forget(const struct fc_crawl *crawl);
+void fc_crawl_finish(struct fc_crawl *crawl);
 
 #endif

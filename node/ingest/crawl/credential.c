@@ -14,10 +14,7 @@
 #include "store/util/os/file.h"
 #include "store/util/url.h"
 
-enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_MS = 30 * 1000 };
-
-/* Client of a token service: the OAuth 2 client credentials grant (RFC 6749, section 4.4), which
- * the secure token service of the Decentralized Claims Protocol (DCP) also uses. */
+enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_TIMEOUT_MS = 30 * 1000 };
 
 enum { TIMEOUT_MS = 30 * 1000, TOKEN_RESPONSE_BYTES_MAX = 256 * 1024 };
 
@@ -26,14 +23,14 @@ struct fc_token_service {
     struct fc_span secret;
     struct fc_fetch *fetch;
     struct fc_fetch_head head;
-    bool in_form; /* the secret goes into the form, not into a Basic header */
-    bool settled; /* the service is known to want it there */
+    bool in_form;      /* the secret goes into the form, not into a Basic header */
+    bool method_known; /* the service is known to want it there */
 };
 
 /* RFC 6749, section 5.2, and RFC 8707. */
 static const struct {
     const char *code, *remedy;
-} errors[] = {
+} oauth_errors[] = {
     {"invalid_client", "check --client-id and --client-secret-file"},
     {"invalid_request", "check --audience, which a DCP service requires, and the scopes"},
     {"invalid_scope", "check --scope"},
@@ -43,7 +40,7 @@ static const struct {
     {"unsupported_grant_type", "enable the client credentials grant at the service"},
 };
 
-/* `supply` and `secret` must outlive the client. FC_E_NOMEM. */
+/* Creates a client. `supply` and `secret` must outlive it. Fails only with FC_E_NOMEM. */
 static enum fc_err token_service_create(const struct fc_token_supply *supply, struct fc_span secret,
                                         struct fc_token_service **service)
 {
@@ -52,21 +49,21 @@ static enum fc_err token_service_create(const struct fc_token_supply *supply, st
                                          .bytes_max = TOKEN_RESPONSE_BYTES_MAX,
                                          .accept = "application/json",
                                          .no_redirects = true};
-    struct fc_token_service *made = calloc(1, sizeof *made);
-    enum fc_err err = made ? fc_fetch_create(&setup, &made->fetch) : FC_E_NOMEM;
+    struct fc_token_service *created = calloc(1, sizeof *created);
+    enum fc_err err = created ? fc_fetch_create(&setup, &created->fetch) : FC_E_NOMEM;
     *service = NULL;
     if (err != FC_OK) {
-        free(made);
+        free(created);
         return err;
     }
-    made->supply = supply;
-    made->secret = secret;
-    made->in_form = made->settled = supply->bearer_access_scope[0] != 0; /* DCP */
-    *service = made;
+    created->supply = supply;
+    created->secret = secret;
+    created->in_form = created->method_known = supply->bearer_access_scope[0] != 0; /* DCP */
+    *service = created;
     return FC_OK;
 }
 
-/* NULL is fine */
+/* Accepts NULL. */
 static void token_service_destroy(struct fc_token_service *service)
 {
     if (service)
@@ -74,7 +71,8 @@ static void token_service_destroy(struct fc_token_service *service)
     free(service);
 }
 
-static void discard(struct fc_buf *secret)
+/* Overwrites a buffer that holds a secret, and frees it. */
+static void fc_token_wipe_buffer(struct fc_buf *secret)
 {
     if (secret->len > 0)
         fc_wipe(secret->data, secret->len);
@@ -100,12 +98,13 @@ static void put_basic(const struct fc_token_service *service, struct fc_buf *hea
     fc_base64_encode(fc_buf_span(&pair), header);
     fc_buf_append(header, "", 1);
     header->failed = header->failed || pair.failed;
-    discard(&pair);
+    fc_token_wipe_buffer(&pair);
 }
 
-/* `*answer` is NULL if the response is not JSON. */
-static enum fc_err post(struct fc_token_service *service, bool in_form, unsigned *status,
-                        struct fc_json_value **answer, struct fc_error *fault)
+/* `*response` is NULL if the response is not JSON. */
+static enum fc_err post_token_request(struct fc_token_service *service, bool in_form,
+                                      unsigned *status, struct fc_json_value **response,
+                                      struct fc_error *fault)
 {
     const struct fc_token_supply *supply = service->supply;
     struct fc_buf form = {0}, header = {0}, body = {0};
@@ -119,6 +118,7 @@ static enum fc_err post(struct fc_token_service *service, bool in_form, unsigned
     put_field(&form, "audience", fc_span_str(supply->audience));
     put_field(&form, "scope", fc_span_str(supply->scope));
     put_field(&form, "bearer_access_scope", fc_span_str(supply->bearer_access_scope));
+
     const struct fc_fetch_request request = {.url = supply->url,
                                              .authorization = (const char *)header.data,
                                              .type = "application/x-www-form-urlencoded",
@@ -126,35 +126,37 @@ static enum fc_err post(struct fc_token_service *service, bool in_form, unsigned
     enum fc_err err = FC_E_NOMEM;
     if (!form.failed && !header.failed)
         err = fc_fetch_ask(service->fetch, &request, &body, &service->head, status, fault);
-    if (err != FC_OK || fc_json_parse(fc_buf_span(&body), answer, NULL) != FC_OK)
-        *answer = NULL;
-    discard(&form);
-    discard(&header);
-    discard(&body);
+    if (err != FC_OK || fc_json_parse(fc_buf_span(&body), response, NULL) != FC_OK)
+        *response = NULL;
+
+    fc_token_wipe_buffer(&form);
+    fc_token_wipe_buffer(&header);
+    fc_token_wipe_buffer(&body);
     return err;
 }
 
 /* Every OAuth server must accept a Basic header, but DCP services and clients registered for
  * client_secret_post accept only the form. */
 static enum fc_err request_token(struct fc_token_service *service, unsigned *status,
-                                 struct fc_json_value **answer, struct fc_error *fault)
+                                 struct fc_json_value **response, struct fc_error *fault)
 {
-    enum fc_err err = post(service, service->in_form, status, answer, fault);
-    const char *code = fc_json_get_text(*answer, "error");
+    enum fc_err err = post_token_request(service, service->in_form, status, response, fault);
+    const char *code = fc_json_get_text(*response, "error");
     bool authenticated = code && strcmp(code, "invalid_scope") == 0;
-    if (err == FC_OK && !service->settled && !authenticated && (*status == 400 || *status == 401)) {
-        fc_json_free(*answer);
-        err = post(service, true, status, answer, fault);
+    if (err == FC_OK && !service->method_known && !authenticated &&
+        (*status == 400 || *status == 401)) {
+        fc_json_free(*response);
+        err = post_token_request(service, true, status, response, fault);
         service->in_form = err == FC_OK && *status == 200;
     }
-    service->settled = service->settled || (err == FC_OK && *status == 200);
+    service->method_known = service->method_known || (err == FC_OK && *status == 200);
     return err;
 }
 
-static enum fc_err explain(unsigned status, const struct fc_json_value *answer,
-                           struct fc_error *fault)
+static enum fc_err explain_failure(unsigned status, const struct fc_json_value *response,
+                                   struct fc_error *fault)
 {
-    const char *code = fc_json_get_text(answer, "error");
+    const char *code = fc_json_get_text(response, "error");
     bool temporary = fc_fetch_status_is_temporary(status);
     enum fc_err err = temporary ? FC_E_IO : FC_E_DENIED;
     fc_error_set(fault, err, "the token service responded with status %u%s", status,
@@ -163,10 +165,10 @@ static enum fc_err explain(unsigned status, const struct fc_json_value *answer,
                                        "final URL"
                  : status == 200     ? ", but without a bearer token: check --token-url"
                                      : ": check --token-url and the client's settings");
-    for (size_t i = 0; code && !temporary && i < sizeof errors / sizeof errors[0]; i++)
-        if (strcmp(code, errors[i].code) == 0)
-            fc_error_set(fault, err, "the token service refused (%s): %s", errors[i].code,
-                         errors[i].remedy);
+    for (size_t i = 0; code && !temporary && i < sizeof oauth_errors / sizeof oauth_errors[0]; i++)
+        if (strcmp(code, oauth_errors[i].code) == 0)
+            fc_error_set(fault, err, "the token service refused (%s): %s", oauth_errors[i].code,
+                         oauth_errors[i].remedy);
     return err;
 }
 
@@ -176,22 +178,22 @@ static enum fc_err explain(unsigned status, const struct fc_json_value *answer,
 static enum fc_err token_service_get(struct fc_token_service *service, struct fc_buf *token,
                                      struct fc_error *fault)
 {
-    struct fc_json_value *answer = NULL;
+    struct fc_json_value *response = NULL;
     unsigned status = 0;
-    struct fc_error why = {0};
-    enum fc_err err = request_token(service, &status, &answer, &why);
-    const char *text = fc_json_get_text(answer, "access_token");
-    const char *type = fc_json_get_text(answer, "token_type");
+    struct fc_error cause = {0};
+    enum fc_err err = request_token(service, &status, &response, &cause);
+    const char *text = fc_json_get_text(response, "access_token");
+    const char *type = fc_json_get_text(response, "token_type");
     if (err == FC_OK && status == 200 && text && (!type || strcasecmp(type, "bearer") == 0)) {
         fc_buf_text(token, text);
         err = fc_buf_check(token);
     } else if (err == FC_OK) {
-        err = explain(status, answer, fault);
+        err = explain_failure(status, response, fault);
     } else if (err != FC_E_NOMEM) {
         err = fc_error_set(fault, err == FC_E_IO ? err : FC_E_DENIED,
-                           "the request to the token service failed: %s", why.text);
+                           "the request to the token service failed: %s", cause.text);
     }
-    fc_json_free(answer);
+    fc_json_free(response);
     return err;
 }
 
@@ -216,6 +218,7 @@ enum fc_err fc_credential_read_secret(const char *what, const char *path, struct
                                       struct fc_error *fault)
 {
     enum fc_err err = fc_file_read(path, CREDENTIAL_BYTES_MAX, text);
+    /* Skip a UTF-8 byte order mark. */
     if (err == FC_OK && text->len >= 3 && memcmp(text->data, "\xef\xbb\xbf", 3) == 0) {
         text->len -= 3;
         memmove(text->data, text->data + 3, text->len);
@@ -235,26 +238,27 @@ enum fc_err fc_credential_create(const struct fc_source *source,
     *credential = NULL;
     if (!fc_source_has_credential(source))
         return FC_OK;
-    struct fc_crawl_credential *made = calloc(1, sizeof *made);
-    if (!made)
+    struct fc_crawl_credential *created = calloc(1, sizeof *created);
+    if (!created)
         return FC_E_NOMEM;
     enum fc_err err = FC_OK;
-    made->supply = source->token;
-    if (made->supply.url[0]) {
-        err = fc_credential_read_secret("client secret file", made->supply.client_secret_file,
-                                        &made->secret, fault);
+    created->supply = source->token;
+    if (created->supply.url[0]) {
+        err = fc_credential_read_secret("client secret file", created->supply.client_secret_file,
+                                        &created->secret, fault);
         if (err == FC_OK)
-            err = token_service_create(&made->supply, fc_buf_span(&made->secret), &made->service);
+            err = token_service_create(&created->supply, fc_buf_span(&created->secret),
+                                       &created->service);
     } else if (source->token_file[0]) {
-        err = fc_credential_read_secret("token file", source->token_file, &made->secret, fault);
+        err = fc_credential_read_secret("token file", source->token_file, &created->secret, fault);
     } else {
-        fc_buf_text(&made->secret, source->login);
-        err = fc_buf_check(&made->secret);
+        fc_buf_text(&created->secret, source->login);
+        err = fc_buf_check(&created->secret);
     }
     if (err == FC_OK)
-        *credential = made;
+        *credential = created;
     else
-        fc_credential_destroy(made);
+        fc_credential_destroy(created);
     return err;
 }
 
@@ -263,27 +267,28 @@ void fc_credential_destroy(struct fc_crawl_credential *credential)
     if (!credential)
         return;
     token_service_destroy(credential->service);
-    discard(&credential->secret);
+    fc_token_wipe_buffer(&credential->secret);
     free(credential);
 }
 
 static enum fc_err get_token(struct fc_crawl_credential *credential, struct fc_buf *token,
                              struct fc_error *fault)
 {
-    struct fc_error why;
+    struct fc_error cause;
     if (credential->service)
         return token_service_get(credential->service, token, fault);
     if (!credential->supply.command[0]) {
         fc_buf_put(token, fc_buf_span(&credential->secret));
         return fc_buf_check(token);
     }
-    enum fc_err err =
-        fc_program_run(credential->supply.command, COMMAND_MS, CREDENTIAL_BYTES_MAX, token, &why);
+    enum fc_err err = fc_program_run(credential->supply.command, COMMAND_TIMEOUT_MS,
+                                     CREDENTIAL_BYTES_MAX, token, &cause);
     if (err != FC_OK && err != FC_E_NOMEM)
-        fc_error_set(fault, err, "the token command %s; try it as the node's user", why.text);
+        fc_error_set(fault, err, "the token command %s; try it as the node's user", cause.text);
     return err;
 }
 
+/* Builds the NUL-terminated value of the Authorization header. */
 static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_buf *header,
                               struct fc_error *fault)
 {
@@ -301,7 +306,7 @@ static enum fc_err get_header(struct fc_crawl_credential *credential, struct fc_
         fc_buf_append(header, "", 1);
         err = fc_buf_check(header);
     }
-    discard(&token);
+    fc_token_wipe_buffer(&token);
     return err == FC_OK || err == FC_E_IO || err == FC_E_NOMEM ? err : FC_E_AGAIN;
 }
 
@@ -320,7 +325,7 @@ enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const ch
     authorized.authorization = (const char *)header.data;
     if (err == FC_OK)
         err = fc_fetch_ask(fetch, &authorized, out, head, status, fault);
-    discard(&header);
+    fc_token_wipe_buffer(&header);
     return err;
 }
 

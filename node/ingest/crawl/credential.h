@@ -16,10 +16,10 @@ FC_MUST_USE enum fc_err fc_credential_create(const struct fc_source *source,
                                              struct fc_error *fault);
 void fc_credential_destroy(struct fc_crawl_credential *credential); /* NULL is fine */
 
-/* fc_fetch_ask, with the credential (NULL: none) if the request goes to the host of `source_url`. A
- * bare token is sent as "Bearer TOKEN", anything else unchanged. If no token can be obtained,
- * nothing is sent, and the error is FC_E_IO if an immediate retry may help, else FC_E_AGAIN: never
- * one that would mean that the page is gone. */
+/* Calls fc_fetch_ask, adding the credential (which may be NULL) if the request goes to the host of
+ * `source_url`. A bare token is sent as "Bearer TOKEN", anything else unchanged. If no token can be
+ * obtained, nothing is sent, and the error is FC_E_IO if an immediate retry may help, else
+ * FC_E_AGAIN: never one that would mean that the page is gone. */
 FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential,
                                             const char *source_url, struct fc_fetch *fetch,
                                             const struct fc_fetch_request *request,

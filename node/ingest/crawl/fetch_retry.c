@@ -13,7 +13,7 @@
 enum {
     TRIES = 3,
     ERROR_TEXT_BYTES = 2048,
-    PATIENCE_MS = 60 * 1000, /* wait for a busy server before other sources get a turn */
+    RETRY_WAIT_MS_MAX = 60 * 1000, /* wait for a busy server before other sources get a turn */
     MESSAGE_BYTES_MAX = 512 * 1024 * 1024, /* for harvesters that read responses in memory */
 };
 
@@ -24,51 +24,51 @@ void fc_answer_rest(uint64_t ms)
         continue;
 }
 
-static bool may_pass(enum fc_err err, unsigned status)
+static bool is_temporary(enum fc_err err, unsigned status)
 {
     return err == FC_E_IO || fc_fetch_status_is_temporary(status);
 }
 
 /* Maps an unsuccessful status to an error and a message. */
-static enum fc_err judge(const struct fc_answer *answer, struct fc_error *fault)
+static enum fc_err status_to_error(const struct fc_answer *download, struct fc_error *fault)
 {
-    unsigned status = answer->status;
-    const struct fc_crawl_credential *credential = answer->setup->credential;
+    unsigned status = download->status;
+    const struct fc_crawl_credential *credential = download->setup->credential;
     const char *refusal = fc_credential_refusal(credential, status);
-    if (answer->bot_check)
-        refusal = answer->bot_check;
-    else if (status == 403 && answer->head.throttled)
+    if (download->bot_check)
+        refusal = download->bot_check;
+    else if (status == 403 && download->head.throttled)
         refusal = "the server is limiting this node's requests";
     const char *why = refusal                          ? refusal
                       : status == 404 || status == 410 ? "nothing was found at this URL"
-                      : may_pass(FC_OK, status)        ? "the server is temporarily unavailable"
+                      : is_temporary(FC_OK, status)    ? "the server is temporarily unavailable"
                                                        : "the server refused the request";
-    enum fc_err err = may_pass(FC_OK, status)          ? FC_E_AGAIN
+    enum fc_err err = is_temporary(FC_OK, status)      ? FC_E_AGAIN
                       : status == 404 || status == 410 ? FC_E_MISSING
                                                        : FC_E_DENIED;
     /* A refused token does not show that a guessed page is absent. */
-    const struct fc_harvester *kind = answer->setup->kind;
-    if (status == 401 && credential && kind->without &&
-        kind->without(answer->url) == FC_SOURCE_LACKS_NONE)
+    const struct fc_harvester *harvester = download->setup->kind;
+    if (status == 401 && credential && harvester->without &&
+        harvester->without(download->url) == FC_SOURCE_LACKS_NONE)
         err = FC_E_AGAIN;
     return fc_error_set(fault, err, "%s (status %u)", why, status);
 }
 
 /* Reports a response that does not fit in the free disk space. */
-static enum fc_err explain_room(const struct fc_answer *answer, uint64_t room,
-                                struct fc_error *fault)
+static enum fc_err report_disk_full(const struct fc_answer *download, uint64_t disk_limit,
+                                    struct fc_error *fault)
 {
     return fc_error_set(
         fault, FC_E_FULL,
         "the response is larger than %" PRIu64
         " MB, half of the free space on the disk that holds %s: free up space there",
-        room / 1000000, answer->setup->folder);
+        disk_limit / 1000000, download->setup->folder);
 }
 
-static bool may_name_error(const struct fc_answer *answer)
+static bool may_be_protocol_error(const struct fc_answer *download)
 {
-    unsigned status = answer->status;
-    return answer->setup->kind->reads_errors && (status == 400 || status == 404 || status == 422);
+    unsigned status = download->status;
+    return download->setup->kind->reads_errors && (status == 400 || status == 404 || status == 422);
 }
 
 static bool mentions_rate_limit(struct fc_span body)
@@ -85,77 +85,83 @@ static bool mentions_rate_limit(struct fc_span body)
 }
 
 /* Lets an error in the harvester's own format count as a page, and discards any other. */
-static void read_error(struct fc_answer *answer)
+static void examine_error_body(struct fc_answer *download)
 {
-    const struct fc_fetch_head *head = &answer->head;
+    const struct fc_fetch_head *head = &download->head;
     struct fc_spill_text body = {0};
-    bool saved = fc_page_file_read(answer->setup->folder, answer->file, &body) == FC_OK;
-    const struct fc_source_page page = {answer->url, head->url, head->type, head->next,
+    bool saved = fc_page_file_read(download->setup->folder, download->file, &body) == FC_OK;
+    const struct fc_source_page page = {download->url, head->url, head->type, head->next,
                                         fc_spill_text_span(&body)};
-    answer->bot_check = saved ? fc_cause_bot_check(page.body) : NULL;
-    answer->head.throttled |= mentions_rate_limit(page.body);
-    if (saved && body.len > 0 && may_name_error(answer) && answer->setup->kind->is(&page))
-        answer->status = 200;
+    download->bot_check = saved ? fc_cause_bot_check(page.body) : NULL;
+    download->head.throttled |= mentions_rate_limit(page.body);
+    if (saved && body.len > 0 && may_be_protocol_error(download) &&
+        download->setup->kind->is(&page))
+        download->status = 200;
     else
-        fc_page_file_remove(answer->setup->folder, answer->file);
+        fc_page_file_remove(download->setup->folder, download->file);
     fc_spill_text_finish(&body);
 }
 
 /* Makes one attempt, writing the response to disk as it arrives. */
-static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *wanted,
-                       struct fc_error *fault)
+static enum fc_err attempt_download(struct fc_answer *download,
+                                    const struct fc_fetch_request *wanted, struct fc_error *fault)
 {
-    const char *folder = answer->setup->folder;
+    const char *folder = download->setup->folder;
     struct fc_fetch_request request = *wanted;
     struct fc_file_draft draft;
-    uint64_t room = fc_page_file_room(folder);
-    uint64_t most = answer->setup->kind->ask ? MESSAGE_BYTES_MAX : FC_CRAWL_PAGE_BYTES_MAX;
-    enum fc_err err = fc_page_file_open(folder, answer->file, &draft);
+    uint64_t disk_limit = fc_page_file_room(folder);
+    uint64_t size_limit = download->setup->kind->ask ? MESSAGE_BYTES_MAX : FC_CRAWL_PAGE_BYTES_MAX;
+    enum fc_err err = fc_page_file_open(folder, download->file, &draft);
     if (err != FC_OK)
         return fc_error_set(fault, err, "%s: %s", folder, fc_err_text(err));
+
     (void)setvbuf(draft.stream, NULL, _IONBF, 0); /* a buffer would split each piece in two */
     request.file = draft.stream;
-    request.bytes_max = room < most ? room : most;
-    err = fc_credential_fetch(answer->setup->credential, answer->setup->url, answer->fetch,
-                              &request, NULL, &answer->head, &answer->status, fault);
-    bool whole = err == FC_OK && answer->status != 304;
-    answer->bot_check = NULL;
-    enum fc_err closed = fc_file_draft_close(&draft, 0600, whole);
-    if (whole && closed == FC_OK && answer->status != 200)
-        read_error(answer);
-    if (err == FC_E_BOUND && room < most)
-        err = explain_room(answer, room, fault);
-    if (closed != FC_OK)
-        fc_error_set(fault, closed, "cannot save the response in %s: %s", folder,
-                     fc_err_text(closed));
-    return err == FC_OK ? closed : err;
+    request.bytes_max = disk_limit < size_limit ? disk_limit : size_limit;
+    err = fc_credential_fetch(download->setup->credential, download->setup->url, download->fetch,
+                              &request, NULL, &download->head, &download->status, fault);
+
+    bool has_body = err == FC_OK && download->status != 304;
+    download->bot_check = NULL;
+    enum fc_err close_err = fc_file_draft_close(&draft, 0600, has_body);
+    if (has_body && close_err == FC_OK && download->status != 200)
+        examine_error_body(download);
+    if (err == FC_E_BOUND && disk_limit < size_limit)
+        err = report_disk_full(download, disk_limit, fault);
+    if (close_err != FC_OK)
+        fc_error_set(fault, close_err, "cannot save the response in %s: %s", folder,
+                     fc_err_text(close_err));
+    return err == FC_OK ? close_err : err;
 }
 
-enum fc_err fc_answer_get(struct fc_answer *answer, struct fc_error *fault)
+enum fc_err fc_answer_get(struct fc_answer *download, struct fc_error *fault)
 {
-    const struct fc_crawl_setup *setup = answer->setup;
+    const struct fc_crawl_setup *setup = download->setup;
     struct fc_buf message = {0};
-    enum fc_err err = setup->kind->ask ? setup->kind->ask(answer->url, &message) : FC_OK;
-    const struct fc_fetch_request request = {.url = answer->url,
-                                             .known = &answer->known,
+    enum fc_err err = setup->kind->ask ? setup->kind->ask(download->url, &message) : FC_OK;
+    const struct fc_fetch_request request = {.url = download->url,
+                                             .known = &download->known,
                                              .type = message.len > 0 ? "application/json" : NULL,
                                              .body = fc_buf_span(&message)};
     unsigned tries =
-        setup->kind->without && setup->kind->without(answer->url) == FC_SOURCE_LACKS_ITSELF ? 1
-                                                                                            : TRIES;
+        setup->kind->without && setup->kind->without(download->url) == FC_SOURCE_LACKS_ITSELF
+            ? 1
+            : TRIES;
+
     for (unsigned i = 0; i < tries && err != FC_E_NOMEM; i++) {
         uint64_t before_us = fc_clock_mono_us();
-        err = try(answer, &request, fault);
-        answer->took_ms = (fc_clock_mono_us() - before_us) / 1000;
-        uint64_t retry_ms = answer->head.retry_ms;
-        if ((err != FC_OK && err != FC_E_IO) || !may_pass(err, answer->status) ||
-            retry_ms > PATIENCE_MS || i + 1 == tries)
+        err = attempt_download(download, &request, fault);
+        download->took_ms = (fc_clock_mono_us() - before_us) / 1000;
+        uint64_t retry_ms = download->head.retry_ms;
+        if ((err != FC_OK && err != FC_E_IO) || !is_temporary(err, download->status) ||
+            retry_ms > RETRY_WAIT_MS_MAX || i + 1 == tries)
             break;
         fc_answer_rest(retry_ms ? retry_ms : 1000u << (2 * i));
     }
     fc_buf_finish(&message);
-    bool held = answer->known.etag[0] || answer->known.modified[0];
-    if (err == FC_OK && answer->status != 200 && !(answer->status == 304 && held))
-        return judge(answer, fault);
+
+    bool was_conditional = download->known.etag[0] || download->known.modified[0];
+    if (err == FC_OK && download->status != 200 && !(download->status == 304 && was_conditional))
+        return status_to_error(download, fault);
     return err == FC_E_IO ? FC_E_AGAIN : err;
 }

@@ -5,6 +5,7 @@
 
 #include "node/ingest/crawl/crawl.h"
 
+/* The caller fills in the request; its pointers are borrowed. */
 struct fc_answer {
     struct fc_fetch *fetch;
     const struct fc_crawl_setup *setup;
@@ -17,8 +18,9 @@ struct fc_answer {
     uint64_t took_ms;      /* duration of the last attempt */
     const char *bot_check; /* explains an error page, if it is a firewall's */
 };
-/* Errors and `fault` as for fc_crawl_run; also FC_E_FULL. */
-FC_MUST_USE enum fc_err fc_answer_get(struct fc_answer *answer, struct fc_error *fault);
+/* Downloads the page and fills in the results. Errors and `fault` are as for fc_crawl_run,
+ * including FC_E_FULL. */
+FC_MUST_USE enum fc_err fc_answer_get(struct fc_answer *download, struct fc_error *fault);
 void fc_answer_rest(uint64_t ms);
 
 #endif

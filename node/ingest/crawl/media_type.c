@@ -27,7 +27,7 @@ enum fc_rdf_syntax fc_media_type(const char *type)
     return 0;
 }
 
-static struct fc_span skip_blanks(struct fc_span body)
+static struct fc_span skip_bom_and_blanks(struct fc_span body)
 {
     if (body.len >= 3 && memcmp(body.data, "\xef\xbb\xbf", 3) == 0)
         body = fc_span(body.data + 3, body.len - 3);
@@ -38,7 +38,7 @@ static struct fc_span skip_blanks(struct fc_span body)
 
 bool fc_media_is_html(const char *type, struct fc_span body)
 {
-    struct fc_span text = skip_blanks(body);
+    struct fc_span text = skip_bom_and_blanks(body);
     bool xhtml = fc_ascii_begins(text, "<?xml") &&
                  memmem(text.data, text.len < HEAD_BYTES ? text.len : HEAD_BYTES, "<html", 5);
     return xhtml || fc_ascii_begins(text, "<!doctype html") || fc_ascii_begins(text, "<html") ||
@@ -50,7 +50,7 @@ bool fc_media_is_html(const char *type, struct fc_span body)
  */
 enum fc_rdf_syntax fc_media_syntax(const char *type, const char *url, struct fc_span body)
 {
-    struct fc_span text = skip_blanks(body);
+    struct fc_span text = skip_bom_and_blanks(body);
     bool xml = fc_ascii_begins(text, "<?xml") || fc_ascii_begins(text, "<rdf:");
     bool json = fc_ascii_begins(text, "{") || fc_ascii_begins(text, "[");
     if (fc_media_is_html(type, body))

@@ -61,9 +61,9 @@ void fc_page_file_remove(const char *folder, unsigned file)
 bool fc_page_file_is(const char *folder, unsigned file)
 {
     char *path = file > 0 ? path_of(folder, file) : NULL;
-    bool is = path && access(path, R_OK) == 0;
+    bool exists = path && access(path, R_OK) == 0;
     free(path);
-    return is;
+    return exists;
 }
 
 enum fc_err fc_page_files_keep(const char *folder, const struct fc_crawl_page *pages, size_t count)
@@ -72,21 +72,21 @@ enum fc_err fc_page_files_keep(const char *folder, const struct fc_crawl_page *p
     if (asprintf(&path, "%s/pages", folder) < 0)
         return FC_E_NOMEM;
     unsigned *kept = calloc(count + 1, sizeof *kept);
-    DIR *all = kept ? opendir(path) : NULL;
-    enum fc_err err = !kept ? FC_E_NOMEM : all || errno == ENOENT ? FC_OK : FC_E_IO;
+    DIR *dir = kept ? opendir(path) : NULL;
+    enum fc_err err = !kept ? FC_E_NOMEM : dir || errno == ENOENT ? FC_OK : FC_E_IO;
     for (size_t i = 0; i < count && kept; i++)
         kept[i] = pages[i].file;
     if (kept)
         qsort(kept, count, sizeof *kept, fc_compare_u32);
-    if (all && unlinkat(dirfd(all), "got.ndjson", 0) != 0 && errno != ENOENT)
+    if (dir && unlinkat(dirfd(dir), "got.ndjson", 0) != 0 && errno != ENOENT)
         err = fc_file_error(errno);
-    for (struct dirent *at; all && err == FC_OK && (at = readdir(all));) {
-        unsigned file = (unsigned)strtoul(at->d_name, NULL, 10);
+    for (struct dirent *entry; dir && err == FC_OK && (entry = readdir(dir));) {
+        unsigned file = (unsigned)strtoul(entry->d_name, NULL, 10);
         if (file > 0 && !bsearch(&file, kept, count, sizeof *kept, fc_compare_u32))
-            (void)unlinkat(dirfd(all), at->d_name, 0);
+            (void)unlinkat(dirfd(dir), entry->d_name, 0);
     }
-    if (all)
-        closedir(all);
+    if (dir)
+        closedir(dir);
     free(kept);
     free(path);
     return err;

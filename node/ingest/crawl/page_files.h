@@ -5,14 +5,14 @@
 #include "node/ingest/crawl/crawl.h"
 #include "store/util/os/file.h"
 
-/* File errors. */
+/* Creates pages/ unless it exists. Returns file errors. */
 FC_MUST_USE enum fc_err fc_page_files_create(const char *folder);
 /* Opens a draft for an incoming body; the file appears once the draft is closed as complete. */
 FC_MUST_USE enum fc_err fc_page_file_open(const char *folder, unsigned file,
                                           struct fc_file_draft *draft);
 /* The size limit for a body, which leaves disk space for the node; never 0. */
 uint64_t fc_page_file_room(const char *folder);
-/* `body` must be empty. */
+/* Maps a stored body into `body`, which must be empty. The caller finishes it. */
 FC_MUST_USE enum fc_err fc_page_file_read(const char *folder, unsigned file,
                                           struct fc_spill_text *body);
 void fc_page_file_remove(const char *folder, unsigned file);

@@ -36,11 +36,11 @@ void fc_page_list_free(struct fc_crawl_page *pages, size_t count)
     free(pages);
 }
 
-static enum fc_err set_text(char **place, const char *text)
+static enum fc_err set_text(char **field, const char *text)
 {
     char *copy = strdup(text ? text : "");
-    free(*place);
-    *place = copy;
+    free(*field);
+    *field = copy;
     return copy ? FC_OK : FC_E_NOMEM;
 }
 
@@ -64,8 +64,8 @@ enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url)
 
 enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url)
 {
-    enum { COMPARED = 16 }; /* a page may list thousands, and the crawl drops repeats anyway */
-    for (size_t i = 0; i < page->link_count && i < COMPARED; i++)
+    enum { COMPARED_MAX = 16 }; /* a page may list thousands, and the crawl drops repeats anyway */
+    for (size_t i = 0; i < page->link_count && i < COMPARED_MAX; i++)
         if (strcmp(page->links[i], url) == 0)
             return FC_OK;
     if (!fc_list_room_of(page->links, page->link_count))
@@ -137,9 +137,9 @@ enum fc_err fc_page_list_read(const char *folder, const char *file, struct fc_pa
     char *path = fc_path_join(folder, file);
     *list = (struct fc_page_list){.count = 0};
     enum fc_err err = path ? fc_file_read(path, LIST_BYTES_MAX, &text) : FC_E_NOMEM;
-    struct fc_span left = fc_buf_span(&text);
-    while (err == FC_OK && left.len > 0)
-        err = read_line(list, fc_span_take(&left, '\n'));
+    struct fc_span rest = fc_buf_span(&text);
+    while (err == FC_OK && rest.len > 0)
+        err = read_line(list, fc_span_take(&rest, '\n'));
     if (list->count > 1)
         qsort(list->pages, list->count, sizeof *list->pages, by_url);
     fc_buf_finish(&text);
@@ -155,9 +155,9 @@ void fc_page_list_finish(struct fc_page_list *list)
 
 const struct fc_crawl_page *fc_page_list_find(const struct fc_page_list *list, const char *url)
 {
-    const struct fc_crawl_page like = {.url = (char *)(uintptr_t)url};
+    const struct fc_crawl_page key = {.url = (char *)(uintptr_t)url};
     return list->count == 0 ? NULL
-                            : bsearch(&like, list->pages, list->count, sizeof *list->pages, by_url);
+                            : bsearch(&key, list->pages, list->count, sizeof *list->pages, by_url);
 }
 
 /* -- writing ----------------------------------------------------------------------------------- */
@@ -220,31 +220,29 @@ enum fc_err fc_page_list_write(const char *folder, const char *file,
     return err;
 }
 
-/* -- newest ------------------------------------------------------------------------------------ */
-
 /* Followed by a fixed-width number, because graphs are sorted as strings. */
-static const char came[] = "urn:fedcat:came:";
+static const char arrival_prefix[] = "urn:fedcat:came:";
 
 enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, struct fc_span bytes)
 {
-    char when[sizeof came + 10];
-    snprintf(when, sizeof when, "%s%010u", came, fc_rdf_term_count(rdf));
-    const struct fc_rdf_term s = fc_rdf_iri(name), p = fc_rdf_iri(when);
-    const struct fc_rdf_term o = {.kind = FC_RDF_LITERAL, .text = bytes};
-    return fc_rdf_add(rdf, &s, &p, &o);
+    char arrival[sizeof arrival_prefix + 10];
+    snprintf(arrival, sizeof arrival, "%s%010u", arrival_prefix, fc_rdf_term_count(rdf));
+    const struct fc_rdf_term subject = fc_rdf_iri(name), predicate = fc_rdf_iri(arrival);
+    const struct fc_rdf_term object = {.kind = FC_RDF_LITERAL, .text = bytes};
+    return fc_rdf_add(rdf, &subject, &predicate, &object);
 }
 
 enum fc_err fc_newest_each(const struct fc_rdf *rdf, void *ctx,
                            enum fc_err (*each)(void *ctx, const char *name, struct fc_span bytes))
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        bool last = i + 1 == count || all[i + 1].s != all[i].s;
+        bool last = i + 1 == count || triples[i + 1].s != triples[i].s;
         if (last)
-            err = each(ctx, (const char *)fc_rdf_term(rdf, all[i].s).text.data,
-                       fc_rdf_term(rdf, all[i].o).text);
+            err = each(ctx, (const char *)fc_rdf_term(rdf, triples[i].s).text.data,
+                       fc_rdf_term(rdf, triples[i].o).text);
     }
     return err;
 }
@@ -253,9 +251,9 @@ bool fc_newest_has(const struct fc_rdf *rdf, const char *name, struct fc_span by
 {
     size_t count = 0;
     const fc_rdf_id id = fc_rdf_find_iri(rdf, name);
-    const struct fc_rdf_triple *of = id == FC_RDF_NONE ? NULL : fc_rdf_of(rdf, id, &count);
+    const struct fc_rdf_triple *versions = id == FC_RDF_NONE ? NULL : fc_rdf_of(rdf, id, &count);
     for (size_t i = 0; i < count; i++)
-        if (fc_span_eq(fc_rdf_term(rdf, of[i].o).text, bytes))
+        if (fc_span_eq(fc_rdf_term(rdf, versions[i].o).text, bytes))
             return true;
     return false;
 }

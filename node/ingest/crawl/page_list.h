@@ -10,32 +10,34 @@ struct fc_page_list { /* sorted by URL */
     struct fc_crawl_page *pages;
     size_t count, cap;
 };
-/* The list is empty if the file does not exist. Invalid lines are ignored. FC_E_IO, FC_E_NOMEM. */
+/* Loads a list, which the caller finishes. It is empty if the file does not exist. Invalid lines
+ * are ignored. Returns FC_E_IO or FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_page_list_read(const char *folder, const char *file,
                                           struct fc_page_list *list);
 void fc_page_list_finish(struct fc_page_list *list);
 const struct fc_crawl_page *fc_page_list_find(const struct fc_page_list *list, const char *url);
 
-/* Append one line, or write a whole file. */
+/* Appends one page's line to the file. */
 FC_MUST_USE enum fc_err fc_page_list_note(const char *folder, const char *file,
                                           const struct fc_crawl_page *page);
+/* Replaces the file with these pages. */
 FC_MUST_USE enum fc_err fc_page_list_write(const char *folder, const char *file,
                                            const struct fc_crawl_page *pages, size_t count);
 
-/* Adds a page that has only its URL. FC_E_NOMEM. */
+/* Adds a page that has only its URL. This and the setters below copy their strings, and fail only
+ * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *count, size_t *cap,
                                          const char *url);
 FC_MUST_USE enum fc_err fc_page_list_copy(struct fc_crawl_page *page, const char *type,
                                           const char *etag, const char *modified);
-/* Records the URL after redirects; NULL or "": there were none. */
+/* Records the URL after redirects. `url` may be NULL or "" if there were none. */
 FC_MUST_USE enum fc_err fc_page_list_from(struct fc_crawl_page *page, const char *url);
-FC_MUST_USE enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url); /* if new */
+/* Adds a link, unless it repeats one of the page's first links. */
+FC_MUST_USE enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url);
 void fc_page_list_free(struct fc_crawl_page *pages, size_t count);
 
-/* Last-write-wins document set, stored in a graph, for sources whose pages are a history of
- * documents. Each statement holds a document's name, arrival order and bytes. */
-
-/* `name` is an IRI. Errors as for fc_rdf_add: FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
+/* Adds a version of the document whose IRI is `name`. Fails like fc_rdf_add, with FC_E_FORMAT,
+ * FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, struct fc_span bytes);
 /* Calls back with the newest document of each name; the graph is sorted. A result other than FC_OK
  * stops and is returned. */
