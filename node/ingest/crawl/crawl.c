@@ -149,7 +149,8 @@ static enum fc_err queue_page(struct crawler *crawler, const char *url)
         return fc_error_set(crawler->fault, FC_E_BOUND, "it has more than %d %s",
                             FC_CRAWL_PAGES_MAX, listed ? "listed documents" : "pages");
     }
-    crawler->documents += listed;
+    if (listed)
+        crawler->documents++;
     crawl->keeps = crawl->keeps || listed;
     enum fc_err err = fc_page_list_add(&crawl->pages, &crawl->count, &crawl->cap, url);
     return err == FC_OK
@@ -165,8 +166,8 @@ static enum fc_err queue_links(struct crawler *crawler, const struct fc_crawl_pa
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < page->link_count && err == FC_OK; i++) {
         const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span_str(page->links[i]));
-        if (fc_hash_map_get(&crawler->queued_urls,
-                            fc_span(&digest, sizeof digest))) /* pages also link back */
+        /* Pages also link back. */
+        if (fc_hash_map_get(&crawler->queued_urls, fc_span(&digest, sizeof digest)))
             continue;
         if (wasted < FC_CRAWL_EMPTY_PAGES_MAX) {
             err = queue_page(crawler, page->links[i]);
@@ -337,8 +338,10 @@ static enum fc_err load_resumable(struct crawler *crawler)
     char *path;
     enum fc_err err =
         fc_page_list_read(crawler->setup->folder, "pages/got.ndjson", &crawler->resumed);
-    if (err != FC_OK || asprintf(&path, "%s/pages/got.ndjson", crawler->setup->folder) < 0)
-        return err == FC_OK ? FC_E_NOMEM : err;
+    if (err != FC_OK)
+        return err;
+    if (asprintf(&path, "%s/pages/got.ndjson", crawler->setup->folder) < 0)
+        return FC_E_NOMEM;
     bool old = stat(path, &status) == 0 && time(NULL) - status.st_mtime > RESUME_AGE_S_MAX;
     free(path);
     if (old || crawler->resumed.count == 0 || crawler->setup->anew) {

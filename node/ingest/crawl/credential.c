@@ -153,6 +153,18 @@ static enum fc_err request_token(struct fc_token_service *service, unsigned *sta
     return err;
 }
 
+static const char *hint_for_status(unsigned status)
+{
+    if (fc_fetch_status_is_temporary(status))
+        return ": it is temporarily unavailable";
+    if (status / 100 == 3)
+        return ": redirects are not followed, so give --token-url the "
+               "final URL";
+    if (status == 200)
+        return ", but without a bearer token: check --token-url";
+    return ": check --token-url and the client's settings";
+}
+
 static enum fc_err explain_failure(unsigned status, const struct fc_json_value *response,
                                    struct fc_error *fault)
 {
@@ -160,11 +172,7 @@ static enum fc_err explain_failure(unsigned status, const struct fc_json_value *
     bool temporary = fc_fetch_status_is_temporary(status);
     enum fc_err err = temporary ? FC_E_IO : FC_E_DENIED;
     fc_error_set(fault, err, "the token service responded with status %u%s", status,
-                 temporary           ? ": it is temporarily unavailable"
-                 : status / 100 == 3 ? ": redirects are not followed, so give --token-url the "
-                                       "final URL"
-                 : status == 200     ? ", but without a bearer token: check --token-url"
-                                     : ": check --token-url and the client's settings");
+                 hint_for_status(status));
     for (size_t i = 0; code && !temporary && i < sizeof oauth_errors / sizeof oauth_errors[0]; i++)
         if (strcmp(code, oauth_errors[i].code) == 0)
             fc_error_set(fault, err, "the token service refused (%s): %s", oauth_errors[i].code,

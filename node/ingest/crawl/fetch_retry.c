@@ -39,13 +39,19 @@ static enum fc_err status_to_error(const struct fc_answer *download, struct fc_e
         refusal = download->bot_check;
     else if (status == 403 && download->head.throttled)
         refusal = "the server is limiting this node's requests";
-    const char *why = refusal                          ? refusal
-                      : status == 404 || status == 410 ? "nothing was found at this URL"
-                      : is_temporary(FC_OK, status)    ? "the server is temporarily unavailable"
-                                                       : "the server refused the request";
-    enum fc_err err = is_temporary(FC_OK, status)      ? FC_E_AGAIN
-                      : status == 404 || status == 410 ? FC_E_MISSING
-                                                       : FC_E_DENIED;
+
+    const char *why = "the server refused the request";
+    enum fc_err err = FC_E_DENIED;
+    if (status == 404 || status == 410) {
+        why = "nothing was found at this URL";
+        err = FC_E_MISSING;
+    } else if (is_temporary(FC_OK, status)) {
+        why = "the server is temporarily unavailable";
+        err = FC_E_AGAIN;
+    }
+    if (refusal)
+        why = refusal;
+
     /* A refused token does not show that a guessed page is absent. */
     const struct fc_harvester *harvester = download->setup->kind;
     if (status == 401 && credential && harvester->without &&
@@ -143,20 +149,20 @@ enum fc_err fc_answer_get(struct fc_answer *download, struct fc_error *fault)
                                              .known = &download->known,
                                              .type = message.len > 0 ? "application/json" : NULL,
                                              .body = fc_buf_span(&message)};
-    unsigned tries =
-        setup->kind->without && setup->kind->without(download->url) == FC_SOURCE_LACKS_ITSELF
-            ? 1
-            : TRIES;
+    bool is_optional =
+        setup->kind->without && setup->kind->without(download->url) == FC_SOURCE_LACKS_ITSELF;
+    unsigned tries = is_optional ? 1 : TRIES;
 
     for (unsigned i = 0; i < tries && err != FC_E_NOMEM; i++) {
         uint64_t before_us = fc_clock_mono_us();
         err = attempt_download(download, &request, fault);
         download->took_ms = (fc_clock_mono_us() - before_us) / 1000;
         uint64_t retry_ms = download->head.retry_ms;
-        if ((err != FC_OK && err != FC_E_IO) || !is_temporary(err, download->status) ||
-            retry_ms > RETRY_WAIT_MS_MAX || i + 1 == tries)
+        bool may_retry = (err == FC_OK || err == FC_E_IO) && is_temporary(err, download->status);
+        if (!may_retry || retry_ms > RETRY_WAIT_MS_MAX || i + 1 == tries)
             break;
-        fc_answer_rest(retry_ms ? retry_ms : 1000u << (2 * i));
+        unsigned backoff_ms = 1000u << (2 * i); /* 1 s, then 4 s */
+        fc_answer_rest(retry_ms ? retry_ms : backoff_ms);
     }
     fc_buf_finish(&message);
 

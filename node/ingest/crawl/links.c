@@ -17,14 +17,17 @@ enum fc_err fc_links_add(struct fc_crawl_page *page, const char *page_url, const
     const char *page_path = fc_url_path(page_url);
     if (!fc_fetch_resolve(page_url, link, resolved))
         return FC_OK; /* not a URL: no next page */
+
+    /* The origin is everything before the path. */
     const char *path = fc_url_path(resolved);
-    bool other_origin = path - resolved != page_path - page_url ||
-                        memcmp(resolved, page_url, (size_t)(page_path - page_url)) != 0;
+    size_t origin_len = (size_t)(page_path - page_url);
+    bool other_origin =
+        (size_t)(path - resolved) != origin_len || memcmp(resolved, page_url, origin_len) != 0;
     if (other_origin && is_same_path(path, page_path) &&
-        (size_t)(page_path - page_url) + strlen(path) < sizeof resolved) {
+        origin_len + strlen(path) < sizeof resolved) {
         char rewritten[FC_FETCH_URL_BYTES];
-        memcpy(rewritten, page_url, (size_t)(page_path - page_url));
-        memcpy(rewritten + (page_path - page_url), path, strlen(path) + 1);
+        memcpy(rewritten, page_url, origin_len);
+        memcpy(rewritten + origin_len, path, strlen(path) + 1);
         return fc_page_list_link(page, rewritten);
     }
     return fc_page_list_link(page, resolved);

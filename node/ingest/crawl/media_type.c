@@ -41,9 +41,11 @@ bool fc_media_is_html(const char *type, struct fc_span body)
     struct fc_span text = skip_bom_and_blanks(body);
     bool xhtml = fc_ascii_begins(text, "<?xml") &&
                  memmem(text.data, text.len < HEAD_BYTES ? text.len : HEAD_BYTES, "<html", 5);
-    return xhtml || fc_ascii_begins(text, "<!doctype html") || fc_ascii_begins(text, "<html") ||
-           (strcmp(type, "text/html") == 0 && fc_ascii_begins(text, "<") &&
-            !fc_ascii_begins(text, "<?xml") && !fc_ascii_begins(text, "<rdf:"));
+    if (xhtml || fc_ascii_begins(text, "<!doctype html") || fc_ascii_begins(text, "<html"))
+        return true;
+    /* The media type decides only for markup that does not look like RDF/XML. */
+    return strcmp(type, "text/html") == 0 && fc_ascii_begins(text, "<") &&
+           !fc_ascii_begins(text, "<?xml") && !fc_ascii_begins(text, "<rdf:");
 }
 
 /* The content overrides a contradicting media type, which servers derive from the file extension.

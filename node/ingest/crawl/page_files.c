@@ -37,9 +37,10 @@ enum fc_err fc_page_file_open(const char *folder, unsigned file, struct fc_file_
 uint64_t fc_page_file_room(const char *folder)
 {
     struct statvfs disk;
-    bool known =
-        statvfs(folder, &disk) == 0 && disk.f_blocks > 0; /* some file systems report no size */
-    return known ? (uint64_t)disk.f_bavail * disk.f_frsize / 2 + 1 : UINT64_MAX;
+    /* Some file systems report no size. */
+    if (statvfs(folder, &disk) != 0 || disk.f_blocks == 0)
+        return UINT64_MAX;
+    return (uint64_t)disk.f_bavail * disk.f_frsize / 2 + 1;
 }
 
 enum fc_err fc_page_file_read(const char *folder, unsigned file, struct fc_spill_text *body)
@@ -72,15 +73,22 @@ enum fc_err fc_page_files_keep(const char *folder, const struct fc_crawl_page *p
     if (asprintf(&path, "%s/pages", folder) < 0)
         return FC_E_NOMEM;
     unsigned *kept = calloc(count + 1, sizeof *kept);
-    DIR *dir = kept ? opendir(path) : NULL;
-    enum fc_err err = !kept ? FC_E_NOMEM : dir || errno == ENOENT ? FC_OK : FC_E_IO;
-    for (size_t i = 0; i < count && kept; i++)
+    if (!kept) {
+        free(path);
+        return FC_E_NOMEM;
+    }
+    for (size_t i = 0; i < count; i++)
         kept[i] = pages[i].file;
-    if (kept)
-        qsort(kept, count, sizeof *kept, fc_compare_u32);
+    qsort(kept, count, sizeof *kept, fc_compare_u32);
+
+    DIR *dir = opendir(path);
+    enum fc_err err = dir || errno == ENOENT ? FC_OK : FC_E_IO;
     if (dir && unlinkat(dirfd(dir), "got.ndjson", 0) != 0 && errno != ENOENT)
         err = fc_file_error(errno);
-    for (struct dirent *entry; dir && err == FC_OK && (entry = readdir(dir));) {
+    while (dir && err == FC_OK) {
+        const struct dirent *entry = readdir(dir);
+        if (!entry)
+            break;
         unsigned file = (unsigned)strtoul(entry->d_name, NULL, 10);
         if (file > 0 && !bsearch(&file, kept, count, sizeof *kept, fc_compare_u32))
             (void)unlinkat(dirfd(dir), entry->d_name, 0);

@@ -71,7 +71,10 @@ enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url)
     if (!fc_list_room_of(page->links, page->link_count))
         return FC_E_NOMEM;
     page->links[page->link_count] = strdup(url);
-    return page->links[page->link_count] ? (page->link_count++, FC_OK) : FC_E_NOMEM;
+    if (!page->links[page->link_count])
+        return FC_E_NOMEM;
+    page->link_count++;
+    return FC_OK;
 }
 
 enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *count, size_t *cap,
