@@ -36,13 +36,15 @@ uint64_t fc_guesses_take(const struct fc_key *key, uint64_t now_us)
     if (empty_at_us <= limit_us)
         slot->empty_at_us = empty_at_us;
     pthread_mutex_unlock(&lock);
-    return empty_at_us <= limit_us ? 0 : (empty_at_us - limit_us + second_us - 1) / second_us;
+    if (empty_at_us <= limit_us)
+        return 0;
+    return (empty_at_us - limit_us + second_us - 1) / second_us; /* rounded up */
 }
 
 void fc_guesses_refund(const struct fc_key *key)
 {
     pthread_mutex_lock(&lock);
     struct slot *slot = slot_of(key);
-    slot->empty_at_us -= slot->empty_at_us < period_us ? slot->empty_at_us : period_us;
+    slot->empty_at_us = slot->empty_at_us > period_us ? slot->empty_at_us - period_us : 0;
     pthread_mutex_unlock(&lock);
 }

@@ -153,8 +153,9 @@ static struct fc_span verified_email(const struct fc_json_view *claims)
 static bool email_matches(struct fc_span email, const char *wanted)
 {
     size_t len = strlen(wanted);
-    return (wanted[0] == '@' ? email.len > len : email.len == len) &&
-           strncasecmp((const char *)email.data + email.len - len, wanted, len) == 0;
+    bool is_domain = wanted[0] == '@';
+    bool length_fits = is_domain ? email.len > len : email.len == len;
+    return length_fits && strncasecmp((const char *)email.data + email.len - len, wanted, len) == 0;
 }
 
 /* Whether a space-separated list contains `wanted`. */

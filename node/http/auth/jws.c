@@ -28,7 +28,9 @@ static enum fc_err add_key(struct fc_jwks *set, const struct fc_json_view *jwk)
         return FC_OK;
     }
     fc_did_key_finish(&key.key);
-    return err == FC_OK ? FC_E_BOUND : err == FC_E_NOMEM ? err : FC_OK;
+    if (err == FC_OK)
+        return FC_E_BOUND; /* the set is full */
+    return err == FC_E_NOMEM ? err : FC_OK;
 }
 
 enum fc_err fc_jwks_read(struct fc_span text, struct fc_jwks *set)
@@ -100,9 +102,9 @@ enum fc_err fc_jws_open(struct fc_span text, struct fc_jws *jws)
     if (alg.len < sizeof alg_name)
         memcpy(alg_name, alg.data, alg.len);
     jws->alg = fc_jose_alg(alg_name);
-    return jws->alg && has_known_type(jws->header) && !fc_json_view_get(jws->header, "crit")
-               ? FC_OK
-               : FC_E_FORMAT;
+    if (!jws->alg || !has_known_type(jws->header) || fc_json_view_get(jws->header, "crit"))
+        return FC_E_FORMAT;
+    return FC_OK;
 }
 
 void fc_jws_finish(struct fc_jws *jws)
@@ -118,8 +120,9 @@ enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set)
     bool has_key_id = fc_jws_text(jws->header, "kid").len > 0;
     for (size_t i = 0; i < set->count; i++) {
         const struct fc_did_key *key = &set->keys[i].key;
-        if ((has_key_id && !fc_hash_eq(&id, &set->keys[i].id)) ||
-            (key->algorithm[0] && fc_jose_alg(key->algorithm) != jws->alg))
+        if (has_key_id && !fc_hash_eq(&id, &set->keys[i].id))
+            continue;
+        if (key->algorithm[0] && fc_jose_alg(key->algorithm) != jws->alg)
             continue;
         if (fc_jose_verify(key->key, jws->alg, jws->signed_bytes, fc_buf_span(&jws->parts[2])) ==
             FC_OK)

@@ -163,11 +163,13 @@ static bool read_endpoint(const struct fc_json_view *metadata, const char *name,
                           char url[FC_FETCH_URL_BYTES])
 {
     struct fc_span text = fc_jws_text(metadata, name);
-    bool is_valid = text.len < FC_FETCH_URL_BYTES;
+    url[0] = 0;
+    if (text.len >= FC_FETCH_URL_BYTES)
+        return false;
     for (size_t i = 0; i < text.len; i++)
-        is_valid = is_valid && text.data[i] > ' ' && text.data[i] < 0x7f;
-    (void)snprintf(url, FC_FETCH_URL_BYTES, "%.*s", is_valid ? (int)text.len : 0,
-                   (const char *)text.data);
+        if (text.data[i] <= ' ' || text.data[i] >= 0x7f)
+            return false;
+    (void)snprintf(url, FC_FETCH_URL_BYTES, "%.*s", (int)text.len, (const char *)text.data);
     if (!fc_url_is_secure(url))
         url[0] = 0;
     return url[0] != 0;
@@ -226,7 +228,12 @@ static enum fc_err fetch_keys(struct fc_oidc *oidc, const char *url, struct fc_j
 {
     struct response response = {0};
     enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, fault);
-    if (err == FC_OK && (err = fc_jwks_read(fc_buf_span(&response.body), keys)) != FC_OK)
+    if (err != FC_OK) {
+        response_finish(&response);
+        return err;
+    }
+    err = fc_jwks_read(fc_buf_span(&response.body), keys);
+    if (err != FC_OK)
         (void)snprintf(fault, FC_OIDC_FAULT_BYTES,
                        "%.200s: expected 1 to %d public signing keys (RSA, EC or Ed25519)", url,
                        FC_JWKS_KEYS_MAX);
@@ -407,13 +414,13 @@ static enum fc_err exchange_code(struct fc_oidc *oidc, const struct endpoints *e
 static enum fc_err check_id_token(struct fc_oidc *oidc, struct fc_span text, const char *nonce,
                                   struct fc_jws *jws, char fault[FC_OIDC_FAULT_BYTES])
 {
-    const char *reason = fc_jws_open(text, jws) == FC_OK
-                             ? fc_claims_check(oidc->config, jws->claims, nonce, fc_clock_wall_ms())
-                             : "it is missing, or not signed with RSA, ECDSA or Ed25519";
+    const char *reason = "it is missing, or not signed with RSA, ECDSA or Ed25519";
+    if (fc_jws_open(text, jws) == FC_OK)
+        reason = fc_claims_check(oidc->config, jws->claims, nonce, fc_clock_wall_ms());
     if (!reason && verify_signature(oidc, jws) != FC_OK) {
         refresh(oidc, 0);
-        reason = verify_signature(oidc, jws) == FC_OK ? NULL
-                                                      : "no key of the identity provider signed it";
+        if (verify_signature(oidc, jws) != FC_OK)
+            reason = "no key of the identity provider signed it";
     }
     if (reason)
         (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the ID token was rejected: %s", reason);

@@ -245,10 +245,10 @@ static enum fc_err list_slice(struct time_slice *slice)
         upload->listing_restricted = true;
         upload->has_cursor = false;
     }
-    return slice->feed->readable
-               ? fc_own_feed_offers(slice->feed, upload->has_cursor ? &after : NULL,
-                                    list_restricted, slice)
-               : FC_OK;
+    if (!slice->feed->readable)
+        return FC_OK;
+    return fc_own_feed_offers(slice->feed, upload->has_cursor ? &after : NULL, list_restricted,
+                              slice);
 }
 
 /* Loads what the plan has asked for. Returns FC_E_AGAIN when the time slice is used up. */

@@ -338,7 +338,8 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
     struct group_search search = {for_member ? fc_json_as_text(for_member) : audience->group,
                                   &job->added};
     if (job->err == FC_OK && (for_member || audience->group[0])) {
-        job->err = search.wanted ? fc_own_feed_groups(&feed, match_group, &search) : FC_OK;
+        if (search.wanted)
+            job->err = fc_own_feed_groups(&feed, match_group, &search);
         job->refusal = job->err == FC_OK && !job->added.group[0] ? &no_group : NULL;
     }
     fc_json_free(body);

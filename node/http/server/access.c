@@ -72,10 +72,11 @@ static bool is_route_enabled(struct fc_http_call *call, unsigned flags)
     const struct fc_config_sign_in *config = fc_http_sign_in(call);
     if ((flags & FC_HTTP_IF_SIGN_IN) == FC_HTTP_IF_SIGN_IN)
         return fc_http_offers_sign_in(call);
-    unsigned enabled = (config->offers ? FC_HTTP_IF_OFFERS : 0U) |
-                       (config->apply ? FC_HTTP_IF_APPLY : 0U) |
-                       (config->review ? FC_HTTP_IF_REVIEW : 0U);
-    return !(flags & FC_HTTP_IF_SIGN_IN) || (flags & enabled);
+    if (!(flags & FC_HTTP_IF_SIGN_IN))
+        return true;
+    return ((flags & FC_HTTP_IF_OFFERS) && config->offers) ||
+           ((flags & FC_HTTP_IF_APPLY) && config->apply) ||
+           ((flags & FC_HTTP_IF_REVIEW) && config->review);
 }
 
 static bool needs_sign_in(enum fc_http_access access)

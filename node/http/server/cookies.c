@@ -67,8 +67,10 @@ bool fc_http_is_same_origin(const struct fc_http_call *call)
     char base[FC_HTTP_BASE_BYTES];
     const char *origin = fc_http_header(call, "Origin");
     const char *site = fc_http_header(call, "Sec-Fetch-Site");
-    if (!origin || site)
-        return origin && strcmp(site, "same-origin") == 0;
+    if (!origin)
+        return false;
+    if (site)
+        return strcmp(site, "same-origin") == 0;
     size_t len = strlen(fc_http_base(call, base)) - strlen(fc_http_root(call));
     return strlen(origin) == len && strncasecmp(origin, base, len) == 0;
 }
@@ -97,10 +99,14 @@ bool fc_http_is_confidential(const struct fc_http_call *call)
     bool is_local = fc_http_connection_address(call->link, &address) && address.loopback;
     bool public_https = strncmp(fc_http_base(call, base), "https:", 6) == 0;
 
-    if (has_forwarded_scheme
-            ? fc_span_eq(scheme, fc_span_str("https"))
-            : call->server->tls.certificate || (public_https && (is_local || is_proxied)))
+    if (has_forwarded_scheme) {
+        if (fc_span_eq(scheme, fc_span_str("https")))
+            return true;
+    } else if (call->server->tls.certificate || (public_https && (is_local || is_proxied))) {
         return true;
+    }
+
+    /* Plain HTTP is confidential only if the client is on this machine. */
     if (is_proxied)
         return fc_http_address_forwarded(client, &address) && address.loopback;
     return is_local && !has_forwarded_scheme && fc_url_is_secure(base) &&

@@ -17,7 +17,8 @@ bool fc_http_origin_is_listed(const struct fc_http_call *call, const char *origi
     for (uint32_t i = 0; i < config->cors_count; i++) {
         const char *listed = config->cors[i];
         size_t len = strlen(listed);
-        len -= len > 0 && listed[len - 1] == '/'; /* ignore a trailing slash */
+        if (len > 0 && listed[len - 1] == '/')
+            len--;
         if (strcmp(listed, "*") != 0 && matches(origin, listed, len))
             return true;
     }

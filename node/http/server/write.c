@@ -64,8 +64,10 @@ static const char *read_group(struct fc_http_call *call, struct fc_api_audience 
         return NULL;
     if (is_write_with_access(call, FC_HTTP_SIGNED_BODY))
         return "\"for\" cannot restrict what is already signed; nothing was changed.";
-    if (group.len == 0 || group.len >= sizeof out->group || memchr(group.data, 0, group.len) ||
-        fc_http_query_at(call, "for", in_path ? 0 : 1, &other))
+    const bool is_name =
+        group.len > 0 && group.len < sizeof out->group && !memchr(group.data, 0, group.len);
+    const bool has_second = fc_http_query_at(call, "for", in_path ? 0 : 1, &other);
+    if (!is_name || has_second)
         return in_path ? "The path must name one group, without \"for\"."
                        : "\"for\" must be the name of one group.";
     memcpy(out->group, group.data, group.len);
@@ -154,9 +156,9 @@ static void set_audit_subject(struct fc_http_call *call, const struct fc_write *
     if (write->op_count == 0 || write->content_count > 1 || write->audience.group)
         return;
     const struct fc_hash key_hash = fc_key_hash(write->ops[0].key);
-    if ((write->content_count > 0 &&
-         (write->audience.is_public || write->audience.otherwise != FC_AUDIENCE_UNCHANGED)) ||
-        find_public_entry(call, write) == FC_OK)
+    const bool asks_for_public =
+        write->audience.is_public || write->audience.otherwise != FC_AUDIENCE_UNCHANGED;
+    if ((write->content_count > 0 && asks_for_public) || find_public_entry(call, write) == FC_OK)
         fc_http_audit_hash(call, &write->participant, &key_hash);
 }
 
@@ -170,9 +172,12 @@ void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_the
 {
     const struct fc_caller *caller = fc_http_caller(call);
     struct fc_buf arguments = {0};
-    write.asker = !fc_caller_publishes(caller, &write.participant) ? FC_ASKER_STRANGER
-                  : fc_caller_reads(caller, &write.participant)    ? FC_ASKER_OWNER
-                                                                   : FC_ASKER_PUBLISHER;
+    if (!fc_caller_publishes(caller, &write.participant))
+        write.asker = FC_ASKER_STRANGER;
+    else if (fc_caller_reads(caller, &write.participant))
+        write.asker = FC_ASKER_OWNER;
+    else
+        write.asker = FC_ASKER_PUBLISHER;
     write.audience = (struct fc_audience){.otherwise = write.audience.otherwise};
     if (write.content_count > 0) {
         const struct fc_api_audience *requested = fc_http_audience(call);

@@ -75,10 +75,16 @@ static const struct fc_canon_digest *hash_related_cached(struct fc_canon_state *
                                                          char position)
 {
     const struct fc_canon_node *node = &state->nodes[node_index];
-    uint16_t label_kind = node->label != FC_CANON_NONE ? 0 : node->trial != FC_CANON_NONE ? 1 : 2;
+    /* The hash depends on the first of these that the node has. */
     const uint32_t numbers[] = {node->label, node->trial, node->alike};
+    uint16_t label_kind = 0;
+    while (label_kind < 2 && numbers[label_kind] == FC_CANON_NONE)
+        label_kind++;
     const struct related_key key = {quad->triple.p, numbers[label_kind], (uint16_t)position,
                                     label_kind};
+
+    /* Each number has two adjacent slots, one of them for the subject position. A multiplicative
+     * hash of the rest of the key shifts the pair. */
     uint32_t spread = (key.property * 4 + label_kind) * 0x9e3779b1U >> 16;
     struct fc_canon_related *slot =
         &state->related[(key.number * 2 + (position == 's') + (spread & ~1U)) &
@@ -124,7 +130,9 @@ static enum fc_err list_neighbours(struct fc_canon_state *state, uint32_t node_i
                     *hash_related_cached(state, nodes[k], quad, "sog"[k]), nodes[k]};
     }
     qsort(*neighbours, *count, sizeof **neighbours, compare_neighbours);
-    return state->failed ? FC_E_NOMEM : state->work > state->work_max ? FC_E_BOUND : FC_OK;
+    if (state->failed)
+        return FC_E_NOMEM;
+    return state->work > state->work_max ? FC_E_BOUND : FC_OK;
 }
 
 /* Whether `path` can no longer become smaller than `best`, and so can be pruned. */
@@ -282,8 +290,8 @@ enum fc_err fc_canon_hash_around(struct fc_canon_state *state, uint32_t node_ind
 
     state->depth++;
     for (size_t i = 0; i < count && err == FC_OK; i = end) {
-        for (end = i + 1;
-             end < count && strcmp(neighbours[i].hash.hex, neighbours[end].hash.hex) == 0;)
+        end = i + 1;
+        while (end < count && strcmp(neighbours[i].hash.hex, neighbours[end].hash.hex) == 0)
             end++;
         fc_buf_text(&data, neighbours[i].hash.hex);
         err = choose_path(state, node_index, neighbours + i, end - i, &data);
