@@ -2,15 +2,16 @@
 
 #include <string.h>
 
-enum { ITEM_BYTES = 6, SPARSE_VALUES = FC_COLUMN_PAGE / 8 };
+/* An item of a sparse row is a 16-bit slot number and a 32-bit value. */
+enum { ITEM_BYTES = 6, SPARSE_ITEMS_MAX = FC_COLUMN_PAGE / 8 };
 
 static bool is_sparse(struct fc_span row)
 {
-    return row.len > 0 && row.len <= (size_t)SPARSE_VALUES * ITEM_BYTES &&
+    return row.len > 0 && row.len <= (size_t)SPARSE_ITEMS_MAX * ITEM_BYTES &&
            row.len % ITEM_BYTES == 0;
 }
 
-static size_t place_at(const uint8_t *item)
+static size_t item_slot(const uint8_t *item)
 {
     return (size_t)item[0] << 8 | item[1];
 }
@@ -21,25 +22,25 @@ const uint8_t *fc_column_page_values(struct fc_span row, uint8_t scratch[FC_COLU
         return row.len == FC_COLUMN_PAGE_BYTES ? row.data : NULL;
     memset(scratch, 0, FC_COLUMN_PAGE_BYTES);
     for (const uint8_t *item = row.data; item < row.data + row.len; item += ITEM_BYTES) {
-        if (place_at(item) >= FC_COLUMN_PAGE)
+        if (item_slot(item) >= FC_COLUMN_PAGE)
             return NULL;
-        memcpy(scratch + (4 * place_at(item)), item + 2, 4);
+        memcpy(scratch + (4 * item_slot(item)), item + 2, 4);
     }
     return scratch;
 }
 
 enum fc_err fc_column_page_value(struct fc_span row, uint32_t doc, uint32_t *value)
 {
-    const size_t place = doc % FC_COLUMN_PAGE;
+    const size_t slot = doc % FC_COLUMN_PAGE;
     *value = 0;
     if (row.len == FC_COLUMN_PAGE_BYTES) {
-        *value = fc_get_be32(row.data + (4 * place));
+        *value = fc_get_be32(row.data + (4 * slot));
         return FC_OK;
     }
     if (!is_sparse(row))
         return FC_E_CORRUPT;
     for (const uint8_t *item = row.data; item < row.data + row.len; item += ITEM_BYTES)
-        if (place_at(item) == place)
+        if (item_slot(item) == slot)
             *value = fc_get_be32(item + 2);
     return FC_OK;
 }
@@ -47,16 +48,16 @@ enum fc_err fc_column_page_value(struct fc_span row, uint32_t doc, uint32_t *val
 enum fc_err fc_column_page_put(struct fc_index *index, const struct fc_index_key *key,
                                const uint8_t values[FC_COLUMN_PAGE_BYTES])
 {
-    uint8_t sparse[SPARSE_VALUES * ITEM_BYTES];
+    uint8_t sparse[SPARSE_ITEMS_MAX * ITEM_BYTES];
     size_t len = 0;
-    for (size_t place = 0; place < FC_COLUMN_PAGE; place++) {
-        if (fc_get_be32(values + (4 * place)) == 0)
+    for (size_t slot = 0; slot < FC_COLUMN_PAGE; slot++) {
+        if (fc_get_be32(values + (4 * slot)) == 0)
             continue;
         if (len == sizeof sparse)
             return fc_index_row_put(index, key, fc_span(values, FC_COLUMN_PAGE_BYTES));
-        sparse[len] = (uint8_t)(place >> 8);
-        sparse[len + 1] = (uint8_t)place;
-        memcpy(sparse + len + 2, values + (4 * place), 4);
+        sparse[len] = (uint8_t)(slot >> 8);
+        sparse[len + 1] = (uint8_t)slot;
+        memcpy(sparse + len + 2, values + (4 * slot), 4);
         len += ITEM_BYTES;
     }
     return len > 0 ? fc_index_row_put(index, key, fc_span(sparse, len))

@@ -18,10 +18,11 @@ enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *inde
     return pages->held ? fc_index_row_del(index, &key) : FC_OK;
 }
 
-static enum fc_err turn_to(struct fc_doc_pages *pages, struct fc_index *index, uint32_t doc)
+static enum fc_err open_page_of(struct fc_doc_pages *pages, struct fc_index *index, uint32_t doc)
 {
     if (pages->open && pages->number == doc / FC_DOC_PAGE)
         return FC_OK;
+
     struct fc_index_key key = fc_index_key_page(doc);
     struct fc_span row;
     enum fc_err err = fc_doc_pages_close(pages, index);
@@ -30,6 +31,7 @@ static enum fc_err turn_to(struct fc_doc_pages *pages, struct fc_index *index, u
     err = fc_index_row_get(index->txn, &key, &row);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
+
     pages->held = err == FC_OK;
     if (!pages->held)
         memset(pages->page, 0, sizeof pages->page);
@@ -44,12 +46,13 @@ enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
                              uint32_t generation, uint32_t doc, const struct fc_hash *key_hash,
                              struct fc_span terms)
 {
-    struct fc_index_key by_entry = fc_index_key_entry(generation, key_hash);
-    struct fc_index_key by_number = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
+    struct fc_index_key entry_key = fc_index_key_entry(generation, key_hash);
+    struct fc_index_key name_key = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
     struct fc_index_doc row = {.generation = generation, .key_hash = *key_hash};
     struct fc_span bytes, written = {0};
     uint8_t tag, number[4];
     fc_put_be32(number, doc);
+
     struct fc_span items = fc_span(terms.data + FC_TERMS_HEAD, terms.len - FC_TERMS_HEAD);
     while (fc_terms_next(&items, &tag, &bytes)) {
         if (tag == FC_TAG_NAME && bytes.len <= FC_INDEX_NAME_BYTES)
@@ -58,11 +61,12 @@ enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
             written = bytes;
     }
     row.written = written.len > 0;
-    enum fc_err err = fc_index_row_put(index, &by_entry, fc_span(number, sizeof number));
+
+    enum fc_err err = fc_index_row_put(index, &entry_key, fc_span(number, sizeof number));
     if (err == FC_OK && row.written)
-        err = fc_index_row_put(index, &by_number, written);
+        err = fc_index_row_put(index, &name_key, written);
     if (err == FC_OK)
-        err = turn_to(pages, index, doc);
+        err = open_page_of(pages, index, doc);
     if (err == FC_OK)
         fc_index_doc_write(pages->page, doc, &row);
     return err;
@@ -73,7 +77,7 @@ enum fc_err fc_doc_pages_remove(struct fc_doc_pages *pages, struct fc_index *ind
     struct fc_index_key name = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
     enum fc_err err = fc_index_row_del(index, &name);
     if (err == FC_OK)
-        err = turn_to(pages, index, doc);
+        err = open_page_of(pages, index, doc);
     if (err == FC_OK)
         fc_index_doc_write(pages->page, doc, NULL);
     return err;

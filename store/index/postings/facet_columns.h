@@ -1,16 +1,19 @@
-/* Facet columns: columnar storage of document facets. Each row holds a page of documents, so that
- * counting facets reads few rows, and only the bytes of the matching documents.
+/* Facet columns: columnar storage of document facets. Each row holds a page of
+ * FC_FACET_COLUMNS_DOCS documents, so that counting facets reads few rows, and only the bytes of
+ * the matching documents. All numbers are little-endian.
  *
- * A row has a 16-bit code per facet for each of FC_FACET_COLUMNS_DOCS documents, the scale of the
- * tail, and the tail. Code 0 is no value; a code below FC_FACET_COLUMNS_FAR is a value number; any
- * other is the offset in the tail of a list: a count and the numbers, 32 bits each. Offsets are in
- * units of 8 << scale bytes, so that lists of any length have a place. All little-endian. The
- * number is the state itself for a state, that of row PROVIDER_NUMBER for a provider, the
- * generation for a participant, and otherwise that of row VALUE_NUMBER.
+ * A row has three parts: a 16-bit code per document and facet, a scale, and a tail with lists of
+ * values. Code 0 means no value. A code below FC_FACET_COLUMNS_FAR is the number of a single value.
+ * Any other code gives the offset of a list in the tail, in units of 8 << scale bytes, so that it
+ * can address a tail of any length. A list is a count followed by value numbers, 32 bits each.
  *
- * Document numbers are never reused, so old pages end up with few documents. Their rows are sparse,
- * and shorter than any other: a 16-bit count, the documents' 16-bit places in order, only their
- * codes, the scale and the tail. A page without documents has no row. */
+ * What a value's number means depends on the facet. For a state it is the state itself, for a
+ * participant the generation, for a provider the key of a PROVIDER_NUMBER row, and otherwise the
+ * key of a VALUE_NUMBER row.
+ *
+ * Document numbers are never reused, so old pages end up with few documents. These have sparse
+ * rows, which are shorter than any full row: a 16-bit count, the documents' 16-bit positions in
+ * order, their codes, the scale and the tail. A page without documents has no row. */
 #ifndef FC_STORE_INDEX_POSTINGS_FACET_COLUMNS_H
 #define FC_STORE_INDEX_POSTINGS_FACET_COLUMNS_H
 
@@ -24,10 +27,12 @@ enum {
     FC_FACET_COLUMNS_FAR = 0x8000,
 };
 
+/* Returns one facet's code from `doc`, a result of fc_facet_columns_doc. */
 static inline uint32_t fc_facet_columns_code(const uint8_t *doc, unsigned facet)
 {
     return (uint32_t)(doc[2 * facet] | doc[2 * facet + 1] << 8);
 }
+/* Returns the value number at index `i` of a list from fc_facet_columns_list. */
 static inline uint32_t fc_facet_columns_number(struct fc_span numbers, size_t i)
 {
     const uint8_t *at = numbers.data + 4 * i;
@@ -36,8 +41,10 @@ static inline uint32_t fc_facet_columns_number(struct fc_span numbers, size_t i)
 struct fc_index_key fc_facet_columns_key(uint32_t doc);
 /* Basic validation of a row; lists are checked as they are read. */
 bool fc_facet_columns_valid(struct fc_span row);
-/* A document's codes in a valid row; all 0 if the row does not have it. */
+/* The slow path of fc_facet_columns_doc. `place` is the document's position in its page. */
 const uint8_t *fc_facet_columns_sparse_doc(struct fc_span row, uint32_t place);
+/* Returns a document's codes in a valid row. They are all 0 if the row does not have the
+ * document. */
 static inline const uint8_t *fc_facet_columns_doc(struct fc_span row, uint32_t doc)
 {
     const uint32_t place = doc % FC_FACET_COLUMNS_DOCS;
@@ -45,30 +52,32 @@ static inline const uint8_t *fc_facet_columns_doc(struct fc_span row, uint32_t d
                ? row.data + ((size_t)FC_FACET_COLUMNS_DOC_BYTES * place)
                : fc_facet_columns_sparse_doc(row, place);
 }
-/* The list for a code of FC_FACET_COLUMNS_FAR or more, 4 bytes per number. FC_E_CORRUPT. */
+/* Finds the list for a code of FC_FACET_COLUMNS_FAR or more. `*numbers` points into the row, and
+ * has 4 bytes per number. Returns FC_E_CORRUPT if the list is malformed. */
 FC_MUST_USE enum fc_err fc_facet_columns_list(struct fc_span row, uint32_t code,
                                               struct fc_span *numbers);
 
-/* For writing: creates an empty page, and sets one document's values for a facet. FC_E_NOMEM;
- * FC_E_BOUND: the page needs a larger scale. */
+/* Resets `page` to an empty page for writing. Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_facet_columns_clear(struct fc_buf *page, unsigned scale);
+/* Sets one document's values for a facet. Returns FC_E_BOUND if the page needs a larger scale, or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned facet,
                                              const uint32_t *numbers, size_t count);
 
 /* Makes the row of a finished page: sparse if it has few documents, and empty if it has none. */
 void fc_facet_columns_pack(struct fc_buf *page);
 
-/* [w] Updates only the state of a merged document. */
+/* Updates only the state of a merged document. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_facet_columns_put_state(struct fc_index *index, uint32_t doc,
                                                    enum fc_status status);
 
 /* -- values' numbers ----------------------------------------------------------------------------*/
 
 struct fc_index_key fc_value_key_number(unsigned facet, uint32_t number);
-/* The highest number that a value of the facet has; 0: it has no values. */
+/* Finds the highest number among the facet's values, or 0 if it has none. */
 FC_MUST_USE enum fc_err fc_value_last_number(struct fc_txn *txn, unsigned facet, uint32_t *number);
-/* [w] Records that a FACET row was created or deleted: a value keeps its number while it has any
- * row. */
+/* Records that a FACET row was created or deleted: `had` and `has` say whether it exists before and
+ * after. A value keeps its `*number` while it has any row. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_value_note(struct fc_index *index, unsigned facet, struct fc_span value,
                                       bool had, bool has, uint32_t *number);
 

@@ -1,5 +1,6 @@
-/* Generations in the index: which of their documents are visible, and when a full sync is indexed.
- */
+/* The life cycle of a generation (one copy of a feed) in the index. It is staged and indexed during
+ * a full sync, becomes visible when the feed switches to it, and is hidden and purged once it is
+ * dropped. The functions are documented in index.h. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,27 +18,29 @@ enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
 
 void fc_index_judge(const struct fc_ledger *ledger, bool aside, struct fc_index_generation *row)
 {
-    struct fc_participant who;
+    struct fc_participant member;
     row->contested = false;
     row->seen_max = 0;
-    if (aside || fc_ledger_participant(ledger, &row->participant, &who) != FC_OK)
+    if (aside || fc_ledger_participant(ledger, &row->participant, &member) != FC_OK)
         return;
-    row->contested = who.contested || who.recovery_frozen || who.revocation;
+
+    row->contested = member.contested || member.recovery_frozen || member.revocation;
     row->seen_max = UINT64_MAX;
-    if (who.revocation)
-        row->seen_max = who.revocation->revocation.mode == FC_REVOKE_REMOVE
+    if (member.revocation)
+        row->seen_max = member.revocation->revocation.mode == FC_REVOKE_REMOVE
                             ? 0
-                            : who.revocation->revocation.last_valid;
+                            : member.revocation->revocation.last_valid;
 }
 
 /* Removes documents with versions above `seen_max` from `docs`. */
-static enum fc_err hide_later(struct fc_index *index, uint32_t generation, fc_version seen_max,
-                              struct fc_docs *docs)
+static enum fc_err hide_later_versions(struct fc_index *index, uint32_t generation,
+                                       fc_version seen_max, struct fc_docs *docs)
 {
-    static const struct fc_hash first;
+    static const struct fc_hash lowest_hash;
     if (seen_max == UINT64_MAX)
         return FC_OK;
-    struct fc_version_key from = fc_version_key(generation, seen_max + 1, &first);
+
+    struct fc_version_key from = fc_version_key(generation, seen_max + 1, &lowest_hash);
     struct fc_kv_scan scan =
         fc_kv_scan_from(index->txn, FC_TABLE_BYVER, fc_span(from.b, sizeof from.b), 4);
     while (fc_kv_scan_next(&scan)) {
@@ -53,60 +56,63 @@ static enum fc_err hide_later(struct fc_index *index, uint32_t generation, fc_ve
     return fc_kv_scan_end(&scan);
 }
 
-/* Replaces a generation's documents in a set with those in `members`. */
-static enum fc_err set_members(struct fc_index *index, enum fc_docs_set set,
-                               const struct fc_docs *all, const struct fc_docs *members)
+/* Removes `all`, a generation's documents, from a stored set, and adds `members` instead. */
+static enum fc_err replace_set_members(struct fc_index *index, enum fc_docs_set set,
+                                       const struct fc_docs *all, const struct fc_docs *members)
 {
     enum fc_err err = FC_OK;
     for (uint32_t chunk = 0; err == FC_OK; chunk++) {
         chunk = fc_docs_chunk(all, chunk);
         if (chunk == UINT32_MAX)
             break;
+
         uint32_t *list = malloc(FC_DOCS_CHUNK * sizeof *list);
-        struct fc_docs *before = list ? fc_docs_create() : NULL;
+        struct fc_docs *set_docs = list ? fc_docs_create() : NULL;
         struct fc_index_key key = fc_index_key_set(set, chunk);
-        err = before ? fc_index_docs_get(index->txn, &key, chunk, before) : FC_E_NOMEM;
+        err = set_docs ? fc_index_docs_get(index->txn, &key, chunk, set_docs) : FC_E_NOMEM;
         if (err == FC_OK) {
-            fc_docs_minus(before, all);
+            fc_docs_minus(set_docs, all);
             size_t count = fc_docs_up(members, chunk << FC_DOCS_CHUNK_BITS, list, FC_DOCS_CHUNK);
             while (count > 0 && list[count - 1] >> FC_DOCS_CHUNK_BITS != chunk)
                 count--;
-            fc_docs_add_many(before, list, count);
-            err = fc_index_docs_put(index, &key, chunk, before);
+            fc_docs_add_many(set_docs, list, count);
+            err = fc_index_docs_put(index, &key, chunk, set_docs);
         }
-        fc_docs_destroy(before);
+        fc_docs_destroy(set_docs);
         free(list);
     }
     return err;
 }
 
-static enum fc_err show(struct fc_index *index, uint32_t generation,
-                        const struct fc_index_generation *row)
+/* Updates the sets of visible and contested documents to match the generation's row. */
+static enum fc_err update_visibility(struct fc_index *index, uint32_t generation,
+                                     const struct fc_index_generation *row)
 {
     struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
-    struct fc_docs *all = fc_docs_create(), *seen = NULL;
-    bool held = row->state == FC_GENERATION_HELD;
+    struct fc_docs *all = fc_docs_create(), *visible = NULL;
+    bool is_current = row->state == FC_GENERATION_HELD;
     enum fc_err err = all ? fc_index_docs_all(index->txn, fc_index_span(&prefix), all) : FC_E_NOMEM;
     if (err == FC_OK) {
-        seen = held && row->seen_max > 0 ? fc_docs_copy(all) : fc_docs_create();
-        err = seen ? FC_OK : FC_E_NOMEM;
+        visible = is_current && row->seen_max > 0 ? fc_docs_copy(all) : fc_docs_create();
+        err = visible ? FC_OK : FC_E_NOMEM;
     }
-    if (err == FC_OK && fc_docs_count(seen) > 0)
-        err = hide_later(index, generation, row->seen_max, seen);
+    if (err == FC_OK && fc_docs_count(visible) > 0)
+        err = hide_later_versions(index, generation, row->seen_max, visible);
     if (err == FC_OK)
-        err = set_members(index, FC_SET_SEEN, all, seen);
+        err = replace_set_members(index, FC_SET_SEEN, all, visible);
     if (err == FC_OK)
-        err = set_members(index, FC_SET_CONTESTED, all, held && row->contested ? all : NULL);
+        err = replace_set_members(index, FC_SET_CONTESTED, all,
+                                  is_current && row->contested ? all : NULL);
     fc_docs_destroy(all);
-    fc_docs_destroy(seen);
+    fc_docs_destroy(visible);
     return err;
 }
 
-static enum fc_err change(struct fc_index *index, uint32_t generation,
-                          const struct fc_index_generation *row)
+static enum fc_err save_and_update_visibility(struct fc_index *index, uint32_t generation,
+                                              const struct fc_index_generation *row)
 {
     enum fc_err err = fc_index_generation_put(index, generation, row);
-    return err == FC_OK ? show(index, generation, row) : err;
+    return err == FC_OK ? update_visibility(index, generation, row) : err;
 }
 
 /* -- full syncs -------------------------------------------------------------------------------- */
@@ -133,7 +139,7 @@ void fc_index_forget_ahead(struct fc_index *index, uint32_t generation)
 }
 
 /* Collects all pending entries of a generation, writing whenever the buffer is full. */
-static enum fc_err add_all(struct fc_bulk *bulk, uint32_t generation)
+static enum fc_err buffer_unindexed(struct fc_bulk *bulk, uint32_t generation)
 {
     uint32_t added;
     bool done = false;
@@ -146,12 +152,12 @@ static enum fc_err add_all(struct fc_bulk *bulk, uint32_t generation)
     return err;
 }
 
-static enum fc_err index_rest(struct fc_index *index, uint32_t generation)
+static enum fc_err index_rest_in_bulk(struct fc_index *index, uint32_t generation)
 {
     struct fc_bulk *bulk = NULL;
     enum fc_err err = fc_bulk_create(index, &bulk);
     if (err == FC_OK)
-        err = add_all(bulk, generation);
+        err = buffer_unindexed(bulk, generation);
     if (err == FC_OK)
         err = fc_bulk_write(bulk);
     fc_bulk_destroy(bulk);
@@ -159,12 +165,14 @@ static enum fc_err index_rest(struct fc_index *index, uint32_t generation)
 }
 
 /* A small feed's pending entries become separate rows, to be merged together with other feeds'. */
-enum { FEW = 256 };
+enum { SMALL_SYNC_ENTRIES = 256 };
 
-static enum fc_err add_rest(struct fc_index *index, uint32_t generation, const struct fc_hash *upto)
+/* Indexes the generation's entries whose key hashes are above `upto`. */
+static enum fc_err index_rest_one_by_one(struct fc_index *index, uint32_t generation,
+                                         const struct fc_hash *upto)
 {
     struct fc_entry_key from = fc_entry_key(generation, upto);
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_kv_scan scan =
         fc_kv_scan_from(index->txn, FC_TABLE_ENTRY, fc_span(from.b, sizeof from.b), 4);
     while (fc_kv_scan_next(&scan)) {
@@ -174,37 +182,40 @@ static enum fc_err add_rest(struct fc_index *index, uint32_t generation, const s
         memcpy(key_hash.b, scan.key.data + 4, sizeof key_hash.b);
         if (fc_hash_eq(&key_hash, upto))
             continue;
-        fc_buf_clear(&hold);
-        scan.err = fc_entry_get(index->txn, generation, &key_hash, &hold, &entry);
+
+        fc_buf_clear(&entry_buf);
+        scan.err = fc_entry_get(index->txn, generation, &key_hash, &entry_buf, &entry);
         if (scan.err == FC_OK)
             scan.err = fc_entry_frame(index->txn, generation, &entry, &frame);
         if (scan.err == FC_OK)
             scan.err = fc_index_put(index, generation, NULL, &entry,
                                     (struct fc_observed_content){.frame = frame});
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return fc_kv_scan_end(&scan);
 }
 
-/* Full syncs run in parallel and end close together, so their entries so far are written together.
- */
+/* Called when a full sync has received all its entries. Full syncs run in parallel and end close
+ * together, so this indexes what all of them have staged. */
 enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)(void *ctx),
                                         void *ctx)
 {
     struct fc_bulk *bulk = NULL;
     uint32_t generation;
-    if (fc_index_idle(index) || index->staged <= FEW)
+    if (fc_index_idle(index) || index->staged <= SMALL_SYNC_ENTRIES)
         return FC_OK;
+
     enum fc_err err = fc_bulk_create(index, &bulk);
     while (err == FC_OK && (generation = next(ctx)) > 0)
-        err = add_all(bulk, generation);
+        err = buffer_unindexed(bulk, generation);
     if (err == FC_OK)
         err = fc_bulk_write(bulk);
     fc_bulk_destroy(bulk);
     return err;
 }
 
-/* Full syncs fill whole chunks, so that a large one writes each index row once. */
+/* Called at commits. Indexes staged entries only once they fill the current chunk, so that a large
+ * full sync writes each index row once. */
 enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx), void *ctx)
 {
     struct fc_bulk *bulk = NULL;
@@ -212,45 +223,50 @@ enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx),
     bool done;
     if (fc_index_idle(index))
         return FC_OK;
-    uint32_t room = FC_DOCS_CHUNK - index->next_doc % FC_DOCS_CHUNK;
-    if (index->staged < room)
+    uint32_t chunk_space = FC_DOCS_CHUNK - index->next_doc % FC_DOCS_CHUNK;
+    if (index->staged < chunk_space)
         return FC_OK;
+
     enum fc_err err = fc_bulk_create(index, &bulk);
-    while (err == FC_OK && room > 0 && (generation = next(ctx)) > 0) {
-        err = fc_bulk_add(bulk, generation, room, &added, &done);
-        room -= added;
+    while (err == FC_OK && chunk_space > 0 && (generation = next(ctx)) > 0) {
+        err = fc_bulk_add(bulk, generation, chunk_space, &added, &done);
+        chunk_space -= added;
     }
     if (err == FC_OK)
         err = fc_bulk_write(bulk);
     fc_bulk_destroy(bulk);
     /* Counts left over from abandoned syncs must not cause a rescan at every commit. */
-    if (room > 0)
+    if (chunk_space > 0)
         index->staged = 0;
     return err;
 }
 
 /* -- what becomes of them ---------------------------------------------------------------------- */
 
+/* Makes a staged generation its feed's current one: indexes its remaining entries and shows
+ * them. */
 enum fc_err fc_index_generation_keep(struct fc_index *index, uint32_t generation,
                                      const struct fc_ledger *ledger)
 {
     struct fc_index_generation row;
     if (fc_index_idle(index))
         return FC_OK;
+
     /* Staged entries are merged before they become visible: searches do not read those rows. */
     enum fc_err err = fc_index_merge_staged(index);
-    bool few = index->staged <= FEW;
-    if (err == FC_OK && !few)
-        err = index_rest(index, generation);
+    bool is_small = index->staged <= SMALL_SYNC_ENTRIES;
+    if (err == FC_OK && !is_small)
+        err = index_rest_in_bulk(index, generation);
     if (err == FC_OK)
         err = fc_index_generation_get(index->txn, generation, &row);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+
     struct fc_hash upto = row.upto;
     row.state = FC_GENERATION_HELD;
     fc_index_judge(ledger, false, &row);
-    err = change(index, generation, &row);
-    return err == FC_OK && few ? add_rest(index, generation, &upto) : err;
+    err = save_and_update_visibility(index, generation, &row);
+    return err == FC_OK && is_small ? index_rest_one_by_one(index, generation, &upto) : err;
 }
 
 enum fc_err fc_index_generation_drop(struct fc_index *index, uint32_t generation)
@@ -265,9 +281,11 @@ enum fc_err fc_index_generation_drop(struct fc_index *index, uint32_t generation
         return FC_OK;
     row.state = FC_GENERATION_DROPPED;
     row.filling = false;
-    return change(index, generation, &row);
+    return save_and_update_visibility(index, generation, &row);
 }
 
+/* Updates a generation's visibility after a change in the ledger, or in whether its feed is set
+ * aside. */
 enum fc_err fc_index_settle(struct fc_index *index, uint32_t generation,
                             const struct fc_ledger *ledger, bool aside)
 {
@@ -281,16 +299,17 @@ enum fc_err fc_index_settle(struct fc_index *index, uint32_t generation,
     fc_index_judge(ledger, aside, &row);
     if (row.contested == before.contested && row.seen_max == before.seen_max)
         return FC_OK;
-    return change(index, generation, &row);
+    return save_and_update_visibility(index, generation, &row);
 }
 
 /* -- tidying ----------------------------------------------------------------------------------- */
 
-/* The next indexed entry of a generation; FC_E_MISSING. */
-static enum fc_err next_entry(struct fc_index *index, uint32_t generation, struct fc_hash *key_hash)
+/* Finds the generation's first indexed entry. Returns FC_E_MISSING if there is none. */
+static enum fc_err first_indexed_entry(struct fc_index *index, uint32_t generation,
+                                       struct fc_hash *key_hash)
 {
-    static const struct fc_hash first;
-    struct fc_index_key from = fc_index_key_entry(generation, &first);
+    static const struct fc_hash lowest_hash;
+    struct fc_index_key from = fc_index_key_entry(generation, &lowest_hash);
     struct fc_kv_scan scan = fc_kv_scan_from(index->txn, FC_TABLE_INDEX, fc_index_span(&from), 5);
     if (fc_kv_scan_next(&scan))
         memcpy(key_hash->b, scan.key.data + 5, sizeof key_hash->b);
@@ -311,29 +330,32 @@ static enum fc_err delete_generation(struct fc_index *index, uint32_t generation
     return err;
 }
 
+/* Purges a dropped generation. `*left` is a budget of rows, and is counted down. */
 enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation, uint32_t *left)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     enum fc_err err = FC_OK;
     if (fc_index_idle(index))
         return FC_OK;
+
     while (err == FC_OK && *left > 0) {
         struct fc_hash key_hash;
         struct fc_entry entry;
-        err = next_entry(index, generation, &key_hash);
+        err = first_indexed_entry(index, generation, &key_hash);
         if (err != FC_OK)
             break;
-        fc_buf_clear(&hold);
-        err = fc_entry_get(index->txn, generation, &key_hash, &hold, &entry);
+        fc_buf_clear(&entry_buf);
+        err = fc_entry_get(index->txn, generation, &key_hash, &entry_buf, &entry);
         if (err == FC_E_MISSING)
             err = FC_E_CORRUPT;
         if (err == FC_OK)
             err = fc_index_remove(index, generation, &entry);
         (*left)--;
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     if (err != FC_E_MISSING)
         return err;
+
     struct fc_index_key violations = fc_verdict_key_violation(generation, NULL);
     err = fc_verdict_rows_delete(index, fc_index_span(&violations), left);
     if (err == FC_OK)

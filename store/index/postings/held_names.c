@@ -23,14 +23,14 @@ enum fc_err fc_held_names_add(struct fc_held_names *names, uint32_t doc, struct 
         if (tag != FC_TAG_NAME || bytes.len > FC_INDEX_NAME_BYTES)
             continue;
         struct fc_index_key key = fc_index_key_name(bytes, doc);
-        struct name_key held = {.len = (uint8_t)key.len};
-        memcpy(held.b, key.b, key.len);
-        fc_buf_append(&names->keys, &held, sizeof held);
+        struct name_key padded = {.len = (uint8_t)key.len};
+        memcpy(padded.b, key.b, key.len);
+        fc_buf_append(&names->keys, &padded, sizeof padded);
     }
     return fc_buf_check(&names->keys);
 }
 
-static int compare(const void *a, const void *b)
+static int compare_keys(const void *a, const void *b)
 {
     return memcmp(a, b, sizeof(struct name_key));
 }
@@ -39,7 +39,7 @@ void fc_held_names_sort(struct fc_held_names *names)
 {
     size_t count = names->keys.len / sizeof(struct name_key);
     if (count > 1)
-        qsort(names->keys.data, count, sizeof(struct name_key), compare);
+        qsort(names->keys.data, count, sizeof(struct name_key), compare_keys);
 }
 
 enum fc_err fc_held_names_write(struct fc_held_names *names, struct fc_index *index,

@@ -1,4 +1,4 @@
-/* What the files of store/index/postings share with each other only. */
+/* Declarations that are private to store/index/postings. */
 #ifndef FC_STORE_INDEX_POSTINGS_INTERNAL_H
 #define FC_STORE_INDEX_POSTINGS_INTERNAL_H
 
@@ -7,27 +7,32 @@
 
 /* -- held_names.c ------------------------------------------------------------------------------ */
 
-struct fc_held_names { /* all zero is empty */
+/* The keys of NAME rows that a rebuild has yet to write. A zeroed struct is empty. */
+struct fc_held_names {
     struct fc_buf keys;
-    size_t written; /* keys */
+    size_t written; /* the number of keys written so far */
 };
 void fc_held_names_finish(struct fc_held_names *names);
 
-/* Holds the name among a document's encoded terms. FC_E_NOMEM. */
+/* Finds the name among a document's encoded terms, and buffers its row. Returns FC_E_NOMEM on
+ * failure. */
 FC_MUST_USE enum fc_err fc_held_names_add(struct fc_held_names *names, uint32_t doc,
                                           struct fc_span terms);
 void fc_held_names_sort(struct fc_held_names *names);
-/* [w] Writes the next rows. `*more`: some are left; otherwise it is empty again. */
+/* Writes up to `rows_max` rows. Sets `*more` if rows remain, and otherwise empties `names`. Needs
+ * the write transaction. */
 FC_MUST_USE enum fc_err fc_held_names_write(struct fc_held_names *names, struct fc_index *index,
                                             uint32_t rows_max, bool *more);
 
 /* -- bulk.c ------------------------------------------------------------------------------------ */
 
+/* A bulk writer buffers many documents, so that it writes each index row once. */
 struct fc_bulk;
 FC_MUST_USE enum fc_err fc_bulk_create(struct fc_index *index, struct fc_bulk **bulk);
 void fc_bulk_destroy(struct fc_bulk *bulk); /* NULL is fine */
-/* Collects up to `max` pending entries of a staged or filling generation, until none is left
- * (*done) or the buffer is full; then write it. */
+/* Buffers up to `max` entries of a staged or filling generation that are not indexed yet. Stops
+ * early if the buffer is full, or if no entry is left, which sets `*done`. Follow it with
+ * fc_bulk_write. */
 FC_MUST_USE enum fc_err fc_bulk_add(struct fc_bulk *bulk, uint32_t generation, uint32_t max,
                                     uint32_t *added, bool *done);
 /* Collects one entry as the next document, unless it is being deleted. Write when the buffer is
@@ -35,9 +40,10 @@ FC_MUST_USE enum fc_err fc_bulk_add(struct fc_bulk *bulk, uint32_t generation, u
 FC_MUST_USE enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry);
 FC_MUST_USE enum fc_err fc_bulk_write(struct fc_bulk *bulk);
 
-/* A rebuild is written over many transactions without rewriting the same rows in each: words and
- * names in batches once the buffer is full, everything else immediately. It takes results from
- * `ahead` and leaves the names in `names`; both outlive `bulk`. */
+/* Switches to rebuild mode, which spans many transactions without rewriting the same rows in each:
+ * words and names are written in batches once the buffer is full, and everything else immediately.
+ * The writer takes analysed entries from `ahead` and buffers the names in `names`. Both must
+ * outlive `bulk`. */
 void fc_bulk_for_rebuild(struct fc_bulk *bulk, struct fc_read_ahead *ahead,
                          struct fc_held_names *names);
 bool fc_bulk_full(const struct fc_bulk *bulk);
@@ -45,26 +51,31 @@ FC_MUST_USE enum fc_err fc_bulk_write_documents(struct fc_bulk *bulk);
 /* Sorts the words. It does not use the index, so it may run on another thread. */
 FC_MUST_USE enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk, struct fc_stemmer *stemmer);
 FC_MUST_USE enum fc_err fc_bulk_words_write(struct fc_bulk *bulk, uint32_t words_max, bool *more);
-/* Collects again the words and names of up to `max` documents from `*doc` to `end`. */
+/* Buffers the words and names of up to `max` documents again, after a restart or an abort has lost
+ * them. Advances `*doc` towards `end`. */
 FC_MUST_USE enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint32_t end,
                                        uint32_t max);
 
 /* -- doc_pages.c ------------------------------------------------------------------------------- */
 
-struct fc_doc_pages { /* all zero: none is open */
-    bool open, held;  /* held: the row exists in the store */
+/* The page of documents that is being edited. In a zeroed struct no page is open. The functions
+ * below need the write transaction. */
+struct fc_doc_pages {
+    /* `is_stored` says whether the open page already has a row in the store. */
+    bool open, held;
     uint32_t number;
     uint8_t page[FC_DOC_PAGE_BYTES];
 };
 
-/* [w] Adds a document with these terms. */
+/* Adds a document with these encoded terms. */
 FC_MUST_USE enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
                                          uint32_t generation, uint32_t doc,
                                          const struct fc_hash *key_hash, struct fc_span terms);
-/* [w] The caller handles the ENTRY row. */
+/* Removes a document, except for its ENTRY row, which is left to the caller. */
 FC_MUST_USE enum fc_err fc_doc_pages_remove(struct fc_doc_pages *pages, struct fc_index *index,
                                             uint32_t doc);
-/* [w] Call within the transaction, before anything else reads or writes documents. */
+/* Writes the open page. Call it within the transaction, before anything else reads or writes
+ * documents. */
 FC_MUST_USE enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *index);
 
 /* -- rebuild_batches.c ------------------------------------------------------------------------- */
@@ -75,21 +86,26 @@ FC_MUST_USE enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc
 
 /* The limits of one batch. */
 struct fc_fill_step {
-    uint32_t entries; /* about as much work as so many take; counted down */
-    /* NULL, or asked between short slices of the work. */
+    /* The remaining budget, counted down in units of about the work that one entry takes. */
+    uint32_t entries;
+    /* If set, this is called between short slices of work, and ends the batch by returning
+     * false. */
     bool (*has_time)(void *ctx);
     void *ctx;
-    bool begun;
+    bool begun; /* the first slice has started */
 };
 
-/* All functions write in the current transaction. `*more`: rows are left. */
+/* Deletes a batch of the index's rows, and sets `*more` if rows remain. This function and the next
+ * four need the write transaction. */
 FC_MUST_USE enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step,
                                        bool *more);
 /* Starts on a cleared table; register current and incoming generations in the same transaction. */
 FC_MUST_USE enum fc_err fc_index_fill_begin(struct fc_index *index, uint64_t epoch);
+/* Registers a feed's current generation. `aside` says that the feed is set aside, and so hidden. */
 FC_MUST_USE enum fc_err fc_index_fill_feed(struct fc_index *index, uint32_t generation,
                                            const struct fc_hash *participant,
                                            const struct fc_ledger *ledger, bool aside);
+/* Registers the generation of a full sync that has staged `entries` entries so far. */
 FC_MUST_USE enum fc_err fc_index_fill_load(struct fc_index *index, uint32_t generation,
                                            const struct fc_hash *participant, uint64_t entries);
 /* Indexes the next entries; index->filling is set if there are more. */
@@ -100,18 +116,20 @@ bool fc_index_fill_waits(const struct fc_index *index);
 
 /* -- purge_rows.c ------------------------------------------------------------------------------ */
 
-/* Whether such a row may be written. They are few and small, because one thread analyses them. */
+/* Whether fc_purge_row_put may be used for `old`. Its rows are kept few and small, because a single
+ * thread analyses them. */
 bool fc_purge_row_fits(const struct fc_index *index, const struct fc_entry *old);
-/* [w] As fc_index_purge_later. `scratch` is overwritten. */
+/* Queues a document for purging like fc_index_purge_later, but stores its entry and content instead
+ * of its terms. Overwrites `scratch`. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32_t doc,
                                          const struct fc_entry *old, struct fc_span frame,
                                          struct fc_buf *scratch);
-/* Turns a PURGED row of either form into terms, valid until the index's analyser is used again.
- * FC_E_CORRUPT, FC_E_NOMEM. */
+/* Replaces `*row`, a PURGED row of either form, with its terms. They are valid until the index's
+ * analyser is used again. Returns FC_E_CORRUPT or FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row);
 
 /* -- purge_steps.c ----------------------------------------------------------------------------- */
 
-enum { FC_PURGE_STEP_BYTES = 4 * 1024 * 1024 }; /* about what a step writes */
+enum { FC_PURGE_STEP_BYTES = 4 * 1024 * 1024 }; /* the approximate output of one step */
 
 #endif

@@ -24,11 +24,13 @@ static void close_indexes(struct fc_replica *replica)
     fc_index_destroy(replica->second);
 }
 
-static enum fc_err load(struct fc_replica *replica, struct fc_txn *txn)
+static enum fc_err load_indexes(struct fc_replica *replica, struct fc_txn *txn)
 {
     enum fc_err err = fc_index_open(replica->index, txn, replica->state.index);
     if (replica->at_commit) /* a reader needs only the active one */
         return err;
+
+    /* Passing NULL only checks whether a second index exists. */
     if (err == FC_OK)
         err = fc_index_open_second(NULL, replica->index, txn);
     if (err == FC_E_MISSING) {
@@ -43,7 +45,7 @@ static enum fc_err load(struct fc_replica *replica, struct fc_txn *txn)
     return err;
 }
 
-static void enter(struct fc_replica *replica)
+static void bind_transaction(struct fc_replica *replica)
 {
     fc_index_enter(replica->index, replica->txn);
     fc_index_enter(replica->second, replica->txn);
@@ -61,13 +63,14 @@ void fc_replica_postpone_indexing(struct fc_replica *replica)
         replica->index->postpones = true;
 }
 
-static enum fc_err committing(struct fc_replica *replica)
+static enum fc_err on_committing(struct fc_replica *replica)
 {
     enum fc_err err = fc_index_add_postponed(replica->index);
     if (err == FC_OK)
         err = fc_replica_index_merge(replica, false);
     if (err != FC_OK)
         return err;
+
     fc_index_reach(replica->index, replica->state.index);
     fc_index_reach(replica->second, replica->state.index);
     /* The store may hold an index of another version, which falls behind with this commit. */
@@ -79,9 +82,9 @@ static enum fc_err committing(struct fc_replica *replica)
                                                              : err;
 }
 
-static void ended(struct fc_replica *replica, bool committed)
+static void on_transaction_ended(struct fc_replica *replica, bool committed)
 {
-    enter(replica);
+    bind_transaction(replica);
     if (!committed)
         return;
     fc_index_committed(replica->index);
@@ -122,23 +125,25 @@ enum fc_err fc_indexes_end_second(struct fc_replica *replica)
 
 enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete)
 {
-    struct fc_hash draw = fc_replica_draw(replica, "fedcat.index.1");
+    struct fc_hash random_epoch = fc_replica_draw(replica, "fedcat.index.1");
     enum fc_err err = fc_indexes_end_second(replica);
     replica->index->other_side = false;
     fc_index_enter(replica->index, replica->txn);
-    return err == FC_OK ? fc_index_reset(replica->index, fc_get_be64(draw.b), complete) : err;
+    return err == FC_OK ? fc_index_reset(replica->index, fc_get_be64(random_epoch.b), complete)
+                        : err;
 }
 
 static enum fc_err initialise(struct fc_replica *replica)
 {
-    enter(replica);
+    bind_transaction(replica);
     return fc_indexes_reset(replica, true);
 }
 
 /* -- updates to both indexes ------------------------------------------------------------------- */
 
-static enum fc_err put(struct fc_replica *replica, uint32_t generation, const struct fc_entry *old,
-                       const struct fc_entry *entry, struct fc_observed_content content)
+static enum fc_err put_entry(struct fc_replica *replica, uint32_t generation,
+                             const struct fc_entry *old, const struct fc_entry *entry,
+                             struct fc_observed_content content)
 {
     enum fc_err err = fc_index_put(replica->index, generation, old, entry, content);
     return err == FC_OK ? fc_index_put(replica->second, generation, old, entry, content) : err;
@@ -151,33 +156,33 @@ static enum fc_err remove_entry(struct fc_replica *replica, uint32_t generation,
     return err == FC_OK ? fc_index_remove(replica->second, generation, old) : err;
 }
 
-static enum fc_err created(struct fc_replica *replica, uint32_t generation,
-                           const struct fc_hash *participant)
+static enum fc_err on_generation_created(struct fc_replica *replica, uint32_t generation,
+                                         const struct fc_hash *participant)
 {
     enum fc_err err = fc_index_generation_new(replica->index, generation, participant);
     return err == FC_OK ? fc_index_generation_new(replica->second, generation, participant) : err;
 }
 
-static enum fc_err kept(struct fc_replica *replica, uint32_t generation)
+static enum fc_err on_generation_kept(struct fc_replica *replica, uint32_t generation)
 {
     enum fc_err err = fc_index_generation_keep(replica->index, generation, replica->ledger);
     return err == FC_OK ? fc_index_generation_keep(replica->second, generation, replica->ledger)
                         : err;
 }
 
-static enum fc_err dropped(struct fc_replica *replica, uint32_t generation)
+static enum fc_err on_generation_dropped(struct fc_replica *replica, uint32_t generation)
 {
     enum fc_err err = fc_index_generation_drop(replica->index, generation);
     return err == FC_OK ? fc_index_generation_drop(replica->second, generation) : err;
 }
 
-static enum fc_err purging(struct fc_replica *replica, uint32_t generation, uint32_t *left)
+static enum fc_err purge_generation(struct fc_replica *replica, uint32_t generation, uint32_t *left)
 {
     enum fc_err err = fc_index_generation_tidy(replica->index, generation, left);
     return err == FC_OK ? fc_index_generation_tidy(replica->second, generation, left) : err;
 }
 
-static enum fc_err standing_changed(struct fc_replica *replica, uint32_t generation, bool aside)
+static enum fc_err on_standing_changed(struct fc_replica *replica, uint32_t generation, bool aside)
 {
     enum fc_err err = fc_index_settle(replica->index, generation, replica->ledger, aside);
     return err == FC_OK ? fc_index_settle(replica->second, generation, replica->ledger, aside)
@@ -185,7 +190,7 @@ static enum fc_err standing_changed(struct fc_replica *replica, uint32_t generat
 }
 
 /* A second index defers its purging until it is complete. */
-static enum fc_err idle(struct fc_replica *replica, uint32_t rows_max, bool *more)
+static enum fc_err on_idle(struct fc_replica *replica, uint32_t rows_max, bool *more)
 {
     enum fc_err err = fc_index_tidy(replica->index, rows_max, more);
     return err == FC_OK ? fc_index_merge(replica->second, true) : err;
@@ -205,31 +210,31 @@ static enum fc_err batch_end(struct fc_replica *replica, bool keep)
 
 /* -- full syncs -------------------------------------------------------------------------------- */
 
-static enum fc_err staged(struct fc_replica *replica, uint32_t generation,
-                          const struct fc_entry *entry, struct fc_span plain)
+static enum fc_err on_entry_staged(struct fc_replica *replica, uint32_t generation,
+                                   const struct fc_entry *entry, struct fc_span plain)
 {
     return fc_index_look_ahead(replica->index, generation, entry, plain);
 }
 
-static void sync_paused(struct fc_replica *replica, uint32_t generation)
+static void on_sync_paused(struct fc_replica *replica, uint32_t generation)
 {
     fc_index_forget_ahead(replica->index, generation);
 }
 
-/* The next load's generation; 0: there is none. */
-static uint32_t next_staged(void *ctx)
+/* Advances the cursor `ctx` to the next full sync, and returns its generation, or 0 at the end. */
+static uint32_t next_staged_generation(void *ctx)
 {
     const struct fc_feed *feed = fc_load_next_staged(ctx);
     return feed ? feed->generation : 0;
 }
 
-static enum fc_err sync_received(struct fc_replica *replica)
+static enum fc_err on_sync_received(struct fc_replica *replica)
 {
     struct fc_index *const both[] = {replica->index, replica->second};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < 2 && err == FC_OK; i++) {
-        struct fc_load *at = replica->loads;
-        err = fc_index_generation_through(both[i], next_staged, &at);
+        struct fc_load *cursor = replica->loads;
+        err = fc_index_generation_through(both[i], next_staged_generation, &cursor);
     }
     return err;
 }
@@ -239,15 +244,15 @@ enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all)
     struct fc_index *const both[] = {replica->index, replica->second};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < 2 && err == FC_OK; i++) {
-        struct fc_load *at = replica->loads;
+        struct fc_load *cursor = replica->loads;
         err = fc_index_merge(both[i], all);
         if (err == FC_OK)
-            err = fc_index_follow(both[i], next_staged, &at);
+            err = fc_index_follow(both[i], next_staged_generation, &cursor);
     }
     return err;
 }
 
-static enum fc_err check(struct fc_replica *replica)
+static enum fc_err verify_index(struct fc_replica *replica)
 {
     struct fc_index_sums actual, expected;
     if (fc_replica_index_state(replica) != FC_INDEX_READY)
@@ -258,7 +263,7 @@ static enum fc_err check(struct fc_replica *replica)
     return err == FC_OK && memcmp(&actual, &expected, sizeof actual) != 0 ? FC_E_CORRUPT : err;
 }
 
-static enum fc_err discard(struct fc_replica *replica)
+static enum fc_err discard_indexes(struct fc_replica *replica)
 {
     return fc_indexes_reset(replica, false);
 }
@@ -266,27 +271,27 @@ static enum fc_err discard(struct fc_replica *replica)
 const struct fc_replica_observer fc_search_index = {
     .open = open_index,
     .close = close_indexes,
-    .load = load,
+    .load = load_indexes,
     .initialise = initialise,
-    .begun = enter,
-    .committing = committing,
-    .ended = ended,
+    .begun = bind_transaction,
+    .committing = on_committing,
+    .ended = on_transaction_ended,
     .has_changes = has_changes,
-    .put = put,
+    .put = put_entry,
     .remove = remove_entry,
     .batch_begin = batch_begin,
     .batch_end = batch_end,
-    .created = created,
-    .kept = kept,
-    .dropped = dropped,
-    .purging = purging,
-    .standing_changed = standing_changed,
-    .staged = staged,
-    .sync_paused = sync_paused,
-    .sync_received = sync_received,
-    .idle = idle,
-    .check = check,
-    .discard = discard,
+    .created = on_generation_created,
+    .kept = on_generation_kept,
+    .dropped = on_generation_dropped,
+    .purging = purge_generation,
+    .standing_changed = on_standing_changed,
+    .staged = on_entry_staged,
+    .sync_paused = on_sync_paused,
+    .sync_received = on_sync_received,
+    .idle = on_idle,
+    .check = verify_index,
+    .discard = discard_indexes,
 };
 
 /* -- state --------------------------------------------------------------------------------------

@@ -7,32 +7,35 @@
 
 extern const struct fc_replica_observer fc_search_index;
 
-/* Whether there is an index to ask. One that is stale, of another version or not there yet while
- * the replica was opened with fc_search_index, must be made again first; while it is filling, that
- * has begun and goes on where it was, whoever opens the store next. */
+/* Whether the index can be queried.
+ *
+ * NONE: the replica was opened without fc_search_index.
+ * STALE: the index is missing, outdated or of another version, and must be rebuilt.
+ * FILLING: the rebuild has begun. It resumes in whichever process opens the store next. */
 enum fc_index_state { FC_INDEX_NONE, FC_INDEX_STALE, FC_INDEX_FILLING, FC_INDEX_READY };
 enum fc_index_state fc_replica_index_state(const struct fc_replica *replica);
-/* One that is ready can be made again while it is asked: a second is filled beside it and takes its
- * place, and then it is cleared. That, too, goes on whoever opens the store next. */
+/* The phase of an online rebuild. While a ready index keeps serving queries, a second one is filled
+ * and then replaces it; finally the old one is cleared. This also resumes after a restart. */
 enum fc_index_renewal { FC_RENEWAL_NONE, FC_RENEWAL_FILLING, FC_RENEWAL_CLEARING };
 enum fc_index_renewal fc_replica_index_renewal(const struct fc_replica *replica);
-/* Entries that searches read one by one until they are merged into it. */
+/* Returns the number of unmerged entries, which searches must read one by one. */
 uint32_t fc_replica_index_waiting(const struct fc_replica *replica);
-/* About how many entries wait in the search index. Beyond FC_INDEX_PENDING_MAX commits merge them.
- */
+/* Returns the approximate number of unmerged entries, or 0 if the index is stale. Commits merge
+ * those beyond FC_INDEX_PENDING_MAX. */
 uint32_t fc_replica_unmerged(const struct fc_replica *replica);
 
-/* [w] Merges what waits, everything with `all`, and indexes what full syncs have staged. */
+/* Merges the excess of unmerged entries, or all of them if `all` is set, and indexes what full
+ * syncs have staged. This function and those below need the write transaction. */
 FC_MUST_USE enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all);
 
-/* [w] Starts a second index, to be cleared and filled. The first is complete. */
+/* Starts a second index, to be cleared and filled. The active index must be complete. */
 FC_MUST_USE enum fc_err fc_indexes_begin_next(struct fc_replica *replica);
-/* [w] The second is complete: it becomes active, and the first is to be cleared. */
+/* Activates the second index, which must be complete, and retires the first for clearing. */
 void fc_indexes_change_places(struct fc_replica *replica);
-/* [w] Discards the second index once it needs no more work. */
+/* Discards the second index once it needs no more work. */
 FC_MUST_USE enum fc_err fc_indexes_end_second(struct fc_replica *replica);
-/* [w] Resets to a single empty index: neither can be trusted or, with `complete`, the store is
- * empty. */
+/* Resets to a single index. With `complete`, which is for an empty store, it is ready. Otherwise it
+ * is stale, for when neither index can be trusted. */
 FC_MUST_USE enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete);
 
 #endif

@@ -7,10 +7,10 @@
 #include "store/index/postings/priv.h"
 
 struct fc_part_row {
-    struct fc_hash whole, part; /* H(key) of each */
+    struct fc_hash whole, part; /* the key hashes of the main entry and of the part */
 };
 struct fc_part_row fc_part_row_of(const struct fc_entry *part);
-/* FC_E_CORRUPT: it is not the key of a part row. */
+/* Decodes a row's key. Returns FC_E_CORRUPT if it is not that of a part row. */
 FC_MUST_USE enum fc_err fc_part_row_parse(struct fc_span key, uint32_t *generation,
                                           struct fc_part_row *out);
 
@@ -23,8 +23,8 @@ FC_MUST_USE enum fc_err fc_part_row_delete(struct fc_index *index, uint32_t gene
 FC_MUST_USE enum fc_err fc_part_rows_purge(struct fc_index *index, uint32_t generation,
                                            uint32_t *left);
 
-/* Appends a `struct fc_part_row` for at most `max` parts of the generation, in order, from `after`
- * (exclusive; NULL: from the first). `txn` is the index's view. */
+/* Appends a `struct fc_part_row` to `rows` for up to `max` parts of the generation, in order.
+ * Starts behind `after`, or at the first part if that is NULL. `txn` comes from fc_index_view. */
 FC_MUST_USE enum fc_err fc_part_rows_read(struct fc_txn *txn, uint32_t generation,
                                           const struct fc_part_row *after, size_t max,
                                           struct fc_buf *rows);

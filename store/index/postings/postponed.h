@@ -4,8 +4,8 @@
 
 #include "store/core/replica/replica.h"
 
-/* Holds for the open write transaction. A search within it does not find the entries that it puts;
- * one after the commit does. */
+/* Postpones indexing until the open write transaction commits. Until then, searches within the
+ * transaction do not find the entries that it adds. */
 void fc_replica_postpone_indexing(struct fc_replica *replica);
 
 #endif

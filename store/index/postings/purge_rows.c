@@ -4,14 +4,15 @@
 
 #include <string.h>
 
-/* A row starts with four zero bytes, where terms have their generation. The generation, the key
- * hash and the frame's length follow, then the frame and the entry's row. */
+/* A row starts with four zero bytes, which tell it from a row of terms, where they hold the
+ * generation. Then come the generation, the key hash, the length of the frame (the stored content),
+ * the frame, and the entry's row. */
 enum { GENERATION_AT = 4, KEY_HASH_AT = 8, FRAME_LEN_AT = 40, HEAD_BYTES = 44 };
-enum { FEW_ROWS = 1024, SMALL_BYTES = 8 * 1024 };
+enum { ROWS_MAX = 1024, CONTENT_BYTES_MAX = 8 * 1024 };
 
 bool fc_purge_row_fits(const struct fc_index *index, const struct fc_entry *old)
 {
-    return index->purges < FEW_ROWS && old->size <= SMALL_BYTES;
+    return index->purges < ROWS_MAX && old->size <= CONTENT_BYTES_MAX;
 }
 
 enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32_t doc,
@@ -22,6 +23,7 @@ enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32
     fc_put_be32(head + GENERATION_AT, generation);
     memcpy(head + KEY_HASH_AT, old->key_hash.b, sizeof old->key_hash.b);
     fc_put_be32(head + FRAME_LEN_AT, (uint32_t)frame.len);
+
     fc_buf_clear(scratch);
     fc_buf_append(scratch, head, sizeof head);
     fc_buf_append(scratch, frame.data, frame.len);
@@ -35,6 +37,7 @@ enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row)
 {
     if (row->len < HEAD_BYTES || fc_get_be32(row->data) != 0)
         return FC_OK;
+
     struct fc_hash key_hash;
     struct fc_entry old;
     struct fc_span frame = fc_span(row->data + HEAD_BYTES, fc_get_be32(row->data + FRAME_LEN_AT));
@@ -44,6 +47,7 @@ enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row)
                        fc_span(frame.data + frame.len, row->len - HEAD_BYTES - frame.len),
                        &old) != FC_OK)
         return FC_E_CORRUPT;
+
     enum fc_err err = fc_analyse_frame(index->analyser, fc_get_be32(row->data + GENERATION_AT),
                                        &old, frame, (struct fc_span){0});
     *row = fc_buf_span(&index->analyser->terms);

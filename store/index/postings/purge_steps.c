@@ -11,9 +11,10 @@
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/tails.h"
 
-enum { BYTES_PER_ITEM = 8 }; /* gathering a document's term takes as long as writing these */
+/* A step's cost is counted in bytes written. Gathering one term of a document costs this many. */
+enum { BYTES_PER_ITEM = 8 };
 
-static enum fc_err begin_batch(struct fc_index *index, uint32_t docs_max, uint64_t *spent)
+static enum fc_err begin_batch(struct fc_index *index, uint32_t docs_max, uint64_t *cost_bytes)
 {
     struct fc_merge *merge = calloc(1, sizeof *merge);
     if (!merge)
@@ -22,7 +23,7 @@ static enum fc_err begin_batch(struct fc_index *index, uint32_t docs_max, uint64
     merge->index = index;
     merge->rows_max = docs_max;
     enum fc_err err = fc_merge_gather(merge, FC_INDEX_PURGED);
-    *spent += (uint64_t)merge->item_count * BYTES_PER_ITEM;
+    *cost_bytes += (uint64_t)merge->item_count * BYTES_PER_ITEM;
     return err == FC_OK ? fc_merge_sort(merge) : err;
 }
 
@@ -42,13 +43,13 @@ static enum fc_err end_batch(struct fc_index *index, bool *more)
 /* Continues the batch, or starts one of at most `docs_max` documents. */
 static enum fc_err purge_step(struct fc_index *index, uint32_t docs_max, bool *more)
 {
-    uint64_t spent = 0;
+    uint64_t cost_bytes = 0;
     *more = true;
     index->changed = true; /* so that an abort reopens the index, which forgets the batch */
-    enum fc_err err = index->purging ? FC_OK : begin_batch(index, docs_max, &spent);
+    enum fc_err err = index->purging ? FC_OK : begin_batch(index, docs_max, &cost_bytes);
     if (err == FC_OK)
-        err = fc_merge_write_terms(index->purging, index->purge_step_bytes, &spent);
-    if (err == FC_OK && spent < index->purge_step_bytes)
+        err = fc_merge_write_terms(index->purging, index->purge_step_bytes, &cost_bytes);
+    if (err == FC_OK && cost_bytes < index->purge_step_bytes)
         return end_batch(index, more);
     if (err != FC_OK)
         fc_purge_forget(index);
