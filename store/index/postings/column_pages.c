@@ -60,6 +60,7 @@ enum fc_err fc_column_page_put(struct fc_index *index, const struct fc_index_key
         memcpy(sparse + len + 2, values + (4 * slot), 4);
         len += ITEM_BYTES;
     }
-    return len > 0 ? fc_index_row_put(index, key, fc_span(sparse, len))
-                   : fc_index_row_del(index, key);
+    if (len == 0)
+        return fc_index_row_del(index, key);
+    return fc_index_row_put(index, key, fc_span(sparse, len));
 }

@@ -9,6 +9,9 @@
 #include "store/index/postings/part_rows.h"
 #include "store/index/postings/verdict_rows.h"
 
+/* Where the key hash starts in the keys of FC_TABLE_ENTRY, FC_TABLE_BYVER and ENTRY rows. */
+enum { GENERATION_BYTES = 4, VERSION_KEY_HASH_AT = 12, ENTRY_ROW_HASH_AT = 5 };
+
 enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
                                     const struct fc_hash *participant)
 {
@@ -41,12 +44,12 @@ static enum fc_err hide_later_versions(struct fc_index *index, uint32_t generati
         return FC_OK;
 
     struct fc_version_key from = fc_version_key(generation, seen_max + 1, &lowest_hash);
-    struct fc_kv_scan scan =
-        fc_kv_scan_from(index->txn, FC_TABLE_BYVER, fc_span(from.b, sizeof from.b), 4);
+    struct fc_kv_scan scan = fc_kv_scan_from(index->txn, FC_TABLE_BYVER,
+                                             fc_span(from.b, sizeof from.b), GENERATION_BYTES);
     while (fc_kv_scan_next(&scan)) {
         struct fc_hash key_hash;
         uint32_t doc;
-        memcpy(key_hash.b, scan.key.data + 12, sizeof key_hash.b);
+        memcpy(key_hash.b, scan.key.data + VERSION_KEY_HASH_AT, sizeof key_hash.b);
         scan.err = fc_index_doc_find(index->txn, generation, &key_hash, &doc);
         if (scan.err == FC_OK)
             fc_docs_remove(docs, doc);
@@ -173,13 +176,13 @@ static enum fc_err index_rest_one_by_one(struct fc_index *index, uint32_t genera
 {
     struct fc_entry_key from = fc_entry_key(generation, upto);
     struct fc_buf entry_buf = {0};
-    struct fc_kv_scan scan =
-        fc_kv_scan_from(index->txn, FC_TABLE_ENTRY, fc_span(from.b, sizeof from.b), 4);
+    struct fc_kv_scan scan = fc_kv_scan_from(index->txn, FC_TABLE_ENTRY,
+                                             fc_span(from.b, sizeof from.b), GENERATION_BYTES);
     while (fc_kv_scan_next(&scan)) {
         struct fc_entry entry;
         struct fc_hash key_hash;
         struct fc_span frame;
-        memcpy(key_hash.b, scan.key.data + 4, sizeof key_hash.b);
+        memcpy(key_hash.b, scan.key.data + GENERATION_BYTES, sizeof key_hash.b);
         if (fc_hash_eq(&key_hash, upto))
             continue;
 
@@ -201,13 +204,16 @@ enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)
                                         void *ctx)
 {
     struct fc_bulk *bulk = NULL;
-    uint32_t generation;
     if (fc_index_idle(index) || index->staged <= SMALL_SYNC_ENTRIES)
         return FC_OK;
 
     enum fc_err err = fc_bulk_create(index, &bulk);
-    while (err == FC_OK && (generation = next(ctx)) > 0)
+    while (err == FC_OK) {
+        const uint32_t generation = next(ctx);
+        if (generation == 0)
+            break;
         err = buffer_unindexed(bulk, generation);
+    }
     if (err == FC_OK)
         err = fc_bulk_write(bulk);
     fc_bulk_destroy(bulk);
@@ -219,7 +225,7 @@ enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)
 enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx), void *ctx)
 {
     struct fc_bulk *bulk = NULL;
-    uint32_t generation, added;
+    uint32_t added;
     bool done;
     if (fc_index_idle(index))
         return FC_OK;
@@ -228,7 +234,10 @@ enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx),
         return FC_OK;
 
     enum fc_err err = fc_bulk_create(index, &bulk);
-    while (err == FC_OK && chunk_space > 0 && (generation = next(ctx)) > 0) {
+    while (err == FC_OK && chunk_space > 0) {
+        const uint32_t generation = next(ctx);
+        if (generation == 0)
+            break;
         err = fc_bulk_add(bulk, generation, chunk_space, &added, &done);
         chunk_space -= added;
     }
@@ -241,7 +250,7 @@ enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx),
     return err;
 }
 
-/* -- what becomes of them ---------------------------------------------------------------------- */
+/* -- state changes ----------------------------------------------------------------------------- */
 
 /* Makes a staged generation its feed's current one: indexes its remaining entries and shows
  * them. */
@@ -302,7 +311,7 @@ enum fc_err fc_index_settle(struct fc_index *index, uint32_t generation,
     return save_and_update_visibility(index, generation, &row);
 }
 
-/* -- tidying ----------------------------------------------------------------------------------- */
+/* -- purging ----------------------------------------------------------------------------------- */
 
 /* Finds the generation's first indexed entry. Returns FC_E_MISSING if there is none. */
 static enum fc_err first_indexed_entry(struct fc_index *index, uint32_t generation,
@@ -310,9 +319,10 @@ static enum fc_err first_indexed_entry(struct fc_index *index, uint32_t generati
 {
     static const struct fc_hash lowest_hash;
     struct fc_index_key from = fc_index_key_entry(generation, &lowest_hash);
-    struct fc_kv_scan scan = fc_kv_scan_from(index->txn, FC_TABLE_INDEX, fc_index_span(&from), 5);
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(index->txn, FC_TABLE_INDEX, fc_index_span(&from), ENTRY_ROW_HASH_AT);
     if (fc_kv_scan_next(&scan))
-        memcpy(key_hash->b, scan.key.data + 5, sizeof key_hash->b);
+        memcpy(key_hash->b, scan.key.data + ENTRY_ROW_HASH_AT, sizeof key_hash->b);
     else if (scan.err == FC_OK)
         scan.err = FC_E_MISSING;
     return fc_kv_scan_end(&scan);

@@ -2,9 +2,21 @@
  * their INFO rows also say which of them is active. */
 #include "store/index/postings/priv.h"
 
-enum { ARRIVALS_AT = 33, INFO_BYTES = 41, INFO_FILLING_BYTES = 49 };
-enum build_state { STALE, COMPLETE, FILLING }; /* as stored in the row; other values mean stale */
-enum { STATE_AT = 28, ROLE_SHIFT = 4 };        /* the byte that holds that and the index's role */
+/* Offsets in the row. The numbers are big-endian, and the first is the index's version. */
+enum {
+    EPOCH_AT = 4,
+    NEXT_DOC_AT = 12,
+    PENDING_AT = 16,
+    STAGED_AT = 20,
+    PURGES_AT = 24,
+    STATE_AT = 28, /* one byte: the role above ROLE_SHIFT, the build_state below */
+    LANGUAGES_AT = 29,
+    ARRIVALS_AT = 33,
+    INFO_BYTES = 41,
+    INFO_FILLING_BYTES = 49, /* during a rebuild, `held_from` and `held_to` follow */
+};
+enum { ROLE_SHIFT = 4 };
+enum build_state { STALE, COMPLETE, FILLING }; /* any other stored value also means stale */
 
 static const uint8_t prefixed_key[] = {FC_INDEX_OTHER_SIDE, FC_INDEX_INFO};
 
@@ -25,15 +37,20 @@ void fc_index_reach(struct fc_index *index, uint64_t arrivals)
 enum fc_err fc_index_write(struct fc_index *index)
 {
     uint8_t row[INFO_FILLING_BYTES];
-    enum build_state state = index->stale ? STALE : index->filling ? FILLING : COMPLETE;
+    enum build_state state = COMPLETE;
+    if (index->stale)
+        state = STALE;
+    else if (index->filling)
+        state = FILLING;
+
     fc_put_be32(row, index->version);
-    fc_put_be64(row + 4, index->epoch);
-    fc_put_be32(row + 12, index->next_doc);
-    fc_put_be32(row + 16, index->pending);
-    fc_put_be32(row + 20, index->staged);
-    fc_put_be32(row + 24, index->purges);
+    fc_put_be64(row + EPOCH_AT, index->epoch);
+    fc_put_be32(row + NEXT_DOC_AT, index->next_doc);
+    fc_put_be32(row + PENDING_AT, index->pending);
+    fc_put_be32(row + STAGED_AT, index->staged);
+    fc_put_be32(row + PURGES_AT, index->purges);
     row[STATE_AT] = (uint8_t)(state | index->role << ROLE_SHIFT);
-    fc_put_be32(row + 29, index->languages);
+    fc_put_be32(row + LANGUAGES_AT, index->languages);
     fc_put_be64(row + ARRIVALS_AT, index->arrivals);
     fc_put_be32(row + INFO_BYTES, index->held_from);
     fc_put_be32(row + INFO_BYTES + 4, index->held_to);
@@ -73,14 +90,14 @@ static void load_info_row(struct fc_index *index, bool other_side, struct fc_spa
     index->other_side = other_side;
     index->role = (enum fc_index_role)role_of(row);
     index->changed = false;
-    index->epoch = fc_get_be64(row.data + 4);
-    index->next_doc = fc_get_be32(row.data + 12);
-    index->pending = fc_get_be32(row.data + 16);
-    index->staged = fc_get_be32(row.data + 20);
-    index->purges = fc_get_be32(row.data + 24);
+    index->epoch = fc_get_be64(row.data + EPOCH_AT);
+    index->next_doc = fc_get_be32(row.data + NEXT_DOC_AT);
+    index->pending = fc_get_be32(row.data + PENDING_AT);
+    index->staged = fc_get_be32(row.data + STAGED_AT);
+    index->purges = fc_get_be32(row.data + PURGES_AT);
     index->stale = state != COMPLETE && state != FILLING;
     index->filling = state == FILLING;
-    index->languages = fc_get_be32(row.data + 29);
+    index->languages = fc_get_be32(row.data + LANGUAGES_AT);
     index->filled_below = index->held_from = index->held_to = 0;
     if (row.len == INFO_FILLING_BYTES) {
         index->held_from = fc_get_be32(row.data + INFO_BYTES);

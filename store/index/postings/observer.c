@@ -301,9 +301,9 @@ enum fc_index_state fc_replica_index_state(const struct fc_replica *replica)
 {
     if (!replica->index)
         return FC_INDEX_NONE;
-    return replica->index->stale     ? FC_INDEX_STALE
-           : replica->index->filling ? FC_INDEX_FILLING
-                                     : FC_INDEX_READY;
+    if (replica->index->stale)
+        return FC_INDEX_STALE;
+    return replica->index->filling ? FC_INDEX_FILLING : FC_INDEX_READY;
 }
 
 uint32_t fc_replica_index_waiting(const struct fc_replica *replica)

@@ -42,10 +42,11 @@ enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row)
     struct fc_entry old;
     struct fc_span frame = fc_span(row->data + HEAD_BYTES, fc_get_be32(row->data + FRAME_LEN_AT));
     memcpy(key_hash.b, row->data + KEY_HASH_AT, sizeof key_hash.b);
-    if (frame.len > row->len - HEAD_BYTES ||
-        fc_entry_parse(&key_hash,
-                       fc_span(frame.data + frame.len, row->len - HEAD_BYTES - frame.len),
-                       &old) != FC_OK)
+    if (frame.len > row->len - HEAD_BYTES)
+        return FC_E_CORRUPT;
+    const struct fc_span entry_row =
+        fc_span(frame.data + frame.len, row->len - HEAD_BYTES - frame.len);
+    if (fc_entry_parse(&key_hash, entry_row, &old) != FC_OK)
         return FC_E_CORRUPT;
 
     enum fc_err err = fc_analyse_frame(index->analyser, fc_get_be32(row->data + GENERATION_AT),
