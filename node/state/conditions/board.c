@@ -7,12 +7,12 @@
 #include "node/os/clock.h"
 #include "store/util/list.h"
 
-static const uint64_t event_us = 3600ULL * 1000 * 1000;
+static const uint64_t event_lifetime_us = 3600ULL * 1000 * 1000;
 
 struct posting {
     enum fc_condition condition;
     char *subject, *detail;
-    uint64_t until_us;
+    uint64_t expires_us; /* on the monotonic clock; UINT64_MAX for never */
 };
 
 struct fc_board {
@@ -46,7 +46,7 @@ void fc_board_destroy(struct fc_board *board)
     free(board);
 }
 
-/* Also removes the events that are over. Needs the mutex. */
+/* Removes the postings that match, and any that have expired. The caller holds the mutex. */
 static void remove_postings(struct fc_board *board, enum fc_condition condition,
                             const char *subject)
 {
@@ -56,7 +56,7 @@ static void remove_postings(struct fc_board *board, enum fc_condition condition,
         struct posting *posting = &board->postings[i];
         const bool matches =
             posting->condition == condition && (!subject || strcmp(posting->subject, subject) == 0);
-        if (matches || posting->until_us <= now_us)
+        if (matches || posting->expires_us <= now_us)
             posting_finish(posting);
         else
             board->postings[kept++] = *posting;
@@ -65,11 +65,11 @@ static void remove_postings(struct fc_board *board, enum fc_condition condition,
 }
 
 static void post_until(struct fc_board *board, enum fc_condition condition, const char *subject,
-                       const char *detail, uint64_t until_us)
+                       const char *detail, uint64_t expires_us)
 {
     if (!board)
         return;
-    struct posting posting = {condition, strdup(subject), strdup(detail), until_us};
+    struct posting posting = {condition, strdup(subject), strdup(detail), expires_us};
     pthread_mutex_lock(&board->mutex);
     remove_postings(board, condition, subject);
     if (posting.subject && posting.detail &&
@@ -89,7 +89,7 @@ void fc_board_post(struct fc_board *board, enum fc_condition condition, const ch
 void fc_board_post_event(struct fc_board *board, enum fc_condition condition, const char *subject,
                          const char *detail)
 {
-    post_until(board, condition, subject, detail, fc_clock_mono_us() + event_us);
+    post_until(board, condition, subject, detail, fc_clock_mono_us() + event_lifetime_us);
 }
 
 void fc_board_withdraw(struct fc_board *board, enum fc_condition condition, const char *subject)
@@ -109,7 +109,7 @@ void fc_board_read(struct fc_board *board, struct fc_conditions *conditions)
     pthread_mutex_lock(&board->mutex);
     for (size_t i = 0; i < board->count; i++) {
         const struct posting *posting = &board->postings[i];
-        if (posting->until_us > now_us)
+        if (posting->expires_us > now_us)
             fc_conditions_add(conditions, posting->condition, "%s", posting->detail);
     }
     pthread_mutex_unlock(&board->mutex);

@@ -1,5 +1,5 @@
-/* The board: conditions that only the running node knows of, such as a reload that failed. The part
- * of the node that meets one posts it, and withdraws it when it is over. All functions are
+/* The board holds conditions that only the running node knows about, such as a failed reload. The
+ * component that detects a condition posts it, and withdraws it when it is over. All functions are
  * thread-safe, and do nothing if the board is NULL. */
 #ifndef FC_NODE_STATE_CONDITIONS_BOARD_H
 #define FC_NODE_STATE_CONDITIONS_BOARD_H
@@ -14,12 +14,12 @@ void fc_board_destroy(struct fc_board *board);
  * shown. Both texts are copied. */
 void fc_board_post(struct fc_board *board, enum fc_condition condition, const char *subject,
                    const char *detail);
-/* The same for an event that has no end: the case is withdrawn after an hour. */
+/* Like fc_board_post, for a one-off event: the case expires after an hour. */
 void fc_board_post_event(struct fc_board *board, enum fc_condition condition, const char *subject,
                          const char *detail);
 /* Withdraws that subject's case, or all cases of the condition if `subject` is NULL. */
 void fc_board_withdraw(struct fc_board *board, enum fc_condition condition, const char *subject);
-/* Adds what is posted to the list. */
+/* Adds the current postings to `conditions`. */
 void fc_board_read(struct fc_board *board, struct fc_conditions *conditions);
 
 #endif

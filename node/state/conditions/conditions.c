@@ -42,7 +42,8 @@ void fc_conditions_finish(struct fc_conditions *conditions)
     *conditions = (struct fc_conditions){0};
 }
 
-/* The length of a text that was cut at `len` bytes, without a last character that is incomplete. */
+/* Returns the length of a truncated UTF-8 text without its last character, if that has several
+ * bytes and so may be incomplete. */
 static size_t without_partial_character(const char *text, size_t len)
 {
     while (len > 0 && ((unsigned char)text[len - 1] & 0xc0) == 0x80)
@@ -57,13 +58,15 @@ void fc_conditions_add(struct fc_conditions *conditions, enum fc_condition condi
     cases->count++;
     if (cases->detail_count == FC_CONDITION_DETAILS_MAX)
         return;
+
     char text[FC_CONDITION_DETAIL_BYTES] = "";
     va_list arguments;
     va_start(arguments, format);
-    const int wanted = vsnprintf(text, sizeof text, format, arguments);
+    const int full_len = vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    if (wanted >= (int)sizeof text)
+    if (full_len >= (int)sizeof text)
         text[without_partial_character(text, sizeof text - 1)] = '\0';
+
     fc_buf_append(&cases->details, text, strlen(text) + 1);
     cases->detail_count += !cases->details.failed;
 }
@@ -74,13 +77,12 @@ void fc_conditions_count(struct fc_conditions *conditions, enum fc_condition con
     conditions->of[condition].count += count;
 }
 
-/* The runbook's place in the manual. */
-static void runbook_json(struct fc_json *json, const char *heading)
+static void write_runbook_link(struct fc_json *json, const char *heading)
 {
     char link[RUNBOOK_BYTES];
     (void)snprintf(link, sizeof link, FC_RUNBOOK_PAGE "#%s", heading);
-    for (char *at = link; *at; at++)
-        *at = (char)tolower((unsigned char)*at);
+    for (char *c = link; *c; c++)
+        *c = (char)tolower((unsigned char)*c);
     fc_json_text(json, "runbook", link);
 }
 
@@ -94,8 +96,9 @@ void fc_condition_json(struct fc_json *json, const struct fc_conditions *conditi
     fc_json_text(json, "severity", fc_severity_name(info->severity));
     fc_json_text(json, "text", info->sentence);
     fc_json_text(json, "remedy", info->remedy);
-    runbook_json(json, info->runbook);
+    write_runbook_link(json, info->runbook);
     fc_json_uint(json, "count", cases->count);
+
     fc_json_array(json, "details");
     const char *detail = (const char *)cases->details.data;
     for (uint32_t i = 0; i < cases->detail_count; i++, detail += strlen(detail) + 1)

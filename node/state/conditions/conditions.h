@@ -20,19 +20,22 @@ struct fc_condition_info { /* a row of table.h */
     const char *name, *runbook, *sentence, *remedy;
     enum fc_severity severity;
     uint32_t announce_after_seconds;
-    bool has_status_lines;
+    bool has_status_lines; /* DETAILS_ABOVE in the table */
 };
 const struct fc_condition_info *fc_condition_info(enum fc_condition condition);
-/* NULL if this release has no condition of that name. */
+/* Returns NULL if this release has no condition of that name. */
 const struct fc_condition_info *fc_condition_named(const char *name);
 #define FC_RUNBOOK_PAGE "operate/troubleshooting.md"
 
 enum { FC_CONDITION_DETAILS_MAX = 10, FC_CONDITION_DETAIL_BYTES = 1024 };
 
-struct fc_conditions { /* all zero: none holds */
+/* The current cases of every condition. A case is one key, source or the like that the condition
+ * applies to. Start with a zeroed struct. */
+struct fc_conditions {
     struct fc_condition_cases {
-        uint64_t count;        /* of the keys, sources and so on that it holds for */
-        struct fc_buf details; /* about the first of them; each text ends with a NUL */
+        uint64_t count;
+        /* Descriptions of the first `detail_count` cases, each ending with a NUL. */
+        struct fc_buf details;
         uint32_t detail_count;
     } of[FC_CONDITION_COUNT];
 };
@@ -48,7 +51,7 @@ void fc_conditions_count(struct fc_conditions *conditions, enum fc_condition con
 /* Writes one condition as an item of an open array. */
 void fc_condition_json(struct fc_json *json, const struct fc_conditions *conditions,
                        enum fc_condition condition);
-/* Writes an array of those that hold. `key` is NULL outside an object. */
+/* Writes an array of the conditions that have cases. `key` is NULL outside an object. */
 void fc_conditions_json(struct fc_json *json, const char *key,
                         const struct fc_conditions *conditions);
 /* Appends the gauge fedcat_condition, with a sample for every row of the table. */

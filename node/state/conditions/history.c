@@ -12,7 +12,8 @@ static void update_record(struct fc_condition_record *record, uint64_t count, ui
         record->since_ms = record->due = 0;
         return;
     }
-    if (record->since_ms == 0 || record->since_ms > now_ms) /* or the clock was set back */
+    /* The condition has just begun, or the clock was set back. */
+    if (record->since_ms == 0 || record->since_ms > now_ms)
         record->since_ms = now_ms;
     if (record->due > 0 || now_ms - record->since_ms >= delay_ms)
         record->due = count > record->due ? count : record->due;
@@ -30,7 +31,7 @@ void fc_condition_history_update(struct fc_condition_history *history,
     }
 }
 
-/* More cases are news only if the condition is critical: other counts change all the time. */
+/* A higher count is reported only for a critical condition: other counts change all the time. */
 bool fc_condition_history_has_news(const struct fc_condition_history *history)
 {
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {

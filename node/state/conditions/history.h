@@ -1,30 +1,33 @@
-/* What the node remembers of each condition between two looks, so that it announces one only once,
- * and only after it has lasted. HOME/conditions.json keeps this across restarts. */
+/* What the node remembers of each condition between checks, so that it announces a condition only
+ * once, and only after it has lasted for a while. HOME/conditions.json keeps this across
+ * restarts. */
 #ifndef FC_NODE_STATE_CONDITIONS_HISTORY_H
 #define FC_NODE_STATE_CONDITIONS_HISTORY_H
 
 #include "node/state/conditions/conditions.h"
 #include "node/state/home/home.h"
 
-struct fc_condition_history { /* all zero: none holds */
+/* A zeroed struct means that no condition is active. */
+struct fc_condition_history {
     struct fc_condition_record {
-        uint64_t since_ms; /* 0: it does not hold */
+        uint64_t since_ms; /* when the condition began, or 0 if it is not active */
         uint64_t due;      /* the number of cases to announce; 0 until it has lasted long enough */
-        uint64_t sent;     /* the number that the webhook was last told */
+        uint64_t sent;     /* the number of cases last sent to the webhook */
     } of[FC_CONDITION_COUNT];
 };
 
-/* Takes in the result of a look. A condition that began before `kept_before_ms` does not end: a
- * node that has just started may not have found it again yet. */
+/* Records the result of a check. A condition that began before `kept_before_ms` stays active even
+ * without cases: a node that has just started may not have detected it again yet. */
 void fc_condition_history_update(struct fc_condition_history *history,
                                  const struct fc_conditions *conditions, uint64_t now_ms,
                                  uint64_t kept_before_ms);
-/* Whether a condition has begun or ended, or has more cases, since the webhook was told. */
+/* Whether a condition has begun or ended, or a critical one has more cases, since the webhook was
+ * last called. */
 bool fc_condition_history_has_news(const struct fc_condition_history *history);
 
 /* A missing or damaged file reads as all zero. */
 void fc_condition_history_read(const struct fc_home *home, struct fc_condition_history *history);
-/* Errors of writing files. */
+/* Returns the errors of fc_state_file_save. */
 FC_MUST_USE enum fc_err fc_condition_history_write(const struct fc_home *home,
                                                    const struct fc_condition_history *history);
 

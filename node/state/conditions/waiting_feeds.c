@@ -25,6 +25,7 @@ enum fc_err fc_waiting_feeds_read(const struct fc_home *home, struct fc_waiting_
         home ? fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) : FC_E_MISSING;
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
+
     const size_t count = fc_json_count(file);
     out->list = calloc(count + 1, sizeof *out->list);
     err = out->list ? FC_OK : FC_E_NOMEM;

@@ -8,14 +8,15 @@
 #include "node/state/home/home.h"
 
 struct fc_waiting_feeds {         /* all zero is empty */
-    struct fc_waiting_feed *list; /* sorted by participant; free it */
+    struct fc_waiting_feed *list; /* sorted by participant */
     size_t count;
 };
 
-/* Without a file, or if `home` is NULL, there are none. FC_E_JSON, FC_E_IO, FC_E_NOMEM. */
+/* The list is empty if there is no file, or if `home` is NULL. The caller frees `out->list`, even
+ * on failure. Fails with FC_E_JSON, FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_waiting_feeds_read(const struct fc_home *home,
                                               struct fc_waiting_feeds *out);
-/* Removes the file if there are none. Errors of writing files. */
+/* Replaces the file, or removes it if `count` is 0. Returns the file operation's error. */
 FC_MUST_USE enum fc_err fc_waiting_feeds_write(const struct fc_home *home,
                                                const struct fc_waiting_feed *list, size_t count);
 

@@ -7,34 +7,36 @@
 #include "net/transport/endpoint.h"
 #include "store/util/text.h"
 
-enum reach { INVALID, LOCAL, NETWORK };
+enum endpoint_scope { INVALID, LOCAL, NETWORK };
 
 /* Host names are refused: only an IP address shows whether it is local. Abstract sockets (@name)
  * are refused because they have no permissions, and wildcard ports because nobody could find them.
  */
-static enum reach reach_of(const char *endpoint)
+static enum endpoint_scope classify_endpoint(const char *endpoint)
 {
     const struct fc_span text = fc_span_str(endpoint);
     struct fc_endpoint_parts parts;
     char host[FC_HOST_BYTES_MAX + 1];
-    struct in_addr four;
-    struct in6_addr six;
+    struct in_addr ipv4;
+    struct in6_addr ipv6;
     if (strncmp(endpoint, "ipc://", 6) == 0)
         return !strchr("@*", endpoint[6]) && fc_text_valid(text, 1, SIZE_MAX) ? LOCAL : INVALID;
+
     if (!fc_endpoint_bindable(text) || !fc_endpoint_split(text, &parts) ||
         parts.port.data[0] == '*' || parts.port.data[0] == '0')
         return INVALID;
+
     snprintf(host, sizeof host, "%.*s", (int)parts.host.len, (const char *)parts.host.data);
-    if (inet_pton(AF_INET, host, &four) == 1)
-        return ntohl(four.s_addr) >> 24 == 127 ? LOCAL : NETWORK;
-    if (inet_pton(AF_INET6, host, &six) == 1)
-        return memcmp(&six, &in6addr_loopback, sizeof six) == 0 ? LOCAL : NETWORK;
+    if (inet_pton(AF_INET, host, &ipv4) == 1)
+        return ntohl(ipv4.s_addr) >> 24 == 127 ? LOCAL : NETWORK;
+    if (inet_pton(AF_INET6, host, &ipv6) == 1)
+        return memcmp(&ipv6, &in6addr_loopback, sizeof ipv6) == 0 ? LOCAL : NETWORK;
     return strcmp(host, "*") == 0 ? NETWORK : INVALID;
 }
 
 static bool is_endpoint(const char *text)
 {
-    return reach_of(text) != INVALID;
+    return classify_endpoint(text) != INVALID;
 }
 
 const struct fc_config_form fc_config_form_notify = {is_endpoint,
@@ -43,5 +45,6 @@ const struct fc_config_form fc_config_form_notify = {is_endpoint,
 
 bool fc_config_notify_is_exposed(const struct fc_config_notify *config)
 {
-    return fc_config_notify_is_on(config) && !config->curve && reach_of(config->listen) != LOCAL;
+    return fc_config_notify_is_on(config) && !config->curve &&
+           classify_endpoint(config->listen) != LOCAL;
 }

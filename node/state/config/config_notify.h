@@ -9,7 +9,7 @@
 enum { FC_NOTIFY_LISTEN_BYTES = 256, FC_NOTIFY_HEARTBEAT_SECONDS = 5 /* the default */ };
 
 struct fc_config_notify {
-    char *listen;                  /* "ipc://PATH" or "tcp://IP:PORT"; NULL or "": off */
+    char *listen;                  /* "ipc://PATH" or "tcp://IP:PORT"; off if NULL or empty */
     unsigned curve, allow_private; /* 0 or 1 */
     uint32_t heartbeat_seconds;
 };

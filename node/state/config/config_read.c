@@ -1,3 +1,5 @@
+/* Reads fedcat.yaml into a struct fc_config (see config.h). The `fields` table describes every
+ * setting, and drives parsing, validation, freeing and the comparison after a reload. */
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -28,54 +30,61 @@ enum {
     PATH_BYTES_MAX = 4096,
 };
 
+/* A WORD is one of a fixed set of words, stored as its index. SIGN_IN has a parser of its own. */
 enum kind { SECTION, TEXT, WORD, COUNT, SECONDS, LIST, SIGN_IN };
 /* When a change takes effect in a running node. A row that does not say is logged as RESTART. */
 enum effect { RESTART, RELOAD };
+
 struct field {
     const char *name; /* with its section: "http.listen" */
     enum effect effect;
-    size_t offset;       /* in struct fc_config */
-    size_t count_offset; /* of a LIST: the offset of its item count */
-    const char *const *words;
-    const char *takes;  /* the same words, for a message */
-    const char *preset; /* of a TEXT that is never NULL */
+    size_t offset;            /* in struct fc_config */
+    size_t count_offset;      /* for a LIST, the offset of its item count */
+    const char *const *words; /* for a WORD, the NULL-terminated choices */
+    const char *words_text;   /* the same words, for a message */
+    const char *default_text; /* for a TEXT that is never NULL */
     enum kind kind;
-    uint32_t min, max; /* bytes of a string, items of a list, or the value of a number */
-    bool unset_at_0;   /* of a number: 0 is the default */
-    bool secret;       /* its value is never quoted in a message */
-    const struct fc_config_form *form; /* of a text, or the items of a LIST; NULL: any */
+    uint32_t min, max;       /* bytes of a string, items of a list, or the value of a number */
+    bool zero_means_default; /* for a number: 0 leaves the default in place */
+    bool secret;             /* its value is never quoted in a message */
+    /* The syntax of a TEXT, or of a LIST's items. NULL accepts any text. */
+    const struct fc_config_form *form;
 };
 enum { HTTP_LISTEN, HTTP_CERTIFICATE, HTTP_KEY, OTHERS }; /* indexes for check_http() */
 
 static const char *const booleans[] = {"false", "true", NULL};
 
-#define FLAG(member)     AS(WORD, member), .words = booleans, .takes = "true or false"
-#define AS(type, member) .kind = (type), .offset = offsetof(struct fc_config, member)
-#define LIST_IN(member)  AS(LIST, member), .count_offset = offsetof(struct fc_config, member##_count)
+#define FLAG(member)            STORED_AS(WORD, member), .words = booleans, .words_text = "true or false"
+#define STORED_AS(type, member) .kind = (type), .offset = offsetof(struct fc_config, member)
+#define LIST_IN(member)                                                                            \
+    STORED_AS(LIST, member), .count_offset = offsetof(struct fc_config, member##_count)
 static const struct field fields[] = {
-    [HTTP_LISTEN] = {"http.listen", RELOAD, AS(TEXT, http.listen), .max = ITEM_BYTES_MAX,
+    [HTTP_LISTEN] = {"http.listen", RELOAD, STORED_AS(TEXT, http.listen), .max = ITEM_BYTES_MAX,
                      .form = &fc_config_form_address},
-    [HTTP_CERTIFICATE] = {"http.tls_certificate", RELOAD, AS(TEXT, http.tls_certificate),
-                          .preset = "", .max = PATH_BYTES_MAX},
-    [HTTP_KEY] = {"http.tls_key", RELOAD, AS(TEXT, http.tls_key), .preset = "",
+    [HTTP_CERTIFICATE] = {"http.tls_certificate", RELOAD, STORED_AS(TEXT, http.tls_certificate),
+                          .default_text = "", .max = PATH_BYTES_MAX},
+    [HTTP_KEY] = {"http.tls_key", RELOAD, STORED_AS(TEXT, http.tls_key), .default_text = "",
                   .max = PATH_BYTES_MAX},
     [OTHERS] = {"listen", RESTART, LIST_IN(listen), .max = FC_ENDPOINTS_MAX,
                 .form = &fc_config_form_listen},
     {"announce", RELOAD, LIST_IN(announce), .max = FC_ENDPOINTS_MAX,
      .form = &fc_config_form_announce},
-    {"region", RELOAD, AS(TEXT, region), .preset = "", .max = 64, .form = &fc_config_form_region},
-    {"operator", RELOAD, AS(TEXT, operator_name), .preset = "operator", .min = 1,
+    {"region", RELOAD, STORED_AS(TEXT, region), .default_text = "", .max = 64,
+     .form = &fc_config_form_region},
+    {"operator", RELOAD, STORED_AS(TEXT, operator_name), .default_text = "operator", .min = 1,
      .max = FC_HOME_NAME_BYTES_MAX, .form = &fc_config_form_key},
-    {"contexts", RESTART, AS(TEXT, contexts), .preset = "", .max = PATH_BYTES_MAX},
-    {"credential_roots", RELOAD, AS(TEXT, credential_roots), .preset = "", .max = PATH_BYTES_MAX},
-    {"outbound_proxy", RELOAD, AS(TEXT, outbound_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
-    {"no_proxy", RELOAD, AS(TEXT, no_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
+    {"contexts", RESTART, STORED_AS(TEXT, contexts), .default_text = "", .max = PATH_BYTES_MAX},
+    {"credential_roots", RELOAD, STORED_AS(TEXT, credential_roots), .default_text = "",
+     .max = PATH_BYTES_MAX},
+    {"outbound_proxy", RELOAD, STORED_AS(TEXT, outbound_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
+    {"no_proxy", RELOAD, STORED_AS(TEXT, no_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
     {"thesauri", RELOAD, LIST_IN(thesauri), .max = THESAURI_MAX, .form = &fc_config_form_thesaurus},
-    {"checkpoint_seconds", RELOAD, AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
-    {"erase_within", RELOAD, AS(SECONDS, erase_within_seconds), .min = 2, .max = UINT32_MAX},
-    {"backup_within", RELOAD, AS(SECONDS, backup_within_seconds), .max = UINT32_MAX},
-    {"peers_max", RESTART, AS(COUNT, peers_max), .max = UINT32_MAX},
-    {"dial_only_max", RESTART, AS(COUNT, dial_only_max), .max = FC_LINKS_MAX - FC_LINKS_MAX / 8},
+    {"checkpoint_seconds", RELOAD, STORED_AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
+    {"erase_within", RELOAD, STORED_AS(SECONDS, erase_within_seconds), .min = 2, .max = UINT32_MAX},
+    {"backup_within", RELOAD, STORED_AS(SECONDS, backup_within_seconds), .max = UINT32_MAX},
+    {"peers_max", RESTART, STORED_AS(COUNT, peers_max), .max = UINT32_MAX},
+    {"dial_only_max", RESTART, STORED_AS(COUNT, dial_only_max),
+     .max = FC_LINKS_MAX - FC_LINKS_MAX / 8},
     {"hubs", RELOAD, LIST_IN(hubs), .max = FC_VIEW_NAMED_MAX, .form = &fc_config_form_hub},
     {"bootstrap", .kind = SECTION},
     {"bootstrap.peers", RELOAD, LIST_IN(bootstrap.peers), .max = BOOTSTRAP_PEERS_MAX,
@@ -85,73 +94,75 @@ static const struct field fields[] = {
     {"governance", .kind = SECTION},
     {"governance.forward_to", RELOAD, LIST_IN(governance.forward_to), .max = FC_FORWARD_TO_MAX,
      .form = &fc_config_form_url},
-    {"governance.settle_after", RELOAD, AS(SECONDS, governance.settle_after_seconds),
+    {"governance.settle_after", RELOAD, STORED_AS(SECONDS, governance.settle_after_seconds),
      .max = UINT32_MAX},
-    {"governance.webhook", RELOAD, AS(TEXT, governance.webhook), .max = PATH_BYTES_MAX,
+    {"governance.webhook", RELOAD, STORED_AS(TEXT, governance.webhook), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link, .secret = true},
     {"notify", .kind = SECTION},
-    {"notify.listen", RELOAD, AS(TEXT, notify.listen), .max = FC_NOTIFY_LISTEN_BYTES,
+    {"notify.listen", RELOAD, STORED_AS(TEXT, notify.listen), .max = FC_NOTIFY_LISTEN_BYTES,
      .form = &fc_config_form_notify},
     {"notify.curve", RELOAD, FLAG(notify.curve)},
     {"notify.allow_private", RELOAD, FLAG(notify.allow_private)},
-    {"notify.heartbeat_seconds", RELOAD, AS(SECONDS, notify.heartbeat_seconds), .min = 1,
+    {"notify.heartbeat_seconds", RELOAD, STORED_AS(SECONDS, notify.heartbeat_seconds), .min = 1,
      .max = 3600},
     {"sparql", .kind = SECTION},
-    {"sparql.update", RELOAD, AS(TEXT, sparql.update), .min = 1, .max = URL_BYTES_MAX,
+    {"sparql.update", RELOAD, STORED_AS(TEXT, sparql.update), .min = 1, .max = URL_BYTES_MAX,
      .form = &fc_config_form_url, .secret = true},
-    {"sparql.query", RELOAD, AS(TEXT, sparql.query), .min = 1, .max = URL_BYTES_MAX,
+    {"sparql.query", RELOAD, STORED_AS(TEXT, sparql.query), .min = 1, .max = URL_BYTES_MAX,
      .form = &fc_config_form_url, .secret = true},
-    {"sparql.graph_store", RELOAD, AS(TEXT, sparql.graph_store), .min = 1, .max = URL_BYTES_MAX,
-     .form = &fc_config_form_url, .secret = true},
-    {"sparql.user", RELOAD, AS(TEXT, sparql.user), .min = 1, .max = ITEM_BYTES_MAX},
-    {"sparql.password_file", RELOAD, AS(TEXT, sparql.password_file), .min = 1,
+    {"sparql.graph_store", RELOAD, STORED_AS(TEXT, sparql.graph_store), .min = 1,
+     .max = URL_BYTES_MAX, .form = &fc_config_form_url, .secret = true},
+    {"sparql.user", RELOAD, STORED_AS(TEXT, sparql.user), .min = 1, .max = ITEM_BYTES_MAX},
+    {"sparql.password_file", RELOAD, STORED_AS(TEXT, sparql.password_file), .min = 1,
      .max = PATH_BYTES_MAX},
-    {"sparql.token_file", RELOAD, AS(TEXT, sparql.token_file), .min = 1, .max = PATH_BYTES_MAX},
-    {"sparql.graph_prefix", RELOAD, AS(TEXT, sparql.graph_prefix), .min = 1,
+    {"sparql.token_file", RELOAD, STORED_AS(TEXT, sparql.token_file), .min = 1,
+     .max = PATH_BYTES_MAX},
+    {"sparql.graph_prefix", RELOAD, STORED_AS(TEXT, sparql.graph_prefix), .min = 1,
      .max = FC_CONFIG_GRAPH_PREFIX_BYTES, .form = &fc_config_form_graph_prefix},
     {"sparql.allow_private", RELOAD, FLAG(sparql.allow_private)},
     {"log", .kind = SECTION},
-    {"log.format", RELOAD, AS(WORD, log.format), .words = fc_config_formats,
-     .takes = "text or json"},
-    {"log.level", RELOAD, AS(WORD, log.level), .words = fc_config_levels,
-     .takes = "error, warning, info or debug"},
+    {"log.format", RELOAD, STORED_AS(WORD, log.format), .words = fc_config_formats,
+     .words_text = "text or json"},
+    {"log.level", RELOAD, STORED_AS(WORD, log.level), .words = fc_config_levels,
+     .words_text = "error, warning, info or debug"},
     {"http", .kind = SECTION},
-    {"http.public_url", RELOAD, AS(TEXT, http.public_url), .preset = "", .max = URL_BYTES_MAX,
-     .form = &fc_config_form_url},
-    {"http.catalogue_url", RELOAD, AS(TEXT, http.catalogue_url), .preset = "", .max = URL_BYTES_MAX,
-     .form = &fc_config_form_url},
+    {"http.public_url", RELOAD, STORED_AS(TEXT, http.public_url), .default_text = "",
+     .max = URL_BYTES_MAX, .form = &fc_config_form_url},
+    {"http.catalogue_url", RELOAD, STORED_AS(TEXT, http.catalogue_url), .default_text = "",
+     .max = URL_BYTES_MAX, .form = &fc_config_form_url},
     {"http.witnesses", RELOAD, LIST_IN(http.witnesses), .max = FC_RECEIPTS_MAX,
      .form = &fc_config_form_url},
-    {"http.logo", RELOAD, AS(TEXT, http.site.logo), .max = PATH_BYTES_MAX},
-    {"http.admin_email", RELOAD, AS(TEXT, http.site.admin_email), .max = URL_BYTES_MAX,
+    {"http.logo", RELOAD, STORED_AS(TEXT, http.site.logo), .max = PATH_BYTES_MAX},
+    {"http.admin_email", RELOAD, STORED_AS(TEXT, http.site.admin_email), .max = URL_BYTES_MAX,
      .form = &fc_config_form_email},
-    {"http.about_url", RELOAD, AS(TEXT, http.site.about_url), .max = PATH_BYTES_MAX,
+    {"http.about_url", RELOAD, STORED_AS(TEXT, http.site.about_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
-    {"http.imprint_url", RELOAD, AS(TEXT, http.site.imprint_url), .max = PATH_BYTES_MAX,
+    {"http.imprint_url", RELOAD, STORED_AS(TEXT, http.site.imprint_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
-    {"http.privacy_url", RELOAD, AS(TEXT, http.site.privacy_url), .max = PATH_BYTES_MAX,
+    {"http.privacy_url", RELOAD, STORED_AS(TEXT, http.site.privacy_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
-    {"http.accessibility_url", RELOAD, AS(TEXT, http.site.accessibility_url), .max = PATH_BYTES_MAX,
-     .form = &fc_config_form_link},
-    {"http.dsp_default_policy", RELOAD, AS(TEXT, http.dsp_default_policy), .preset = "",
-     .max = PATH_BYTES_MAX},
-    {"http.private", RELOAD, AS(WORD, http.privacy), .words = fc_config_privacy_words,
-     .takes = "rule, true or false"},
-    {"http.sign_in", RELOAD, AS(SIGN_IN, http.sign_in)},
+    {"http.accessibility_url", RELOAD, STORED_AS(TEXT, http.site.accessibility_url),
+     .max = PATH_BYTES_MAX, .form = &fc_config_form_link},
+    {"http.dsp_default_policy", RELOAD, STORED_AS(TEXT, http.dsp_default_policy),
+     .default_text = "", .max = PATH_BYTES_MAX},
+    {"http.private", RELOAD, STORED_AS(WORD, http.privacy), .words = fc_config_privacy_words,
+     .words_text = "rule, true or false"},
+    {"http.sign_in", RELOAD, STORED_AS(SIGN_IN, http.sign_in)},
     {"http.cors", RELOAD, LIST_IN(http.cors), .min = 1, .max = HTTP_CORS_MAX,
      .form = &fc_config_form_origin},
     {"http.proxies", RELOAD, LIST_IN(http.proxies), .max = HTTP_PROXIES_MAX,
      .form = &fc_config_form_network},
-    {"http.threads", RELOAD, AS(COUNT, http.threads), .max = HTTP_THREADS_MAX, .unset_at_0 = true},
-    {"http.connections_max", RELOAD, AS(COUNT, http.connections_max), .max = HTTP_CONNECTIONS_MAX,
-     .unset_at_0 = true},
-    {"http.connections_per_address_max", RELOAD, AS(COUNT, http.connections_per_address_max),
+    {"http.threads", RELOAD, STORED_AS(COUNT, http.threads), .max = HTTP_THREADS_MAX,
+     .zero_means_default = true},
+    {"http.connections_max", RELOAD, STORED_AS(COUNT, http.connections_max),
+     .max = HTTP_CONNECTIONS_MAX, .zero_means_default = true},
+    {"http.connections_per_address_max", RELOAD, STORED_AS(COUNT, http.connections_per_address_max),
      .max = UINT32_MAX},
-    {"http.request_seconds", RELOAD, AS(SECONDS, http.request_seconds),
-     .max = HTTP_REQUEST_SECONDS_MAX, .unset_at_0 = true},
-    {"http.rate_per_second", RELOAD, AS(COUNT, http.rate_per_second), .max = UINT32_MAX},
+    {"http.request_seconds", RELOAD, STORED_AS(SECONDS, http.request_seconds),
+     .max = HTTP_REQUEST_SECONDS_MAX, .zero_means_default = true},
+    {"http.rate_per_second", RELOAD, STORED_AS(COUNT, http.rate_per_second), .max = UINT32_MAX},
 };
-enum { FIELDS = sizeof fields / sizeof fields[0] };
+enum { FIELD_COUNT = sizeof fields / sizeof fields[0] };
 
 _Static_assert((int)FC_ENDPOINTS_MAX <= (int)HTTP_CORS_MAX, "the longest list is of origins");
 _Static_assert((int)FC_FORWARD_TO_MAX <= (int)HTTP_CORS_MAX, "read_list has room for forward_to");
@@ -177,10 +188,11 @@ static char **list_copy(const char *const *list, uint32_t count)
 enum fc_err fc_config_default(struct fc_config **out)
 {
     static const char *const everyone[] = {"*"};
-    static const char *const beside[] = {"127.0.0.0/8", "::1"};
+    static const char *const loopback[] = {"127.0.0.0/8", "::1"};
     struct fc_config *config = *out = calloc(1, sizeof *config);
     if (!config)
         return FC_E_NOMEM;
+
     config->log = (struct fc_config_log){FC_LOG_TEXT, FC_LOG_INFO};
     config->checkpoint_seconds = 600;
     config->governance.settle_after_seconds = FC_CONFIG_SETTLE_AFTER_SECONDS;
@@ -190,25 +202,28 @@ enum fc_err fc_config_default(struct fc_config **out)
     config->http.threads = 2;
     config->http.connections_max = 1024;
     config->http.request_seconds = 30;
+
     config->listen = list_copy(NULL, 0);
     config->announce = list_copy(NULL, 0);
     config->http.cors = list_copy(everyone, 1);
     config->http.cors_count = config->http.cors ? 1 : 0;
-    config->http.proxies = list_copy(beside, 2);
+    config->http.proxies = list_copy(loopback, 2);
     config->http.proxies_count = config->http.proxies ? 2 : 0;
+
     const char *listen = getenv("FEDCAT_HTTP_LISTEN"); /* for containers */
     config->http.listen_from_environment = listen && listen[0];
     config->http.listen = strdup(listen && listen[0] ? listen : "127.0.0.1:7480");
-    bool whole = config->listen && config->announce && config->http.cors && config->http.proxies &&
-                 config->http.listen;
-    for (size_t i = 0; whole && i < FIELDS; i++) {
-        if (!fields[i].preset)
+
+    bool allocated = config->listen && config->announce && config->http.cors &&
+                     config->http.proxies && config->http.listen;
+    for (size_t i = 0; allocated && i < FIELD_COUNT; i++) {
+        if (!fields[i].default_text)
             continue;
         char **text = (void *)((uint8_t *)config + fields[i].offset);
-        *text = strdup(fields[i].preset);
-        whole = *text != NULL;
+        *text = strdup(fields[i].default_text);
+        allocated = *text != NULL;
     }
-    if (whole)
+    if (allocated)
         return FC_OK;
     fc_config_free(config);
     *out = NULL;
@@ -217,15 +232,15 @@ enum fc_err fc_config_default(struct fc_config **out)
 
 void fc_config_free(struct fc_config *config)
 {
-    for (size_t i = 0; config && i < FIELDS; i++) {
-        void *at = (uint8_t *)config + fields[i].offset;
+    for (size_t i = 0; config && i < FIELD_COUNT; i++) {
+        void *member = (uint8_t *)config + fields[i].offset;
         const void *count = (uint8_t *)config + fields[i].count_offset;
         if (fields[i].kind == TEXT)
-            free(*(char **)at);
+            free(*(char **)member);
         else if (fields[i].kind == LIST)
-            fc_home_names_free(*(char ***)at, *(const uint32_t *)count);
+            fc_home_names_free(*(char ***)member, *(const uint32_t *)count);
         else if (fields[i].kind == SIGN_IN)
-            fc_config_sign_in_finish(at);
+            fc_config_sign_in_finish(member);
     }
     if (config)
         fc_buf_finish(&config->path_warnings);
@@ -234,7 +249,7 @@ void fc_config_free(struct fc_config *config)
 
 struct reader {
     struct fc_config *config;
-    size_t lines[FIELDS]; /* 0: not given */
+    size_t lines[FIELD_COUNT]; /* where each field was set, or 0 if it was not */
     struct fc_error *fault;
 };
 
@@ -249,16 +264,16 @@ __attribute__((format(printf, 3, 4))) static enum fc_err fail(struct reader *rea
     return fc_error_set(reader->fault, FC_E_FORMAT, "line %zu: %s", line, problem.text);
 }
 
-/* A node's text, for a message. */
-struct shown {
+/* A YAML node's text, shortened for an error message. */
+struct excerpt {
     char text[64];
 };
-static struct shown show(const struct fc_yaml_node *node)
+static struct excerpt excerpt_of(const struct fc_yaml_node *node)
 {
-    struct shown shown;
+    struct excerpt excerpt;
     const char *collection = node->kind == FC_YAML_LIST ? "[...]" : "{...}";
-    fc_yaml_show(node->text ? node->text : collection, shown.text, sizeof shown.text);
-    return shown;
+    fc_yaml_show(node->text ? node->text : collection, excerpt.text, sizeof excerpt.text);
+    return excerpt;
 }
 
 /* Checks that a node is a scalar of `min` to `max` bytes in the field's form. */
@@ -277,23 +292,28 @@ static enum fc_err check_text(struct reader *reader, const struct fc_yaml_node *
     }
     if (field->form && len > 0 && !field->form->fits(node->text)) {
         return fail(reader, node->line, "%s: \"%s\" is not %s, such as %s", name,
-                    field->secret ? "..." : show(node).text, field->form->noun, field->form->like);
+                    field->secret ? "..." : excerpt_of(node).text, field->form->noun,
+                    field->form->like);
     }
     return FC_OK;
 }
 
-/* A YAML integer (1024, +1024, 0x400; clamped to 64 bits) or, for `seconds`, a duration (2 min). */
-static bool parse_number(const char *text, bool seconds, uint64_t *out)
+/* Parses a YAML integer (1024, +1024, 0x400; clamped to 64 bits). With `allow_duration`, also
+ * accepts a duration such as "2 min", and converts it to seconds. */
+static bool parse_number(const char *text, bool allow_duration, uint64_t *out)
 {
     const char *digits = text + strspn(text, " ");
     digits += *digits == '+';
-    size_t prefix = digits[0] == '0' && (digits[1] == 'x' || digits[1] == 'X') ? 2 : 0;
-    size_t len = prefix + strspn(digits + prefix, prefix ? "0123456789abcdefABCDEF" : "0123456789");
-    if (len > prefix && digits[len + strspn(digits + len, " ")] == 0) {
+    size_t hex_prefix_len = digits[0] == '0' && (digits[1] == 'x' || digits[1] == 'X') ? 2 : 0;
+    size_t len = hex_prefix_len + strspn(digits + hex_prefix_len,
+                                         hex_prefix_len ? "0123456789abcdefABCDEF" : "0123456789");
+    if (len > hex_prefix_len && digits[len + strspn(digits + len, " ")] == 0) {
         *out = strtoumax(digits, NULL, 0);
-        return prefix || len == 1 || digits[0] != '0'; /* 010 is 8 in YAML 1.1, and 10 in 1.2 */
+        return hex_prefix_len || len == 1 ||
+               digits[0] != '0'; /* 010 is 8 in YAML 1.1, and 10 in 1.2 */
     }
-    if (!seconds || strpbrk(text, "+-.") ||
+
+    if (!allow_duration || strpbrk(text, "+-.") ||
         fc_quantity_read(FC_QUANTITY_OFFSET, FC_QUANTITY_SPACED, text, INT64_MAX, out) != FC_OK ||
         *out % 1000 != 0) {
         return false;
@@ -307,20 +327,20 @@ static enum fc_err read_number(struct reader *reader, const struct fc_yaml_node 
 {
     uint64_t value;
     if (!parse_number(node->text, field->kind == SECONDS, &value)) {
-        return fail(reader, node->line, "%s: '%s' is not %s", field->name, show(node).text,
+        return fail(reader, node->line, "%s: '%s' is not %s", field->name, excerpt_of(node).text,
                     field->kind == SECONDS
                         ? "a duration in whole seconds, such as 90, 90 s, 2 min, 1 h or 2 d"
                         : "a whole number; use digits only, such as 1024");
     }
     if (value > field->max) {
         return fail(reader, node->line, "%s must be at most %" PRIu32 ", not '%s'", field->name,
-                    field->max, show(node).text);
+                    field->max, excerpt_of(node).text);
     }
     if (value < field->min) {
         return fail(reader, node->line, "%s must be at least %" PRIu32 ", not '%s'", field->name,
-                    field->min, show(node).text);
+                    field->min, excerpt_of(node).text);
     }
-    if (value != 0 || !field->unset_at_0)
+    if (value != 0 || !field->zero_means_default)
         *out = (uint32_t)value;
     return FC_OK;
 }
@@ -330,8 +350,8 @@ static enum fc_err read_word(struct reader *reader, const struct fc_yaml_node *n
 {
     int index = fc_span_index(fc_span_str(node->text), field->words);
     if (index < 0)
-        return fail(reader, node->line, "%s must be %s, not '%s'", field->name, field->takes,
-                    show(node).text);
+        return fail(reader, node->line, "%s must be %s, not '%s'", field->name, field->words_text,
+                    excerpt_of(node).text);
     *out = (unsigned)index;
     return FC_OK;
 }
@@ -341,22 +361,25 @@ static enum fc_err read_list(struct reader *reader, const struct fc_yaml_node *n
 {
     const char *items[HTTP_CORS_MAX];
     if (node->kind != FC_YAML_LIST) {
+        /* "%.0s" skips an argument, so that both formats take the same ones. */
         return fail(reader, node->line,
                     fc_yaml_is_null(node) ? "%s has no value%.0s; expected a list such as ['%s']"
                                           : "%s must be a list, not '%s'; for example ['%s']",
-                    field->name, show(node).text, field->form->like);
+                    field->name, excerpt_of(node).text, field->form->like);
     }
     if (node->count < field->min || node->count > field->max) {
         return fail(reader, node->line,
                     "%s must have %" PRIu32 " to %" PRIu32 " items, not %" PRIu32, field->name,
                     field->min, field->max, node->count);
     }
+
     for (uint32_t i = 0; i < node->count; i++) {
         enum fc_err err = check_text(reader, &node->nodes[i], field, 1, ITEM_BYTES_MAX);
         if (err != FC_OK)
             return err;
         items[i] = node->nodes[i].text;
     }
+
     char **copy = list_copy(items, node->count);
     if (!copy)
         return FC_E_NOMEM;
@@ -373,31 +396,31 @@ static enum fc_err read_field(struct reader *reader, const struct fc_yaml_node *
                               const struct field *field)
 {
     uint8_t *config = (uint8_t *)reader->config;
-    void *at = config + field->offset, *count = config + field->count_offset;
+    void *member = config + field->offset, *count = config + field->count_offset;
     if (field->kind == SECTION)
         return read_section(reader, node, field->name);
     if (field->kind == SIGN_IN)
-        return fc_config_sign_in_read(node, at, reader->fault);
+        return fc_config_sign_in_read(node, member, reader->fault);
     if (field->kind == LIST)
-        return read_list(reader, node, field, at, count);
+        return read_list(reader, node, field, member, count);
     enum fc_err err = field->kind == TEXT ? check_text(reader, node, field, field->min, field->max)
                                           : check_text(reader, node, field, 1, PATH_BYTES_MAX);
     if (err != FC_OK)
         return err;
     if (field->kind != TEXT) {
-        return field->kind == WORD ? read_word(reader, node, field, at)
-                                   : read_number(reader, node, field, at);
+        return field->kind == WORD ? read_word(reader, node, field, member)
+                                   : read_number(reader, node, field, member);
     }
     char *copy = strdup(node->text);
     if (copy) {
-        free(*(char **)at);
-        *(char **)at = copy;
+        free(*(char **)member);
+        *(char **)member = copy;
     }
     return copy ? FC_OK : FC_E_NOMEM;
 }
 
 /* A field's name within a section; NULL if it belongs to another section. */
-static const char *name_in(const struct field *field, const char *section)
+static const char *name_in_section(const struct field *field, const char *section)
 {
     const char *dot = strchr(field->name, '.'), *name = dot ? dot + 1 : field->name;
     size_t len = dot ? (size_t)(dot - field->name) : 0;
@@ -406,8 +429,8 @@ static const char *name_in(const struct field *field, const char *section)
 
 static const struct field *find_field(const char *section, const char *key)
 {
-    for (size_t i = 0; i < FIELDS; i++) {
-        const char *name = name_in(&fields[i], section);
+    for (size_t i = 0; i < FIELD_COUNT; i++) {
+        const char *name = name_in_section(&fields[i], section);
         if (name && strcmp(name, key) == 0)
             return &fields[i];
     }
@@ -415,8 +438,8 @@ static const struct field *find_field(const char *section, const char *key)
 }
 
 /* Reports the section in which the key belongs, or else the valid keys. */
-static enum fc_err fail_at_key(struct reader *reader, const char *section,
-                               const struct fc_yaml_node *key)
+static enum fc_err fail_unknown_key(struct reader *reader, const char *section,
+                                    const struct fc_yaml_node *key)
 {
     static const char *const sections[] = {"",     "bootstrap", "governance", "log",
                                            "http", "notify",    "sparql"};
@@ -429,25 +452,28 @@ static enum fc_err fail_at_key(struct reader *reader, const char *section,
                         sections[i]);
         }
     }
+
     const char *dot = strchr(key->text, '.');
-    for (size_t i = 0; dot && i < FIELDS; i++)
+    for (size_t i = 0; dot && i < FIELD_COUNT; i++)
         if (strcmp(fields[i].name, key->text) == 0)
             return fail(reader, key->line,
                         "unknown key %s; write %s indented under %.*s:", key->text, dot + 1,
                         (int)(dot - key->text), key->text);
-    for (size_t i = 0; i < FIELDS && len < sizeof names; i++) {
-        const char *name = name_in(&fields[i], section);
+
+    for (size_t i = 0; i < FIELD_COUNT && len < sizeof names; i++) {
+        const char *name = name_in_section(&fields[i], section);
         if (name)
             len += (size_t)snprintf(names + len, sizeof names - len, "%s%s", len ? ", " : "", name);
     }
     return fail(reader, key->line, "unknown key %s%s%s; valid keys: %s", section,
-                section[0] ? "." : "", show(key).text, names);
+                section[0] ? "." : "", excerpt_of(key).text, names);
 }
 
 static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node *node,
                                 const char *section)
 {
-    if (node->kind != FC_YAML_MAP && !fc_yaml_is_null(node)) { /* null: only comments */
+    /* A section that has only comments is null. */
+    if (node->kind != FC_YAML_MAP && !fc_yaml_is_null(node)) {
         return fail(reader, node->line, "%s must contain keys with values, such as %s, not '%s'",
                     section[0] ? section : "the file",
                     strcmp(section, "http") == 0         ? "threads: 2"
@@ -456,13 +482,14 @@ static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node
                     : strcmp(section, "log") == 0        ? "level: info"
                     : strcmp(section, "bootstrap") == 0  ? "seeds: ['seed.example.org']"
                                                          : "region: 'DE'",
-                    show(node).text);
+                    excerpt_of(node).text);
     }
+
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; err == FC_OK && i < node->count; i++) {
         const struct field *field = find_field(section, node->keys[i].text);
         if (!field)
-            return fail_at_key(reader, section, &node->keys[i]);
+            return fail_unknown_key(reader, section, &node->keys[i]);
         reader->lines[field - fields] = node->keys[i].line;
         err = read_field(reader, &node->nodes[i], field);
     }
@@ -470,7 +497,7 @@ static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node
 }
 
 /* The paths that are appended to a base URL begin with a slash. */
-static void cut_slash(char *url)
+static void strip_trailing_slash(char *url)
 {
     size_t len = strlen(url);
     if (len > 0 && url[len - 1] == '/')
@@ -483,8 +510,8 @@ static enum fc_err check_http(struct reader *reader)
     const struct fc_config_http *http = &reader->config->http;
     reader->config->http.listen_given = reader->lines[HTTP_LISTEN] != 0;
     reader->config->http.listen_from_environment &= !http->listen_given;
-    cut_slash(http->public_url);
-    cut_slash(http->catalogue_url);
+    strip_trailing_slash(http->public_url);
+    strip_trailing_slash(http->catalogue_url);
     if (!http->tls_certificate[0] != !http->tls_key[0]) {
         return fail(reader, reader->lines[http->tls_key[0] ? HTTP_KEY : HTTP_CERTIFICATE],
                     "http: tls_certificate and tls_key go together; set both or neither");
@@ -504,8 +531,8 @@ static enum fc_err check_notify(struct reader *reader)
 static enum fc_err check_sparql(struct reader *reader)
 {
     const char *problem = fc_config_sparql_problem(&reader->config->sparql);
-    for (size_t i = 0; problem && i < FIELDS; i++)
-        if (reader->lines[i] && name_in(&fields[i], "sparql"))
+    for (size_t i = 0; problem && i < FIELD_COUNT; i++)
+        if (reader->lines[i] && name_in_section(&fields[i], "sparql"))
             return fail(reader, reader->lines[i], "%s", problem);
     return FC_OK;
 }
@@ -520,6 +547,7 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, stru
     enum fc_err err = fc_yaml_parse_lenient(text, &root, &syntax);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : fail(&reader, syntax.cause_line, "%s", syntax.text);
+
     err = fc_config_default(config);
     reader.config = *config;
     err = err == FC_OK ? read_section(&reader, &root, "") : err;
@@ -555,32 +583,34 @@ enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config
     return err;
 }
 
-static bool is_same(const struct field *field, const uint8_t *a, const uint8_t *b)
+static bool is_field_equal(const struct field *field, const uint8_t *a, const uint8_t *b)
 {
-    const void *x = a + field->offset, *y = b + field->offset;
+    const void *a_member = a + field->offset, *b_member = b + field->offset;
     if (field->kind != TEXT && field->kind != LIST)
-        return field->kind == SECTION || memcmp(x, y, sizeof(uint32_t)) == 0;
-    uint32_t count = 1, other = 1;
-    char *const *these = x, *const *those = y;
+        return field->kind == SECTION || memcmp(a_member, b_member, sizeof(uint32_t)) == 0;
+
+    uint32_t count = 1, b_count = 1;
+    /* A TEXT is compared as a list of one item. */
+    char *const *a_texts = a_member, *const *b_texts = b_member;
     if (field->kind == LIST) {
         memcpy(&count, a + field->count_offset, sizeof count);
-        memcpy(&other, b + field->count_offset, sizeof other);
-        these = *(char **const *)x;
-        those = *(char **const *)y;
+        memcpy(&b_count, b + field->count_offset, sizeof b_count);
+        a_texts = *(char **const *)a_member;
+        b_texts = *(char **const *)b_member;
     }
-    bool same = count == other;
+    bool same = count == b_count;
     for (uint32_t i = 0; same && i < count; i++)
-        same = strcmp(these[i] ? these[i] : "", those[i] ? those[i] : "") == 0;
+        same = strcmp(a_texts[i] ? a_texts[i] : "", b_texts[i] ? b_texts[i] : "") == 0;
     return same;
 }
 
 const char *fc_config_next_restart_key(const struct fc_config *started,
                                        const struct fc_config *config, size_t *position)
 {
-    while (*position < FIELDS) {
+    while (*position < FIELD_COUNT) {
         const struct field *field = &fields[(*position)++];
         if (field->effect == RESTART &&
-            !is_same(field, (const uint8_t *)started, (const uint8_t *)config))
+            !is_field_equal(field, (const uint8_t *)started, (const uint8_t *)config))
             return field->name;
     }
     return NULL;
