@@ -7,7 +7,9 @@
 
 #include "node/os/metrics.h"
 
-enum { DETAILS_HERE, DETAILS_ABOVE, RUNBOOK_BYTES = 128 };
+enum { RUNBOOK_BYTES = 128 };
+/* The values of has_status_lines in table.h. */
+enum { DETAILS_HERE = false, DETAILS_ABOVE = true };
 
 static const struct fc_condition_info table[FC_CONDITION_COUNT] = {
 #define FC_CONDITION_ROW(id, name, severity, seconds, details, runbook, sentence, remedy)          \
@@ -68,7 +70,8 @@ void fc_conditions_add(struct fc_conditions *conditions, enum fc_condition condi
         text[without_partial_character(text, sizeof text - 1)] = '\0';
 
     fc_buf_append(&cases->details, text, strlen(text) + 1);
-    cases->detail_count += !cases->details.failed;
+    if (!cases->details.failed)
+        cases->detail_count++;
 }
 
 void fc_conditions_count(struct fc_conditions *conditions, enum fc_condition condition,

@@ -15,8 +15,9 @@ static void update_record(struct fc_condition_record *record, uint64_t count, ui
     /* The condition has just begun, or the clock was set back. */
     if (record->since_ms == 0 || record->since_ms > now_ms)
         record->since_ms = now_ms;
-    if (record->due > 0 || now_ms - record->since_ms >= delay_ms)
-        record->due = count > record->due ? count : record->due;
+    const bool has_lasted = record->due > 0 || now_ms - record->since_ms >= delay_ms;
+    if (has_lasted && count > record->due)
+        record->due = count;
 }
 
 void fc_condition_history_update(struct fc_condition_history *history,
@@ -37,7 +38,8 @@ bool fc_condition_history_has_news(const struct fc_condition_history *history)
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
         const struct fc_condition_record *record = &history->of[i];
         const bool is_critical = fc_condition_info(i)->severity == FC_SEVERITY_CRITICAL;
-        if ((record->due > 0) != (record->sent > 0) || (is_critical && record->due > record->sent))
+        const bool began_or_ended = (record->due > 0) != (record->sent > 0);
+        if (began_or_ended || (is_critical && record->due > record->sent))
             return true;
     }
     return false;

@@ -21,8 +21,9 @@ enum fc_err fc_waiting_feeds_read(const struct fc_home *home, struct fc_waiting_
 {
     struct fc_json_value *file = NULL;
     *out = (struct fc_waiting_feeds){0};
-    enum fc_err err =
-        home ? fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) : FC_E_MISSING;
+    if (!home)
+        return FC_OK;
+    enum fc_err err = fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
 

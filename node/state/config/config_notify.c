@@ -19,8 +19,11 @@ static enum endpoint_scope classify_endpoint(const char *endpoint)
     char host[FC_HOST_BYTES_MAX + 1];
     struct in_addr ipv4;
     struct in6_addr ipv6;
-    if (strncmp(endpoint, "ipc://", 6) == 0)
-        return !strchr("@*", endpoint[6]) && fc_text_valid(text, 1, SIZE_MAX) ? LOCAL : INVALID;
+    if (strncmp(endpoint, "ipc://", strlen("ipc://")) == 0) {
+        const char first = endpoint[strlen("ipc://")];
+        const bool is_file_path = first != '\0' && first != '@' && first != '*';
+        return is_file_path && fc_text_valid(text, 1, SIZE_MAX) ? LOCAL : INVALID;
+    }
 
     if (!fc_endpoint_bindable(text) || !fc_endpoint_split(text, &parts) ||
         parts.port.data[0] == '*' || parts.port.data[0] == '0')

@@ -303,14 +303,17 @@ static enum fc_err check_text(struct reader *reader, const struct fc_yaml_node *
 static bool parse_number(const char *text, bool allow_duration, uint64_t *out)
 {
     const char *digits = text + strspn(text, " ");
-    digits += *digits == '+';
-    size_t hex_prefix_len = digits[0] == '0' && (digits[1] == 'x' || digits[1] == 'X') ? 2 : 0;
-    size_t len = hex_prefix_len + strspn(digits + hex_prefix_len,
-                                         hex_prefix_len ? "0123456789abcdefABCDEF" : "0123456789");
-    if (len > hex_prefix_len && digits[len + strspn(digits + len, " ")] == 0) {
+    if (*digits == '+')
+        digits++;
+    const bool is_hex = digits[0] == '0' && (digits[1] == 'x' || digits[1] == 'X');
+    const size_t hex_prefix_len = is_hex ? 2 : 0;
+    const char *alphabet = is_hex ? "0123456789abcdefABCDEF" : "0123456789";
+    const size_t len = hex_prefix_len + strspn(digits + hex_prefix_len, alphabet);
+    const bool only_spaces_follow = digits[len + strspn(digits + len, " ")] == 0;
+    if (len > hex_prefix_len && only_spaces_follow) {
         *out = strtoumax(digits, NULL, 0);
-        return hex_prefix_len || len == 1 ||
-               digits[0] != '0'; /* 010 is 8 in YAML 1.1, and 10 in 1.2 */
+        /* A leading zero is ambiguous: 010 is 8 in YAML 1.1, and 10 in 1.2. */
+        return is_hex || len == 1 || digits[0] != '0';
     }
 
     if (!allow_duration || strpbrk(text, "+-.") ||
@@ -353,6 +356,20 @@ static enum fc_err read_word(struct reader *reader, const struct fc_yaml_node *n
         return fail(reader, node->line, "%s must be %s, not '%s'", field->name, field->words_text,
                     excerpt_of(node).text);
     *out = (unsigned)index;
+    return FC_OK;
+}
+
+static enum fc_err read_text(struct reader *reader, const struct fc_yaml_node *node,
+                             const struct field *field, char **out)
+{
+    enum fc_err err = check_text(reader, node, field, field->min, field->max);
+    if (err != FC_OK)
+        return err;
+    char *copy = strdup(node->text);
+    if (!copy)
+        return FC_E_NOMEM;
+    free(*out);
+    *out = copy;
     return FC_OK;
 }
 
@@ -403,20 +420,15 @@ static enum fc_err read_field(struct reader *reader, const struct fc_yaml_node *
         return fc_config_sign_in_read(node, member, reader->fault);
     if (field->kind == LIST)
         return read_list(reader, node, field, member, count);
-    enum fc_err err = field->kind == TEXT ? check_text(reader, node, field, field->min, field->max)
-                                          : check_text(reader, node, field, 1, PATH_BYTES_MAX);
+    if (field->kind == TEXT)
+        return read_text(reader, node, field, member);
+
+    enum fc_err err = check_text(reader, node, field, 1, PATH_BYTES_MAX);
     if (err != FC_OK)
         return err;
-    if (field->kind != TEXT) {
-        return field->kind == WORD ? read_word(reader, node, field, member)
-                                   : read_number(reader, node, field, member);
-    }
-    char *copy = strdup(node->text);
-    if (copy) {
-        free(*(char **)member);
-        *(char **)member = copy;
-    }
-    return copy ? FC_OK : FC_E_NOMEM;
+    if (field->kind == WORD)
+        return read_word(reader, node, field, member);
+    return read_number(reader, node, field, member);
 }
 
 /* A field's name within a section; NULL if it belongs to another section. */
@@ -469,19 +481,28 @@ static enum fc_err fail_unknown_key(struct reader *reader, const char *section,
                 section[0] ? "." : "", excerpt_of(key).text, names);
 }
 
+static const char *example_setting(const char *section)
+{
+    if (strcmp(section, "http") == 0)
+        return "threads: 2";
+    if (strcmp(section, "governance") == 0)
+        return "forward_to: ['https://node.example']";
+    if (strcmp(section, "notify") == 0)
+        return "listen: 'ipc://notify.sock'";
+    if (strcmp(section, "log") == 0)
+        return "level: info";
+    if (strcmp(section, "bootstrap") == 0)
+        return "seeds: ['seed.example.org']";
+    return "region: 'DE'";
+}
+
 static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node *node,
                                 const char *section)
 {
     /* A section that has only comments is null. */
     if (node->kind != FC_YAML_MAP && !fc_yaml_is_null(node)) {
         return fail(reader, node->line, "%s must contain keys with values, such as %s, not '%s'",
-                    section[0] ? section : "the file",
-                    strcmp(section, "http") == 0         ? "threads: 2"
-                    : strcmp(section, "governance") == 0 ? "forward_to: ['https://node.example']"
-                    : strcmp(section, "notify") == 0     ? "listen: 'ipc://notify.sock'"
-                    : strcmp(section, "log") == 0        ? "level: info"
-                    : strcmp(section, "bootstrap") == 0  ? "seeds: ['seed.example.org']"
-                                                         : "region: 'DE'",
+                    section[0] ? section : "the file", example_setting(section),
                     excerpt_of(node).text);
     }
 
@@ -509,11 +530,15 @@ static enum fc_err check_http(struct reader *reader)
 {
     const struct fc_config_http *http = &reader->config->http;
     reader->config->http.listen_given = reader->lines[HTTP_LISTEN] != 0;
-    reader->config->http.listen_from_environment &= !http->listen_given;
+    if (http->listen_given)
+        reader->config->http.listen_from_environment = false;
     strip_trailing_slash(http->public_url);
     strip_trailing_slash(http->catalogue_url);
-    if (!http->tls_certificate[0] != !http->tls_key[0]) {
-        return fail(reader, reader->lines[http->tls_key[0] ? HTTP_KEY : HTTP_CERTIFICATE],
+
+    const bool has_certificate = http->tls_certificate[0] != '\0';
+    const bool has_key = http->tls_key[0] != '\0';
+    if (has_certificate != has_key) {
+        return fail(reader, reader->lines[has_key ? HTTP_KEY : HTTP_CERTIFICATE],
                     "http: tls_certificate and tls_key go together; set both or neither");
     }
     return FC_OK;
@@ -545,8 +570,10 @@ enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, stru
     fc_error_clear(fault);
     *config = NULL;
     enum fc_err err = fc_yaml_parse_lenient(text, &root, &syntax);
+    if (err == FC_E_NOMEM)
+        return err;
     if (err != FC_OK)
-        return err == FC_E_NOMEM ? err : fail(&reader, syntax.cause_line, "%s", syntax.text);
+        return fail(&reader, syntax.cause_line, "%s", syntax.text);
 
     err = fc_config_default(config);
     reader.config = *config;
