@@ -26,8 +26,9 @@ static void check_peers(const struct fc_condition_check *check)
         fc_conditions_count(check->out, FC_CONDITION_NO_PEERS, 1);
     if (core->open > 0 && core->current_with == 0 && check->now_ms > synced_ms + BEHIND_AFTER_MS)
         fc_conditions_count(check->out, FC_CONDITION_BEHIND, 1);
+
     const char *unready = fc_show_unready(status);
-    /* Scripts search the output of `status` for "in sync". */
+    /* Scripts search the output of `status` for "in sync", so a warning must not contain it. */
     if (unready && !status->health.restored)
         fc_conditions_add(check->out, FC_CONDITION_NOT_READY, "%s",
                           strstr(unready, "in sync") ? "it has never caught up with a peer"
@@ -77,6 +78,7 @@ static enum fc_err check_erasure(const struct fc_condition_check *check)
                               check->now_ms))
         fc_conditions_add(check->out, FC_CONDITION_ERASURE_OVERDUE, "%s",
                           erasure.problem[0] ? erasure.problem : "no erasure has run");
+
     char *store = fc_home_path(check->home, "store");
     if (!store)
         return FC_E_NOMEM;
@@ -96,13 +98,14 @@ static void add_waiting_feed(const struct fc_condition_check *check,
 {
     const struct fc_span name =
         fc_record_name(fc_replica_ledger(check->replica), &feed->participant);
-    const bool is_large = feed->needed_bytes >= 1000ULL * 1000 * 1000;
-    const uint64_t tenth = is_large ? 100ULL * 1000 * 1000 : 100ULL * 1000;
-    const uint64_t tenths = (feed->needed_bytes + tenth - 1) / tenth;
+    /* Round the size up to a tenth of a gigabyte or megabyte. */
+    const bool use_gigabytes = feed->needed_bytes >= 1000ULL * 1000 * 1000;
+    const uint64_t tenth_unit_bytes = use_gigabytes ? 100ULL * 1000 * 1000 : 100ULL * 1000;
+    const uint64_t tenths = (feed->needed_bytes + tenth_unit_bytes - 1) / tenth_unit_bytes;
     fc_conditions_add(check->out, FC_CONDITION_NO_ROOM,
                       "behind: no room for %.8s%s, which needs about %" PRIu64 ".%" PRIu64 " %s",
                       fc_hex_of(&feed->participant), fc_name_suffix(name).text, tenths / 10,
-                      tenths % 10, is_large ? "GB" : "MB");
+                      tenths % 10, use_gigabytes ? "GB" : "MB");
 }
 
 static int by_need_largest_first(const void *a, const void *b)

@@ -8,7 +8,7 @@
 #include "node/state/home/key_problems.h"
 #include "node/state/sources/source.h"
 
-/* A passphrase is the operator's choice. */
+/* A key that is sealed with a passphrase is not reported, because the operator chose that. */
 static void add_key_problem(void *ctx, const struct fc_key_problem *problem)
 {
     if (problem->reason != FC_KEY_REASON_SEALED)

@@ -1,3 +1,6 @@
+/* Certificates are ordered by two counters. `g` counts the governors' certificates for a
+ * participant, and is 1 for its admission. `r` counts the owner's key recoveries since that
+ * certificate. */
 #include "node/control/oversight/decision.h"
 
 #include <stdlib.h>
@@ -11,6 +14,7 @@
 
 /* -- a participant's certificates and revocations ---------------------------------------------- */
 
+/* One participant's slice of the classifier's `memberships`. */
 struct history {
     const struct fc_held *const *records;
     size_t count;
@@ -156,6 +160,7 @@ static void classify_charter(const struct fc_ledger *ledger, const struct fc_hel
     add_signers(&held->record, charter, NULL, out);
     if (previous)
         add_signers(&held->record, &previous->charter, charter, out);
+
     out->kind = charter->version == 1 ? FC_DECISION_KIND_FOUNDING : FC_DECISION_KIND_CHARTER;
     if (fc_ledger_charter(ledger, NULL) == held)
         out->status = FC_DECISION_STATUS_IN_FORCE;
@@ -191,6 +196,7 @@ static enum fc_decision_kind later_certificate_kind(const struct fc_ledger *ledg
             other->certificate.g > previous_g && counted_for(ledger, other, held))
             previous_g = other->certificate.g;
     }
+
     for (size_t i = 0; i < history.count; i++) {
         const struct fc_held *other = history.records[i];
         if (other->record.type != FC_RECORD_REVOCATION || other->revocation.g < previous_g ||
@@ -203,31 +209,35 @@ static enum fc_decision_kind later_certificate_kind(const struct fc_ledger *ledg
     return kind;
 }
 
-/* Governors could otherwise rename a member, add a node or restart its feed as a "renewal". */
-static void note_changes(const struct fc_ledger *ledger, const struct fc_held *held,
+/* Records how a certificate differs from the previous one. Without this, governors could rename a
+ * member, add a node or restart its feed, and it would show as a mere "renewal". */
+static void find_changes(const struct fc_ledger *ledger, const struct fc_held *held,
                          struct history history, struct fc_decision *out)
 {
-    const struct fc_certificate *now = &held->certificate, *before = NULL;
+    const struct fc_certificate *later = &held->certificate, *previous = NULL;
     for (size_t i = 0; i < history.count; i++) {
         const struct fc_held *other = history.records[i];
-        const struct fc_certificate *one = &other->certificate;
-        if (other->record.type != FC_RECORD_CERTIFICATE || one->g >= now->g ||
+        const struct fc_certificate *candidate = &other->certificate;
+        if (other->record.type != FC_RECORD_CERTIFICATE || candidate->g >= later->g ||
             !counted_for(ledger, other, held))
             continue;
-        if (!before || one->g > before->g || (one->g == before->g && one->r > before->r))
-            before = one;
+        if (!previous || candidate->g > previous->g ||
+            (candidate->g == previous->g && candidate->r > previous->r))
+            previous = candidate;
     }
-    if (!before)
+    if (!previous)
         return;
-    out->changes[FC_DECISION_CHANGE_NAME] = !fc_span_eq(now->name, before->name);
-    out->changes[FC_DECISION_CHANGE_URL] = !fc_span_eq(now->url, before->url);
-    out->changes[FC_DECISION_CHANGE_NODE_KEY] = !fc_key_eq(&now->node_key, &before->node_key);
-    out->changes[FC_DECISION_CHANGE_INCARNATION] = now->incarnation > before->incarnation;
+
+    out->changes[FC_DECISION_CHANGE_NAME] = !fc_span_eq(later->name, previous->name);
+    out->changes[FC_DECISION_CHANGE_URL] = !fc_span_eq(later->url, previous->url);
+    out->changes[FC_DECISION_CHANGE_NODE_KEY] = !fc_key_eq(&later->node_key, &previous->node_key);
+    out->changes[FC_DECISION_CHANGE_INCARNATION] = later->incarnation > previous->incarnation;
     if (out->changes[FC_DECISION_CHANGE_NAME])
-        out->previous_name = before->name;
+        out->previous_name = previous->name;
 }
 
-/* Of a certificate that counts. An admission stays in force when its owner replaces the key. */
+/* Returns the status of a certificate that counts under the charter. An admission stays in force
+ * when its owner replaces the key. */
 static enum fc_decision_status certificate_status(const struct fc_ledger *ledger,
                                                   const struct fc_held *held)
 {
@@ -235,14 +245,16 @@ static enum fc_decision_status certificate_status(const struct fc_ledger *ledger
     struct fc_participant member;
     if (fc_ledger_participant(ledger, &certificate->participant, &member) != FC_OK)
         return FC_DECISION_STATUS_NO_EFFECT;
-    const struct fc_certificate *standing = &member.certificate->certificate;
-    if (certificate->g > standing->g ||
-        (certificate->g == standing->g && certificate->r > standing->r))
+
+    const struct fc_certificate *current = &member.certificate->certificate;
+    if (certificate->g > current->g ||
+        (certificate->g == current->g && certificate->r > current->r))
         return FC_DECISION_STATUS_NO_EFFECT;
+
     const bool removed =
         member.revocation && member.revocation->revocation.mode == FC_REVOKE_REMOVE;
     const bool was_recovered =
-        certificate->r == 0 && standing->r > 0 && certificate->g == standing->g;
+        certificate->r == 0 && current->r > 0 && certificate->g == current->g;
     return !removed && (member.certificate == held || was_recovered)
                ? FC_DECISION_STATUS_IN_FORCE
                : FC_DECISION_STATUS_SUPERSEDED;
@@ -263,7 +275,7 @@ static enum fc_err classify_certificate(struct fc_classifier *classifier,
     } else if (err == FC_OK) {
         err = find_history(classifier, &certificate->participant, &history);
         out->kind = later_certificate_kind(classifier->ledger, held, history);
-        note_changes(classifier->ledger, held, history, out);
+        find_changes(classifier->ledger, held, history, out);
     }
     return err;
 }
@@ -274,7 +286,7 @@ static bool ends_with(struct fc_span text, const char *end)
     return text.len >= len && memcmp(text.data + text.len - len, end, len) == 0;
 }
 
-/* `revoke --remove` may pad a reason with ordinary and unbreakable spaces. */
+/* `revoke --remove` may pad a reason with spaces and non-breaking spaces (two bytes each). */
 static struct fc_span without_padding(struct fc_span text)
 {
     while (ends_with(text, " ") || ends_with(text, "\u00a0"))
@@ -301,7 +313,8 @@ static enum fc_err classify_revocation(struct fc_classifier *classifier, const s
 
 /* -- takedowns and rules ----------------------------------------------------------------------- */
 
-/* `review` tags the takedown of each new version of a blocked key. */
+/* Strips the tag that `fedcat review` appends when it takes down a new version of a blocked key:
+ * FC_UNDER_BLOCK_START, a number and "]". */
 static struct fc_span without_block_tag(struct fc_span reason)
 {
     if (!ends_with(reason, "]"))
@@ -336,7 +349,7 @@ static enum fc_decision_kind section_kind(const struct fc_takedown *takedown)
     return FC_DECISION_KIND_SECTION;
 }
 
-/* Of a rule that counts. */
+/* Returns the status of a rule that counts under the charter. */
 static enum fc_decision_status rule_status(const struct fc_ledger *ledger,
                                            const struct fc_held *held)
 {
@@ -371,13 +384,15 @@ static enum fc_err classify_takedown(struct fc_classifier *classifier, const str
         if (out->kind == FC_DECISION_KIND_SECTION && is_key_of(takedown, rule.section))
             out->name = rule.section;
     }
+
     if (fc_hash_eq(&takedown->participant, &takedown->federation))
         return FC_OK;
     out->key_hash = takedown->key;
     return set_participant(classifier, &takedown->participant, out);
 }
 
-/* An "on" may keep a federation private even if it does not count (protocol.md, 11.12). */
+/* Corrects the status of a privacy rule: "private on" may keep a federation private even if the
+ * record does not count (protocol.md, 11.12). */
 static void apply_privacy(const struct fc_classifier *classifier, const struct fc_held *held,
                           struct fc_decision *out)
 {
@@ -405,6 +420,7 @@ static enum fc_err classify_governed(struct fc_classifier *classifier, const str
         err = classify_revocation(classifier, held, out);
     else
         err = classify_takedown(classifier, held, out);
+
     if (!fc_ledger_in_force(ledger, &held->record.hash))
         out->status = uncounted_status(ledger, charter);
     if (out->kind == FC_DECISION_KIND_PRIVATE || out->kind == FC_DECISION_KIND_PUBLIC)

@@ -33,7 +33,8 @@
     X(CONFLICTING_CHARTERS, "conflicting_charters",                                                \
       "evidence of two charters that contradict each other")
 
-/* X(ID, name in JSON, words in `fedcat log`). Evidence has none: it decides nothing. */
+/* X(ID, name in JSON, words in `fedcat log`). Evidence has the status NONE, because it decides
+ * nothing. */
 #define FC_DECISION_STATUS_TABLE(X)                                                                \
     X(NONE, NULL, NULL)                                                                            \
     X(IN_FORCE, "in_force", NULL)                                                                  \
@@ -74,18 +75,19 @@ struct fc_decision {
     bool is_listed;      /* the ledger lists that participant */
     struct fc_span name; /* of the participant, the section or the charter */
     bool changes[FC_DECISION_CHANGES];
-    struct fc_span previous_name; /* if it changes that */
+    struct fc_span previous_name; /* set if the certificate changes the name */
     uint64_t charter_version;
     struct fc_hash key_hash; /* of the entry */
-    struct fc_span reason;   /* without a tag */
+    struct fc_span reason;   /* without the machine-readable tag of a rule */
     /* The governors whose signatures verify, as the record's own charter names them. For a charter,
      * also those of the one before it. */
     struct fc_span signers[FC_SIGNATURES_MAX];
     uint32_t signer_count;
-    uint32_t signatures_checked; /* valid or not: what classifying it has cost */
+    uint32_t signatures_checked; /* valid or not; a measure of the work done */
 };
 
-/* Set the first two, and zero the rest. The ledger must not change until it is finished. */
+/* The state for classifying records of one ledger. Set `ledger` and `privacy`, and zero the rest.
+ * The ledger must not change before fc_classifier_finish. */
 struct fc_classifier {
     const struct fc_ledger *ledger;
     struct fc_privacy_memory privacy;
@@ -95,7 +97,8 @@ struct fc_classifier {
 };
 void fc_classifier_finish(struct fc_classifier *classifier);
 
-/* `held` is of the classifier's ledger. FC_E_ARG: it is no decision; FC_E_NOMEM. */
+/* Classifies a record of the classifier's ledger. Returns FC_E_ARG if that type of record is not a
+ * decision, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_decision_classify(struct fc_classifier *classifier,
                                              const struct fc_held *held, struct fc_decision *out);
 

@@ -4,7 +4,7 @@
 #include "store/core/local/imposed_keys.h"
 
 enum fc_err fc_decision_details_read(struct fc_replica *replica, const struct fc_held *held,
-                                     struct fc_buf *hold, struct fc_decision_details *out)
+                                     struct fc_buf *key_buf, struct fc_decision_details *out)
 {
     const struct fc_takedown *takedown = &held->takedown;
     struct fc_entry entry;
@@ -14,28 +14,31 @@ enum fc_err fc_decision_details_read(struct fc_replica *replica, const struct fc
         struct fc_imposition imposition = {0};
         err = fc_imposition_of(replica, held, &imposition);
         out->imposed = imposition.what;
-        if (!out->imposed && held->certificate.r > 0) /* not the owner's, even if it is void */
+        /* Also flag a recovery that the owner did not make, even if it never took effect. */
+        if (!out->imposed && held->certificate.r > 0)
             out->imposed = fc_ledger_imposes(fc_replica_ledger(replica), &held->certificate);
     }
+
     if (err != FC_OK || held->record.type != FC_RECORD_TAKEDOWN)
         return err;
-    err = fc_replica_entry(replica, &takedown->participant, &takedown->key, hold, &entry);
+    err = fc_replica_entry(replica, &takedown->participant, &takedown->key, key_buf, &entry);
     if (err == FC_OK && !fc_replica_hidden(replica, &takedown->participant, entry.version))
         out->key = entry.key;
     /* A damaged entry must not stop those who follow the log. */
     return err == FC_E_MISSING || err == FC_E_CORRUPT ? FC_OK : err;
 }
 
+/* Handles FC_VERB_DECISION. */
 enum fc_err fc_service_decision(struct fc_call *call)
 {
     struct fc_hash hash = fc_message_get_hash(&call->in);
     struct fc_decision_details details;
-    struct fc_buf hold = {0};
+    struct fc_buf key_buf = {0};
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
     const struct fc_held *held = fc_ledger_find(fc_replica_ledger(call->replica), &hash);
-    err = held ? fc_decision_details_read(call->replica, held, &hold, &details) : FC_E_MISSING;
+    err = held ? fc_decision_details_read(call->replica, held, &key_buf, &details) : FC_E_MISSING;
     if (err == FC_OK) {
         fc_pack_array(&call->body, 4);
         fc_pack_uint(&call->body, details.received.time_ms);
@@ -43,6 +46,6 @@ enum fc_err fc_service_decision(struct fc_call *call)
         fc_pack_str(&call->body, details.key);
         fc_pack_uint(&call->body, details.imposed);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&key_buf);
     return err;
 }

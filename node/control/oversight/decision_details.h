@@ -6,15 +6,17 @@
 #include "store/derived/changelog/received.h"
 
 struct fc_decision_details {
-    struct fc_received received;
-    /* The key of the entry that a takedown names, as anyone can list it: of a restricted offer, its
-     * label. Empty if the node has no such entry, or a freeze hides it. */
+    struct fc_received received; /* when this node received the record */
+    /* The public key string of the entry that a takedown names; for a restricted offer, that is its
+     * opaque label. Empty if the node has no such entry, or a freeze hides it. */
     struct fc_span key;
-    enum fc_imposed imposed; /* what a certificate imposes, or once did here */
+    /* which keys a certificate forces on its participant, or once did on this node */
+    enum fc_imposed imposed;
 };
-/* `replica` must be the public one, not a private view. `hold` backs the key. Store errors. */
+/* Reads the details of the record `held`. `replica` must be the public one, not a private view.
+ * `out->key` points into `key_buf`. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_decision_details_read(struct fc_replica *replica,
-                                                 const struct fc_held *held, struct fc_buf *hold,
+                                                 const struct fc_held *held, struct fc_buf *key_buf,
                                                  struct fc_decision_details *out);
 
 #endif

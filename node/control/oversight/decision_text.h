@@ -8,10 +8,11 @@
 #include "node/control/oversight/decision_details.h"
 #include "store/util/json/json.h"
 
-/* One line without its date: "freeze of Acme (0123456789abcdef)  signed by Alice  reason: spam". */
+/* Prints one line of `fedcat log`, without its date: "freeze of Acme (0123456789abcdef) signed by
+ * Alice reason: spam". */
 void fc_decision_print(const struct fc_decision *decision,
                        const struct fc_decision_details *details, FILE *out);
-/* The member "decision" of an open object: the schema Decision of openapi.json. */
+/* Adds the member "decision" to an open object, following the schema Decision of openapi.json. */
 void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
                       const struct fc_decision_details *details);
 

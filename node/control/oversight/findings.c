@@ -15,8 +15,8 @@
 #include "store/util/append.h"
 #include "store/util/sorted.h"
 
-/* For this long a new mark is reported, and a checkpoint tells which charter its operator follows.
- */
+/* How long newly imposed keys are reported, and how long a checkpoint is taken to show which
+ * charter its operator follows. */
 static const uint64_t recent_ms = 7ull * 24 * 3600 * 1000;
 enum { TEXT_BYTES = 1024, CLAIMANTS_NAMED = 4 };
 
@@ -71,7 +71,8 @@ static void find_missing_charter(const struct inspection *inspection,
             "node is not ready until a peer sends it, or the charter's file is submitted here");
 }
 
-/* Returns whether any settled charter has a rival, also one that the operator knows of. */
+/* Reports new rivals of settled charters. Returns whether there is any rival, even one that the
+ * operator has acknowledged. */
 static bool find_rivals(const struct inspection *inspection)
 {
     bool has_rival = false;
@@ -90,6 +91,7 @@ static bool find_rivals(const struct inspection *inspection)
     return has_rival;
 }
 
+/* An operator, and the charter that its checkpoint names. */
 struct follower {
     struct fc_hash charter, operator_id;
 };
@@ -99,7 +101,8 @@ static int compare_followers(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct follower));
 }
 
-/* A charter outside the chain, or one whose successor has a rival: there the dispute is open. */
+/* Whether a node that follows this charter disagrees with ours. Either the charter is outside our
+ * chain, or its successor has a rival and that node has not settled the dispute. */
 static bool is_other_side(const struct fc_ledger *ledger, const struct fc_hash *charter)
 {
     struct fc_hash rival;
@@ -120,29 +123,32 @@ static void report_side(const struct inspection *inspection, const struct fc_has
                : "agree on one charter, and have the other side run fedcat charter pin");
 }
 
+/* Reports each other charter that operators follow, with the number of those operators. */
 static enum fc_err find_split(const struct inspection *inspection)
 {
     const size_t total = fc_ledger_checkpoint_count(inspection->ledger);
-    struct follower *list = calloc(total + 1, sizeof *list);
+    struct follower *followers = calloc(total + 1, sizeof *followers);
     size_t count = 0;
-    if (!list)
+    if (!followers)
         return FC_E_NOMEM;
+
     for (size_t i = 0; i < total; i++) {
-        const struct fc_checkpoint *one =
+        const struct fc_checkpoint *checkpoint =
             &fc_ledger_checkpoint_at(inspection->ledger, i)->checkpoint;
         struct fc_node node;
-        if (one->time_ms + recent_ms > inspection->now_ms &&
-            fc_ledger_node(inspection->ledger, &one->node_key, &node) == FC_OK &&
-            is_other_side(inspection->ledger, &one->charter))
-            list[count++] = (struct follower){one->charter, one->participant};
+        if (checkpoint->time_ms + recent_ms > inspection->now_ms &&
+            fc_ledger_node(inspection->ledger, &checkpoint->node_key, &node) == FC_OK &&
+            is_other_side(inspection->ledger, &checkpoint->charter))
+            followers[count++] = (struct follower){checkpoint->charter, checkpoint->participant};
     }
-    count = fc_sort_unique(list, count, sizeof *list, compare_followers);
+
+    count = fc_sort_unique(followers, count, sizeof *followers, compare_followers);
     for (size_t first = 0, end = 0; first < count; first = end) {
-        while (end < count && fc_hash_eq(&list[end].charter, &list[first].charter))
+        while (end < count && fc_hash_eq(&followers[end].charter, &followers[first].charter))
             end++;
-        report_side(inspection, &list[first].charter, end - first);
+        report_side(inspection, &followers[first].charter, end - first);
     }
-    free(list);
+    free(followers);
     return FC_OK;
 }
 
@@ -179,9 +185,10 @@ static enum fc_err find_imposed_keys(const struct inspection *inspection)
     size_t cursor = 0;
     while (err == FC_OK &&
            fc_ledger_next_with_trait(inspection->ledger, FC_TRAIT_FOREIGN_KEYS, &cursor, &member)) {
-        struct fc_imposition mark;
-        err = fc_imposition_latest(inspection->replica, &member.id, &mark);
-        if (err == FC_OK && mark.since_ms != 0 && mark.since_ms + recent_ms > inspection->now_ms)
+        struct fc_imposition imposition;
+        err = fc_imposition_latest(inspection->replica, &member.id, &imposition);
+        if (err == FC_OK && imposition.since_ms != 0 &&
+            imposition.since_ms + recent_ms > inspection->now_ms)
             report(
                 inspection, FC_FINDING_IMPOSED_KEYS, member.id.b,
                 FC_IMPOSED_TEXT
@@ -189,7 +196,7 @@ static enum fc_err find_imposed_keys(const struct inspection *inspection)
                 "signed with those keys may not be its own. If you have restricted offers for it, "
                 "check fedcat group show",
                 fc_hex_of(&member.id), fc_name_suffix(member.certificate->certificate.name).text,
-                texts[mark.what], fc_hex_of(&mark.certificate->record.hash));
+                texts[imposition.what], fc_hex_of(&imposition.certificate->record.hash));
     }
     return err;
 }

@@ -8,11 +8,11 @@
 
 enum fc_finding_kind {
     FC_FINDING_MISSING_CHARTER, /* a pinned charter, or its carry list, has not arrived */
-    FC_FINDING_RIVAL_CHARTER,   /* of a settled one */
+    FC_FINDING_RIVAL_CHARTER,   /* retired keys have signed a rival of a settled charter */
     FC_FINDING_SPLIT,           /* other operators follow another charter */
-    FC_FINDING_PRIVACY_RULE,    /* an "on" that does not count */
-    FC_FINDING_IMPOSED_KEYS,
-    FC_FINDING_CLAIMED_NODE,
+    FC_FINDING_PRIVACY_RULE,    /* a "private on" rule does not count under the charter in force */
+    FC_FINDING_IMPOSED_KEYS,    /* the governors gave a member keys that it did not choose */
+    FC_FINDING_CLAIMED_NODE,    /* several members claim the same node */
 };
 enum { FC_FINDING_KINDS = FC_FINDING_CLAIMED_NODE + 1 };
 /* The name in JSON and metrics, such as "rival_charter". */
@@ -23,8 +23,9 @@ struct fc_finding {
     struct fc_hash subject; /* a charter, a rule, a participant or a node key */
     const char *text;       /* what happened, and what to do */
 };
-/* Calls `visit` for each. `home` may be NULL. Errors of the store, FC_E_NOMEM. */
+/* The finding is valid only during the call. */
 typedef void fc_finding_visitor(void *ctx, const struct fc_finding *finding);
+/* Calls `visit` for each finding. `home` may be NULL. Returns the store's errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_findings_each(const struct fc_home *home, struct fc_replica *replica,
                                          uint64_t now_ms, fc_finding_visitor *visit, void *ctx);
 /* Appends the gauge fedcat_governance_warnings. */
@@ -33,8 +34,9 @@ void fc_findings_metrics(const struct fc_home *home, struct fc_replica *replica,
 
 /* Prints the indented line "claimed by both X and Y" if the node has several claims. */
 void fc_claimants_print(const struct fc_ledger *ledger, const struct fc_node *node);
-/* Adds the member "claimed_by" to an open object: their ids, or an empty array. */
 struct fc_json;
+/* Adds the member "claimed_by" to an open object: the ids of the claimants if there are several,
+ * otherwise an empty array. */
 void fc_claimants_json(struct fc_json *json, const struct fc_ledger *ledger,
                        const struct fc_node *node);
 

@@ -15,8 +15,9 @@ static void settlement_json(struct fc_json *json, const struct fc_settlement *se
         fc_json_uint(json, "settled_version", 0);
     }
     fc_json_bool(json, "settled_automatically", settlement->automatic);
-    const bool is_running = settlement->next_since_ms != 0 && period_ms != 0;
-    fc_json_time(json, "next_settles_at", is_running ? settlement->next_since_ms + period_ms : 0);
+    const bool timer_is_running = settlement->next_since_ms != 0 && period_ms != 0;
+    fc_json_time(json, "next_settles_at",
+                 timer_is_running ? settlement->next_since_ms + period_ms : 0);
 }
 
 static void finding_json(void *ctx, const struct fc_finding *finding)
