@@ -255,9 +255,9 @@ static enum fc_decision_status certificate_status(const struct fc_ledger *ledger
         member.revocation && member.revocation->revocation.mode == FC_REVOKE_REMOVE;
     const bool was_recovered =
         certificate->r == 0 && current->r > 0 && certificate->g == current->g;
-    return !removed && (member.certificate == held || was_recovered)
-               ? FC_DECISION_STATUS_IN_FORCE
-               : FC_DECISION_STATUS_SUPERSEDED;
+    if (!removed && (member.certificate == held || was_recovered))
+        return FC_DECISION_STATUS_IN_FORCE;
+    return FC_DECISION_STATUS_SUPERSEDED;
 }
 
 static enum fc_err classify_certificate(struct fc_classifier *classifier,
@@ -355,9 +355,9 @@ static enum fc_decision_status rule_status(const struct fc_ledger *ledger,
 {
     if (fc_ledger_is_suspended(ledger, &held->record.hash))
         return FC_DECISION_STATUS_DISPUTED;
-    return fc_ledger_ruling(ledger, &held->takedown.participant, &held->takedown.key).held == held
-               ? FC_DECISION_STATUS_IN_FORCE
-               : FC_DECISION_STATUS_SUPERSEDED;
+    const struct fc_ruling ruling =
+        fc_ledger_ruling(ledger, &held->takedown.participant, &held->takedown.key);
+    return ruling.held == held ? FC_DECISION_STATUS_IN_FORCE : FC_DECISION_STATUS_SUPERSEDED;
 }
 
 static enum fc_err classify_takedown(struct fc_classifier *classifier, const struct fc_held *held,
@@ -464,6 +464,7 @@ enum fc_err fc_decision_classify(struct fc_classifier *classifier, const struct 
     }
     if (held->record.type == FC_RECORD_EVIDENCE)
         return classify_evidence(classifier, &held->evidence, out);
-    return fc_record_is_governed(held->record.type) ? classify_governed(classifier, held, out)
-                                                    : FC_E_ARG;
+    if (!fc_record_is_governed(held->record.type))
+        return FC_E_ARG;
+    return classify_governed(classifier, held, out);
 }

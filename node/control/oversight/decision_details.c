@@ -38,7 +38,10 @@ enum fc_err fc_service_decision(struct fc_call *call)
     if (err != FC_OK)
         return err;
     const struct fc_held *held = fc_ledger_find(fc_replica_ledger(call->replica), &hash);
-    err = held ? fc_decision_details_read(call->replica, held, &key_buf, &details) : FC_E_MISSING;
+    if (!held)
+        return FC_E_MISSING;
+
+    err = fc_decision_details_read(call->replica, held, &key_buf, &details);
     if (err == FC_OK) {
         fc_pack_array(&call->body, 4);
         fc_pack_uint(&call->body, details.received.time_ms);

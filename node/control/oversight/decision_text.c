@@ -46,9 +46,15 @@ void fc_decision_print(const struct fc_decision *decision,
         fputs("  [" FC_IMPOSED_TEXT "]", out);
     for (uint32_t i = 0; i < decision->signer_count; i++)
         print_labelled(i == 0 ? "  signed by " : ", ", decision->signers[i], out);
-    for (int i = 0, printed = 0; i < FC_DECISION_CHANGES; i++)
-        if (decision->changes[i])
-            (void)fprintf(out, "%s%s", printed++ == 0 ? "  changes: " : ", ", changes[i].words);
+
+    const char *prefix = "  changes: ";
+    for (int i = 0; i < FC_DECISION_CHANGES; i++) {
+        if (!decision->changes[i])
+            continue;
+        (void)fprintf(out, "%s%s", prefix, changes[i].words);
+        prefix = ", ";
+    }
+
     print_labelled("  previous name: ", decision->previous_name, out);
     print_labelled("  entry: ", details->key, out);
     print_labelled("  reason: ", decision->reason, out);
