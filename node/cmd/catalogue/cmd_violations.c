@@ -1,3 +1,5 @@
+/* `fedcat violations`: prints the node's report on which validation rules the entries of a
+ * participant or source break. */
 #include <inttypes.h>
 
 #include "node/cmd/node/reindex.h"
@@ -49,6 +51,7 @@ static void print_report(const struct fc_json_value *report)
         puts("the federation has no validation rules; see fedcat rules --help");
         return;
     }
+
     for (enum fc_verdict verdict = FC_VERDICT_YES; verdict <= FC_VERDICT_PENDING; verdict++)
         entries[verdict] = (uint64_t)fc_json_as_int(
             fc_json_get(fc_json_get(report, "entries"), fc_verdict_name(verdict)));
@@ -57,6 +60,7 @@ static void print_report(const struct fc_json_value *report)
     if (entries[FC_VERDICT_PENDING] > 0)
         printf("incomplete: %" PRIu64 " %s not checked against the rules in force yet\n",
                entries[FC_VERDICT_PENDING], fc_cli_entries(entries[FC_VERDICT_PENDING]));
+
     if (fc_json_count(rows) > 0)
         printf("\n%*s  violation, as in the first example", INDENT - 2, "entries");
     for (size_t i = 0; i < fc_json_count(rows); i++)
@@ -65,7 +69,7 @@ static void print_report(const struct fc_json_value *report)
         printf("\nand %" PRId64 " more; see --limit\n", others);
 }
 
-static enum fc_exit show(struct fc_cli *cli, struct fc_span text)
+static enum fc_exit print_response(struct fc_cli *cli, struct fc_span text)
 {
     struct fc_json_value *report = NULL;
     if (cli->json) {
@@ -80,9 +84,9 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_span text)
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "the node's response");
 }
 
-static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *from)
+static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *parsed_input)
 {
-    const struct input *input = from;
+    const struct input *input = parsed_input;
     struct fc_buf arguments = {0};
     struct fc_unpack in;
     struct fc_hash id;
@@ -92,9 +96,11 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *f
                                                                   "a participant", &id);
     if (status != FC_EXIT_OK)
         return status;
+
     enum fc_err err = fc_reindex_if_outdated(cli, client);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
+
     fc_pack_array(&arguments, 3);
     fc_message_put_hash_or_nil(&arguments, input->source ? NULL : &id);
     fc_pack_str(&arguments, fc_span_str(input->source ? input->source : ""));
@@ -103,7 +109,7 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *f
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, input->source ? input->source : "violations");
     fc_unpack_array(&in, 1, 1);
-    return show(cli, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
+    return print_response(cli, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
 }
 
 const struct fc_command fc_command_violations = {

@@ -9,7 +9,7 @@
 #include "store/core/ledger/rules.h"
 #include "store/util/date.h"
 
-enum { SENTENCES = 9 };
+enum { SENTENCES_MAX = 9 };
 
 const char *fc_proof_report_refusal(enum fc_proof_validity validity)
 {
@@ -68,36 +68,38 @@ const char *fc_proof_report_receipt_problem(enum fc_receipt_validity validity)
 
 /* -- findings ---------------------------------------------------------------------------------- */
 
-/* What the ledger says about a proof that it accepts. All false without one. */
+/* What the ledger says about a proof that it accepts. Everything is false if there is no ledger. */
 struct findings {
     bool disputed, frozen, expired, key_replaced, key_imposed;
     const struct fc_held *takedown;
 };
 
-static struct findings find(const struct fc_proof_report *report)
+static struct findings collect_findings(const struct fc_proof_report *report)
 {
     const struct fc_proof *proof = report->proof;
     const struct fc_ledger *ledger = report->ledger;
-    struct findings found = {0};
+    struct findings findings = {0};
     struct fc_participant member;
     if (!ledger || fc_ledger_participant(ledger, &proof->participant, &member) != FC_OK)
-        return found;
+        return findings;
+
     const struct fc_certificate *current = &member.certificate->certificate;
     const struct fc_held *used = fc_ledger_find(ledger, &proof->head.certificate);
-    fc_ledger_charter(ledger, &found.disputed);
-    found.frozen = member.revocation != NULL;
-    found.expired = current->not_after_ms < fc_clock_wall_ms();
-    found.key_replaced = !fc_key_eq(&current->feed_key, &proof->certificate.feed_key);
-    found.key_imposed = fc_ledger_imposes(ledger, &proof->certificate) != FC_IMPOSED_NOTHING ||
-                        fc_ledger_imposes_now(ledger, used) != FC_IMPOSED_NOTHING;
+    fc_ledger_charter(ledger, &findings.disputed);
+    findings.frozen = member.revocation != NULL;
+    findings.expired = current->not_after_ms < fc_clock_wall_ms();
+    findings.key_replaced = !fc_key_eq(&current->feed_key, &proof->certificate.feed_key);
+    findings.key_imposed = fc_ledger_imposes(ledger, &proof->certificate) != FC_IMPOSED_NOTHING ||
+                           fc_ledger_imposes_now(ledger, used) != FC_IMPOSED_NOTHING;
+
     if (!proof->present)
-        return found;
+        return findings;
     const struct fc_hash key_hash = fc_key_hash(proof->key);
-    found.takedown =
+    findings.takedown =
         fc_ledger_takedown(ledger, &proof->participant, &key_hash, &proof->entry.commitment);
-    if (!found.takedown)
-        found.takedown = fc_ledger_block(ledger, &proof->participant, proof->key, &key_hash);
-    return found;
+    if (!findings.takedown)
+        findings.takedown = fc_ledger_block(ledger, &proof->participant, proof->key, &key_hash);
+    return findings;
 }
 
 static uint32_t count_valid_receipts(const struct fc_proof_report *report, bool only_demanded)
@@ -127,11 +129,11 @@ static struct fc_receipt named_receipt(const struct fc_proof_report *report, uin
 /* -- in plain words ---------------------------------------------------------------------------- */
 
 struct sentences {
-    const char *items[SENTENCES];
+    const char *items[SENTENCES_MAX];
     size_t count;
 };
 
-static void add(struct sentences *list, const char *text)
+static void add_sentence(struct sentences *list, const char *text)
 {
     list->items[list->count++] = text;
 }
@@ -146,72 +148,82 @@ static bool is_confirmed(const struct fc_proof_report *report)
 static struct sentences what_it_shows(const struct fc_proof_report *report)
 {
     struct sentences list = {0};
-    add(&list, report->proof->present
+    add_sentence(
+        &list, report->proof->present
                    ? "a key certified for this participant signed a version of its feed that has "
                      "this entry"
                    : "a key certified for this participant signed a version of its feed that lacks "
                      "this key");
     if (report->ledger)
-        add(&list, "the federation's records still accept that key for this version");
+        add_sentence(&list, "the federation's records still accept that key for this version");
     if (count_valid_receipts(report, !report->ledger) > 0)
-        add(&list, "another member says that its node held this version at the time shown");
+        add_sentence(&list,
+                     "another member says that its node held this version at the time shown");
     if (report->own_head == FC_HEAD_SAME)
-        add(&list, "this node received that version too");
+        add_sentence(&list, "this node received that version too");
     return list;
 }
 
 static struct sentences what_it_does_not_show(const struct fc_proof_report *report,
-                                              const struct findings *found)
+                                              const struct findings *findings)
 {
     const struct fc_proof *proof = report->proof;
     struct sentences list = {0};
     if (is_confirmed(report))
-        add(&list, "that the version is as old as its date: that is the signer's own claim");
+        add_sentence(&list,
+                     "that the version is as old as its date: that is the signer's own claim");
     else if (proof->receipt_count > 0 && !report->ledger)
-        add(&list, "that its witnesses are real members: retired governor keys can invent them. "
-                   "Demand one that you know with --witness ID");
+        add_sentence(&list,
+                     "that its witnesses are real members: retired governor keys can invent them. "
+                     "Demand one that you know with --witness ID");
     else
-        add(&list, "that this version was ever published, or when: the signer can make it at any "
-                   "time, with any date. Ask for a proof with receipts (fedcat prove --ask URL), "
-                   "and demand one with --witness ID");
+        add_sentence(&list,
+                     "that this version was ever published, or when: the signer can make it at any "
+                     "time, with any date. Ask for a proof with receipts (fedcat prove --ask URL), "
+                     "and demand one with --witness ID");
     if (!report->ledger)
-        add(&list, "that the keys are still valid: retired governors and revoked members can make "
+        add_sentence(
+            &list, "that the keys are still valid: retired governors and revoked members can make "
                    "a proof that passes. Check it with --records FILE or --current");
     if (!report->ledger && !proof->is_owners_key)
-        add(&list, "that the participant chose that key: the governors may have set it");
-    if (found->key_imposed)
-        add(&list, "that the participant itself signed: the governors set that key");
-    if (found->key_replaced && !is_confirmed(report))
-        add(&list, "that it was signed before the key was replaced: whoever has the old key can "
-                   "still sign old versions");
-    add(&list, proof->present ? "that this is the latest version, or that the document is true"
-                              : "that the key is absent from earlier or later versions");
+        add_sentence(&list, "that the participant chose that key: the governors may have set it");
+    if (findings->key_imposed)
+        add_sentence(&list, "that the participant itself signed: the governors set that key");
+    if (findings->key_replaced && !is_confirmed(report))
+        add_sentence(&list,
+                     "that it was signed before the key was replaced: whoever has the old key can "
+                     "still sign old versions");
+    add_sentence(&list, proof->present
+                            ? "that this is the latest version, or that the document is true"
+                            : "that the key is absent from earlier or later versions");
     return list;
 }
 
-static struct sentences warnings_of(const struct fc_proof_report *report,
-                                    const struct findings *found)
+static struct sentences collect_warnings(const struct fc_proof_report *report,
+                                         const struct findings *findings)
 {
     struct sentences list = {0};
     if (report->proof->present && report->proof->entry.status != FC_STATUS_ACTIVE)
-        add(&list, "the entry was not active in this version: see its status");
-    if (found->takedown)
-        add(&list, "the governors have taken this entry down");
-    if (found->key_imposed || report->has_imposed_keys)
-        add(&list, "the participant is marked: keys set by the governors");
-    if (found->key_replaced)
-        add(&list, "the key that signed it has been replaced since");
-    if (found->frozen)
-        add(&list, "the participant has been revoked (frozen) since");
-    if (found->expired)
-        add(&list, "the participant's certificate has expired");
-    if (found->disputed)
-        add(&list, "governance is disputed, but this participant stays under every rival charter");
+        add_sentence(&list, "the entry was not active in this version: see its status");
+    if (findings->takedown)
+        add_sentence(&list, "the governors have taken this entry down");
+    if (findings->key_imposed || report->has_imposed_keys)
+        add_sentence(&list, "the participant is marked: keys set by the governors");
+    if (findings->key_replaced)
+        add_sentence(&list, "the key that signed it has been replaced since");
+    if (findings->frozen)
+        add_sentence(&list, "the participant has been revoked (frozen) since");
+    if (findings->expired)
+        add_sentence(&list, "the participant's certificate has expired");
+    if (findings->disputed)
+        add_sentence(
+            &list, "governance is disputed, but this participant stays under every rival charter");
     if (report->own_head == FC_HEAD_NOT_HELD)
-        add(&list, "this node does not hold that version; it keeps only recent ones");
+        add_sentence(&list, "this node does not hold that version; it keeps only recent ones");
     if (report->proof->ignored_receipts > 0)
-        add(&list, "a receipt was ignored: it is for another version, by the participant itself, "
-                   "or repeated");
+        add_sentence(&list,
+                     "a receipt was ignored: it is for another version, by the participant itself, "
+                     "or repeated");
     return list;
 }
 
@@ -275,7 +287,7 @@ static void print_list(const char *heading, const struct sentences *list)
 }
 
 static void print_text(struct fc_cli *cli, const struct fc_proof_report *report,
-                       const struct findings *found)
+                       const struct findings *findings)
 {
     const struct fc_proof *proof = report->proof;
     char version[FC_VERSION_TEXT_BYTES], time[FC_DATE_TEXT_BYTES];
@@ -283,9 +295,11 @@ static void print_text(struct fc_cli *cli, const struct fc_proof_report *report,
            fc_cli_plain(cli));
     fc_terminal_put(stdout, proof->key, FC_KEY_BYTES_MAX, false);
     printf("\n");
-    const struct sentences warnings = warnings_of(report, found);
+
+    const struct sentences warnings = collect_warnings(report, findings);
     for (size_t i = 0; i < warnings.count; i++)
         printf("  %swarning%s        %s\n", fc_cli_red(cli), fc_cli_plain(cli), warnings.items[i]);
+
     print_member("feed of", proof->name, proof->country);
     printf("\n  %-15sid %s\n", "", fc_hex_of(&proof->participant));
     printf("  version        %s, signed %s by the signer's own clock\n",
@@ -297,14 +311,16 @@ static void print_text(struct fc_cli *cli, const struct fc_proof_report *report,
         printf("  document       %s\n",
                proof->has_content ? "included, and matches" : "not included");
     }
+
     printf("  charter        ");
     fc_terminal_put(stdout, proof->charter_name, FC_TEXT_BYTES_MAX, false);
     printf(", version %" PRIu64 "; certificate signed by %u governors\n", proof->charter_version,
            proof->certificate_signatures);
     print_receipts(report);
     print_governance(report);
+
     const struct sentences shown = what_it_shows(report);
-    const struct sentences unshown = what_it_does_not_show(report, found);
+    const struct sentences unshown = what_it_does_not_show(report, findings);
     print_list("The proof shows that", &shown);
     print_list("It does not show", &unshown);
 }
@@ -339,7 +355,7 @@ static void put_receipts(struct fc_json *json, const struct fc_proof_report *rep
 }
 
 static void put_governance(struct fc_json *json, const struct fc_proof_report *report,
-                           const struct findings *found)
+                           const struct findings *findings)
 {
     if (!report->ledger) {
         fc_json_null(json, "governance");
@@ -348,19 +364,19 @@ static void put_governance(struct fc_json *json, const struct fc_proof_report *r
     fc_json_object(json, "governance");
     fc_json_uint(json, "charter_version", fc_ledger_charter(report->ledger, NULL)->charter.version);
     fc_json_time(json, "records_date", report->records_ms);
-    fc_json_bool(json, "taken_down", found->takedown != NULL);
-    fc_json_bool(json, "imposed_keys", found->key_imposed || report->has_imposed_keys);
-    fc_json_bool(json, "signed_with_imposed_key", found->key_imposed);
-    fc_json_bool(json, "key_replaced", found->key_replaced);
-    fc_json_bool(json, "frozen", found->frozen);
-    fc_json_bool(json, "expired", found->expired);
-    fc_json_bool(json, "disputed", found->disputed);
+    fc_json_bool(json, "taken_down", findings->takedown != NULL);
+    fc_json_bool(json, "imposed_keys", findings->key_imposed || report->has_imposed_keys);
+    fc_json_bool(json, "signed_with_imposed_key", findings->key_imposed);
+    fc_json_bool(json, "key_replaced", findings->key_replaced);
+    fc_json_bool(json, "frozen", findings->frozen);
+    fc_json_bool(json, "expired", findings->expired);
+    fc_json_bool(json, "disputed", findings->disputed);
     fc_json_bool(json, "held_here", report->own_head == FC_HEAD_SAME);
     fc_json_end(json);
 }
 
 static enum fc_exit print_json(struct fc_cli *cli, const struct fc_proof_report *report,
-                               const struct findings *found)
+                               const struct findings *findings)
 {
     const struct fc_proof *proof = report->proof;
     char version[FC_VERSION_TEXT_BYTES];
@@ -387,10 +403,10 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_proof_report 
     fc_json_hash(json, "federation", &report->federation);
     fc_json_hash(json, "head", &proof->head_hash);
     put_receipts(json, report);
-    put_governance(json, report, found);
-    put_list(json, "warnings", warnings_of(report, found));
+    put_governance(json, report, findings);
+    put_list(json, "warnings", collect_warnings(report, findings));
     put_list(json, "shows", what_it_shows(report));
-    put_list(json, "does_not_show", what_it_does_not_show(report, found));
+    put_list(json, "does_not_show", what_it_does_not_show(report, findings));
     if (proof->has_content)
         fc_json_embed(json, "document", proof->content);
     fc_json_end(json);
@@ -399,9 +415,9 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_proof_report 
 
 enum fc_exit fc_proof_report_print(struct fc_cli *cli, const struct fc_proof_report *report)
 {
-    const struct findings found = find(report);
+    const struct findings findings = collect_findings(report);
     if (cli->json)
-        return print_json(cli, report, &found);
-    print_text(cli, report, &found);
+        return print_json(cli, report, &findings);
+    print_text(cli, report, &findings);
     return FC_EXIT_OK;
 }

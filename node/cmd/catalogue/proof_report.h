@@ -5,21 +5,22 @@
 #include "node/control/cli/cli.h"
 #include "store/core/proof/validity.h"
 
-/* What this node holds of the proof's version. */
+/* How the proof's head compares with this node's head of the same version. */
 enum fc_head_comparison { FC_HEAD_NOT_COMPARED, FC_HEAD_SAME, FC_HEAD_NOT_HELD, FC_HEAD_DIFFERS };
 
+/* The results of checking a proof. All pointers are borrowed. */
 struct fc_proof_report {
     const struct fc_proof *proof;
     struct fc_hash federation;
-    const struct fc_ledger *ledger; /* NULL: the proof was checked alone */
-    const char *records;            /* the ledger's file; NULL: it is this node's */
-    uint64_t records_ms;            /* of that file's newest checkpoint; 0: it has none */
+    const struct fc_ledger *ledger; /* NULL if the proof was checked without records */
+    const char *records;            /* the ledger's file, or NULL for this node's ledger */
+    uint64_t records_ms;            /* time of that file's newest checkpoint, or 0 */
     enum fc_head_comparison own_head;
-    bool has_imposed_keys;                   /* the participant has that mark */
+    bool has_imposed_keys;                   /* the governors set keys for the participant */
     bool demanded[FC_PROOF_CHECKPOINTS_MAX]; /* for each receipt: --witness names its member */
 };
 
-/* Both continue the sentence "not proven: ". */
+/* Both return a static string that explains the problem, to follow "not proven: ". */
 const char *fc_proof_report_refusal(enum fc_proof_validity validity);
 const char *fc_proof_report_receipt_problem(enum fc_receipt_validity validity);
 

@@ -7,22 +7,23 @@
 #include "store/core/replica/news.h"
 #include "store/derived/offers/lookup.h"
 
-enum { EVERY_S = 1, MATCHES_MAX = 1000 };
+enum { POLL_INTERVAL_S = 1, MATCHES_MAX = 1000 };
 
 struct follow {
     struct fc_cli *cli;
     struct fc_span query;
     fc_search_follow_show *show;
-    uint64_t epoch; /* 0: no response from the node yet */
+    uint64_t epoch; /* 0 until the node first responds */
     struct fc_news_mark mark;
     struct fc_offer_changes_position changes;
     struct fc_buf pending; /* the last response's matches: pairs of participant and key hash */
-    size_t shown;          /* of these */
-    sigset_t ending;
+    size_t shown;          /* how many of the pending matches have been shown */
+    sigset_t stop_signals;
 };
 
-static enum fc_err request(const struct follow *follow, struct fc_client *client, bool with_changes,
-                           struct fc_unpack *in)
+/* Asks for the matches after the saved cursor. Earlier releases reject the `changes` position. */
+static enum fc_err send_request(const struct follow *follow, struct fc_client *client,
+                                bool with_changes, struct fc_unpack *in)
 {
     struct fc_buf arguments = {0};
     fc_pack_array(&arguments, 5 + with_changes);
@@ -41,20 +42,22 @@ static enum fc_err request(const struct follow *follow, struct fc_client *client
 }
 
 /* Makes one request; sets `*more` if further results are ready. */
-static enum fc_err ask(struct follow *follow, struct fc_client *client, bool *more)
+static enum fc_err fetch_matches(struct follow *follow, struct fc_client *client, bool *more)
 {
     struct fc_unpack in;
-    enum fc_err err = request(follow, client, true, &in);
+    enum fc_err err = send_request(follow, client, true, &in);
     if (err == FC_E_FORMAT) /* the node is of an earlier release */
-        err = request(follow, client, false, &in);
+        err = send_request(follow, client, false, &in);
     if (err != FC_OK)
         return err;
+
     const bool with_changes = fc_unpack_array(&in, 6, 7) == 7;
     follow->epoch = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.index = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.version = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.key_hash = fc_message_get_hash(&in);
     *more = fc_unpack_uint(&in, 1) == 1;
+
     uint32_t count = fc_unpack_array(&in, 0, MATCHES_MAX);
     for (uint32_t i = 0; i < 2 * count; i++) {
         if (i % 2 == 0)
@@ -62,6 +65,7 @@ static enum fc_err ask(struct follow *follow, struct fc_client *client, bool *mo
         struct fc_hash hash = fc_message_get_hash(&in);
         fc_buf_append(&follow->pending, hash.b, sizeof hash.b);
     }
+
     if (with_changes) {
         fc_unpack_array(&in, 3, 3);
         follow->changes.epoch = fc_unpack_uint(&in, UINT64_MAX);
@@ -87,12 +91,12 @@ static enum fc_err show_pending(struct follow *follow, struct fc_client *client)
 }
 
 /* Shows all matches since the last poll. */
-static enum fc_exit tell(struct follow *follow, struct fc_client *client)
+static enum fc_exit show_new_matches(struct follow *follow, struct fc_client *client)
 {
     bool more = true;
     enum fc_err err = show_pending(follow, client);
     while (more && err == FC_OK) {
-        err = ask(follow, client, &more);
+        err = fetch_matches(follow, client, &more);
         if (err == FC_OK)
             err = show_pending(follow, client);
     }
@@ -102,10 +106,10 @@ static enum fc_exit tell(struct follow *follow, struct fc_client *client)
 }
 
 /* Returns false if a termination signal arrived. */
-static bool wait_a_while(const struct follow *follow)
+static bool wait_for_next_poll(const struct follow *follow)
 {
-    const struct timespec pause = {.tv_sec = EVERY_S};
-    return sigtimedwait(&follow->ending, NULL, &pause) < 0;
+    const struct timespec pause = {.tv_sec = POLL_INTERVAL_S};
+    return sigtimedwait(&follow->stop_signals, NULL, &pause) < 0;
 }
 
 enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query, fc_search_follow_show *show)
@@ -113,37 +117,40 @@ enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query, fc_searc
     struct follow follow = {.cli = cli, .query = query, .show = show};
     struct fc_client *first = NULL;
     enum fc_exit status = FC_EXIT_OK;
-    bool away = false;
+    bool reported_stopped = false;
     if (fc_client_open(cli, &first) != FC_OK) /* fails if there is no node; also locates its home */
         return cli->status;
     fc_client_close(first);
-    sigemptyset(&follow.ending);
-    sigaddset(&follow.ending, SIGINT);
-    sigaddset(&follow.ending, SIGTERM);
-    sigaddset(&follow.ending, SIGHUP);
-    sigprocmask(SIG_BLOCK, &follow.ending, NULL);
+
+    sigemptyset(&follow.stop_signals);
+    sigaddset(&follow.stop_signals, SIGINT);
+    sigaddset(&follow.stop_signals, SIGTERM);
+    sigaddset(&follow.stop_signals, SIGHUP);
+    sigprocmask(SIG_BLOCK, &follow.stop_signals, NULL);
+
     do {
         struct fc_client *client = NULL;
         /* Without a node this process would open the store, and keep a node from starting. */
         if (!fc_client_node_runs(cli)) {
-            if (!away) {
+            if (!reported_stopped) {
                 fc_cli_note(cli, "the node in %s is not running; waiting for it to start",
                             cli->home.path);
             }
-            away = true;
+            reported_stopped = true;
             continue;
         }
-        away = false;
+
+        reported_stopped = false;
         if (fc_client_open(cli, &client) != FC_OK) {
             status = cli->status;
             break;
         }
         if (fc_client_running(client))
-            status = tell(&follow, client);
+            status = show_new_matches(&follow, client);
         fc_client_close(client);
         if (fflush(stdout) != 0)
             status = FC_EXIT_FAILED;
-    } while (status == FC_EXIT_OK && wait_a_while(&follow));
+    } while (status == FC_EXIT_OK && wait_for_next_poll(&follow));
     fc_buf_finish(&follow.pending);
     return status;
 }

@@ -4,8 +4,8 @@
 
 #include "node/control/cli/client.h"
 
-/* Prints one match; `client` is valid for this call only. FC_E_CLOSED: the node has stopped, and
- * the call is repeated when it is back. */
+/* Prints one match; `client` is valid for this call only. If it returns FC_E_CLOSED because the
+ * node has stopped, the call is repeated once the node is back. */
 typedef enum fc_err fc_search_follow_show(struct fc_cli *cli, struct fc_client *client,
                                           const struct fc_hash *participant,
                                           const struct fc_hash *key_hash);

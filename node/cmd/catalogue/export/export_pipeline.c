@@ -6,135 +6,140 @@
 #include "store/util/thread_pool.h"
 
 enum {
-    JOBS = 128,
-    WAITING_BYTES = 2 * 1024 * 1024, /* limit on the size of queued documents */
+    JOBS_MAX = 128,
+    QUEUED_BYTES_MAX = 2 * 1024 * 1024, /* limit on the size of queued documents */
 };
 
 struct job {
     struct fc_export_document document;
     uint8_t *texts; /* owned copy of the document's strings */
-    void *made;
-    bool settled;
+    void *result;
+    bool settled; /* has passed the sequential stage */
 };
 struct fc_export_line {
     struct fc_export_line_plan plan;
-    struct fc_thread_pool *crew;
-    struct job jobs[JOBS];
-    size_t added, given;
+    struct fc_thread_pool *pool;
+    struct job jobs[JOBS_MAX]; /* a ring, indexed by `added` modulo its size */
+    size_t added, finished;
     size_t bytes; /* size of the documents in flight */
 };
 
-static size_t work(void *ctx, void *tools, void *given)
+static size_t run_job(void *ctx, void *tools, void *item)
 {
-    const struct fc_export_line *line = ctx;
-    struct job *job = given;
+    const struct fc_export_line *pipeline = ctx;
+    struct job *job = item;
     (void)tools;
     if (job->settled)
-        line->plan.write(line->plan.ctx, &job->document, job->made);
+        pipeline->plan.write(pipeline->plan.ctx, &job->document, job->result);
     else
-        job->made = line->plan.make(line->plan.ctx, &job->document);
+        job->result = pipeline->plan.make(pipeline->plan.ctx, &job->document);
     return job->document.content.len;
 }
 
-static void clear(struct fc_export_line *line, struct job *job)
+static void clear_job(struct fc_export_line *pipeline, struct job *job)
 {
-    if (job->made)
-        line->plan.forget(job->made);
+    if (job->result)
+        pipeline->plan.forget(job->result);
     free(job->texts);
     *job = (struct job){0};
 }
 
 /* Advances the oldest job: outputs it, or queues it for its second stage. All jobs pass through the
  * same stages, which keeps them in order. */
-static enum fc_err move_next(struct fc_export_line *line)
+static enum fc_err advance_oldest_job(struct fc_export_line *pipeline)
 {
-    const struct fc_export_line_plan *plan = &line->plan;
-    struct job *job = fc_thread_pool_take(line->crew);
-    enum fc_err err = job->made ? FC_OK : FC_E_NOMEM;
+    const struct fc_export_line_plan *plan = &pipeline->plan;
+    struct job *job = fc_thread_pool_take(pipeline->pool);
+    enum fc_err err = job->result ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && plan->settle && !job->settled) {
-        err = plan->settle(plan->ctx, &job->document, job->made);
+        err = plan->settle(plan->ctx, &job->document, job->result);
         job->settled = true;
         if (err == FC_OK) {
-            fc_thread_pool_put(line->crew, job);
+            fc_thread_pool_put(pipeline->pool, job);
             return FC_OK;
         }
     }
-    line->given++;
-    line->bytes -= job->document.content.len;
+
+    pipeline->finished++;
+    pipeline->bytes -= job->document.content.len;
     if (err == FC_OK)
-        err = plan->give(plan->ctx, &job->document, job->made);
-    clear(line, job);
+        err = plan->give(plan->ctx, &job->document, job->result);
+    clear_job(pipeline, job);
     return err;
 }
 
-static struct fc_span keep(uint8_t **at, struct fc_span text)
+/* Copies `text` to `*cursor`, advances the cursor and returns the copy. */
+static struct fc_span copy_span(uint8_t **cursor, struct fc_span text)
 {
-    uint8_t *kept = *at;
+    uint8_t *copy = *cursor;
     if (text.len > 0)
-        memcpy(kept, text.data, text.len);
-    *at += text.len;
-    return fc_span(kept, text.len);
+        memcpy(copy, text.data, text.len);
+    *cursor += text.len;
+    return fc_span(copy, text.len);
 }
 
-enum fc_err fc_export_line_add(struct fc_export_line *line, const struct fc_message_entry *entry,
-                               struct fc_span content)
+enum fc_err fc_export_line_add(struct fc_export_line *pipeline,
+                               const struct fc_message_entry *entry, struct fc_span content)
 {
     enum fc_err err = FC_OK;
-    while (err == FC_OK && line->added > line->given &&
-           (line->added - line->given == JOBS || line->bytes >= WAITING_BYTES))
-        err = move_next(line);
+    while (
+        err == FC_OK && pipeline->added > pipeline->finished &&
+        (pipeline->added - pipeline->finished == JOBS_MAX || pipeline->bytes >= QUEUED_BYTES_MAX))
+        err = advance_oldest_job(pipeline);
     if (err != FC_OK)
         return err;
-    struct job *job = &line->jobs[line->added % JOBS];
-    struct fc_entry *own = &job->document.entry.entry;
+
+    struct job *job = &pipeline->jobs[pipeline->added % JOBS_MAX];
+    struct fc_entry *entry_copy = &job->document.entry.entry;
     job->texts = malloc(entry->entry.key.len + entry->entry.media_type.len + content.len + 1);
     if (!job->texts)
         return FC_E_NOMEM;
-    uint8_t *at = job->texts;
+    uint8_t *cursor = job->texts;
     job->document.entry = *entry;
-    own->key = keep(&at, entry->entry.key);
-    own->media_type = keep(&at, entry->entry.media_type);
-    job->document.content = keep(&at, content);
-    line->added++;
-    line->bytes += content.len;
-    fc_thread_pool_put(line->crew, job);
+    entry_copy->key = copy_span(&cursor, entry->entry.key);
+    entry_copy->media_type = copy_span(&cursor, entry->entry.media_type);
+    job->document.content = copy_span(&cursor, content);
+
+    pipeline->added++;
+    pipeline->bytes += content.len;
+    fc_thread_pool_put(pipeline->pool, job);
     return FC_OK;
 }
 
-enum fc_err fc_export_line_flush(struct fc_export_line *line)
+enum fc_err fc_export_line_flush(struct fc_export_line *pipeline)
 {
     enum fc_err err = FC_OK;
-    while (err == FC_OK && line->given < line->added)
-        err = move_next(line);
+    while (err == FC_OK && pipeline->finished < pipeline->added)
+        err = advance_oldest_job(pipeline);
     return err;
 }
 
 enum fc_err fc_export_line_create(const struct fc_export_line_plan *plan,
                                   struct fc_export_line **out)
 {
-    struct fc_export_line *line = calloc(1, sizeof *line);
-    *out = line;
-    if (!line)
+    struct fc_export_line *pipeline = calloc(1, sizeof *pipeline);
+    *out = pipeline;
+    if (!pipeline)
         return FC_E_NOMEM;
-    line->plan = *plan;
-    const struct fc_thread_pool_plan crew = {.ctx = line,
+    pipeline->plan = *plan;
+    const struct fc_thread_pool_plan pool = {.ctx = pipeline,
                                              .bytes_max =
                                                  SIZE_MAX, /* limited here, not by the pool */
-                                             .work = work};
-    enum fc_err err = fc_thread_pool_create(&crew, &line->crew);
+                                             .work = run_job};
+    enum fc_err err = fc_thread_pool_create(&pool, &pipeline->pool);
     if (err != FC_OK) {
-        free(line);
+        free(pipeline);
         *out = NULL;
     }
     return err;
 }
 
-void fc_export_line_destroy(struct fc_export_line *line)
+void fc_export_line_destroy(struct fc_export_line *pipeline)
 {
-    if (!line)
+    if (!pipeline)
         return;
-    fc_thread_pool_destroy(line->crew);
-    for (size_t i = 0; i < JOBS; i++)
-        clear(line, &line->jobs[i]);
-    free(line);
+    fc_thread_pool_destroy(pipeline->pool);
+    for (size_t i = 0; i < JOBS_MAX; i++)
+        clear_job(pipeline, &pipeline->jobs[i]);
+    free(pipeline);
 }

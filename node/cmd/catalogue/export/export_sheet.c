@@ -11,20 +11,20 @@
 #include "store/model/description/document.h"
 #include "store/util/os/file.h"
 
-struct work {
+struct exporter {
     struct fc_sheet_export *sheet;
     struct fc_export_absent absent;
-    uint64_t written, others, without_files;
+    uint64_t written, non_offers, without_files;
 };
 
 bool fc_export_sheet_format(const char *name, enum fc_sheet_format *format)
 {
-    const char *dot = strrchr(name, '.'), *ending = dot ? dot + 1 : name;
-    *format = strcasecmp(ending, "xlsx") == 0 ? FC_SHEET_XLSX : FC_SHEET_CSV;
-    return *format == FC_SHEET_XLSX || strcasecmp(ending, "csv") == 0;
+    const char *dot = strrchr(name, '.'), *extension = dot ? dot + 1 : name;
+    *format = strcasecmp(extension, "xlsx") == 0 ? FC_SHEET_XLSX : FC_SHEET_CSV;
+    return *format == FC_SHEET_XLSX || strcasecmp(extension, "csv") == 0;
 }
 
-static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *language)
+static enum fc_exit report_error(struct fc_cli *cli, enum fc_err err, const char *language)
 {
     if (err != FC_E_ARG)
         return fc_cli_fail(cli, err, "the spreadsheet cannot be written");
@@ -33,25 +33,26 @@ static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *langua
     return FC_EXIT_USAGE;
 }
 
-static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
-                             struct fc_span content)
+static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
+                             enum fc_err content_err, struct fc_span content)
 {
-    struct work *work = ctx;
+    struct exporter *exporter = ctx;
     struct fc_document document = {0};
-    if (held != FC_OK)
-        return fc_export_is_absent(&work->absent, held) ? FC_OK : held;
+    if (content_err != FC_OK)
+        return fc_export_is_absent(&exporter->absent, content_err) ? FC_OK : content_err;
     if (fc_part_is(entry->entry.key))
         return FC_OK;
+
     bool is_offer =
         fc_sheet_made(content) || (fc_document_read(content, &document, NULL) == FC_OK &&
                                    fc_document_is_offer(fc_span_str(document.kind)));
     fc_document_finish(&document);
-    ++*(is_offer ? &work->written : &work->others);
+    ++*(is_offer ? &exporter->written : &exporter->non_offers);
     if (!is_offer)
         return FC_OK;
-    work->without_files += fc_part_has(entry->entry.key, content);
+    exporter->without_files += fc_part_has(entry->entry.key, content);
     char *key = (char *)fc_span_dup(entry->entry.key);
-    enum fc_err err = key ? fc_sheet_export_add(work->sheet, &entry->participant, key,
+    enum fc_err err = key ? fc_sheet_export_add(exporter->sheet, &entry->participant, key,
                                                 entry->entry.version, content)
                           : FC_E_NOMEM;
     free(key);
@@ -67,59 +68,66 @@ static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
 enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const char *participant,
                              enum fc_sheet_format format, const char *language, FILE *out)
 {
-    struct work work = {0};
+    struct exporter exporter = {0};
     struct fc_buf bytes = {0};
     struct fc_hash id;
     enum fc_exit status =
         fc_client_participant_or_operator(cli, client, participant, "--participant", &id);
     if (status != FC_EXIT_OK)
         return status;
-    enum fc_err err = fc_sheet_export_create(&work.sheet);
+
+    enum fc_err err = fc_sheet_export_create(&exporter.sheet);
     if (err == FC_OK)
-        err =
-            fc_client_documents(client, &(struct fc_client_documents){&id, NULL, &work, add_entry});
+        err = fc_client_documents(client,
+                                  &(struct fc_client_documents){&id, NULL, &exporter, add_entry});
     if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
-        err = fc_sheet_export_write(work.sheet, format, language, &bytes);
+        err = fc_sheet_export_write(exporter.sheet, format, language, &bytes);
     if (err == FC_OK && fwrite(bytes.data, 1, bytes.len, out) != bytes.len)
         err = FC_E_IO;
+
     if (err == FC_OK)
-        fc_export_note(cli, work.written == 1 ? "offer" : "offers", work.written, &work.absent);
-    if (err == FC_OK && work.others > 0)
-        fc_cli_note(cli, "%" PRIu64 " entries are not offers and were left out", work.others);
-    if (err == FC_OK && work.without_files > 0) {
+        fc_export_note(cli, exporter.written == 1 ? "offer" : "offers", exporter.written,
+                       &exporter.absent);
+    if (err == FC_OK && exporter.non_offers > 0)
+        fc_cli_note(cli, "%" PRIu64 " entries are not offers and were left out",
+                    exporter.non_offers);
+    if (err == FC_OK && exporter.without_files > 0) {
         fc_cli_note(cli,
                     "%" PRIu64 " of them had too many files for a sheet: their rows list none, "
                     "and an import keeps them all",
-                    work.without_files);
+                    exporter.without_files);
     }
     if (err == FC_OK && fc_client_own_offers(client, &id, stop_at_first, NULL) == FC_E_KNOWN)
         fc_cli_note(cli, "restricted offers were left out: use fedcat export --restricted");
-    fc_sheet_export_destroy(work.sheet);
+
+    fc_sheet_export_destroy(exporter.sheet);
     fc_buf_finish(&bytes);
-    return err == FC_OK ? FC_EXIT_OK : fail(cli, err, language);
+    return err == FC_OK ? FC_EXIT_OK : report_error(cli, err, language);
 }
 
 enum fc_exit fc_export_template(struct fc_cli *cli, const char *path, const char *language)
 {
     struct fc_buf bytes = {0};
     enum fc_sheet_format format;
-    bool standard = strcmp(path, "-") == 0;
-    if (!fc_export_sheet_format(path, &format) && !standard) {
+    bool is_stdout = strcmp(path, "-") == 0;
+    if (!fc_export_sheet_format(path, &format) && !is_stdout) {
         fc_cli_warn(cli, "%s: the template's name must end in .csv or .xlsx", path);
         return FC_EXIT_USAGE;
     }
+
     enum fc_err err = fc_sheet_template(format, language, &bytes);
     if (err != FC_OK) {
         fc_buf_finish(&bytes);
-        return fail(cli, err, language);
+        return report_error(cli, err, language);
     }
+
     err = fc_file_write(path, fc_buf_span(&bytes), 0644, true);
     fc_buf_finish(&bytes);
     if (err == FC_E_KNOWN) {
         fc_cli_warn(cli, "%s exists: choose another name for the template", path);
         return FC_EXIT_USAGE;
     }
-    if (err == FC_OK && !standard)
+    if (err == FC_OK && !is_stdout)
         fc_cli_note(cli, "Wrote %s: fill it in, then run fedcat import %s", path, path);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
 }

@@ -13,31 +13,31 @@ static enum fc_err ignore_entry(void *ctx, const struct fc_message_entry *entry)
     return FC_OK;
 }
 
-/* Also true if that cannot be told. */
+/* Whether the participant has an entry with this key. A failed lookup counts as true. */
 static bool has_entry(struct fc_client *client, const struct fc_hash *participant, const char *key)
 {
     return fc_client_find(client, participant, fc_span_str(key), ignore_entry, NULL) !=
            FC_E_MISSING;
 }
 
-static enum fc_exit mark(struct fc_cli *cli, enum fc_mark which, const struct fc_hash *participant,
-                         bool on)
+static enum fc_exit update_mark(struct fc_cli *cli, enum fc_mark which,
+                                const struct fc_hash *participant, bool on)
 {
     enum fc_err err = (on ? fc_mark_set : fc_mark_clear)(&cli->home, which, participant->b);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/marks", cli->home.path);
 }
 
 enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
-                                       const struct fc_hash *participant, bool heard,
-                                       struct fc_span keys)
+                                       const struct fc_hash *participant, bool peers_answered,
+                                       struct fc_span key_report)
 {
     const struct fc_restricted_id index = fc_group_index_id();
     if (!has_entry(client, participant, index.text))
         return FC_EXIT_OK;
-    enum fc_exit status = mark(cli, FC_MARK_UNLISTED, participant, true);
+    enum fc_exit status = update_mark(cli, FC_MARK_UNLISTED, participant, true);
     if (status == FC_EXIT_OK &&
-        (!heard || fc_key_report_has(keys, participant, FC_KEY_REASON_FEED_BEHIND)))
-        status = mark(cli, FC_MARK_UNCONFIRMED, participant, true);
+        (!peers_answered || fc_key_report_has(key_report, participant, FC_KEY_REASON_FEED_BEHIND)))
+        status = update_mark(cli, FC_MARK_UNCONFIRMED, participant, true);
     return status;
 }
 
@@ -53,9 +53,11 @@ enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client
     bool is_published = has_entry(client, participant, FC_READING_KEY_ENTRY);
     if (!is_published && !has_entry(client, participant, index.text))
         return FC_EXIT_OK;
-    enum fc_exit status = mark(cli, FC_MARK_STOLEN, participant, true);
+
+    enum fc_exit status = update_mark(cli, FC_MARK_STOLEN, participant, true);
     if (status != FC_EXIT_OK || !is_published)
         return status;
+
     if (fc_publisher_open(cli, client, key, &publisher) != FC_OK)
         return cli->status;
     publisher.forces = true;
@@ -66,21 +68,23 @@ enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client
     return status;
 }
 
-/* Only the old key opens the groups that the new one is to take over. */
-static enum fc_exit replace_key(struct fc_cli *cli, struct fc_client *client,
-                                const struct fc_hash *participant,
-                                const struct fc_publisher_options *key)
+/* Publishes a successor to a withdrawn reading key. Does nothing until the old key is on this node,
+ * because only that opens the groups. */
+static enum fc_exit replace_reading_key(struct fc_cli *cli, struct fc_client *client,
+                                        const struct fc_hash *participant,
+                                        const struct fc_publisher_options *key)
 {
     struct fc_reading_keys held = {0};
     struct fc_publisher publisher;
-    struct fc_key made;
+    struct fc_key new_key;
     bool is_held = fc_reading_keys_load(&cli->home, participant, &held) == FC_OK && held.count > 0;
     fc_reading_keys_finish(&held);
     if (!is_held || has_entry(client, participant, FC_READING_KEY_ENTRY))
         return FC_EXIT_OK;
+
     if (fc_publisher_open(cli, client, key, &publisher) != FC_OK)
         return cli->status;
-    enum fc_exit status = fc_provider_new_reading_key(cli, &publisher, &made);
+    enum fc_exit status = fc_provider_new_reading_key(cli, &publisher, &new_key);
     if (status == FC_EXIT_OK)
         fc_cli_warn(cli,
                     "%s has a new reading key, and its groups have new keys. Your saved copy is "
@@ -95,12 +99,13 @@ enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_publisher_options *key)
 {
     const char *id = fc_hex_of(participant);
-    const struct fc_publisher_options here = {.as = id};
+    const struct fc_publisher_options home_key = {.as = id};
     enum fc_exit status = fc_mark_find(&cli->home, FC_MARK_STOLEN, participant->b) == FC_OK
-                              ? replace_key(cli, client, participant, key ? key : &here)
+                              ? replace_reading_key(cli, client, participant, key ? key : &home_key)
                               : FC_EXIT_OK;
     if (status != FC_EXIT_OK || fc_mark_find(&cli->home, FC_MARK_UNLISTED, participant->b) != FC_OK)
         return status;
+
     if (fc_group_report_members(cli, client, participant) != FC_OK) {
         fc_cli_warn(cli,
                     "check who is in the groups of participant %.12s%s: they are listed when "
@@ -112,5 +117,5 @@ enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
                 "check who is in the groups of participant %.12s, and remove anyone who should not "
                 "be: fedcat group remove NAME MEMBER --as %.12s",
                 id, id);
-    return cli->json ? FC_EXIT_OK : mark(cli, FC_MARK_UNLISTED, participant, false);
+    return cli->json ? FC_EXIT_OK : update_mark(cli, FC_MARK_UNLISTED, participant, false);
 }

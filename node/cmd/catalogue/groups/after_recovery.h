@@ -6,18 +6,19 @@
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 
-/* Call it before the new key can sign. Stops restricted publishing if versions may be lost: if the
- * peers were not `heard`, or the old key has signed more than this node holds. `keys` is from
- * fc_key_report_fetch. */
+/* Call this before the new key can sign. It suspends restricted publishing if versions may have
+ * been lost, because the peers did not answer or the old key has signed more than this node holds.
+ * `key_report` comes from fc_key_report_fetch. */
 FC_MUST_USE enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
-                                                   const struct fc_hash *participant, bool heard,
-                                                   struct fc_span keys);
+                                                   const struct fc_hash *participant,
+                                                   bool peers_answered, struct fc_span key_report);
 /* Withdraws a stolen reading key, so that nobody encrypts to it. `key` is the new feed key. */
 FC_MUST_USE enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client,
                                                 const struct fc_hash *participant,
                                                 const struct fc_publisher_options *key);
-/* Replaces a withdrawn key and lists the groups' members, if a recovery has left that to do and the
- * old key is here. `key` NULL: the feed key is in the home. */
+/* Finishes what a recovery left pending, provided that the old reading key is on this node:
+ * replaces the withdrawn key and lists the groups' members. If `key` is NULL, the feed key in the
+ * home is used. */
 FC_MUST_USE enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
                                           const struct fc_hash *participant,
                                           const struct fc_publisher_options *key);

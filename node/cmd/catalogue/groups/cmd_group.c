@@ -8,13 +8,14 @@
 #include "node/state/home/marks.h"
 #include "store/util/sorted.h"
 
+/* The subcommands. The tables `verbs`, `forms` and `actions` follow this order. */
 enum verb { NEW, ADD, REMOVE, DELETE, REFRESH, CONFIRM, LIST, SHOW };
 static const char *const verbs[] = {"new",     "add",  "remove", "delete", "refresh",
                                     "confirm", "list", "show",   NULL};
 
 struct input {
     struct fc_publisher_options key;
-    const char *word;
+    const char *verb_name;
     char **arguments; /* the group, then members */
     int argument_count;
     enum verb verb;
@@ -29,7 +30,7 @@ static const struct fc_option options[] = {
      "With confirm MEMBER: its reading key, obtained from the member through another channel",
      FC_TEXT(reading_key)},
     FC_PUBLISHER_OPTIONS,
-    FC_ARGUMENT(word, NULL),
+    FC_ARGUMENT(verb_name, NULL),
     FC_ARGUMENTS(arguments, argument_count, NULL),
     {0}};
 
@@ -41,7 +42,7 @@ static bool confirms_member(const struct input *input)
 static void check(struct argp_state *state)
 {
     static const struct {
-        int least;
+        int arguments_min;
         bool takes_members;
         const char *usage;
     } forms[] = {{1, true, "new NAME [MEMBER...]"},
@@ -52,15 +53,18 @@ static void check(struct argp_state *state)
                  {0, true, "confirm [MEMBER]"},
                  {0, false, "list"},
                  {1, false, "show NAME"}};
+
     struct input *input = state->input;
-    fc_cli_check_subcommand(state, input->word, verbs);
-    while (input->verb < SHOW && strcmp(input->word, verbs[input->verb]) != 0)
+    fc_cli_check_subcommand(state, input->verb_name, verbs);
+    while (input->verb < SHOW && strcmp(input->verb_name, verbs[input->verb]) != 0)
         input->verb++;
-    int more = input->argument_count - forms[input->verb].least;
-    if (more < 0 || (more > 0 && !forms[input->verb].takes_members) ||
-        (input->verb == CONFIRM && more > 1))
+
+    int extra_arguments = input->argument_count - forms[input->verb].arguments_min;
+    if (extra_arguments < 0 || (extra_arguments > 0 && !forms[input->verb].takes_members) ||
+        (input->verb == CONFIRM && extra_arguments > 1))
         argp_error(state, "expected %s", forms[input->verb].usage);
-    if (input->all && (input->verb != CONFIRM || more > 0 || input->key.as || input->key.key_file))
+    if (input->all &&
+        (input->verb != CONFIRM || extra_arguments > 0 || input->key.as || input->key.key_file))
         argp_error(state, "--all is only valid with confirm, and without a member, --as or --key");
     if (input->reading_key && !confirms_member(input))
         argp_error(state, "--reading-key is only valid with confirm MEMBER");
@@ -71,6 +75,7 @@ static void check(struct argp_state *state)
                    "shows on its node");
     if (input->verb == CONFIRM)
         return;
+
     struct fc_span name = fc_span_str(input->argument_count > 0 ? input->arguments[0] : "");
     if (name.len > FC_RESTRICTED_NAME_BYTES_MAX || !fc_utf8_valid(name)) {
         argp_error(state, "a group's name has at most %d bytes of UTF-8",
@@ -78,7 +83,7 @@ static void check(struct argp_state *state)
     }
 }
 
-/* Sets the audience's members, without repeats. */
+/* Resolves the MEMBER arguments into `ids`, without duplicates, and points the audience at them. */
 static enum fc_exit find_members(struct fc_cli *cli, struct fc_publisher *publisher,
                                  const struct input *input, struct fc_hash *ids,
                                  struct fc_audience *audience)
@@ -86,7 +91,7 @@ static enum fc_exit find_members(struct fc_cli *cli, struct fc_publisher *publis
     size_t count = (size_t)input->argument_count - 1;
     for (size_t i = 0; i < count; i++) {
         const char *text = input->arguments[i + 1];
-        /* A whole id may be that of a member whose certificate is gone. */
+        /* A full id is not looked up, because the member's certificate may be gone. */
         if (fc_cli_hash(text, &ids[i]) != FC_OK &&
             fc_client_find_participant(cli, publisher->client, text, &ids[i]) != FC_OK) {
             return cli->status;
@@ -97,8 +102,8 @@ static enum fc_exit find_members(struct fc_cli *cli, struct fc_publisher *publis
     return FC_EXIT_OK;
 }
 
-static enum fc_exit report(struct fc_cli *cli, struct fc_publisher *publisher,
-                           const struct input *input)
+static enum fc_exit report_change(struct fc_cli *cli, struct fc_publisher *publisher,
+                                  const struct input *input)
 {
     const char *name = input->arguments[0];
     if (input->verb == DELETE) {
@@ -114,8 +119,8 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_publisher *publisher,
                : fc_group_report_show(cli, publisher->client, &publisher->participant, name, false);
 }
 
-static enum fc_exit change(struct fc_cli *cli, struct fc_publisher *publisher,
-                           const struct input *input)
+static enum fc_exit change_group(struct fc_cli *cli, struct fc_publisher *publisher,
+                                 const struct input *input)
 {
     static const enum fc_group_action actions[] = {FC_GROUP_NEW, FC_GROUP_ADD, FC_GROUP_REMOVE,
                                                    FC_GROUP_DELETE};
@@ -125,6 +130,7 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_publisher *publisher,
     bool has_signed;
     if (!ids)
         return fc_cli_fail(cli, FC_E_NOMEM, "members");
+
     bool had_key =
         fc_provider_reading_key(publisher->client, &publisher->participant, &key) == FC_OK;
     enum fc_exit status = find_members(cli, publisher, input, ids, &audience);
@@ -135,7 +141,7 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_publisher *publisher,
         fc_cli_note(cli, "made a reading key. It is not included in backups, and your groups are "
                          "lost without it: save it with fedcat reading-key export FILE");
     }
-    return status == FC_EXIT_OK ? report(cli, publisher, input) : status;
+    return status == FC_EXIT_OK ? report_change(cli, publisher, input) : status;
 }
 
 static enum fc_exit refresh(struct fc_cli *cli, struct fc_publisher *publisher)
@@ -163,6 +169,7 @@ static enum fc_exit confirm_member(struct fc_cli *cli, struct fc_publisher *publ
                          "on the member's node");
         return FC_EXIT_USAGE;
     }
+
     enum fc_exit status = fc_provider_send(cli, publisher, &audience, &has_signed);
     if (status == FC_EXIT_OK)
         status = fc_provider_repeat(cli, publisher, FC_GROUP_REFRESH, &deltas);
@@ -173,9 +180,10 @@ static enum fc_exit confirm_member(struct fc_cli *cli, struct fc_publisher *publ
     return status;
 }
 
-/* Nobody can confirm members that the node cannot show. */
-static enum fc_exit confirm(struct fc_cli *cli, struct fc_client *client,
-                            const struct fc_hash *provider)
+/* Lists the groups' members and lets restricted publishing resume. Fails if they cannot be listed,
+ * because the user could not have checked them. */
+static enum fc_exit confirm_groups(struct fc_cli *cli, struct fc_client *client,
+                                   const struct fc_hash *provider)
 {
     const char *id = fc_hex_of(provider);
     const struct fc_name_suffix name = fc_client_name(client, provider);
@@ -197,13 +205,13 @@ static enum fc_exit confirm_all(struct fc_cli *cli, struct fc_client *client)
     fc_gap_report_ids(client, FC_GAP_GROUPS_UNCONFIRMED, &ids);
     enum fc_exit status = ids.failed ? fc_cli_fail(cli, FC_E_NOMEM, "participants") : FC_EXIT_OK;
     for (size_t at = 0; at < ids.len; at += sizeof(struct fc_hash))
-        if (confirm(cli, client, (const void *)(ids.data + at)) != FC_EXIT_OK)
+        if (confirm_groups(cli, client, (const void *)(ids.data + at)) != FC_EXIT_OK)
             status = FC_EXIT_PARTLY;
     fc_buf_finish(&ids);
     return status;
 }
 
-static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
     struct fc_publisher publisher;
@@ -213,11 +221,12 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     if (input->verb >= CONFIRM && !confirms_member(input)) {
         enum fc_exit status = fc_provider_find(cli, client, &input->key, &provider);
         if (status != FC_EXIT_OK || input->verb == CONFIRM)
-            return status == FC_EXIT_OK ? confirm(cli, client, &provider) : status;
+            return status == FC_EXIT_OK ? confirm_groups(cli, client, &provider) : status;
         return input->verb == LIST
                    ? fc_group_report_list(cli, client, &provider)
                    : fc_group_report_show(cli, client, &provider, input->arguments[0], true);
     }
+
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
     enum fc_exit status;
@@ -226,7 +235,7 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     else if (input->verb == CONFIRM)
         status = confirm_member(cli, &publisher, input);
     else
-        status = change(cli, &publisher, input);
+        status = change_group(cli, &publisher, input);
     fc_publisher_close(&publisher);
     return status;
 }
@@ -250,7 +259,7 @@ const struct fc_command fc_command_group = {
     .example = "fedcat group new partners \"Nimbus Cloud\" 3fa85f64",
     .options = options,
     .check = check,
-    .input = &(struct input){.word = NULL},
-    .work = work,
+    .input = &(struct input){.verb_name = NULL},
+    .work = run,
     .run = fc_client_run_command,
 };
