@@ -90,12 +90,12 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *p
     struct fc_buf arguments = {0};
     struct fc_unpack in;
     struct fc_hash id;
-    enum fc_exit status = input->source
-                              ? FC_EXIT_OK
-                              : fc_client_participant_or_operator(cli, client, input->participant,
-                                                                  "a participant", &id);
-    if (status != FC_EXIT_OK)
-        return status;
+    if (!input->source) {
+        enum fc_exit status = fc_client_participant_or_operator(cli, client, input->participant,
+                                                                "a participant", &id);
+        if (status != FC_EXIT_OK)
+            return status;
+    }
 
     enum fc_err err = fc_reindex_if_outdated(cli, client);
     if (err != FC_OK)

@@ -105,10 +105,12 @@ static struct findings collect_findings(const struct fc_proof_report *report)
 static uint32_t count_valid_receipts(const struct fc_proof_report *report, bool only_demanded)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < report->proof->receipt_count; i++)
-        count +=
-            fc_receipt_validity(report->ledger, &report->proof->receipts[i]) == FC_RECEIPT_VALID &&
-            (report->demanded[i] || !only_demanded);
+    for (uint32_t i = 0; i < report->proof->receipt_count; i++) {
+        const bool is_valid =
+            fc_receipt_validity(report->ledger, &report->proof->receipts[i]) == FC_RECEIPT_VALID;
+        if (is_valid && (report->demanded[i] || !only_demanded))
+            count++;
+    }
     return count;
 }
 

@@ -26,7 +26,7 @@ static enum fc_err send_request(const struct follow *follow, struct fc_client *c
                                 bool with_changes, struct fc_unpack *in)
 {
     struct fc_buf arguments = {0};
-    fc_pack_array(&arguments, 5 + with_changes);
+    fc_pack_array(&arguments, with_changes ? 6 : 5);
     fc_pack_str(&arguments, follow->query);
     fc_pack_uint(&arguments, follow->epoch);
     fc_pack_uint(&arguments, follow->mark.index);
@@ -59,11 +59,12 @@ static enum fc_err fetch_matches(struct follow *follow, struct fc_client *client
     *more = fc_unpack_uint(&in, 1) == 1;
 
     uint32_t count = fc_unpack_array(&in, 0, MATCHES_MAX);
-    for (uint32_t i = 0; i < 2 * count; i++) {
-        if (i % 2 == 0)
-            fc_unpack_array(&in, 2, 2);
-        struct fc_hash hash = fc_message_get_hash(&in);
-        fc_buf_append(&follow->pending, hash.b, sizeof hash.b);
+    for (uint32_t i = 0; i < count; i++) {
+        fc_unpack_array(&in, 2, 2);
+        const struct fc_hash participant = fc_message_get_hash(&in);
+        const struct fc_hash key_hash = fc_message_get_hash(&in);
+        fc_buf_append(&follow->pending, participant.b, sizeof participant.b);
+        fc_buf_append(&follow->pending, key_hash.b, sizeof key_hash.b);
     }
 
     if (with_changes) {

@@ -122,10 +122,10 @@ enum fc_err fc_export_line_create(const struct fc_export_line_plan *plan,
     if (!pipeline)
         return FC_E_NOMEM;
     pipeline->plan = *plan;
-    const struct fc_thread_pool_plan pool = {.ctx = pipeline,
-                                             .bytes_max =
-                                                 SIZE_MAX, /* limited here, not by the pool */
-                                             .work = run_job};
+
+    /* fc_export_line_add limits the queued bytes, so the pool need not. */
+    const struct fc_thread_pool_plan pool = {
+        .ctx = pipeline, .bytes_max = SIZE_MAX, .work = run_job};
     enum fc_err err = fc_thread_pool_create(&pool, &pipeline->pool);
     if (err != FC_OK) {
         free(pipeline);

@@ -47,14 +47,19 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
         fc_sheet_made(content) || (fc_document_read(content, &document, NULL) == FC_OK &&
                                    fc_document_is_offer(fc_span_str(document.kind)));
     fc_document_finish(&document);
-    ++*(is_offer ? &exporter->written : &exporter->non_offers);
-    if (!is_offer)
+    if (!is_offer) {
+        exporter->non_offers++;
         return FC_OK;
-    exporter->without_files += fc_part_has(entry->entry.key, content);
+    }
+
+    exporter->written++;
+    if (fc_part_has(entry->entry.key, content))
+        exporter->without_files++;
     char *key = (char *)fc_span_dup(entry->entry.key);
-    enum fc_err err = key ? fc_sheet_export_add(exporter->sheet, &entry->participant, key,
-                                                entry->entry.version, content)
-                          : FC_E_NOMEM;
+    if (!key)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_sheet_export_add(exporter->sheet, &entry->participant, key,
+                                          entry->entry.version, content);
     free(key);
     return err;
 }

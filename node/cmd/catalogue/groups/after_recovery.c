@@ -23,7 +23,11 @@ static bool has_entry(struct fc_client *client, const struct fc_hash *participan
 static enum fc_exit update_mark(struct fc_cli *cli, enum fc_mark which,
                                 const struct fc_hash *participant, bool on)
 {
-    enum fc_err err = (on ? fc_mark_set : fc_mark_clear)(&cli->home, which, participant->b);
+    enum fc_err err;
+    if (on)
+        err = fc_mark_set(&cli->home, which, participant->b);
+    else
+        err = fc_mark_clear(&cli->home, which, participant->b);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/marks", cli->home.path);
 }
 
@@ -100,9 +104,9 @@ enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
 {
     const char *id = fc_hex_of(participant);
     const struct fc_publisher_options home_key = {.as = id};
-    enum fc_exit status = fc_mark_find(&cli->home, FC_MARK_STOLEN, participant->b) == FC_OK
-                              ? replace_reading_key(cli, client, participant, key ? key : &home_key)
-                              : FC_EXIT_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    if (fc_mark_find(&cli->home, FC_MARK_STOLEN, participant->b) == FC_OK)
+        status = replace_reading_key(cli, client, participant, key ? key : &home_key);
     if (status != FC_EXIT_OK || fc_mark_find(&cli->home, FC_MARK_UNLISTED, participant->b) != FC_OK)
         return status;
 

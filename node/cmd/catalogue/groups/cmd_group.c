@@ -114,9 +114,9 @@ static enum fc_exit report_change(struct fc_cli *cli, struct fc_publisher *publi
         fc_cli_note(cli, "a former member can still read the offers that the group has now, but "
                          "nothing that is published or changed from now on");
     }
-    return cli->quiet && !cli->json
-               ? FC_EXIT_OK
-               : fc_group_report_show(cli, publisher->client, &publisher->participant, name, false);
+    if (cli->quiet && !cli->json)
+        return FC_EXIT_OK;
+    return fc_group_report_show(cli, publisher->client, &publisher->participant, name, false);
 }
 
 static enum fc_exit change_group(struct fc_cli *cli, struct fc_publisher *publisher,
@@ -218,13 +218,18 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
     struct fc_hash provider;
     if (input->all)
         return confirm_all(cli, client);
-    if (input->verb >= CONFIRM && !confirms_member(input)) {
+
+    const bool needs_no_signature = input->verb == LIST || input->verb == SHOW ||
+                                    (input->verb == CONFIRM && !confirms_member(input));
+    if (needs_no_signature) {
         enum fc_exit status = fc_provider_find(cli, client, &input->key, &provider);
-        if (status != FC_EXIT_OK || input->verb == CONFIRM)
-            return status == FC_EXIT_OK ? confirm_groups(cli, client, &provider) : status;
-        return input->verb == LIST
-                   ? fc_group_report_list(cli, client, &provider)
-                   : fc_group_report_show(cli, client, &provider, input->arguments[0], true);
+        if (status != FC_EXIT_OK)
+            return status;
+        if (input->verb == CONFIRM)
+            return confirm_groups(cli, client, &provider);
+        if (input->verb == LIST)
+            return fc_group_report_list(cli, client, &provider);
+        return fc_group_report_show(cli, client, &provider, input->arguments[0], true);
     }
 
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
