@@ -91,7 +91,7 @@ static enum fc_err verify_last(const struct fc_receipt_query *query, const struc
 
 enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *out)
 {
-    struct fc_buf answers[FC_RECEIPTS_MAX] = {{0}}, trial = {0};
+    struct fc_buf responses[FC_RECEIPTS_MAX] = {{0}}, trial = {0};
     struct fc_span receipts[FC_RECEIPTS_MAX];
     struct fc_proof proof;
     query->receipt_count = 0;
@@ -99,10 +99,10 @@ enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *o
     for (uint32_t i = 0; err == FC_OK && i < query->source_count; i++) {
         struct fc_receipt_source *source = &query->sources[i];
         fc_error_clear(&source->error);
-        source->err = download(source, &proof, query->timeout_ms, &answers[i]);
+        source->err = download(source, &proof, query->timeout_ms, &responses[i]);
         if (source->err != FC_OK)
             continue;
-        receipts[query->receipt_count] = fc_buf_span(&answers[i]);
+        receipts[query->receipt_count] = fc_buf_span(&responses[i]);
         fc_buf_clear(&trial);
         source->err =
             verify_last(query, receipts, query->receipt_count + 1, &trial, &source->error);
@@ -111,7 +111,7 @@ enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *o
     if (err == FC_OK && query->receipt_count > 0)
         err = fc_receipts_attach(query->proof, receipts, query->receipt_count, out);
     for (size_t i = 0; i < FC_RECEIPTS_MAX; i++)
-        fc_buf_finish(&answers[i]);
+        fc_buf_finish(&responses[i]);
     fc_buf_finish(&trial);
     return err;
 }

@@ -6,13 +6,14 @@
 
 #define FC_RECEIPT_MEDIA_TYPE "application/vnd.fedcat.receipt"
 
+/* A node to ask for a receipt. */
 struct fc_receipt_source {
     const char *url;           /* the node's base URL */
-    const char *authorization; /* that header's value; or NULL */
+    const char *authorization; /* the value of the Authorization header, or NULL */
     bool public_only;          /* a stranger chose the URL, so it must be on the Internet */
 
-    /* The outcome. FC_E_STALE: the node holds another head, which may pass. FC_E_PERMISSION: it
-     * requires a token. */
+    /* Set by fc_receipts_collect. FC_E_STALE means that the node holds another head, which may be
+     * temporary; FC_E_PERMISSION means that it requires a token. */
     enum fc_err err;
     struct fc_error error; /* why there is no receipt */
 };
@@ -23,12 +24,12 @@ struct fc_receipt_query {
     uint64_t timeout_ms; /* for each source */
     struct fc_receipt_source sources[FC_RECEIPTS_MAX];
     uint32_t source_count;
-    uint32_t receipt_count; /* the result */
+    uint32_t receipt_count; /* output: the number of receipts obtained */
 };
 
-/* Asks each source in turn, and blocks meanwhile. Appends the proof with the receipts that verify,
- * unless there are none. A source's failure is only in that source. Errors of fc_proof_check for
- * the given proof; FC_E_NOMEM. */
+/* Asks each source in turn, blocking meanwhile. If any receipt verifies, appends the proof with
+ * those receipts to `out`. A source's failure is recorded in that source and is not returned.
+ * Returns the errors of fc_proof_check for the given proof, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *out);
 
 #endif

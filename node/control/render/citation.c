@@ -7,14 +7,14 @@
 #include "store/util/append.h"
 #include "store/util/limits.h"
 
-static const char *text_for(const struct fc_description *about, const char *reader,
+static const char *text_for(const struct fc_description *description, const char *language,
                             struct fc_desc_texts texts)
 {
-    const struct fc_desc_text *text = fc_desc_text_for(texts, reader, about->language);
+    const struct fc_desc_text *text = fc_desc_text_for(texts, language, description->language);
     return text ? text->text : NULL;
 }
 
-/* "10.1234/abc", from that or its URL; NULL: it is not a DOI. */
+/* Returns the bare DOI ("10.1234/abc") within `id`, or NULL if `id` is not a DOI or a DOI's URL. */
 static const char *doi_of(const char *id)
 {
     static const char *const prefixes[] = {"",
@@ -32,31 +32,33 @@ static const char *doi_of(const char *id)
     return NULL;
 }
 
-/* A web address of the dataset; NULL: it has none. */
-static const char *url_of(const struct fc_description *about)
+/* Returns a web address of the dataset, or NULL if it has none. */
+static const char *url_of(const struct fc_description *description)
 {
-    bool download;
-    if (about->homepages.count > 0)
-        return about->homepages.items[0];
-    if (about->node && fc_files_is_link(about->node->id))
-        return about->node->id;
-    for (uint32_t i = 0; i < about->identifiers.count; i++)
-        if (fc_files_is_link(about->identifiers.items[i]))
-            return about->identifiers.items[i];
-    return about->distribution_count == 1 ? fc_files_url(about->distributions, &download) : NULL;
+    bool is_download;
+    if (description->homepages.count > 0)
+        return description->homepages.items[0];
+    if (description->node && fc_files_is_link(description->node->id))
+        return description->node->id;
+    for (uint32_t i = 0; i < description->identifiers.count; i++)
+        if (fc_files_is_link(description->identifiers.items[i]))
+            return description->identifiers.items[i];
+    return description->distribution_count == 1
+               ? fc_files_url(description->distributions, &is_download)
+               : NULL;
 }
 
-static void put_identifier(const struct fc_description *about, struct fc_span key,
+static void put_identifier(const struct fc_description *description, struct fc_span key,
                            struct fc_buf *out)
 {
-    const char *doi = doi_of(about->node ? about->node->id : NULL);
-    for (uint32_t i = 0; !doi && i < about->identifiers.count; i++)
-        doi = doi_of(about->identifiers.items[i]);
+    const char *doi = doi_of(description->node ? description->node->id : NULL);
+    for (uint32_t i = 0; !doi && i < description->identifiers.count; i++)
+        doi = doi_of(description->identifiers.items[i]);
     if (doi) {
         fc_buf_text(out, "https://doi.org/");
         fc_buf_text(out, doi);
     } else {
-        const char *url = url_of(about);
+        const char *url = url_of(description);
         fc_buf_put(out, url ? fc_span_str(url) : key);
     }
 }
@@ -67,19 +69,20 @@ static void end_sentence(struct fc_buf *out)
     fc_buf_text(out, ended ? " " : ". ");
 }
 
-/* Returns whether any has a name. */
-static bool put_creators(const struct fc_description *about, const char *reader, struct fc_buf *out)
+/* Appends the creators' names, and returns whether there were any. */
+static bool put_creators(const struct fc_description *description, const char *language,
+                         struct fc_buf *out)
 {
-    bool any = false;
-    for (uint32_t i = 0; i < about->creators.count; i++) {
-        const char *name = text_for(about, reader, about->creators.items[i].names);
+    bool has_name = false;
+    for (uint32_t i = 0; i < description->creators.count; i++) {
+        const char *name = text_for(description, language, description->creators.items[i].names);
         if (name) {
-            fc_buf_text(out, any ? "; " : "");
+            fc_buf_text(out, has_name ? "; " : "");
             fc_buf_text(out, name);
-            any = true;
+            has_name = true;
         }
     }
-    return any;
+    return has_name;
 }
 
 static void put_bracketed(struct fc_buf *out, const char *text, size_t len_max)
@@ -91,32 +94,33 @@ static void put_bracketed(struct fc_buf *out, const char *text, size_t len_max)
     fc_buf_text(out, ")");
 }
 
-void fc_citation_write(const struct fc_description *about, const char *reader, struct fc_span key,
-                       struct fc_buf *out)
+void fc_citation_write(const struct fc_description *description, const char *language,
+                       struct fc_span key, struct fc_buf *out)
 {
-    const char *title = text_for(about, reader, about->titles);
-    const char *publisher = text_for(about, reader, about->publisher.names);
-    const char *date = about->issued ? about->issued : about->modified;
-    if (!title || !about->kind || strcmp(about->kind, "dataset") != 0)
+    const char *title = text_for(description, language, description->titles);
+    const char *publisher = text_for(description, language, description->publisher.names);
+    const char *date = description->issued ? description->issued : description->modified;
+    if (!title || !description->kind || strcmp(description->kind, "dataset") != 0)
         return;
-    if (!publisher || (about->several_providers && about->providers.items != about->creators.items))
-        publisher = text_for(about, reader, about->provider.names);
+    if (!publisher || (description->several_providers &&
+                       description->providers.items != description->creators.items))
+        publisher = text_for(description, language, description->provider.names);
     if (date && strspn(date, "0123456789") != 4)
         date = NULL;
-    bool created = put_creators(about, reader, out);
-    if (!created && publisher)
+    bool has_creators = put_creators(description, language, out);
+    if (!has_creators && publisher)
         fc_buf_text(out, publisher);
-    if (created || publisher) {
+    if (has_creators || publisher) {
         put_bracketed(out, date, 4);
         end_sentence(out);
     }
     fc_buf_text(out, title);
-    put_bracketed(out, about->version, FC_KEY_BYTES_MAX);
-    put_bracketed(out, created || publisher ? NULL : date, 4);
+    put_bracketed(out, description->version, FC_KEY_BYTES_MAX);
+    put_bracketed(out, has_creators || publisher ? NULL : date, 4);
     end_sentence(out);
-    if (created && publisher) {
+    if (has_creators && publisher) {
         fc_buf_text(out, publisher);
         end_sentence(out);
     }
-    put_identifier(about, key, out);
+    put_identifier(description, key, out);
 }

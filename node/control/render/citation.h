@@ -5,10 +5,10 @@
 
 #include "store/model/description/description.h"
 
-/* Appends plain text in the reader's language (may be NULL), else in the document's own; nothing
- * unless it is a dataset with a title. The identifier is its DOI, else its web address, else `key`.
- */
-void fc_citation_write(const struct fc_description *about, const char *reader, struct fc_span key,
-                       struct fc_buf *out);
+/* Appends the citation as plain text; appends nothing unless the entry is a dataset with a title.
+ * Texts in `language` (which may be NULL) are preferred, then those in the document's own. The
+ * identifier is the dataset's DOI, failing that its web address, and failing that `key`. */
+void fc_citation_write(const struct fc_description *description, const char *language,
+                       struct fc_span key, struct fc_buf *out);
 
 #endif

@@ -49,15 +49,15 @@ static const char *first_link(struct fc_desc_strings urls)
     return NULL;
 }
 
-const char *fc_files_url(const struct fc_desc_distribution *file, bool *download)
+const char *fc_files_url(const struct fc_desc_distribution *file, bool *is_download)
 {
     const char *url = first_link(file->download_urls);
-    *download = url != NULL;
+    *is_download = url != NULL;
     if (!url)
         url = first_link(file->access_urls);
     if (url || !fc_files_is_link(file->iri))
         return url;
-    *download = !file->service;
+    *is_download = !file->service;
     return file->iri;
 }
 
@@ -76,7 +76,9 @@ struct listing {
     size_t listed;
 };
 
-static void list_from(struct listing *listing, const struct fc_description *about)
+/* Lists the files of the current part, and moves on to the next part unless the limit is
+ * reached. */
+static void list_distributions(struct listing *listing, const struct fc_description *about)
 {
     struct fc_files *files = listing->files;
     for (; files->at.index < about->distribution_count; files->at.index++) {
@@ -104,7 +106,7 @@ static enum fc_err list_part(struct listing *listing, struct fc_span key)
     if (err == FC_OK)
         err = fc_document_describe_with(fc_buf_span(&content), &links, &part);
     if (err == FC_OK) {
-        list_from(listing, &part.about);
+        list_distributions(listing, &part.about);
         fc_document_finish(&part);
     } else if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_JSON ||
                err == FC_E_SUBJECT || err == FC_E_BOUND) {
@@ -127,20 +129,22 @@ enum fc_err fc_files_list(struct fc_files *files,
                           void *ctx)
 {
     struct listing listing = {files, each, ctx, 0};
-    struct fc_buf named = {0};
+    struct fc_buf part_keys = {0};
     files->more = false;
     files->missing = 0;
     if (files->at.part == 0)
-        list_from(&listing, files->about);
-    enum fc_err err = fc_part_named(files->key, files->content, add_key, &named);
-    struct fc_span *keys = (struct fc_span *)(void *)named.data;
-    size_t count =
-        fc_sort_unique(keys, named.len / sizeof *keys, sizeof(struct fc_span), fc_compare_spans);
+        list_distributions(&listing, files->about);
+
+    enum fc_err err = fc_part_named(files->key, files->content, add_key, &part_keys);
+    struct fc_span *keys = (struct fc_span *)(void *)part_keys.data;
+    size_t count = fc_sort_unique(keys, part_keys.len / sizeof *keys, sizeof(struct fc_span),
+                                  fc_compare_spans);
+
     for (unsigned parts = 0; err == FC_OK && !files->more && files->at.part <= count; parts++) {
         files->more = !files->read || (files->limit > 0 && parts == PARTS_PER_PAGE);
         if (!files->more)
             err = list_part(&listing, keys[files->at.part - 1]);
     }
-    fc_buf_finish(&named);
+    fc_buf_finish(&part_keys);
     return err;
 }

@@ -7,51 +7,56 @@
 #include "store/model/description/document.h"
 #include "store/util/json/json.h"
 
-struct fc_files_position { /* all zero: the first file */
-    uint32_t part;         /* 0: the entry itself; n: its nth part */
-    uint32_t index;
+/* A position in the list of files. All zero is the first file. */
+struct fc_files_position {
+    uint32_t part;  /* 0 for the entry itself, n for its nth part */
+    uint32_t index; /* of the file within that part */
 };
 enum { FC_FILES_CURSOR_BYTES = 24 };
-/* "2.100", for URLs. Returns `out`. */
+/* Formats a position as "PART.INDEX", for use in URLs. Returns `out`. */
 char *fc_files_cursor(struct fc_files_position position, char out[FC_FILES_CURSOR_BYTES]);
 bool fc_files_cursor_parse(struct fc_span text, struct fc_files_position *out);
 
+/* A request to list an entry's files, and its progress. All pointers are borrowed. */
 struct fc_files {
     struct fc_span key, content; /* of the entry */
     struct fc_document_extras extras;
-    const struct fc_description *about;
-    /* Appends the document of another entry of the feed. NULL: stop before the first part. */
+    const struct fc_description *about; /* the entry's description */
+    /* Appends the document of another entry of the feed. If it is NULL, the listing stops before
+     * the first part. */
     enum fc_err (*read)(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out);
     void *ctx;
-    size_t limit;    /* stop after this many files, or after a few parts; 0: list them all */
-    uint64_t now_ms; /* by which the description's JSON gives the state of certificates */
+    size_t limit;    /* stop after this many files, or after a few parts; 0 lists them all */
+    uint64_t now_ms; /* the time at which the JSON output evaluates certificates */
     /* Adds members to the JSON of a file; may be NULL. `language` is the document's own. */
     enum fc_err (*extend_json)(const void *ctx, struct fc_json *json,
                                const struct fc_desc_distribution *file, const char *language);
     const void *extend_ctx;
 
     struct fc_files_position at; /* where to start; afterwards, where to continue */
-    bool more;                   /* afterwards: it stopped before the end */
-    uint32_t missing;            /* afterwards: parts that are not stored here, or taken down */
+    bool more;                   /* output: the listing stopped before the end */
+    uint32_t missing; /* output: parts that are not stored here, taken down or unreadable */
 };
-/* The distribution is valid during the callback. One without a licence of its own has the
- * dataset's. FC_E_NOMEM, and other errors of `read`. */
+/* Calls `each` for the files from `files->at` on. The file is valid during the callback; if it has
+ * no licence of its own, it gets the dataset's. Returns FC_E_NOMEM or an error of `read`. */
 FC_MUST_USE enum fc_err fc_files_list(struct fc_files *files,
                                       void (*each)(void *ctx,
                                                    const struct fc_desc_distribution *file),
                                       void *ctx);
 
-/* A `read` for a feed of a replica; its context is a struct fc_files_feed. */
+/* The context of fc_files_read_stored. */
 struct fc_files_feed {
     struct fc_replica *replica;
     const struct fc_hash *participant;
 };
+/* A `read` callback that reads from a replica. */
 enum fc_err fc_files_read_stored(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out);
 
-/* Whether a URL is safe to link to or to pass to curl: http, https or ftp, without controls. */
+/* Whether a URL is safe to link to or to pass to curl: http, https or ftp, without control
+ * characters. `url` may be NULL. */
 bool fc_files_is_link(const char *url);
-/* The first such URL among its download URLs, access URLs and IRI; NULL: none. Sets `*download` to
- * whether it is a download URL or a file's IRI. */
-const char *fc_files_url(const struct fc_desc_distribution *file, bool *download);
+/* Returns the first safe link among the file's download URLs, access URLs and IRI, or NULL. Sets
+ * `*is_download` if it is a download URL, or the IRI of a file rather than of a service. */
+const char *fc_files_url(const struct fc_desc_distribution *file, bool *is_download);
 
 #endif

@@ -1,12 +1,11 @@
-/* An entry's description (store/model/description/description.h) as JSON and as text. The JSON is
- * the schema "Description" of openapi.json; what the document does not say is left out. */
+/* An entry's description (store/model/description/description.h) as JSON and as text. The JSON
+ * follows the schema "Description" of openapi.json; what the document does not say is left out. All
+ * functions return the errors of fc_files_list. */
 #ifndef FC_NODE_CONTROL_RENDER_DESCRIPTION_H
 #define FC_NODE_CONTROL_RENDER_DESCRIPTION_H
 
 #include "node/control/render/dataset_files.h"
 #include "store/util/json/json.h"
-
-/* All of these return the errors of fc_files_list. */
 
 /* Writes `files->about` as an object, with the files that `files` selects. */
 FC_MUST_USE enum fc_err fc_description_json(struct fc_json *json, const char *key,

@@ -12,151 +12,152 @@ struct printer {
     const char *label;    /* of the next line; the following ones have none */
 };
 
-static void put(const struct printer *to, const char *text)
+static void put_text(const struct printer *printer, const char *text)
 {
-    fc_terminal_put_unwrapped(to->out, fc_span_str(text));
+    fc_terminal_put_unwrapped(printer->out, fc_span_str(text));
 }
 
-static void begin_line(struct printer *to)
+static void begin_line(struct printer *printer)
 {
-    fprintf(to->out, "%-14s", to->label);
-    to->label = "";
+    fprintf(printer->out, "%-14s", printer->label);
+    printer->label = "";
 }
 
-static void print_values(struct printer *to, const char *label, struct fc_desc_values values)
+static void print_values(struct printer *printer, const char *label, struct fc_desc_values values)
 {
-    to->label = label;
+    printer->label = label;
     for (uint32_t i = 0; i < values.count; i++) {
-        const char *name = fc_desc_value_name(&values.items[i], NULL, to->language);
+        const char *name = fc_desc_value_name(&values.items[i], NULL, printer->language);
         const char *iri = values.items[i].iri;
-        begin_line(to);
-        put(to, name);
+        begin_line(printer);
+        put_text(printer, name);
         if (iri && strcmp(iri, name) != 0) {
-            fputs("  ", to->out);
-            put(to, iri);
+            fputs("  ", printer->out);
+            put_text(printer, iri);
         }
-        fputc('\n', to->out);
+        fputc('\n', printer->out);
     }
 }
 
-static void print_lines(struct printer *to, const char *label, struct fc_desc_strings lines)
+static void print_lines(struct printer *printer, const char *label, struct fc_desc_strings lines)
 {
-    to->label = label;
+    printer->label = label;
     for (uint32_t i = 0; i < lines.count; i++) {
-        begin_line(to);
-        put(to, lines.items[i]);
-        fputc('\n', to->out);
+        begin_line(printer);
+        put_text(printer, lines.items[i]);
+        fputc('\n', printer->out);
     }
 }
 
 /* Scripts read the "license" lines, so a licence's IRI stands alone there. */
-static void print_licenses(struct printer *to, struct fc_desc_values licenses)
+static void print_licenses(struct printer *printer, struct fc_desc_values licenses)
 {
-    to->label = "license";
+    printer->label = "license";
     for (uint32_t i = 0; i < licenses.count; i++) {
         const struct fc_desc_value *license = &licenses.items[i];
-        begin_line(to);
-        put(to, license->iri ? license->iri : fc_desc_value_name(license, NULL, to->language));
-        fputc('\n', to->out);
+        begin_line(printer);
+        put_text(printer, license->iri ? license->iri
+                                       : fc_desc_value_name(license, NULL, printer->language));
+        fputc('\n', printer->out);
     }
-    to->label = "license_name";
+    printer->label = "license_name";
     for (uint32_t i = 0; i < licenses.count; i++) {
         const struct fc_desc_value *license = &licenses.items[i];
         if (license->iri && (license->code || license->labels.count > 0)) {
-            begin_line(to);
-            put(to, fc_desc_value_name(license, NULL, to->language));
-            fputc('\n', to->out);
+            begin_line(printer);
+            put_text(printer, fc_desc_value_name(license, NULL, printer->language));
+            fputc('\n', printer->out);
         }
     }
 }
 
-static void print_periods(struct printer *to, const struct fc_description *about)
+static void print_periods(struct printer *printer, const struct fc_description *about)
 {
-    to->label = "period";
+    printer->label = "period";
     for (uint32_t i = 0; i < about->period_count; i++) {
-        begin_line(to);
-        put(to, about->periods[i].start ? about->periods[i].start : "..");
-        fputc('/', to->out);
-        put(to, about->periods[i].end ? about->periods[i].end : "..");
-        fputc('\n', to->out);
+        begin_line(printer);
+        put_text(printer, about->periods[i].start ? about->periods[i].start : "..");
+        fputc('/', printer->out);
+        put_text(printer, about->periods[i].end ? about->periods[i].end : "..");
+        fputc('\n', printer->out);
     }
 }
 
-/* The summary's "contact" line has only one of them. */
-static void print_contacts(struct printer *to, struct fc_desc_agents contacts)
+/* Prints all contacts; the summary's "contact" line shows only one. */
+static void print_contacts(struct printer *printer, struct fc_desc_agents contacts)
 {
-    to->label = "contacts";
+    printer->label = "contacts";
     for (uint32_t i = 0; i < contacts.count; i++) {
         const struct fc_desc_agent *agent = &contacts.items[i];
-        const struct fc_desc_text *name = fc_desc_text_for(agent->names, NULL, to->language);
+        const struct fc_desc_text *name = fc_desc_text_for(agent->names, NULL, printer->language);
         const char *parts[] = {name ? name->text : NULL, agent->email, agent->phone, agent->url};
-        bool begun = false;
+        bool line_started = false;
         for (size_t k = 0; k < sizeof parts / sizeof parts[0]; k++) {
             if (!parts[k])
                 continue;
-            if (begun)
-                fputs(" | ", to->out);
+            if (line_started)
+                fputs(" | ", printer->out);
             else
-                begin_line(to);
-            put(to, parts[k]);
-            begun = true;
+                begin_line(printer);
+            put_text(printer, parts[k]);
+            line_started = true;
         }
-        if (begun)
-            fputc('\n', to->out);
+        if (line_started)
+            fputc('\n', printer->out);
     }
 }
 
-static void put_names(const struct printer *to, struct fc_desc_values values)
+static void put_names(const struct printer *printer, struct fc_desc_values values)
 {
     for (uint32_t i = 0; i < values.count; i++) {
-        fputs(" | ", to->out);
-        put(to, fc_desc_value_name(&values.items[i], NULL, to->language));
+        fputs(" | ", printer->out);
+        put_text(printer, fc_desc_value_name(&values.items[i], NULL, printer->language));
     }
 }
 
 static void print_file(void *ctx, const struct fc_desc_distribution *file)
 {
-    struct printer *to = ctx;
-    const struct fc_desc_text *title = fc_desc_text_for(file->titles, NULL, to->language);
-    bool download;
-    const char *url = fc_files_url(file, &download);
-    begin_line(to);
-    put(to, url ? url : "(no URL)");
+    struct printer *printer = ctx;
+    const struct fc_desc_text *title = fc_desc_text_for(file->titles, NULL, printer->language);
+    bool is_download;
+    const char *url = fc_files_url(file, &is_download);
+    begin_line(printer);
+    put_text(printer, url ? url : "(no URL)");
     if (file->lifecycle)
-        fprintf(to->out, " | %s", file->lifecycle->code);
+        fprintf(printer->out, " | %s", file->lifecycle->code);
     if (title) {
-        fputs(" | ", to->out);
-        put(to, title->text);
+        fputs(" | ", printer->out);
+        put_text(printer, title->text);
     }
-    fputs(file->service ? " | service" : "", to->out);
-    put_names(to, file->formats);
+    fputs(file->service ? " | service" : "", printer->out);
+    put_names(printer, file->formats);
     if (file->bytes > 0)
-        fprintf(to->out, " | %" PRIu64 " bytes", file->bytes);
-    put_names(to, file->licenses);
-    fputc('\n', to->out);
+        fprintf(printer->out, " | %" PRIu64 " bytes", file->bytes);
+    put_names(printer, file->licenses);
+    fputc('\n', printer->out);
 }
 
 enum fc_err fc_description_print(struct fc_files *files, FILE *out)
 {
     const struct fc_description *about = files->about;
-    struct printer to = {out, about->language, ""};
+    struct printer printer = {out, about->language, ""};
     struct fc_buf citation = {0};
-    print_licenses(&to, about->licenses);
-    print_values(&to, "rights", about->rights);
-    print_values(&to, "legislation", about->legislation);
-    print_values(&to, "high_value", about->hvd_categories);
-    print_periods(&to, about);
-    to.label = "bbox";
+    print_licenses(&printer, about->licenses);
+    print_values(&printer, "rights", about->rights);
+    print_values(&printer, "legislation", about->legislation);
+    print_values(&printer, "high_value", about->hvd_categories);
+    print_periods(&printer, about);
+    printer.label = "bbox";
     for (uint32_t i = 0; i < about->area_count; i++) {
         const struct fc_bbox *box = &about->areas[i];
-        begin_line(&to);
+        begin_line(&printer);
         fprintf(out, "%.9g,%.9g,%.9g,%.9g\n", box->west, box->south, box->east, box->north);
     }
-    print_lines(&to, "other_issuers", about->other_issuers);
+    print_lines(&printer, "other_issuers", about->other_issuers);
     if (about->contacts.count > 1)
-        print_contacts(&to, about->contacts);
-    to.label = "files";
-    enum fc_err err = fc_files_list(files, print_file, &to);
+        print_contacts(&printer, about->contacts);
+    printer.label = "files";
+    enum fc_err err = fc_files_list(files, print_file, &printer);
     fc_citation_write(about, NULL, files->key, &citation);
     if (citation.len > 0) {
         fprintf(out, "%-14s", "citation");
@@ -164,7 +165,7 @@ enum fc_err fc_description_print(struct fc_files *files, FILE *out)
         fputc('\n', out);
     }
     fc_buf_finish(&citation);
-    print_lines(&to, "warnings", about->warnings);
+    print_lines(&printer, "warnings", about->warnings);
     return err;
 }
 
@@ -173,21 +174,22 @@ struct url_printer {
     struct fc_url_counts *counts;
 };
 
-/* Percent-encodes what xargs would split or unquote, and all but ASCII. */
+/* Prints a file's URL. Non-ASCII bytes, and characters that xargs would split at or unquote, are
+ * percent-encoded. */
 static void print_url(void *ctx, const struct fc_desc_distribution *file)
 {
-    const struct url_printer *to = ctx;
-    FILE *out = to->out;
-    bool download;
-    const char *url = fc_files_url(file, &download);
+    const struct url_printer *printer = ctx;
+    FILE *out = printer->out;
+    bool is_download;
+    const char *url = fc_files_url(file, &is_download);
     if (file->lifecycle && strcmp(file->lifecycle->code, "withdrawn") == 0) {
-        to->counts->withdrawn += !file->service;
+        printer->counts->withdrawn += !file->service;
         return;
     }
-    to->counts->without_url += !url && !file->service;
+    printer->counts->without_url += !url && !file->service;
     if (!url || file->service)
         return;
-    to->counts->printed++;
+    printer->counts->printed++;
     for (const unsigned char *at = (const unsigned char *)url; *at; at++)
         if (*at > '~' || strchr(" \"'\\", *at))
             fprintf(out, "%%%02X", *at);

@@ -5,10 +5,12 @@
 #include "node/os/terminal.h"
 #include "store/model/description/document.h"
 
+/* The output name and form of each field. FC_FACT_SAID is a text in several languages. Fields
+ * without a name are not shown. */
 static const struct {
     const char *name;
     enum fc_fact_form form;
-} told[FC_FIELD_COUNT] = {
+} fields[FC_FIELD_COUNT] = {
 #define ROW(id, name, form, ...) [FC_FACT_##id] = {name, FC_FACT_##form},
     FC_FACT_TABLE(ROW)
 #undef ROW
@@ -21,28 +23,31 @@ void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, u
 {
     for (uint32_t i = 0; i < count;) {
         int field = facts[i].field;
-        enum fc_fact_form form = told[field].form;
-        if (!told[field].name) { /* for internal use */
+        enum fc_fact_form form = fields[field].form;
+        if (!fields[field].name) { /* for internal use */
             i++;
             continue;
         }
+
         if (form == FC_FACT_LIST)
-            fc_json_array(json, told[field].name);
+            fc_json_array(json, fields[field].name);
         else if (form == FC_FACT_SAID)
-            fc_json_object(json, told[field].name);
+            fc_json_object(json, fields[field].name);
+
         for (; i < count && facts[i].field == field; i++)
             if (form == FC_FACT_FLAG)
-                fc_json_bool(json, told[field].name, strcmp(facts[i].text, "true") == 0);
+                fc_json_bool(json, fields[field].name, strcmp(facts[i].text, "true") == 0);
             else if (form == FC_FACT_TEXT)
-                fc_json_text(json, told[field].name, facts[i].text);
+                fc_json_text(json, fields[field].name, facts[i].text);
             else
                 fc_json_text(json, form == FC_FACT_SAID ? facts[i].language : NULL, facts[i].text);
+
         if (form == FC_FACT_LIST || form == FC_FACT_SAID)
             fc_json_end(json);
     }
 }
 
-/* The rows (node/http/rows) have these in full. */
+/* Whether the detail rows (node/http/rows) already show this field in full. */
 static bool is_in_rows(int field)
 {
     return field == FC_FACT_CONDITIONS || field == FC_FACT_CATEGORIES ||
@@ -53,9 +58,9 @@ void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, FILE *
 {
     for (uint32_t i = 0; i < count; i++) {
         bool first = i == 0 || facts[i - 1].field != facts[i].field;
-        if (told[facts[i].field].name && told[facts[i].field].form != FC_FACT_SAID &&
+        if (fields[facts[i].field].name && fields[facts[i].field].form != FC_FACT_SAID &&
             !is_in_rows(facts[i].field)) {
-            fprintf(out, "%-13s ", first ? told[facts[i].field].name : "");
+            fprintf(out, "%-13s ", first ? fields[facts[i].field].name : "");
             fc_terminal_put_unwrapped(out, fc_span_str(facts[i].text));
             fputc('\n', out);
         }

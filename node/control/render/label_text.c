@@ -9,23 +9,25 @@
 
 /* -- why an attestation does not count --------------------------------------------------------- */
 
-struct sentence { /* without `after`, it does not name the attestation's detail */
+/* The text before and after the attestation's `detail`. If `after` is NULL, the detail is left
+ * out. */
+struct sentence {
     const char *before, *after;
 };
 
-static struct sentence sentence_with_detail(const struct fc_attestation *one)
+static struct sentence sentence_with_detail(const struct fc_attestation *attestation)
 {
-    if (one->problem == FC_PROBLEM_ENTRY_UNLISTED)
+    if (attestation->problem == FC_PROBLEM_ENTRY_UNLISTED)
         return (struct sentence){
             "The offer uses ", ", which the label does not list as it is now. Publish the version "
                                "that was labelled, or ask the issuer for a new label."};
-    if (one->problem == FC_PROBLEM_REVOKED)
+    if (attestation->problem == FC_PROBLEM_REVOKED)
         return (struct sentence){"The issuer has revoked it in the status list ",
                                  ". Ask the issuer for a new label."};
-    if (one->problem == FC_PROBLEM_SUSPENDED)
+    if (attestation->problem == FC_PROBLEM_SUSPENDED)
         return (struct sentence){"The issuer has suspended it in the status list ",
                                  ". When the issuer lifts that, publish the new list."};
-    if (one->problem == FC_PROBLEM_COPY)
+    if (attestation->problem == FC_PROBLEM_COPY)
         return (struct sentence){"The offer is issued by ",
                                  ", which your membership certificate does not name, so it counts "
                                  "as a copy. Publish it in that member's feed, or ask the "
@@ -35,25 +37,25 @@ static struct sentence sentence_with_detail(const struct fc_attestation *one)
         " that covers it. Get the signed list from the issuer and publish it."};
 }
 
-static struct sentence sentence_of(const struct fc_attestation *one)
+static struct sentence sentence_of(const struct fc_attestation *attestation)
 {
     const char *text = "";
-    switch (one->problem) {
+    switch (attestation->problem) {
     case FC_PROBLEM_NONE:
         break;
     case FC_PROBLEM_REVOKED:
     case FC_PROBLEM_SUSPENDED:
     case FC_PROBLEM_ENTRY_UNLISTED:
-        return sentence_with_detail(one);
+        return sentence_with_detail(attestation);
     case FC_PROBLEM_LIST_MISSING:
-        if (one->detail)
-            return sentence_with_detail(one);
+        if (attestation->detail)
+            return sentence_with_detail(attestation);
         text = "Its credentialStatus cannot be read, so nobody can tell whether it is revoked. Ask "
                "the issuer for a label with a Bitstring Status List entry.";
         break;
     case FC_PROBLEM_COPY:
-        if (one->detail)
-            return sentence_with_detail(one);
+        if (attestation->detail)
+            return sentence_with_detail(attestation);
         text = "The offer's credential names no issuer, so it counts as a copy. Issue it under the "
                "DID in your membership certificate, and ask for a new label.";
         break;
@@ -97,24 +99,24 @@ static struct sentence sentence_of(const struct fc_attestation *one)
     return (struct sentence){text, NULL};
 }
 
-const char *fc_label_explanation(const struct fc_attestation *one, uint64_t now_ms,
+const char *fc_label_explanation(const struct fc_attestation *attestation, uint64_t now_ms,
                                  char out[FC_LABEL_TEXT_BYTES])
 {
     char date[FC_DATE_TEXT_BYTES];
-    const enum fc_attestation_state state = fc_attestation_state(one, now_ms);
-    const struct sentence sentence = sentence_of(one);
+    const enum fc_attestation_state state = fc_attestation_state(attestation, now_ms);
+    const struct sentence sentence = sentence_of(attestation);
     if (state == FC_ATTESTATION_CURRENT)
         return NULL;
     if (state == FC_ATTESTATION_NOT_YET)
         (void)snprintf(out, FC_LABEL_TEXT_BYTES, "It will count from %s.",
-                       fc_date_text(one->from_ms, date));
+                       fc_date_text(attestation->from_ms, date));
     else if (state == FC_ATTESTATION_EXPIRED)
         (void)snprintf(out, FC_LABEL_TEXT_BYTES, "%s expired at %s. Ask the issuer to renew it.",
-                       one->list_ms > 0 ? "The label or its status list" : "It",
-                       fc_date_text(one->until_ms, date));
+                       attestation->list_ms > 0 ? "The label or its status list" : "It",
+                       fc_date_text(attestation->until_ms, date));
     else if (sentence.after)
         (void)snprintf(out, FC_LABEL_TEXT_BYTES, "%s%.*s%s", sentence.before, FC_KEY_BYTES_MAX,
-                       one->detail ? one->detail : "(unnamed)", sentence.after);
+                       attestation->detail ? attestation->detail : "(unnamed)", sentence.after);
     else
         (void)snprintf(out, FC_LABEL_TEXT_BYTES, "%s", sentence.before);
     return out;

@@ -8,12 +8,14 @@
 
 enum { FC_LABEL_TEXT_BYTES = 4096 };
 
-/* Why an attestation does not count now, and the remedy. Returns `out`; NULL: it counts. */
-const char *fc_label_explanation(const struct fc_attestation *one, uint64_t now_ms,
+/* Explains why an attestation does not count now, and what to do. Returns `out`, or NULL if it does
+ * count. */
+const char *fc_label_explanation(const struct fc_attestation *attestation, uint64_t now_ms,
                                  char out[FC_LABEL_TEXT_BYTES]);
-/* These return `out`. */
+/* Describes an alert in one line. Returns `out`. */
 const char *fc_label_alert_text(const struct fc_label_alert *alert, uint64_t now_ms,
                                 char out[FC_LABEL_TEXT_BYTES]);
+/* Describes which label a change ends, or with `dry_run` would end. Returns `out`. */
 const char *fc_label_loss_text(const struct fc_label_loss *loss, bool dry_run,
                                char out[FC_LABEL_TEXT_BYTES]);
 
