@@ -61,8 +61,11 @@ static enum fc_err download(struct fc_receipt_source *source, const struct fc_pr
         err = fc_fetch_ask(fetch, &request, out, &head, &status, &source->error);
     fc_fetch_destroy(fetch);
     fc_buf_finish(&url);
+
+    if (err == FC_OK && status != 200)
+        return explain_status(status, fc_buf_span(out), &source->error);
     if (err == FC_OK)
-        return status == 200 ? FC_OK : explain_status(status, fc_buf_span(out), &source->error);
+        return FC_OK;
     /* The cause would tell a stranger which names exist in this node's network. */
     if (source->public_only)
         return fc_error_set(&source->error, err, "It cannot be reached at a public address.");
@@ -106,7 +109,8 @@ enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *o
         fc_buf_clear(&trial);
         source->err =
             verify_last(query, receipts, query->receipt_count + 1, &trial, &source->error);
-        query->receipt_count += source->err == FC_OK;
+        if (source->err == FC_OK)
+            query->receipt_count++;
     }
     if (err == FC_OK && query->receipt_count > 0)
         err = fc_receipts_attach(query->proof, receipts, query->receipt_count, out);

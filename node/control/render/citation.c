@@ -7,6 +7,7 @@
 #include "store/util/append.h"
 #include "store/util/limits.h"
 
+enum { YEAR_DIGITS = 4 };
 static const char *text_for(const struct fc_description *description, const char *language,
                             struct fc_desc_texts texts)
 {
@@ -102,21 +103,28 @@ void fc_citation_write(const struct fc_description *description, const char *lan
     const char *date = description->issued ? description->issued : description->modified;
     if (!title || !description->kind || strcmp(description->kind, "dataset") != 0)
         return;
-    if (!publisher || (description->several_providers &&
-                       description->providers.items != description->creators.items))
+
+    const bool has_separate_providers = description->several_providers &&
+                                        description->providers.items != description->creators.items;
+    if (!publisher || has_separate_providers)
         publisher = text_for(description, language, description->provider.names);
-    if (date && strspn(date, "0123456789") != 4)
+    if (date && strspn(date, "0123456789") != YEAR_DIGITS)
         date = NULL;
-    bool has_creators = put_creators(description, language, out);
+
+    /* The publisher stands in for missing creators. With neither, the year follows the title. */
+    const bool has_creators = put_creators(description, language, out);
+    const bool has_author = has_creators || publisher;
     if (!has_creators && publisher)
         fc_buf_text(out, publisher);
-    if (has_creators || publisher) {
-        put_bracketed(out, date, 4);
+    if (has_author) {
+        put_bracketed(out, date, YEAR_DIGITS);
         end_sentence(out);
     }
+
     fc_buf_text(out, title);
     put_bracketed(out, description->version, FC_KEY_BYTES_MAX);
-    put_bracketed(out, has_creators || publisher ? NULL : date, 4);
+    if (!has_author)
+        put_bracketed(out, date, YEAR_DIGITS);
     end_sentence(out);
     if (has_creators && publisher) {
         fc_buf_text(out, publisher);

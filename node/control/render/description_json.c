@@ -59,7 +59,7 @@ static void begin_value(const struct writer *writer, const struct fc_desc_value 
     fc_json_object(writer->json, NULL);
     put_text(writer, "name", fc_desc_value_name(value, NULL, writer->language));
     put_text(writer, "code", code ? code->code : NULL);
-    put_text(writer, "iri", value->iri || !code ? value->iri : code->iri);
+    put_text(writer, "iri", code && !value->iri ? code->iri : value->iri);
     if (is_theme)
         put_text(writer, "data_theme", fc_desc_data_theme(value));
     if (code && code->open)
@@ -154,7 +154,7 @@ static void put_roles(const struct writer *writer, const char *key, unsigned rol
         return;
     fc_json_array(writer->json, key);
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
-        if (roles >> role & 1)
+        if (roles & (1u << role))
             fc_json_text(writer->json, NULL,
                          fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
     fc_json_end(writer->json);

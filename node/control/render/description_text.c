@@ -182,13 +182,17 @@ static void print_url(void *ctx, const struct fc_desc_distribution *file)
     FILE *out = printer->out;
     bool is_download;
     const char *url = fc_files_url(file, &is_download);
+    if (file->service)
+        return;
     if (file->lifecycle && strcmp(file->lifecycle->code, "withdrawn") == 0) {
-        printer->counts->withdrawn += !file->service;
+        printer->counts->withdrawn++;
         return;
     }
-    printer->counts->without_url += !url && !file->service;
-    if (!url || file->service)
+    if (!url) {
+        printer->counts->without_url++;
         return;
+    }
+
     printer->counts->printed++;
     for (const unsigned char *at = (const unsigned char *)url; *at; at++)
         if (*at > '~' || strchr(" \"'\\", *at))
