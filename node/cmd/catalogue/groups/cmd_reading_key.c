@@ -6,7 +6,7 @@
 #include "node/state/restricted/reading_keys.h"
 #include "node/state/restricted/views.h"
 
-enum { KEY_DIGITS_LEAST = 8 };
+enum { KEY_DIGITS_MIN = 8 };
 
 struct input {
     struct fc_publisher_options key;
@@ -126,7 +126,7 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
 {
     const struct fc_reading_key *found = NULL;
     size_t len = strlen(input->argument), matches = 0;
-    for (size_t i = 0; i < keys->count && len >= KEY_DIGITS_LEAST; i++) {
+    for (size_t i = 0; i < keys->count && len >= KEY_DIGITS_MIN; i++) {
         if (strncmp(fc_hex_of(&keys->list[i].public_key), input->argument, len) == 0) {
             found = &keys->list[i];
             matches++;
@@ -134,14 +134,16 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
     }
     if (matches != 1) {
         fc_cli_warn(cli, "give at least %d digits of exactly one key in fedcat reading-key list",
-                    KEY_DIGITS_LEAST);
+                    KEY_DIGITS_MIN);
         return FC_EXIT_MISSING;
     }
+
     if (!input->force && is_current(client, &found->participant, &found->public_key)) {
         fc_cli_warn(cli, "this is the participant's current key. Without a copy, its groups and "
                          "restricted offers are lost; to delete it anyway, add --force");
         return FC_EXIT_USAGE;
     }
+
     enum fc_err err = fc_reading_key_remove(&cli->home, &found->participant, &found->public_key);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot delete the key");
@@ -169,7 +171,7 @@ static enum fc_exit run_list(struct fc_cli *cli, struct fc_client *client,
     return status;
 }
 
-static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
     struct fc_reading_keys keys;
@@ -178,14 +180,17 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
         return run_new(cli, client, input);
     if (is_verb(input, "import"))
         return fc_reading_key_import(cli, client, input->argument);
-    bool is_of_one = is_verb(input, "export") || input->key.as || input->key.key_file;
+
+    bool for_one_participant = is_verb(input, "export") || input->key.as || input->key.key_file;
     enum fc_exit status =
-        is_of_one ? fc_provider_find(cli, client, &input->key, &participant) : FC_EXIT_OK;
+        for_one_participant ? fc_provider_find(cli, client, &input->key, &participant) : FC_EXIT_OK;
     if (status != FC_EXIT_OK)
         return status;
     if (is_verb(input, "export"))
         return fc_reading_key_export(cli, client, &participant, input->argument);
-    enum fc_err err = fc_reading_keys_load(&cli->home, is_of_one ? &participant : NULL, &keys);
+
+    enum fc_err err =
+        fc_reading_keys_load(&cli->home, for_one_participant ? &participant : NULL, &keys);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
     status = is_verb(input, "list") ? run_list(cli, client, &keys)
@@ -207,6 +212,6 @@ const struct fc_command fc_command_reading_key = {
     .options = options,
     .check = check,
     .input = &(struct input){.verb = NULL},
-    .work = work,
+    .work = run,
     .run = fc_client_run_command,
 };

@@ -9,17 +9,17 @@
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
 
-/* What is read next from `in` are `*count` members. */
-static enum fc_err ask_group(struct fc_client *client, const struct fc_hash *provider,
-                             struct fc_span name, struct fc_unpack *in, uint64_t *keys,
-                             uint32_t *count)
+/* Requests a group. On success, fc_group_members_next reads its `*count` members from `in`. */
+static enum fc_err fetch_members(struct fc_client *client, const struct fc_hash *provider,
+                                 struct fc_span name, struct fc_unpack *in, uint64_t *key_count,
+                                 uint32_t *count)
 {
     struct fc_buf arguments = {0};
     fc_group_members_pack_request(provider, name, &arguments);
     enum fc_err err = fc_client_call(client, FC_VERB_GROUP, &arguments, in);
     if (err != FC_OK)
         return err;
-    *count = fc_group_members_begin(in, keys);
+    *count = fc_group_members_begin(in, key_count);
     return in->err;
 }
 
@@ -51,14 +51,14 @@ static void show_member(const struct fc_group_member *member, struct fc_json *js
     printf(": %s\n", texts[member->state]);
 }
 
-struct offers {
+struct offer_listing {
     struct fc_span group;
     struct fc_json *json;
 };
 
 static enum fc_err show_offer(void *ctx, const struct fc_own_offer *offer)
 {
-    const struct offers *offers = ctx;
+    const struct offer_listing *offers = ctx;
     const struct fc_entry *entry = &offer->entry.entry;
     if (!fc_span_eq(offer->group, offers->group) || fc_part_is(entry->key))
         return FC_OK;
@@ -80,19 +80,20 @@ enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
                                   bool with_offers)
 {
     struct fc_unpack in;
-    uint64_t keys = 0;
+    uint64_t key_count = 0;
     uint32_t count = 0;
-    struct offers offers = {fc_span_str(name), cli->json ? fc_json_create() : NULL};
+    struct offer_listing offers = {fc_span_str(name), cli->json ? fc_json_create() : NULL};
     enum fc_err err = cli->json && !offers.json
                           ? FC_E_NOMEM
-                          : ask_group(client, provider, offers.group, &in, &keys, &count);
+                          : fetch_members(client, provider, offers.group, &in, &key_count, &count);
     if (err == FC_OK && !cli->json) {
         printf("group   %s: %" PRIu32 " %s besides its provider\n", name, count,
                count == 1 ? "member" : "members");
     }
+
     fc_json_object(offers.json, NULL);
     fc_json_text(offers.json, "name", name);
-    fc_json_uint(offers.json, "keys", keys);
+    fc_json_uint(offers.json, "keys", key_count);
     fc_json_array(offers.json, "members");
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_group_member member = fc_group_members_next(&in);
@@ -105,6 +106,7 @@ enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
         fc_json_end(offers.json);
     }
     fc_json_end(offers.json);
+
     if (err != FC_OK) {
         fc_json_destroy(offers.json);
         return fc_provider_fail(cli, client, err);
@@ -116,9 +118,9 @@ static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_hash *provider, struct fc_span name)
 {
     struct fc_unpack in;
-    uint64_t keys = 0;
+    uint64_t key_count = 0;
     uint32_t count = 0, readers = 0;
-    enum fc_err err = ask_group(client, provider, name, &in, &keys, &count);
+    enum fc_err err = fetch_members(client, provider, name, &in, &key_count, &count);
     if (err != FC_OK)
         return err;
     for (uint32_t i = 0; i < count; i++)
@@ -139,27 +141,29 @@ static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
 }
 
 /* Calls back for each group but the built-in one. */
-static enum fc_err each_group(struct fc_cli *cli, struct fc_client *client,
-                              const struct fc_hash *provider,
-                              enum fc_err (*each)(struct fc_cli *cli, struct fc_client *client,
-                                                  const struct fc_hash *provider,
-                                                  struct fc_span name))
+static enum fc_err for_each_group(struct fc_cli *cli, struct fc_client *client,
+                                  const struct fc_hash *provider,
+                                  enum fc_err (*visit)(struct fc_cli *cli, struct fc_client *client,
+                                                       const struct fc_hash *provider,
+                                                       struct fc_span name))
 {
     struct fc_buf arguments = {0}, names = {0};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
     fc_message_put_hash(&arguments, provider);
     enum fc_err err = fc_client_call(client, FC_VERB_GROUPS, &arguments, &in);
+    /* Copy the reply, because the callback makes further calls on the same client. */
     if (err == FC_OK) {
         fc_buf_append(&names, in.data, in.len);
         err = fc_buf_check(&names);
     }
+
     fc_unpack_init(&in, fc_buf_span(&names));
     fc_unpack_array(&in, 1, 1);
     for (uint32_t left = fc_unpack_array(&in, 0, UINT16_MAX); left > 0 && err == FC_OK; left--) {
         struct fc_span name = fc_unpack_str(&in, FC_TEXT_BYTES_MAX);
         if (!fc_span_eq(name, fc_span_str(FC_GROUP_OF_MEMBERS)))
-            err = each(cli, client, provider, name);
+            err = visit(cli, client, provider, name);
     }
     fc_buf_finish(&names);
     return err;
@@ -169,7 +173,7 @@ enum fc_exit fc_group_report_list(struct fc_cli *cli, struct fc_client *client,
                                   const struct fc_hash *provider)
 {
     enum fc_err err = list_group(cli, client, provider, fc_span_str(FC_GROUP_OF_MEMBERS));
-    err = err == FC_OK ? each_group(cli, client, provider, list_group) : err;
+    err = err == FC_OK ? for_each_group(cli, client, provider, list_group) : err;
     return err == FC_OK ? FC_EXIT_OK : fc_provider_fail(cli, client, err);
 }
 
@@ -179,17 +183,18 @@ static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
     struct fc_message_participant owner;
     struct fc_certificate certificate;
     struct fc_unpack in;
-    uint64_t keys = 0;
+    uint64_t key_count = 0;
     uint32_t count = 0;
     enum fc_err err = fc_client_participant(client, provider, &owner);
     err = err == FC_OK ? fc_message_certificate(&owner, &certificate) : err;
     if (err != FC_OK || cli->json)
         return err;
+
     printf("group   ");
     fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
     printf(" of ");
     fc_terminal_put(stdout, certificate.name, FC_TEXT_BYTES_MAX, false);
-    err = ask_group(client, provider, name, &in, &keys, &count);
+    err = fetch_members(client, provider, name, &in, &key_count, &count);
     puts(err == FC_OK && count == 0 ? ": no members" : "");
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_group_member member = fc_group_members_next(&in);
@@ -202,7 +207,7 @@ static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
 enum fc_err fc_group_report_members(struct fc_cli *cli, struct fc_client *client,
                                     const struct fc_hash *provider)
 {
-    return each_group(cli, client, provider, list_members);
+    return for_each_group(cli, client, provider, list_members);
 }
 
 void fc_group_report_status(struct fc_client *client, struct fc_json *json)
@@ -221,6 +226,7 @@ void fc_group_report_status(struct fc_client *client, struct fc_json *json)
     uint32_t count = fc_client_call(client, FC_VERB_STALE_GROUPS, NULL, &in) == FC_OK
                          ? fc_unpack_array(&in, 0, UINT32_MAX)
                          : 0;
+
     fc_json_array(json, "unattended_groups");
     for (uint32_t i = 0; i < count; i++) {
         fc_unpack_array(&in, 4, 4);

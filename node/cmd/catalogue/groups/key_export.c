@@ -17,18 +17,23 @@
 #include "store/util/os/path.h"
 
 #define HEADING "participant "
-enum { ID_DIGITS = 64, LINE_BYTES = sizeof HEADING - 1 + ID_DIGITS + 1, EXPORT_BYTES = 4096 };
+enum {
+    ID_DIGITS = 64,
+    HEADING_LINE_BYTES = sizeof HEADING - 1 + ID_DIGITS + 1,
+    EXPORT_BYTES_MAX = 4096
+};
 
-static bool has_text(const char *path, struct fc_span text)
+static bool file_equals(const char *path, struct fc_span text)
 {
-    struct fc_buf there = {0};
-    bool has =
-        fc_file_read(path, EXPORT_BYTES, &there) == FC_OK && fc_span_eq(fc_buf_span(&there), text);
-    fc_keyfile_wipe_buf(&there);
-    return has;
+    struct fc_buf content = {0};
+    bool is_equal = fc_file_read(path, EXPORT_BYTES_MAX, &content) == FC_OK &&
+                    fc_span_eq(fc_buf_span(&content), text);
+    fc_keyfile_wipe_buf(&content);
+    return is_equal;
 }
 
-/* Never overwrites a file. `reader` is the participant of a reading key, and otherwise NULL. */
+/* Copies a key file and marks the key as exported. Never overwrites a file. `reader` is the
+ * participant of a reading key, and otherwise NULL. */
 static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struct fc_hash *reader,
                                const char *to)
 {
@@ -37,13 +42,14 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
     if (reader)
         fc_buf_format(&text, HEADING "%s\n", fc_hex_of(reader));
     enum fc_err err = from && to ? fc_keyfile_read(from, &key) : FC_E_NOMEM;
-    err = err == FC_OK ? fc_file_read(from, EXPORT_BYTES, &text) : err;
-    const char *place = err == FC_OK ? to : from;
+    err = err == FC_OK ? fc_file_read(from, EXPORT_BYTES_MAX, &text) : err;
+    const char *failed_path = err == FC_OK ? to : from;
     if (err == FC_OK)
         err = fc_file_write(to, fc_buf_span(&text), 0600, true);
-    if (err == FC_E_KNOWN && has_text(to, fc_buf_span(&text)))
+    if (err == FC_E_KNOWN && file_equals(to, fc_buf_span(&text)))
         err = FC_OK;
     fc_keyfile_wipe_buf(&text);
+
     if (err == FC_E_KNOWN) {
         fc_cli_warn(cli,
                     "%s already exists and differs from this node's key. Do not delete it: it may "
@@ -52,7 +58,8 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
         return cli->status = FC_EXIT_FAILED;
     }
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s", place ? place : "a key");
+        return fc_cli_fail(cli, err, "%s", failed_path ? failed_path : "a key");
+
     if (key.has_command)
         fc_cli_warn(cli, "%s holds no secret, so it is no backup of the key on the token", to);
     if (fc_mark_set(&cli->home, FC_MARK_EXPORTED, key.public_key.b) != FC_OK)
@@ -84,8 +91,9 @@ enum fc_exit fc_reading_key_export(struct fc_cli *cli, struct fc_client *client,
     return status;
 }
 
-/* Whether it is a key to export. Other names that begin so are temporary or retired files. */
-static bool is_exported(const char *name, struct fc_hash *reader, bool *is_reading)
+/* Whether the file name is that of a reading, recovery or governor key; for a reading key, also
+ * sets `*reader`. Names that do not end in ".key" are temporary or retired files. */
+static bool should_export(const char *name, struct fc_hash *reader, bool *is_reading)
 {
     char id[ID_DIGITS + 1] = "";
     const char *dot = strrchr(name, '.');
@@ -95,8 +103,9 @@ static bool is_exported(const char *name, struct fc_hash *reader, bool *is_readi
             fc_span_begins(fc_span_str(name), fc_span_str("governor-")));
 }
 
-/* The participant that a key name stands for on this node. The feed key that `init` made on a
- * second node is nobody's either, so the operator's name is found by the node's key. */
+/* Finds the participant that the key name stands for, by its feed key. On a member's second node,
+ * the feed key that `init` made belongs to no participant, so the operator is found by the node's
+ * key instead. */
 static bool find_holder(const struct fc_home *home, const struct fc_ledger *ledger,
                         const char *name, struct fc_participant *holder)
 {
@@ -108,6 +117,7 @@ static bool find_holder(const struct fc_home *home, const struct fc_ledger *ledg
         if (fc_key_eq(&holder->certificate->certificate.feed_key, &key.public_key))
             return true;
     }
+
     const bool is_operator =
         fc_config_load(home, &config, NULL) == FC_OK && strcmp(config->operator_name, name) == 0;
     fc_config_free(config);
@@ -115,8 +125,9 @@ static bool find_holder(const struct fc_home *home, const struct fc_ledger *ledg
            fc_node_operator(home, ledger, &key.public_key, holder);
 }
 
-/* Whether the file is a recovery key that bears a participant's name but is not its key. One that
- * is nobody's so far may be an applicant's, and has to be saved. */
+/* Whether the file is a recovery key that is named after a participant but is not the one in its
+ * certificate. A key whose name matches no participant may be an applicant's, and must be saved.
+ * Warns in both cases. */
 static bool is_unused_recovery_key(const struct fc_cli *cli, const struct fc_ledger *ledger,
                                    const char *file)
 {
@@ -130,11 +141,13 @@ static bool is_unused_recovery_key(const struct fc_cli *cli, const struct fc_led
                    file + start);
     if (fc_home_key_read(&cli->home, "recovery", name, &key) != FC_OK)
         return false;
+
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, &member);
         if (fc_key_eq(&member.certificate->certificate.recovery_key, &key.public_key))
             return false;
     }
+
     if (!find_holder(&cli->home, ledger, name, &member)) {
         fc_cli_warn(cli,
                     "keys/%s belongs to no participant yet, and is saved for when it is admitted. "
@@ -149,13 +162,14 @@ static bool is_unused_recovery_key(const struct fc_cli *cli, const struct fc_led
     return true;
 }
 
-/* NULL if the node has not joined a federation. Keys can be saved also if its store is damaged. */
+/* Returns NULL if the node has not joined a federation or its store is damaged. Keys are exported
+ * even then. */
 static struct fc_ledger *open_ledger(const struct fc_cli *cli)
 {
-    struct fc_cli own = *cli;
+    struct fc_cli cli_copy = *cli;
     struct fc_ledger *ledger = NULL;
     if (fc_home_has(&cli->home, "store/data.mdb") &&
-        fc_governance_open(&own, NULL, &ledger) != FC_EXIT_OK) {
+        fc_governance_open(&cli_copy, NULL, &ledger) != FC_EXIT_OK) {
         fc_ledger_destroy(ledger);
         return NULL;
     }
@@ -174,11 +188,12 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
         err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/keys", cli->home.path);
     if (status == FC_EXIT_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
         status = fc_cli_fail(cli, fc_file_error(errno), "cannot create the folder %s", folder);
+
     struct fc_ledger *ledger = status == FC_EXIT_OK ? open_ledger(cli) : NULL;
     for (size_t i = 0; i < keys.count && status == FC_EXIT_OK; i++) {
         struct fc_hash reader;
         bool is_reading;
-        if (!is_exported(keys.entries[i].name, &reader, &is_reading) ||
+        if (!should_export(keys.entries[i].name, &reader, &is_reading) ||
             is_unused_recovery_key(cli, ledger, keys.entries[i].name))
             continue;
         char *from = keys.entries[i].path, *to = fc_path_join(folder, keys.entries[i].name);
@@ -188,6 +203,7 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
     }
     fc_ledger_destroy(ledger);
     fc_directory_finish(&keys);
+
     if (status == FC_EXIT_OK && saved == 0)
         fc_cli_note(cli, "%s: no key was saved", folder);
     else if (status == FC_EXIT_OK)
@@ -215,17 +231,18 @@ static void normalise(struct fc_buf *text)
     fc_buf_append(text, "\n", 1);
 }
 
-/* `*key_file` is the text of the key file. */
-static bool parse(struct fc_span text, struct fc_hash *participant, struct fc_key *public_key,
-                  struct fc_span *key_file)
+/* Parses an exported reading key. `*key_file` points to the part of `text` after the heading
+ * line. */
+static bool parse_export(struct fc_span text, struct fc_hash *participant,
+                         struct fc_key *public_key, struct fc_span *key_file)
 {
     struct fc_keyfile key;
     char id[ID_DIGITS + 1] = "";
-    if (text.len <= LINE_BYTES || !fc_span_begins(text, fc_span_str(HEADING)) ||
-        text.data[LINE_BYTES - 1] != '\n')
+    if (text.len <= HEADING_LINE_BYTES || !fc_span_begins(text, fc_span_str(HEADING)) ||
+        text.data[HEADING_LINE_BYTES - 1] != '\n')
         return false;
     memcpy(id, text.data + sizeof HEADING - 1, ID_DIGITS);
-    *key_file = fc_span(text.data + LINE_BYTES, text.len - LINE_BYTES);
+    *key_file = fc_span(text.data + HEADING_LINE_BYTES, text.len - HEADING_LINE_BYTES);
     bool is_valid = fc_keyfile_parse(*key_file, true, fc_span(NULL, 0), &key) == FC_OK &&
                     key.kind == FC_KEY_READING && fc_cli_hash(id, participant) == FC_OK;
     *public_key = key.public_key;
@@ -233,22 +250,23 @@ static bool parse(struct fc_span text, struct fc_hash *participant, struct fc_ke
     return is_valid;
 }
 
-struct exported {
-    struct fc_buf text; /* wipe it */
+struct exported_key {
+    struct fc_buf text; /* secret: the caller must wipe it */
     struct fc_hash participant;
     struct fc_key public_key;
-    struct fc_span key_file;
+    struct fc_span key_file; /* points into `text` */
 };
 
-/* FC_E_FORMAT, and errors of reading files. */
-static enum fc_err read_export(const char *file, struct exported *out)
+/* Returns FC_E_FORMAT if the file is not an exported reading key, or the error from reading it. */
+static enum fc_err read_export(const char *file, struct exported_key *out)
 {
-    *out = (struct exported){0};
-    enum fc_err err = fc_file_read(file, EXPORT_BYTES, &out->text);
+    *out = (struct exported_key){0};
+    enum fc_err err = fc_file_read(file, EXPORT_BYTES_MAX, &out->text);
     normalise(&out->text);
     if (err != FC_OK)
         return err == FC_E_BOUND ? FC_E_FORMAT : err;
-    return parse(fc_buf_span(&out->text), &out->participant, &out->public_key, &out->key_file)
+    return parse_export(fc_buf_span(&out->text), &out->participant, &out->public_key,
+                        &out->key_file)
                ? FC_OK
                : FC_E_FORMAT;
 }
@@ -256,7 +274,7 @@ static enum fc_err read_export(const char *file, struct exported *out)
 bool fc_reading_key_identify(const char *file, struct fc_hash *participant,
                              struct fc_key *public_key)
 {
-    struct exported key;
+    struct exported_key key;
     bool is_export = read_export(file, &key) == FC_OK;
     *participant = key.participant;
     *public_key = key.public_key;
@@ -264,9 +282,10 @@ bool fc_reading_key_identify(const char *file, struct fc_hash *participant,
     return is_export;
 }
 
-/* Leaves only the participant and the public key in `key`. */
+/* Copies an exported key into the home. On return, only the participant and public key in `key` are
+ * valid. `client` may be NULL. */
 static enum fc_exit install(struct fc_cli *cli, struct fc_client *client, const char *file,
-                            struct exported *key)
+                            struct exported_key *key)
 {
     char *path = NULL;
     enum fc_err err = read_export(file, key);
@@ -277,6 +296,7 @@ static enum fc_exit install(struct fc_cli *cli, struct fc_client *client, const 
         fc_home_give_back(&cli->home); /* the node has to read it now */
     }
     fc_keyfile_wipe_buf(&key->text);
+
     enum fc_exit status = err == FC_E_FORMAT ? FC_EXIT_USAGE : FC_EXIT_OK;
     if (err == FC_E_FORMAT)
         fc_cli_warn(cli, "%s: expected a file that fedcat reading-key export has written", file);
@@ -291,7 +311,7 @@ static enum fc_exit install(struct fc_cli *cli, struct fc_client *client, const 
 
 enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file)
 {
-    struct exported key;
+    struct exported_key key;
     return install(cli, NULL, file, &key);
 }
 
@@ -303,7 +323,7 @@ static enum fc_exit import_folder(struct fc_cli *cli, struct fc_client *client, 
     size_t count = files.count, found = 0;
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", folder);
     for (size_t i = 0; i < 2 * count; i++) {
-        struct exported key;
+        struct exported_key key;
         const struct fc_directory_entry *entry = &files.entries[i < count ? i : i - count];
         const char *name = entry->name, *file = entry->path;
         enum fc_exit one = FC_EXIT_OK;
@@ -325,14 +345,15 @@ static enum fc_exit import_folder(struct fc_cli *cli, struct fc_client *client, 
 
 enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client, const char *path)
 {
-    struct exported key;
+    struct exported_key key;
     struct fc_key published;
-    struct stat about;
-    if (stat(path, &about) == 0 && S_ISDIR(about.st_mode))
+    struct stat info;
+    if (stat(path, &info) == 0 && S_ISDIR(info.st_mode))
         return import_folder(cli, client, path);
     enum fc_exit status = install(cli, client, path, &key);
     if (status != FC_EXIT_OK)
         return status;
+
     if (fc_mark_find(&cli->home, FC_MARK_STOLEN, key.participant.b) != FC_OK &&
         (fc_provider_reading_key(client, &key.participant, &published) != FC_OK ||
          !fc_key_eq(&published, &key.public_key)))

@@ -3,8 +3,10 @@
 #include "node/os/terminal.h"
 
 enum { NAMES_SHOWN = 100 };
-#define SAVE "; save it off this machine with fedcat key export DIR"
+#define SAVE_ADVICE "; save it off this machine with fedcat key export DIR"
 
+/* Indexed by enum fc_key_gap. `code` is for JSON; in text, the affected names go between `before`
+ * and `after`. */
 static const struct {
     const char *code, *label, *before, *after;
 } gaps[] = {
@@ -17,9 +19,9 @@ static const struct {
     {"groups-unconfirmed", "groups", "restricted publishing waits for ",
      ", because a removed member may be back in a group, and a replaced reading key may be current "
      "again; check the members, repeat any such replacement, then run fedcat group confirm --all"},
-    {"reading-key-unsaved", "unsaved", "the reading key was never exported for ", SAVE},
-    {"recovery-key-unsaved", "unsaved", "the recovery key was never exported for ", SAVE},
-    {"governor-key-unsaved", "unsaved", "the governor key was never exported for ", SAVE},
+    {"reading-key-unsaved", "unsaved", "the reading key was never exported for ", SAVE_ADVICE},
+    {"recovery-key-unsaved", "unsaved", "the recovery key was never exported for ", SAVE_ADVICE},
+    {"governor-key-unsaved", "unsaved", "the governor key was never exported for ", SAVE_ADVICE},
 };
 
 struct row {
@@ -28,8 +30,8 @@ struct row {
     struct fc_span name;
 };
 
-/* Leaves `in` at its end if there is no answer. */
-static void fetch(struct fc_client *client, struct fc_unpack *in)
+/* Positions `in` at the first row of the node's reply. If the call fails, `in` is empty. */
+static void fetch_gaps(struct fc_client *client, struct fc_unpack *in)
 {
     if (fc_client_call(client, FC_VERB_KEY_GAPS, NULL, in) == FC_OK)
         fc_unpack_array(in, 0, UINT32_MAX);
@@ -46,6 +48,8 @@ static bool read_row(struct fc_unpack *in, struct row *row)
     return in->err == FC_OK;
 }
 
+/* Prints one line with all names that have this gap. `in` is a copy, so the caller can reread the
+ * rows. */
 static void print_gap(FILE *out, const char *label, struct fc_unpack in, enum fc_key_gap gap)
 {
     size_t count = 0;
@@ -67,7 +71,7 @@ static void print_gap(FILE *out, const char *label, struct fc_unpack in, enum fc
 void fc_gap_report_status(struct fc_client *client, struct fc_json *json)
 {
     struct fc_unpack in;
-    fetch(client, &in);
+    fetch_gaps(client, &in);
     for (size_t gap = 0; !json && gap < sizeof gaps / sizeof gaps[0]; gap++)
         print_gap(stdout, gaps[gap].label, in, (enum fc_key_gap)gap);
     fc_json_array(json, "key_gaps");
@@ -88,7 +92,7 @@ void fc_gap_report_warn(const struct fc_cli *cli, struct fc_client *client, enum
     struct fc_unpack in;
     char label[40];
     (void)snprintf(label, sizeof label, "fedcat %s: ", cli->command->name);
-    fetch(client, &in);
+    fetch_gaps(client, &in);
     for (enum fc_key_gap gap = first; gap <= last; gap++)
         print_gap(stderr, label, in, gap);
 }
@@ -96,7 +100,7 @@ void fc_gap_report_warn(const struct fc_cli *cli, struct fc_client *client, enum
 void fc_gap_report_ids(struct fc_client *client, enum fc_key_gap gap, struct fc_buf *ids)
 {
     struct fc_unpack in;
-    fetch(client, &in);
+    fetch_gaps(client, &in);
     for (struct row row; read_row(&in, &row);)
         if (row.gap == gap)
             fc_buf_append(ids, &row.id, sizeof row.id);

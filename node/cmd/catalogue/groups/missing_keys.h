@@ -1,4 +1,6 @@
-/* Tells the operator which keys are missing or unsaved, and whose groups await confirmation. */
+/* Reports "key gaps" to the operator: keys that are missing or unsaved, and groups that await
+ * confirmation. Each function queries the node, and reports nothing if the node's release is too
+ * old to answer. */
 #ifndef FC_NODE_CMD_CATALOGUE_GROUPS_MISSING_KEYS_H
 #define FC_NODE_CMD_CATALOGUE_GROUPS_MISSING_KEYS_H
 
@@ -8,7 +10,7 @@
 /* All make a call, and report nothing if the daemon is too old to know. */
 /* The lines of `status`, or its member `key_gaps` if there is a `json`. */
 void fc_gap_report_status(struct fc_client *client, struct fc_json *json);
-/* Warns of the gaps from `first` to `last`. */
+/* Warns on standard error of the kinds of gap from `first` to `last`, inclusive. */
 void fc_gap_report_warn(const struct fc_cli *cli, struct fc_client *client, enum fc_key_gap first,
                         enum fc_key_gap last);
 /* Appends the id of each participant that has this gap. */

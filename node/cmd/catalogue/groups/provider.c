@@ -23,6 +23,7 @@ enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
         free(path);
         return cli->status;
     }
+
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_keyfile_read(path, &key);
     if (err != FC_OK)
@@ -54,6 +55,7 @@ enum fc_exit fc_provider_fail(struct fc_cli *cli, const struct fc_client *client
     return cli->status = fc_cli_exit(err);
 }
 
+/* Returns the version of the publisher's feed on the node, or 0 if the request fails. */
 static fc_version stored_version(struct fc_publisher *publisher)
 {
     struct fc_message_participant participant;
@@ -96,17 +98,19 @@ enum fc_exit fc_provider_new_reading_key(struct fc_cli *cli, struct fc_publisher
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
     fc_home_give_back(&cli->home); /* the node has to read it now */
+
     const struct fc_audience audience = {.action = FC_GROUP_READING_KEY, .reading_key = *key};
     fc_version before = publisher->version;
     enum fc_exit status = fc_provider_send(cli, publisher, &audience, &has_signed);
-    /* After any other failure the delta may have been signed, and will be submitted again. */
+    /* Remove the key only if it was certainly not published. After any other failure the delta may
+     * have been signed, and will be submitted again. */
     if ((status == FC_EXIT_REFUSED || status == FC_EXIT_USAGE) && publisher->version == before &&
         fc_reading_key_remove(&cli->home, &publisher->participant, key) != FC_OK) {
         fc_cli_warn(cli, "the unused key remains: see fedcat reading-key list");
     }
     if (status != FC_EXIT_OK)
         return status;
-    /* A mark that stays has no effect while a key is published. */
+    /* Failure is harmless, because the mark has no effect while a key is published. */
     (void)!fc_mark_clear(&cli->home, FC_MARK_STOLEN, publisher->participant.b);
     return fc_provider_repeat(cli, publisher, FC_GROUP_REFRESH, &deltas);
 }

@@ -1,25 +1,26 @@
-/* Shared by `group` and `reading-key`: the participant that is meant, and requests in its name. */
+/* Shared by `fedcat group` and `fedcat reading-key`: finds the participant to act for, and sends
+ * group requests on its behalf. The functions that take `cli` print their errors. */
 #ifndef FC_NODE_CMD_CATALOGUE_GROUPS_PROVIDER_H
 #define FC_NODE_CMD_CATALOGUE_GROUPS_PROVIDER_H
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 
-/* Like fc_publisher_open, but needs no passphrase, and no feed key if --as names a participant.
- * Prints what is wrong. */
+/* Finds the participant that the options select. Unlike fc_publisher_open, it needs no passphrase,
+ * and no feed key if --as names a participant. */
 FC_MUST_USE enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
                                           const struct fc_publisher_options *options,
                                           struct fc_hash *participant);
-/* The participant's published reading key. FC_E_MISSING: it has none. */
+/* Fetches the participant's published reading key. Returns FC_E_MISSING if it has none. */
 FC_MUST_USE enum fc_err fc_provider_reading_key(struct fc_client *client,
                                                 const struct fc_hash *participant,
                                                 struct fc_key *key);
-/* Sends one request without documents. `*has_signed`: it led to a delta. Prints what is wrong. */
+/* Sends one group request without documents. Sets `*has_signed` if it produced a delta. */
 FC_MUST_USE enum fc_exit fc_provider_send(struct fc_cli *cli, struct fc_publisher *publisher,
                                           const struct fc_audience *audience, bool *has_signed);
 /* Repeats an action until it leads to no more deltas, and counts them. */
 FC_MUST_USE enum fc_exit fc_provider_repeat(struct fc_cli *cli, struct fc_publisher *publisher,
                                             enum fc_group_action action, uint64_t *deltas);
-/* Makes and publishes a reading key, and gives the groups new keys. Prints what is wrong. */
+/* Creates and publishes a reading key, and gives the groups new keys. */
 FC_MUST_USE enum fc_exit fc_provider_new_reading_key(struct fc_cli *cli,
                                                      struct fc_publisher *publisher,
                                                      struct fc_key *key);

@@ -8,7 +8,7 @@
 #include "store/rdf/graph/parse_error.h"
 
 enum {
-    TOLD_EACH = 8, /* entries named per reason */
+    ENTRIES_PER_REASON = 8, /* entries named per reason */
     REASONS_MAX = 64,
     KEYS_PRINTED = 20,
 };
@@ -46,40 +46,44 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_import_report
     return fc_cli_print_json(cli, json);
 }
 
-/* Groups entries by reason, so that an error shared by thousands is not printed for each. */
-static void print_faults(const struct fc_faults *faults, const char *full)
+/* Groups entries by reason, so that an error shared by thousands is not printed for each. The last
+ * slot collects all further reasons. Failures with `quota_message` are summarised separately. */
+static void print_failures(const struct fc_faults *faults, const char *quota_message)
 {
     struct {
         const char *text;
         uint64_t count;
     } reasons[REASONS_MAX] = {{0}};
     for (size_t i = 0; i < faults->count; i++) {
-        size_t at = 0;
-        if (fc_fault_is(&faults->list[i], full))
+        size_t slot = 0;
+        if (fc_fault_is(&faults->list[i], quota_message))
             continue;
-        while (at < REASONS_MAX - 1 && reasons[at].text &&
-               strcmp(reasons[at].text, faults->list[i].text) != 0)
-            at++;
-        if (!reasons[at].text)
-            reasons[at].text = faults->list[i].text;
-        if (reasons[at].count++ < TOLD_EACH)
+        while (slot < REASONS_MAX - 1 && reasons[slot].text &&
+               strcmp(reasons[slot].text, faults->list[i].text) != 0)
+            slot++;
+        if (!reasons[slot].text)
+            reasons[slot].text = faults->list[i].text;
+        if (reasons[slot].count++ < ENTRIES_PER_REASON)
             (void)fprintf(stderr, "%s: %s\n", faults->list[i].place, faults->list[i].text);
     }
+
     for (size_t i = 0; i < REASONS_MAX; i++)
-        if (reasons[i].count > TOLD_EACH)
-            (void)fprintf(stderr, "and %" PRIu64 " more: %s\n", reasons[i].count - TOLD_EACH,
+        if (reasons[i].count > ENTRIES_PER_REASON)
+            (void)fprintf(stderr, "and %" PRIu64 " more: %s\n",
+                          reasons[i].count - ENTRIES_PER_REASON,
                           i < REASONS_MAX - 1 ? reasons[i].text : "for other reasons");
-    fc_faults_print_shared(faults, full);
+    fc_faults_print_shared(faults, quota_message);
 }
 
-static void print_pages(struct fc_cli *cli, const struct fc_import_report *report)
+static void warn_of_missing_pages(struct fc_cli *cli, const struct fc_import_report *report)
 {
     const struct fc_dcat_pages *pages = &report->catalogue->pages;
-    char which[64] = "", entries[96] = "", next[512] = "";
+    char page_text[64] = "", entries[96] = "", next[512] = "";
     if (!pages->part || report->harvested || (report->keep && cli->quiet))
         return;
+
     if (pages->page > 0 && pages->pages > 0)
-        fc_rdf_format(which, sizeof which, "page %" PRIu64 " of %" PRIu64 ", ", pages->page,
+        fc_rdf_format(page_text, sizeof page_text, "page %" PRIu64 " of %" PRIu64 ", ", pages->page,
                       pages->pages);
     if (pages->total > 0)
         fc_rdf_format(entries, sizeof entries, "%" PRIu64 " of %" PRIu64 " entries", pages->entries,
@@ -91,7 +95,7 @@ static void print_pages(struct fc_cli *cli, const struct fc_import_report *repor
     (void)fprintf(stderr,
                   "%s: %s%s; download the other pages too%s and import them all together. Until "
                   "then nothing is deleted\n",
-                  report->name, which, entries, next);
+                  report->name, page_text, entries, next);
 }
 
 void fc_import_keys_print(const struct fc_cli *cli, const char *label, char *const *keys,
@@ -148,9 +152,10 @@ static void print_text(struct fc_cli *cli, const struct fc_import_report *report
         printf("; version %s", fc_version_text(report->publisher->version, version));
     (void)putchar('\n');
     (void)fflush(stdout);
-    print_faults(&report->faults, report->publisher->full);
+
+    print_failures(&report->faults, report->publisher->full);
     fc_rdf_diagnostics_print(&report->catalogue->odds, !cli->quiet);
-    print_pages(cli, report);
+    warn_of_missing_pages(cli, report);
     fc_import_keys_print(cli, report->dry_run ? "would delete" : "deleted", report->deleted.list,
                          count_deleted(report));
     print_unattributed(cli, report);
@@ -164,9 +169,11 @@ enum fc_exit fc_import_report_print(struct fc_cli *cli, const struct fc_import_r
         status = print_json(cli, report);
     else
         print_text(cli, report);
-    bool whole = counts->failed == 0 && fc_rdf_diagnostics_values(&report->catalogue->odds) == 0 &&
-                 (report->keep || !report->catalogue->pages.part);
-    if (status != FC_EXIT_OK || whole)
+
+    bool is_complete = counts->failed == 0 &&
+                       fc_rdf_diagnostics_values(&report->catalogue->odds) == 0 &&
+                       (report->keep || !report->catalogue->pages.part);
+    if (status != FC_EXIT_OK || is_complete)
         return status;
     return counts->fresh + counts->changed + counts->unchanged > 0 ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
 }

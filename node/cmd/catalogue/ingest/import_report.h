@@ -5,8 +5,9 @@
 #include "node/control/cli/cli.h"
 #include "node/ingest/import/sheet_import.h"
 
-/* Keys as a member of the open object, or as notes; only the first of many are printed. */
+/* Adds the keys to the open JSON object, as an array called `name`. */
 void fc_import_keys_json(struct fc_json *json, const char *name, char *const *keys, size_t count);
+/* Prints each key as a note after `label`. A long list is truncated. */
 void fc_import_keys_print(const struct fc_cli *cli, const char *label, char *const *keys,
                           size_t count);
 /* Explains that more entries would be deleted than the limit allows. */

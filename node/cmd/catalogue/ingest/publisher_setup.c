@@ -17,7 +17,8 @@
 
 static void print_event(void *ctx, const struct fc_report_event *event)
 {
-    static struct fc_progress line; /* standard error has only one; no `cli`: no task */
+    /* Static, because standard error has one progress line. Its `cli` is NULL between tasks. */
+    static struct fc_progress progress;
     const struct fc_cli *cli = ctx;
     switch (event->kind) {
     case FC_REPORT_WARNING:
@@ -30,15 +31,15 @@ static void print_event(void *ctx, const struct fc_report_event *event)
         fc_rdf_diagnostics_print(event->diagnostics, true);
         break;
     case FC_REPORT_BEGIN:
-        fc_progress_start(&line, cli, event->text);
+        fc_progress_start(&progress, cli, event->text);
         break;
     case FC_REPORT_STEP:
-        if (line.cli)
-            fc_progress_show(&line, event->done, event->total);
+        if (progress.cli)
+            fc_progress_show(&progress, event->done, event->total);
         break;
     case FC_REPORT_END:
-        fc_progress_end(&line);
-        line.cli = NULL;
+        fc_progress_end(&progress);
+        progress.cli = NULL;
         break;
     }
 }
@@ -73,6 +74,7 @@ enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_
             fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
         return *path ? FC_OK : FC_E_NOMEM;
     }
+
     enum fc_err err = options->as ? FC_OK : fc_cli_config(cli, &config);
     if (err != FC_OK)
         return err;
@@ -85,12 +87,13 @@ enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_
 bool fc_publisher_has_key(const struct fc_home *home, const char *name)
 {
     char *path = NULL;
-    bool is = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
+    bool exists = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
     free(path);
-    return is;
+    return exists;
 }
 
-/* The file in keys/ with the feed key of a participant's certificate. */
+/* Finds the file in keys/ that holds `feed_key`. `*path` must be NULL on entry; the caller frees
+ * it. */
 static enum fc_err find_key(struct fc_cli *cli, const struct fc_key *feed_key, char **path)
 {
     char **names = NULL;
@@ -113,7 +116,7 @@ struct hosted_search {
     const char *name;
     struct fc_hash id;
     unsigned found;
-    bool legal; /* it is also a participant's legal name, which takes precedence */
+    bool is_legal_name; /* it is also a participant's legal name, which takes precedence */
 };
 
 static enum fc_err match_hosted(void *ctx, const struct fc_message_participant *participant)
@@ -125,7 +128,8 @@ static enum fc_err match_hosted(void *ctx, const struct fc_message_participant *
         return FC_OK;
     snprintf(url, sizeof url, "%.*s", (int)certificate.url.len, (const char *)certificate.url.data);
     fc_hosted_key(url, name);
-    search->legal = search->legal || fc_span_eq(certificate.name, fc_span_str(search->name));
+    search->is_legal_name =
+        search->is_legal_name || fc_span_eq(certificate.name, fc_span_str(search->name));
     if (strcmp(name, search->name) == 0) {
         search->id = participant->id;
         search->found++;
@@ -133,26 +137,27 @@ static enum fc_err match_hosted(void *ctx, const struct fc_message_participant *
     return FC_OK;
 }
 
-/* Also by the name that `fedcat host` gives its key, which may be on another node. */
-static enum fc_err find_named(struct fc_cli *cli, struct fc_client *client, const char *name,
-                              struct fc_hash *id)
+/* Like fc_client_find_participant, but also accepts the name that `fedcat host` gives the
+ * participant's key, which may be on another node. */
+static enum fc_err find_participant_by_name(struct fc_cli *cli, struct fc_client *client,
+                                            const char *name, struct fc_hash *id)
 {
     struct hosted_search search = {.name = name};
     if (fc_client_participants(client, match_hosted, &search) != FC_OK || search.found != 1 ||
-        search.legal)
+        search.is_legal_name)
         return fc_client_find_participant(cli, client, name, id);
     *id = search.id;
     return FC_OK;
 }
 
-/* Whoever names a participant, as `fedcat participants` lists them, means its key. */
+/* Finds the feed key file for an --as that names a participant rather than a key. */
 static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *client,
                                       const char *name, char **path)
 {
     struct fc_hash id;
     struct fc_message_participant participant;
     struct fc_certificate certificate;
-    enum fc_err err = find_named(cli, client, name, &id);
+    enum fc_err err = find_participant_by_name(cli, client, name, &id);
     if (err != FC_OK)
         return err;
     err = fc_client_participant(client, &id, &participant);
@@ -177,7 +182,7 @@ struct former_key {
     struct fc_hash participant; /* zero: no certificate has named it */
 };
 
-static enum fc_err note_holder(void *ctx, uint64_t index, const struct fc_record *record)
+static enum fc_err match_former_key(void *ctx, uint64_t index, const struct fc_record *record)
 {
     struct former_key *former = ctx;
     struct fc_certificate certificate;
@@ -189,31 +194,34 @@ static enum fc_err note_holder(void *ctx, uint64_t index, const struct fc_record
     return FC_OK;
 }
 
-/* Says so and returns true if a recovery has replaced the key. */
+/* If a recovery has replaced the publisher's key, prints an explanation and returns true. */
 static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher *publisher)
 {
     struct former_key former = {.key = publisher->feed_key};
-    struct fc_message_participant now;
-    struct fc_certificate standing;
-    if (fc_client_records(publisher->client, note_holder, &former) != FC_OK ||
-        fc_client_participant(publisher->client, &former.participant, &now) != FC_OK ||
-        fc_message_certificate(&now, &standing) != FC_OK || standing.incarnation == 1 ||
-        fc_key_eq(&standing.feed_key, &former.key))
+    struct fc_message_participant participant;
+    struct fc_certificate current_certificate;
+    if (fc_client_records(publisher->client, match_former_key, &former) != FC_OK ||
+        fc_client_participant(publisher->client, &former.participant, &participant) != FC_OK ||
+        fc_message_certificate(&participant, &current_certificate) != FC_OK ||
+        current_certificate.incarnation == 1 ||
+        fc_key_eq(&current_certificate.feed_key, &former.key))
         return false;
-    if (now.imposed.is_current) {
+
+    if (participant.imposed.is_current) {
         fc_cli_warn(cli,
                     "the governors gave the feed of %.*s to another key: " FC_FOREIGN_HEADS_REMEDY,
-                    (int)standing.name.len, (const char *)standing.name.data);
+                    (int)current_certificate.name.len, (const char *)current_certificate.name.data);
         return true;
     }
     fc_cli_warn(cli,
                 "this feed key of %.*s was replaced with the recovery key and no longer signs: "
                 "publish on the node that took over, or run fedcat takeover here",
-                (int)standing.name.len, (const char *)standing.name.data);
+                (int)current_certificate.name.len, (const char *)current_certificate.name.data);
     return true;
 }
 
-static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *publisher)
+/* Fills in the publisher from the certificate that names its feed key. */
+static enum fc_err load_participant(struct fc_cli *cli, struct fc_publisher *publisher)
 {
     struct fc_message_participant participant;
     struct fc_certificate certificate;
@@ -237,6 +245,7 @@ static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *pub
         fc_client_fail(cli, publisher->client, err, "participant");
         return err;
     }
+
     uint64_t now_ms = fc_clock_wall_ms();
     if (fc_expiry_soon(certificate.not_after_ms, now_ms)) {
         char text[FC_EXPIRY_TEXT_BYTES];
@@ -244,6 +253,7 @@ static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *pub
                     (int)certificate.name.len, (const char *)certificate.name.data,
                     fc_expiry_text(certificate.not_after_ms, now_ms, text));
     }
+
     publisher->participant = participant.id;
     publisher->held_bytes = participant.feed.bytes;
     snprintf(publisher->name, sizeof publisher->name, "%.*s", (int)certificate.name.len,
@@ -254,7 +264,9 @@ static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *pub
     return FC_OK;
 }
 
-static enum fc_err open_own(struct fc_cli *cli, struct fc_publisher *publisher, const char *path)
+/* Opens the key and its counter, so that this process signs instead of the node. */
+static enum fc_err open_local_signer(struct fc_cli *cli, struct fc_publisher *publisher,
+                                     const char *path)
 {
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_passphrase_open_key(cli, path, &publisher->key.key, &status);
@@ -288,33 +300,35 @@ static void read_status(struct fc_publisher *publisher)
 enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_publisher_options *options, struct fc_publisher *out)
 {
-    struct fc_keyfile about;
+    struct fc_keyfile key_info;
     char *path = NULL;
     *out = (struct fc_publisher){
         .home = &cli->home, .client = client, .reporter = fc_cli_reporter(cli)};
+
     bool by_participant =
         !options->key_file && options->as && !fc_publisher_has_key(&cli->home, options->as);
     enum fc_err err = by_participant ? key_of_participant(cli, client, options->as, &path)
                                      : fc_publisher_key_path(cli, options, &path);
     if (err == FC_OK) {
-        err = fc_keyfile_read(path, &about);
-        if (err == FC_OK && about.kind != FC_KEY_FEED) {
+        err = fc_keyfile_read(path, &key_info);
+        if (err == FC_OK && key_info.kind != FC_KEY_FEED) {
             err = FC_E_ARG;
             fc_cli_warn(cli, "%s: a %s key cannot sign entries; use a feed key", path,
-                        fc_key_kind_name(about.kind));
+                        fc_key_kind_name(key_info.kind));
             cli->status = FC_EXIT_USAGE;
         } else if (err != FC_OK) {
             fc_cli_fail(cli, err, "%s", path);
         }
     }
+
     if (err == FC_OK) {
-        out->feed_key = about.public_key;
-        err = find_participant(cli, out);
+        out->feed_key = key_info.public_key;
+        err = load_participant(cli, out);
     }
     if (err == FC_OK) {
         read_status(out);
-        out->own = options->key_file || about.sealed;
-        err = out->own ? open_own(cli, out, path) : FC_OK;
+        out->own = options->key_file || key_info.sealed;
+        err = out->own ? open_local_signer(cli, out, path) : FC_OK;
     }
     free(path);
     if (err != FC_OK)

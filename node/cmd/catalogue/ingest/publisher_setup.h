@@ -6,14 +6,15 @@
 #include "node/ingest/publish/publisher.h"
 #include "store/util/config/option.h"
 
-/* Prints to standard error, as fc_cli_warn, fc_cli_note and fc_progress_show do. */
+/* Returns a reporter that prints warnings, notes and progress to standard error. It borrows
+ * `cli`. */
 struct fc_reporter fc_cli_reporter(struct fc_cli *cli);
-/* The folder of JSON-LD contexts, or "" if none is configured. Free it. Prints what is wrong and
- * sets cli->status. */
+/* Gets the folder of JSON-LD contexts, or "" if none is configured; the caller frees it. On
+ * failure, prints the error and sets cli->status. */
 FC_MUST_USE enum fc_err fc_context_folder(struct fc_cli *cli, char **folder);
 
-/* Options that every command which signs shares: FC_PUBLISHER_OPTIONS in its table, where its
- * `struct input` has this as `key`. */
+/* The options of every command that signs. Put FC_PUBLISHER_OPTIONS in the option table, and this
+ * struct in `struct input` as `key`. */
 struct fc_publisher_options {
     const char *as;       /* a feed key in keys/, or its participant; NULL: the node's operator */
     const char *key_file; /* a key file elsewhere */
@@ -27,16 +28,19 @@ struct fc_publisher_options {
      FC_TEXT(key.key_file), .group = 10}
 /* clang-format on */
 
-/* The path of the key that is meant; free it. Prints what is wrong and sets cli->status. */
+/* Gets the path of the key that the options select; the caller frees it. On failure, prints the
+ * error and sets cli->status. */
 FC_MUST_USE enum fc_err fc_publisher_key_path(struct fc_cli *cli,
                                               const struct fc_publisher_options *options,
                                               char **path);
-bool fc_publisher_has_key(const struct fc_home *home, const char *name); /* keys/feed-NAME.key */
-/* Finds the key and its participant. Prints what is wrong and sets cli->status. */
+/* Whether keys/feed-NAME.key exists. */
+bool fc_publisher_has_key(const struct fc_home *home, const char *name);
+/* Opens a publisher for the selected key and its participant; release it with fc_publisher_close.
+ * On failure, prints the error and sets cli->status. */
 FC_MUST_USE enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
                                           const struct fc_publisher_options *options,
                                           struct fc_publisher *out);
-/* The same after fc_client_open. End it with fc_publisher_disconnect. */
+/* Like fc_publisher_open, but opens its own client. Release both with fc_publisher_disconnect. */
 FC_MUST_USE enum fc_err fc_publisher_connect(struct fc_cli *cli,
                                              const struct fc_publisher_options *options,
                                              struct fc_publisher *out);
@@ -57,7 +61,8 @@ enum fc_exit fc_audience_apply(struct fc_cli *cli, struct fc_publisher *publishe
                                const struct fc_audience *audience);
 /* Prints what restricting offers to a group does not protect. */
 void fc_audience_print_limits(const struct fc_cli *cli, const char *group);
-/* Prints why an input with this restricted offer needs one of the options. FC_EXIT_REFUSED. */
+/* Explains that importing the restricted offer `key` needs --for or --public. Returns
+ * FC_EXIT_REFUSED. */
 enum fc_exit fc_audience_refuse_unspecified(struct fc_cli *cli, const char *key);
 
 #endif
