@@ -38,7 +38,9 @@ static void check(struct argp_state *state)
     fc_cli_check_subcommand(
         state, input->verb,
         (const char *const[]){"new", "list", "export", "import", "delete", NULL});
-    if ((is_verb(input, "new") || is_verb(input, "list")) != !input->argument) {
+    const bool needs_argument = !is_verb(input, "new") && !is_verb(input, "list");
+    const bool has_argument = input->argument != NULL;
+    if (needs_argument != has_argument) {
         argp_error(
             state,
             "export and import require a file, and delete a key; new and list take no argument");
@@ -101,9 +103,11 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
     enum fc_exit status = FC_EXIT_OK;
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
-    enum fc_err err = input->replace
-                          ? FC_E_MISSING
-                          : fc_provider_reading_key(client, &publisher.participant, &published);
+
+    /* With --replace, proceed as if no key were published. */
+    enum fc_err err = FC_E_MISSING;
+    if (!input->replace)
+        err = fc_provider_reading_key(client, &publisher.participant, &published);
     if (err == FC_E_CLOSED) {
         status = fc_client_fail(cli, client, err, "reading key");
     } else if (err != FC_E_MISSING) {
@@ -182,8 +186,9 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
         return fc_reading_key_import(cli, client, input->argument);
 
     bool for_one_participant = is_verb(input, "export") || input->key.as || input->key.key_file;
-    enum fc_exit status =
-        for_one_participant ? fc_provider_find(cli, client, &input->key, &participant) : FC_EXIT_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    if (for_one_participant)
+        status = fc_provider_find(cli, client, &input->key, &participant);
     if (status != FC_EXIT_OK)
         return status;
     if (is_verb(input, "export"))
@@ -193,8 +198,10 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
         fc_reading_keys_load(&cli->home, for_one_participant ? &participant : NULL, &keys);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/keys", cli->home.path);
-    status = is_verb(input, "list") ? run_list(cli, client, &keys)
-                                    : run_delete(cli, client, input, &keys);
+    if (is_verb(input, "list"))
+        status = run_list(cli, client, &keys);
+    else
+        status = run_delete(cli, client, input, &keys);
     fc_reading_keys_finish(&keys);
     return status;
 }

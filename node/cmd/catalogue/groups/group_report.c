@@ -83,9 +83,9 @@ enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
     uint64_t key_count = 0;
     uint32_t count = 0;
     struct offer_listing offers = {fc_span_str(name), cli->json ? fc_json_create() : NULL};
-    enum fc_err err = cli->json && !offers.json
-                          ? FC_E_NOMEM
-                          : fetch_members(client, provider, offers.group, &in, &key_count, &count);
+    enum fc_err err = FC_E_NOMEM;
+    if (!cli->json || offers.json)
+        err = fetch_members(client, provider, offers.group, &in, &key_count, &count);
     if (err == FC_OK && !cli->json) {
         printf("group   %s: %" PRIu32 " %s besides its provider\n", name, count,
                count == 1 ? "member" : "members");
@@ -124,7 +124,8 @@ static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
     if (err != FC_OK)
         return err;
     for (uint32_t i = 0; i < count; i++)
-        readers += fc_group_members_next(&in).state == FC_READER_READS;
+        if (fc_group_members_next(&in).state == FC_READER_READS)
+            readers++;
     if (!cli->json) {
         fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
         printf(": %" PRIu32 " %s, %" PRIu32 " can read\n", count, count == 1 ? "member" : "members",
@@ -223,9 +224,9 @@ void fc_group_report_status(struct fc_client *client, struct fc_json *json)
             {"no-reading-key", "its reading key is not here; run fedcat reading-key import"},
     };
     struct fc_unpack in;
-    uint32_t count = fc_client_call(client, FC_VERB_STALE_GROUPS, NULL, &in) == FC_OK
-                         ? fc_unpack_array(&in, 0, UINT32_MAX)
-                         : 0;
+    uint32_t count = 0;
+    if (fc_client_call(client, FC_VERB_STALE_GROUPS, NULL, &in) == FC_OK)
+        count = fc_unpack_array(&in, 0, UINT32_MAX);
 
     fc_json_array(json, "unattended_groups");
     for (uint32_t i = 0; i < count; i++) {

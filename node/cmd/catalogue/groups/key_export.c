@@ -197,8 +197,10 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
             is_unused_recovery_key(cli, ledger, keys.entries[i].name))
             continue;
         char *from = keys.entries[i].path, *to = fc_path_join(folder, keys.entries[i].name);
-        ++*(export_key(cli, from, is_reading ? &reader : NULL, to) == FC_EXIT_OK ? &saved
-                                                                                 : &failed);
+        if (export_key(cli, from, is_reading ? &reader : NULL, to) == FC_EXIT_OK)
+            saved++;
+        else
+            failed++;
         free(to);
     }
     fc_ledger_destroy(ledger);
@@ -211,7 +213,9 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
                     "%s: saved %zu key%s. Keep the folder off this machine and secret, and give it "
                     "to fedcat restore --recovery",
                     folder, saved, saved == 1 ? "" : "s");
-    return failed == 0 ? status : saved > 0 ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
+    if (failed == 0)
+        return status;
+    return saved > 0 ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
 }
 
 /* The format is ASCII, so this undoes a byte order mark, UTF-16, CRLF and trailing blanks. */
@@ -322,20 +326,30 @@ static enum fc_exit import_folder(struct fc_cli *cli, struct fc_client *client, 
     enum fc_err err = fc_directory_list_if_any(folder, "*", &files);
     size_t count = files.count, found = 0;
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", folder);
-    for (size_t i = 0; i < 2 * count; i++) {
+
+    for (size_t i = 0; i < count; i++) {
         struct exported_key key;
-        const struct fc_directory_entry *entry = &files.entries[i < count ? i : i - count];
-        const char *name = entry->name, *file = entry->path;
-        enum fc_exit one = FC_EXIT_OK;
+        const char *name = files.entries[i].name, *file = files.entries[i].path;
+        enum fc_exit file_status = FC_EXIT_OK;
         if (fc_reading_key_identify(file, &key.participant, &key.public_key)) {
             found++;
-            one = i < count ? install(cli, client, file, &key)
-                            : fc_groups_resume(cli, client, &key.participant, NULL);
-        } else if (i < count && fc_span_begins(fc_span_str(name), fc_span_str("reading-"))) {
-            one = fc_reading_key_install(cli, file); /* says why not */
+            file_status = install(cli, client, file, &key);
+        } else if (fc_span_begins(fc_span_str(name), fc_span_str("reading-"))) {
+            file_status = fc_reading_key_install(cli, file); /* reports why it is invalid */
         }
-        status = one == FC_EXIT_OK ? status : FC_EXIT_PARTLY;
+        if (file_status != FC_EXIT_OK)
+            status = FC_EXIT_PARTLY;
     }
+
+    for (size_t i = 0; i < count; i++) {
+        struct exported_key key;
+        if (!fc_reading_key_identify(files.entries[i].path, &key.participant, &key.public_key))
+            continue;
+        found++;
+        if (fc_groups_resume(cli, client, &key.participant, NULL) != FC_EXIT_OK)
+            status = FC_EXIT_PARTLY;
+    }
+
     fc_directory_finish(&files);
     if (status != FC_EXIT_OK || found > 0)
         return status;

@@ -7,8 +7,7 @@
 #include "node/control/cli/client.h"
 #include "node/control/rpc/key_gaps.h"
 
-/* All make a call, and report nothing if the daemon is too old to know. */
-/* The lines of `status`, or its member `key_gaps` if there is a `json`. */
+/* Prints the gaps for `fedcat status`, or adds the member `key_gaps` if `json` is not NULL. */
 void fc_gap_report_status(struct fc_client *client, struct fc_json *json);
 /* Warns on standard error of the kinds of gap from `first` to `last`, inclusive. */
 void fc_gap_report_warn(const struct fc_cli *cli, struct fc_client *client, enum fc_key_gap first,

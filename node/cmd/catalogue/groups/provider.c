@@ -15,9 +15,9 @@ enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
     struct fc_keyfile key;
     char *path = NULL;
     if (options->as && !options->key_file && !fc_publisher_has_key(&cli->home, options->as)) {
-        return fc_client_find_participant(cli, client, options->as, participant) == FC_OK
-                   ? FC_EXIT_OK
-                   : cli->status;
+        if (fc_client_find_participant(cli, client, options->as, participant) != FC_OK)
+            return cli->status;
+        return FC_EXIT_OK;
     }
     if (fc_publisher_key_path(cli, options, &path) != FC_OK) {
         free(path);
@@ -26,12 +26,15 @@ enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
 
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_keyfile_read(path, &key);
-    if (err != FC_OK)
+    if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", path);
-    else if ((err = fc_client_by_feed_key(client, &key.public_key, &found)) != FC_OK)
-        status = fc_cli_fail(cli, err, "the participant of %s", path);
-    else
-        *participant = found.id;
+    } else {
+        err = fc_client_by_feed_key(client, &key.public_key, &found);
+        if (err == FC_OK)
+            *participant = found.id;
+        else
+            status = fc_cli_fail(cli, err, "the participant of %s", path);
+    }
     free(path);
     return status;
 }
@@ -84,8 +87,12 @@ enum fc_exit fc_provider_repeat(struct fc_cli *cli, struct fc_publisher *publish
     const struct fc_audience audience = {.action = action};
     enum fc_exit status = FC_EXIT_OK;
     *deltas = 0;
-    for (bool has_signed = true; has_signed && status == FC_EXIT_OK; *deltas += has_signed)
+    bool has_signed = true;
+    while (has_signed && status == FC_EXIT_OK) {
         status = fc_provider_send(cli, publisher, &audience, &has_signed);
+        if (has_signed)
+            (*deltas)++;
+    }
     return status;
 }
 

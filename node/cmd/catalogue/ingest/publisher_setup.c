@@ -307,8 +307,11 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
 
     bool by_participant =
         !options->key_file && options->as && !fc_publisher_has_key(&cli->home, options->as);
-    enum fc_err err = by_participant ? key_of_participant(cli, client, options->as, &path)
-                                     : fc_publisher_key_path(cli, options, &path);
+    enum fc_err err;
+    if (by_participant)
+        err = key_of_participant(cli, client, options->as, &path);
+    else
+        err = fc_publisher_key_path(cli, options, &path);
     if (err == FC_OK) {
         err = fc_keyfile_read(path, &key_info);
         if (err == FC_OK && key_info.kind != FC_KEY_FEED) {
@@ -328,7 +331,8 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
     if (err == FC_OK) {
         read_status(out);
         out->own = options->key_file || key_info.sealed;
-        err = out->own ? open_local_signer(cli, out, path) : FC_OK;
+        if (out->own)
+            err = open_local_signer(cli, out, path);
     }
     free(path);
     if (err != FC_OK)
