@@ -21,6 +21,7 @@ struct fc_answer {
 /* Downloads the page and fills in the results. Errors and `fault` are as for fc_crawl_run,
  * including FC_E_FULL. */
 FC_MUST_USE enum fc_err fc_answer_get(struct fc_answer *download, struct fc_error *fault);
+/* Sleeps for `ms` milliseconds, even if signals arrive. */
 void fc_answer_rest(uint64_t ms);
 
 #endif

@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -221,42 +220,4 @@ enum fc_err fc_page_list_write(const char *folder, const char *file,
     fc_buf_finish(&text);
     free(path);
     return err;
-}
-
-/* Followed by a fixed-width number, because graphs are sorted as strings. */
-static const char arrival_prefix[] = "urn:fedcat:came:";
-
-enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, struct fc_span bytes)
-{
-    char arrival[sizeof arrival_prefix + 10];
-    snprintf(arrival, sizeof arrival, "%s%010u", arrival_prefix, fc_rdf_term_count(rdf));
-    const struct fc_rdf_term subject = fc_rdf_iri(name), predicate = fc_rdf_iri(arrival);
-    const struct fc_rdf_term object = {.kind = FC_RDF_LITERAL, .text = bytes};
-    return fc_rdf_add(rdf, &subject, &predicate, &object);
-}
-
-enum fc_err fc_newest_each(const struct fc_rdf *rdf, void *ctx,
-                           enum fc_err (*each)(void *ctx, const char *name, struct fc_span bytes))
-{
-    size_t count;
-    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        bool last = i + 1 == count || triples[i + 1].s != triples[i].s;
-        if (last)
-            err = each(ctx, (const char *)fc_rdf_term(rdf, triples[i].s).text.data,
-                       fc_rdf_term(rdf, triples[i].o).text);
-    }
-    return err;
-}
-
-bool fc_newest_has(const struct fc_rdf *rdf, const char *name, struct fc_span bytes)
-{
-    size_t count = 0;
-    const fc_rdf_id id = fc_rdf_find_iri(rdf, name);
-    const struct fc_rdf_triple *versions = id == FC_RDF_NONE ? NULL : fc_rdf_of(rdf, id, &count);
-    for (size_t i = 0; i < count; i++)
-        if (fc_span_eq(fc_rdf_term(rdf, versions[i].o).text, bytes))
-            return true;
-    return false;
 }

@@ -1,0 +1,27 @@
+/* Client of a token service: the OAuth 2 client credentials grant (RFC 6749, section 4.4), which
+ * the secure token service of the Decentralized Claims Protocol (DCP) also uses. */
+#ifndef FC_NODE_INGEST_CRAWL_TOKEN_SERVICE_H
+#define FC_NODE_INGEST_CRAWL_TOKEN_SERVICE_H
+
+#include "node/state/sources/url_credentials.h"
+
+struct fc_token_service;
+
+/* Creates a client. `supply` and `secret` must outlive it. Fails only with FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_token_service_create(const struct fc_token_supply *supply,
+                                                struct fc_span secret,
+                                                struct fc_token_service **service);
+
+/* Accepts NULL. */
+void fc_token_service_destroy(struct fc_token_service *service);
+
+/* Appends a new bearer token. FC_E_IO: the service is temporarily unavailable; FC_E_DENIED: it gave
+ * no token. `fault` quotes nothing from the response but a standard error code, because harvest
+ * reports are public. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_token_service_get(struct fc_token_service *service, struct fc_buf *token,
+                                             struct fc_error *fault);
+
+/* Overwrites a buffer that holds a secret, and frees it. */
+void fc_token_wipe_buffer(struct fc_buf *secret);
+
+#endif
