@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "sim/topology/priv.h"
+#include "sim/topology/construction.h"
 #include "store/util/ascii.h"
 #include "store/util/config/quantity.h"
 #include "store/util/list.h"

@@ -4,7 +4,7 @@
 
 #include "sim/import/builder.h"
 #include "sim/import/delimited_text.h"
-#include "sim/topology/priv.h"
+#include "sim/topology/construction.h"
 #include "store/util/ascii.h"
 
 enum { HEAD_BYTES = 4096 }; /* how much of a file format detection reads */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "sim/topology/priv.h"
+#include "sim/topology/construction.h"
 #include "store/util/ascii.h"
 #include "store/util/os/file.h"
 #include "store/util/pack.h"

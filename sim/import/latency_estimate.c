@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "sim/import/builder.h"
-#include "sim/topology/priv.h"
+#include "sim/topology/construction.h"
 
 enum { DEFAULT_US = 10000, SMOOTHING_ROUNDS = 32 };
 enum source { FROM_COORDINATES, FROM_LENGTH, FROM_NEIGHBOURS, FROM_DEFAULT, SOURCES };

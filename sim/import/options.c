@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "sim/topology/priv.h"
+#include "sim/topology/construction.h"
 
 const char *const fc_format_names[FC_FORMATS + 1] = {"auto",   "graphml", "gml",   "json",
                                                      "sndlib", "caida",   "snap",  "rocketfuel",

@@ -6,7 +6,6 @@
 #include "node/http/auth/provider.h"
 #include "node/http/server/access.h"
 #include "node/http/server/cookies.h"
-#include "node/http/server/inside.h"
 #include "store/util/os/entropy.h"
 
 #define CALLBACK_PATH "/v1/session/oidc/callback"
@@ -33,7 +32,7 @@ static void derive_from_cookie(const struct fc_http_call *call, const struct fc_
                                const char *purpose, char out[65])
 {
     struct fc_span bytes = fc_span(cookie->b, sizeof cookie->b);
-    fc_hex(fc_sessions_derive(call->server->sessions, purpose, bytes).b, 32, out);
+    fc_hex(fc_sessions_derive(fc_http_sign_in_state(call).sessions, purpose, bytes).b, 32, out);
 }
 
 static void init_attempt(const struct fc_http_call *call, const struct fc_hash *cookie,
@@ -42,7 +41,7 @@ static void init_attempt(const struct fc_http_call *call, const struct fc_hash *
     char base[FC_HTTP_BASE_BYTES];
     (void)snprintf(attempt->redirect_uri, sizeof attempt->redirect_uri, "%s" CALLBACK_PATH,
                    fc_http_base(call, base));
-    attempt->oidc = call->server->oidc;
+    attempt->oidc = fc_http_sign_in_state(call).oidc;
     attempt->login.redirect_uri = attempt->redirect_uri;
     derive_from_cookie(call, cookie, "fedcat.state", attempt->login.state);
     derive_from_cookie(call, cookie, "fedcat.nonce", attempt->login.nonce);
@@ -70,19 +69,22 @@ static void redirect_to_provider(struct fc_http_call *call)
  * secure. */
 static bool require_oidc(struct fc_http_call *call)
 {
-    if (!call->server->oidc)
+    if (!fc_http_sign_in_state(call).oidc)
         fc_http_fail(call, 404, "DISABLED", "This node has no identity provider; use a token.");
     else if (!fc_http_is_secure(call))
         redirect(call, "/account?error=INSECURE");
-    return call->outcome == FC_HTTP_NOTHING;
+    else
+        return true;
+    return false;
 }
 
 static void get_start(struct fc_http_call *call)
 {
     if (!require_oidc(call))
         return;
-    if (fc_oidc_is_due(call->server->oidc))
-        fc_http_call_provider(call, fc_oidc_refresh, call->server->oidc, redirect_to_provider);
+    if (fc_oidc_is_due(fc_http_sign_in_state(call).oidc))
+        fc_http_call_provider(call, fc_oidc_refresh, fc_http_sign_in_state(call).oidc,
+                              redirect_to_provider);
     else
         redirect_to_provider(call);
 }
@@ -96,7 +98,7 @@ static void redeem_code(void *arg)
 
 static void fail_sign_in(struct fc_http_call *call, const char *fault, const char *location)
 {
-    fc_log_say(call->server->setup.log, FC_LOG_WARNING, "sign-in failed: %s", fault);
+    fc_log_say(fc_http_sign_in_state(call).log, FC_LOG_WARNING, "sign-in failed: %s", fault);
     fc_cookie_set(call, FC_COOKIE_LOGIN, NULL);
     redirect(call, location);
 }
@@ -104,7 +106,7 @@ static void fail_sign_in(struct fc_http_call *call, const char *fault, const cha
 static void finish_sign_in(struct fc_http_call *call)
 {
     struct attempt *attempt = fc_http_kept(call);
-    attempt->session.basis = call->server->oidc_settings;
+    attempt->session.basis = fc_http_sign_in_state(call).oidc_settings;
     enum fc_err err =
         attempt->err == FC_OK ? fc_http_start_session(call, &attempt->session) : attempt->err;
     if (err == FC_OK)

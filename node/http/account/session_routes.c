@@ -5,7 +5,6 @@
 #include "node/control/render/show.h"
 #include "node/http/server/access.h"
 #include "node/http/server/cookies.h"
-#include "node/http/server/inside.h"
 #include "node/http/server/privacy.h"
 #include "node/http/v1/v1.h"
 #include "node/state/access/grant.h"
@@ -88,7 +87,7 @@ static void get_session(struct fc_http_call *call)
     const struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
-    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    const struct fc_ledger *ledger = fc_replica_ledger(replica);
     bool signed_in = caller->method != FC_CALLER_ANONYMOUS;
     struct fc_json *json = fc_json_create();
     fc_http_csrf_token(call, csrf);
@@ -159,7 +158,7 @@ static void delete_session(struct fc_http_call *call)
 {
     const struct fc_identity *identity = fc_http_identify(call);
     if (identity->caller.session) {
-        fc_sessions_end(call->server->sessions, &identity->session_secret);
+        fc_sessions_end(fc_http_sign_in_state(call).sessions, &identity->session_secret);
         fc_cookie_set(call, FC_COOKIE_SESSION, NULL);
     }
     fc_http_reply_empty(call, 204);

@@ -42,6 +42,15 @@ FC_MUST_USE enum fc_err fc_http_start_session(struct fc_http_call *call,
 /* Writes the CSRF token of the call's session, in hexadecimal. */
 void fc_http_csrf_token(const struct fc_http_call *call, char token[65]);
 
+/* What the sign-in routes need of the server. All of it is borrowed, and outlives the call. */
+struct fc_http_sign_in_state {
+    struct fc_sessions *sessions;
+    struct fc_oidc *oidc;         /* NULL without an identity provider */
+    struct fc_hash oidc_settings; /* a hash of that provider's settings */
+    const struct fc_log *log;
+};
+struct fc_http_sign_in_state fc_http_sign_in_state(const struct fc_http_call *call);
+
 /* -- access.c ---------------------------------------------------------------------------------- */
 
 /* Checks the caller against the route's declared access, before the body is read. A refusal answers

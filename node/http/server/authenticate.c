@@ -196,6 +196,13 @@ const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, stru
     return complete_identity(call, read_token(call, text, basis));
 }
 
+struct fc_http_sign_in_state fc_http_sign_in_state(const struct fc_http_call *call)
+{
+    const struct fc_http *http = call->server;
+    return (struct fc_http_sign_in_state){http->sessions, http->oidc, http->oidc_settings,
+                                          http->setup.log};
+}
+
 enum fc_err fc_http_start_session(struct fc_http_call *call, const struct fc_web_session *session)
 {
     struct fc_sessions *sessions = call->server->sessions;

@@ -4,7 +4,7 @@
 #include "store/rdf/jsonld/compact.h"
 #include "store/rdf/jsonld/reader.h"
 #include "store/util/append.h"
-#include "store/util/json/inside.h"
+#include "store/util/json/quote.h"
 
 struct fc_ld_out *fc_ld_out_new(struct fc_ld *ld, enum fc_ld_out_kind kind)
 {

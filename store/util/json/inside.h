@@ -12,9 +12,6 @@ FC_MUST_USE enum fc_err fc_json_load(struct fc_span bytes, struct fc_json_value 
 FC_MUST_USE enum fc_err fc_json_compact(struct fc_span bytes, struct fc_buf *out);
 /* The same over many lines, for people. */
 FC_MUST_USE enum fc_err fc_json_indent(struct fc_span bytes, struct fc_buf *out);
-/* Appends UTF-8 text as a string of JSON, with the shortest escapes and no more of them than there
- * must be: what RFC 8785, 3.2.2.2 asks for. */
-void fc_json_quote(struct fc_span text, struct fc_buf *out);
 
 enum fc_json_tree {
     FC_JSON_TREE_IN_PLACE, /* view.h: the text is not changed */
@@ -55,5 +52,7 @@ const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser);
 /* The length, without trailing white space, of an array or object that certainly passes
  * fc_strict_check and contains nothing `unwanted` (enum fc_json_seen); otherwise 0. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_json_regular_len(struct fc_span text, unsigned unwanted, size_t *len);
+
+#include "store/util/json/quote.h" /* until its users include it */
 
 #endif
