@@ -15,7 +15,8 @@ struct fc_converter {
      * start and do not parse all of it. */
     bool (*is)(struct fc_span text);
     /* Adds statements to `catalogue->rdf`, which exists. A bad record is skipped and reported in
-     * `catalogue->odds`. FC_E_FORMAT and FC_E_BOUND with the fault; FC_E_NOMEM. */
+     * the catalogue's diagnostics. May return FC_E_FORMAT or FC_E_BOUND, with details in `fault`,
+     * or FC_E_NOMEM. */
     enum fc_err (*convert)(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                            struct fc_error *fault);
 };

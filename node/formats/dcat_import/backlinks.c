@@ -7,40 +7,41 @@
 #include "store/util/list.h"
 
 enum {
-    SHORT_LIST_MAX = 100,  /* members of a list that are examined one by one */
-    OWN_STATEMENTS = 1000, /* of a member, searched for its reference to the listing node */
+    SHORT_LIST_MAX = 100, /* members of a list that are examined one by one */
+    /* How many of a member's statements are searched for its reference to the listing node. */
+    SEARCHED_STATEMENTS_MAX = 1000,
 };
 enum { MEMBER = 1, REFERRED = 2, SHARED = 4 };
 
 static void mark_members(const struct fc_rdf *rdf, const uint8_t *kinds, uint8_t *flags)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     fc_rdf_id distribution = fc_rdf_find_iri(rdf, FC_DCAT "distribution");
     for (size_t i = 0; i < count; i++) {
-        if (kinds[all[i].s] & FC_DCAT_IS_ENTRY)
-            flags[all[i].s] |= MEMBER;
-        if (all[i].p == distribution)
-            flags[all[i].o] |= MEMBER;
-        flags[all[i].o] |= flags[all[i].o] & REFERRED ? SHARED : REFERRED;
+        if (kinds[triples[i].s] & FC_DCAT_IS_ENTRY)
+            flags[triples[i].s] |= MEMBER;
+        if (triples[i].p == distribution)
+            flags[triples[i].o] |= MEMBER;
+        flags[triples[i].o] |= flags[triples[i].o] & REFERRED ? SHARED : REFERRED;
     }
     for (size_t i = 0; i < count; i++) /* what a shared node refers to is shared too */
-        if ((flags[all[i].s] & (SHARED | MEMBER)) == SHARED)
-            flags[all[i].o] |= SHARED;
+        if ((flags[triples[i].s] & (SHARED | MEMBER)) == SHARED)
+            flags[triples[i].o] |= SHARED;
 }
 
 static bool refers_back(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
 {
     size_t count;
-    const struct fc_rdf_triple *of = fc_rdf_of(rdf, triple->o, &count);
-    for (size_t i = 0; i < count && i < OWN_STATEMENTS; i++)
-        if (of[i].o == triple->s)
+    const struct fc_rdf_triple *triples = fc_rdf_of(rdf, triple->o, &count);
+    for (size_t i = 0; i < count && i < SEARCHED_STATEMENTS_MAX; i++)
+        if (triples[i].o == triple->s)
             return true;
     return false;
 }
 
-static enum fc_err add(struct fc_dcat_backlinks *links, const struct fc_rdf_triple *first,
-                       size_t count)
+static enum fc_err add_run(struct fc_dcat_backlinks *links, const struct fc_rdf_triple *first,
+                           size_t count)
 {
     if (!fc_list_room(links->runs, links->count, links->cap))
         return FC_E_NOMEM;
@@ -48,19 +49,19 @@ static enum fc_err add(struct fc_dcat_backlinks *links, const struct fc_rdf_trip
     return FC_OK;
 }
 
-/* `list` has the values of one property of a shared node. */
-static enum fc_err examine(struct fc_dcat_backlinks *links, const struct fc_rdf *rdf,
-                           const struct fc_rdf_triple *list, size_t count)
+/* Adds the back links in `list`, which holds the values of one property of a shared node. */
+static enum fc_err find_in_list(struct fc_dcat_backlinks *links, const struct fc_rdf *rdf,
+                                const struct fc_rdf_triple *list, size_t count)
 {
     enum fc_err err = FC_OK;
     size_t members = 0;
     for (size_t i = 0; i < count; i++)
         members += (links->flags[list[i].o] & MEMBER) != 0;
     if (members > 0 && count > SHORT_LIST_MAX)
-        return add(links, list, count);
+        return add_run(links, list, count);
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if ((links->flags[list[i].o] & MEMBER) && refers_back(rdf, &list[i]))
-            err = add(links, &list[i], 1);
+            err = add_run(links, &list[i], 1);
     return err;
 }
 
@@ -68,18 +69,19 @@ enum fc_err fc_dcat_backlinks_find(const struct fc_rdf *rdf, const uint8_t *kind
                                    struct fc_dcat_backlinks *links)
 {
     size_t count, run;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     *links = (struct fc_dcat_backlinks){.flags = calloc((size_t)fc_rdf_term_count(rdf) + 1, 1)};
     if (!links->flags)
         return FC_E_NOMEM;
     mark_members(rdf, kinds, links->flags);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i += run) {
-        for (run = 1; i + run < count && all[i + run].s == all[i].s && all[i + run].p == all[i].p;)
+        for (run = 1; i + run < count && triples[i + run].s == triples[i].s &&
+                      triples[i + run].p == triples[i].p;)
             run++;
-        if ((links->flags[all[i].s] & (SHARED | MEMBER)) == SHARED &&
-            !(kinds[all[i].s] & (FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD)))
-            err = examine(links, rdf, &all[i], run);
+        if ((links->flags[triples[i].s] & (SHARED | MEMBER)) == SHARED &&
+            !(kinds[triples[i].s] & (FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD)))
+            err = find_in_list(links, rdf, &triples[i], run);
     }
     return err;
 }

@@ -16,16 +16,17 @@ struct fc_dcat_backlinks { /* all zero is empty; valid until the graph changes *
     size_t count, cap;
     uint8_t *flags; /* per term */
 };
-/* Finds them in a sorted graph. In a short list they are the members that refer to the node; a long
- * list counts as a whole. `kinds`: see kinds.h. FC_E_NOMEM. */
+/* Finds the back links in a sorted graph. In a short list, these are the statements whose objects
+ * refer to the node; a long list counts as a whole. `kinds` comes from fc_dcat_kinds. May return
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_backlinks_find(const struct fc_rdf *rdf, const uint8_t *kinds,
                                                struct fc_dcat_backlinks *links);
 void fc_dcat_backlinks_finish(struct fc_dcat_backlinks *links);
 
-/* The length of the run that starts at this statement of the graph; 0: none does. */
+/* Returns the length of the run that starts at this statement of the graph, or 0 if none does. */
 size_t fc_dcat_backlinks_at(const struct fc_dcat_backlinks *links,
                             const struct fc_rdf_triple *triple);
-/* The statement of a run that points to this entry or distribution; NULL: there is none. */
+/* Returns the statement of a run that points to this entry or distribution, or NULL. */
 const struct fc_rdf_triple *fc_dcat_backlink_to(const struct fc_dcat_backlinks *links,
                                                 const struct fc_rdf *rdf,
                                                 struct fc_dcat_backlink_run run, fc_rdf_id node);

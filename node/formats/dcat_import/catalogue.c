@@ -31,21 +31,20 @@ void fc_catalogue_leave_out(struct fc_catalogue *catalogue, const char *what)
                                  fc_span_str(""));
 }
 
-/* Sub-catalogues, such as the sections of a portal or the catalogues of its members. */
-
-struct finding {
+struct subcatalogue_search {
     struct fc_rdf *rdf;
     fc_rdf_id catalog, part, record, in_catalog; /* dcat:catalog, dct:hasPart... */
-    /* Bitmaps by term: it is a sub-catalogue; it is described; it states its catalogue. */
-    uint8_t *within, *described, *placed;
+    /* Bitmaps indexed by term id: the sub-catalogues, the subjects of any statement, and the
+     * subjects of dcat:inCatalog. */
+    uint8_t *subcatalogues, *described, *has_in_catalog;
 };
 
-static void set(uint8_t *bits, fc_rdf_id id)
+static void set_bit(uint8_t *bits, fc_rdf_id id)
 {
     bits[id / 8] |= (uint8_t)(1u << (id % 8));
 }
 
-static bool has(const uint8_t *bits, fc_rdf_id id)
+static bool has_bit(const uint8_t *bits, fc_rdf_id id)
 {
     return (bits[id / 8] & (1u << (id % 8))) != 0;
 }
@@ -55,72 +54,76 @@ static bool is_catalogue(const struct fc_rdf *rdf, fc_rdf_id id)
     return fc_rdf_has_type(rdf, id, FC_DCAT "Catalog");
 }
 
-static bool leads_to_part(const struct finding *finding, const struct fc_rdf_triple *triple)
+static bool links_to_part(const struct subcatalogue_search *search,
+                          const struct fc_rdf_triple *triple)
 {
-    return (triple->p == finding->catalog || triple->p == finding->part) && triple->s != triple->o;
+    return (triple->p == search->catalog || triple->p == search->part) && triple->s != triple->o;
 }
 
 /* Two catalogues that list each other are not sub-catalogues. */
-static bool leads_back(const struct finding *finding, const struct fc_rdf_triple *triple)
+static bool links_back(const struct subcatalogue_search *search, const struct fc_rdf_triple *triple)
 {
     size_t count;
-    const struct fc_rdf_triple *of = fc_rdf_of(finding->rdf, triple->o, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_of(search->rdf, triple->o, &count);
     for (size_t i = 0; i < count; i++)
-        if (leads_to_part(finding, &of[i]) && of[i].o == triple->s)
+        if (links_to_part(search, &triples[i]) && triples[i].o == triple->s)
             return true;
     return false;
 }
 
 /* Whether this is a sub-catalogue with more statements than its list of resources. */
-static bool is_found(const struct finding *finding, const struct fc_rdf_triple *triple)
+static bool lists_subcatalogue(const struct subcatalogue_search *search,
+                               const struct fc_rdf_triple *triple)
 {
-    const struct fc_rdf *rdf = finding->rdf;
-    return leads_to_part(finding, triple) && fc_rdf_term(rdf, triple->o).kind == FC_RDF_IRI &&
+    const struct fc_rdf *rdf = search->rdf;
+    return links_to_part(search, triple) && fc_rdf_term(rdf, triple->o).kind == FC_RDF_IRI &&
            is_catalogue(rdf, triple->o) && is_catalogue(rdf, triple->s) &&
            fc_rdf_object(rdf, triple->o, FC_DCT "title") != FC_RDF_NONE &&
-           !leads_back(finding, triple);
+           !links_back(search, triple);
 }
 
-/* A resource that is listed but not described stays in the list, so that it can be reported. */
-static bool is_moved(const struct finding *finding, const struct fc_rdf_triple *triple)
+/* Whether a statement lists a resource in a sub-catalogue, and is to be replaced by dcat:inCatalog.
+ * A resource that is not described stays in the list, so that it can be reported. */
+static bool is_moved(const struct subcatalogue_search *search, const struct fc_rdf_triple *triple)
 {
-    return has(finding->within, triple->s) && has(finding->described, triple->o) &&
-           fc_dcat_listed_as(finding->rdf, triple);
+    return has_bit(search->subcatalogues, triple->s) && has_bit(search->described, triple->o) &&
+           fc_dcat_listed_as(search->rdf, triple);
 }
 
 static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
-    const struct finding *finding = ctx;
-    bool record = triple->p == finding->record && has(finding->within, triple->s);
-    return !record && !is_moved(finding, triple);
+    const struct subcatalogue_search *search = ctx;
+    bool record = triple->p == search->record && has_bit(search->subcatalogues, triple->s);
+    return !record && !is_moved(search, triple);
 }
 
 /* Replaces the lists with dcat:inCatalog statements. */
-static enum fc_err say_where(struct finding *finding)
+static enum fc_err add_in_catalog(struct subcatalogue_search *search)
 {
-    size_t count, more;
+    size_t count, current_count;
     enum fc_err err = FC_OK;
-    fc_rdf_all(finding->rdf, &count);
+    fc_rdf_all(search->rdf, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        const struct fc_rdf_triple triple = fc_rdf_all(finding->rdf, &more)[i];
-        bool part = leads_to_part(finding, &triple) && has(finding->within, triple.o);
-        if ((part && !has(finding->placed, triple.o)) || is_moved(finding, &triple))
-            err = fc_rdf_add_ids(finding->rdf, triple.o, finding->in_catalog, triple.s);
+        const struct fc_rdf_triple triple = fc_rdf_all(search->rdf, &current_count)[i];
+        bool part = links_to_part(search, &triple) && has_bit(search->subcatalogues, triple.o);
+        if ((part && !has_bit(search->has_in_catalog, triple.o)) || is_moved(search, &triple))
+            err = fc_rdf_add_ids(search->rdf, triple.o, search->in_catalog, triple.s);
     }
     return err;
 }
 
-static bool find(struct finding *finding)
+/* Fills in the bitmaps. Returns whether there is any sub-catalogue. */
+static bool mark_subcatalogues(struct subcatalogue_search *search)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(finding->rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(search->rdf, &count);
     bool any = false;
     for (size_t i = 0; i < count; i++) {
-        set(finding->described, all[i].s);
-        if (all[i].p == finding->in_catalog)
-            set(finding->placed, all[i].s);
-        if (is_found(finding, &all[i])) {
-            set(finding->within, all[i].o);
+        set_bit(search->described, triples[i].s);
+        if (triples[i].p == search->in_catalog)
+            set_bit(search->has_in_catalog, triples[i].s);
+        if (lists_subcatalogue(search, &triples[i])) {
+            set_bit(search->subcatalogues, triples[i].o);
             any = true;
         }
     }
@@ -133,27 +136,27 @@ static bool find(struct finding *finding)
  * (node/formats/dcat_import/listed.h). FC_E_BOUND, FC_E_NOMEM. */
 static enum fc_err dcat_subcatalogues(struct fc_rdf *rdf)
 {
-    struct finding finding = {.rdf = rdf,
-                              .catalog = fc_rdf_find_iri(rdf, FC_DCAT "catalog"),
-                              .part = fc_rdf_find_iri(rdf, FC_DCT "hasPart"),
-                              .record = fc_rdf_find_iri(rdf, FC_DCAT "record")};
-    if (finding.catalog == FC_RDF_NONE && finding.part == FC_RDF_NONE)
+    struct subcatalogue_search search = {.rdf = rdf,
+                                         .catalog = fc_rdf_find_iri(rdf, FC_DCAT "catalog"),
+                                         .part = fc_rdf_find_iri(rdf, FC_DCT "hasPart"),
+                                         .record = fc_rdf_find_iri(rdf, FC_DCAT "record")};
+    if (search.catalog == FC_RDF_NONE && search.part == FC_RDF_NONE)
         return FC_OK;
-    enum fc_err err = fc_rdf_intern_iri(rdf, FC_DCAT "inCatalog", &finding.in_catalog);
+    enum fc_err err = fc_rdf_intern_iri(rdf, FC_DCAT "inCatalog", &search.in_catalog);
     size_t bytes = fc_rdf_term_count(rdf) / 8 + 1;
-    finding.within = calloc(bytes, 1);
-    finding.described = calloc(bytes, 1);
-    finding.placed = calloc(bytes, 1);
-    if (err == FC_OK && (!finding.within || !finding.described || !finding.placed))
+    search.subcatalogues = calloc(bytes, 1);
+    search.described = calloc(bytes, 1);
+    search.has_in_catalog = calloc(bytes, 1);
+    if (err == FC_OK && (!search.subcatalogues || !search.described || !search.has_in_catalog))
         err = FC_E_NOMEM;
-    if (err == FC_OK && find(&finding)) {
-        err = say_where(&finding);
-        fc_rdf_filter(rdf, is_kept, &finding);
+    if (err == FC_OK && mark_subcatalogues(&search)) {
+        err = add_in_catalog(&search);
+        fc_rdf_filter(rdf, is_kept, &search);
         fc_rdf_sort(rdf);
     }
-    free(finding.within);
-    free(finding.described);
-    free(finding.placed);
+    free(search.subcatalogues);
+    free(search.described);
+    free(search.has_in_catalog);
     return err;
 }
 

@@ -11,37 +11,38 @@
 #include "store/rdf/parse/source_locations.h"
 #include "store/util/arena.h"
 
-struct fc_catalogue {            /* all zero is empty */
-    struct fc_contexts contexts; /* set before the first page is added */
-    bool strict;                 /* likewise; reject a page that needs repairs or omissions */
-    bool audience_stated;        /* likewise; as in struct fc_sheet_options */
-    struct fc_rdf_lines *lines;  /* likewise; receives where statements are from; may be NULL */
+/* A zeroed struct is an empty catalogue. Set the first four members before adding a page. */
+struct fc_catalogue {
+    struct fc_contexts contexts; /* the known JSON-LD contexts */
+    bool strict;                 /* reject a page that needs repairs or omissions */
+    bool audience_stated;        /* as in struct fc_sheet_options */
+    struct fc_rdf_lines *lines;  /* receives each statement's source line; may be NULL */
     struct fc_rdf *rdf;
     struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
     struct fc_dcat_pages pages;
     struct fc_inventory inventory;
     struct fc_dcat_generated generated;
-    struct fc_arena file_names; /* of files in archives, for `odds` */
+    struct fc_arena file_names; /* of files in archives, for the diagnostics */
     uint64_t unread_files;      /* invalid files in archives */
-    /* The start of the keys made for a data.json that calls itself "http://dkan/"; "": none. */
+    /* The prefix of the keys made for a data.json that calls itself "http://dkan/", or "". */
     char dkan_prefix[300];
     bool converted; /* from a format other than DCAT, which may hold just a few records */
 };
-/* Adds a page. `syntax` 0: detect it from the name or content; FC_E_ARG if that fails. `name` and
- * `base`, which may be NULL, are borrowed for the catalogue's lifetime. Otherwise like fc_rdf_read.
- */
+/* Parses a page into the graph, like fc_rdf_read. If `syntax` is 0, it is detected from the name or
+ * content, and FC_E_ARG means that this failed. `name` and `base`, which may be NULL, are borrowed
+ * for the catalogue's lifetime. */
 FC_MUST_USE enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes,
                                          const char *base, struct fc_error *fault);
 /* Notes that a converter omits something on purpose, such as "a deleted record". */
 void fc_catalogue_leave_out(struct fc_catalogue *catalogue, const char *what);
-/* Call after the last page: prepares the graph for node/ingest/import/import.h. FC_E_BOUND,
- * FC_E_NOMEM. */
+/* Prepares the graph for node/ingest/import/import.h; call it after the last page. May return
+ * FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);
 /* Whether a context was unavailable, so that entries may seem absent only because they were not
  * understood. */
 bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue);
-/* Likewise for any reason: a missing context, or an invalid file in an archive. */
+/* Whether entries may seem absent because of a missing context or an invalid file in an archive. */
 bool fc_catalogue_has_gaps(const struct fc_catalogue *catalogue);
 void fc_catalogue_finish(struct fc_catalogue *catalogue);
 

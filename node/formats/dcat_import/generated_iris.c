@@ -10,24 +10,22 @@
 #include "store/util/list.h"
 #include "store/util/os/spill.h"
 
-enum { DEPTH = 4, ALIKE_MAX = 1000 };
+enum { HASH_DEPTH_MAX = 4, DUPLICATES_MAX = 1000 };
 
 struct pending { /* a node that needs a name */
     fc_rdf_id node;
-    bool usable;
+    bool has_hash;
     struct fc_hash hash;
 };
 struct naming {
     struct fc_rdf *rdf;
     fc_rdf_id *names;      /* new id by old id; FC_RDF_NONE: unchanged */
-    fc_rdf_id *catalogues; /* the catalogue that lists it, or FC_RDF_NONE */
-    uint8_t *owned;        /* it belongs to another node */
+    fc_rdf_id *catalogues; /* by node: the catalogue that lists it, or FC_RDF_NONE */
+    uint8_t *owned;        /* by node: whether it belongs to another node */
     struct pending *pending;
     size_t pending_count;
-    uint32_t count;
+    uint32_t count; /* names assigned */
 };
-
-/* -- identifying a node ------------------------------------------------------------------------ */
 
 static void add_term(struct fc_hasher *hasher, const struct fc_rdf_term *term)
 {
@@ -46,22 +44,22 @@ static struct fc_hash hash_of(const struct fc_rdf *rdf, fc_rdf_id node, unsigned
 {
     struct fc_hash sum = {{0}};
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_of(rdf, node, &count);
-    for (size_t i = 0; i < count && all; i++) {
-        struct fc_rdf_term property = fc_rdf_term(rdf, all[i].p);
-        struct fc_rdf_term value = fc_rdf_term(rdf, all[i].o);
+    const struct fc_rdf_triple *triples = fc_rdf_of(rdf, node, &count);
+    for (size_t i = 0; i < count && triples; i++) {
+        struct fc_rdf_term property = fc_rdf_term(rdf, triples[i].p);
+        struct fc_rdf_term value = fc_rdf_term(rdf, triples[i].o);
         struct fc_hasher hasher;
         fc_hasher_init(&hasher, "fedcat.unnamed.1");
         add_term(&hasher, &property);
         if (value.kind != FC_RDF_BLANK) {
             add_term(&hasher, &value);
-        } else if (depth < DEPTH) {
-            struct fc_hash below = hash_of(rdf, all[i].o, depth + 1);
+        } else if (depth < HASH_DEPTH_MAX) {
+            struct fc_hash below = hash_of(rdf, triples[i].o, depth + 1);
             fc_hasher_add(&hasher, fc_span(below.b, sizeof below.b));
         }
-        struct fc_hash one = fc_hasher_end(&hasher);
+        struct fc_hash statement_hash = fc_hasher_end(&hasher);
         for (size_t k = 0; k < sizeof sum.b; k++)
-            sum.b[k] ^= one.b[k];
+            sum.b[k] ^= statement_hash.b[k];
     }
     return sum;
 }
@@ -71,19 +69,21 @@ struct fc_hash fc_dcat_content_hash(const struct fc_rdf *rdf, fc_rdf_id node)
     return hash_of(rdf, node, 0);
 }
 
-/* Hashes the value of a property, scoped to the node's catalogue. */
+/* Hashes the value of a property, scoped to the node's catalogue. Returns false if there is no
+ * value. */
 static bool hash_value(const struct naming *naming, fc_rdf_id node, const char *property,
                        struct fc_hash *hash)
 {
     const struct fc_rdf *rdf = naming->rdf;
-    fc_rdf_id value = fc_rdf_object(rdf, node, property), by = naming->catalogues[node];
+    fc_rdf_id value = fc_rdf_object(rdf, node, property), catalogue_id = naming->catalogues[node];
     struct fc_hasher hasher;
     if (value == FC_RDF_NONE || fc_rdf_term(rdf, value).text.len == 0)
         return false;
     struct fc_rdf_term term = fc_rdf_term(rdf, value);
-    struct fc_rdf_term catalogue = by == FC_RDF_NONE || fc_rdf_kind(rdf, by) != FC_RDF_IRI
-                                       ? (struct fc_rdf_term){0}
-                                       : fc_rdf_term(rdf, by);
+    struct fc_rdf_term catalogue =
+        catalogue_id == FC_RDF_NONE || fc_rdf_kind(rdf, catalogue_id) != FC_RDF_IRI
+            ? (struct fc_rdf_term){0}
+            : fc_rdf_term(rdf, catalogue_id);
     fc_hasher_init(&hasher, "fedcat.unnamed.1");
     fc_hasher_add(&hasher, fc_span(property, strlen(property) + 1));
     add_term(&hasher, &term);
@@ -92,17 +92,15 @@ static bool hash_value(const struct naming *naming, fc_rdf_id node, const char *
     return true;
 }
 
-/* -- names ------------------------------------------------------------------------------------- */
-
 void fc_dcat_unnamed_iri(const struct fc_hash *hash, char out[FC_DCAT_UNNAMED_BYTES])
 {
     memcpy(out, FC_DCAT_UNNAMED, sizeof FC_DCAT_UNNAMED);
     fc_hex(hash->b, 16, out + strlen(FC_DCAT_UNNAMED));
 }
 
-/* False: the name is already in use. */
-static bool take_name(struct naming *naming, fc_rdf_id node, const struct fc_hash *hash,
-                      enum fc_err *err)
+/* Names a node after the hash. Returns false if that name is already in use. */
+static bool try_assign_name(struct naming *naming, fc_rdf_id node, const struct fc_hash *hash,
+                            enum fc_err *err)
 {
     char name[FC_DCAT_UNNAMED_BYTES];
     fc_dcat_unnamed_iri(hash, name);
@@ -120,42 +118,43 @@ static int by_hash(const void *a, const void *b)
     return order ? order : (x->node > y->node) - (x->node < y->node);
 }
 
+/* Whether another node has the same hash. The pending nodes must be sorted by hash. */
 static bool is_shared(const struct naming *naming, size_t at)
 {
-    const struct pending *all = naming->pending;
-    return (at > 0 && fc_hash_eq(&all[at - 1].hash, &all[at].hash)) ||
-           (at + 1 < naming->pending_count && fc_hash_eq(&all[at + 1].hash, &all[at].hash));
+    const struct pending *nodes = naming->pending;
+    return (at > 0 && fc_hash_eq(&nodes[at - 1].hash, &nodes[at].hash)) ||
+           (at + 1 < naming->pending_count && fc_hash_eq(&nodes[at + 1].hash, &nodes[at].hash));
 }
 
-/* Names the remaining nodes that have a value of this property to themselves. */
-static enum fc_err name_by(struct naming *naming, const char *property)
+/* Names the remaining nodes whose value for this property is unique. */
+static enum fc_err name_by_property(struct naming *naming, const char *property)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < naming->pending_count; i++) {
-        struct pending *one = &naming->pending[i];
-        one->usable = naming->names[one->node] == FC_RDF_NONE &&
-                      hash_value(naming, one->node, property, &one->hash);
-        if (!one->usable)
-            one->hash = (struct fc_hash){{0}};
+        struct pending *candidate = &naming->pending[i];
+        candidate->has_hash = naming->names[candidate->node] == FC_RDF_NONE &&
+                              hash_value(naming, candidate->node, property, &candidate->hash);
+        if (!candidate->has_hash)
+            candidate->hash = (struct fc_hash){{0}};
     }
     qsort(naming->pending, naming->pending_count, sizeof *naming->pending, by_hash);
     for (size_t i = 0; i < naming->pending_count && err == FC_OK; i++)
-        if (naming->pending[i].usable && !is_shared(naming, i))
-            (void)take_name(naming, naming->pending[i].node, &naming->pending[i].hash, &err);
+        if (naming->pending[i].has_hash && !is_shared(naming, i))
+            (void)try_assign_name(naming, naming->pending[i].node, &naming->pending[i].hash, &err);
     return err;
 }
 
 static enum fc_err name_all(struct naming *naming)
 {
-    enum fc_err err = name_by(naming, FC_DCT "identifier");
+    enum fc_err err = name_by_property(naming, FC_DCT "identifier");
     if (err == FC_OK)
-        err = name_by(naming, FC_DCAT "landingPage");
+        err = name_by_property(naming, FC_DCAT "landingPage");
     for (size_t i = 0; i < naming->pending_count && err == FC_OK; i++) {
         fc_rdf_id node = naming->pending[i].node;
         if (naming->names[node] != FC_RDF_NONE)
             continue;
         struct fc_hash hash = fc_dcat_content_hash(naming->rdf, node);
-        for (unsigned k = 0; k < ALIKE_MAX && !take_name(naming, node, &hash, &err); k++)
+        for (unsigned k = 0; k < DUPLICATES_MAX && !try_assign_name(naming, node, &hash, &err); k++)
             hash = fc_hash("fedcat.unnamed.1", fc_span(hash.b, sizeof hash.b)); /* a duplicate */
     }
     return err;
@@ -169,16 +168,16 @@ static enum fc_err add_pending(struct naming *naming, fc_rdf_id node)
     return FC_OK;
 }
 
-static void look_around(struct naming *naming)
+static void find_referrers(struct naming *naming)
 {
     size_t count;
     const struct fc_dcat_lists lists = fc_dcat_lists_in(naming->rdf);
-    const struct fc_rdf_triple *all = fc_rdf_all(naming->rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(naming->rdf, &count);
     for (size_t i = 0; i < count; i++)
-        if (fc_dcat_lists(&lists, &all[i]))
-            naming->catalogues[all[i].o] = all[i].s;
+        if (fc_dcat_lists(&lists, &triples[i]))
+            naming->catalogues[triples[i].o] = triples[i].s;
         else
-            naming->owned[all[i].o] = 1;
+            naming->owned[triples[i].o] = 1;
 }
 
 enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf, struct fc_dcat_generated *generated)
@@ -191,25 +190,29 @@ enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf, struct fc_dcat_generated *genera
                             .owned = fc_spill_alloc((size_t)terms + 1)};
     enum fc_err err = naming.names && naming.catalogues && naming.owned ? FC_OK : FC_E_NOMEM;
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
+
     for (uint32_t i = 0; i < terms && err == FC_OK; i++)
         naming.names[i] = naming.catalogues[i] = FC_RDF_NONE;
     if (err == FC_OK)
-        look_around(&naming);
+        find_referrers(&naming);
+
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        fc_rdf_id node = all[i].s;
-        bool alone = naming.catalogues[node] != FC_RDF_NONE || !naming.owned[node];
-        if ((i == 0 || node != all[i - 1].s) && alone && fc_rdf_kind(rdf, node) == FC_RDF_BLANK &&
-            fc_dcat_is_entry(rdf, node))
+        fc_rdf_id node = triples[i].s;
+        bool is_standalone = naming.catalogues[node] != FC_RDF_NONE || !naming.owned[node];
+        if ((i == 0 || node != triples[i - 1].s) && is_standalone &&
+            fc_rdf_kind(rdf, node) == FC_RDF_BLANK && fc_dcat_is_entry(rdf, node))
             err = add_pending(&naming, node);
     }
     if (err == FC_OK && naming.pending_count > 0)
         err = name_all(&naming);
+
     *generated = (struct fc_dcat_generated){terms, naming.count};
     if (err == FC_OK && naming.count > 0) {
         fc_rdf_rename(rdf, naming.names);
         fc_rdf_sort(rdf);
     }
+
     free(naming.pending);
     fc_spill_free(naming.names, bytes);
     fc_spill_free(naming.catalogues, bytes);

@@ -20,7 +20,7 @@ void fc_inventory_size(struct fc_inventory *inventory, uint64_t size)
     inventory->size = size;
 }
 
-static bool add(struct fc_inventory_records *records, const char *id, const char *key)
+static bool add_record(struct fc_inventory_records *records, const char *id, const char *key)
 {
     struct fc_inventory_record record = {.id = fc_key_hash(fc_span_str(id))};
     if (key)
@@ -33,13 +33,13 @@ static bool add(struct fc_inventory_records *records, const char *id, const char
 
 void fc_inventory_record(struct fc_inventory *inventory, const char *id, const char *key)
 {
-    if (!add(&inventory->records, id, key))
+    if (!add_record(&inventory->records, id, key))
         inventory->failed = true;
 }
 
 void fc_inventory_deleted(struct fc_inventory *inventory, const char *id)
 {
-    if (!add(&inventory->deleted, id, NULL))
+    if (!add_record(&inventory->deleted, id, NULL))
         inventory->failed = true;
 }
 

@@ -15,14 +15,16 @@ enum fc_dcat_harvester {                           /* bit flags */
                          FC_DCAT_IS_CONCEPT = 32, /* or a concept scheme */
 };
 
-struct fc_dcat_names { /* term ids; FC_RDF_NONE: not in the graph */
+/* The term ids of the classes and properties that decide a node's kind. An id is FC_RDF_NONE if the
+ * graph does not have the term. */
+struct fc_dcat_names {
     fc_rdf_id type, in_catalogue, catalogue, record, entries[4], concepts[2], lists[5];
 };
 void fc_dcat_names_find(const struct fc_rdf *rdf, struct fc_dcat_names *names);
 
 /* Classifies a node from all its statements. */
 uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *names,
-                        const struct fc_rdf_triple *of, size_t count);
+                        const struct fc_rdf_triple *triples, size_t count);
 /* Classifies every term of a sorted graph, one byte each. Free the result with fc_spill_free. NULL:
  * out of memory. */
 uint8_t *fc_dcat_kinds(const struct fc_rdf *rdf);

@@ -55,41 +55,41 @@ static bool is_described(const struct fc_rdf *rdf, fc_rdf_id id)
     return fc_rdf_of(rdf, id, &count) != NULL;
 }
 
-/* The statements to add. */
-struct missing {
+struct triple_list {
     struct fc_rdf_triple *triples; /* owned */
     size_t count;
 };
-static enum fc_err note(struct missing *missing, struct fc_rdf_triple triple)
+static enum fc_err append_triple(struct triple_list *list, struct fc_rdf_triple triple)
 {
-    if (!fc_list_room_of(missing->triples, missing->count))
+    if (!fc_list_room_of(list->triples, list->count))
         return FC_E_NOMEM;
-    missing->triples[missing->count++] = triple;
+    list->triples[list->count++] = triple;
     return FC_OK;
 }
 
 enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf)
 {
-    struct missing missing = {0};
+    struct triple_list missing = {0};
     const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
     fc_rdf_id in_catalogue = fc_rdf_find_iri(rdf, FC_DCAT "inCatalog");
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        bool says_so = all[i].p == in_catalogue;
-        if (!says_so && !fc_dcat_lists(&lists, &all[i]))
+        bool is_in_catalog = triples[i].p == in_catalogue;
+        if (!is_in_catalog && !fc_dcat_lists(&lists, &triples[i]))
             continue;
-        const char *name = says_so ? FC_DCAT "Resource" : fc_dcat_listed_as(rdf, &all[i]);
-        struct fc_rdf_triple triple = {.s = says_so ? all[i].s : all[i].o};
+        const char *name = is_in_catalog ? FC_DCAT "Resource" : fc_dcat_listed_as(rdf, &triples[i]);
+        struct fc_rdf_triple triple = {.s = is_in_catalog ? triples[i].s : triples[i].o};
         if (!is_described(rdf, triple.s) || has_class(rdf, triple.s))
             continue;
         err = fc_rdf_intern_iri(rdf, FC_RDF_TYPE, &triple.p);
         if (err == FC_OK)
             err = fc_rdf_intern_iri(rdf, name, &triple.o);
         if (err == FC_OK)
-            err = note(&missing, triple);
+            err = append_triple(&missing, triple);
     }
+
     for (size_t i = 0; i < missing.count && err == FC_OK; i++)
         err = fc_rdf_add_ids(rdf, missing.triples[i].s, missing.triples[i].p, missing.triples[i].o);
     if (missing.count > 0)
@@ -103,27 +103,29 @@ enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf)
     size_t count, named = 0;
     const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
     uint32_t terms = fc_rdf_term_count(rdf);
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     size_t names_bytes = ((size_t)terms + 1) * sizeof(fc_rdf_id);
     fc_rdf_id *names = fc_spill_alloc(names_bytes), id;
     enum fc_err err = names ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < terms && names; i++)
         names[i] = FC_RDF_NONE;
+
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        fc_rdf_id identifier = fc_dcat_lists(&lists, &all[i])
-                                   ? fc_rdf_object(rdf, all[i].o, FC_DCT "identifier")
+        fc_rdf_id identifier = fc_dcat_lists(&lists, &triples[i])
+                                   ? fc_rdf_object(rdf, triples[i].o, FC_DCT "identifier")
                                    : FC_RDF_NONE;
-        if (identifier == FC_RDF_NONE || fc_rdf_kind(rdf, all[i].o) != FC_RDF_BLANK)
+        if (identifier == FC_RDF_NONE || fc_rdf_kind(rdf, triples[i].o) != FC_RDF_BLANK)
             continue;
         struct fc_rdf_term iri = {.kind = FC_RDF_IRI, .text = fc_rdf_term(rdf, identifier).text};
         if (!fc_rdf_iri_ok(iri.text) || fc_rdf_find(rdf, &iri) != FC_RDF_NONE)
             continue; /* not an IRI, or already in use */
         err = fc_rdf_intern(rdf, &iri, &id);
-        if (err == FC_OK && id >= terms && names[all[i].o] == FC_RDF_NONE) {
-            names[all[i].o] = id;
+        if (err == FC_OK && id >= terms && names[triples[i].o] == FC_RDF_NONE) {
+            names[triples[i].o] = id;
             named++;
         }
     }
+
     if (err == FC_OK && named > 0) {
         fc_rdf_rename(rdf, names);
         fc_rdf_sort(rdf);
@@ -143,20 +145,22 @@ static int by_iri(const void *a, const void *b, void *ctx)
 enum fc_err fc_dcat_listed_bare(const struct fc_rdf *rdf, void (*each)(void *ctx, const char *iri),
                                 void *ctx)
 {
-    struct missing bare = {0};
+    struct triple_list undescribed = {0};
     const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        if (fc_dcat_lists(&lists, &all[i]) && !is_described(rdf, all[i].o) &&
-            fc_rdf_kind(rdf, all[i].o) == FC_RDF_IRI)
-            err = note(&bare, all[i]);
-    if (bare.count > 0)
-        qsort_r(bare.triples, bare.count, sizeof *bare.triples, by_iri, (void *)(uintptr_t)rdf);
-    for (size_t i = 0; i < bare.count && err == FC_OK; i++)
-        if (i == 0 || bare.triples[i].o != bare.triples[i - 1].o)
-            each(ctx, (const char *)fc_rdf_term(rdf, bare.triples[i].o).text.data);
-    free(bare.triples);
+        if (fc_dcat_lists(&lists, &triples[i]) && !is_described(rdf, triples[i].o) &&
+            fc_rdf_kind(rdf, triples[i].o) == FC_RDF_IRI)
+            err = append_triple(&undescribed, triples[i]);
+
+    if (undescribed.count > 0)
+        qsort_r(undescribed.triples, undescribed.count, sizeof *undescribed.triples, by_iri,
+                (void *)(uintptr_t)rdf);
+    for (size_t i = 0; i < undescribed.count && err == FC_OK; i++)
+        if (i == 0 || undescribed.triples[i].o != undescribed.triples[i - 1].o)
+            each(ctx, (const char *)fc_rdf_term(rdf, undescribed.triples[i].o).text.data);
+    free(undescribed.triples);
     return err;
 }

@@ -10,6 +10,7 @@ struct fc_dcat_lists {
     fc_rdf_id dataset, service, resource; /* FC_RDF_NONE: not used in the graph */
 };
 struct fc_dcat_lists fc_dcat_lists_in(const struct fc_rdf *rdf);
+/* Whether a statement lists a resource in a catalogue. */
 static inline bool fc_dcat_lists(const struct fc_dcat_lists *lists,
                                  const struct fc_rdf_triple *triple)
 {

@@ -8,13 +8,13 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/list.h"
 
-static const char urn[] = "urn:fedcat:federation:";
-enum { URN = sizeof urn - 1 };
+static const char origin_prefix[] = "urn:fedcat:federation:";
+enum { PREFIX_LEN = sizeof origin_prefix - 1 };
 
 char *fc_dcat_origin(const struct fc_hash *federation, char out[FC_DCAT_ORIGIN_BYTES])
 {
-    memcpy(out, urn, URN);
-    fc_hex(federation->b, sizeof federation->b, out + URN);
+    memcpy(out, origin_prefix, PREFIX_LEN);
+    fc_hex(federation->b, sizeof federation->b, out + PREFIX_LEN);
     return out;
 }
 
@@ -22,7 +22,7 @@ bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *tri
 {
     return fc_rdf_is(rdf, triple->p, FC_PROV "wasInfluencedBy") &&
            fc_rdf_kind(rdf, triple->o) == FC_RDF_IRI &&
-           fc_span_begins(fc_rdf_term(rdf, triple->o).text, fc_span_str(urn));
+           fc_span_begins(fc_rdf_term(rdf, triple->o).text, fc_span_str(origin_prefix));
 }
 
 /* Whether a node may state an entry's origin: a dcat:CatalogRecord, or an untyped record that the
@@ -30,57 +30,58 @@ bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *tri
 static bool is_record(const struct fc_rdf *rdf, fc_rdf_id node, fc_rdf_id entry)
 {
     size_t count;
-    const struct fc_rdf_triple *of = fc_rdf_of(rdf, entry, &count);
-    bool is = fc_rdf_has_type(rdf, node, FC_DCAT "CatalogRecord");
-    for (size_t i = 0; i < count && !is; i++)
-        is = of[i].o == node && fc_rdf_is(rdf, of[i].p, FC_FOAF "isPrimaryTopicOf");
-    return is;
+    const struct fc_rdf_triple *triples = fc_rdf_of(rdf, entry, &count);
+    bool found = fc_rdf_has_type(rdf, node, FC_DCAT "CatalogRecord");
+    for (size_t i = 0; i < count && !found; i++)
+        found = triples[i].o == node && fc_rdf_is(rdf, triples[i].p, FC_FOAF "isPrimaryTopicOf");
+    return found;
 }
 
 /* Copies origins from records to their entries. */
-static enum fc_err take_from_records(struct fc_rdf *rdf)
+static enum fc_err copy_from_records(struct fc_rdf *rdf)
 {
-    struct fc_rdf_triple *said = NULL;
+    struct fc_rdf_triple *origins = NULL;
     size_t count, found = 0;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     enum fc_err err = FC_OK;
     const fc_rdf_id influence = fc_rdf_find_iri(rdf, FC_PROV "wasInfluencedBy");
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        if (all[i].p != influence || !fc_dcat_is_origin(rdf, &all[i]))
+        if (triples[i].p != influence || !fc_dcat_is_origin(rdf, &triples[i]))
             continue;
-        fc_rdf_id entry = fc_rdf_object(rdf, all[i].s, FC_FOAF "primaryTopic");
+        fc_rdf_id entry = fc_rdf_object(rdf, triples[i].s, FC_FOAF "primaryTopic");
         if (entry == FC_RDF_NONE || fc_rdf_term(rdf, entry).kind != FC_RDF_IRI ||
-            !is_record(rdf, all[i].s, entry))
+            !is_record(rdf, triples[i].s, entry))
             continue;
-        if (!fc_list_room_of(said, found))
+        if (!fc_list_room_of(origins, found))
             err = FC_E_NOMEM;
         else
-            said[found++] = (struct fc_rdf_triple){entry, all[i].p, all[i].o};
+            origins[found++] = (struct fc_rdf_triple){entry, triples[i].p, triples[i].o};
     }
+
     for (size_t i = 0; i < found && err == FC_OK; i++)
-        err = fc_rdf_add_ids(rdf, said[i].s, said[i].p, said[i].o);
-    free(said);
+        err = fc_rdf_add_ids(rdf, origins[i].s, origins[i].p, origins[i].o);
+    free(origins);
     if (found > 0)
         fc_rdf_sort(rdf);
     return err;
 }
 
-struct leaving {
+struct loop_filter {
     const struct fc_rdf *rdf;
     uint8_t *own; /* bitmap of the terms that are entries of this federation */
 };
 
-static bool is_own(const struct leaving *leaving, fc_rdf_id id)
+static bool is_own(const struct loop_filter *filter, fc_rdf_id id)
 {
-    return leaving->own[id / 8] & (1u << (id % 8));
+    return filter->own[id / 8] & (1u << (id % 8));
 }
 
 /* Other nodes may still refer to such an entry, but the catalogue no longer lists it. */
-static bool stays(void *ctx, const struct fc_rdf_triple *triple)
+static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
-    const struct leaving *leaving = ctx;
-    return !is_own(leaving, triple->s) &&
-           !(is_own(leaving, triple->o) && fc_dcat_listed_as(leaving->rdf, triple));
+    const struct loop_filter *filter = ctx;
+    return !is_own(filter, triple->s) &&
+           !(is_own(filter, triple->o) && fc_dcat_listed_as(filter->rdf, triple));
 }
 
 enum fc_err fc_dcat_origins_settle(struct fc_rdf *rdf, const struct fc_hash *federation,
@@ -88,36 +89,40 @@ enum fc_err fc_dcat_origins_settle(struct fc_rdf *rdf, const struct fc_hash *fed
 {
     char name[FC_DCAT_ORIGIN_BYTES];
     size_t count;
-    enum fc_err err = take_from_records(rdf);
-    fc_rdf_id us = fc_rdf_find_iri(rdf, fc_dcat_origin(federation, name));
+    enum fc_err err = copy_from_records(rdf);
+    fc_rdf_id own_origin = fc_rdf_find_iri(rdf, fc_dcat_origin(federation, name));
     *own = 0;
-    if (err != FC_OK || us == FC_RDF_NONE)
+    if (err != FC_OK || own_origin == FC_RDF_NONE)
         return err;
-    struct leaving leaving = {rdf, calloc(fc_rdf_term_count(rdf) / 8 + 1, 1)};
-    if (!leaving.own)
+
+    struct loop_filter filter = {rdf, calloc(fc_rdf_term_count(rdf) / 8 + 1, 1)};
+    if (!filter.own)
         return FC_E_NOMEM;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t i = 0; i < count; i++) {
-        if (all[i].o != us || !fc_dcat_is_origin(rdf, &all[i]) || !fc_dcat_is_entry(rdf, all[i].s))
+        if (triples[i].o != own_origin || !fc_dcat_is_origin(rdf, &triples[i]) ||
+            !fc_dcat_is_entry(rdf, triples[i].s))
             continue;
-        leaving.own[all[i].s / 8] |= (uint8_t)(1u << (all[i].s % 8));
+        filter.own[triples[i].s / 8] |= (uint8_t)(1u << (triples[i].s % 8));
         ++*own;
     }
     if (*own > 0)
-        fc_rdf_filter(rdf, stays, &leaving);
-    free(leaving.own);
+        fc_rdf_filter(rdf, is_kept, &filter);
+    free(filter.own);
     return FC_OK;
 }
 
-bool fc_dcat_origins_agree(const struct fc_rdf *rdf, struct fc_span entry, struct fc_span held)
+bool fc_dcat_origins_agree(const struct fc_rdf *rdf, struct fc_span entry,
+                           struct fc_span stored_document)
 {
     size_t count = 0;
     struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = entry};
     fc_rdf_id id = fc_rdf_find(rdf, &term);
-    const struct fc_rdf_triple *of = id == FC_RDF_NONE ? NULL : fc_rdf_of(rdf, id, &count);
-    for (size_t i = 0; of && i < count; i++)
-        if (fc_dcat_is_origin(rdf, &of[i]) &&
-            !fc_span_contains(held, (const char *)fc_rdf_term(rdf, of[i].o).text.data))
+    const struct fc_rdf_triple *triples = id == FC_RDF_NONE ? NULL : fc_rdf_of(rdf, id, &count);
+    for (size_t i = 0; triples && i < count; i++)
+        if (fc_dcat_is_origin(rdf, &triples[i]) &&
+            !fc_span_contains(stored_document,
+                              (const char *)fc_rdf_term(rdf, triples[i].o).text.data))
             return false;
     return true;
 }

@@ -18,7 +18,7 @@
 #include "store/util/crypto.h"
 
 enum { FC_DCAT_ORIGIN_BYTES = 96 };
-/* "urn:fedcat:federation:..."; returns `out`. */
+/* Writes the federation's IRI, "urn:fedcat:federation:...", and returns `out`. */
 char *fc_dcat_origin(const struct fc_hash *federation, char out[FC_DCAT_ORIGIN_BYTES]);
 /* Whether a statement records an origin of its subject. */
 bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple);
@@ -30,6 +30,7 @@ FC_MUST_USE enum fc_err fc_dcat_origins_settle(struct fc_rdf *rdf, const struct 
 
 /* Whether the document stored under an entry's key has all of the entry's origins. If not, it was
  * published independently and must not be replaced. */
-bool fc_dcat_origins_agree(const struct fc_rdf *rdf, struct fc_span entry, struct fc_span held);
+bool fc_dcat_origins_agree(const struct fc_rdf *rdf, struct fc_span entry,
+                           struct fc_span stored_document);
 
 #endif

@@ -14,19 +14,19 @@ static const char *const links[] = {
     FC_HYDRA "previous", FC_HYDRA "previousPage", FC_HYDRA "last",
     FC_HYDRA "lastPage", FC_HYDRA "first",        FC_HYDRA "firstPage"};
 enum {
-    LINKS = sizeof links / sizeof links[0],
-    NODE = 2, /* index of tree:node */
-    ENDS = 5, /* from this index on: links to the first and last page, which may be this one */
+    LINK_COUNT = sizeof links / sizeof links[0],
+    LINK_TREE_NODE = 2, /* index of tree:node */
+    LINK_LAST = 5, /* from this index on: links to the first and last page, which may be this one */
 };
 
-struct looking {
+struct page_scan {
     const struct fc_rdf *rdf;
-    fc_rdf_id links[LINKS], total, per_page;
-    fc_rdf_id missing[LINKS]; /* per link type, a page that is not in the graph */
-    const char *ends[2];      /* URLs of the last and the first page */
-    bool views;               /* pages are nodes separate from the collection */
-    bool leads_on;            /* there are links to neighbouring pages */
-    bool several;             /* the graph has several pages */
+    fc_rdf_id links[LINK_COUNT], total, per_page;
+    fc_rdf_id missing[LINK_COUNT]; /* per link type, a page that is not in the graph */
+    const char *ends[2];           /* URLs of the last and the first page */
+    bool has_views;                /* pages are nodes separate from the collection */
+    bool has_neighbours;           /* there are links to neighbouring pages */
+    bool has_several_pages;        /* the graph has several pages */
 };
 
 static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
@@ -36,19 +36,19 @@ static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
 
 /* A page is present if the graph describes it. Some portals write its URL as a literal. The
  * collection, which appears on every page, may have the same URL as the first page. */
-static bool is_here(const struct looking *looking, fc_rdf_id page, bool tree)
+static bool is_page_present(const struct page_scan *scan, fc_rdf_id page, bool tree)
 {
     size_t count;
-    const struct fc_rdf *rdf = looking->rdf;
+    const struct fc_rdf *rdf = scan->rdf;
     fc_rdf_id node = fc_rdf_term(rdf, page).kind == FC_RDF_BLANK
                          ? page
                          : fc_rdf_find_iri(rdf, text_of(rdf, page));
     if (node == FC_RDF_NONE || !fc_rdf_of(rdf, node, &count))
         return false;
-    return tree || !looking->views || fc_rdf_has_type(rdf, node, FC_HYDRA "PartialCollectionView");
+    return tree || !scan->has_views || fc_rdf_has_type(rdf, node, FC_HYDRA "PartialCollectionView");
 }
 
-/* N in ...?page=N, or 0. */
+/* Returns N for a URL with the query parameter page=N, and otherwise 0. */
 static uint64_t page_number(const char *address)
 {
     for (const char *at = address; (at = strstr(at, "page=")); at++) {
@@ -60,56 +60,57 @@ static uint64_t page_number(const char *address)
     return 0;
 }
 
-static void follow(struct looking *looking, const struct fc_rdf_triple *triple, size_t link,
-                   struct fc_dcat_pages *pages)
+static void record_link(struct page_scan *scan, const struct fc_rdf_triple *triple, size_t link,
+                        struct fc_dcat_pages *pages)
 {
-    uint64_t number = page_number(text_of(looking->rdf, triple->s));
-    if (link < ENDS)
-        looking->leads_on = true;
+    uint64_t number = page_number(text_of(scan->rdf, triple->s));
+    if (link < LINK_LAST)
+        scan->has_neighbours = true;
     else
-        looking->ends[link >= ENDS + 2] = text_of(looking->rdf, triple->o);
+        scan->ends[link >= LINK_LAST + 2] = text_of(scan->rdf, triple->o);
     if (number > 0 && pages->page > 0 && number != pages->page)
-        looking->several = true;
+        scan->has_several_pages = true;
     pages->page = number > 0 ? number : pages->page;
-    if (looking->missing[link] == FC_RDF_NONE && !is_here(looking, triple->o, link == NODE))
-        looking->missing[link] = triple->o;
+    if (scan->missing[link] == FC_RDF_NONE &&
+        !is_page_present(scan, triple->o, link == LINK_TREE_NODE))
+        scan->missing[link] = triple->o;
 }
 
 void fc_dcat_pages_next(const struct fc_rdf *rdf, void *ctx,
                         void (*each)(void *ctx, const char *address))
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
-    for (size_t link = 0; link <= NODE; link++) {
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
+    for (size_t link = 0; link <= LINK_TREE_NODE; link++) {
         fc_rdf_id id = fc_rdf_find_iri(rdf, links[link]);
         for (size_t i = 0; i < count && id != FC_RDF_NONE; i++)
-            if (all[i].p == id && fc_rdf_term(rdf, all[i].o).kind != FC_RDF_BLANK)
-                each(ctx, text_of(rdf, all[i].o));
+            if (triples[i].p == id && fc_rdf_term(rdf, triples[i].o).kind != FC_RDF_BLANK)
+                each(ctx, text_of(rdf, triples[i].o));
     }
 }
 
 static size_t count_datasets(const struct fc_rdf *rdf)
 {
-    const struct fc_rdf_triple like = {.p = fc_rdf_find_iri(rdf, FC_RDF_TYPE),
-                                       .o = fc_rdf_find_iri(rdf, FC_DCAT "Dataset")};
+    const struct fc_rdf_triple pattern = {.p = fc_rdf_find_iri(rdf, FC_RDF_TYPE),
+                                          .o = fc_rdf_find_iri(rdf, FC_DCAT "Dataset")};
     size_t count, datasets = 0;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
-    for (size_t i = 0; i < count && like.o != FC_RDF_NONE; i++)
-        datasets += all[i].p == like.p && all[i].o == like.o;
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
+    for (size_t i = 0; i < count && pattern.o != FC_RDF_NONE; i++)
+        datasets += triples[i].p == pattern.p && triples[i].o == pattern.o;
     return datasets;
 }
 
-static void look_at(struct looking *looking, const struct fc_rdf_triple *triple,
-                    struct fc_dcat_pages *pages, uint64_t *per_page)
+static void scan_triple(struct page_scan *scan, const struct fc_rdf_triple *triple,
+                        struct fc_dcat_pages *pages, uint64_t *per_page)
 {
-    const struct fc_rdf *rdf = looking->rdf;
-    for (size_t i = 0; i < LINKS; i++)
-        if (triple->p == looking->links[i])
-            follow(looking, triple, i, pages);
-    if (triple->p == looking->per_page) {
+    const struct fc_rdf *rdf = scan->rdf;
+    for (size_t i = 0; i < LINK_COUNT; i++)
+        if (triple->p == scan->links[i])
+            record_link(scan, triple, i, pages);
+    if (triple->p == scan->per_page) {
         *per_page = strtoull(text_of(rdf, triple->o), NULL, 10);
-    } else if (triple->p == looking->total &&
-               !fc_rdf_has_type(rdf, triple->s, FC_DCAT "Dataset")) { /* a dataset's own */
+    } else if (triple->p == scan->total &&
+               !fc_rdf_has_type(rdf, triple->s, FC_DCAT "Dataset")) { /* not a dataset's total */
         uint64_t total = strtoull(text_of(rdf, triple->o), NULL, 10);
         pages->total = total > pages->total ? total : pages->total;
     }
@@ -117,35 +118,36 @@ static void look_at(struct looking *looking, const struct fc_rdf_triple *triple,
 
 void fc_dcat_pages_read(const struct fc_rdf *rdf, struct fc_dcat_pages *pages)
 {
-    struct looking looking = {.rdf = rdf,
-                              .total = fc_rdf_find_iri(rdf, FC_HYDRA "totalItems"),
-                              .per_page = fc_rdf_find_iri(rdf, FC_HYDRA "itemsPerPage")};
+    struct page_scan scan = {.rdf = rdf,
+                             .total = fc_rdf_find_iri(rdf, FC_HYDRA "totalItems"),
+                             .per_page = fc_rdf_find_iri(rdf, FC_HYDRA "itemsPerPage")};
     size_t count;
     uint64_t per_page = 0;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     *pages = (struct fc_dcat_pages){.entries = fc_dcat_count(rdf)};
-    for (size_t i = 0; i < LINKS; i++) {
-        looking.links[i] = fc_rdf_find_iri(rdf, links[i]);
-        looking.missing[i] = FC_RDF_NONE;
+    for (size_t i = 0; i < LINK_COUNT; i++) {
+        scan.links[i] = fc_rdf_find_iri(rdf, links[i]);
+        scan.missing[i] = FC_RDF_NONE;
     }
-    looking.views = fc_rdf_find_iri(rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
+    scan.has_views = fc_rdf_find_iri(rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
     for (size_t i = 0; i < count; i++)
-        look_at(&looking, &all[i], pages, &per_page);
-    for (size_t i = LINKS; i-- > 0;)
-        if (looking.missing[i] != FC_RDF_NONE)
-            pages->next = text_of(rdf, looking.missing[i]);
-    bool one = !looking.leads_on && looking.ends[0] && looking.ends[1] &&
-               strcmp(looking.ends[0], looking.ends[1]) == 0;
-    bool linked = looking.leads_on || looking.ends[0] || looking.ends[1];
-    bool enough = pages->total > 0 && count_datasets(rdf) >= pages->total;
-    pages->part = linked ? pages->next && !one && !enough : pages->total > pages->entries;
-    pages->pages = looking.ends[0] ? page_number(looking.ends[0]) : 0;
+        scan_triple(&scan, &triples[i], pages, &per_page);
+    for (size_t i = LINK_COUNT; i-- > 0;)
+        if (scan.missing[i] != FC_RDF_NONE)
+            pages->next = text_of(rdf, scan.missing[i]);
+    bool is_only_page = !scan.has_neighbours && scan.ends[0] && scan.ends[1] &&
+                        strcmp(scan.ends[0], scan.ends[1]) == 0;
+    bool linked = scan.has_neighbours || scan.ends[0] || scan.ends[1];
+    bool has_all_datasets = pages->total > 0 && count_datasets(rdf) >= pages->total;
+    pages->part =
+        linked ? pages->next && !is_only_page && !has_all_datasets : pages->total > pages->entries;
+    pages->pages = scan.ends[0] ? page_number(scan.ends[0]) : 0;
     if (pages->pages == 0 && per_page > 0)
         pages->pages = (pages->total + per_page - 1) / per_page;
-    bool first = looking.ends[1] && looking.missing[ENDS + 2] == FC_RDF_NONE &&
-                 looking.missing[ENDS + 3] == FC_RDF_NONE;
-    if (pages->page == 0 && first) /* the link to the first page points here */
+    bool has_first_page = scan.ends[1] && scan.missing[LINK_LAST + 2] == FC_RDF_NONE &&
+                          scan.missing[LINK_LAST + 3] == FC_RDF_NONE;
+    if (pages->page == 0 && has_first_page) /* the link to the first page points here */
         pages->page = 1;
-    if (looking.several || pages->page > pages->pages)
+    if (scan.has_several_pages || pages->page > pages->pages)
         pages->page = 0;
 }
