@@ -11,7 +11,11 @@ enum {
     /* How many of a member's statements are searched for its reference to the listing node. */
     SEARCHED_STATEMENTS_MAX = 1000,
 };
-enum { MEMBER = 1, REFERRED = 2, SHARED = 4 };
+enum {
+    MEMBER = 1,   /* an entry or a distribution */
+    REFERRED = 2, /* the object of a statement */
+    SHARED = 4,   /* the object of several statements, or of a shared node's statement */
+};
 
 static void mark_members(const struct fc_rdf *rdf, const uint8_t *kinds, uint8_t *flags)
 {
@@ -56,7 +60,8 @@ static enum fc_err find_in_list(struct fc_dcat_backlinks *links, const struct fc
     enum fc_err err = FC_OK;
     size_t members = 0;
     for (size_t i = 0; i < count; i++)
-        members += (links->flags[list[i].o] & MEMBER) != 0;
+        if (links->flags[list[i].o] & MEMBER)
+            members++;
     if (members > 0 && count > SHORT_LIST_MAX)
         return add_run(links, list, count);
     for (size_t i = 0; i < count && err == FC_OK; i++)
@@ -76,8 +81,9 @@ enum fc_err fc_dcat_backlinks_find(const struct fc_rdf *rdf, const uint8_t *kind
     mark_members(rdf, kinds, links->flags);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i += run) {
-        for (run = 1; i + run < count && triples[i + run].s == triples[i].s &&
-                      triples[i + run].p == triples[i].p;)
+        run = 1;
+        while (i + run < count && triples[i + run].s == triples[i].s &&
+               triples[i + run].p == triples[i].p)
             run++;
         if ((links->flags[triples[i].s] & (SHARED | MEMBER)) == SHARED &&
             !(kinds[triples[i].s] & (FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD)))
@@ -103,10 +109,10 @@ static int by_start(const void *triple, const void *run)
 size_t fc_dcat_backlinks_at(const struct fc_dcat_backlinks *links,
                             const struct fc_rdf_triple *triple)
 {
+    if (links->count == 0 || !(links->flags[triple->s] & SHARED))
+        return 0;
     const struct fc_dcat_backlink_run *run =
-        links->count > 0 && (links->flags[triple->s] & SHARED)
-            ? bsearch(triple, links->runs, links->count, sizeof *run, by_start)
-            : NULL;
+        bsearch(triple, links->runs, links->count, sizeof *run, by_start);
     return run ? run->count : 0;
 }
 

@@ -46,17 +46,24 @@ uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *na
         fc_rdf_id p = triples[i].p, o = triples[i].o;
         if (p != names->type) {
             in_catalogue = in_catalogue || p == names->in_catalogue;
-            lists = lists || contains_id(names->lists, 5, p);
+            lists = lists || contains_id(names->lists, sizeof names->lists / sizeof p, p);
             continue;
         }
         catalogue = catalogue || o == names->catalogue;
-        entry = entry || contains_id(names->entries, 4, o);
-        kind |= o == names->record ? FC_DCAT_IS_RECORD : 0;
-        kind |= contains_id(names->concepts, 2, o) ? FC_DCAT_IS_CONCEPT : 0;
+        entry = entry || contains_id(names->entries, sizeof names->entries / sizeof o, o);
+        if (o == names->record)
+            kind |= FC_DCAT_IS_RECORD;
+        if (contains_id(names->concepts, sizeof names->concepts / sizeof o, o))
+            kind |= FC_DCAT_IS_CONCEPT;
     }
-    if (catalogue) /* may be a sub-catalogue (node/formats/dcat_import/catalogue.c) */
-        return kind | FC_DCAT_IS_CATALOGUE | (in_catalogue ? FC_DCAT_IS_ENTRY : 0) |
-               (lists ? FC_DCAT_IS_FRAME : 0);
+
+    if (catalogue) {
+        if (in_catalogue) /* a sub-catalogue (subcatalogues.h) */
+            kind |= FC_DCAT_IS_ENTRY;
+        if (lists)
+            kind |= FC_DCAT_IS_FRAME;
+        return kind | FC_DCAT_IS_CATALOGUE;
+    }
     if (entry &&
         !fc_part_is(fc_rdf_term(rdf, triples->s).text)) /* a part is not a separate entry */
         kind |= FC_DCAT_IS_ENTRY;
@@ -71,7 +78,8 @@ uint8_t *fc_dcat_kinds(const struct fc_rdf *rdf)
     uint8_t *kinds = fc_spill_alloc((size_t)fc_rdf_term_count(rdf) + 1);
     fc_dcat_names_find(rdf, &names);
     for (size_t i = 0; i < count && kinds; i += run) {
-        for (run = 1; i + run < count && triples[i + run].s == triples[i].s;)
+        run = 1;
+        while (i + run < count && triples[i + run].s == triples[i].s)
             run++;
         kinds[triples[i].s] = fc_dcat_kind_of(rdf, &names, &triples[i], run);
     }

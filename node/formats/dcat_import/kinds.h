@@ -5,14 +5,14 @@
 
 #include "store/rdf/graph/rdf.h"
 
-enum fc_dcat_harvester {                           /* bit flags */
-                         FC_DCAT_IS_DESCRIBED = 1, /* it is the subject of a statement */
-                         FC_DCAT_IS_ENTRY =
-                             2, /* see fc_dcat_is_entry (node/formats/dcat_import/listed.h) */
-                         FC_DCAT_IS_CATALOGUE = 4,
-                         FC_DCAT_IS_FRAME = 8,    /* a catalogue that lists something */
-                         FC_DCAT_IS_RECORD = 16,  /* a catalogue record */
-                         FC_DCAT_IS_CONCEPT = 32, /* or a concept scheme */
+/* What a node is, as bit flags. */
+enum fc_dcat_harvester {
+    FC_DCAT_IS_DESCRIBED = 1, /* it is the subject of a statement */
+    FC_DCAT_IS_ENTRY = 2,     /* see fc_dcat_is_entry (listed.h) */
+    FC_DCAT_IS_CATALOGUE = 4,
+    FC_DCAT_IS_FRAME = 8,    /* a catalogue that lists something */
+    FC_DCAT_IS_RECORD = 16,  /* a catalogue record */
+    FC_DCAT_IS_CONCEPT = 32, /* a SKOS concept or concept scheme */
 };
 
 /* The term ids of the classes and properties that decide a node's kind. An id is FC_RDF_NONE if the

@@ -11,9 +11,7 @@ bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
 {
     static const char *const entries[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
                                           FC_DCAT "DatasetSeries", FC_DCAT "Resource"};
-    if (fc_rdf_has_type(
-            rdf, id,
-            FC_DCAT "Catalog")) /* may be a sub-catalogue (node/formats/dcat_import/catalogue.c) */
+    if (fc_rdf_has_type(rdf, id, FC_DCAT "Catalog")) /* only sub-catalogues are entries */
         return fc_rdf_object(rdf, id, FC_DCAT "inCatalog") != FC_RDF_NONE;
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
         if (fc_rdf_has_type(rdf, id, entries[i]))
@@ -111,9 +109,9 @@ enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf)
         names[i] = FC_RDF_NONE;
 
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        fc_rdf_id identifier = fc_dcat_lists(&lists, &triples[i])
-                                   ? fc_rdf_object(rdf, triples[i].o, FC_DCT "identifier")
-                                   : FC_RDF_NONE;
+        if (!fc_dcat_lists(&lists, &triples[i]))
+            continue;
+        fc_rdf_id identifier = fc_rdf_object(rdf, triples[i].o, FC_DCT "identifier");
         if (identifier == FC_RDF_NONE || fc_rdf_kind(rdf, triples[i].o) != FC_RDF_BLANK)
             continue;
         struct fc_rdf_term iri = {.kind = FC_RDF_IRI, .text = fc_rdf_term(rdf, identifier).text};

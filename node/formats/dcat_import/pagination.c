@@ -17,16 +17,18 @@ enum {
     LINK_COUNT = sizeof links / sizeof links[0],
     LINK_TREE_NODE = 2, /* index of tree:node */
     LINK_LAST = 5, /* from this index on: links to the first and last page, which may be this one */
+    LINK_FIRST = 7,
+    LINK_FIRST_PAGE = 8,
 };
 
 struct page_scan {
     const struct fc_rdf *rdf;
     fc_rdf_id links[LINK_COUNT], total, per_page;
-    fc_rdf_id missing[LINK_COUNT]; /* per link type, a page that is not in the graph */
-    const char *ends[2];           /* URLs of the last and the first page */
-    bool has_views;                /* pages are nodes separate from the collection */
-    bool has_neighbours;           /* there are links to neighbouring pages */
-    bool has_several_pages;        /* the graph has several pages */
+    fc_rdf_id missing[LINK_COUNT];    /* per link type, a page that is not in the graph */
+    const char *first_url, *last_url; /* of the first and the last page, or NULL */
+    bool has_views;                   /* pages are nodes separate from the collection */
+    bool has_neighbours;              /* there are links to neighbouring pages */
+    bool has_several_pages;           /* the graph has several pages */
 };
 
 static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
@@ -51,11 +53,13 @@ static bool is_page_present(const struct page_scan *scan, fc_rdf_id page, bool t
 /* Returns N for a URL with the query parameter page=N, and otherwise 0. */
 static uint64_t page_number(const char *address)
 {
-    for (const char *at = address; (at = strstr(at, "page=")); at++) {
-        size_t digits = strspn(at + 5, "0123456789");
-        if (at > address && strchr("?&", at[-1]) && digits > 0 && digits < 10 &&
-            (at[5 + digits] == '\0' || at[5 + digits] == '&'))
-            return strtoull(at + 5, NULL, 10);
+    for (const char *at = strstr(address, "page="); at; at = strstr(at + 1, "page=")) {
+        const char *value = at + strlen("page=");
+        size_t digits = strspn(value, "0123456789");
+        bool starts_parameter = at > address && strchr("?&", at[-1]);
+        bool ends_parameter = value[digits] == '\0' || value[digits] == '&';
+        if (starts_parameter && ends_parameter && digits > 0 && digits < 10)
+            return strtoull(value, NULL, 10);
     }
     return 0;
 }
@@ -66,8 +70,10 @@ static void record_link(struct page_scan *scan, const struct fc_rdf_triple *trip
     uint64_t number = page_number(text_of(scan->rdf, triple->s));
     if (link < LINK_LAST)
         scan->has_neighbours = true;
+    else if (link < LINK_FIRST)
+        scan->last_url = text_of(scan->rdf, triple->o);
     else
-        scan->ends[link >= LINK_LAST + 2] = text_of(scan->rdf, triple->o);
+        scan->first_url = text_of(scan->rdf, triple->o);
     if (number > 0 && pages->page > 0 && number != pages->page)
         scan->has_several_pages = true;
     pages->page = number > 0 ? number : pages->page;
@@ -96,7 +102,8 @@ static size_t count_datasets(const struct fc_rdf *rdf)
     size_t count, datasets = 0;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t i = 0; i < count && pattern.o != FC_RDF_NONE; i++)
-        datasets += triples[i].p == pattern.p && triples[i].o == pattern.o;
+        if (triples[i].p == pattern.p && triples[i].o == pattern.o)
+            datasets++;
     return datasets;
 }
 
@@ -135,17 +142,21 @@ void fc_dcat_pages_read(const struct fc_rdf *rdf, struct fc_dcat_pages *pages)
     for (size_t i = LINK_COUNT; i-- > 0;)
         if (scan.missing[i] != FC_RDF_NONE)
             pages->next = text_of(rdf, scan.missing[i]);
-    bool is_only_page = !scan.has_neighbours && scan.ends[0] && scan.ends[1] &&
-                        strcmp(scan.ends[0], scan.ends[1]) == 0;
-    bool linked = scan.has_neighbours || scan.ends[0] || scan.ends[1];
+
+    bool is_only_page = !scan.has_neighbours && scan.last_url && scan.first_url &&
+                        strcmp(scan.last_url, scan.first_url) == 0;
+    bool linked = scan.has_neighbours || scan.last_url || scan.first_url;
     bool has_all_datasets = pages->total > 0 && count_datasets(rdf) >= pages->total;
-    pages->part =
-        linked ? pages->next && !is_only_page && !has_all_datasets : pages->total > pages->entries;
-    pages->pages = scan.ends[0] ? page_number(scan.ends[0]) : 0;
+    if (linked)
+        pages->part = pages->next && !is_only_page && !has_all_datasets;
+    else
+        pages->part = pages->total > pages->entries;
+
+    pages->pages = scan.last_url ? page_number(scan.last_url) : 0;
     if (pages->pages == 0 && per_page > 0)
         pages->pages = (pages->total + per_page - 1) / per_page;
-    bool has_first_page = scan.ends[1] && scan.missing[LINK_LAST + 2] == FC_RDF_NONE &&
-                          scan.missing[LINK_LAST + 3] == FC_RDF_NONE;
+    bool has_first_page = scan.first_url && scan.missing[LINK_FIRST] == FC_RDF_NONE &&
+                          scan.missing[LINK_FIRST_PAGE] == FC_RDF_NONE;
     if (pages->page == 0 && has_first_page) /* the link to the first page points here */
         pages->page = 1;
     if (scan.has_several_pages || pages->page > pages->pages)
