@@ -15,7 +15,7 @@ enum { SIGN_IN_VALUE_BYTES_MAX = 255, SESSION_SECONDS_MAX = 30 * 24 * 3600 };
 
 struct reader {
     struct fc_error *fault;
-    enum fc_err err; /* the first; later steps do nothing */
+    enum fc_err err; /* the first error; once set, later steps do nothing */
 };
 
 __attribute__((format(printf, 3, 4))) static void fail(struct reader *reader,
@@ -32,31 +32,34 @@ __attribute__((format(printf, 3, 4))) static void fail(struct reader *reader,
     reader->err = fc_error_set(reader->fault, FC_E_FORMAT, "line %u: %s", node->line, problem.text);
 }
 
+/* Whether `key` is in a comma-separated list such as "a, b, c". */
 static bool is_listed(const char *list, const char *key)
 {
-    for (const char *at = list; *at; at += strspn(at, ", ")) {
-        size_t len = strcspn(at, ",");
-        if (fc_span_eq(fc_span(at, len), fc_span_str(key)))
+    for (const char *item = list; *item; item += strspn(item, ", ")) {
+        size_t len = strcspn(item, ",");
+        if (fc_span_eq(fc_span(item, len), fc_span_str(key)))
             return true;
-        at += len;
+        item += len;
     }
     return false;
 }
 
-/* Checks that `map` has no keys but those of `valid`, a list separated by commas. */
+/* Checks that all keys of `map` are in `valid_keys`, a comma-separated list. */
 static void check_keys(struct reader *reader, const struct fc_yaml_node *map, const char *section,
-                       const char *valid)
+                       const char *valid_keys)
 {
-    char shown[64];
+    char excerpt[64];
     if (map->kind != FC_YAML_MAP) {
         if (!fc_yaml_is_null(map))
-            fail(reader, map, "%s must contain keys with values; valid keys: %s", section, valid);
+            fail(reader, map, "%s must contain keys with values; valid keys: %s", section,
+                 valid_keys);
         return;
     }
     for (uint32_t i = 0; i < map->count; i++) {
-        fc_yaml_show(map->keys[i].text, shown, sizeof shown);
-        if (!is_listed(valid, map->keys[i].text))
-            fail(reader, &map->keys[i], "unknown key %s.%s; valid keys: %s", section, shown, valid);
+        fc_yaml_show(map->keys[i].text, excerpt, sizeof excerpt);
+        if (!is_listed(valid_keys, map->keys[i].text))
+            fail(reader, &map->keys[i], "unknown key %s.%s; valid keys: %s", section, excerpt,
+                 valid_keys);
     }
 }
 
@@ -87,8 +90,8 @@ static void read_text(struct reader *reader, const struct fc_yaml_node *map, con
         reader->err = FC_E_NOMEM;
 }
 
-static void read_switch(struct reader *reader, const struct fc_yaml_node *map, const char *key,
-                        bool *out)
+static void read_bool(struct reader *reader, const struct fc_yaml_node *map, const char *key,
+                      bool *out)
 {
     const struct fc_yaml_node *node = find_scalar(reader, map, key);
     if (!node)
@@ -105,6 +108,7 @@ static void read_duration(struct reader *reader, const struct fc_yaml_node *map,
     uint64_t seconds = 0, ms = 0;
     if (!node)
         return;
+
     if (node->text[strspn(node->text, "0123456789")] == 0)
         seconds = strtoull(node->text, NULL, 10);
     else if (fc_quantity_read(FC_QUANTITY_OFFSET, FC_QUANTITY_SPACED, node->text, INT64_MAX, &ms) ==
@@ -130,6 +134,7 @@ static void read_role(struct reader *reader, const struct fc_yaml_node *map,
              "{claim: groups, value: board, role: governor}");
         return;
     }
+
     role->governor = strcmp(name->text, "governor") == 0;
     role->reader = strcmp(name->text, "reader") == 0;
     role->reads = role->reader && participant;
@@ -174,6 +179,7 @@ static void read_oidc(struct reader *reader, const struct fc_yaml_node *map,
     read_text(reader, map, "audience", &oidc->audience);
     read_text(reader, map, "participants_claim", &oidc->participants_claim);
     read_roles(reader, fc_yaml_find(map, "roles"), oidc);
+
     if (!oidc->issuer || !oidc->client_id)
         fail(reader, map, "http.sign_in.oidc needs an issuer and a client_id");
     else if (!fc_url_is_secure(oidc->issuer) || strpbrk(oidc->issuer, "?# \t\r\n") ||
@@ -186,20 +192,21 @@ static void read_oidc(struct reader *reader, const struct fc_yaml_node *map,
 static void read_networks(struct reader *reader, const struct fc_yaml_node *list,
                           struct fc_config_sign_in *out)
 {
-    static const char form[] = "source_networks must be a list of networks, such as [10.2.0.0/16]";
+    static const char usage[] = "source_networks must be a list of networks, such as [10.2.0.0/16]";
     struct fc_ip_network network;
     if (!list || fc_yaml_is_null(list) || reader->err != FC_OK)
         return;
     if (list->kind != FC_YAML_LIST) {
-        fail(reader, list, "%s", form);
+        fail(reader, list, "%s", usage);
         return;
     }
+
     out->source_networks = calloc(list->count + 1, sizeof *out->source_networks);
     reader->err = out->source_networks ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < list->count && out->source_networks && reader->err == FC_OK; i++) {
         const struct fc_yaml_node *item = &list->nodes[i];
         if (item->kind != FC_YAML_SCALAR || !fc_network_read(item->text, &network)) {
-            fail(reader, item, "%s", form);
+            fail(reader, item, "%s", usage);
             return;
         }
         out->source_networks[out->source_networks_count++] = strdup(item->text);
@@ -215,11 +222,11 @@ enum fc_err fc_config_sign_in_read(const struct fc_yaml_node *node, struct fc_co
     check_keys(&reader, node, "http.sign_in",
                "offers, apply, review, read, session_idle, session_lifetime, allow_plain_http, "
                "source_networks, oidc");
-    read_switch(&reader, node, "offers", &out->offers);
-    read_switch(&reader, node, "apply", &out->apply);
-    read_switch(&reader, node, "review", &out->review);
-    read_switch(&reader, node, "read", &out->read);
-    read_switch(&reader, node, "allow_plain_http", &out->allow_plain_http);
+    read_bool(&reader, node, "offers", &out->offers);
+    read_bool(&reader, node, "apply", &out->apply);
+    read_bool(&reader, node, "review", &out->review);
+    read_bool(&reader, node, "read", &out->read);
+    read_bool(&reader, node, "allow_plain_http", &out->allow_plain_http);
     read_duration(&reader, node, "session_idle", &out->idle_seconds);
     read_duration(&reader, node, "session_lifetime", &out->lifetime_seconds);
     read_networks(&reader, fc_yaml_find(node, "source_networks"), out);
@@ -255,6 +262,8 @@ bool fc_url_is_secure(const char *url)
     const struct fc_url parts = fc_url_split(fc_span_str(url));
     if (strncmp(url, "https://", 8) == 0)
         return parts.host.len > 0;
+
+    /* Plain http must have no user name, a numeric port if any, and a loopback host. */
     (void)snprintf(host, sizeof host, "%.*s", (int)parts.host.len, (const char *)parts.host.data);
     const char *port = (const char *)parts.port.data;
     return strncmp(url, "http://", 7) == 0 && !parts.user.data && parts.host.len < sizeof host &&

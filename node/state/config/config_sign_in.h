@@ -7,26 +7,30 @@
 /* Users whose `claim` has `value` get a role. */
 struct fc_config_role {
     char *claim, *value;
-    bool governor, reader; /* neither: a publisher of `participant` */
-    bool reads;            /* a reader that also sees the restricted offers of `participant` */
+    /* If neither is set, the role is that of a publisher of `participant`. */
+    bool governor, reader;
+    bool reads; /* a reader that also sees the restricted offers of `participant` */
     struct fc_hash participant;
 };
-/* Texts are NULL where they are not set. */
+/* The OpenID Connect settings. A text is NULL if it is not set. */
 struct fc_config_oidc {
-    char *issuer; /* NULL: there is no identity provider */
+    char *issuer; /* NULL if there is no identity provider */
     char *client_id, *client_secret_file;
     char *scopes;             /* separated by spaces */
-    char *audience;           /* of bearer JWTs */
+    char *audience;           /* the audience that bearer JWTs must have */
     char *participants_claim; /* a claim that lists participant ids */
     struct fc_config_role *roles;
     uint32_t role_count;
 };
 struct fc_config_sign_in {
-    bool offers, apply, review; /* the signed-in pages and their routes */
-    bool read;                  /* signing in, without any such page */
+    /* Each enables a page for signed-in users, and its routes. */
+    bool offers, apply, review;
+    bool read; /* enables signing in without any such page */
     bool allow_plain_http;
-    uint32_t idle_seconds, lifetime_seconds; /* of a session; 0: the default */
-    char **source_networks;                  /* private ones that providers' sources may be in */
+    /* Session timeouts; 0 selects the default. */
+    uint32_t idle_seconds, lifetime_seconds;
+    /* The private networks that providers' sources may be in. */
+    char **source_networks;
     uint32_t source_networks_count;
     struct fc_config_oidc oidc;
 };
@@ -37,8 +41,8 @@ static inline bool fc_config_sign_in_enabled(const struct fc_config_sign_in *con
 }
 
 struct fc_yaml_node;
-/* Reads the section into `out`, which is all zero before. Finish it also after an error.
- * FC_E_FORMAT with the line and the remedy in `fault`; FC_E_NOMEM. */
+/* Reads the section into `out`, which must be zeroed first and finished afterwards, even on
+ * failure. Returns FC_E_FORMAT, with the line and the remedy in `fault`, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_config_sign_in_read(const struct fc_yaml_node *node,
                                                struct fc_config_sign_in *out,
                                                struct fc_error *fault);

@@ -6,6 +6,7 @@
 #include "store/rdf/graph/iri.h"
 #include "store/util/url.h"
 
+/* An array initialiser with the addresses of all text members. */
 #define TEXTS(s)                                                                                   \
     {&(s)->update,        &(s)->query,      &(s)->graph_store, &(s)->user,                         \
      &(s)->password_file, &(s)->token_file, &(s)->graph_prefix}
@@ -26,12 +27,13 @@ const char *fc_config_sparql_problem(const struct fc_config_sparql *sparql)
 
 bool fc_config_sparql_prefix(const char *text, char out[FC_CONFIG_GRAPH_PREFIX_BYTES + 1])
 {
-    struct fc_buf hold = {0};
-    const bool in_host = fc_url_split(fc_span_str(text)).authority.len > 0 && !*fc_url_path(text);
-    const int len =
-        snprintf(out, FC_CONFIG_GRAPH_PREFIX_BYTES + 1, "%s%s",
-                 (const char *)fc_iri_strict(fc_span_str(text), &hold).data, in_host ? "/" : "");
-    fc_buf_finish(&hold);
+    struct fc_buf iri_buf = {0};
+    const bool ends_in_host =
+        fc_url_split(fc_span_str(text)).authority.len > 0 && !*fc_url_path(text);
+    const int len = snprintf(out, FC_CONFIG_GRAPH_PREFIX_BYTES + 1, "%s%s",
+                             (const char *)fc_iri_strict(fc_span_str(text), &iri_buf).data,
+                             ends_in_host ? "/" : "");
+    fc_buf_finish(&iri_buf);
     return len <= FC_CONFIG_GRAPH_PREFIX_BYTES;
 }
 
@@ -44,9 +46,9 @@ bool fc_config_sparql_prefix_fits(const char *text)
 
 bool fc_config_sparql_same(const struct fc_config_sparql *a, const struct fc_config_sparql *b)
 {
-    char *const *these[TEXT_COUNT] = TEXTS(a), *const * those[TEXT_COUNT] = TEXTS(b);
+    char *const *a_texts[TEXT_COUNT] = TEXTS(a), *const * b_texts[TEXT_COUNT] = TEXTS(b);
     for (unsigned i = 0; i < TEXT_COUNT; i++)
-        if (strcmp(*these[i] ? *these[i] : "", *those[i] ? *those[i] : "") != 0)
+        if (strcmp(*a_texts[i] ? *a_texts[i] : "", *b_texts[i] ? *b_texts[i] : "") != 0)
             return false;
     return a->allow_private == b->allow_private;
 }

@@ -40,19 +40,19 @@ static bool is_network(const char *text)
 /* Browsers send origins without a trailing slash (RFC 6454, 6.2); one is accepted here. */
 static bool is_origin(const char *text)
 {
-    static const char scheme[] = "abcdefghijklmnopqrstuvwxyz0123456789+-.";
+    static const char scheme_chars[] = "abcdefghijklmnopqrstuvwxyz0123456789+-.";
     static const char *const words[] = {"*", "none", "null", NULL};
     if (fc_is_one_of(text, words))
         return true;
-    size_t len = strspn(text, scheme);
+    size_t len = strspn(text, scheme_chars);
     if (len == 0 || strncmp(text + len, "://", 3) != 0)
         return false;
     const char *host = text + len + 3, *end = host + strcspn(host, "/?#@ ");
     return end > host && (*end == 0 || strcmp(end, "/") == 0);
 }
 
-/* A port is a number or a service's name (/etc/services); the resolver takes the last sixteen bits
- * of any number. */
+/* Checks the port of HOST:PORT, which is a number or a service name (/etc/services). The range is
+ * checked here because the resolver would take the low sixteen bits of any number. */
 static bool is_address(const char *text)
 {
     const char *port = strrchr(text, ':');
@@ -62,13 +62,13 @@ static bool is_address(const char *text)
     return port[digits] == 0 && digits <= 5 && strtoul(port, NULL, 10) <= 65535;
 }
 
-/* Endpoints belong under bootstrap.peers. */
+/* A hub is named by key, id or name. Endpoints belong under bootstrap.peers. */
 static bool is_hub(const char *text)
 {
     return fc_text_valid(fc_span_str(text), 1, FC_TEXT_BYTES_MAX) && !strstr(text, "://");
 }
 
-/* Unlike a base URL, it may have a query and a fragment. */
+/* Unlike a base URL, a link may have a query and a fragment. */
 static bool is_link(const char *text)
 {
     size_t scheme = strncmp(text, "https://", 8) == 0  ? 8
@@ -85,7 +85,7 @@ static bool is_email(const char *text)
            fc_text_valid(fc_span_str(text), 1, SIZE_MAX);
 }
 
-/* Nothing is downloaded. */
+/* Refuses URLs: the node does not download thesauri. */
 static bool is_path(const char *text)
 {
     return !strstr(text, "://");

@@ -4,9 +4,12 @@
 
 #include <stdbool.h>
 
+/* The syntax that a setting's value must have. */
 struct fc_config_form {
     bool (*fits)(const char *text);
-    const char *noun, *like; /* for a message: "an endpoint", "tcp://host:7400" */
+    /* A description and an example for error messages, such as "an endpoint" and
+     * "tcp://host:7400". */
+    const char *noun, *like;
 };
 extern const struct fc_config_form fc_config_form_listen, fc_config_form_announce,
     fc_config_form_network, fc_config_form_origin, fc_config_form_address, fc_config_form_url,

@@ -10,6 +10,7 @@
 
 enum { LABEL_BYTES = 63, FIRST_MULTICAST_OCTET = 224, HOST_BYTES = FC_TEXT_BYTES_MAX + 1 };
 
+/* Compares without regard to case, or to spaces, quotes and punctuation around the text. */
 static bool is_one_of(const char *text, const char *const *words)
 {
     static const char padding[] = " \t\r\n\"'().";
@@ -32,13 +33,13 @@ bool fc_address_is_none(const char *text)
 }
 
 /* Returns false if the endpoint does not have the form tcp://HOST:PORT. */
-static bool host_of(struct fc_span endpoint, char host[HOST_BYTES])
+static bool extract_host(struct fc_span endpoint, char host[HOST_BYTES])
 {
-    const size_t scheme = strlen("tcp://");
-    if (endpoint.len <= scheme || endpoint.len >= HOST_BYTES)
+    const size_t scheme_len = strlen("tcp://");
+    if (endpoint.len <= scheme_len || endpoint.len >= HOST_BYTES)
         return false;
-    snprintf(host, HOST_BYTES, "%.*s", (int)(endpoint.len - scheme),
-             (const char *)endpoint.data + scheme);
+    snprintf(host, HOST_BYTES, "%.*s", (int)(endpoint.len - scheme_len),
+             (const char *)endpoint.data + scheme_len);
     char *colon = strrchr(host, ':');
     if (colon)
         *colon = 0;
@@ -50,7 +51,7 @@ bool fc_endpoint_is_placeholder(struct fc_span endpoint)
     static const char *const answers[] = {"yes",  "y",       "true",      "on", "any",
                                           "auto", "default", "undefined", NULL};
     char host[HOST_BYTES];
-    return host_of(endpoint, host) && (fc_address_is_none(host) || is_one_of(host, answers));
+    return extract_host(endpoint, host) && (fc_address_is_none(host) || is_one_of(host, answers));
 }
 
 static bool is_unicast_v4(const uint8_t octets[4])
@@ -75,7 +76,7 @@ static bool is_host_name(const char *label)
         size_t len = strcspn(label, ".");
         if (len == 0 || len > LABEL_BYTES || label[0] == '-' || label[len - 1] == '-')
             return false;
-        if (!label[len] || !label[len + 1])
+        if (!label[len] || !label[len + 1]) /* the last label, with or without a final dot */
             return strspn(label, "0123456789") < len;
         label += len + 1;
     }
@@ -86,7 +87,7 @@ bool fc_endpoint_is_public(struct fc_span endpoint)
     char host[HOST_BYTES];
     uint8_t octets[4];
     if (!fc_endpoint_valid(endpoint) || fc_endpoint_is_placeholder(endpoint) ||
-        !host_of(endpoint, host))
+        !extract_host(endpoint, host))
         return false;
     if (host[0] == '[') {
         host[strlen(host) - 1] = 0;

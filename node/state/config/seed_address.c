@@ -8,23 +8,26 @@
 
 enum { DNS_PORT = 53, LABEL_BYTES = 63 };
 
+/* Validates a DNS name and copies it to `out`, which must be zeroed, in lower case and without a
+ * final dot. The last label must not be a number: an IP address is not a name. */
 static bool parse_name(const char *text, char out[FC_DNS_NAME_BYTES])
 {
-    size_t len = strlen(text), label = 0;
-    bool letters = false; /* in the last label: an IP address is not a name */
+    size_t len = strlen(text), label_len = 0;
+    bool label_has_non_digit = false;
     len -= len > 0 && text[len - 1] == '.';
     if (len >= FC_DNS_NAME_BYTES)
         return false;
+
     for (size_t i = 0; i < len; i++) {
         unsigned char c = (unsigned char)text[i];
         bool in_label = c < 0x80 && (isalnum(c) || c == '-' || c == '_');
-        if (in_label ? label == LABEL_BYTES : (c != '.' || label == 0))
+        if (in_label ? label_len == LABEL_BYTES : (c != '.' || label_len == 0))
             return false;
-        label = in_label ? label + 1 : 0;
-        letters = in_label && (letters || !isdigit(c));
+        label_len = in_label ? label_len + 1 : 0;
+        label_has_non_digit = in_label && (label_has_non_digit || !isdigit(c));
         out[i] = (char)tolower(c);
     }
-    return letters;
+    return label_has_non_digit;
 }
 
 /* Parses "IP[:PORT]/", and returns what follows it, or NULL. */
@@ -37,6 +40,7 @@ static const char *parse_server(const char *text, struct fc_dns_query *out)
     if (len >= sizeof out->server || !host[len])
         return NULL;
     memcpy(out->server, host, len);
+
     const char *rest = host + len + ipv6;
     unsigned long port = DNS_PORT;
     if (*rest == ':') {
@@ -59,6 +63,7 @@ bool fc_seed_address_parse(const char *text, struct fc_seed_address *out)
         text += 4;
     if (!text || !parse_name(text, query.name))
         return false;
+
     *out = (struct fc_seed_address){.query = query};
     if (!query.server[0])
         snprintf(out->text, sizeof out->text, "dns:%s", query.name);

@@ -7,19 +7,20 @@
 
 static const char version[] = "v=fedcat1", blanks[] = " \t\r\n";
 
-/* Copies the value of a field, or "" if it is absent. False: it is repeated or too long. */
+/* Copies the value of a field, or "" if it is absent. Returns false if it is repeated or too
+ * long. */
 static bool get_field(const char *text, const char *prefix, char out[FC_TEXT_BYTES_MAX + 1])
 {
-    size_t skip = strlen(prefix);
+    size_t prefix_len = strlen(prefix);
     bool found = false;
     out[0] = 0;
     while (*text) {
         size_t len = strcspn(text, blanks);
-        if (strncmp(text, prefix, skip) == 0) {
-            if (found || len - skip > FC_TEXT_BYTES_MAX)
+        if (strncmp(text, prefix, prefix_len) == 0) {
+            if (found || len - prefix_len > FC_TEXT_BYTES_MAX)
                 return false;
-            memcpy(out, text + skip, len - skip);
-            out[len - skip] = 0;
+            memcpy(out, text + prefix_len, len - prefix_len);
+            out[len - prefix_len] = 0;
             found = true;
         }
         text += len + strspn(text + len, blanks);
@@ -39,6 +40,7 @@ enum fc_err fc_seed_record_parse(const char *text, struct fc_seed_record *out)
     text += strspn(text, blanks);
     if (!fc_span_eq(fc_span(text, strcspn(text, blanks)), fc_span_str(version)))
         return FC_E_UNKNOWN;
+
     bool valid =
         get_hex(text, "federation=", out->federation.b) && get_hex(text, "key=", out->node.key.b) &&
         get_field(text, "endpoint=", out->node.endpoint) &&
@@ -62,6 +64,7 @@ static void add_record(struct fc_seed_listing *listing, const char *text)
     listing->malformed += err == FC_E_FORMAT;
     if (err != FC_OK)
         return;
+
     if (fc_hash_is_zero(&peers->federation) && peers->node_count == 0)
         peers->federation = record.federation;
     if (!fc_hash_eq(&peers->federation, &record.federation)) {
@@ -79,7 +82,7 @@ static void summarise(struct fc_seed_listing *listing)
 {
     const struct {
         uint32_t count;
-        const char *what;
+        const char *reason;
     } skipped[] = {{listing->malformed, "malformed"},
                    {listing->foreign, "of another federation"},
                    {listing->excess, "over the limit"}};
@@ -90,12 +93,13 @@ static void summarise(struct fc_seed_listing *listing)
         snprintf(text, sizeof listing->summary, "lists %u peer%s", peers, peers == 1 ? "" : "s");
     else
         snprintf(text, sizeof listing->summary, "no usable %s record", version);
+
     for (size_t i = 0; i < sizeof skipped / sizeof skipped[0]; i++) {
         size_t len = strlen(text);
         if (skipped[i].count == 0)
             continue;
         snprintf(text + len, sizeof listing->summary - len, "%s %u %s", separator, skipped[i].count,
-                 skipped[i].what);
+                 skipped[i].reason);
         separator = ",";
     }
 }
@@ -115,10 +119,11 @@ void fc_seed_listing_read(const struct fc_dns_answer *answer, const struct fc_ha
         snprintf(out->summary, sizeof out->summary, "%s", failures[result]);
         return;
     }
-    for (size_t at = 0; at < answer->texts.len;) {
-        const char *text = (const char *)answer->texts.data + at;
+
+    for (size_t offset = 0; offset < answer->texts.len;) {
+        const char *text = (const char *)answer->texts.data + offset;
         add_record(out, text);
-        at += strlen(text) + 1;
+        offset += strlen(text) + 1;
     }
     summarise(out);
 }

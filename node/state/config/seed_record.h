@@ -9,14 +9,15 @@
 
 #include "node/state/config/bootfile.h"
 
-enum { FC_SEED_TIMEOUT_MS = 20000 }; /* after which a lookup counts as failed */
+enum { FC_SEED_TIMEOUT_MS = 20000 }; /* a lookup that takes longer has failed */
 
 struct fc_seed_record {
     struct fc_hash federation;
     struct fc_bootfile_node node;
     char url[FC_TEXT_BYTES_MAX + 1]; /* the node's page, which accepts applications; or "" */
 };
-/* FC_E_UNKNOWN: the text is about something else; FC_E_FORMAT: a malformed fedcat record. */
+/* Returns FC_E_UNKNOWN if the text is not a fedcat record, and FC_E_FORMAT if it is a malformed
+ * one. */
 FC_MUST_USE enum fc_err fc_seed_record_parse(const char *text, struct fc_seed_record *out);
 /* Appends the record's text, without a NUL. */
 void fc_seed_record_write(const struct fc_seed_record *record, struct fc_buf *out);
@@ -24,10 +25,12 @@ void fc_seed_record_write(const struct fc_seed_record *record, struct fc_buf *ou
 /* What a seed lists for one federation. */
 struct fc_seed_listing {
     struct fc_bootfile peers;
-    char url[FC_TEXT_BYTES_MAX + 1];     /* of the first record that has one; or "" */
-    uint32_t malformed, foreign, excess; /* records that were skipped */
-    struct fc_hash foreign_federation;   /* of one of the foreign records */
-    char summary[200];                   /* for people: how many peers there are, or why none */
+    /* The URL of the first record that has one, or "". */
+    char url[FC_TEXT_BYTES_MAX + 1];
+    /* Counts of skipped records: malformed, of another federation, and over the limit of peers. */
+    uint32_t malformed, foreign, excess;
+    struct fc_hash foreign_federation; /* the federation of the last foreign record */
+    char summary[200];                 /* for people: how many peers there are, or why none */
 };
 /* `answer` is NULL if the lookup timed out. Without a `federation`, that of the first valid record
  * is used. Finish `out->peers` afterwards. */

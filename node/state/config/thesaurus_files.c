@@ -22,7 +22,7 @@
 enum { THESAURUS_UNPACKED_BYTES_MAX = 1024 * 1024 * 1024 };
 
 /* All files share a base, so that a relative IRI names the same concept in each. */
-static const char base[] = "file:///thesauri/";
+static const char base_iri[] = "file:///thesauri/";
 
 __attribute__((format(printf, 4, 5))) static enum fc_err fail(struct fc_thesaurus_files *files,
                                                               enum fc_err err, const char *path,
@@ -50,8 +50,9 @@ void fc_thesaurus_files_finish(struct fc_thesaurus_files *files)
     *files = (struct fc_thesaurus_files){0};
 }
 
-/* By the file name without ".gz", else by the text; 0: unknown. */
-static enum fc_rdf_syntax syntax_of(const char *path, struct fc_span text)
+/* Guesses by the file name without ".gz", or else by the text. Returns 0 if the syntax is
+ * unknown. */
+static enum fc_rdf_syntax guess_syntax(const char *path, struct fc_span text)
 {
     char name[NAME_MAX + 1];
     const char *slash = strrchr(path, '/');
@@ -66,35 +67,38 @@ static enum fc_rdf_syntax syntax_of(const char *path, struct fc_span text)
 
 static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
 {
-    struct stat about;
-    if (stat(path, &about) != 0)
+    struct stat info;
+    if (stat(path, &info) != 0)
         return fail_with_errno(files, path);
-    if (!S_ISREG(about.st_mode))
+    if (!S_ISREG(info.st_mode))
         return fail(files, FC_E_FORMAT, path, "not a regular file: name a SKOS file or its folder");
     char *copy = fc_list_room_of(files->paths, files->count) ? strdup(path) : NULL;
     if (!copy)
         return FC_E_NOMEM;
     files->paths[files->count++] = copy;
-    const int64_t facts[] = {(int64_t)about.st_dev, (int64_t)about.st_ino, about.st_size,
-                             about.st_ctim.tv_sec, about.st_ctim.tv_nsec};
+
+    const int64_t identity[] = {(int64_t)info.st_dev, (int64_t)info.st_ino, info.st_size,
+                                info.st_ctim.tv_sec, info.st_ctim.tv_nsec};
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.skos.1");
     fc_hasher_add(&hasher, fc_span(&files->stamp, sizeof files->stamp));
-    fc_hasher_add(&hasher, fc_span(facts, sizeof facts));
+    fc_hasher_add(&hasher, fc_span(identity, sizeof identity));
     fc_hasher_add(&hasher, fc_span_str(FEDCAT_VERSION));
     files->stamp = fc_hasher_end(&hasher);
     return FC_OK;
 }
 
+/* Adds a file, or the RDF files in a folder. */
 static enum fc_err add_path(struct fc_thesaurus_files *files, const char *path)
 {
     struct fc_directory list;
     if (fc_directory_list(path, FC_DIRECTORY_VISIBLE, &list) != FC_OK)
         return errno == ENOTDIR ? add_file(files, path) : fail_with_errno(files, path);
+
     const size_t before = files->count;
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < list.count && err == FC_OK; i++)
-        if (syntax_of(list.entries[i].name, fc_span_str("")) != 0)
+        if (guess_syntax(list.entries[i].name, fc_span_str("")) != 0)
             err = add_file(files, list.entries[i].path);
     fc_directory_finish(&list);
     if (err != FC_OK || files->count > before)
@@ -103,7 +107,7 @@ static enum fc_err add_path(struct fc_thesaurus_files *files, const char *path)
                 "the folder has no RDF files: add SKOS files named like *.rdf, *.ttl or *.nt.gz");
 }
 
-static enum fc_err with_message(struct fc_thesaurus_files *files, enum fc_err err)
+static enum fc_err ensure_error_message(struct fc_thesaurus_files *files, enum fc_err err)
 {
     if (err != FC_OK && !files->error.text[0])
         fc_error_set(&files->error, err, "thesauri: %s", fc_err_text(err));
@@ -120,13 +124,13 @@ enum fc_err fc_thesaurus_files_list(struct fc_thesaurus_files *files, const stru
         err = path ? add_path(files, path) : FC_E_NOMEM;
         free(path);
     }
-    return with_message(files, err);
+    return ensure_error_message(files, err);
 }
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-static void note_warning(struct fc_thesaurus_files *files, const char *path,
-                         const struct fc_rdf_diagnostics *diagnostics)
+static void record_first_warning(struct fc_thesaurus_files *files, const char *path,
+                                 const struct fc_rdf_diagnostics *diagnostics)
 {
     uint64_t values = fc_rdf_diagnostics_values(diagnostics);
     for (int kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS && values > 0 && !files->warning[0]; kind++) {
@@ -144,12 +148,12 @@ static void note_warning(struct fc_thesaurus_files *files, const char *path,
     }
 }
 
-static enum fc_err parse(struct fc_thesaurus_files *files, const char *path, struct fc_span text,
-                         struct fc_rdf *rdf)
+static enum fc_err parse_rdf(struct fc_thesaurus_files *files, const char *path,
+                             struct fc_span text, struct fc_rdf *rdf)
 {
     struct fc_rdf_diagnostics diagnostics = {0};
     struct fc_error fault;
-    enum fc_rdf_syntax syntax = syntax_of(path, text);
+    enum fc_rdf_syntax syntax = guess_syntax(path, text);
     if (fc_ascii_begins(text, "PK\3\4")) {
         return fail(files, FC_E_FORMAT, path,
                     "a ZIP archive: unzip it and name the RDF file in it");
@@ -159,11 +163,13 @@ static enum fc_err parse(struct fc_thesaurus_files *files, const char *path, str
                     "unknown RDF syntax: end the file's name with .rdf, .ttl, .nt, .nq, .trig or "
                     ".jsonld");
     }
-    enum fc_err err = fc_rdf_read(rdf, syntax, text, base, &diagnostics, &fault);
-    note_warning(files, path, &diagnostics);
+
+    enum fc_err err = fc_rdf_read(rdf, syntax, text, base_iri, &diagnostics, &fault);
+    record_first_warning(files, path, &diagnostics);
     fc_rdf_diagnostics_finish(&diagnostics);
     if (err == FC_OK)
         return fc_rdf_join_graphs(rdf);
+
     char place[32] = "";
     if (fault.line)
         fc_rdf_format(place, sizeof place, "line %u: ", fault.line);
@@ -181,7 +187,7 @@ static enum fc_err read_file(struct fc_thesaurus_files *files, const char *path,
     struct fc_span text = fc_spill_text_span(&file);
     if (err != FC_OK) {
         err = fail_with_errno(files, path);
-    } else if (fc_ascii_begins(text, "\x1f\x8b")) {
+    } else if (fc_ascii_begins(text, "\x1f\x8b")) { /* gzip's magic number */
         err = fc_gzip_unpack(text, THESAURUS_UNPACKED_BYTES_MAX, &unpacked);
         text = fc_buf_span(&unpacked);
         if (err == FC_E_BOUND) {
@@ -192,7 +198,7 @@ static enum fc_err read_file(struct fc_thesaurus_files *files, const char *path,
         }
     }
     if (err == FC_OK)
-        err = parse(files, path, text, rdf);
+        err = parse_rdf(files, path, text, rdf);
     fc_buf_finish(&unpacked);
     fc_spill_text_finish(&file);
     return err;
@@ -215,6 +221,7 @@ static void summarise(struct fc_thesaurus_files *files)
                       " too long or without a searchable word",
                       counts.unsupported, counts.unsearchable);
     }
+
     fc_rdf_format(files->summary, sizeof files->summary,
                   "thesauri: loaded %" PRIu32 " concept%s with %" PRIu32
                   " label%s (%s) from %" PRIu32 " file%s, %.1f MiB%s",
@@ -229,6 +236,7 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
     size_t labels = 0;
     if (files->count == 0)
         return FC_OK;
+
     enum fc_err err = fc_rdf_create(&rdf);
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++) {
         size_t before = labels;
@@ -241,6 +249,7 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
                           files->paths[i]);
         }
     }
+
     if (err == FC_OK)
         err = fc_skos_read(rdf, &files->thesaurus);
     if (err == FC_OK && fc_thesaurus_counts(files->thesaurus).labels == 0) {
@@ -252,7 +261,7 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
         summarise(files);
     fc_rdf_destroy(rdf);
     malloc_trim(0); /* the graph was several times larger than the thesaurus */
-    return with_message(files, err);
+    return ensure_error_message(files, err);
 }
 
 /* -- the cache --------------------------------------------------------------------------------- */
@@ -260,18 +269,19 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
 enum fc_err fc_thesaurus_files_load_cached(struct fc_thesaurus_files *files,
                                            const struct fc_home *home)
 {
-    struct fc_span source = fc_span(&files->stamp, sizeof files->stamp);
+    struct fc_span fingerprint = fc_span(&files->stamp, sizeof files->stamp);
     struct fc_spill_text cached = {0};
     struct fc_buf snapshot = {0};
     char *path = files->count ? fc_home_path(home, "thesauri.cache") : NULL;
     enum fc_err err = path ? fc_spill_text_map(&cached, path) : FC_E_MISSING;
     if (err == FC_OK)
-        err = fc_thesaurus_decode(fc_spill_text_span(&cached), source, &files->thesaurus);
+        err = fc_thesaurus_decode(fc_spill_text_span(&cached), fingerprint, &files->thesaurus);
     fc_spill_text_finish(&cached);
+
     if (err != FC_OK) {
         err = fc_thesaurus_files_load(files);
         if (err == FC_OK && path &&
-            fc_thesaurus_encode(files->thesaurus, source, &snapshot) == FC_OK) {
+            fc_thesaurus_encode(files->thesaurus, fingerprint, &snapshot) == FC_OK) {
             /* If this fails, the next search only has to read the files again. */
             (void)!fc_file_write(path, fc_buf_span(&snapshot), 0644, false);
         }

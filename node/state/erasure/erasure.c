@@ -53,7 +53,7 @@ uint64_t fc_erasure_within_ms(const struct fc_home *home)
 }
 
 /* Text deleted after this time may still be on the disk. */
-static uint64_t clean_ms(const struct fc_erasure *erasure)
+static uint64_t erased_until_ms(const struct fc_erasure *erasure)
 {
     return erasure->last_pass_ms ? erasure->last_pass_ms : erasure->since_ms;
 }
@@ -61,13 +61,13 @@ static uint64_t clean_ms(const struct fc_erasure *erasure)
 /* A time in the future was written while the clock was ahead, and must not delay the pass. */
 bool fc_erasure_is_due(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms)
 {
-    uint64_t from_ms = clean_ms(erasure);
+    uint64_t from_ms = erased_until_ms(erasure);
     return erasure->problem[0] || from_ms > now_ms || now_ms - from_ms >= within_ms / 2;
 }
 
 bool fc_erasure_is_overdue(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms)
 {
-    uint64_t from_ms = clean_ms(erasure);
+    uint64_t from_ms = erased_until_ms(erasure);
     return from_ms > 0 && from_ms < now_ms && now_ms - from_ms > within_ms;
 }
 
@@ -118,8 +118,6 @@ void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_b
     fc_metric(out, "fedcat_erasure_failures_total", "counter",
               "Erasure passes that left something unerased.", erasure.failures);
 }
-
-/* -- set aside --------------------------------------------------------------------------------- */
 
 const char fc_old_store_warning[] =
     "It holds deleted text, so fedcat erase deletes it, and so does the running node after half "

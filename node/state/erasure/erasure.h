@@ -9,16 +9,17 @@
 #include "store/util/json/json.h"
 
 struct fc_erasure {
-    uint64_t since_ms;     /* when the schedule began; 0: it has not */
-    uint64_t last_pass_ms; /* when the last complete pass began; 0: never */
+    uint64_t since_ms;     /* when the schedule began, or 0 if it has not */
+    uint64_t last_pass_ms; /* when the last complete pass began, or 0 if there was none */
     uint64_t attempt_ms;   /* when the last pass began, complete or not */
     uint64_t failures;     /* incomplete passes, in total */
-    char problem[600];     /* the first thing that the last pass left; empty if it was complete */
+    /* The first thing that the last pass could not erase; empty if the pass was complete. */
+    char problem[600];
 };
 
 /* A missing or damaged file reads as all zero. */
 void fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure);
-/* File errors. */
+/* Returns the errors of fc_state_file_save. */
 FC_MUST_USE enum fc_err fc_erasure_write(const struct fc_home *home,
                                          const struct fc_erasure *erasure);
 
@@ -28,20 +29,18 @@ bool fc_erasure_is_due(const struct fc_erasure *erasure, uint64_t within_ms, uin
 /* Whether text may have stayed on the disk for longer than `within_ms`. */
 bool fc_erasure_is_overdue(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms);
 
-/* The "erasure" line of fedcat status. */
+/* Prints the "erasure" line of fedcat status. */
 void fc_erasure_print(const struct fc_home *home, uint64_t now_ms);
 /* Adds the member "erasure" to an open object. */
 void fc_erasure_json(struct fc_json *json, const struct fc_home *home, uint64_t now_ms);
 /* Appends the fedcat_erasure_ metrics in the Prometheus text format. */
 void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_buf *out);
 
-/* Set-aside stores: HOME/store.MILLISECONDS, the name under which a replaced store is kept until
- * erasure deletes it. */
-
-/* To be shown whenever a store is set aside. */
+/* A replaced store is set aside as HOME/store.MILLISECONDS until erasure deletes it. This warning
+ * is shown whenever that happens. */
 extern const char fc_old_store_warning[];
 
-/* When the store with this file name was set aside; 0 if it is not such a name. */
+/* Returns the time in the file name of a set-aside store, or 0 if `name` is not such a name. */
 uint64_t fc_set_aside_time_ms(const char *name);
 
 #endif
