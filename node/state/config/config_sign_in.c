@@ -120,6 +120,13 @@ static void read_duration(struct reader *reader, const struct fc_yaml_node *map,
     *out_seconds = (uint32_t)seconds;
 }
 
+/* Returns false unless `node` exists and is a participant's id in hex. */
+static bool parse_participant(const struct fc_yaml_node *node, struct fc_hash *out)
+{
+    return node && strlen(node->text) == 2 * sizeof out->b &&
+           fc_unhex(node->text, out->b, sizeof out->b) == FC_OK;
+}
+
 static void read_role(struct reader *reader, const struct fc_yaml_node *map,
                       struct fc_config_role *role)
 {
@@ -143,9 +150,7 @@ static void read_role(struct reader *reader, const struct fc_yaml_node *map,
         fail(reader, name, "role must be governor, publisher or reader");
     else if (role->governor && participant)
         fail(reader, participant, "a governor has no participant; add a publisher role for it");
-    else if ((publisher || role->reads) &&
-             (!participant || strlen(participant->text) != 64 ||
-              fc_unhex(participant->text, role->participant.b, 32) != FC_OK))
+    else if ((publisher || role->reads) && !parse_participant(participant, &role->participant))
         fail(reader, participant ? participant : map,
              "a %s needs a participant: its id of 64 hexadecimal digits, as in "
              "fedcat participants --json",

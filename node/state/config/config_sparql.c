@@ -14,11 +14,11 @@ enum { TEXT_COUNT = 7 };
 
 const char *fc_config_sparql_problem(const struct fc_config_sparql *sparql)
 {
-    if (!sparql->update == !sparql->graph_store)
+    if ((sparql->update != NULL) == (sparql->graph_store != NULL))
         return "sparql needs exactly one of update and graph_store";
     if (sparql->query && !sparql->update)
         return "sparql.query is used only with sparql.update; remove it";
-    if (!sparql->user != !sparql->password_file)
+    if ((sparql->user != NULL) != (sparql->password_file != NULL))
         return "sparql.user and sparql.password_file go together; set both or neither";
     if (sparql->user && sparql->token_file)
         return "sparql takes either user and password_file, or token_file";
@@ -46,7 +46,8 @@ bool fc_config_sparql_prefix_fits(const char *text)
 
 bool fc_config_sparql_same(const struct fc_config_sparql *a, const struct fc_config_sparql *b)
 {
-    char *const *a_texts[TEXT_COUNT] = TEXTS(a), *const * b_texts[TEXT_COUNT] = TEXTS(b);
+    char *const *a_texts[TEXT_COUNT] = TEXTS(a);
+    char *const *b_texts[TEXT_COUNT] = TEXTS(b);
     for (unsigned i = 0; i < TEXT_COUNT; i++)
         if (strcmp(*a_texts[i] ? *a_texts[i] : "", *b_texts[i] ? *b_texts[i] : "") != 0)
             return false;

@@ -55,10 +55,13 @@ static bool is_origin(const char *text)
  * checked here because the resolver would take the low sixteen bits of any number. */
 static bool is_address(const char *text)
 {
-    const char *port = strrchr(text, ':');
-    if (!port || !isdigit((unsigned char)port[1]))
-        return port && isalpha((unsigned char)port[1]);
-    size_t digits = strspn(++port, "0123456789");
+    const char *colon = strrchr(text, ':');
+    if (!colon)
+        return false;
+    const char *port = colon + 1;
+    if (!isdigit((unsigned char)port[0]))
+        return isalpha((unsigned char)port[0]);
+    size_t digits = strspn(port, "0123456789");
     return port[digits] == 0 && digits <= 5 && strtoul(port, NULL, 10) <= 65535;
 }
 
@@ -71,17 +74,21 @@ static bool is_hub(const char *text)
 /* Unlike a base URL, a link may have a query and a fragment. */
 static bool is_link(const char *text)
 {
-    size_t scheme = strncmp(text, "https://", 8) == 0  ? 8
-                    : strncmp(text, "http://", 7) == 0 ? 7
-                                                       : 0;
-    return scheme > 0 && text[scheme] && !strchr(text, ' ') &&
+    size_t scheme_len = 0;
+    if (strncmp(text, "https://", 8) == 0)
+        scheme_len = 8;
+    else if (strncmp(text, "http://", 7) == 0)
+        scheme_len = 7;
+    return scheme_len > 0 && text[scheme_len] && !strchr(text, ' ') &&
            fc_text_valid(fc_span_str(text), 1, SIZE_MAX);
 }
 
 static bool is_email(const char *text)
 {
     const char *at = strchr(text, '@'), *dot = strrchr(text, '.');
-    return at && at > text && dot && dot > at + 1 && dot[1] && !strpbrk(text, " :<>") &&
+    const bool has_local_part = at && at > text;
+    const bool has_dotted_domain = at && dot && dot > at + 1 && dot[1];
+    return has_local_part && has_dotted_domain && !strpbrk(text, " :<>") &&
            fc_text_valid(fc_span_str(text), 1, SIZE_MAX);
 }
 

@@ -93,5 +93,7 @@ bool fc_endpoint_is_public(struct fc_span endpoint)
         host[strlen(host) - 1] = 0;
         return is_unicast_v6(host + 1);
     }
-    return inet_pton(AF_INET, host, octets) == 1 ? is_unicast_v4(octets) : is_host_name(host);
+    if (inet_pton(AF_INET, host, octets) == 1)
+        return is_unicast_v4(octets);
+    return is_host_name(host);
 }

@@ -14,17 +14,26 @@ static bool parse_name(const char *text, char out[FC_DNS_NAME_BYTES])
 {
     size_t len = strlen(text), label_len = 0;
     bool label_has_non_digit = false;
-    len -= len > 0 && text[len - 1] == '.';
+    if (len > 0 && text[len - 1] == '.')
+        len--;
     if (len >= FC_DNS_NAME_BYTES)
         return false;
 
     for (size_t i = 0; i < len; i++) {
         unsigned char c = (unsigned char)text[i];
-        bool in_label = c < 0x80 && (isalnum(c) || c == '-' || c == '_');
-        if (in_label ? label_len == LABEL_BYTES : (c != '.' || label_len == 0))
-            return false;
-        label_len = in_label ? label_len + 1 : 0;
-        label_has_non_digit = in_label && (label_has_non_digit || !isdigit(c));
+        if (c == '.') {
+            if (label_len == 0)
+                return false;
+            label_len = 0;
+            label_has_non_digit = false;
+        } else {
+            const bool is_label_char = c < 0x80 && (isalnum(c) || c == '-' || c == '_');
+            if (!is_label_char || label_len == LABEL_BYTES)
+                return false;
+            label_len++;
+            if (!isdigit(c))
+                label_has_non_digit = true;
+        }
         out[i] = (char)tolower(c);
     }
     return label_has_non_digit;
@@ -35,13 +44,14 @@ static const char *parse_server(const char *text, struct fc_dns_query *out)
 {
     uint8_t address[16];
     bool ipv6 = text[0] == '[';
-    const char *host = text + ipv6;
+    const size_t bracket_len = ipv6 ? 1 : 0;
+    const char *host = text + bracket_len;
     size_t len = strcspn(host, ipv6 ? "]" : ":/");
     if (len >= sizeof out->server || !host[len])
         return NULL;
     memcpy(out->server, host, len);
 
-    const char *rest = host + len + ipv6;
+    const char *rest = host + len + bracket_len;
     unsigned long port = DNS_PORT;
     if (*rest == ':') {
         size_t digits = strspn(++rest, "0123456789");

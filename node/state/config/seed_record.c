@@ -61,7 +61,8 @@ static void add_record(struct fc_seed_listing *listing, const char *text)
     struct fc_seed_record record;
     struct fc_bootfile *peers = &listing->peers;
     enum fc_err err = fc_seed_record_parse(text, &record);
-    listing->malformed += err == FC_E_FORMAT;
+    if (err == FC_E_FORMAT)
+        listing->malformed++;
     if (err != FC_OK)
         return;
 

@@ -72,7 +72,9 @@ static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
         return fail_with_errno(files, path);
     if (!S_ISREG(info.st_mode))
         return fail(files, FC_E_FORMAT, path, "not a regular file: name a SKOS file or its folder");
-    char *copy = fc_list_room_of(files->paths, files->count) ? strdup(path) : NULL;
+    if (!fc_list_room_of(files->paths, files->count))
+        return FC_E_NOMEM;
+    char *copy = strdup(path);
     if (!copy)
         return FC_E_NOMEM;
     files->paths[files->count++] = copy;
@@ -92,8 +94,11 @@ static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
 static enum fc_err add_path(struct fc_thesaurus_files *files, const char *path)
 {
     struct fc_directory list;
-    if (fc_directory_list(path, FC_DIRECTORY_VISIBLE, &list) != FC_OK)
-        return errno == ENOTDIR ? add_file(files, path) : fail_with_errno(files, path);
+    if (fc_directory_list(path, FC_DIRECTORY_VISIBLE, &list) != FC_OK) {
+        if (errno == ENOTDIR)
+            return add_file(files, path);
+        return fail_with_errno(files, path);
+    }
 
     const size_t before = files->count;
     enum fc_err err = FC_OK;
