@@ -6,13 +6,14 @@
 #include "node/formats/convert/json_map/skim.h"
 #include "store/rdf/graph/iri.h"
 
-static bool has(struct fc_span object, const char *name)
+static bool has_member(struct fc_span object, const char *name)
 {
     return fc_json_skim_member(object, name).len > 0;
 }
 
-/* The first item of an array, which may be missing; any other text itself. */
-static struct fc_span first_of(struct fc_span text)
+/* Returns the first item of an array, or an empty span if it has none. Any other text is returned
+ * unchanged. */
+static struct fc_span first_item(struct fc_span text)
 {
     struct fc_json_skim skim;
     if (fc_json_skim_open(&skim, text) && !skim.object && !fc_json_skim_next(&skim, NULL, &text))
@@ -25,30 +26,33 @@ static struct fc_span packages_in(struct fc_span text)
 {
     struct fc_span inner = fc_json_skim_member(text, "result");
     if (inner.len > 0) /* DKAN wraps the list in another one */
-        text = fc_span_begins(first_of(inner), fc_span_str("[")) ? first_of(inner) : inner;
+        text = fc_span_begins(first_item(inner), fc_span_str("[")) ? first_item(inner) : inner;
     inner = fc_json_skim_member(text, "results");
     return inner.len > 0 ? inner : text;
 }
 
 bool fc_ckan_is_dkan(struct fc_span response)
 {
-    const struct fc_span first = first_of(packages_in(response));
+    const struct fc_span first = first_item(packages_in(response));
     return fc_span_eq(fc_json_skim_member(first, "state"), fc_span_str("\"Active\"")) &&
            fc_span_eq(fc_json_skim_member(first, "type"), fc_span_str("\"Dataset\""));
 }
 
-static bool is(struct fc_span text)
+static bool detect(struct fc_span text)
 {
-    const struct fc_span first = first_of(packages_in(text));
+    const struct fc_span first = first_item(packages_in(text));
     if (first.len == 0)
-        return has(text, "success") && has(text, "help");
-    return !has(first, "@context") && (has(first, "name") || has(text, "success")) &&
-           (has(first, "metadata_modified") || has(first, "num_resources") ||
-            (has(first, "resources") &&
-             (has(first, "owner_org") || has(first, "notes") || has(text, "success"))));
+        return has_member(text, "success") && has_member(text, "help");
+    return !has_member(first, "@context") &&
+           (has_member(first, "name") || has_member(text, "success")) &&
+           (has_member(first, "metadata_modified") || has_member(first, "num_resources") ||
+            (has_member(first, "resources") &&
+             (has_member(first, "owner_org") || has_member(first, "notes") ||
+              has_member(text, "success"))));
 }
 
-/* A base URL that names a portal, and not the file, wins over the address in the response. */
+/* Returns the portal's URL, or an empty span. A base URL that names a portal, and not the file,
+ * wins over the `help` URL in the response. */
 static struct fc_span site_of(const char *base, const char *help)
 {
     const char *host = base ? strstr(base, "://") : NULL;
@@ -71,18 +75,18 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
     struct fc_json_skim skim;
     fc_json_skim_text(fc_json_skim_member(value, "help"), help, sizeof help);
     const struct fc_span site = site_of(file->base, help), packages = packages_in(value);
-    bool list = fc_json_skim_open(&skim, packages) && !skim.object;
-    for (text = packages; !list || fc_json_skim_next(&skim, NULL, &text);) {
+    bool is_list = fc_json_skim_open(&skim, packages) && !skim.object;
+    for (text = packages; !is_list || fc_json_skim_next(&skim, NULL, &text);) {
         const struct fc_json_view *package = fc_json_sequence_load(sequence, map, text);
         const size_t hidden = map->catalogue->inventory.deleted.count;
         if (package)
             fc_ckan_package_add(map, site, package);
         if (map->catalogue->inventory.deleted.count > hidden) /* unnamed: reports are public */
             fc_catalogue_leave_out(map->catalogue, "a package that is not a public dataset");
-        if (!list)
+        if (!is_list)
             break;
     }
-    sequence->broken = list && skim.broken ? skim.at : NULL;
+    sequence->broken = is_list && skim.broken ? skim.at : NULL;
     if (fc_json_skim_count(fc_json_skim_member(fc_json_skim_member(value, "result"), "count"),
                            &count)) {
         size_t left_out = map->catalogue->inventory.deleted.count;
@@ -96,4 +100,4 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     return fc_json_sequence_convert(catalogue, file, add_value, fault);
 }
 
-const struct fc_converter fc_ckan_converter = {"ckan", is, convert};
+const struct fc_converter fc_ckan_converter = {"ckan", detect, convert};

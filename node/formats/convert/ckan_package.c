@@ -1,3 +1,5 @@
+/* The mapping consists of rule tables; json_map/json_map.h explains their syntax. The add_*
+ * functions handle fields that need more than a rule. */
 #include "node/formats/convert/ckan_package.h"
 
 #include <stdio.h>
@@ -25,17 +27,18 @@ struct package {
     const char *key;
 };
 
+/* Looks up a field in the package's "extras". Returns NULL if it is not there. */
 static const struct fc_json_view *find_extra(const struct fc_json_view *object, struct fc_span name)
 {
     const struct fc_json_view *extras = fc_json_view_get(object, "extras");
-    bool listed = fc_json_view_is_array(extras); /* in the oldest API they are an object */
-    if (!listed && !fc_json_view_is_object(extras))
+    bool is_list = fc_json_view_is_array(extras); /* in the oldest API they are an object */
+    if (!is_list && !fc_json_view_is_object(extras))
         return NULL;
     for (const struct fc_json_view *extra = extras->first; extra; extra = extra->next) {
-        const char *key = listed ? fc_json_view_text(fc_json_view_get(extra, "key"))
-                                 : (const char *)extra->name.data;
+        const char *key = is_list ? fc_json_view_text(fc_json_view_get(extra, "key"))
+                                  : (const char *)extra->name.data;
         if (key && fc_span_eq(fc_span_str(key), name)) {
-            const struct fc_json_view *value = listed ? fc_json_view_get(extra, "value") : extra;
+            const struct fc_json_view *value = is_list ? fc_json_view_get(extra, "value") : extra;
             return fc_json_view_is(value, "None") ? NULL : value; /* Python's null */
         }
     }
@@ -174,6 +177,7 @@ static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char 
         fc_json_view_is(fc_json_view_get(resource, "state"), "deleted")) {
         return;
     }
+
     if (id && package->site)
         page = fc_json_map_format(map, "%s/resource/%s", package->key, fc_json_map_escape(map, id));
     fc_rdf_id node = fc_json_map_node(map, page);
@@ -185,12 +189,15 @@ static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char 
         fc_json_map_add(map, node, FC_DCAT "downloadURL", FC_JSON_AS_IRI,
                         fc_json_map_text(map, resource, "url"));
     }
-    bool own = fc_json_map_text(map, resource, "license_url|license_id|license") != NULL;
-    add_license(map, node, FC_DCT "license", own ? resource : package->fields);
+
+    bool has_own_license =
+        fc_json_map_text(map, resource, "license_url|license_id|license") != NULL;
+    add_license(map, node, FC_DCT "license", has_own_license ? resource : package->fields);
     fc_json_map_link(map, subject, property, node);
 }
 
-/* Agents are blank nodes: each package has its own copy of its organisation, of its own age. */
+/* Agents are blank nodes, because each package has its own copy of its organisation, and the copies
+ * may be from different times. */
 FC_JSON_SHAPE(
     agent, FC_FOAF "Agent",
     FC_JSON_RULE("title_translated|name_translated|title|display_name|name|publisher_name|",
@@ -248,13 +255,14 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
         fc_json_map_add(map, subject, property, FC_JSON_AS_RESOURCE, text);
         return;
     }
-    bool shaped = text ? fc_bbox_parse(value->text, &box) : fc_json_view_get(value, "type") != NULL;
-    fc_json_map_nest(map, subject, property, shaped ? &geometry : &place_name, value);
+    bool is_geometry =
+        text ? fc_bbox_parse(value->text, &box) : fc_json_view_get(value, "type") != NULL;
+    fc_json_map_nest(map, subject, property, is_geometry ? &geometry : &place_name, value);
 }
 
 /* The spatial extension's harvester writes the sides of a record's box, and usually a geometry. */
-static void add_sides(struct fc_json_map *map, fc_rdf_id subject, const char *property,
-                      const struct fc_json_view *package)
+static void add_bounding_box(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                             const struct fc_json_view *package)
 {
     static const char *const names[] = {"bbox-west-long", "bbox-south-lat", "bbox-east-long",
                                         "bbox-north-lat"};
@@ -280,7 +288,7 @@ static void add_source(struct fc_json_map *map, fc_rdf_id subject, const char *p
         fc_json_map_add(map, subject, FC_DCT "source", FC_JSON_AS_RESOURCE, text);
 }
 
-/* CKAN's own values are in lower case. */
+/* DKAN capitalises these values, which CKAN writes in lower case. */
 static bool is_dkan(const struct fc_json_view *package)
 {
     return fc_json_view_is(fc_json_view_get(package, "state"), "Active") &&
@@ -351,7 +359,7 @@ static const struct fc_json_rule package_rules[] = {
     FC_JSON_RULE("spatial_coverage.uri|spatial_uri", FC_DCT "spatial", RESOURCE, ENCODED),
     FC_JSON_NODE("spatial_text", FC_DCT "spatial", &place_name, 0),
     FC_JSON_CUSTOM("spatial", FC_DCT "spatial", add_spatial, 0),
-    FC_JSON_CUSTOM("", FC_DCT "spatial", add_sides, 0),
+    FC_JSON_CUSTOM("", FC_DCT "spatial", add_bounding_box, 0),
     FC_JSON_CUSTOM("resources", FC_DCAT "distribution", add_resource, 0),
     FC_JSON_END};
 static const struct fc_json_shape package_shape = {FC_DCAT "Dataset", package_rules};
@@ -394,6 +402,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
         fc_inventory_deleted(inventory, id);
         return;
     }
+
     const char *escaped = fc_json_map_escape(map, id), *original = NULL;
     if (site.len > 0) {
         package.site = fc_json_map_format(map, "%.*s", (int)site.len, (const char *)site.data);
@@ -406,6 +415,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
     }
     if (map->err != FC_OK || is_added(map, original ? original : package.key))
         return;
+
     map->record = name;
     map->base = package.site ? package.key : NULL;
     map->ctx = &package;
@@ -419,6 +429,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
             fc_json_map_format(map, "%s/dataset/%s", package.site, fc_json_map_escape(map, name)));
     }
     fc_inventory_record(inventory, id, package.key);
+
     map->ctx = NULL;
     map->base = NULL;
     map->fallback = NULL;

@@ -5,13 +5,15 @@
 #include "node/formats/dcat_import/generated_iris.h"
 #include "store/rdf/graph/names.h"
 
+/* Never returns 0, which marks an absent trait. */
 static uint64_t hash_of(struct fc_span text)
 {
-    static const uint8_t first[8];
-    return fc_get_be64(fc_hash2("fedcat.traits.1", fc_span(first, sizeof first), text).b) | 1;
+    static const uint8_t zeros[8];
+    return fc_get_be64(fc_hash2("fedcat.traits.1", fc_span(zeros, sizeof zeros), text).b) | 1;
 }
 
-/* An order-independent hash of a set of values; of a blank node, its name counts. */
+/* Adds a value to the order-independent hash of a set. A blank node is represented by its
+ * foaf:name. */
 static void add_value(const struct fc_rdf *rdf, fc_rdf_id value, uint64_t *sum)
 {
     if (fc_rdf_kind(rdf, value) == FC_RDF_BLANK)
@@ -64,12 +66,16 @@ struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entr
 }
 
 #define HAS(trait) (1u << FC_TRAIT_##trait)
+/* How much it means that two entries agree in a rule's traits, and so what else a pair must
+ * satisfy. */
 enum evidence {
     IDENTICAL, /* any two will do */
     STRONG,    /* no other unpaired entry may have these traits */
     FAIR,      /* no other entry may have them, and the identifiers must not differ */
-    NAMED,     /* likewise for the files, and only the newer entry has an identifier */
-    WEAK,      /* as FAIR, also for the publishers, and the catalogue must be whole */
+    /* As FAIR; the files must not differ either, and only the newer entry has an identifier. */
+    NAMED,
+    /* As FAIR; the publishers must not differ either, and the catalogue must be complete. */
+    WEAK,
 };
 /* The best evidence first. */
 static const struct rule {
@@ -102,7 +108,7 @@ static const struct rule {
 };
 
 struct candidate {
-    uint64_t signature;
+    uint64_t signature; /* the combined hash of the rule's traits */
     size_t index;
 };
 struct side {
@@ -125,15 +131,15 @@ static void list_candidates(struct side *side, const struct rule *rule)
     side->count = 0;
     for (size_t i = 0; i < side->entries.count; i++) {
         const struct fc_dcat_traits *entry = &side->entries.list[i];
-        bool has = entry->partner == FC_TRAITS_UNPAIRED || rule->evidence >= FAIR;
+        bool eligible = entry->partner == FC_TRAITS_UNPAIRED || rule->evidence >= FAIR;
         uint64_t signature = 0;
         for (unsigned trait = 0; trait < FC_TRAITS; trait++) {
             if (rule->traits & (1u << trait)) {
-                has = has && entry->of[trait] != 0;
+                eligible = eligible && entry->of[trait] != 0;
                 signature = signature * 0x9e3779b97f4a7c15u + entry->of[trait];
             }
         }
-        if (has)
+        if (eligible)
             side->candidates[side->count++] = (struct candidate){signature, i};
     }
     qsort(side->candidates, side->count, sizeof *side->candidates, by_signature);
@@ -153,43 +159,45 @@ static bool conflict(const struct fc_dcat_traits *a, const struct fc_dcat_traits
     return one != 0 && other != 0 && one != other;
 }
 
-static bool gained_identifier(const struct fc_dcat_traits *old, const struct fc_dcat_traits *young)
+static bool gained_identifier(const struct fc_dcat_traits *older,
+                              const struct fc_dcat_traits *newer)
 {
-    return !old->of[FC_TRAIT_IDENTIFIER] && young->of[FC_TRAIT_IDENTIFIER] &&
-           !conflict(old, young, FC_TRAIT_FILES);
+    return !older->of[FC_TRAIT_IDENTIFIER] && newer->of[FC_TRAIT_IDENTIFIER] &&
+           !conflict(older, newer, FC_TRAIT_FILES);
 }
 
-static void apply(const struct rule *rule, struct side *before, struct side *now)
+/* Pairs the entries that match under a rule, by merging the two sorted lists of candidates. */
+static void apply_rule(const struct rule *rule, struct side *before, struct side *now)
 {
     list_candidates(before, rule);
     list_candidates(now, rule);
     for (size_t i = 0, k = 0; i < before->count && k < now->count;) {
-        struct candidate old = before->candidates[i], young = now->candidates[k];
-        struct fc_dcat_traits *a = &before->entries.list[old.index];
-        struct fc_dcat_traits *b = &now->entries.list[young.index];
-        if (old.signature == young.signature && a->partner == FC_TRAITS_UNPAIRED &&
+        struct candidate older = before->candidates[i], newer = now->candidates[k];
+        struct fc_dcat_traits *a = &before->entries.list[older.index];
+        struct fc_dcat_traits *b = &now->entries.list[newer.index];
+        if (older.signature == newer.signature && a->partner == FC_TRAITS_UNPAIRED &&
             b->partner == FC_TRAITS_UNPAIRED &&
             (rule->evidence == IDENTICAL || (is_unique(before, i) && is_unique(now, k))) &&
             (rule->evidence < FAIR || !conflict(a, b, FC_TRAIT_IDENTIFIER)) &&
             (rule->evidence != NAMED || gained_identifier(a, b)) &&
             (rule->evidence < WEAK || !conflict(a, b, FC_TRAIT_PUBLISHER))) {
-            a->partner = young.index;
-            b->partner = old.index;
+            a->partner = newer.index;
+            b->partner = older.index;
         }
-        i += old.signature <= young.signature;
-        k += young.signature <= old.signature;
+        i += older.signature <= newer.signature;
+        k += newer.signature <= older.signature;
     }
 }
 
 enum fc_err fc_dcat_traits_pair(struct fc_dcat_traits_list before, struct fc_dcat_traits_list now,
-                                bool whole)
+                                bool is_complete)
 {
     struct side sides[] = {{before, calloc(before.count + 1, sizeof(struct candidate)), 0},
                            {now, calloc(now.count + 1, sizeof(struct candidate)), 0}};
     enum fc_err err = sides[0].candidates && sides[1].candidates ? FC_OK : FC_E_NOMEM;
     for (size_t i = 0; i < sizeof rules / sizeof rules[0] && err == FC_OK; i++)
-        if (whole || rules[i].evidence != WEAK)
-            apply(&rules[i], &sides[0], &sides[1]);
+        if (is_complete || rules[i].evidence != WEAK)
+            apply_rule(&rules[i], &sides[0], &sides[1]);
     free(sides[0].candidates);
     free(sides[1].candidates);
     return err;

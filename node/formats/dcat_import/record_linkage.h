@@ -20,8 +20,8 @@ enum fc_dcat_trait {
 };
 #define FC_TRAITS_UNPAIRED SIZE_MAX
 struct fc_dcat_traits {
-    uint64_t of[FC_TRAITS]; /* hashes; 0: it has none */
-    size_t partner;         /* index in the other list */
+    uint64_t of[FC_TRAITS]; /* a hash of each trait; 0 if the entry does not have it */
+    size_t partner;         /* index in the other list, or FC_TRAITS_UNPAIRED */
 };
 struct fc_dcat_traits_list {
     struct fc_dcat_traits *list;
@@ -31,9 +31,10 @@ struct fc_dcat_traits_list {
 /* Reads the traits of an entry in a sorted graph. */
 struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entry);
 /* Sets the partners in both lists. Traits that several entries share pair none of them. Unless
- * `now` is the `whole` catalogue, an entry that is missing from it may still exist, so a title
- * alone is not enough. Identical entries are paired in the order of the lists. FC_E_NOMEM. */
+ * `now` is the complete catalogue (`is_complete`), an entry that is missing from it may still
+ * exist, so a title alone is not enough. Identical entries are paired in the order of the lists.
+ * May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_traits_pair(struct fc_dcat_traits_list before,
-                                            struct fc_dcat_traits_list now, bool whole);
+                                            struct fc_dcat_traits_list now, bool is_complete);
 
 #endif

@@ -23,7 +23,7 @@ static enum fc_err read_document(struct fc_rdf *rdf, struct fc_span document)
     return err == FC_OK || err == FC_E_NOMEM ? err : FC_E_FORMAT;
 }
 
-static enum fc_err take_document(void *ctx, const char *iri, struct fc_span document)
+static enum fc_err on_document(void *ctx, const char *iri, struct fc_span document)
 {
     struct splitting *splitting = ctx;
     const struct fc_span key = fc_span_str(iri);
@@ -33,7 +33,7 @@ static enum fc_err take_document(void *ctx, const char *iri, struct fc_span docu
     return err == FC_OK ? splitting->split->each(splitting->split->ctx, iri, document) : err;
 }
 
-static void note_failure(void *ctx, const char *name, const char *text)
+static void on_failure(void *ctx, const char *name, const char *text)
 {
     struct splitting *splitting = ctx;
     (void)name, (void)text;
@@ -76,8 +76,8 @@ enum fc_err fc_dcat_split_again(struct fc_span key, const struct fc_span *docume
     if (err == FC_OK) {
         fc_dcat_entry_drop_part_references(original);
         err = fc_dcat_split(original, &(struct fc_dcat_split){.ctx = &splitting,
-                                                              .each = take_document,
-                                                              .fault = note_failure,
+                                                              .each = on_document,
+                                                              .fault = on_failure,
                                                               .bytes_max = split->bytes_max});
     }
     if (err == FC_OK) {

@@ -14,23 +14,23 @@ enum {
 };
 enum {
     WORK_BASE = 8 * 1024 * 1024,
-    WORK_EACH = 256,      /* extra budget per statement in the graph */
-    WORK_TEXT_BYTES = 64, /* string bytes that count as one statement */
+    WORK_PER_STATEMENT = 256, /* extra budget per statement in the graph */
+    WORK_TEXT_BYTES = 64,     /* string bytes that count as one statement */
 };
 
 enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct fc_rdf *from,
                              const uint8_t *kinds, const struct fc_dcat_backlinks *backlinks)
 {
-    size_t bits = fc_rdf_term_count(from) / 8 + 1, statements;
+    size_t bitmap_bytes = fc_rdf_term_count(from) / 8 + 1, statements;
     *cut = (struct fc_dcat_cut){.from = from,
                                 .kinds = kinds,
                                 .backlinks = backlinks,
                                 .topic_of = fc_rdf_find_iri(from, FC_FOAF "isPrimaryTopicOf"),
-                                .seen = calloc(bits, 1),
-                                .held = calloc(bits, 1)};
+                                .seen = calloc(bitmap_bytes, 1),
+                                .held = calloc(bitmap_bytes, 1)};
     fc_dcat_names_find(from, &cut->names);
     fc_rdf_all(from, &statements);
-    cut->work_max = WORK_BASE + (uint64_t)WORK_EACH * statements;
+    cut->work_max = WORK_BASE + (uint64_t)WORK_PER_STATEMENT * statements;
     return cut->seen && cut->held ? FC_OK : FC_E_NOMEM;
 }
 
@@ -55,7 +55,7 @@ static bool is_seen(const struct fc_dcat_cut *cut, fc_rdf_id node)
     return cut->seen[node / 8] & (1u << (node % 8));
 }
 
-static enum fc_err visit(struct fc_dcat_cut *cut, fc_rdf_id node, unsigned steps)
+static enum fc_err enqueue(struct fc_dcat_cut *cut, fc_rdf_id node, unsigned steps)
 {
     if (is_seen(cut, node))
         return FC_OK;
@@ -69,15 +69,15 @@ static enum fc_err visit(struct fc_dcat_cut *cut, fc_rdf_id node, unsigned steps
     return FC_OK;
 }
 
-static enum fc_err follow(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple,
-                          unsigned steps, bool ends)
+static enum fc_err enqueue_object(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple,
+                                  unsigned steps, bool stop_at_iris)
 {
     if (!(cut->kinds[triple->o] & FC_DCAT_IS_DESCRIBED) || triple->p == cut->names.type ||
         is_border(cut, triple->o))
         return FC_OK;
     if (fc_rdf_kind(cut->from, triple->o) == FC_RDF_BLANK)
-        return visit(cut, triple->o, steps);
-    return ends || steps == STEPS_MAX ? FC_OK : visit(cut, triple->o, steps + 1);
+        return enqueue(cut, triple->o, steps);
+    return stop_at_iris || steps == STEPS_MAX ? FC_OK : enqueue(cut, triple->o, steps + 1);
 }
 
 /* A catalogue record belongs to the catalogue, not to the entry. */
@@ -87,8 +87,8 @@ static bool is_record_link(const struct fc_dcat_cut *cut, const struct fc_rdf_tr
            fc_rdf_object(cut->from, triple->o, FC_FOAF "primaryTopic") == triple->s;
 }
 
-static enum fc_err copy(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple, unsigned steps,
-                        bool ends)
+static enum fc_err copy_statement(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple,
+                                  unsigned steps, bool stop_at_iris)
 {
     struct fc_rdf_term o = fc_rdf_term(cut->from, triple->o);
     cut->work++;
@@ -98,40 +98,43 @@ static enum fc_err copy(struct fc_dcat_cut *cut, const struct fc_rdf_triple *tri
         return FC_OK;
     cut->bytes += o.text.len + STATEMENT_BYTES;
     enum fc_err err = cut->to ? fc_rdf_borrow(cut->to, cut->from, triple) : FC_OK;
-    return err == FC_OK ? follow(cut, triple, steps, ends) : err;
+    return err == FC_OK ? enqueue_object(cut, triple, steps, stop_at_iris) : err;
 }
 
-/* Copies those that point to this document's entry or distributions. */
+/* Copies the back links that point to this document's entry or distributions. Iterates over the run
+ * or the document's nodes, whichever is shorter. */
 static enum fc_err copy_backlinks(struct fc_dcat_cut *cut, struct fc_dcat_backlink_run run,
                                   unsigned steps)
 {
     enum fc_err err = FC_OK;
-    bool few = run.count <= cut->count;
-    for (size_t i = 0, count = few ? run.count : cut->count; i < count && err == FC_OK; i++) {
-        fc_rdf_id node = few ? run.first[i].o : cut->queue[i].node;
+    bool run_is_shorter = run.count <= cut->count;
+    for (size_t i = 0, count = run_is_shorter ? run.count : cut->count; i < count && err == FC_OK;
+         i++) {
+        fc_rdf_id node = run_is_shorter ? run.first[i].o : cut->queue[i].node;
         const struct fc_rdf_triple *link =
             is_seen(cut, node) ? fc_dcat_backlink_to(cut->backlinks, cut->from, run, node) : NULL;
         if (link)
-            err = copy(cut, link, steps, true);
+            err = copy_statement(cut, link, steps, true);
     }
     cut->work++;
     return err;
 }
 
-static enum fc_err go_on(struct fc_dcat_cut *cut)
+static enum fc_err drain_queue(struct fc_dcat_cut *cut)
 {
     enum fc_err err = FC_OK;
     for (; cut->done < cut->count && err == FC_OK; cut->done++) {
         size_t count;
         struct fc_dcat_step step = cut->queue[cut->done];
-        const struct fc_rdf_triple *of = fc_rdf_of(cut->from, step.node, &count);
-        bool ends = cut->kinds[step.node] & FC_DCAT_IS_CONCEPT; /* it links to all others */
+        const struct fc_rdf_triple *triples = fc_rdf_of(cut->from, step.node, &count);
+        /* Following a concept's links would pull in its whole vocabulary. */
+        bool stop_at_iris = cut->kinds[step.node] & FC_DCAT_IS_CONCEPT;
         cut->bytes += fc_rdf_term(cut->from, step.node).text.len;
         for (size_t i = 0; i < count && err == FC_OK;) {
-            const struct fc_dcat_backlink_run run = {&of[i],
-                                                     fc_dcat_backlinks_at(cut->backlinks, &of[i])};
+            const struct fc_dcat_backlink_run run = {
+                &triples[i], fc_dcat_backlinks_at(cut->backlinks, &triples[i])};
             err = run.count > 0 ? copy_backlinks(cut, run, step.steps)
-                                : copy(cut, &of[i], step.steps, ends);
+                                : copy_statement(cut, &triples[i], step.steps, stop_at_iris);
             i += run.count > 0 ? run.count : 1;
         }
     }
@@ -140,14 +143,14 @@ static enum fc_err go_on(struct fc_dcat_cut *cut)
 
 enum fc_err fc_dcat_cut_node(struct fc_dcat_cut *cut, fc_rdf_id node)
 {
-    enum fc_err err = visit(cut, node, 0);
-    return err == FC_OK ? go_on(cut) : err;
+    enum fc_err err = enqueue(cut, node, 0);
+    return err == FC_OK ? drain_queue(cut) : err;
 }
 
 enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple)
 {
-    enum fc_err err = copy(cut, triple, 0, false);
-    return err == FC_OK ? go_on(cut) : err;
+    enum fc_err err = copy_statement(cut, triple, 0, false);
+    return err == FC_OK ? drain_queue(cut) : err;
 }
 
 void fc_dcat_cut_next(struct fc_dcat_cut *cut)
@@ -164,6 +167,7 @@ enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf, const
     *text = NULL;
     *len = 0;
     fc_rdf_sort(rdf);
+
     struct fc_buf out = {0};
     struct fc_json *json = fc_json_create();
     enum fc_err err = json ? FC_OK : FC_E_NOMEM;
@@ -177,6 +181,7 @@ enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf, const
     if (err == FC_OK)
         err = fc_json_write(json, &out);
     fc_json_destroy(json);
+
     fc_buf_append(&out, "\n", 2); /* plus an uncounted NUL */
     if (err == FC_OK)
         err = fc_buf_check(&out);

@@ -8,23 +8,26 @@
 #include "node/formats/dcat_import/backlinks.h"
 #include "node/formats/dcat_import/kinds.h"
 
+/* A node whose statements are to be copied. */
 struct fc_dcat_step {
     fc_rdf_id node;
     unsigned steps; /* depth, for nodes with an IRI */
 };
+/* The extractor, which "cuts" one document after another out of the graph `from` by breadth-first
+ * search. */
 struct fc_dcat_cut {
     const struct fc_rdf *from;
     struct fc_rdf *to;    /* receives the statements; NULL: only measure them */
-    const uint8_t *kinds; /* per term */
+    const uint8_t *kinds; /* per term, from fc_dcat_kinds */
     const struct fc_dcat_backlinks *backlinks;
     struct fc_dcat_names names;
-    fc_rdf_id topic_of;
-    struct fc_dcat_step *queue;
-    size_t count, cap, done;
-    uint8_t *seen; /* bitmap of the terms in this document */
-    uint8_t *held; /* likewise for all documents so far */
-    uint64_t work, work_max;
-    uint64_t bytes; /* estimated size of this document */
+    fc_rdf_id topic_of;         /* foaf:isPrimaryTopicOf */
+    struct fc_dcat_step *queue; /* the nodes of this document */
+    size_t count, cap, done;    /* of `queue`; the first `done` nodes have been copied */
+    uint8_t *seen;              /* bitmap of the terms in this document */
+    uint8_t *held;              /* bitmap of the terms in any document so far */
+    uint64_t work, work_max;    /* effort so far and its limit, in statements */
+    uint64_t bytes;             /* estimated size of this document */
 };
 /* `from` is sorted; it, `kinds` and `backlinks` are borrowed. The total work for all documents is
  * limited, because a large node is copied into every entry that refers to it, which could take
@@ -33,11 +36,13 @@ FC_MUST_USE enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct f
                                          const uint8_t *kinds,
                                          const struct fc_dcat_backlinks *backlinks);
 void fc_dcat_cut_finish(struct fc_dcat_cut *cut);
+/* Whether the work limit has been reached. */
 static inline bool fc_dcat_cut_spent(const struct fc_dcat_cut *cut)
 {
     return cut->work >= cut->work_max;
 }
 
+/* Records that some document contains the node. */
 static inline void fc_dcat_cut_hold(struct fc_dcat_cut *cut, fc_rdf_id node)
 {
     cut->held[node / 8] |= (uint8_t)(1u << (node % 8));
