@@ -43,12 +43,15 @@ static bool detect(struct fc_span text)
     const struct fc_span first = first_item(packages_in(text));
     if (first.len == 0)
         return has_member(text, "success") && has_member(text, "help");
-    return !has_member(first, "@context") &&
-           (has_member(first, "name") || has_member(text, "success")) &&
-           (has_member(first, "metadata_modified") || has_member(first, "num_resources") ||
-            (has_member(first, "resources") &&
-             (has_member(first, "owner_org") || has_member(first, "notes") ||
-              has_member(text, "success"))));
+    if (has_member(first, "@context"))
+        return false;
+    if (!has_member(first, "name") && !has_member(text, "success"))
+        return false;
+    if (has_member(first, "metadata_modified") || has_member(first, "num_resources"))
+        return true;
+    return has_member(first, "resources") &&
+           (has_member(first, "owner_org") || has_member(first, "notes") ||
+            has_member(text, "success"));
 }
 
 /* Returns the portal's URL, or an empty span. A base URL that names a portal, and not the file,
@@ -58,12 +61,30 @@ static struct fc_span site_of(const char *base, const char *help)
     const char *host = base ? strstr(base, "://") : NULL;
     if (host && fc_ckan_site(base).len > 0)
         return fc_ckan_site(base);
-    const char *last = host ? strrchr(host + 3, '/') : NULL;
-    if (host && !strpbrk(base, "?#") && (!last || !strchr(last, '.')))
-        return fc_span(base, strlen(base) - (last && !last[1]));
-    return fc_iri_is_absolute(fc_span_str(help)) && fc_rdf_iri_ok(fc_span_str(help))
-               ? fc_ckan_site(help)
-               : fc_span(NULL, 0);
+
+    if (host && !strpbrk(base, "?#")) {
+        const char *last_slash = strrchr(host + strlen("://"), '/');
+        if (last_slash && !last_slash[1]) /* drop the trailing slash */
+            return fc_span(base, strlen(base) - 1);
+        if (!last_slash || !strchr(last_slash, '.')) /* no file name */
+            return fc_span_str(base);
+    }
+
+    if (fc_iri_is_absolute(fc_span_str(help)) && fc_rdf_iri_ok(fc_span_str(help)))
+        return fc_ckan_site(help);
+    return fc_span(NULL, 0);
+}
+
+static void add_package(struct fc_json_map *map, struct fc_json_sequence *sequence,
+                        struct fc_span site, struct fc_span text)
+{
+    const struct fc_json_view *package = fc_json_sequence_load(sequence, map, text);
+    const size_t deleted_before = map->catalogue->inventory.deleted.count;
+    if (package)
+        fc_ckan_package_add(map, site, package);
+    /* Reports are public, so this one does not name the package. */
+    if (map->catalogue->inventory.deleted.count > deleted_before)
+        fc_catalogue_leave_out(map->catalogue, "a package that is not a public dataset");
 }
 
 static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *file,
@@ -76,16 +97,12 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
     fc_json_skim_text(fc_json_skim_member(value, "help"), help, sizeof help);
     const struct fc_span site = site_of(file->base, help), packages = packages_in(value);
     bool is_list = fc_json_skim_open(&skim, packages) && !skim.object;
-    for (text = packages; !is_list || fc_json_skim_next(&skim, NULL, &text);) {
-        const struct fc_json_view *package = fc_json_sequence_load(sequence, map, text);
-        const size_t hidden = map->catalogue->inventory.deleted.count;
-        if (package)
-            fc_ckan_package_add(map, site, package);
-        if (map->catalogue->inventory.deleted.count > hidden) /* unnamed: reports are public */
-            fc_catalogue_leave_out(map->catalogue, "a package that is not a public dataset");
-        if (!is_list)
-            break;
-    }
+    if (is_list)
+        while (fc_json_skim_next(&skim, NULL, &text))
+            add_package(map, sequence, site, text);
+    else
+        add_package(map, sequence, site, packages);
+
     sequence->broken = is_list && skim.broken ? skim.at : NULL;
     if (fc_json_skim_count(fc_json_skim_member(fc_json_skim_member(value, "result"), "count"),
                            &count)) {

@@ -55,19 +55,24 @@ static const char *dkan_date(struct fc_json_map *map, const char *text)
                                            " Mon, lun, Mo, ",           " Tue, mar, Di, ",
                                            " Wed, mer, Mi, Mié, "};
     char weekday[12], digits[3][5];
-    const char *from = text + (fc_ascii_begins(fc_span_str(text), "Date changed") ? 12 : 0);
+    const char *from = text;
+    if (fc_ascii_begins(fc_span_str(text), "Date changed"))
+        from += strlen("Date changed");
     if (sscanf(from, "%11s %2[0-9]/%2[0-9]/%4[0-9]", weekday, digits[0], digits[1], digits[2]) != 4)
         return text;
-    const unsigned a = (unsigned)strtoul(digits[0], NULL, 10),
-                   b = (unsigned)strtoul(digits[1], NULL, 10);
+
+    const unsigned numbers[2] = {(unsigned)strtoul(digits[0], NULL, 10),
+                                 (unsigned)strtoul(digits[1], NULL, 10)};
     const unsigned year = (unsigned)strtoul(digits[2], NULL, 10);
+    const unsigned orders = numbers[0] == numbers[1] ? 1 : 2; /* month/day, then day/month */
     const char *found = text;
-    for (unsigned i = 0; i < (a == b ? 1U : 2U) && year >= 1970; i++) {
-        const unsigned month = i ? b : a, day = i ? a : b;
+    for (unsigned i = 0; i < orders && year >= 1970; i++) {
+        const unsigned month = numbers[i], day = numbers[1 - i];
         if (!fc_date_valid(year, month, day))
             continue;
         const int32_t days = fc_date_days((int32_t)year, (int32_t)month, (int32_t)day);
-        if (day <= 12 && a != b &&
+        const bool is_ambiguous = day <= 12 && day != month;
+        if (is_ambiguous &&
             !strcasestr(weekdays[days % 7], fc_json_map_format(map, " %s ", weekday)))
             continue;
         if (found != text)
@@ -127,6 +132,22 @@ static void add_license(struct fc_json_map *map, fc_rdf_id subject, const char *
     fc_json_map_add(map, subject, property, FC_JSON_AS_LICENSE, text);
 }
 
+static const char *checksum_algorithm(size_t hex_digits)
+{
+    switch (hex_digits) {
+    case 32:
+        return SPDX "checksumAlgorithm_md5";
+    case 40:
+        return SPDX "checksumAlgorithm_sha1";
+    case 64:
+        return SPDX "checksumAlgorithm_sha256";
+    case 128:
+        return SPDX "checksumAlgorithm_sha512";
+    default:
+        return NULL;
+    }
+}
+
 /* A checksum needs its algorithm, which CKAN leaves to be told from the length. */
 static void add_checksum(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                          const struct fc_json_view *value)
@@ -134,11 +155,7 @@ static void add_checksum(struct fc_json_map *map, fc_rdf_id subject, const char 
     const char *hash = fc_json_map_text(map, value, "");
     hash = hash && strchr(hash, ':') ? strchr(hash, ':') + 1 : hash;
     size_t len = hash ? strspn(hash, "0123456789abcdefABCDEF") : 0;
-    const char *algorithm = len == 32    ? SPDX "checksumAlgorithm_md5"
-                            : len == 40  ? SPDX "checksumAlgorithm_sha1"
-                            : len == 64  ? SPDX "checksumAlgorithm_sha256"
-                            : len == 128 ? SPDX "checksumAlgorithm_sha512"
-                                         : NULL;
+    const char *algorithm = checksum_algorithm(len);
     if (algorithm && !hash[len]) {
         fc_rdf_id node = fc_json_map_node(map, NULL);
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, SPDX "Checksum");
@@ -266,12 +283,14 @@ static void add_bounding_box(struct fc_json_map *map, fc_rdf_id subject, const c
 {
     static const char *const names[] = {"bbox-west-long", "bbox-south-lat", "bbox-east-long",
                                         "bbox-north-lat"};
-    const char *sides = "", *side = "";
-    for (size_t i = 0; i < 4 && side; i++) {
-        side = fc_json_map_text(map, package, names[i]);
-        sides = side ? fc_json_map_format(map, "%s %s", sides, side) : "";
+    const char *sides = "";
+    for (size_t i = 0; i < 4; i++) {
+        const char *side = fc_json_map_text(map, package, names[i]);
+        if (!side)
+            return;
+        sides = fc_json_map_format(map, "%s %s", sides, side);
     }
-    if (side && !fc_json_map_find(map, package, "spatial") &&
+    if (!fc_json_map_find(map, package, "spatial") &&
         !fc_coverage_sides(map, subject, property, sides)) {
         fc_json_map_report(map, "the bounding box is not in degrees: skipped");
     }
@@ -372,10 +391,13 @@ static bool is_public_dataset(const struct fc_json_view *package)
     const struct fc_json_view *private = fc_json_view_get(package, "private");
     const struct fc_json_view *state = fc_json_view_get(package, "state");
     const struct fc_json_view *type = fc_json_view_get(package, "type");
-    return !(private && private->kind == FC_JSON_BOOL && private->truth) &&
-           !(fc_json_view_text(private) && fc_ascii_eq(private->text, "true")) &&
-           (!fc_json_view_text(state) || fc_ascii_eq(state->text, "active")) &&
-           !fc_json_view_is(type, "harvest") && !fc_json_view_is(type, "showcase");
+    if (private && private->kind == FC_JSON_BOOL && private->truth)
+        return false;
+    if (fc_json_view_text(private) && fc_ascii_eq(private->text, "true"))
+        return false;
+    if (fc_json_view_text(state) && !fc_ascii_eq(state->text, "active"))
+        return false;
+    return !fc_json_view_is(type, "harvest") && !fc_json_view_is(type, "showcase");
 }
 
 /* The link to the original record shows that the package was added. */

@@ -123,7 +123,8 @@ static enum fc_err collect_words(struct words *words, const struct fc_rdf *rdf, 
             ends_language = i + 1 == words->count || !fc_span_eq(word->language, word[1].language);
         err = remember_word(words, word, &is_new);
         if (err == FC_OK && is_new && to && word->text.len < words->left) {
-            fc_buf_append(&text, " ", text.len > 0);
+            if (text.len > 0)
+                fc_buf_append(&text, " ", 1);
             fc_buf_append(&text, word->text.data, word->text.len);
             words->left -= word->text.len + 1;
         }
@@ -272,11 +273,13 @@ static enum fc_err list_items(struct partitioner *state)
         if (is_movable(rdf, &triples[i], run))
             err = add_items(state, &triples[i], run);
     }
-    for (int pass = 0; pass < 2 && state->count > 1 && err == FC_OK; pass++) {
+    if (err != FC_OK || state->count <= 1)
+        return err;
+
+    qsort(state->items, state->count, sizeof *state->items, by_sort_hash);
+    err = rehash_collisions(state);
+    if (err == FC_OK)
         qsort(state->items, state->count, sizeof *state->items, by_sort_hash);
-        if (pass == 0)
-            err = rehash_collisions(state);
-    }
     return err;
 }
 

@@ -166,6 +166,18 @@ static bool gained_identifier(const struct fc_dcat_traits *older,
            !conflict(older, newer, FC_TRAIT_FILES);
 }
 
+static bool may_pair(enum evidence evidence, const struct fc_dcat_traits *older,
+                     const struct fc_dcat_traits *newer)
+{
+    if (older->partner != FC_TRAITS_UNPAIRED || newer->partner != FC_TRAITS_UNPAIRED)
+        return false;
+    if (evidence >= FAIR && conflict(older, newer, FC_TRAIT_IDENTIFIER))
+        return false;
+    if (evidence == NAMED && !gained_identifier(older, newer))
+        return false;
+    return evidence < WEAK || !conflict(older, newer, FC_TRAIT_PUBLISHER);
+}
+
 /* Pairs the entries that match under a rule, by merging the two sorted lists of candidates. */
 static void apply_rule(const struct rule *rule, struct side *before, struct side *now)
 {
@@ -175,17 +187,15 @@ static void apply_rule(const struct rule *rule, struct side *before, struct side
         struct candidate older = before->candidates[i], newer = now->candidates[k];
         struct fc_dcat_traits *a = &before->entries.list[older.index];
         struct fc_dcat_traits *b = &now->entries.list[newer.index];
-        if (older.signature == newer.signature && a->partner == FC_TRAITS_UNPAIRED &&
-            b->partner == FC_TRAITS_UNPAIRED &&
-            (rule->evidence == IDENTICAL || (is_unique(before, i) && is_unique(now, k))) &&
-            (rule->evidence < FAIR || !conflict(a, b, FC_TRAIT_IDENTIFIER)) &&
-            (rule->evidence != NAMED || gained_identifier(a, b)) &&
-            (rule->evidence < WEAK || !conflict(a, b, FC_TRAIT_PUBLISHER))) {
+        if (older.signature == newer.signature && may_pair(rule->evidence, a, b) &&
+            (rule->evidence == IDENTICAL || (is_unique(before, i) && is_unique(now, k)))) {
             a->partner = newer.index;
             b->partner = older.index;
         }
-        i += older.signature <= newer.signature;
-        k += newer.signature <= older.signature;
+        if (older.signature <= newer.signature)
+            i++;
+        if (newer.signature <= older.signature)
+            k++;
     }
 }
 

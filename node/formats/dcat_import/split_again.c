@@ -48,10 +48,10 @@ static struct statement_counts count_statements(const struct fc_rdf *rdf)
 {
     struct statement_counts counts = {0};
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &counts.all);
-    for (size_t i = 0; i < counts.all; i++) {
-        counts.without_blank_nodes += fc_rdf_kind(rdf, all[i].s) != FC_RDF_BLANK &&
-                                      fc_rdf_kind(rdf, all[i].o) != FC_RDF_BLANK;
-    }
+    for (size_t i = 0; i < counts.all; i++)
+        if (fc_rdf_kind(rdf, all[i].s) != FC_RDF_BLANK &&
+            fc_rdf_kind(rdf, all[i].o) != FC_RDF_BLANK)
+            counts.without_blank_nodes++;
     return counts;
 }
 

@@ -77,7 +77,9 @@ static enum fc_err enqueue_object(struct fc_dcat_cut *cut, const struct fc_rdf_t
         return FC_OK;
     if (fc_rdf_kind(cut->from, triple->o) == FC_RDF_BLANK)
         return enqueue(cut, triple->o, steps);
-    return stop_at_iris || steps == STEPS_MAX ? FC_OK : enqueue(cut, triple->o, steps + 1);
+    if (stop_at_iris || steps == STEPS_MAX)
+        return FC_OK;
+    return enqueue(cut, triple->o, steps + 1);
 }
 
 /* A catalogue record belongs to the catalogue, not to the entry. */
@@ -133,9 +135,13 @@ static enum fc_err drain_queue(struct fc_dcat_cut *cut)
         for (size_t i = 0; i < count && err == FC_OK;) {
             const struct fc_dcat_backlink_run run = {
                 &triples[i], fc_dcat_backlinks_at(cut->backlinks, &triples[i])};
-            err = run.count > 0 ? copy_backlinks(cut, run, step.steps)
-                                : copy_statement(cut, &triples[i], step.steps, stop_at_iris);
-            i += run.count > 0 ? run.count : 1;
+            if (run.count > 0) {
+                err = copy_backlinks(cut, run, step.steps);
+                i += run.count;
+            } else {
+                err = copy_statement(cut, &triples[i], step.steps, stop_at_iris);
+                i++;
+            }
         }
     }
     return err;
