@@ -1,7 +1,9 @@
+/* Converter for Croissant, the MLCommons description of machine-learning datasets. It is JSON-LD
+ * with schema.org terms, so only its base IRI needs special treatment. */
 #include "node/formats/convert/json_map/skim.h"
 #include "node/formats/convert/schema_org_documents.h"
 
-static bool is(struct fc_span text)
+static bool detect(struct fc_span text)
 {
     const struct fc_span context = fc_json_skim_member(text, "@context");
     const struct fc_span type = context.len > 0 ? fc_json_skim_member(text, "@type") : context;
@@ -25,4 +27,4 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     return fc_catalogue_add(catalogue, file->name, FC_RDF_JSON_LD, file->bytes, base, fault);
 }
 
-const struct fc_converter fc_croissant_converter = {"croissant", is, convert};
+const struct fc_converter fc_croissant_converter = {"croissant", detect, convert};

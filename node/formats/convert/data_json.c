@@ -18,7 +18,7 @@ static bool names_standard(struct fc_span value)
             (fc_span_contains(value, "resources.data.gov") && fc_span_contains(value, "v1.1")));
 }
 
-static bool has(struct fc_span object, const char *name)
+static bool has_member(struct fc_span object, const char *name)
 {
     return fc_json_skim_member(object, name).len > 0;
 }
@@ -31,23 +31,24 @@ static const struct list {
              {"datasetSeries", "DatasetSeries", FC_DCAT "dataset"},
              {"catalog", "Catalog", FC_DCAT "catalog"},
              {"hasPart", "Catalog", FC_DCAT "catalog"}};
-enum { DATASETS, SERVICES, SERIES, CATALOGUES, LISTS = sizeof lists / sizeof lists[0] };
+/* Indexes into `lists`. Those before CATALOGUES hold plain records. */
+enum { DATASETS, SERVICES, SERIES, CATALOGUES, LIST_COUNT = sizeof lists / sizeof lists[0] };
 
 /* The list for an "@type", with or without its prefix; `otherwise` if it is none of them. */
-static const struct list *list_for(const char *type, const struct list *otherwise)
+static const struct list *list_for_type(const char *type, const struct list *otherwise)
 {
     type = type && strncmp(type, "dcat:", 5) == 0 ? type + 5 : type;
-    for (size_t i = 0; type && i < LISTS; i++)
+    for (size_t i = 0; type && i < LIST_COUNT; i++)
         if (strcmp(type, lists[i].type) == 0)
             return &lists[i];
     return otherwise;
 }
 
-static const struct list *list_of(struct fc_span object)
+static const struct list *list_for_object(struct fc_span object)
 {
     char type[32];
     fc_json_skim_text(fc_json_skim_member(object, "@type"), type, sizeof type);
-    return list_for(type, NULL);
+    return list_for_type(type, NULL);
 }
 
 /* Whether one of the first items of a list is a record that is not JSON-LD. */
@@ -58,10 +59,11 @@ static bool has_records(struct fc_span list)
     struct fc_span item;
     bool open = fc_json_skim_open(&skim, list);
     for (size_t i = 0; open && i < SAMPLE && fc_json_skim_next(&skim, NULL, &item); i++) {
-        if (has(item, "@context"))
+        if (has_member(item, "@context"))
             return false;
-        if (has(item, "title") && (has(item, "accessLevel") || has(item, "identifier") ||
-                                   has(item, "endpointURL") || list_of(item))) {
+        if (has_member(item, "title") &&
+            (has_member(item, "accessLevel") || has_member(item, "identifier") ||
+             has_member(item, "endpointURL") || list_for_object(item))) {
             return true;
         }
     }
@@ -76,37 +78,38 @@ static struct fc_span results_of(struct fc_span text)
                                                                           : fc_span(NULL, 0);
 }
 
-static bool is(struct fc_span text)
+static bool detect(struct fc_span text)
 {
     struct fc_json_skim skim;
     struct fc_span context = fc_json_skim_member(text, "@context");
     if (context.len > 0)
-        return names_standard(context) && has(text, "dataset");
+        return names_standard(context) && has_member(text, "dataset");
     if (!fc_json_skim_open(&skim, text) || !skim.object)
         return has_records(text);
-    for (size_t i = 0; i < LISTS; i++)
+    for (size_t i = 0; i < LIST_COUNT; i++)
         if (has_records(fc_json_skim_member(text, lists[i].name)))
             return true;
-    return (has(text, "title") && (list_of(text) || has(text, "accessLevel"))) ||
+    return (has_member(text, "title") &&
+            (list_for_object(text) || has_member(text, "accessLevel"))) ||
            has_records(results_of(text)) ||
-           (has(text, "dataset") && names_standard(fc_json_skim_member(text, "conformsTo")));
+           (has_member(text, "dataset") && names_standard(fc_json_skim_member(text, "conformsTo")));
 }
 
 /* -- converting -------------------------------------------------------------------------------- */
 
 enum { CATALOGUE_DEPTH_MAX = 16 };
 
-struct converting {
+struct conversion {
     struct fc_json_map map;
     char url[2048];          /* of the file; "": unknown */
     struct fc_span host;     /* within `url` */
-    fc_rdf_id catalogue;     /* the node of the one that is being read */
+    fc_rdf_id catalogue;     /* the node of the catalogue that is being read */
     size_t records;          /* read so far */
     struct fc_buf described; /* a byte for each term: it is the key of an earlier record */
     /* Records within others: each is the digit of its list, its JSON and a NUL. They are read last,
      * since the catalogue's own lists may have them too, and in more detail. */
     struct fc_buf embedded;
-    const uint8_t *broken; /* where a list is malformed */
+    const uint8_t *malformed_at; /* where a list is malformed */
 };
 
 /* Copies a JSON string that has no escapes but "\/"; anything else gives "". */
@@ -123,7 +126,7 @@ static void copy_string(struct fc_span value, char *out, size_t size)
 }
 
 /* An identifier that is not globally unique is qualified by the catalogue's host. */
-static const char *key_of(struct converting *all, const char *id)
+static const char *key_of(struct conversion *conv, const char *id)
 {
     const struct fc_span span = fc_span_str(id);
     if (fc_iri_is_absolute(span) && fc_rdf_iri_ok(span) &&
@@ -131,30 +134,31 @@ static const char *key_of(struct converting *all, const char *id)
         return id;
     }
     if (fc_ascii_is_uuid(id))
-        return fc_json_map_format(&all->map, "urn:uuid:%s", id);
-    return fc_json_map_format(&all->map, "urn:fedcat:data-json:%.*s:%s", (int)all->host.len,
-                              (const char *)all->host.data, fc_json_map_escape(&all->map, id));
+        return fc_json_map_format(&conv->map, "urn:uuid:%s", id);
+    return fc_json_map_format(&conv->map, "urn:fedcat:data-json:%.*s:%s", (int)conv->host.len,
+                              (const char *)conv->host.data, fc_json_map_escape(&conv->map, id));
 }
 
-/* False if an earlier record has this key. */
-static bool claim(struct converting *all, fc_rdf_id key)
+/* Marks a key as used. Returns false if an earlier record has it. */
+static bool claim_key(struct conversion *conv, fc_rdf_id key)
 {
-    struct fc_buf *described = &all->described;
-    while (all->map.err == FC_OK && described->len <= key) {
+    struct fc_buf *described = &conv->described;
+    while (conv->map.err == FC_OK && described->len <= key) {
         fc_buf_append(described, "", 1);
-        all->map.err = fc_buf_check(described);
+        conv->map.err = fc_buf_check(described);
     }
-    if (all->map.err != FC_OK || described->data[key])
+    if (conv->map.err != FC_OK || described->data[key])
         return false;
     described->data[key] = 1;
     return true;
 }
 
-/* What tells a record from all others. Services and series often have no identifier. */
-static const char *id_of(struct converting *all, const struct fc_json_view *record,
+/* Returns a record's identifier, or NULL. Services and series often have none; if `list` is given,
+ * one is made from its class and the record's endpoint or title. */
+static const char *id_of(struct conversion *conv, const struct fc_json_view *record,
                          const struct list *list)
 {
-    struct fc_json_map *map = &all->map;
+    struct fc_json_map *map = &conv->map;
     const char *id =
         fc_json_map_text(map, record, "identifier.@id|identifier.notation|identifier|@id|");
     const char *name = fc_json_map_text(map, record, "endpointURL|title");
@@ -163,10 +167,10 @@ static const char *id_of(struct converting *all, const struct fc_json_view *reco
 
 /* A dataset whose identifier is an object stays a blank node, and gets a generated key: released
  * versions gave it one. */
-static fc_rdf_id node_of(struct converting *all, const struct fc_json_view *record,
+static fc_rdf_id node_of(struct conversion *conv, const struct fc_json_view *record,
                          const struct list *list, fc_rdf_id key)
 {
-    struct fc_json_map *map = &all->map;
+    struct fc_json_map *map = &conv->map;
     if (list == &lists[DATASETS] &&
         fc_json_view_is_object(fc_json_map_find(map, record, "identifier"))) {
         const struct fc_rdf_term blank = fc_rdf_blank(fc_json_map_format(map, "data-json/%u", key));
@@ -175,62 +179,65 @@ static fc_rdf_id node_of(struct converting *all, const struct fc_json_view *reco
     return key;
 }
 
-static void refer(void *ctx, fc_rdf_id subject, const char *property,
-                  const struct fc_json_view *other)
+/* Links `subject` to another record. If that is described in place, it is queued in `embedded`. */
+static void link_record(void *ctx, fc_rdf_id subject, const char *property,
+                        const struct fc_json_view *other)
 {
-    struct converting *all = ctx;
-    struct fc_json_map *map = &all->map;
+    struct conversion *conv = ctx;
+    struct fc_json_map *map = &conv->map;
     const size_t usual = strcmp(property, FC_DCAT "inSeries") == 0        ? SERIES
                          : strcmp(property, FC_DCAT "accessService") == 0 ? SERVICES
                                                                           : DATASETS;
-    const struct list *list = list_for(fc_json_map_text(map, other, "@type"), &lists[usual]);
-    const char *id = id_of(all, other, list);
+    const struct list *list = list_for_type(fc_json_map_text(map, other, "@type"), &lists[usual]);
+    const char *id = id_of(conv, other, list);
     if (!id) {
         fc_json_map_report(map,
                            "a record within it is skipped: it has neither identifier nor title");
         return;
     }
-    fc_rdf_id node = node_of(all, other, list, fc_json_map_node(map, key_of(all, id)));
+
+    fc_rdf_id node = node_of(conv, other, list, fc_json_map_node(map, key_of(conv, id)));
     if (strcmp(property, FC_DCAT "seriesMember") == 0) /* DCAT-AP has only this direction */
         fc_json_map_link(map, node, FC_DCAT "inSeries", subject);
     else
         fc_json_map_link(map, subject, property, node);
     if (fc_json_map_find(map, other, "title")) {
-        fc_buf_append(&all->embedded, &(char){(char)('0' + (list - lists))}, 1);
-        fc_json_view_write(other, &all->embedded);
-        fc_buf_append(&all->embedded, "", 1);
-        map->err = map->err == FC_OK ? fc_buf_check(&all->embedded) : map->err;
+        fc_buf_append(&conv->embedded, &(char){(char)('0' + (list - lists))}, 1);
+        fc_json_view_write(other, &conv->embedded);
+        fc_buf_append(&conv->embedded, "", 1);
+        map->err = map->err == FC_OK ? fc_buf_check(&conv->embedded) : map->err;
     }
 }
 
 /* An invalid record stays listed, so that its entry is not deleted. */
-static void list_invalid(struct converting *all, struct fc_span text)
+static void keep_invalid_listed(struct conversion *conv, struct fc_span text)
 {
     char id[1024];
     copy_string(fc_json_skim_member(text, "identifier"), id, sizeof id);
     if (id[0]) {
-        fc_json_map_link(&all->map, all->catalogue, FC_DCAT "dataset",
-                         fc_json_map_node(&all->map, key_of(all, id)));
+        fc_json_map_link(&conv->map, conv->catalogue, FC_DCAT "dataset",
+                         fc_json_map_node(&conv->map, key_of(conv, id)));
     } else {
-        all->map.catalogue->inventory.unidentified++;
+        conv->map.catalogue->inventory.unidentified++;
     }
 }
 
 /* Returns the record's node, or FC_RDF_NONE if it is skipped. */
-static fc_rdf_id add_record(struct converting *all, struct fc_span text, const struct list *from,
+static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const struct list *from,
                             bool embedded)
 {
-    struct fc_json_map *map = &all->map;
+    struct fc_json_map *map = &conv->map;
     char place[32];
-    fc_rdf_format(place, sizeof place, "record %zu", ++all->records);
+    fc_rdf_format(place, sizeof place, "record %zu", ++conv->records);
     const struct fc_json_view *record = fc_json_map_load(map, text, place);
     if (!record) {
-        list_invalid(all, text);
+        keep_invalid_listed(conv, text);
         return FC_RDF_NONE;
     }
+
     fc_data_json_clean(record);
-    const struct list *list = list_for(fc_json_map_text(map, record, "@type"), from);
-    const char *id = id_of(all, record, embedded || from != &lists[DATASETS] ? list : NULL);
+    const struct list *list = list_for_type(fc_json_map_text(map, record, "@type"), from);
+    const char *id = id_of(conv, record, embedded || from != &lists[DATASETS] ? list : NULL);
     const char *parent = fc_json_map_text(map, record, "isPartOf");
     map->record = id ? id : map->record;
     if (!id && !fc_json_map_find(map, record, "title")) {
@@ -238,33 +245,35 @@ static fc_rdf_id add_record(struct converting *all, struct fc_span text, const s
         map->catalogue->inventory.unidentified++;
         return FC_RDF_NONE;
     }
-    const fc_rdf_id key = fc_json_map_node(map, id ? key_of(all, id) : NULL);
-    const fc_rdf_id node = node_of(all, record, list, key);
-    if (!claim(all, key)) {
+
+    const fc_rdf_id key = fc_json_map_node(map, id ? key_of(conv, id) : NULL);
+    const fc_rdf_id node = node_of(conv, record, list, key);
+    if (!claim_key(conv, key)) {
         if (!embedded)
             fc_json_map_report(map,
                                "the record is skipped: an earlier one has the same identifier");
         return FC_RDF_NONE;
     }
-    fc_json_map_link(map, all->catalogue, list->property, node);
+
+    fc_json_map_link(map, conv->catalogue, list->property, node);
     fc_data_json_describe(
         map, node,
         &(struct fc_data_json_record){record, fc_json_map_format(map, FC_DCAT "%s", list->type),
-                                      refer, all});
+                                      link_record, conv});
     fc_json_map_add(map, node, FC_DCT "isPartOf", FC_JSON_AS_IRI,
-                    parent ? key_of(all, parent) : NULL);
-    fc_json_map_add(map, node, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI, all->url);
+                    parent ? key_of(conv, parent) : NULL);
+    fc_json_map_add(map, node, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI, conv->url);
     return node;
 }
 
-static void add_embedded(struct converting *all)
+static void add_embedded(struct conversion *conv)
 {
-    while (all->embedded.len > 0 && all->map.err == FC_OK) { /* they may hold further ones */
-        struct fc_buf records = all->embedded;
-        all->embedded = (struct fc_buf){0};
-        for (size_t at = 0; at < records.len && all->map.err == FC_OK;) {
+    while (conv->embedded.len > 0 && conv->map.err == FC_OK) { /* they may hold further ones */
+        struct fc_buf records = conv->embedded;
+        conv->embedded = (struct fc_buf){0};
+        for (size_t at = 0; at < records.len && conv->map.err == FC_OK;) {
             const char *text = (const char *)records.data + at;
-            (void)add_record(all, fc_span_str(text + 1), &lists[text[0] - '0'], true);
+            (void)add_record(conv, fc_span_str(text + 1), &lists[text[0] - '0'], true);
             at += strlen(text) + 1;
         }
         fc_buf_finish(&records);
@@ -273,136 +282,141 @@ static void add_embedded(struct converting *all)
 
 static const struct list *list_named(struct fc_span name)
 {
-    for (size_t i = 0; i < LISTS; i++)
+    for (size_t i = 0; i < LIST_COUNT; i++)
         if (fc_span_eq(name, fc_span_str(lists[i].name)))
             return &lists[i];
     return NULL;
 }
 
-static void add_lists(struct converting *all, struct fc_span catalogue, unsigned depth);
+static void add_lists(struct conversion *conv, struct fc_span catalogue, unsigned depth);
 
 /* A nested catalogue with a title is an entry. It is described without its lists, which may be of
  * any length. */
-static void add_nested(struct converting *all, struct fc_span text, unsigned depth)
+static void add_nested(struct conversion *conv, struct fc_span text, unsigned depth)
 {
     struct fc_json_skim skim;
     struct fc_span name, value;
-    struct fc_buf own = {0};
-    const fc_rdf_id outer = all->catalogue;
-    bool listing = false, open = fc_json_skim_open(&skim, text) && skim.object;
+    struct fc_buf description = {0};
+    const fc_rdf_id outer = conv->catalogue;
+    bool has_lists = false, open = fc_json_skim_open(&skim, text) && skim.object;
     while (open && fc_json_skim_next(&skim, &name, &value)) {
-        listing = listing || list_named(name);
+        has_lists = has_lists || list_named(name);
         if (!list_named(name) && !fc_span_eq(name, fc_span_str("record"))) {
-            fc_buf_text(&own, own.len > 0 ? ",\"" : "{\"");
-            fc_buf_append(&own, name.data, (size_t)(value.data + value.len - name.data));
+            fc_buf_text(&description, description.len > 0 ? ",\"" : "{\"");
+            fc_buf_append(&description, name.data, (size_t)(value.data + value.len - name.data));
         }
     }
-    fc_buf_text(&own, "}");
-    all->broken = open && skim.broken ? skim.at : all->broken;
-    all->map.err = all->map.err == FC_OK ? fc_buf_check(&own) : all->map.err;
-    if (all->map.err == FC_OK && has(text, "title")) {
-        fc_json_map_add(&all->map, outer, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCAT "Catalog");
-        const fc_rdf_id node = add_record(all, fc_buf_span(&own), &lists[CATALOGUES], false);
-        all->catalogue = node == FC_RDF_NONE ? outer : node;
+    fc_buf_text(&description, "}");
+    conv->malformed_at = open && skim.broken ? skim.at : conv->malformed_at;
+    conv->map.err = conv->map.err == FC_OK ? fc_buf_check(&description) : conv->map.err;
+
+    if (conv->map.err == FC_OK && has_member(text, "title")) {
+        fc_json_map_add(&conv->map, outer, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCAT "Catalog");
+        const fc_rdf_id node =
+            add_record(conv, fc_buf_span(&description), &lists[CATALOGUES], false);
+        conv->catalogue = node == FC_RDF_NONE ? outer : node;
     }
-    fc_buf_finish(&own);
-    if (listing && depth < CATALOGUE_DEPTH_MAX) {
-        add_lists(all, text, depth + 1);
-    } else if (listing) {
-        fc_json_map_report(&all->map, "its records are skipped: catalogues are nested too deeply");
-        all->map.catalogue->inventory.unidentified++;
+    fc_buf_finish(&description);
+
+    if (has_lists && depth < CATALOGUE_DEPTH_MAX) {
+        add_lists(conv, text, depth + 1);
+    } else if (has_lists) {
+        fc_json_map_report(&conv->map, "its records are skipped: catalogues are nested too deeply");
+        conv->map.catalogue->inventory.unidentified++;
     } else {
-        fc_catalogue_leave_out(all->map.catalogue,
+        fc_catalogue_leave_out(conv->map.catalogue,
                                "the records of a nested catalogue that are not in this file");
     }
-    all->catalogue = outer;
+    conv->catalogue = outer;
 }
 
-static void add_item(struct converting *all, struct fc_span item, const struct list *list,
+static void add_item(struct conversion *conv, struct fc_span item, const struct list *list,
                      unsigned depth)
 {
-    const struct list *stated = list_of(item);
+    const struct list *stated = list_for_object(item);
     if ((stated ? stated : list) < &lists[CATALOGUES])
-        (void)add_record(all, item, list, false);
+        (void)add_record(conv, item, list, false);
     else
-        add_nested(all, item, depth);
+        add_nested(conv, item, depth);
 }
 
-static void add_items(struct converting *all, struct fc_span items, const struct list *list,
+static void add_items(struct conversion *conv, struct fc_span items, const struct list *list,
                       unsigned depth)
 {
     struct fc_json_skim skim;
     struct fc_span item;
     const uint8_t *resident = items.data;
     bool open = fc_json_skim_open(&skim, items);
-    while (open && all->map.err == FC_OK && fc_json_skim_next(&skim, NULL, &item)) {
-        add_item(all, item, list, depth);
+    while (open && conv->map.err == FC_OK && fc_json_skim_next(&skim, NULL, &item)) {
+        add_item(conv, item, list, depth);
         fc_page_out(&resident, item.data);
     }
-    all->broken = open && skim.broken ? skim.at : all->broken;
+    conv->malformed_at = open && skim.broken ? skim.at : conv->malformed_at;
 }
 
 /* Datasets come first, so that one keeps its key if a service has the same identifier. */
-static void add_lists(struct converting *all, struct fc_span catalogue, unsigned depth)
+static void add_lists(struct conversion *conv, struct fc_span catalogue, unsigned depth)
 {
     struct fc_json_skim skim;
-    struct fc_span name, value, found[LISTS] = {0};
+    struct fc_span name, value, found[LIST_COUNT] = {0};
     (void)fc_json_skim_open(&skim, catalogue);
     while (fc_json_skim_next(&skim, &name, &value))
         if (list_named(name) && !found[list_named(name) - lists].len)
             found[list_named(name) - lists] = value;
-    for (size_t i = 0; i < LISTS; i++)
+    for (size_t i = 0; i < LIST_COUNT; i++)
         if (fc_span_begins(found[i], fc_span_str("{"))) /* in place of a list of one */
-            add_item(all, found[i], &lists[i], depth);
+            add_item(conv, found[i], &lists[i], depth);
         else
-            add_items(all, found[i], &lists[i], depth);
+            add_items(conv, found[i], &lists[i], depth);
 }
 
-/* False if the text is neither a catalogue, nor a list of records, nor a record. */
-static bool add_top(struct converting *all, struct fc_span text)
+/* Returns false if the text is neither a catalogue, nor a list of records, nor a record. */
+static bool add_top_level(struct conversion *conv, struct fc_span text)
 {
     struct fc_json_skim skim;
     uint64_t total;
     if (!fc_json_skim_open(&skim, text))
         return false;
-    const struct list *list = list_of(text);
+    const struct list *list = list_for_object(text);
     if (!skim.object) {
-        add_items(all, text, &lists[DATASETS], 0);
-    } else if (list ? list < &lists[CATALOGUES] : has(text, "accessLevel")) {
-        (void)add_record(all, text, list ? list : &lists[DATASETS], false);
-    } else if (!has(text, "dataset") && results_of(text).len > 0) {
-        add_items(all, results_of(text), &lists[DATASETS], 0);
+        add_items(conv, text, &lists[DATASETS], 0);
+    } else if (list ? list < &lists[CATALOGUES] : has_member(text, "accessLevel")) {
+        (void)add_record(conv, text, list ? list : &lists[DATASETS], false);
+    } else if (!has_member(text, "dataset") && results_of(text).len > 0) {
+        add_items(conv, results_of(text), &lists[DATASETS], 0);
         if (fc_json_skim_count(fc_json_skim_member(text, "total"), &total))
-            fc_json_sequence_total(&all->map, total);
+            fc_json_sequence_total(&conv->map, total);
     } else {
-        add_lists(all, text, 0);
-        return all->records > 0 ||
+        add_lists(conv, text, 0);
+        return conv->records > 0 ||
                fc_span_begins(fc_json_skim_member(text, "dataset"), fc_span_str("["));
     }
     return true;
 }
 
 /* The file's "@id" is its address, unless it is missing or DKAN's default. */
-static void find_url(struct converting *all, const struct fc_catalogue_file *file)
+static void find_url(struct conversion *conv, const struct fc_catalogue_file *file)
 {
-    struct fc_catalogue *catalogue = all->map.catalogue;
-    copy_string(fc_json_skim_member(file->bytes, "@id"), all->url, sizeof all->url);
-    const char *scheme_end = strstr(all->url, "://");
+    struct fc_catalogue *catalogue = conv->map.catalogue;
+    copy_string(fc_json_skim_member(file->bytes, "@id"), conv->url, sizeof conv->url);
+    const char *scheme_end = strstr(conv->url, "://");
     const bool is_dkan_default = scheme_end && strncmp(scheme_end, "://dkan/", 8) == 0;
     if (!scheme_end || is_dkan_default)
-        fc_rdf_format(all->url, sizeof all->url, "%s", file->base ? file->base : "");
-    const char *host = strstr(all->url, "://");
+        fc_rdf_format(conv->url, sizeof conv->url, "%s", file->base ? file->base : "");
+
+    const char *host = strstr(conv->url, "://");
     host = host ? host + 3 : "";
-    all->host = fc_span(host, strcspn(host, ":/?#"));
-    if (memchr(host, '@', strcspn(host, "/")) || !fc_rdf_iri_ok(fc_span_str(all->url))) {
-        all->url[0] = 0;
-        all->host.len = 0;
+    conv->host = fc_span(host, strcspn(host, ":/?#"));
+    if (memchr(host, '@', strcspn(host, "/")) || !fc_rdf_iri_ok(fc_span_str(conv->url))) {
+        conv->url[0] = 0;
+        conv->host.len = 0;
     }
-    if (is_dkan_default && all->host.len > 0) {
+
+    if (is_dkan_default && conv->host.len > 0) {
         fc_rdf_format(catalogue->dkan_prefix, sizeof catalogue->dkan_prefix,
-                      "urn:fedcat:data-json:%.*s:", (int)all->host.len, host);
+                      "urn:fedcat:data-json:%.*s:", (int)conv->host.len, host);
     } else if (is_dkan_default) {
-        all->host = fc_span_str("dkan");
+        conv->host = fc_span_str("dkan");
         fc_catalogue_leave_out(catalogue,
                                "the portal's address, since DKAN does not state it. Give it with "
                                "--base, or another portal's entries may replace these");
@@ -410,7 +424,7 @@ static void find_url(struct converting *all, const struct fc_catalogue_file *fil
 }
 
 /* Someone who installed the standard's context has entries that were read as JSON-LD. */
-static bool has_context(const struct fc_catalogue *catalogue, struct fc_span text)
+static bool has_installed_context(const struct fc_catalogue *catalogue, struct fc_span text)
 {
     char url[256];
     struct fc_buf context = {0};
@@ -424,31 +438,33 @@ static bool has_context(const struct fc_catalogue *catalogue, struct fc_span tex
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                            struct fc_error *fault)
 {
-    struct converting all = {.map = {.catalogue = catalogue, .base = file->base}};
-    if (has_context(catalogue, file->bytes)) {
+    struct conversion conv = {.map = {.catalogue = catalogue, .base = file->base}};
+    if (has_installed_context(catalogue, file->bytes)) {
         return fc_catalogue_add(catalogue, file->name, FC_RDF_JSON_LD, file->bytes, file->base,
                                 fault);
     }
-    find_url(&all, file);
-    all.catalogue = fc_json_map_node(&all.map, NULL);
-    const bool found = add_top(&all, file->bytes);
-    add_embedded(&all);
-    fc_buf_finish(&all.described);
-    fc_buf_finish(&all.embedded);
-    enum fc_err err = fc_json_map_finish(&all.map);
+
+    find_url(&conv, file);
+    conv.catalogue = fc_json_map_node(&conv.map, NULL);
+    const bool found = add_top_level(&conv, file->bytes);
+    add_embedded(&conv);
+    fc_buf_finish(&conv.described);
+    fc_buf_finish(&conv.embedded);
+
+    enum fc_err err = fc_json_map_finish(&conv.map);
     if (err == FC_OK && !found) {
         fc_rdf_say(fault, 0, 0, "not a data.json catalogue: it has no list named \"dataset\"");
         return FC_E_FORMAT;
     }
-    if (err == FC_OK && (all.broken || !fc_json_skim_is_whole(file->bytes))) {
+    if (err == FC_OK && (conv.malformed_at || !fc_json_skim_is_whole(file->bytes))) {
         unsigned line, column;
-        fc_json_view_place(file->bytes,
-                           all.broken ? all.broken : file->bytes.data + file->bytes.len, &line,
-                           &column);
+        fc_json_view_place(
+            file->bytes, conv.malformed_at ? conv.malformed_at : file->bytes.data + file->bytes.len,
+            &line, &column);
         fc_rdf_say(fault, line, column, "the JSON is cut off or malformed: download it again");
         return FC_E_FORMAT;
     }
     return err;
 }
 
-const struct fc_converter fc_data_json_converter = {"datajson", is, convert};
+const struct fc_converter fc_data_json_converter = {"datajson", detect, convert};

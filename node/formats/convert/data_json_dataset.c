@@ -1,3 +1,5 @@
+/* The mapping consists of rule tables; json_map/json_map.h explains their syntax. The add_*
+ * functions handle fields that need more than a rule. */
 #include "node/formats/convert/data_json_dataset.h"
 
 #include "node/formats/convert/json_map/coverage.h"
@@ -8,7 +10,7 @@
 #define POD           "https://project-open-data.cio.gov/v1.1/schema#"
 #define ADMS          "http://www.w3.org/ns/adms#"
 #define ONE           FC_JSON_RULE_ONE
-#define PLACE         "http://www.w3.org/2004/02/skos/core#prefLabel"
+#define PREF_LABEL    "http://www.w3.org/2004/02/skos/core#prefLabel"
 #define LOCN_GEOMETRY "http://www.w3.org/ns/locn#geometry"
 
 /* ArcGIS Hub leaves the template of a field that has no value, "{{description}}", and writes an
@@ -24,18 +26,19 @@ static bool is_placeholder(struct fc_span text)
 
 void fc_data_json_clean(const struct fc_json_view *record)
 {
-    struct fc_json_view *copy = (struct fc_json_view *)(uintptr_t)record; /* the map's own */
+    /* The parsed record belongs to the map, so it may be changed in place. */
+    struct fc_json_view *writable = (struct fc_json_view *)(uintptr_t)record;
     const struct fc_json_view *data = fc_json_view_get(record, "data");
     if (data && record->count == 2 && fc_json_view_get(record, "identifier")) {
         const struct fc_json_view outer = *record;
-        *copy = *data;
-        copy->next = outer.next, copy->name = outer.name, copy->hash = outer.hash;
+        *writable = *data;
+        writable->next = outer.next, writable->name = outer.name, writable->hash = outer.hash;
     }
     if (fc_json_view_is_array(record) || fc_json_view_is_object(record))
         for (const struct fc_json_view *item = record->first; item; item = item->next)
             fc_data_json_clean(item);
     else if (fc_json_view_text(record) && is_placeholder(record->text))
-        copy->kind = FC_JSON_NULL;
+        writable->kind = FC_JSON_NULL;
 }
 
 /* The value's text; a value of another kind is reported. */
@@ -138,8 +141,8 @@ static void add_theme(struct fc_json_map *map, fc_rdf_id subject, const char *pr
     fc_json_map_add(map, subject, property, FC_JSON_AS_THEME, text ? text : text_of(map, value));
 }
 
-static void add_record(struct fc_json_map *map, fc_rdf_id subject, const char *property,
-                       const struct fc_json_view *value)
+static void add_record_link(struct fc_json_map *map, fc_rdf_id subject, const char *property,
+                            const struct fc_json_view *value)
 {
     const struct fc_data_json_record *record = map->ctx;
     record->refer(record->ctx, subject, property, value);
@@ -171,7 +174,7 @@ static const char *spatial_text(struct fc_json_map *map, const struct fc_json_vi
     return text;
 }
 
-FC_JSON_SHAPE(location, FC_DCT "Location", FC_JSON_RULE("prefLabel|altLabel", PLACE, TEXT, 0),
+FC_JSON_SHAPE(location, FC_DCT "Location", FC_JSON_RULE("prefLabel|altLabel", PREF_LABEL, TEXT, 0),
               FC_JSON_RULE("geometry", LOCN_GEOMETRY, GEOMETRY, ONE),
               FC_JSON_RULE("bbox", FC_DCAT "bbox", GEOMETRY, ONE),
               FC_JSON_RULE("centroid", FC_DCAT "centroid", GEOMETRY, ONE));
@@ -194,11 +197,11 @@ static void add_spatial(struct fc_json_map *map, fc_rdf_id subject, const char *
         fc_json_map_add(map, subject, property, FC_JSON_AS_RESOURCE, text);
     } else if (!fc_coverage_sides(map, subject, property, text)) {
         fc_rdf_id node = fc_json_map_node(map, NULL);
-        bool shaped = strchr("{<", text[0]) || fc_bbox_parse(fc_span_str(text), &box);
+        bool is_geometry = strchr("{<", text[0]) || fc_bbox_parse(fc_span_str(text), &box);
         fc_json_map_link(map, subject, property, node);
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "Location");
-        fc_json_map_add(map, node, shaped ? LOCN_GEOMETRY : PLACE,
-                        shaped ? FC_JSON_AS_GEOMETRY : FC_JSON_AS_TEXT, text);
+        fc_json_map_add(map, node, is_geometry ? LOCN_GEOMETRY : PREF_LABEL,
+                        is_geometry ? FC_JSON_AS_GEOMETRY : FC_JSON_AS_TEXT, text);
     }
 }
 
@@ -233,7 +236,7 @@ FC_JSON_SHAPE(other_id, ADMS "Identifier",
 FC_JSON_SHAPE(distribution, FC_DCAT "Distribution",
               FC_JSON_RULE(ACCESS_URL, FC_DCAT "accessURL", IRI, 0),
               FC_JSON_RULE("downloadURL", FC_DCAT "downloadURL", IRI, 0),
-              FC_JSON_CUSTOM("accessService", FC_DCAT "accessService", add_record, 0),
+              FC_JSON_CUSTOM("accessService", FC_DCAT "accessService", add_record_link, 0),
               FC_JSON_RULE("title", FC_DCT "title", TEXT, 0),
               FC_JSON_CUSTOM("description", FC_DCT "description", add_prose, 0),
               FC_JSON_RULE("format.prefLabel|format", FC_DCT "format", FORMAT, ONE),
@@ -310,12 +313,12 @@ static const struct fc_json_rule dataset_rules[] = {
     FC_JSON_RULE("programCode", POD "programCode", PLAIN, 0),
     FC_JSON_RULE("endpointURL", FC_DCAT "endpointURL", IRI, 0),
     FC_JSON_RULE("endpointDescription", FC_DCAT "endpointDescription", RESOURCE, 0),
-    FC_JSON_CUSTOM("servesDataset", FC_DCAT "servesDataset", add_record, 0),
-    FC_JSON_CUSTOM("inSeries", FC_DCAT "inSeries", add_record, 0),
-    FC_JSON_CUSTOM("seriesMember", FC_DCAT "seriesMember", add_record, 0),
-    FC_JSON_CUSTOM("first", FC_DCAT "first", add_record, 0),
-    FC_JSON_CUSTOM("last", FC_DCAT "last", add_record, 0),
-    FC_JSON_CUSTOM("hasPart", FC_DCT "hasPart", add_record, 0),
+    FC_JSON_CUSTOM("servesDataset", FC_DCAT "servesDataset", add_record_link, 0),
+    FC_JSON_CUSTOM("inSeries", FC_DCAT "inSeries", add_record_link, 0),
+    FC_JSON_CUSTOM("seriesMember", FC_DCAT "seriesMember", add_record_link, 0),
+    FC_JSON_CUSTOM("first", FC_DCAT "first", add_record_link, 0),
+    FC_JSON_CUSTOM("last", FC_DCAT "last", add_record_link, 0),
+    FC_JSON_CUSTOM("hasPart", FC_DCT "hasPart", add_record_link, 0),
     FC_JSON_CUSTOM("distribution", FC_DCAT "distribution", add_distribution, 0),
     FC_JSON_NODE("webService", FC_DCAT "distribution", &api, 0),
     FC_JSON_END,

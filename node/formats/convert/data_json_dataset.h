@@ -16,6 +16,7 @@ struct fc_data_json_record {
                   const struct fc_json_view *other);
     void *ctx;
 };
+/* Adds the record's fields as statements about `node`. */
 void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id node,
                            const struct fc_data_json_record *record);
 

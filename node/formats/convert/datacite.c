@@ -1,3 +1,5 @@
+/* The mapping consists of rule tables; xml_map/xml_map.h and xml_map/xml_tree.h explain the rules
+ * and their paths. */
 #include "node/formats/convert/datacite.h"
 
 #include <stdio.h>
@@ -18,7 +20,7 @@
 /* -- values ------------------------------------------------------------------------------------ */
 
 /* The URL or URN for an identifier; NULL if it has none. */
-static const char *resolve(struct fc_xml_map *map, const struct fc_xml_node *node)
+static const char *identifier_url(struct fc_xml_map *map, const struct fc_xml_node *node)
 {
     static const char *const resolvers[][3] = {{"DOI", "doi:", "https://doi.org/"},
                                                {"Handle", "hdl:", "https://hdl.handle.net/"},
@@ -40,7 +42,7 @@ static const char *resolve(struct fc_xml_map *map, const struct fc_xml_node *nod
 static void add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    fc_xml_add_iri(map, subject, rule->property, resolve(map, node));
+    fc_xml_add_iri(map, subject, rule->property, identifier_url(map, node));
 }
 
 static void add_code(struct fc_xml_map *map, struct fc_xml_subject *subject,
@@ -93,7 +95,7 @@ static void add_period(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_date(map, &period, FC_DCAT "endDate", text[len] ? text + len + 1 : text);
 }
 
-/* Of a range, the end. */
+/* Adds a date, or the end of a range of dates. */
 static void add_date(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -106,14 +108,15 @@ static void add_date(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    char s[32], w[32], n[32], e[32];
+    char south[32], west[32], north[32], east[32];
     int count = sscanf(
         node->text, " %31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]",
-        s, w, n, e);
+        south, west, north, east);
     (void)rule;
     if (count == 2 || count == 4) {
-        fc_xml_add_box(map, subject,
-                       (const char *[]){w, s, count == 4 ? e : w, count == 4 ? n : s});
+        fc_xml_add_box(
+            map, subject,
+            (const char *[]){west, south, count == 4 ? east : west, count == 4 ? north : south});
         return;
     }
     fc_xml_add_box(map, subject,
@@ -154,7 +157,7 @@ static void add_distribution(struct fc_xml_map *map, struct fc_xml_subject *subj
                              const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const struct fc_xml_node *record = node->parent->parent;
-    const char *page = resolve(map, fc_xml_first(record, "identifier"));
+    const char *page = identifier_url(map, fc_xml_first(record, "identifier"));
     struct fc_xml_subject distribution =
         fc_xml_child(subject, FC_DCAT "distribution", FC_DCAT "Distribution");
     const struct fc_xml_node *earlier = node->parent->children;
@@ -162,10 +165,10 @@ static void add_distribution(struct fc_xml_map *map, struct fc_xml_subject *subj
         earlier = earlier->next;
     if (earlier != node || !node->text[0])
         return; /* Dataverse lists the format of each file */
-    bool own = page && !fc_xml_first(record, "file");
-    if (own)
+    bool needs_distribution = page && !fc_xml_first(record, "file");
+    if (needs_distribution)
         fc_xml_add_iri(map, &distribution, FC_DCAT "accessURL", page);
-    add_code(map, own ? &distribution : subject, node, rule);
+    add_code(map, needs_distribution ? &distribution : subject, node, rule);
 }
 
 /* -- the mapping ------------------------------------------------------------------------------- */
@@ -242,7 +245,7 @@ static const struct fc_xml_rule resource[] = {
 
 /* -- records ----------------------------------------------------------------------------------- */
 
-struct reading {
+struct reader {
     struct fc_catalogue *catalogue;
     const char *key; /* NULL: from the identifier */
     uint64_t records;
@@ -265,26 +268,26 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
 
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 {
-    struct reading *reading = ctx;
-    struct fc_xml_map map = {.rdf = reading->catalogue->rdf, .odds = &reading->catalogue->odds};
+    struct reader *reader = ctx;
+    struct fc_xml_map map = {.rdf = reader->catalogue->rdf, .odds = &reader->catalogue->odds};
     struct fc_xml_subject subject = {
-        .iri = reading->key ? reading->key : resolve(&map, fc_xml_first(record, "identifier")),
+        .iri = reader->key ? reader->key : identifier_url(&map, fc_xml_first(record, "identifier")),
         .type = is_dataset(record) ? FC_DCAT "Dataset" : FC_DCAT "Resource"};
     if (subject.iri && !fc_iri_ok(subject.iri))
         subject.iri = NULL;
     fc_xml_map(&map, &subject, record, resource);
-    reading->records += subject.added;
+    reader->records += subject.added;
     return fc_xml_map_finish(&map);
 }
 
 enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes,
                             struct fc_error *fault)
 {
-    struct reading reading = {catalogue, key, 0};
-    struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};
+    struct reader reader = {catalogue, key, 0};
+    struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = add_record};
     enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, fault);
     catalogue->inventory.unidentified += records.skipped;
-    if (err == FC_OK && reading.records == 0) {
+    if (err == FC_OK && reader.records == 0) {
         fc_rdf_say(fault, 0, 0, "it has no DataCite <resource> element with content");
         err = FC_E_FORMAT;
     }
@@ -292,7 +295,7 @@ enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key, str
 }
 
 /* RDF may mention the namespace too, but has no such element. */
-static bool is(struct fc_span text)
+static bool detect(struct fc_span text)
 {
     text.len = text.len < 8192 ? text.len : 8192;
     return fc_span_contains(text, "datacite.org/schema/kernel-") &&
@@ -307,4 +310,4 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     return fc_datacite_add(catalogue, NULL, file->bytes, fault);
 }
 
-const struct fc_converter fc_datacite_converter = {"datacite", is, convert};
+const struct fc_converter fc_datacite_converter = {"datacite", detect, convert};

@@ -1,3 +1,5 @@
+/* The response is first normalised to JSON-LD with full IRIs. The put_* functions then rewrite each
+ * dataset with its key and provider, and the resulting JSON-LD is added to the catalogue. */
 #include "node/formats/convert/dsp_to_dcat.h"
 
 #include <string.h>
@@ -15,23 +17,23 @@ static const char uid[] = FC_ODRL "uid"; /* node/formats/dsp/upstream_ids.h */
 static const char participant_id[] = "https://w3id.org/dspace/2025/1/participantId";
 
 /* A catalogue and its enclosing catalogues. */
-struct part {
-    const struct part *outer;
+struct scope {
+    const struct scope *outer;
     const struct fc_json_value *node, *participant;
     struct fc_span connector; /* empty if it is unknown */
 };
-struct reading {
+struct reader {
     struct fc_catalogue *catalogue;
-    const struct part *part; /* current catalogue */
-    struct fc_buf datasets;  /* comma-separated JSON */
-    bool saved;              /* read from a file, not harvested */
-    const char *base;        /* of that file; may be NULL */
+    const struct scope *scope; /* current catalogue */
+    struct fc_buf datasets;    /* comma-separated JSON */
+    bool saved;                /* read from a file, not harvested */
+    const char *base;          /* of that file; may be NULL */
     enum fc_err err;
 };
 
-static void note(struct reading *r, enum fc_err err)
+static void keep_first_error(struct reader *reader, enum fc_err err)
 {
-    r->err = r->err == FC_OK ? err : r->err;
+    reader->err = reader->err == FC_OK ? err : reader->err;
 }
 
 const char *fc_offered_endpoint(const struct fc_json_value *service)
@@ -51,7 +53,7 @@ const char *fc_offered_endpoint(const struct fc_json_value *service)
 /* -- values ------------------------------------------------------------------------------------ */
 
 /* Offers and services store their ids as odrl:uid; other nodes keep their own. */
-enum role { THING, TERM, OFFER, SERVICE };
+enum role { OTHER_NODE, TERM, OFFER, SERVICE };
 
 static enum role role_of(const char *property)
 {
@@ -64,78 +66,80 @@ static enum role role_of(const char *property)
     for (size_t i = 0; i < sizeof roles / sizeof roles[0]; i++)
         if (strcmp(property, roles[i].property) == 0)
             return roles[i].role;
-    return THING;
+    return OTHER_NODE;
 }
 
-static void put_value(struct reading *r, struct fc_json *json, const char *key,
+static void put_value(struct reader *reader, struct fc_json *json, const char *key,
                       const struct fc_json_value *value, enum role role);
 
 /* Copies a literal unchanged. */
-static void put_literal(struct reading *r, struct fc_json *json, const char *key,
+static void put_literal(struct reader *reader, struct fc_json *json, const char *key,
                         const struct fc_json_value *value)
 {
     struct fc_buf text = {0};
-    note(r, fc_json_dump(value, &text));
+    keep_first_error(reader, fc_json_dump(value, &text));
     fc_json_made(json, key, fc_buf_span(&text));
     fc_buf_finish(&text);
 }
 
 /* Non-standard names that EDC used for the endpoint URL until 2025. */
-static const char misprints[][40] = {FC_DCAT "endpointUrl", FC_DCT "endpointUrl"};
+static const char legacy_endpoint_names[][40] = {FC_DCAT "endpointUrl", FC_DCT "endpointUrl"};
 
-static bool is_misprint(const char *property)
+static bool is_legacy_endpoint(const char *property)
 {
-    return strcmp(property, misprints[0]) == 0 || strcmp(property, misprints[1]) == 0;
+    return strcmp(property, legacy_endpoint_names[0]) == 0 ||
+           strcmp(property, legacy_endpoint_names[1]) == 0;
 }
 
-static void put_members(struct reading *r, struct fc_json *json, const struct fc_json_value *node)
+static void put_members(struct reader *reader, struct fc_json *json,
+                        const struct fc_json_value *node)
 {
     const char *endpoint = fc_offered_endpoint(node);
     const struct fc_json_value *value;
     void *cursor = NULL;
     for (const char *key; (key = fc_json_next(node, &cursor, &value));)
         if (strcmp(key, "@type") == 0)
-            put_literal(r, json, key, value);
-        else if (key[0] != '@' && !is_misprint(key))
-            put_value(r, json, key, value, role_of(key));
+            put_literal(reader, json, key, value);
+        else if (key[0] != '@' && !is_legacy_endpoint(key))
+            put_value(reader, json, key, value, role_of(key));
     if (endpoint && !fc_json_get(node, FC_DCAT "endpointURL"))
         fc_json_text(json, FC_DCAT "endpointURL", endpoint);
 }
 
 /* Drops a service id that is not stable: connectors generate one for each response. */
-static const char *lasting(const char *id, enum role role)
+static const char *stable_id(const char *id, enum role role)
 {
     return role == SERVICE && id && !fc_dsp_upstream_is_key(id) ? NULL : id;
 }
 
 /* Each node gets a separate writer, so that the depth is not limited. */
-static void put_node(struct reading *r, struct fc_json *json, const char *key,
+static void put_node(struct reader *reader, struct fc_json *json, const char *key,
                      const struct fc_json_value *node, enum role role)
 {
-    struct fc_json *own = fc_json_create();
+    struct fc_json *writer = fc_json_create();
     struct fc_buf text = {0};
-    const char *id = lasting(fc_json_get_text(node, "@id"), role);
-    bool named = role == THING && id && (fc_iri_ok(id) || strncmp(id, "_:", 2) == 0);
-    fc_json_object(own, NULL);
+    const char *id = stable_id(fc_json_get_text(node, "@id"), role);
+    bool named = role == OTHER_NODE && id && (fc_iri_ok(id) || strncmp(id, "_:", 2) == 0);
+    fc_json_object(writer, NULL);
     if (id)
-        fc_json_text(own, named ? "@id" : uid, id);
-    put_members(r, own, node);
-    fc_json_end(own);
-    note(r, fc_json_write(own, &text));
+        fc_json_text(writer, named ? "@id" : uid, id);
+    put_members(reader, writer, node);
+    fc_json_end(writer);
+    keep_first_error(reader, fc_json_write(writer, &text));
     fc_json_made(json, key, fc_buf_span(&text));
     fc_buf_finish(&text);
-    fc_json_destroy(own);
+    fc_json_destroy(writer);
 }
 
 /* A service's description in the enclosing catalogues; NULL if only its id is known. */
-static const struct fc_json_value *find_service(const struct reading *r, const char *id)
+static const struct fc_json_value *find_service(const struct reader *reader, const char *id)
 {
-    for (const struct part *part = r->part; part; part = part->outer) {
-        const struct fc_json_value *list = fc_json_get(part->node, FC_DCAT "service");
+    for (const struct scope *scope = reader->scope; scope; scope = scope->outer) {
+        const struct fc_json_value *list = fc_json_get(scope->node, FC_DCAT "service");
         for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
             const struct fc_json_value *service = fc_dsp_item(list, i);
-            const char *own = fc_json_get_text(service, "@id");
-            if (own && strcmp(own, id) == 0)
+            const char *service_id = fc_json_get_text(service, "@id");
+            if (service_id && strcmp(service_id, id) == 0)
                 return service;
         }
     }
@@ -143,12 +147,12 @@ static const struct fc_json_value *find_service(const struct reading *r, const c
 }
 
 /* A term that has meaning only between two connectors becomes a string. */
-static void put_reference(struct reading *r, struct fc_json *json, const char *key, const char *id,
-                          enum role role)
+static void put_reference(struct reader *reader, struct fc_json *json, const char *key,
+                          const char *id, enum role role)
 {
-    const struct fc_json_value *service = role == SERVICE ? find_service(r, id) : NULL;
+    const struct fc_json_value *service = role == SERVICE ? find_service(reader, id) : NULL;
     if (service) {
-        put_node(r, json, key, service, role);
+        put_node(reader, json, key, service, role);
     } else if (role == TERM && !fc_iri_ok(id)) {
         fc_json_text(json, key, id);
     } else {
@@ -167,7 +171,7 @@ static bool is_reference(const struct fc_json_value *node)
     return key && strcmp(key, "@id") == 0 && !fc_json_next(node, &cursor, &value);
 }
 
-static void put_value(struct reading *r, struct fc_json *json, const char *key,
+static void put_value(struct reader *reader, struct fc_json *json, const char *key,
                       const struct fc_json_value *value, enum role role)
 {
     const struct fc_json_value *list = fc_json_get(value, "@list");
@@ -176,51 +180,52 @@ static void put_value(struct reading *r, struct fc_json *json, const char *key,
     if (fc_json_kind(value) == FC_JSON_ARRAY) {
         fc_json_array(json, key);
         for (size_t i = 0; i < fc_json_count(value); i++)
-            put_value(r, json, NULL, fc_json_at(value, i), role);
+            put_value(reader, json, NULL, fc_json_at(value, i), role);
         fc_json_end(json);
     } else if (list) {
         fc_json_object(json, key);
-        put_value(r, json, "@list", list, THING);
+        put_value(reader, json, "@list", list, OTHER_NODE);
         fc_json_end(json);
     } else if (type) { /* an action, in the form of old releases */
-        put_reference(r, json, key, strcmp(type, "USE") == 0 ? FC_ODRL "use" : type, role);
+        put_reference(reader, json, key, strcmp(type, "USE") == 0 ? FC_ODRL "use" : type, role);
     } else if (text && role == SERVICE) { /* its id, in the newest form */
-        put_reference(r, json, key, text, role);
+        put_reference(reader, json, key, text, role);
     } else if (fc_json_kind(value) != FC_JSON_OBJECT || fc_json_get(value, "@value")) {
-        put_literal(r, json, key, value);
+        put_literal(reader, json, key, value);
     } else if (is_reference(value)) {
-        put_reference(r, json, key, fc_json_get_text(value, "@id"), role);
+        put_reference(reader, json, key, fc_json_get_text(value, "@id"), role);
     } else {
-        put_node(r, json, key, value, role);
+        put_node(reader, json, key, value, role);
     }
 }
 
 /* -- datasets ---------------------------------------------------------------------------------- */
 
-/* Pages may overlap, which would duplicate blank nodes. */
-static bool is_new(struct reading *r, struct fc_span key)
+/* Marks a key as used, by interning a literal for it in the graph. Returns false if it was used
+ * before: pages may overlap, which would duplicate blank nodes. */
+static bool claim_key(struct reader *reader, struct fc_span key)
 {
-    struct fc_rdf *rdf = r->catalogue->rdf;
+    struct fc_rdf *rdf = reader->catalogue->rdf;
     const struct fc_rdf_term mark = {
         .kind = FC_RDF_LITERAL, .text = key, .datatype = fc_span_str(FC_DCAT "Dataset")};
     fc_rdf_id id;
     if (fc_rdf_find(rdf, &mark) != FC_RDF_NONE)
         return false;
-    note(r, fc_rdf_intern(rdf, &mark, &id));
+    keep_first_error(reader, fc_rdf_intern(rdf, &mark, &id));
     return true;
 }
 
-static void put_participant(struct reading *r, struct fc_json *json,
+static void put_participant(struct reader *reader, struct fc_json *json,
                             const struct fc_json_value *node)
 {
-    const struct fc_json_value *who = r->part->participant;
-    const char *id = fc_json_get_text(who, "@id");
-    if (!who || fc_dsp_member(node, "participantId"))
+    const struct fc_json_value *participant = reader->scope->participant;
+    const char *id = fc_json_get_text(participant, "@id");
+    if (!participant || fc_dsp_member(node, "participantId"))
         return;
     /* Newer contexts make it a reference, even if it is a plain name such as a BPN. */
-    put_value(r, json, participant_id, who, TERM);
+    put_value(reader, json, participant_id, participant, TERM);
     if (id && fc_iri_ok(id) && !fc_json_get(node, FC_DCT "publisher"))
-        put_value(r, json, FC_DCT "publisher", who, THING);
+        put_value(reader, json, FC_DCT "publisher", participant, OTHER_NODE);
 }
 
 /* A service's URL without its protocol version; empty if it has none. */
@@ -233,10 +238,10 @@ static struct fc_span connector_at(const struct fc_json_value *service)
 }
 
 /* Appends nothing if the id is no IRI and the connector is unknown. */
-static void make_key(const struct reading *r, const struct fc_json_value *node, const char *id,
+static void make_key(const struct reader *reader, const struct fc_json_value *node, const char *id,
                      struct fc_buf *key)
 {
-    struct fc_span connector = r->part->connector;
+    struct fc_span connector = reader->scope->connector;
     if (fc_dsp_upstream_is_key(id)) {
         fc_buf_append(key, id, strlen(id));
         return;
@@ -254,43 +259,43 @@ static void make_key(const struct reading *r, const struct fc_json_value *node, 
 
 /* Sets the key, and returns whether it is new. A file's base resolves ids as in any import, so that
  * keys stay what they were, unless a nested catalogue repeats an id. */
-static bool take_key(struct reading *r, const struct fc_json_value *node, const char *id,
-                     struct fc_buf *key)
+static bool assign_key(struct reader *reader, const struct fc_json_value *node, const char *id,
+                       struct fc_buf *key)
 {
-    if (r->base && id && !fc_dsp_upstream_is_key(id)) {
-        fc_iri_resolve(fc_span_str(r->base), fc_span_str(id), key);
-        const bool is_free = !key->failed && is_new(r, fc_buf_span(key));
-        if (is_free || key->failed || !r->part->outer)
+    if (reader->base && id && !fc_dsp_upstream_is_key(id)) {
+        fc_iri_resolve(fc_span_str(reader->base), fc_span_str(id), key);
+        const bool is_free = !key->failed && claim_key(reader, fc_buf_span(key));
+        if (is_free || key->failed || !reader->scope->outer)
             return is_free;
         fc_buf_clear(key);
     }
     if (id)
-        make_key(r, node, id, key);
-    return !key->failed && (key->len > 0 ? is_new(r, fc_buf_span(key)) : r->saved);
+        make_key(reader, node, id, key);
+    return !key->failed && (key->len > 0 ? claim_key(reader, fc_buf_span(key)) : reader->saved);
 }
 
 /* A file's dataset without a key is kept, and named later like any that has no IRI. */
-static void put_dataset(struct reading *r, const struct fc_json_value *node)
+static void put_dataset(struct reader *reader, const struct fc_json_value *node)
 {
     const char *id = fc_json_get_text(node, "@id");
     struct fc_json *json = fc_json_create();
     struct fc_buf key = {0};
-    const bool is_taken = take_key(r, node, id, &key);
-    note(r, fc_buf_check(&key));
-    if (r->err == FC_OK && is_taken) {
+    const bool should_add = assign_key(reader, node, id, &key);
+    keep_first_error(reader, fc_buf_check(&key));
+    if (reader->err == FC_OK && should_add) {
         fc_json_object(json, NULL);
         if (key.len > 0)
             fc_json_span(json, "@id", fc_buf_span(&key));
         if (id && !fc_dsp_upstream_is_key(id))
             fc_json_text(json, uid, id);
-        if (r->saved && !fc_json_get(node, "@type"))
+        if (reader->saved && !fc_json_get(node, "@type"))
             fc_json_text(json, "@type", FC_DCAT "Dataset");
-        put_members(r, json, node);
-        put_participant(r, json, node);
+        put_members(reader, json, node);
+        put_participant(reader, json, node);
         fc_json_end(json);
-        if (r->datasets.len > 0)
-            fc_buf_append(&r->datasets, ",", 1);
-        note(r, fc_json_write(json, &r->datasets));
+        if (reader->datasets.len > 0)
+            fc_buf_append(&reader->datasets, ",", 1);
+        keep_first_error(reader, fc_json_write(json, &reader->datasets));
     }
     fc_json_destroy(json);
     fc_buf_finish(&key);
@@ -304,6 +309,7 @@ size_t fc_offered_connector(const char *address)
     while (len > 0 && address[len - 1] == '/')
         len--;
     const char *slash = memrchr(address, '/', len);
+    /* A version starts with a year, as in "/2025-1". */
     bool version = slash && strspn(slash + 1, "0123456789") == 4 && slash[5] == '-';
     return version ? (size_t)(slash - address) : len;
 }
@@ -315,41 +321,41 @@ static struct fc_span connector_of(const struct fc_json_value *node, struct fc_s
     return own.len > 0 ? own : otherwise;
 }
 
-static void read_catalogue(struct reading *r, const struct part *part);
+static void read_catalogue(struct reader *reader, const struct scope *scope);
 
-static void read_inner(struct reading *r, const struct part *outer, const char *property)
+static void read_children(struct reader *reader, const struct scope *outer, const char *property)
 {
     const struct fc_json_value *list = fc_json_get(outer->node, property);
     for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
         const struct fc_json_value *node = fc_dsp_item(list, i);
         if (fc_dsp_has_type(node, "Catalog")) {
-            const struct fc_json_value *who = fc_dsp_member(node, "participantId");
-            const struct part part = {outer, node, who ? who : outer->participant,
-                                      connector_of(node, outer->connector)};
-            read_catalogue(r, &part);
-            r->part = outer;
+            const struct fc_json_value *participant = fc_dsp_member(node, "participantId");
+            const struct scope scope = {outer, node, participant ? participant : outer->participant,
+                                        connector_of(node, outer->connector)};
+            read_catalogue(reader, &scope);
+            reader->scope = outer;
         } else {
-            put_dataset(r, node);
+            put_dataset(reader, node);
         }
     }
 }
 
-static void read_catalogue(struct reading *r, const struct part *part)
+static void read_catalogue(struct reader *reader, const struct scope *scope)
 {
-    r->part = part;
-    read_inner(r, part, FC_DCAT "dataset");
-    read_inner(r, part, FC_DCAT "catalog");
+    reader->scope = scope;
+    read_children(reader, scope, FC_DCAT "dataset");
+    read_children(reader, scope, FC_DCAT "catalog");
 }
 
 /* -- the response ------------------------------------------------------------------------------ */
 
-static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
+static enum fc_err load_context(void *ctx, struct fc_span address, struct fc_buf *text)
 {
     const struct fc_catalogue *catalogue = ctx;
     return fc_contexts_find(&catalogue->contexts, address, text);
 }
 
-static enum fc_err tell(void *ctx, const struct fc_ld_odd *odd)
+static enum fc_err report_diagnostic(void *ctx, const struct fc_ld_odd *odd)
 {
     struct fc_catalogue *catalogue = ctx;
     if (odd->code == FC_LD_LOADING_CONTEXT)
@@ -362,16 +368,17 @@ static enum fc_err tell(void *ctx, const struct fc_ld_odd *odd)
 }
 
 /* Expands the response as JSON-LD. */
-static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span answer,
+static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span response,
                           struct fc_json_value **value, struct fc_error *fault)
 {
-    const struct fc_ld_options options = {.ctx = catalogue, .load = load, .odd = tell};
+    const struct fc_ld_options options = {
+        .ctx = catalogue, .load = load_context, .odd = report_diagnostic};
     const struct fc_ld_items *items;
     struct fc_ld *ld;
     struct fc_buf text = {0};
     enum fc_err err = fc_ld_create(&options, &ld);
     if (err == FC_OK)
-        err = fc_ld_expand(ld, answer, NULL, &items);
+        err = fc_ld_expand(ld, response, NULL, &items);
     if (err == FC_OK)
         err = fc_ld_compact(ld, items, fc_span_str("{}"), &text);
     if (err == FC_E_FORMAT || err == FC_E_BOUND) {
@@ -385,8 +392,8 @@ static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span answer,
     return err;
 }
 
-static enum fc_err add(struct fc_catalogue *catalogue, const char *name, struct fc_span datasets,
-                       struct fc_error *fault)
+static enum fc_err add_datasets(struct fc_catalogue *catalogue, const char *name,
+                                struct fc_span datasets, struct fc_error *fault)
 {
     static const char before[] = "{\"@graph\":[", after[] = "]}";
     struct fc_error found = {0};
@@ -403,37 +410,37 @@ static enum fc_err add(struct fc_catalogue *catalogue, const char *name, struct 
     return err;
 }
 
-/* `r` has only its catalogue, `saved` and `base` set. */
-static enum fc_err read_response(struct reading r, const char *name, struct fc_span connector,
-                                 struct fc_span answer, struct fc_error *fault)
+/* `reader` has only its catalogue, `saved` and `base` set. */
+static enum fc_err read_response(struct reader reader, const char *name, struct fc_span connector,
+                                 struct fc_span response, struct fc_error *fault)
 {
-    struct fc_catalogue *catalogue = r.catalogue;
+    struct fc_catalogue *catalogue = reader.catalogue;
     struct fc_json_value *value = NULL;
-    r.err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
+    reader.err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     catalogue->odds.file = name;
-    if (r.err == FC_OK)
-        r.err = expand(catalogue, answer, &value, fault);
-    if (r.err == FC_OK && !fc_dsp_has_type(value, "Catalog")) {
-        r.err =
+    if (reader.err == FC_OK)
+        reader.err = expand(catalogue, response, &value, fault);
+    if (reader.err == FC_OK && !fc_dsp_has_type(value, "Catalog")) {
+        reader.err =
             fc_error_set(fault, FC_E_FORMAT, "the response is not a Dataspace Protocol catalogue");
     }
-    if (r.err == FC_OK) {
-        const struct part part = {NULL, value, fc_dsp_member(value, "participantId"),
-                                  connector.len > 0 ? connector : connector_of(value, connector)};
-        read_catalogue(&r, &part);
+    if (reader.err == FC_OK) {
+        const struct scope scope = {NULL, value, fc_dsp_member(value, "participantId"),
+                                    connector.len > 0 ? connector : connector_of(value, connector)};
+        read_catalogue(&reader, &scope);
     }
-    if (r.err == FC_OK)
-        r.err = add(catalogue, name, fc_buf_span(&r.datasets), fault);
-    fc_buf_finish(&r.datasets);
+    if (reader.err == FC_OK)
+        reader.err = add_datasets(catalogue, name, fc_buf_span(&reader.datasets), fault);
+    fc_buf_finish(&reader.datasets);
     fc_json_free(value);
-    return r.err;
+    return reader.err;
 }
 
 enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, const char *connector,
-                            struct fc_span answer, struct fc_error *fault)
+                            struct fc_span response, struct fc_error *fault)
 {
-    const struct reading r = {.catalogue = catalogue};
-    return read_response(r, name, fc_span_str(connector), answer, fault);
+    const struct reader reader = {.catalogue = catalogue};
+    return read_response(reader, name, fc_span_str(connector), response, fault);
 }
 
 /* -- saved responses --------------------------------------------------------------------------- */
@@ -467,8 +474,8 @@ bool fc_offered_is(struct fc_span text)
 enum fc_err fc_offered_read_saved(struct fc_catalogue *catalogue,
                                   const struct fc_catalogue_file *file, struct fc_error *fault)
 {
-    const struct reading r = {.catalogue = catalogue, .saved = true, .base = file->base};
-    const enum fc_err err = read_response(r, file->name, fc_span_str(""), file->bytes, fault);
+    const struct reader reader = {.catalogue = catalogue, .saved = true, .base = file->base};
+    const enum fc_err err = read_response(reader, file->name, fc_span_str(""), file->bytes, fault);
     if (err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds))
         return FC_E_FORMAT;
     return err;

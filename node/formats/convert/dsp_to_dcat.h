@@ -7,11 +7,11 @@
 #include "node/formats/convert/converter.h"
 
 /* Adds a Dataspace Protocol Catalog of any version, with its nested catalogues; datasets that were
- * already added are skipped. `connector`: the URL that qualifies ids which are not IRIs; `name`: as
- * for fc_catalogue_add. FC_E_FORMAT, with a message in `fault`: it is not a catalogue; errors of
- * fc_catalogue_add. */
+ * already added are skipped. `connector` is the URL that qualifies ids which are not IRIs. `name`
+ * and the errors are as for fc_catalogue_add. Returns FC_E_FORMAT, with a message in `fault`, if
+ * the response is not a catalogue. */
 FC_MUST_USE enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name,
-                                        const char *connector, struct fc_span answer,
+                                        const char *connector, struct fc_span response,
                                         struct fc_error *fault);
 /* Whether the text is such a response, whole: a catalogue with a participantId or with one of the
  * protocol's contexts. */
