@@ -44,6 +44,11 @@ static const struct list *list_for_type(const char *type, const struct list *oth
     return otherwise;
 }
 
+static bool holds_plain_records(const struct list *list)
+{
+    return list < &lists[CATALOGUES];
+}
+
 static const struct list *list_for_object(struct fc_span object)
 {
     char type[32];
@@ -162,7 +167,9 @@ static const char *id_of(struct conversion *conv, const struct fc_json_view *rec
     const char *id =
         fc_json_map_text(map, record, "identifier.@id|identifier.notation|identifier|@id|");
     const char *name = fc_json_map_text(map, record, "endpointURL|title");
-    return id || !name || !list ? id : fc_json_map_format(map, "%s/%s", list->type, name);
+    if (!id && name && list)
+        return fc_json_map_format(map, "%s/%s", list->type, name);
+    return id;
 }
 
 /* A dataset whose identifier is an object stays a blank node, and gets a generated key: released
@@ -179,16 +186,24 @@ static fc_rdf_id node_of(struct conversion *conv, const struct fc_json_view *rec
     return key;
 }
 
+/* The kind of record that a property refers to, for records that do not state their type. */
+static const struct list *default_list(const char *property)
+{
+    if (strcmp(property, FC_DCAT "inSeries") == 0)
+        return &lists[SERIES];
+    if (strcmp(property, FC_DCAT "accessService") == 0)
+        return &lists[SERVICES];
+    return &lists[DATASETS];
+}
+
 /* Links `subject` to another record. If that is described in place, it is queued in `embedded`. */
 static void link_record(void *ctx, fc_rdf_id subject, const char *property,
                         const struct fc_json_view *other)
 {
     struct conversion *conv = ctx;
     struct fc_json_map *map = &conv->map;
-    const size_t usual = strcmp(property, FC_DCAT "inSeries") == 0        ? SERIES
-                         : strcmp(property, FC_DCAT "accessService") == 0 ? SERVICES
-                                                                          : DATASETS;
-    const struct list *list = list_for_type(fc_json_map_text(map, other, "@type"), &lists[usual]);
+    const struct list *list =
+        list_for_type(fc_json_map_text(map, other, "@type"), default_list(property));
     const char *id = id_of(conv, other, list);
     if (!id) {
         fc_json_map_report(map,
@@ -202,7 +217,8 @@ static void link_record(void *ctx, fc_rdf_id subject, const char *property,
     else
         fc_json_map_link(map, subject, property, node);
     if (fc_json_map_find(map, other, "title")) {
-        fc_buf_append(&conv->embedded, &(char){(char)('0' + (list - lists))}, 1);
+        const char list_digit = (char)('0' + (list - lists));
+        fc_buf_append(&conv->embedded, &list_digit, 1);
         fc_json_view_write(other, &conv->embedded);
         fc_buf_append(&conv->embedded, "", 1);
         map->err = map->err == FC_OK ? fc_buf_check(&conv->embedded) : map->err;
@@ -334,7 +350,7 @@ static void add_item(struct conversion *conv, struct fc_span item, const struct 
                      unsigned depth)
 {
     const struct list *stated = list_for_object(item);
-    if ((stated ? stated : list) < &lists[CATALOGUES])
+    if (holds_plain_records(stated ? stated : list))
         (void)add_record(conv, item, list, false);
     else
         add_nested(conv, item, depth);
@@ -360,9 +376,11 @@ static void add_lists(struct conversion *conv, struct fc_span catalogue, unsigne
     struct fc_json_skim skim;
     struct fc_span name, value, found[LIST_COUNT] = {0};
     (void)fc_json_skim_open(&skim, catalogue);
-    while (fc_json_skim_next(&skim, &name, &value))
-        if (list_named(name) && !found[list_named(name) - lists].len)
-            found[list_named(name) - lists] = value;
+    while (fc_json_skim_next(&skim, &name, &value)) {
+        const struct list *list = list_named(name);
+        if (list && found[list - lists].len == 0)
+            found[list - lists] = value;
+    }
     for (size_t i = 0; i < LIST_COUNT; i++)
         if (fc_span_begins(found[i], fc_span_str("{"))) /* in place of a list of one */
             add_item(conv, found[i], &lists[i], depth);
@@ -380,7 +398,7 @@ static bool add_top_level(struct conversion *conv, struct fc_span text)
     const struct list *list = list_for_object(text);
     if (!skim.object) {
         add_items(conv, text, &lists[DATASETS], 0);
-    } else if (list ? list < &lists[CATALOGUES] : has_member(text, "accessLevel")) {
+    } else if (list ? holds_plain_records(list) : has_member(text, "accessLevel")) {
         (void)add_record(conv, text, list ? list : &lists[DATASETS], false);
     } else if (!has_member(text, "dataset") && results_of(text).len > 0) {
         add_items(conv, results_of(text), &lists[DATASETS], 0);

@@ -32,7 +32,9 @@ void fc_data_json_clean(const struct fc_json_view *record)
     if (data && record->count == 2 && fc_json_view_get(record, "identifier")) {
         const struct fc_json_view outer = *record;
         *writable = *data;
-        writable->next = outer.next, writable->name = outer.name, writable->hash = outer.hash;
+        writable->next = outer.next;
+        writable->name = outer.name;
+        writable->hash = outer.hash;
     }
     if (fc_json_view_is_array(record) || fc_json_view_is_object(record))
         for (const struct fc_json_view *item = record->first; item; item = item->next)

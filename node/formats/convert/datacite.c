@@ -22,18 +22,20 @@
 /* The URL or URN for an identifier; NULL if it has none. */
 static const char *identifier_url(struct fc_xml_map *map, const struct fc_xml_node *node)
 {
-    static const char *const resolvers[][3] = {{"DOI", "doi:", "https://doi.org/"},
-                                               {"Handle", "hdl:", "https://hdl.handle.net/"},
-                                               {"arXiv", "arxiv:", "https://arxiv.org/abs/"}};
+    static const struct {
+        const char *type, *prefix, *url;
+    } resolvers[] = {{"DOI", "doi:", "https://doi.org/"},
+                     {"Handle", "hdl:", "https://hdl.handle.net/"},
+                     {"arXiv", "arxiv:", "https://arxiv.org/abs/"}};
     const char *type = fc_xml_text(node, "@identifierType,@relatedIdentifierType");
     const char *text = node ? node->text : "";
     if (fc_xml_is_url(text) || fc_ascii_begins(fc_span_str(text), "urn:"))
         return fc_xml_escape(map, text, false);
     for (size_t i = 0; text[0] && i < sizeof resolvers / sizeof resolvers[0]; i++) {
-        if (strcasecmp(type, resolvers[i][0]) == 0) {
-            text +=
-                fc_ascii_begins(fc_span_str(text), resolvers[i][1]) ? strlen(resolvers[i][1]) : 0;
-            return fc_xml_format(map, "%s%s", resolvers[i][2], fc_xml_escape(map, text, false));
+        if (strcasecmp(type, resolvers[i].type) == 0) {
+            if (fc_ascii_begins(fc_span_str(text), resolvers[i].prefix))
+                text += strlen(resolvers[i].prefix);
+            return fc_xml_format(map, "%s%s", resolvers[i].url, fc_xml_escape(map, text, false));
         }
     }
     return NULL;
@@ -113,10 +115,12 @@ static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
         node->text, " %31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]%*[ ,\t\n]%31[-+.0-9]",
         south, west, north, east);
     (void)rule;
-    if (count == 2 || count == 4) {
-        fc_xml_add_box(
-            map, subject,
-            (const char *[]){west, south, count == 4 ? east : west, count == 4 ? north : south});
+    if (count == 2) { /* a point */
+        fc_xml_add_box(map, subject, (const char *[]){west, south, west, south});
+        return;
+    }
+    if (count == 4) {
+        fc_xml_add_box(map, subject, (const char *[]){west, south, east, north});
         return;
     }
     fc_xml_add_box(map, subject,
@@ -276,7 +280,8 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
     if (subject.iri && !fc_iri_ok(subject.iri))
         subject.iri = NULL;
     fc_xml_map(&map, &subject, record, resource);
-    reader->records += subject.added;
+    if (subject.added)
+        reader->records++;
     return fc_xml_map_finish(&map);
 }
 

@@ -271,7 +271,11 @@ static bool assign_key(struct reader *reader, const struct fc_json_value *node, 
     }
     if (id)
         make_key(reader, node, id, key);
-    return !key->failed && (key->len > 0 ? claim_key(reader, fc_buf_span(key)) : reader->saved);
+    if (key->failed)
+        return false;
+    if (key->len == 0)
+        return reader->saved;
+    return claim_key(reader, fc_buf_span(key));
 }
 
 /* A file's dataset without a key is kept, and named later like any that has no IRI. */
