@@ -11,11 +11,11 @@
 
 enum {
     SECOND_US = 1000 * 1000,
-    FIRST_LOOK_US = 2 * SECOND_US,
-    LOOK_US = 5 * SECOND_US,
+    FIRST_CHECK_US = 2 * SECOND_US,
+    CHECK_INTERVAL_US = 5 * SECOND_US,
     LONGEST_PAUSE_US = 300 * SECOND_US,
-    PAUSE_PER_LOOK = 200, /* so that a large node spends at most 0.5 % of a core on this */
-    STARTING_US = 30 * SECOND_US,
+    PAUSE_PER_CPU_TIME = 200, /* so that a large node spends at most 0.5 % of a core on this */
+    STARTUP_US = 30 * SECOND_US,
     SNAPSHOT_AGE_US = 60 * SECOND_US,
 };
 
@@ -25,7 +25,7 @@ struct fc_condition_watch {
     struct fc_snapshots *snapshots;
     struct fc_background_call call;
     atomic_bool stop;
-    /* The background thread's while the call runs: */
+    /* The members below belong to the background thread while the call runs. */
     struct fc_reader *reader;
     char *webhook; /* or NULL */
     uint64_t started_ms, started_us, next_us;
@@ -34,7 +34,7 @@ struct fc_condition_watch {
     struct fc_hash federation;
     struct fc_key node_key;
     struct fc_delivery delivery;           /* in progress unless it is empty */
-    struct fc_condition_history in_flight; /* the history when it was started */
+    struct fc_condition_history in_flight; /* the history when the delivery started */
     uint64_t retry_us, retry_pause_us;
 };
 
@@ -50,7 +50,7 @@ enum fc_err fc_condition_watch_create(const struct fc_home *home, const struct f
     watch->snapshots = snapshots;
     watch->started_ms = fc_clock_wall_ms();
     watch->started_us = fc_clock_mono_us();
-    watch->next_us = watch->started_us + FIRST_LOOK_US;
+    watch->next_us = watch->started_us + FIRST_CHECK_US;
     fc_condition_history_read(home, &watch->history);
     watch->saved = watch->history;
     return fc_reader_open(readers, &watch->reader);
@@ -68,7 +68,8 @@ void fc_condition_watch_destroy(struct fc_condition_watch *watch)
     free(watch);
 }
 
-static enum fc_err collect(struct fc_condition_watch *watch, struct fc_conditions *conditions)
+static enum fc_err collect_conditions(struct fc_condition_watch *watch,
+                                      struct fc_conditions *conditions)
 {
     struct fc_service service;
     struct fc_snapshot snapshot;
@@ -103,7 +104,7 @@ static void log_changes(struct fc_condition_watch *watch, const struct fc_condit
 
 /* -- the webhook ------------------------------------------------------------------------------- */
 
-/* Chat services render "text" as markup, so it has only the table's own words. */
+/* Chat services render "text" as markup, so it contains only the conditions' fixed sentences. */
 static void write_text(const struct fc_condition_watch *watch, struct fc_json *json)
 {
     struct fc_buf text = {0};
@@ -150,18 +151,18 @@ static enum fc_err build_notice(const struct fc_condition_watch *watch,
     return err;
 }
 
-static void end_failure(struct fc_condition_watch *watch)
+static void clear_webhook_failure(struct fc_condition_watch *watch)
 {
     fc_board_withdraw(watch->log->board, FC_CONDITION_FORWARDING_FAILING, "webhook");
     watch->retry_us = watch->retry_pause_us = 0;
 }
 
-static void take_result(struct fc_condition_watch *watch)
+static void handle_delivery_result(struct fc_condition_watch *watch)
 {
     if (watch->delivery.requests[0].result == FC_DELIVERY_ACCEPTED) {
         for (size_t i = 0; i < FC_CONDITION_COUNT; i++)
             watch->history.of[i].sent = watch->in_flight.of[i].due;
-        end_failure(watch);
+        clear_webhook_failure(watch);
         return;
     }
     if (watch->retry_pause_us == 0)
@@ -179,18 +180,20 @@ static void notify_webhook(struct fc_condition_watch *watch, const struct fc_con
     if (delivery->count > 0) {
         if (!fc_call_is_done(&delivery->call))
             return;
-        take_result(watch);
+        handle_delivery_result(watch);
         fc_delivery_finish(delivery);
     }
-    if (!watch->webhook) /* one that is set later is told everything */
+
+    if (!watch->webhook) /* a webhook that is configured later receives every condition */
         for (size_t i = 0; i < FC_CONDITION_COUNT; i++)
             watch->history.of[i].sent = 0;
     if (!watch->webhook || !fc_condition_history_has_news(&watch->history)) {
-        end_failure(watch);
+        clear_webhook_failure(watch);
         return;
     }
     if (fc_clock_mono_us() < watch->retry_us)
         return;
+
     delivery->webhook = true;
     delivery->stop = &watch->stop;
     delivery->count = 1;
@@ -203,10 +206,8 @@ static void notify_webhook(struct fc_condition_watch *watch, const struct fc_con
         fc_delivery_finish(delivery);
 }
 
-/* -- one look ---------------------------------------------------------------------------------- */
-
-/* What cannot be written, as on a full disk, is tried again at the next look. */
-static void save(struct fc_condition_watch *watch)
+/* If a write fails, as on a full disk, the next check tries again. */
+static void save_history(struct fc_condition_watch *watch)
 {
     if (fc_key_traces_update(watch->home) == FC_OK &&
         memcmp(&watch->history, &watch->saved, sizeof watch->saved) != 0 &&
@@ -214,28 +215,29 @@ static void save(struct fc_condition_watch *watch)
         watch->saved = watch->history;
 }
 
-static void run_look(void *ctx)
+static void run_check(void *ctx)
 {
     struct fc_condition_watch *watch = ctx;
     struct fc_conditions conditions = {0};
     const uint64_t begun_us = fc_clock_mono_us();
     const uint64_t cpu_us = fc_clock_thread_us();
-    const enum fc_err err = collect(watch, &conditions);
+    const enum fc_err err = collect_conditions(watch, &conditions);
     if (err != FC_OK && err != FC_E_AGAIN)
         fc_conditions_add(&conditions, FC_CONDITION_STORE_FAILING, "cannot read it: %s",
                           fc_err_text(err));
     if (err != FC_E_AGAIN) {
         const uint64_t starting_ms =
-            begun_us < watch->started_us + STARTING_US ? watch->started_ms : 0;
+            begun_us < watch->started_us + STARTUP_US ? watch->started_ms : 0;
         fc_condition_history_update(&watch->history, &conditions, fc_clock_wall_ms(),
                                     err == FC_OK ? starting_ms : UINT64_MAX);
         log_changes(watch, &conditions);
         notify_webhook(watch, &conditions);
-        save(watch);
+        save_history(watch);
     }
     fc_conditions_finish(&conditions);
-    uint64_t pause_us = (fc_clock_thread_us() - cpu_us) * PAUSE_PER_LOOK;
-    pause_us = pause_us > LOOK_US ? pause_us : LOOK_US;
+
+    uint64_t pause_us = (fc_clock_thread_us() - cpu_us) * PAUSE_PER_CPU_TIME;
+    pause_us = pause_us > CHECK_INTERVAL_US ? pause_us : CHECK_INTERVAL_US;
     watch->next_us = begun_us + (pause_us < LONGEST_PAUSE_US ? pause_us : LONGEST_PAUSE_US);
 }
 
@@ -250,5 +252,5 @@ void fc_condition_watch_start(struct fc_condition_watch *watch, const struct fc_
     const char *webhook = config->governance.webhook;
     free(watch->webhook);
     watch->webhook = webhook && webhook[0] ? strdup(webhook) : NULL;
-    fc_call_start(&watch->call, &kind, run_look, watch);
+    fc_call_start(&watch->call, &kind, run_check, watch);
 }

@@ -1,4 +1,4 @@
-/* Looks at the node's conditions every few seconds on a background thread, and announces in the log
+/* Checks the node's conditions every few seconds on a background thread. It announces in the log
  * and to the webhook when one has lasted long enough, and when it is over. */
 #ifndef FC_NODE_DAEMON_FORWARD_CONDITION_WATCH_H
 #define FC_NODE_DAEMON_FORWARD_CONDITION_WATCH_H
@@ -8,7 +8,8 @@
 #include "store/core/replica/reader.h"
 
 struct fc_condition_watch;
-/* The arguments must outlive it. FC_E_NOMEM, FC_E_IO. */
+/* The arguments must outlive the watch. Destroy it even if this fails, with FC_E_NOMEM or
+ * FC_E_IO. */
 FC_MUST_USE enum fc_err fc_condition_watch_create(const struct fc_home *home,
                                                   const struct fc_log *log,
                                                   struct fc_readers *readers,
@@ -17,7 +18,7 @@ FC_MUST_USE enum fc_err fc_condition_watch_create(const struct fc_home *home,
 void fc_condition_watch_destroy(struct fc_condition_watch *watch); /* accepts NULL */
 
 bool fc_condition_watch_is_due(const struct fc_condition_watch *watch, uint64_t now_us);
-/* Starts a look, which needs a fresh snapshot. Only when one is due. */
+/* Starts a check. Call it only when one is due, and after publishing a fresh status snapshot. */
 void fc_condition_watch_start(struct fc_condition_watch *watch, const struct fc_config *config);
 
 #endif

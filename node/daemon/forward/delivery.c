@@ -16,9 +16,11 @@ static void make_printable(char *text)
             *text = '?';
 }
 
-static enum fc_delivery_result judge(struct fc_delivery *delivery,
-                                     const struct fc_delivery_request *request, unsigned status,
-                                     const struct fc_json_value *answer)
+/* Interprets a node's response to one record, and stores the reason for a failure or refusal. */
+static enum fc_delivery_result classify_response(struct fc_delivery *delivery,
+                                                 const struct fc_delivery_request *request,
+                                                 unsigned status,
+                                                 const struct fc_json_value *answer)
 {
     const char *code = fc_json_get_text(answer, "code");
     const char *detail = fc_json_get_text(answer, "detail");
@@ -32,11 +34,13 @@ static enum fc_delivery_result judge(struct fc_delivery *delivery,
                  "HTTP %u, and not from a fedcat node: check the URL and its proxy", status);
         return FC_DELIVERY_UNSENT;
     }
+
     bool queue_limit = code && (strcmp(code, "SHARE") == 0 || strcmp(code, "APPLICATIONS") == 0);
     if ((status >= 500 || status == 429) && !queue_limit) {
         snprintf(delivery->failure, sizeof delivery->failure, "HTTP %u: %s", status, detail);
         return FC_DELIVERY_UNSENT;
     }
+
     if (status == 400 || status == 404 || status == 405 || status == 413)
         snprintf(delivery->refusal, sizeof delivery->refusal,
                  "HTTP %u: the node does not take a record, perhaps because it runs an older "
@@ -63,8 +67,8 @@ static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
     enum fc_err err = fc_fetch_ask(fetch, &post, &body, &head, &status, &fault);
     fc_error_copy_text(&fault, delivery->failure, sizeof delivery->failure);
     if (err == FC_OK) {
-        bool json = fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK;
-        request->result = judge(delivery, request, status, json ? answer : NULL);
+        bool is_json = fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK;
+        request->result = classify_response(delivery, request, status, is_json ? answer : NULL);
     } else if (!delivery->failure[0]) {
         snprintf(delivery->failure, sizeof delivery->failure, "%s", fc_err_text(err));
     }
@@ -89,7 +93,7 @@ static void send_notice(struct fc_delivery *delivery, struct fc_fetch *fetch)
                  "no response: check the host name, the port and the TLS certificate");
 }
 
-static void run(void *ctx)
+static void run_delivery(void *ctx)
 {
     struct fc_delivery *delivery = ctx;
     const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
@@ -113,7 +117,7 @@ static void run(void *ctx)
 void fc_delivery_start(struct fc_delivery *delivery)
 {
     static const struct fc_call_kind kind = {"forward-send", FC_THREAD_BLOCKING};
-    fc_call_start(&delivery->call, &kind, run, delivery);
+    fc_call_start(&delivery->call, &kind, run_delivery, delivery);
 }
 
 void fc_delivery_finish(struct fc_delivery *delivery)

@@ -16,21 +16,24 @@ enum fc_delivery_result {
     FC_DELIVERY_ACCEPTED,
     FC_DELIVERY_REFUSED, /* the node works, but does not take this item now */
 };
-struct fc_delivery { /* all zero: empty and idle */
+/* A zeroed delivery is empty and idle. */
+struct fc_delivery {
     struct fc_background_call call;
     const atomic_bool *stop;
-    /* The webhook's notice is in the first request and covers all of them. Its errors never quote
-     * the URL or the response. */
+    /* Whether the destination is the webhook. Then only the first request is sent, with a notice
+     * that covers all of them, and errors never quote the URL or the response. */
     bool webhook;
     struct fc_delivery_request {
-        struct fc_hash version;      /* of the work item */
-        char *url;                   /* owned */
-        struct fc_buf body, contact; /* the latter is the value of FC_CONTACT_HEADER, or empty */
-        bool finished;               /* the record has all its signatures */
+        struct fc_hash version; /* of the work item */
+        char *url;              /* owned */
+        /* `contact` is the value of FC_CONTACT_HEADER, or empty. */
+        struct fc_buf body, contact;
+        bool finished; /* the record has all its signatures */
         enum fc_delivery_result result;
     } requests[FC_DELIVERY_REQUESTS];
     uint32_t count;
-    char failure[FC_PENDING_ERROR_BYTES], refusal[FC_PENDING_ERROR_BYTES]; /* or empty */
+    /* Why the destination failed, and why it last refused an item; each is empty if it did not. */
+    char failure[FC_PENDING_ERROR_BYTES], refusal[FC_PENDING_ERROR_BYTES];
 };
 
 /* The results are valid once `call` has been awaited. */

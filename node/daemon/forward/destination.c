@@ -17,13 +17,13 @@ static void postpone(struct fc_retry *retry, uint64_t now_ms)
 }
 
 /* A time too far ahead means that the clock was set back. */
-static bool has_waited(const struct fc_retry *retry, uint64_t now_ms)
+static bool is_retry_due(const struct fc_retry *retry, uint64_t now_ms)
 {
     return retry->at_ms <= now_ms || retry->at_ms > now_ms + RETRY_LONGEST_MS;
 }
 
-static struct fc_destination_item *find(const struct fc_destination *destination,
-                                        const struct fc_hash *version)
+static struct fc_destination_item *find_item(const struct fc_destination *destination,
+                                             const struct fc_hash *version)
 {
     for (size_t i = 0; i < destination->item_count; i++)
         if (fc_hash_eq(&destination->items[i].version, version))
@@ -32,10 +32,10 @@ static struct fc_destination_item *find(const struct fc_destination *destination
 }
 
 /* Returns NULL when out of memory, and the item is then sent again. */
-static struct fc_destination_item *find_or_add(struct fc_destination *destination,
-                                               const struct fc_hash *version)
+static struct fc_destination_item *find_or_add_item(struct fc_destination *destination,
+                                                    const struct fc_hash *version)
 {
-    struct fc_destination_item *item = find(destination, version);
+    struct fc_destination_item *item = find_item(destination, version);
     if (!item && fc_list_room_of(destination->items, destination->item_count)) {
         item = &destination->items[destination->item_count++];
         *item = (struct fc_destination_item){.version = *version};
@@ -56,7 +56,7 @@ static void write_retry(struct fc_json *json, const struct fc_retry *retry)
     fc_json_uint(json, "retry_ms", retry->at_ms);
 }
 
-static void restore(struct fc_destination *destination, const struct fc_json_value *value)
+static void restore_state(struct fc_destination *destination, const struct fc_json_value *value)
 {
     const struct fc_json_value *items = fc_json_get(value, "items");
     const char *failure = fc_json_get_text(value, "failure");
@@ -70,7 +70,7 @@ static void restore(struct fc_destination *destination, const struct fc_json_val
         struct fc_hash version;
         if (fc_json_get_hex32(fc_json_at(items, i), "version", version.b) != FC_OK)
             continue;
-        struct fc_destination_item *item = find_or_add(destination, &version);
+        struct fc_destination_item *item = find_or_add_item(destination, &version);
         if (item)
             read_retry(fc_json_at(items, i), &item->retry);
     }
@@ -93,7 +93,7 @@ struct fc_destination *fc_destination_create(const struct fc_home *home,
     struct fc_json_value *value =
         fc_hash_folder_read_json(home, &fc_folder_destinations, &destination->name);
     if (value)
-        restore(destination, value);
+        restore_state(destination, value);
     fc_json_free(value);
     return destination;
 }
@@ -139,8 +139,8 @@ static const char *display_name(const struct fc_destination *destination)
     return destination->role == FC_DESTINATION_WEBHOOK ? "webhook" : destination->url;
 }
 
-static void take_results(struct fc_destination *destination, const struct fc_log *log,
-                         uint64_t now_ms)
+static void apply_delivery_results(struct fc_destination *destination, const struct fc_log *log,
+                                   uint64_t now_ms)
 {
     const struct fc_delivery *delivery = &destination->delivery;
     unsigned accepted = 0, newly_refused = 0;
@@ -148,7 +148,7 @@ static void take_results(struct fc_destination *destination, const struct fc_log
         const struct fc_delivery_request *request = &delivery->requests[i];
         struct fc_destination_item *item = request->result == FC_DELIVERY_UNSENT
                                                ? NULL
-                                               : find_or_add(destination, &request->version);
+                                               : find_or_add_item(destination, &request->version);
         if (item && request->result == FC_DELIVERY_ACCEPTED) {
             item->retry = (struct fc_retry){0};
             accepted++;
@@ -157,6 +157,7 @@ static void take_results(struct fc_destination *destination, const struct fc_log
             postpone(&item->retry, now_ms);
         }
     }
+
     const char *name = display_name(destination);
     if (accepted > 0)
         fc_log_say(log, FC_LOG_INFO, "forwarding to %s: %u delivered", name, accepted);
@@ -166,6 +167,7 @@ static void take_results(struct fc_destination *destination, const struct fc_log
     if (delivery->failure[0] && destination->retry.failures == 0)
         fc_log_say(log, FC_LOG_WARNING, "forwarding to %s failed and will be retried: %s", name,
                    delivery->failure);
+
     if (delivery->failure[0])
         postpone(&destination->retry, now_ms);
     else
@@ -176,7 +178,7 @@ static void take_results(struct fc_destination *destination, const struct fc_log
     destination->unsaved = true;
 }
 
-static bool is_work(const struct fc_work *work, const struct fc_hash *version)
+static bool is_still_pending(const struct fc_work *work, const struct fc_hash *version)
 {
     for (size_t i = 0; i < work->count; i++)
         if (fc_hash_eq(&work->items[i].version, version))
@@ -189,12 +191,13 @@ void fc_destination_update(struct fc_destination *destination, const struct fc_w
 {
     struct fc_delivery *delivery = &destination->delivery;
     if (delivery->count > 0 && fc_call_is_done(&delivery->call)) {
-        take_results(destination, log, now_ms);
+        apply_delivery_results(destination, log, now_ms);
         fc_delivery_finish(delivery);
     }
+
     size_t kept = 0;
     for (size_t i = 0; i < destination->item_count; i++)
-        if (is_work(work, &destination->items[i].version))
+        if (is_still_pending(work, &destination->items[i].version))
             destination->items[kept++] = destination->items[i];
     destination->unsaved = destination->unsaved || kept < destination->item_count;
     destination->item_count = kept;
@@ -217,16 +220,16 @@ bool fc_destination_lacks(const struct fc_destination *destination, const struct
         return false;
     if (destination->role == FC_DESTINATION_WEBHOOK && item->kind == FC_WORK_FINISHED)
         return false;
-    const struct fc_destination_item *known = find(destination, &item->version);
+    const struct fc_destination_item *known = find_item(destination, &item->version);
     return !known || known->retry.failures > 0;
 }
 
 bool fc_destination_is_due(const struct fc_destination *destination,
                            const struct fc_work_item *item, uint64_t now_ms)
 {
-    const struct fc_destination_item *known = find(destination, &item->version);
-    return fc_destination_lacks(destination, item) && has_waited(&destination->retry, now_ms) &&
-           (!known || has_waited(&known->retry, now_ms));
+    const struct fc_destination_item *known = find_item(destination, &item->version);
+    return fc_destination_lacks(destination, item) && is_retry_due(&destination->retry, now_ms) &&
+           (!known || is_retry_due(&known->retry, now_ms));
 }
 
 void fc_destination_summarise(const struct fc_destination *destination, const struct fc_work *work,

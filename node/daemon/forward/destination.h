@@ -12,6 +12,7 @@ enum fc_destination_role {
     FC_DESTINATION_SPONSOR,  /* receives finished records (fc_outbox_sponsor) */
     FC_DESTINATION_WEBHOOK,  /* is notified of pending decisions */
 };
+/* Exponential back-off: the failures in a row, and the wall-clock time of the next attempt. */
 struct fc_retry {
     uint64_t failures, at_ms;
 };
@@ -21,9 +22,10 @@ struct fc_destination {
     struct fc_hash name; /* of its file */
     struct fc_retry retry;
     char failure[FC_PENDING_ERROR_BYTES], refusal[FC_PENDING_ERROR_BYTES];
+    /* The work items that the destination has accepted or refused. */
     struct fc_destination_item {
         struct fc_hash version;
-        struct fc_retry retry; /* no failures: delivered */
+        struct fc_retry retry; /* no failures means that it was accepted */
     } *items;
     size_t item_count;
     uint64_t recoveries;         /* in the federation when the items were delivered */
@@ -39,7 +41,8 @@ struct fc_destination *fc_destination_create(const struct fc_home *home,
 void fc_destination_destroy(struct fc_destination *destination);
 FC_MUST_USE enum fc_err fc_destination_save(struct fc_destination *destination,
                                             const struct fc_home *home);
-/* Takes in the results of a delivery that has ended, and forgets items that are no longer work. */
+/* Applies the results of a delivery that has ended, and forgets items that are no longer
+ * pending. */
 void fc_destination_update(struct fc_destination *destination, const struct fc_work *work,
                            const struct fc_log *log, uint64_t now_ms);
 /* Forgets what a governor's node has received if the federation's number of recoveries has changed.
@@ -49,7 +52,7 @@ void fc_destination_note_recoveries(struct fc_destination *destination, uint64_t
 /* Whether the item is meant for this destination and has not been delivered. */
 bool fc_destination_lacks(const struct fc_destination *destination,
                           const struct fc_work_item *item);
-/* Whether it lacks the item and no back-off forbids sending it now. */
+/* Whether the item is undelivered and no back-off forbids sending it now. */
 bool fc_destination_is_due(const struct fc_destination *destination,
                            const struct fc_work_item *item, uint64_t now_ms);
 void fc_destination_summarise(const struct fc_destination *destination, const struct fc_work *work,

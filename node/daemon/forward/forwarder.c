@@ -19,19 +19,14 @@
 #include "store/util/pack.h"
 
 enum {
-    LOOK_US = 500 * 1000,       /* between looks for changes */
+    POLL_US = 500 * 1000,       /* between checks for changes */
     IDLE_US = 60 * 1000 * 1000, /* between rounds while there is no work */
     SUBMITS_PER_ROUND = 32,
 };
 
-/* One round of forwarding, run on a background thread: collects the pending work, starts the
- * deliveries that are due, and updates the summary. Only one round runs at a time, and the event
- * loop touches this state only between rounds. */
-
 enum { FC_FORWARD_DESTINATIONS = FC_FORWARD_TO_MAX + 2 }; /* with the sponsor and the webhook */
 
-/* Builds the HTTP requests that carry pending work to a node or announce it to the webhook. */
-
+/* The node that forwards. The pointers are borrowed. */
 struct fc_forward_source {
     const struct fc_home *home;
     const struct fc_ledger *ledger;
@@ -85,6 +80,7 @@ static enum fc_err build_record(const struct fc_forward_source *source, const ch
     }
     request->finished = item->kind == FC_WORK_FINISHED;
     fc_buf_put(&request->body, fc_buf_span(&item->bytes));
+
     struct fc_contact contact;
     fc_intake_lock(); /* its contact may be being stored */
     bool has_contact = !request->finished && fc_contact_read(source->home, &item->record, &contact);
@@ -93,7 +89,7 @@ static enum fc_err build_record(const struct fc_forward_source *source, const ch
     return err == FC_OK ? fc_buf_check(&request->body) : err;
 }
 
-static void item_json(struct fc_json *json, const struct fc_work_item *item)
+static void write_item_json(struct fc_json *json, const struct fc_work_item *item)
 {
     char line[FC_RECORD_LINE_BYTES];
     fc_json_object(json, NULL);
@@ -108,10 +104,10 @@ static void item_json(struct fc_json *json, const struct fc_work_item *item)
 
 /* Chat services render "text" as markup, so it never contains what an applicant wrote. */
 static enum fc_err build_notice(const struct fc_forward_source *source, const struct fc_work *work,
-                                const struct fc_work_item *const *news, uint32_t news_count,
+                                const struct fc_work_item *const *new_items, uint32_t new_count,
                                 struct fc_buf *out)
 {
-    const struct fc_held *first = fc_ledger_charter_version(source->ledger, 1);
+    const struct fc_held *first_charter = fc_ledger_charter_version(source->ledger, 1);
     char text[160], node[65];
     size_t decisions = 0;
     for (size_t i = 0; i < work->count; i++)
@@ -123,13 +119,13 @@ static enum fc_err build_notice(const struct fc_forward_source *source, const st
     fc_json_object(json, NULL);
     fc_json_text(json, "event", "pending");
     fc_json_text(json, "text", text);
-    if (first)
-        fc_json_hash(json, "federation", &first->record.hash);
+    if (first_charter)
+        fc_json_hash(json, "federation", &first_charter->record.hash);
     fc_json_text(json, "node", node);
     fc_json_uint(json, "pending", decisions);
     fc_json_array(json, "items");
-    for (uint32_t i = 0; i < news_count; i++)
-        item_json(json, news[i]);
+    for (uint32_t i = 0; i < new_count; i++)
+        write_item_json(json, new_items[i]);
     fc_json_end(json);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, out);
@@ -137,7 +133,8 @@ static enum fc_err build_notice(const struct fc_forward_source *source, const st
     return err;
 }
 
-/* Starts a delivery of the items that are due, unless one is in progress. Errors: FC_E_NOMEM. */
+/* Starts a delivery of the items that are due, unless one is in progress. Fails only with
+ * FC_E_NOMEM. */
 static enum fc_err forward_send_due(const struct fc_forward_source *source,
                                     struct fc_destination *destination, const struct fc_work *work,
                                     uint64_t now_ms)
@@ -151,6 +148,7 @@ static enum fc_err forward_send_due(const struct fc_forward_source *source,
     for (size_t i = 0; i < work->count && count < FC_DELIVERY_REQUESTS; i++)
         if (fc_destination_is_due(destination, &work->items[i], now_ms))
             due[count++] = &work->items[i];
+
     delivery->webhook = destination->role == FC_DESTINATION_WEBHOOK;
     delivery->stop = &destination->stop;
     delivery->count = count;
@@ -165,6 +163,7 @@ static enum fc_err forward_send_due(const struct fc_forward_source *source,
                   ? build_notice(source, work, due, count, &delivery->requests[0].body)
                   : FC_E_NOMEM;
     }
+
     if (err == FC_OK && delivery->count > 0)
         fc_delivery_start(delivery);
     else
@@ -197,11 +196,11 @@ struct fc_forward_round {
 
 enum {
     /* `review` saves a record before it submits it, and should be the one to report that. */
-    SETTLE_MS = 3000,
+    SUBMIT_DELAY_MS = 3000,
     REMINDER_MS = 24 * 3600 * 1000,
 };
 
-/* Adds a target unless it is there already. Errors: FC_E_NOMEM. */
+/* Adds a target, with a copy of its URL, unless it is there already. Fails only with FC_E_NOMEM. */
 static enum fc_err forward_round_target(struct fc_forward_round *round,
                                         enum fc_destination_role role, const char *url)
 {
@@ -230,10 +229,11 @@ static struct fc_destination *destination_of(struct fc_forward_round *round,
                                              const struct fc_forward_target *target)
 {
     for (uint32_t i = 0; i < round->destination_count; i++) {
-        struct fc_destination *one = round->destinations[i];
-        if (one && one->role == target->role && strcmp(one->url, target->url) == 0) {
+        struct fc_destination *destination = round->destinations[i];
+        if (destination && destination->role == target->role &&
+            strcmp(destination->url, target->url) == 0) {
             round->destinations[i] = NULL;
-            return one;
+            return destination;
         }
     }
     return fc_destination_create(round->source.home, target->role, target->url);
@@ -255,7 +255,9 @@ static enum fc_err remove_unused_state(const struct fc_forward_round *round)
     return err;
 }
 
-static enum fc_err match_targets(struct fc_forward_round *round)
+/* Gives each target a destination, and removes the others with their saved state. The sponsor is a
+ * target only while no peer receives this node's records. */
+static enum fc_err sync_destinations(struct fc_forward_round *round)
 {
     struct fc_destination *next[FC_FORWARD_DESTINATIONS];
     char sponsor[FC_OUTBOX_URL_BYTES];
@@ -288,17 +290,20 @@ static bool is_delivered(const struct fc_forward_round *round, const struct fc_w
     return true;
 }
 
+/* Removes delivered records from the outbox, and adds those with enough signatures to
+ * round->complete. */
 static void conclude_items(struct fc_forward_round *round, const struct fc_work *work,
                            uint64_t now_ms)
 {
     for (size_t i = 0; i < work->count; i++) {
         const struct fc_work_item *item = &work->items[i];
-        bool settled = now_ms < item->changed_ms || now_ms - item->changed_ms >= SETTLE_MS;
+        bool delay_is_over =
+            now_ms < item->changed_ms || now_ms - item->changed_ms >= SUBMIT_DELAY_MS;
         bool complete = fc_work_is_complete(round->source.ledger, item);
         round->busy = round->busy || complete || item->kind == FC_WORK_FINISHED;
         if (item->kind == FC_WORK_FINISHED && is_delivered(round, work, i))
             fc_hash_folder_remove(round->source.home, &fc_folder_outbox, &item->record.hash);
-        else if (settled && complete)
+        else if (delay_is_over && complete)
             fc_buf_put(&round->complete, item->record.bytes);
     }
 }
@@ -351,8 +356,8 @@ static void count_renewals(const struct fc_forward_round *round, const struct fc
     }
 }
 
-static enum fc_err summarise(struct fc_forward_round *round, const struct fc_work *work,
-                             uint64_t now_ms)
+static enum fc_err update_summary(struct fc_forward_round *round, const struct fc_work *work,
+                                  uint64_t now_ms)
 {
     struct fc_pending_summary next;
     memset(&next, 0, sizeof next);
@@ -362,15 +367,17 @@ static enum fc_err summarise(struct fc_forward_round *round, const struct fc_wor
             next.oldest_ms = item->since_ms;
     }
     count_renewals(round, work, now_ms, &next);
+
     for (uint32_t i = 0; i < round->destination_count; i++) {
-        struct fc_pending_destination *one = &next.destinations[next.destination_count];
-        fc_destination_summarise(round->destinations[i], work, one);
-        round->busy = round->busy || one->undelivered > 0;
-        if (round->destinations[i]->role != FC_DESTINATION_SPONSOR || one->undelivered > 0)
+        struct fc_pending_destination *destination = &next.destinations[next.destination_count];
+        fc_destination_summarise(round->destinations[i], work, destination);
+        round->busy = round->busy || destination->undelivered > 0;
+        if (round->destinations[i]->role != FC_DESTINATION_SPONSOR || destination->undelivered > 0)
             next.destination_count++;
         else
-            memset(one, 0, sizeof *one);
+            memset(destination, 0, sizeof *destination);
     }
+
     log_pending(round, &next, now_ms);
     bool same =
         round->err == FC_OK && next.decisions == round->summary.decisions &&
@@ -380,10 +387,10 @@ static enum fc_err summarise(struct fc_forward_round *round, const struct fc_wor
     return same ? FC_OK : fc_pending_summary_write(round->source.home, &next);
 }
 
-static enum fc_err forward(struct fc_forward_round *round, const struct fc_work *work,
-                           uint64_t now_ms)
+static enum fc_err forward_work(struct fc_forward_round *round, const struct fc_work *work,
+                                uint64_t now_ms)
 {
-    enum fc_err first = FC_OK;
+    enum fc_err first_err = FC_OK;
     uint64_t recoveries = fc_restore_watch_recoveries(round->source.ledger);
     for (uint32_t i = 0; i < round->destination_count; i++) {
         struct fc_destination *destination = round->destinations[i];
@@ -391,27 +398,27 @@ static enum fc_err forward(struct fc_forward_round *round, const struct fc_work 
         fc_destination_note_recoveries(destination, recoveries);
         enum fc_err saved = fc_destination_save(destination, round->source.home);
         enum fc_err sent = forward_send_due(&round->source, destination, work, now_ms);
-        first = first != FC_OK ? first : saved != FC_OK ? saved : sent;
+        first_err = first_err != FC_OK ? first_err : saved != FC_OK ? saved : sent;
         round->busy = round->busy || destination->delivery.count > 0;
     }
     conclude_items(round, work, now_ms);
-    enum fc_err err = summarise(round, work, now_ms);
-    return first != FC_OK ? first : err;
+    enum fc_err err = update_summary(round, work, now_ms);
+    return first_err != FC_OK ? first_err : err;
 }
 
-/* takes a struct fc_forward_round */
+/* Runs one round. `ctx` is a struct fc_forward_round. */
 static void forward_round_run(void *ctx)
 {
     struct fc_forward_round *round = ctx;
     struct fc_work work = {0};
     uint64_t now_ms = fc_clock_wall_ms();
-    enum fc_err err = match_targets(round);
+    enum fc_err err = sync_destinations(round);
     if (err == FC_OK)
         err = fc_work_collect(round->source.home, round->source.ledger, now_ms, &work);
     round->waiting = work.count > 0;
     round->busy = false;
     if (err == FC_OK)
-        err = forward(round, &work, now_ms);
+        err = forward_work(round, &work, now_ms);
     if (err != FC_OK && err != round->err)
         fc_log_say(round->log, FC_LOG_ERROR, "cannot update the pending work in %s: %s",
                    round->source.home->path, fc_err_text(err));
@@ -419,6 +426,7 @@ static void forward_round_run(void *ctx)
     fc_pending_work_finish(&work);
 }
 
+/* Cancels the deliveries in progress, and frees what the round owns. */
 static void forward_round_finish(struct fc_forward_round *round)
 {
     for (uint32_t i = 0; i < round->destination_count; i++)
@@ -433,12 +441,12 @@ struct fc_forwarder {
     struct fc_forwarder_setup setup;
     struct fc_background_call call;
     struct fc_forward_round round;
-    struct fc_follower *follower;
+    struct fc_follower *poller;
     struct fc_ledger *ledger;    /* the snapshot of a round in progress, or NULL */
     struct fc_hash inputs;       /* fingerprint at the start of the last round */
     uint64_t arrivals;           /* the arrival log's length at that time */
-    struct fc_ledger_id members; /* and the ledger then */
-    uint64_t look_us, idle_until_us;
+    struct fc_ledger_id members; /* the ledger's id at that time */
+    uint64_t poll_us, idle_until_us;
     uint64_t submit_us; /* no submissions before this, after the store has refused one */
 };
 
@@ -451,22 +459,22 @@ enum fc_err fc_forwarder_create(const struct fc_forwarder_setup *setup, struct f
     forwarder->round.log = setup->log;
     forwarder->round.source.home = setup->service->home;
     fc_pending_summary_read(setup->service->home, &forwarder->round.summary);
-    forwarder->follower = fc_follower_create(setup->service, setup->log);
-    return forwarder->follower ? FC_OK : FC_E_NOMEM;
+    forwarder->poller = fc_follower_create(setup->service, setup->log);
+    return forwarder->poller ? FC_OK : FC_E_NOMEM;
 }
 
 void fc_forwarder_destroy(struct fc_forwarder *forwarder)
 {
     if (!forwarder)
         return;
-    fc_follower_destroy(forwarder->follower);
+    fc_follower_destroy(forwarder->poller);
     fc_call_wait(&forwarder->call);
     forward_round_finish(&forwarder->round);
     fc_ledger_destroy(forwarder->ledger);
     free(forwarder);
 }
 
-static enum fc_err submit(const struct fc_forwarder_setup *setup, struct fc_span record)
+static enum fc_err submit_record(const struct fc_forwarder_setup *setup, struct fc_span record)
 {
     struct fc_buf arguments = {0}, request = {0}, response = {0};
     struct fc_span text, body;
@@ -495,7 +503,7 @@ static void submit_complete(struct fc_forwarder *forwarder, uint64_t now_us)
         char line[FC_RECORD_LINE_BYTES];
         if (fc_record_parse(fc_unpack_any(&in), &record) != FC_OK)
             return;
-        enum fc_err err = submit(setup, record.bytes);
+        enum fc_err err = submit_record(setup, record.bytes);
         fc_record_line(&record, line);
         if (err == FC_OK) {
             fc_log_say(setup->log, FC_LOG_INFO, "%s: has enough signatures and was submitted",
@@ -575,18 +583,20 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
             submit_complete(forwarder, now_us);
         fc_buf_finish(&forwarder->round.complete);
     }
-    if (now_us < forwarder->look_us)
+
+    if (now_us < forwarder->poll_us)
         return;
-    forwarder->look_us = now_us + LOOK_US;
+    forwarder->poll_us = now_us + POLL_US;
     if (set_targets(&forwarder->round, config) != FC_OK)
         return;
+
     struct fc_hash inputs = fingerprint(&forwarder->round);
-    fc_follower_run(forwarder->follower, config, &inputs, now_us);
+    fc_follower_run(forwarder->poller, config, &inputs, now_us);
     uint64_t arrivals = fc_replica_arrival_mark(forwarder->setup.service->replica).index;
-    bool news = forwarder->round.waiting && arrivals != forwarder->arrivals;
-    news |= fc_members_changed(fc_replica_ledger(forwarder->setup.service->replica),
-                               &forwarder->members);
-    if (forwarder->round.busy || news || now_us >= forwarder->idle_until_us ||
+    bool has_updates = forwarder->round.waiting && arrivals != forwarder->arrivals;
+    has_updates |= fc_members_changed(fc_replica_ledger(forwarder->setup.service->replica),
+                                      &forwarder->members);
+    if (forwarder->round.busy || has_updates || now_us >= forwarder->idle_until_us ||
         !fc_hash_eq(&inputs, &forwarder->inputs)) {
         forwarder->inputs = inputs;
         forwarder->arrivals = arrivals;

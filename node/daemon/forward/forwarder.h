@@ -10,6 +10,7 @@ struct fc_forwarder;
 struct fc_forwarder_setup { /* all borrowed */
     const struct fc_service *service;
     const struct fc_log *log;
+    /* Handles a service request on the event loop, as if a command had sent it. */
     void (*answer)(void *ctx, struct fc_span request, struct fc_buf *response);
     void *ctx;
 };

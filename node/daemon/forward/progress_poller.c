@@ -11,8 +11,8 @@
 #include "node/state/pending/dropping.h"
 
 enum {
-    PAUSE_FIRST_US = 1000 * 1000,
-    PAUSE_LAST_US = 60 * 1000 * 1000,
+    PAUSE_MIN_US = 1000 * 1000,
+    PAUSE_MAX_US = 60 * 1000 * 1000,
     PAUSE_SHARE = 10, /* in between, a pause is 1/N of the time since the last change */
     TIMEOUT_MS = 10 * 1000,
     RESPONSE_BYTES = 8 * 1024 * 1024,
@@ -23,52 +23,52 @@ struct fc_follower {
     const struct fc_log *log;
     struct fc_background_call call;
     atomic_bool stop;
-    struct fc_hash queues;
+    struct fc_hash queues; /* fingerprint of the pending work, last changed at `changed_us` */
     uint64_t changed_us, due_us;
     /* While `ledger` is set, the rest belongs to the background thread. */
     struct fc_ledger *ledger;
     char *urls[FC_FORWARD_TO_MAX];
     uint32_t url_count;
-    bool reviewing, waiting;
+    bool reviewing, has_subjects;
     enum fc_err err;
 };
 
 struct fc_follower *fc_follower_create(const struct fc_service *service, const struct fc_log *log)
 {
-    struct fc_follower *follower = calloc(1, sizeof *follower);
-    if (follower) {
-        follower->service = service;
-        follower->log = log;
+    struct fc_follower *poller = calloc(1, sizeof *poller);
+    if (poller) {
+        poller->service = service;
+        poller->log = log;
     }
-    return follower;
+    return poller;
 }
 
-static void end_round(struct fc_follower *follower)
+static void end_round(struct fc_follower *poller)
 {
-    fc_call_wait(&follower->call);
-    fc_ledger_destroy(follower->ledger);
-    follower->ledger = NULL;
-    while (follower->url_count > 0)
-        free(follower->urls[--follower->url_count]);
+    fc_call_wait(&poller->call);
+    fc_ledger_destroy(poller->ledger);
+    poller->ledger = NULL;
+    while (poller->url_count > 0)
+        free(poller->urls[--poller->url_count]);
 }
 
-void fc_follower_destroy(struct fc_follower *follower)
+void fc_follower_destroy(struct fc_follower *poller)
 {
-    if (!follower)
+    if (!poller)
         return;
-    atomic_store(&follower->stop, true);
-    end_round(follower);
-    free(follower);
+    atomic_store(&poller->stop, true);
+    end_round(poller);
+    free(poller);
 }
 
 /* Hosted applicants come first, and other decisions fill the rest of the request. */
-static enum fc_err write_request(struct fc_follower *follower,
+static enum fc_err write_request(struct fc_follower *poller,
                                  const struct fc_hosting_waiting *hosted, struct fc_buf *out)
 {
     struct fc_pending_records records = {0};
     struct fc_json *json = fc_json_create();
     enum fc_err err =
-        follower->reviewing ? fc_pending_records_read(follower->service->home, &records) : FC_OK;
+        poller->reviewing ? fc_pending_records_read(poller->service->home, &records) : FC_OK;
     fc_json_object(json, NULL);
     fc_json_array(json, "subjects");
     for (size_t i = 0; i < hosted->count; i++)
@@ -77,69 +77,68 @@ static enum fc_err write_request(struct fc_follower *follower,
         fc_json_hash(json, NULL, &records.items[i].subject);
     fc_json_end(json);
     fc_json_end(json);
-    follower->waiting = hosted->count + records.count > 0;
+    poller->has_subjects = hosted->count + records.count > 0;
     err = err == FC_OK ? fc_json_write(json, out) : err;
     fc_json_destroy(json);
     fc_pending_records_finish(&records);
     return err;
 }
 
-/* A failure is not reported: forwarding reports a node that cannot be reached, and one of an
- * earlier release has nothing to say. */
-static void ask(struct fc_follower *follower, struct fc_fetch *fetch, const char *url,
-                struct fc_span request)
+/* Failures are ignored: the forwarder already reports unreachable nodes, and earlier releases do
+ * not answer this request. */
+static void poll_node(struct fc_follower *poller, struct fc_fetch *fetch, const char *url,
+                      struct fc_span request)
 {
     struct fc_buf body = {0};
     struct fc_json_value *answer = NULL;
     unsigned status = 0;
     if (fc_fetch_post(fetch, url, "application/json", request, &body, &status, NULL) == FC_OK &&
         status == 200 && fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK)
-        fc_progress_keep(follower->service->home, follower->ledger, answer, fc_clock_wall_ms());
+        fc_progress_keep(poller->service->home, poller->ledger, answer, fc_clock_wall_ms());
     fc_json_free(answer);
     fc_buf_finish(&body);
 }
 
-static enum fc_err ask_all(struct fc_follower *follower, struct fc_span request)
+static enum fc_err poll_all_nodes(struct fc_follower *poller, struct fc_span request)
 {
     const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
                                          .bytes_max = RESPONSE_BYTES,
                                          .accept = "application/json",
                                          .public_redirects = true,
-                                         .stop = &follower->stop};
+                                         .stop = &poller->stop};
     struct fc_fetch *fetch = NULL;
-    enum fc_err err = follower->url_count > 0 ? fc_fetch_create(&setup, &fetch) : FC_OK;
-    for (uint32_t i = 0; i < follower->url_count && err == FC_OK; i++)
-        if (!atomic_load(&follower->stop))
-            ask(follower, fetch, follower->urls[i], request);
+    enum fc_err err = poller->url_count > 0 ? fc_fetch_create(&setup, &fetch) : FC_OK;
+    for (uint32_t i = 0; i < poller->url_count && err == FC_OK; i++)
+        if (!atomic_load(&poller->stop))
+            poll_node(poller, fetch, poller->urls[i], request);
     fc_fetch_destroy(fetch);
     return err;
 }
 
 static void run_round(void *ctx)
 {
-    struct fc_follower *follower = ctx;
-    const struct fc_home *home = follower->service->home;
+    struct fc_follower *poller = ctx;
+    const struct fc_home *home = poller->service->home;
     struct fc_hosting_waiting hosted;
     struct fc_buf request = {0};
-    enum fc_err settled = fc_hosting_settle(home, follower->ledger, fc_clock_wall_ms(), &hosted);
-    enum fc_err err = write_request(follower, &hosted, &request);
-    if (err == FC_OK && follower->waiting)
-        err = ask_all(follower, fc_buf_span(&request));
-    if (err == FC_OK && follower->waiting)
-        err = fc_dropping_rejected(home, follower->ledger);
-    err = settled == FC_OK ? err : settled;
-    if (err != FC_OK && err != follower->err)
-        fc_log_say(follower->log, FC_LOG_ERROR, "cannot update the applications in %s: %s",
+    enum fc_err settle_err = fc_hosting_settle(home, poller->ledger, fc_clock_wall_ms(), &hosted);
+    enum fc_err err = write_request(poller, &hosted, &request);
+    if (err == FC_OK && poller->has_subjects)
+        err = poll_all_nodes(poller, fc_buf_span(&request));
+    if (err == FC_OK && poller->has_subjects)
+        err = fc_dropping_rejected(home, poller->ledger);
+    err = settle_err == FC_OK ? err : settle_err;
+    if (err != FC_OK && err != poller->err)
+        fc_log_say(poller->log, FC_LOG_ERROR, "cannot update the applications in %s: %s",
                    home->path, fc_err_text(err));
-    follower->err = err;
+    poller->err = err;
     fc_buf_finish(&request);
 }
 
-static void start_round(struct fc_follower *follower, const struct fc_config *config)
+static void start_round(struct fc_follower *poller, const struct fc_config *config)
 {
-    if (fc_ledger_share(fc_replica_ledger(follower->service->replica), &follower->ledger) !=
-        FC_OK) {
-        follower->ledger = NULL;
+    if (fc_ledger_share(fc_replica_ledger(poller->service->replica), &poller->ledger) != FC_OK) {
+        poller->ledger = NULL;
         return;
     }
     for (uint32_t i = 0; i < config->governance.forward_to_count; i++) {
@@ -147,35 +146,35 @@ static void start_round(struct fc_follower *follower, const struct fc_config *co
         size_t len = strlen(base);
         while (len > 0 && base[len - 1] == '/')
             len--;
-        if (asprintf(&follower->urls[follower->url_count], "%.*s/v1/applications/progress",
-                     (int)len, base) > 0)
-            follower->url_count++;
+        if (asprintf(&poller->urls[poller->url_count], "%.*s/v1/applications/progress", (int)len,
+                     base) > 0)
+            poller->url_count++;
     }
-    follower->reviewing = config->http.sign_in.review;
+    poller->reviewing = config->http.sign_in.review;
     static const struct fc_call_kind kind = {"forward-follow", FC_THREAD_BLOCKING};
-    fc_call_start(&follower->call, &kind, run_round, follower);
+    fc_call_start(&poller->call, &kind, run_round, poller);
 }
 
-void fc_follower_run(struct fc_follower *follower, const struct fc_config *config,
+void fc_follower_run(struct fc_follower *poller, const struct fc_config *config,
                      const struct fc_hash *queues, uint64_t now_us)
 {
-    if (!fc_call_is_done(&follower->call))
+    if (!fc_call_is_done(&poller->call))
         return;
-    if (follower->ledger) {
-        end_round(follower);
-        uint64_t pause_us = (now_us - follower->changed_us) / PAUSE_SHARE + PAUSE_FIRST_US;
-        follower->due_us =
-            now_us + (follower->waiting && pause_us < PAUSE_LAST_US ? pause_us : PAUSE_LAST_US);
+    if (poller->ledger) {
+        end_round(poller);
+        uint64_t pause_us = (now_us - poller->changed_us) / PAUSE_SHARE + PAUSE_MIN_US;
+        poller->due_us =
+            now_us + (poller->has_subjects && pause_us < PAUSE_MAX_US ? pause_us : PAUSE_MAX_US);
     }
-    if (!fc_hash_eq(queues, &follower->queues)) {
-        follower->queues = *queues;
-        follower->changed_us = now_us;
-        follower->due_us = 0;
+    if (!fc_hash_eq(queues, &poller->queues)) {
+        poller->queues = *queues;
+        poller->changed_us = now_us;
+        poller->due_us = 0;
     }
-    if (now_us < follower->due_us)
+    if (now_us < poller->due_us)
         return;
-    if (config->http.sign_in.review || fc_home_has(follower->service->home, fc_folder_hosting.path))
-        start_round(follower, config);
+    if (config->http.sign_in.review || fc_home_has(poller->service->home, fc_folder_hosting.path))
+        start_round(poller, config);
     else
-        follower->due_us = now_us + PAUSE_LAST_US;
+        poller->due_us = now_us + PAUSE_MAX_US;
 }

@@ -1,4 +1,4 @@
-/* Follower: asks the nodes in governance.forward_to how the decisions that wait here are going
+/* Asks the nodes in governance.forward_to about the progress of the decisions that are pending here
  * (node/state/pending/progress.h), and settles hosting applications. It works on a background
  * thread, and asks only if this node hosts applicants or offers the review page. */
 #ifndef FC_NODE_DAEMON_FORWARD_PROGRESS_POLLER_H
@@ -11,9 +11,9 @@
 struct fc_follower;
 /* Borrows both arguments. NULL when out of memory. */
 struct fc_follower *fc_follower_create(const struct fc_service *service, const struct fc_log *log);
-void fc_follower_destroy(struct fc_follower *follower); /* accepts NULL */
+void fc_follower_destroy(struct fc_follower *poller); /* accepts NULL */
 /* Call outside a transaction. `queues` changes whenever pending work does. */
-void fc_follower_run(struct fc_follower *follower, const struct fc_config *config,
+void fc_follower_run(struct fc_follower *poller, const struct fc_config *config,
                      const struct fc_hash *queues, uint64_t now_us);
 
 #endif
