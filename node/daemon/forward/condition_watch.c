@@ -226,10 +226,14 @@ static void run_check(void *ctx)
         fc_conditions_add(&conditions, FC_CONDITION_STORE_FAILING, "cannot read it: %s",
                           fc_err_text(err));
     if (err != FC_E_AGAIN) {
-        const uint64_t starting_ms =
-            begun_us < watch->started_us + STARTUP_US ? watch->started_ms : 0;
+        /* Conditions from before this time stay, because this check may have missed them. */
+        uint64_t kept_before_ms = 0;
+        if (err != FC_OK)
+            kept_before_ms = UINT64_MAX;
+        else if (begun_us < watch->started_us + STARTUP_US)
+            kept_before_ms = watch->started_ms;
         fc_condition_history_update(&watch->history, &conditions, fc_clock_wall_ms(),
-                                    err == FC_OK ? starting_ms : UINT64_MAX);
+                                    kept_before_ms);
         log_changes(watch, &conditions);
         notify_webhook(watch, &conditions);
         save_history(watch);

@@ -146,14 +146,17 @@ static void apply_delivery_results(struct fc_destination *destination, const str
     unsigned accepted = 0, newly_refused = 0;
     for (uint32_t i = 0; i < delivery->count; i++) {
         const struct fc_delivery_request *request = &delivery->requests[i];
-        struct fc_destination_item *item = request->result == FC_DELIVERY_UNSENT
-                                               ? NULL
-                                               : find_or_add_item(destination, &request->version);
-        if (item && request->result == FC_DELIVERY_ACCEPTED) {
+        if (request->result == FC_DELIVERY_UNSENT)
+            continue;
+        struct fc_destination_item *item = find_or_add_item(destination, &request->version);
+        if (!item)
+            continue;
+        if (request->result == FC_DELIVERY_ACCEPTED) {
             item->retry = (struct fc_retry){0};
             accepted++;
-        } else if (item) {
-            newly_refused += item->retry.failures == 0;
+        } else {
+            if (item->retry.failures == 0)
+                newly_refused++;
             postpone(&item->retry, now_ms);
         }
     }
@@ -237,7 +240,8 @@ void fc_destination_summarise(const struct fc_destination *destination, const st
 {
     bool refused = false;
     for (size_t i = 0; i < work->count; i++)
-        out->undelivered += fc_destination_lacks(destination, &work->items[i]);
+        if (fc_destination_lacks(destination, &work->items[i]))
+            out->undelivered++;
     for (size_t i = 0; i < destination->item_count; i++)
         refused = refused || destination->items[i].retry.failures > 0;
     snprintf(out->name, sizeof out->name, "%s", display_name(destination));

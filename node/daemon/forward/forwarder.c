@@ -85,7 +85,9 @@ static enum fc_err build_record(const struct fc_forward_source *source, const ch
     fc_intake_lock(); /* its contact may be being stored */
     bool has_contact = !request->finished && fc_contact_read(source->home, &item->record, &contact);
     fc_intake_unlock();
-    enum fc_err err = has_contact ? fc_contact_encode(&contact, &request->contact) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (has_contact)
+        err = fc_contact_encode(&contact, &request->contact);
     return err == FC_OK ? fc_buf_check(&request->body) : err;
 }
 
@@ -111,7 +113,8 @@ static enum fc_err build_notice(const struct fc_forward_source *source, const st
     char text[160], node[65];
     size_t decisions = 0;
     for (size_t i = 0; i < work->count; i++)
-        decisions += fc_work_is_decision(&work->items[i]);
+        if (fc_work_is_decision(&work->items[i]))
+            decisions++;
     fc_hex(source->node_key.b, sizeof source->node_key.b, node);
     snprintf(text, sizeof text, "fedcat node %.12s: %zu pending for governors; run fedcat review",
              node, decisions);
@@ -159,9 +162,10 @@ static enum fc_err forward_send_due(const struct fc_forward_source *source,
     }
     if (delivery->webhook && count > 0) {
         delivery->requests[0].url = strdup(destination->url);
-        err = delivery->requests[0].url
-                  ? build_notice(source, work, due, count, &delivery->requests[0].body)
-                  : FC_E_NOMEM;
+        if (delivery->requests[0].url)
+            err = build_notice(source, work, due, count, &delivery->requests[0].body);
+        else
+            err = FC_E_NOMEM;
     }
 
     if (err == FC_OK && delivery->count > 0)
@@ -262,19 +266,22 @@ static enum fc_err sync_destinations(struct fc_forward_round *round)
     struct fc_destination *next[FC_FORWARD_DESTINATIONS];
     char sponsor[FC_OUTBOX_URL_BYTES];
     uint32_t count = 0;
-    enum fc_err err = !round->gossiping && fc_outbox_sponsor(round->source.home, sponsor)
-                          ? forward_round_target(round, FC_DESTINATION_SPONSOR, sponsor)
-                          : FC_OK;
+    enum fc_err err = FC_OK;
+    if (!round->gossiping && fc_outbox_sponsor(round->source.home, sponsor))
+        err = forward_round_target(round, FC_DESTINATION_SPONSOR, sponsor);
     for (uint32_t i = 0; i < round->target_count; i++) {
         next[count] = destination_of(round, &round->targets[i]);
-        count += next[count] != NULL;
+        if (next[count])
+            count++;
     }
     for (uint32_t i = 0; i < round->destination_count; i++)
         fc_destination_destroy(round->destinations[i]);
     for (uint32_t i = 0; i < count; i++)
         round->destinations[i] = next[i];
     round->destination_count = count;
-    return err == FC_OK && count == round->target_count ? remove_unused_state(round) : FC_E_NOMEM;
+    if (err != FC_OK || count != round->target_count)
+        return FC_E_NOMEM;
+    return remove_unused_state(round);
 }
 
 /* A charter stays until its carry list, which has the same time, has been delivered too. */
@@ -336,6 +343,13 @@ static bool has_certificate_for(const struct fc_work *work, const struct fc_hash
     return false;
 }
 
+static void count_decision(struct fc_pending_summary *summary, uint64_t since_ms)
+{
+    if (summary->decisions == 0 || since_ms < summary->oldest_ms)
+        summary->oldest_ms = since_ms;
+    summary->decisions++;
+}
+
 /* Counts the renewals that are not work already. They are not forwarded, because every governor's
  * node finds them by itself. */
 static void count_renewals(const struct fc_forward_round *round, const struct fc_work *work,
@@ -351,8 +365,7 @@ static void count_renewals(const struct fc_forward_round *round, const struct fc
             continue;
         const uint64_t due_ms = fc_renewal_due_ms(&member.certificate->certificate);
         summary->renewals++;
-        if (summary->decisions++ == 0 || due_ms < summary->oldest_ms)
-            summary->oldest_ms = due_ms;
+        count_decision(summary, due_ms);
     }
 }
 
@@ -363,8 +376,8 @@ static enum fc_err update_summary(struct fc_forward_round *round, const struct f
     memset(&next, 0, sizeof next);
     for (size_t i = 0; i < work->count; i++) {
         const struct fc_work_item *item = &work->items[i];
-        if (fc_work_is_decision(item) && (next.decisions++ == 0 || item->since_ms < next.oldest_ms))
-            next.oldest_ms = item->since_ms;
+        if (fc_work_is_decision(item))
+            count_decision(&next, item->since_ms);
     }
     count_renewals(round, work, now_ms, &next);
 
@@ -384,7 +397,9 @@ static enum fc_err update_summary(struct fc_forward_round *round, const struct f
         next.oldest_ms == round->summary.oldest_ms && next.renewals == round->summary.renewals &&
         memcmp(next.destinations, round->summary.destinations, sizeof next.destinations) == 0;
     memcpy(&round->summary, &next, sizeof next);
-    return same ? FC_OK : fc_pending_summary_write(round->source.home, &next);
+    if (same)
+        return FC_OK;
+    return fc_pending_summary_write(round->source.home, &next);
 }
 
 static enum fc_err forward_work(struct fc_forward_round *round, const struct fc_work *work,
@@ -398,7 +413,8 @@ static enum fc_err forward_work(struct fc_forward_round *round, const struct fc_
         fc_destination_note_recoveries(destination, recoveries);
         enum fc_err saved = fc_destination_save(destination, round->source.home);
         enum fc_err sent = forward_send_due(&round->source, destination, work, now_ms);
-        first_err = first_err != FC_OK ? first_err : saved != FC_OK ? saved : sent;
+        if (first_err == FC_OK)
+            first_err = saved != FC_OK ? saved : sent;
         round->busy = round->busy || destination->delivery.count > 0;
     }
     conclude_items(round, work, now_ms);

@@ -67,8 +67,9 @@ static enum fc_err write_request(struct fc_follower *poller,
 {
     struct fc_pending_records records = {0};
     struct fc_json *json = fc_json_create();
-    enum fc_err err =
-        poller->reviewing ? fc_pending_records_read(poller->service->home, &records) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (poller->reviewing)
+        err = fc_pending_records_read(poller->service->home, &records);
     fc_json_object(json, NULL);
     fc_json_array(json, "subjects");
     for (size_t i = 0; i < hosted->count; i++)
@@ -107,7 +108,9 @@ static enum fc_err poll_all_nodes(struct fc_follower *poller, struct fc_span req
                                          .public_redirects = true,
                                          .stop = &poller->stop};
     struct fc_fetch *fetch = NULL;
-    enum fc_err err = poller->url_count > 0 ? fc_fetch_create(&setup, &fetch) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (poller->url_count > 0)
+        err = fc_fetch_create(&setup, &fetch);
     for (uint32_t i = 0; i < poller->url_count && err == FC_OK; i++)
         if (!atomic_load(&poller->stop))
             poll_node(poller, fetch, poller->urls[i], request);
