@@ -13,13 +13,13 @@
 #include "store/util/os/file.h"
 #include "store/util/pack.h"
 
-enum { PLACES = 4, PART_BYTES = 256 * 1024, STUCK_S = 60 };
+enum { SLOTS = 4, PART_BYTES = 256 * 1024, SEND_TIMEOUT_S = 60 };
 /* Limits on the map space reserved for a job. */
-static const uint64_t room_bytes_min = (uint64_t)512 << 20;
-static const uint64_t room_bytes_max = (uint64_t)1 << 40;
+static const uint64_t reserve_bytes_min = (uint64_t)512 << 20;
+static const uint64_t reserve_bytes_max = (uint64_t)1 << 40;
 
-struct place {
-    struct fc_background_job *aside;
+struct slot {
+    struct fc_background_job *jobs;
     enum fc_verb verb;
     struct fc_background_call call;
     int client; /* -1: the slot is free */
@@ -30,7 +30,7 @@ struct place {
 struct fc_background_job {
     struct fc_service service;
     struct fc_readers *readers;
-    struct place list[PLACES];
+    struct slot slots[SLOTS];
 };
 
 /* -- backups ----------------------------------------------------------------------------------- */
@@ -59,7 +59,7 @@ static enum fc_err respond(int client, enum fc_err code, struct fc_span part)
     return err;
 }
 
-static enum fc_err pass_on(int from_writer, int client)
+static enum fc_err relay_to_client(int from_writer, int client)
 {
     uint8_t *part = malloc(PART_BYTES);
     enum fc_err err = part ? FC_OK : FC_E_NOMEM;
@@ -75,41 +75,42 @@ static enum fc_err pass_on(int from_writer, int client)
     return err;
 }
 
-static enum fc_err send_copy(const struct place *place)
+/* Streams a copy of the store to the client in parts. An empty part with the result ends it. */
+static enum fc_err send_copy(const struct slot *slot)
 {
-    struct copy copy = {.kv = fc_replica_kv(place->aside->service.replica)};
+    struct copy copy = {.kv = fc_replica_kv(slot->jobs->service.replica)};
     static const struct fc_call_kind kind = {"store-copy", FC_THREAD_READER};
     struct fc_background_call writer = {&kind, write_copy, &copy};
-    int ends[2];
-    if (pipe2(ends, O_CLOEXEC) != 0)
+    int pipe_fds[2];
+    if (pipe2(pipe_fds, O_CLOEXEC) != 0)
         return FC_E_IO;
-    copy.to_sender = ends[1];
+    copy.to_sender = pipe_fds[1];
     if (fc_call_submit(&writer) != FC_OK) {
-        close(ends[0]);
-        close(ends[1]);
+        close(pipe_fds[0]);
+        close(pipe_fds[1]);
         return FC_E_IO;
     }
-    enum fc_err err = pass_on(ends[0], place->client);
-    close(ends[0]); /* stops a writer that has not finished */
+    enum fc_err err = relay_to_client(pipe_fds[0], slot->client);
+    close(pipe_fds[0]); /* stops a writer that has not finished */
     fc_call_wait(&writer);
     err = err == FC_OK ? copy.err : err;
-    return respond(place->client, err, fc_span(NULL, 0));
+    return respond(slot->client, err, fc_span(NULL, 0));
 }
 
 /* -- checks, and backups that this process writes ---------------------------------------------- */
 
-static enum fc_err look(struct place *place)
+static enum fc_err answer_request(struct slot *slot)
 {
-    struct fc_service service = place->aside->service;
+    struct fc_service service = slot->jobs->service;
     struct fc_buf response = {0};
-    enum fc_err err = place->reader ? fc_reader_begin(place->reader, &service.replica) : FC_OK;
+    enum fc_err err = slot->reader ? fc_reader_begin(slot->reader, &service.replica) : FC_OK;
     if (err != FC_OK)
-        return respond(place->client, err, fc_span(NULL, 0));
-    err = fc_service_look(&service, fc_buf_span(&place->request), fc_clock_wall_ms(), &response);
-    if (place->reader)
-        fc_reader_end(place->reader);
+        return respond(slot->client, err, fc_span(NULL, 0));
+    err = fc_service_look(&service, fc_buf_span(&slot->request), fc_clock_wall_ms(), &response);
+    if (slot->reader)
+        fc_reader_end(slot->reader);
     if (err == FC_OK)
-        err = fc_socket_send(place->client, fc_buf_span(&response));
+        err = fc_socket_send(slot->client, fc_buf_span(&response));
     fc_buf_finish(&response);
     return err;
 }
@@ -121,45 +122,46 @@ static enum fc_err look(struct place *place)
  * recycled, so the file grows. The target is a quarter of the free disk space (the store maps twice
  * what is reserved), since filling the disk would harm more than this node. This costs address
  * space, not memory; if address space is limited, less is reserved. */
-static enum fc_err make_room(const struct fc_background_job *aside)
+static enum fc_err reserve_map_space(const struct fc_background_job *jobs)
 {
-    struct fc_kv *kv = fc_replica_kv(aside->service.replica);
-    char *path = fc_home_path(aside->service.home, "store");
+    struct fc_kv *kv = fc_replica_kv(jobs->service.replica);
+    char *path = fc_home_path(jobs->service.home, "store");
     uint64_t bytes = path ? fc_file_free_bytes(path) / 8 : 0;
     free(path);
-    bytes = bytes < room_bytes_max ? bytes : room_bytes_max;
-    if (bytes > room_bytes_min && fc_kv_reserve(kv, bytes) == FC_OK)
+    bytes = bytes < reserve_bytes_max ? bytes : reserve_bytes_max;
+    if (bytes > reserve_bytes_min && fc_kv_reserve(kv, bytes) == FC_OK)
         return FC_OK;
-    return fc_kv_reserve(kv, room_bytes_min);
+    return fc_kv_reserve(kv, reserve_bytes_min);
 }
 
-static void work(void *arg)
+static void run_job(void *arg)
 {
-    struct place *place = arg;
-    struct timeval stuck = {.tv_sec = STUCK_S};
-    fcntl(place->client, F_SETFL, 0);
+    struct slot *slot = arg;
+    struct timeval timeout = {.tv_sec = SEND_TIMEOUT_S};
+    fcntl(slot->client, F_SETFL, 0); /* make the socket blocking */
     /* A client that stops reading must not pin the map forever. */
-    setsockopt(place->client, SOL_SOCKET, SO_SNDTIMEO, &stuck, sizeof stuck);
-    if ((place->verb == FC_VERB_COPY ? send_copy(place) : look(place)) == FC_OK)
-        shutdown(place->client, SHUT_WR);
+    setsockopt(slot->client, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
+    if ((slot->verb == FC_VERB_COPY ? send_copy(slot) : answer_request(slot)) == FC_OK)
+        shutdown(slot->client, SHUT_WR);
 }
 
-static void leave(struct place *place)
+static void release_slot(struct slot *slot)
 {
-    fc_reader_close(place->reader);
-    place->reader = NULL;
-    fc_buf_finish(&place->request);
-    place->client = -1;
+    fc_reader_close(slot->reader);
+    slot->reader = NULL;
+    fc_buf_finish(&slot->request);
+    slot->client = -1;
 }
 
-static void reap(struct place *place)
+static void reap_job(struct slot *slot)
 {
-    fc_call_wait(&place->call);
-    close(place->client);
-    leave(place);
+    fc_call_wait(&slot->call);
+    close(slot->client);
+    release_slot(slot);
 }
 
-static bool read_verb(struct fc_span request, enum fc_verb *verb, uint32_t *argument_count)
+/* Returns false unless the request is a copy, a backup, or a verification without repair. */
+static bool parse_job_request(struct fc_span request, enum fc_verb *verb, uint32_t *argument_count)
 {
     struct fc_span arguments;
     struct fc_unpack in;
@@ -171,16 +173,16 @@ static bool read_verb(struct fc_span request, enum fc_verb *verb, uint32_t *argu
            (*verb == FC_VERB_VERIFY && fc_unpack_uint(&in, 1) == 0 && fc_unpack_end(&in) == FC_OK);
 }
 
-static enum fc_err start(struct place *place, struct fc_span request, enum fc_verb verb)
+static enum fc_err start_job(struct slot *slot, struct fc_span request, enum fc_verb verb)
 {
     static const struct fc_call_kind kind = {"backup-verify", FC_THREAD_READER};
-    place->verb = verb;
-    place->call = (struct fc_background_call){&kind, work, place};
-    fc_buf_append(&place->request, request.data, request.len);
-    enum fc_err err = fc_buf_check(&place->request);
+    slot->verb = verb;
+    slot->call = (struct fc_background_call){&kind, run_job, slot};
+    fc_buf_append(&slot->request, request.data, request.len);
+    enum fc_err err = fc_buf_check(&slot->request);
     if (err == FC_OK && verb == FC_VERB_VERIFY)
-        err = fc_reader_open(place->aside->readers, &place->reader);
-    return err == FC_OK ? fc_call_submit(&place->call) : err;
+        err = fc_reader_open(slot->jobs->readers, &slot->reader);
+    return err == FC_OK ? fc_call_submit(&slot->call) : err;
 }
 
 /* A repair writes, so it runs on the event loop. */
@@ -188,71 +190,76 @@ bool fc_background_job_is_for(struct fc_span request)
 {
     enum fc_verb verb;
     uint32_t argument_count;
-    return read_verb(request, &verb, &argument_count);
+    return parse_job_request(request, &verb, &argument_count);
 }
 
-bool fc_background_job_take(struct fc_background_job *aside, struct fc_span request, int client)
+bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span request, int client)
 {
-    struct place *found = NULL;
+    struct slot *free_slot = NULL;
     enum fc_verb verb;
     uint32_t argument_count;
-    if (!read_verb(request, &verb, &argument_count))
+    if (!parse_job_request(request, &verb, &argument_count))
         return false;
-    for (size_t i = 0; i < PLACES; i++) {
-        struct place *place = &aside->list[i];
-        if (place->client >= 0 && fc_call_is_done(&place->call))
-            reap(place);
-        found = !found && place->client < 0 ? place : found;
+
+    for (size_t i = 0; i < SLOTS; i++) {
+        struct slot *slot = &jobs->slots[i];
+        if (slot->client >= 0 && fc_call_is_done(&slot->call))
+            reap_job(slot);
+        free_slot = !free_slot && slot->client < 0 ? slot : free_slot;
     }
-    if (!found)
+    if (!free_slot)
         return false;
-    enum fc_err err = fc_kv_lmdb_flush(fc_replica_kv(aside->service.replica));
-    if (err == FC_OK && !fc_background_job_busy(aside))
-        err = make_room(aside);
-    else if (verb != FC_VERB_COPY || argument_count > 0) /* releases up to 0.3 take only pages */
+
+    /* A failed flush matters only to the copy request of releases up to 0.3, which has no arguments
+     * and takes only the store's pages. */
+    enum fc_err err = fc_kv_lmdb_flush(fc_replica_kv(jobs->service.replica));
+    if (err == FC_OK && !fc_background_job_busy(jobs))
+        err = reserve_map_space(jobs);
+    else if (verb != FC_VERB_COPY || argument_count > 0)
         err = FC_OK;
-    found->client = client;
-    err = err == FC_OK ? start(found, request, verb) : err;
+
+    free_slot->client = client;
+    err = err == FC_OK ? start_job(free_slot, request, verb) : err;
     if (err != FC_OK) {
         (void)respond(client, err, fc_span(NULL, 0));
         close(client);
-        leave(found);
+        release_slot(free_slot);
     }
     return true;
 }
 
-bool fc_background_job_busy(const struct fc_background_job *aside)
+bool fc_background_job_busy(const struct fc_background_job *jobs)
 {
     bool busy = false;
-    for (size_t i = 0; i < PLACES; i++)
-        busy = busy || (aside->list[i].client >= 0 && !fc_call_is_done(&aside->list[i].call));
+    for (size_t i = 0; i < SLOTS; i++)
+        busy = busy || (jobs->slots[i].client >= 0 && !fc_call_is_done(&jobs->slots[i].call));
     return busy;
 }
 
 enum fc_err fc_background_job_create(const struct fc_service *service, struct fc_readers *readers,
                                      struct fc_background_job **out)
 {
-    struct fc_background_job *aside = calloc(1, sizeof *aside);
-    *out = aside;
-    if (!aside)
+    struct fc_background_job *jobs = calloc(1, sizeof *jobs);
+    *out = jobs;
+    if (!jobs)
         return FC_E_NOMEM;
-    aside->service = *service;
-    aside->readers = readers;
-    for (size_t i = 0; i < PLACES; i++)
-        aside->list[i] = (struct place){.aside = aside, .client = -1};
+    jobs->service = *service;
+    jobs->readers = readers;
+    for (size_t i = 0; i < SLOTS; i++)
+        jobs->slots[i] = (struct slot){.jobs = jobs, .client = -1};
     return FC_OK;
 }
 
-void fc_background_job_destroy(struct fc_background_job *aside)
+void fc_background_job_destroy(struct fc_background_job *jobs)
 {
-    for (size_t i = 0; aside && i < PLACES; i++) {
-        struct place *place = &aside->list[i];
-        if (place->client >= 0) {
-            shutdown(place->client, SHUT_RDWR);
-            if (place->reader)
-                fc_reader_cut(place->reader);
-            reap(place);
+    for (size_t i = 0; jobs && i < SLOTS; i++) {
+        struct slot *slot = &jobs->slots[i];
+        if (slot->client >= 0) {
+            shutdown(slot->client, SHUT_RDWR);
+            if (slot->reader)
+                fc_reader_cut(slot->reader);
+            reap_job(slot);
         }
     }
-    free(aside);
+    free(jobs);
 }

@@ -25,17 +25,19 @@ static bool was_returned(const struct fc_daemon *d, fc_link link)
     return false;
 }
 
-static void give_back(struct fc_daemon *d, fc_link link, struct fc_span bytes)
+/* Queues a message that the link did not accept, to be handed back to the core. Closes the link if
+ * there is no memory for that. */
+static void return_to_core(struct fc_daemon *d, fc_link link, struct fc_span bytes)
 {
     if (!fc_list_room(d->returned, d->returned_count, d->returned_cap)) {
         fc_transport_close(d->transport, link); /* the peer resumes from its cursor */
         return;
     }
-    struct returned *one = &d->returned[d->returned_count];
-    *one = (struct returned){.link = link};
-    fc_buf_append(&one->bytes, bytes.data, bytes.len);
-    if (fc_buf_check(&one->bytes) != FC_OK) {
-        fc_buf_finish(&one->bytes);
+    struct returned *message = &d->returned[d->returned_count];
+    *message = (struct returned){.link = link};
+    fc_buf_append(&message->bytes, bytes.data, bytes.len);
+    if (fc_buf_check(&message->bytes) != FC_OK) {
+        fc_buf_finish(&message->bytes);
         fc_transport_close(d->transport, link);
         return;
     }
@@ -44,15 +46,15 @@ static void give_back(struct fc_daemon *d, fc_link link, struct fc_span bytes)
 
 /* Once the transport refuses a message, later ones for that link are returned too, to keep order.
  */
-static void carry_send(struct fc_daemon *d, const struct fc_effect *effect)
+static void execute_send(struct fc_daemon *d, const struct fc_effect *effect)
 {
     if (was_returned(d, effect->link) ||
         fc_transport_send(d->transport, effect->link, effect->bytes) == FC_E_AGAIN) {
-        give_back(d, effect->link, effect->bytes);
+        return_to_core(d, effect->link, effect->bytes);
     }
 }
 
-static void carry_dial(struct fc_daemon *d, const struct fc_effect *effect)
+static void execute_dial(struct fc_daemon *d, const struct fc_effect *effect)
 {
     if (fc_transport_dial(d->transport, &effect->key, effect->bytes) == FC_OK)
         return;
@@ -67,10 +69,10 @@ void fc_daemon_carry_out(struct fc_daemon *d)
         const struct fc_effect *effect = &d->effects.list[i];
         switch (effect->kind) {
         case FC_EFFECT_SEND:
-            carry_send(d, effect);
+            execute_send(d, effect);
             break;
         case FC_EFFECT_DIAL:
-            carry_dial(d, effect);
+            execute_dial(d, effect);
             break;
         case FC_EFFECT_CLOSE:
             fc_transport_close(d->transport, effect->link);

@@ -7,7 +7,10 @@
  *
  * A push carries this node's arrival number. If the commit fails or the node crashes first, the
  * next arrival would reuse that number and peers would mistake it for one they have. So the node
- * then renumbers all arrivals in a new epoch. */
+ * then renumbers all arrivals in a new epoch.
+ *
+ * Two flags of the daemon track this. `led` is set while peers know of an arrival that is not
+ * committed. `lost` is set when the core must be told that a transaction was lost. */
 #include "node/daemon/loop/inside.h"
 
 #include "node/os/clock.h"
@@ -15,20 +18,20 @@
 #include "store/index/postings/postponed.h"
 
 /* The same reservation that the service makes for a request's writes. */
-enum { ROOM_TIMES = 4, ROOM_BYTES = 4 * 1024 * 1024 };
+enum { RESERVE_FACTOR = 4, RESERVE_BYTES = 4 * 1024 * 1024 };
 /* Latency matters less for larger deltas, so they take the normal path. */
 enum { REQUEST_BYTES_MAX = 64 * 1024 };
 
 bool fc_early_send_is_for(const struct fc_daemon *d, enum fc_verb verb, struct fc_span request)
 {
     /* Events still pending for the core must go first. */
-    bool clear = !d->lost && !d->led && !d->backoff_ms && !d->service.changed &&
-                 d->returned_count == 0 && d->failed_count == 0;
-    return clear && verb == FC_VERB_AUTHOR && request.len <= REQUEST_BYTES_MAX;
+    bool nothing_pending = !d->lost && !d->led && !d->backoff_ms && !d->service.changed &&
+                           d->returned_count == 0 && d->failed_count == 0;
+    return nothing_pending && verb == FC_VERB_AUTHOR && request.len <= REQUEST_BYTES_MAX;
 }
 
 /* Steps the core and sends the delta at once, unless the step also stored records from peers. */
-static enum fc_err lead(struct fc_daemon *d)
+static enum fc_err send_before_commit(struct fc_daemon *d)
 {
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
     d->service.changed = false;
@@ -40,16 +43,17 @@ static enum fc_err lead(struct fc_daemon *d)
     return err;
 }
 
-static enum fc_err attempt(struct fc_daemon *d, struct fc_span request, struct fc_buf *response)
+static enum fc_err author_and_commit(struct fc_daemon *d, struct fc_span request,
+                                     struct fc_buf *response)
 {
-    enum fc_err err = fc_service_begin(d->replica, ROOM_TIMES * request.len + ROOM_BYTES);
+    enum fc_err err = fc_service_begin(d->replica, RESERVE_FACTOR * request.len + RESERVE_BYTES);
     if (err != FC_OK)
         return err;
     fc_replica_postpone_indexing(d->replica);
     /* fc_service_look does not begin a transaction of its own. */
     err = fc_service_look(&d->service, request, fc_clock_wall_ms(), response);
     if (err == FC_OK && d->service.changed)
-        err = lead(d);
+        err = send_before_commit(d);
     err = fc_service_end(d->replica, err);
     if (err == FC_OK) {
         d->led = false;
@@ -61,7 +65,7 @@ static enum fc_err attempt(struct fc_daemon *d, struct fc_span request, struct f
 enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struct fc_buf *response)
 {
     size_t start = response->len;
-    enum fc_err err = attempt(d, request, response);
+    enum fc_err err = author_and_commit(d, request, response);
     if (err != FC_OK) {
         fc_effects_clear(&d->effects);
         d->lost = true; /* the core has seen uncommitted data */
@@ -76,6 +80,7 @@ enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struc
     return err;
 }
 
+/* Starts a new epoch if an early send was never committed. */
 enum fc_err fc_early_send_settle(struct fc_daemon *d)
 {
     if (!d->led)
@@ -89,6 +94,7 @@ enum fc_err fc_early_send_settle(struct fc_daemon *d)
     return err;
 }
 
+/* At startup, detects a crash between an early send and its commit. */
 void fc_early_send_look_back(struct fc_daemon *d)
 {
     d->led = fc_author_is_ahead(&d->cli->home, d->replica);

@@ -1,5 +1,7 @@
-/* HTTP front end and configuration reload. On a reload, and when the TLS files change, a new front
- * end takes over the listening socket while the old one finishes its requests. */
+/* The HTTP front end (struct fc_front: the server and what it depends on), and configuration
+ * reload. On a reload, and when the TLS files change, a new front end takes over the listening
+ * socket. The old one moves to `d->leaving`, keeps serving until `d->leaves_us`, and is then closed
+ * on a background thread. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -12,7 +14,7 @@
 #include "node/os/clock.h"
 #include "node/os/outbound_proxy.h"
 
-enum { GRACE_MS = 2000, LEAVE_MS = 5000 };
+enum { GRACE_MS = 2000, STOP_TIMEOUT_MS = 5000 };
 
 static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *config,
                                 struct fc_interop **interop, struct fc_error *fault)
@@ -78,6 +80,8 @@ static bool is_wildcard(const char *endpoint)
            strncmp(endpoint, "tcp://[::]:", 11) == 0;
 }
 
+/* Chooses the endpoints to announce: the configured ones, or else the bound ones that are not
+ * wildcards. */
 void fc_daemon_announce(struct fc_daemon *d)
 {
     uint32_t count = 0;
@@ -100,14 +104,15 @@ void fc_daemon_announce(struct fc_daemon *d)
 
 /* -- reload ------------------------------------------------------------------------------------ */
 
-static void leave(void *arg)
+static void close_old_front(void *arg)
 {
     struct fc_daemon *d = arg;
-    fc_http_stop(d->leaving.http, LEAVE_MS);
+    fc_http_stop(d->leaving.http, STOP_TIMEOUT_MS);
     fc_front_close(&d->leaving);
 }
 
-/* Newly accepted connections have not sent their requests yet, so keep serving them briefly. */
+/* Drains the replaced front end, and returns true once it is gone. Newly accepted connections have
+ * not sent their requests yet, so it keeps serving them briefly. */
 bool fc_daemon_see_off(struct fc_daemon *d)
 {
     static const struct fc_call_kind kind = {"http-close", FC_THREAD_BLOCKING};
@@ -116,25 +121,27 @@ bool fc_daemon_see_off(struct fc_daemon *d)
     fc_http_serve(d->leaving.http, d, fc_daemon_answer);
     if (fc_clock_mono_us() >= d->leaves_us) {
         d->leaves_us = 0;
-        fc_call_start(&d->closing, &kind, leave, d);
+        fc_call_start(&d->closing, &kind, close_old_front, d);
     }
     return false;
 }
 
+/* Closes the replaced front end, if any, without a grace period, and waits for that. */
 void fc_daemon_leave(struct fc_daemon *d)
 {
     if (d->leaves_us > 0)
-        leave(d);
+        close_old_front(d);
     fc_call_wait(&d->closing);
     d->leaves_us = 0;
 }
 
+/* A negative option was not given on the command line. */
 struct fc_config_log fc_daemon_log_config(const struct fc_daemon *d)
 {
-    const struct fc_log_options *given = &d->log_options;
+    const struct fc_log_options *options = &d->log_options;
     return (struct fc_config_log){
-        given->format < 0 ? d->config->log.format : (enum fc_log_format)given->format,
-        given->level < 0 ? d->config->log.level : (enum fc_log_level)given->level};
+        options->format < 0 ? d->config->log.format : (enum fc_log_format)options->format,
+        options->level < 0 ? d->config->log.level : (enum fc_log_level)options->level};
 }
 
 static void warn_of_setting(void *ctx, const char *text)
@@ -150,6 +157,7 @@ void fc_daemon_warn_of_settings(struct fc_daemon *d)
     for (size_t at = 0; at < config->path_warnings.len; at += strlen(warnings + at) + 1)
         warn_of_setting(d, warnings + at);
     fc_setting_problems_each(&d->cli->home, config, warn_of_setting, d);
+
     if (!d->front.http || !fc_http_has_moved(d->front.http))
         return;
     if (config->http.listen_from_environment)
@@ -200,11 +208,12 @@ enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *fault)
     return FC_OK;
 }
 
-static void take_over(struct fc_daemon *d, struct fc_front *next)
+static void apply_config(struct fc_daemon *d, struct fc_front *next)
 {
     fc_board_withdraw(d->log.board, FC_CONDITION_CONFIG_RELOAD_FAILED, NULL);
     fc_board_withdraw(d->log.board, FC_CONDITION_SETTING_UNUSABLE, NULL);
     fc_board_withdraw(d->log.board, FC_CONDITION_RESTART_NEEDED, NULL);
+
     fc_outbound_proxy_set(next->config->outbound_proxy, next->config->no_proxy);
     warn_of_unapplied(d, next->config);
     d->config = d->upkeep.config = next->config;
@@ -216,6 +225,7 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
                                        d->config->hubs_count);
     if (err != FC_OK)
         fc_log_say(&d->log, FC_LOG_ERROR, "hubs: %s; keeping the previous list", fc_err_text(err));
+
     const struct fc_config_log log = fc_daemon_log_config(d);
     fc_log_change(&d->log, &log);
     replace_front(d, next);
@@ -223,8 +233,8 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
 }
 
 /* The thesauri change first, so that the new front end caches no response made without them. */
-static enum fc_err open_next(struct fc_daemon *d, const struct fc_config *config,
-                             struct fc_front *next, struct fc_error *fault)
+static enum fc_err open_next_front(struct fc_daemon *d, const struct fc_config *config,
+                                   struct fc_front *next, struct fc_error *fault)
 {
     enum fc_err err = fc_thesaurus_loader_apply(&d->thesauri, fault);
     if (err == FC_OK) {
@@ -244,6 +254,8 @@ static enum fc_err begin_reload(struct fc_daemon *d, struct fc_error *fault)
     return err;
 }
 
+/* Reloads the configuration. The thesauri load in the background, so the loop calls this again
+ * while `d->next_config` is set. */
 void fc_daemon_reread(struct fc_daemon *d)
 {
     struct fc_front next = {0};
@@ -251,13 +263,14 @@ void fc_daemon_reread(struct fc_daemon *d)
     enum fc_err err = d->next_config ? FC_OK : begin_reload(d, &fault);
     if (fc_thesaurus_loader_busy(&d->thesauri))
         return;
+
     struct fc_config *config = d->next_config;
     d->next_config = NULL;
     if (err == FC_OK)
-        err = open_next(d, config, &next, &fault);
+        err = open_next_front(d, config, &next, &fault);
     if (err == FC_OK) {
         next.config = config;
-        take_over(d, &next);
+        apply_config(d, &next);
         fc_log_say(&d->log, FC_LOG_INFO, "configuration reloaded%s%s",
                    d->front.http ? ", answers at " : "",
                    d->front.http ? fc_http_url(d->front.http) : "");

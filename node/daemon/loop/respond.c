@@ -7,6 +7,7 @@
 
 enum { BACKOFF_FIRST_MS = 1000, BACKOFF_MAX_MS = 60000 };
 
+/* Records a failed store write, and backs off exponentially before the next. */
 void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err)
 {
     if (err == FC_E_MAP_FULL)
@@ -24,9 +25,9 @@ void fc_daemon_note_success(struct fc_daemon *d)
     fc_alerts_store_over(&d->troubles);
 }
 
-/* Tells systemd that work begins, or ended, that takes as long as the store is large and during
- * which the daemon gives no sign of life. */
-static void daemon_take_time(const struct fc_daemon *d, bool begins)
+/* Extends systemd's timeouts to an hour when a long blocking operation begins, and restores the
+ * watchdog's when it ends. Such an operation takes time in proportion to the store's size. */
+static void extend_systemd_timeouts(const struct fc_daemon *d, bool begins)
 {
     enum { HOUR_S = 3600 };
     uint64_t hour_us = HOUR_S * 1000000ull;
@@ -38,8 +39,8 @@ static void daemon_take_time(const struct fc_daemon *d, bool begins)
     }
 }
 
-static enum fc_err answer(struct fc_daemon *d, enum fc_verb verb, struct fc_span request,
-                          struct fc_buf *response)
+static enum fc_err run_request(struct fc_daemon *d, enum fc_verb verb, struct fc_span request,
+                               struct fc_buf *response)
 {
     if (fc_early_send_is_for(d, verb, request))
         return fc_early_send_run(d, request, response);
@@ -56,29 +57,35 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     struct fc_daemon *d = ctx;
     enum fc_verb verb;
     struct fc_span arguments;
-    char text[FC_TIMEKEEPING_TEXT_BYTES] =
+    char reason[FC_TIMEKEEPING_TEXT_BYTES] =
         "the node has just started and is checking with its peers first";
-    bool known = fc_service_parse(request, &verb, &arguments) == FC_OK;
-    bool signs = known && (verb == FC_VERB_AUTHOR || verb == FC_VERB_PREPARE ||
-                           verb == FC_VERB_AUTHOR_FOR || verb == FC_VERB_PREPARE_FOR);
-    enum fc_err allowed = signs && !d->settled ? FC_E_AGAIN : FC_OK;
+    bool parsed = fc_service_parse(request, &verb, &arguments) == FC_OK;
+    bool signs = parsed && (verb == FC_VERB_AUTHOR || verb == FC_VERB_PREPARE ||
+                            verb == FC_VERB_AUTHOR_FOR || verb == FC_VERB_PREPARE_FOR);
+
+    /* Nothing is signed until the node has checked with its peers after its start (`settled`), nor
+     * while its clock is in doubt. */
+    enum fc_err refusal = signs && !d->settled ? FC_E_AGAIN : FC_OK;
     if (signs && d->settled)
-        allowed = fc_timekeeping_allows(&d->service, fc_clock_mono_us(), text);
+        refusal = fc_timekeeping_allows(&d->service, fc_clock_mono_us(), reason);
+    /* A background job's request gets here only if no slot has taken it. */
     if (fc_background_job_is_for(request)) {
-        snprintf(text, sizeof text, "other backups or checks of the store are in progress");
-        allowed = FC_E_AGAIN;
+        snprintf(reason, sizeof reason, "other backups or checks of the store are in progress");
+        refusal = FC_E_AGAIN;
     }
-    if (allowed != FC_OK) {
-        fc_service_response(allowed, text, fc_span(NULL, 0), response);
+    if (refusal != FC_OK) {
+        fc_service_response(refusal, reason, fc_span(NULL, 0), response);
         return;
     }
+
     /* A repair blocks everything else while it runs, because it may change any row. */
-    bool takes_time = known && verb == FC_VERB_VERIFY;
-    if (takes_time)
-        daemon_take_time(d, true);
-    enum fc_err err = answer(d, known ? verb : FC_VERB_STATUS, request, response);
-    if (takes_time)
-        daemon_take_time(d, false);
+    bool is_repair = parsed && verb == FC_VERB_VERIFY;
+    if (is_repair)
+        extend_systemd_timeouts(d, true);
+    enum fc_err err = run_request(d, parsed ? verb : FC_VERB_STATUS, request, response);
+    if (is_repair)
+        extend_systemd_timeouts(d, false);
+
     if (err != FC_OK && err != FC_E_FORMAT && err != FC_E_VERSION) {
         fc_daemon_note_failure(d, err);
         d->lost = true; /* the replica changed without the core's knowledge */

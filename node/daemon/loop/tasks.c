@@ -6,62 +6,67 @@
 #include "store/kv/lmdb/lmdb.h"
 
 enum {
-    TIDY_ROWS = 2000,
-    TIDY_QUIET_MS = 2000, /* without news, before what waits in the index is merged */
-    TIDY_MANY = 224,      /* of these, sooner: commits would begin to, and publishers wait */
-    TIDY_SOON_MS = 3,
-    NEWS_MS = 1000,   /* after an arrival, others are expected */
-    SETTLE_MS = 3000, /* how long to wait for a peer's word on our own feeds after a start */
+    PURGE_ROWS = 2000,     /* per transaction */
+    PURGE_QUIET_MS = 2000, /* time without arrivals before the index's pending rows are merged */
+    /* With this many unmerged, merge after PURGE_SOON_MS instead. Otherwise commits would start to
+     * merge, and publishers would wait. */
+    UNMERGED_HIGH = 224,
+    PURGE_SOON_MS = 3,
+    ARRIVAL_BURST_MS = 1000, /* how long after an arrival more are expected */
+    SETTLE_MS = 3000,        /* after a start, how long to wait for a peer before signing */
     RECHECK_MS = 1000,
-    SNAPSHOT_MS = 10, /* at the least between two */
-    RETRY_US = 30 * 1000 * 1000,
+    SNAPSHOT_MS = 10,            /* minimum time between status snapshots */
+    RETRY_US = 30 * 1000 * 1000, /* pause of a task that failed */
 };
 
-/* What has come leaves rows behind that searches read one by one, until they are merged: at some
- * commit while more comes, here when nothing does. */
-static void plan_tidying(struct fc_daemon *d)
+/* Arrivals leave index rows that searches must read one by one until they are merged. While
+ * arrivals continue, some commit merges them; this schedules the merge for when they stop. It sets
+ * `untidy` (a purge is pending), `tidy_us` (when it is due) and `news_us` (the last arrival). */
+static void schedule_purge(struct fc_daemon *d)
 {
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
     if (arrivals != d->tidy_arrivals) {
         d->tidy_arrivals = arrivals;
         d->news_us = fc_clock_mono_us();
         d->untidy = true;
-        bool many = fc_replica_unmerged(d->replica) >= TIDY_MANY;
-        d->tidy_us = d->news_us + (many ? TIDY_SOON_MS : TIDY_QUIET_MS) * 1000ull;
+        bool many = fc_replica_unmerged(d->replica) >= UNMERGED_HIGH;
+        d->tidy_us = d->news_us + (many ? PURGE_SOON_MS : PURGE_QUIET_MS) * 1000ull;
     }
 }
 
-/* What can wait makes way for what others wait for. */
-static enum fc_changelog_writer_beside what_else(const struct fc_daemon *d, uint64_t now_us)
+/* What the node is busy with, so that the changelog writer can yield to more urgent work. */
+static enum fc_changelog_writer_beside current_load(const struct fc_daemon *d, uint64_t now_us)
 {
     if (fc_background_job_busy(d->aside))
         return FC_CHANGELOG_WRITER_BESIDE_READ;
     if (now_us < d->bulk_us)
         return FC_CHANGELOG_WRITER_BESIDE_BULK;
-    return now_us < d->news_us + NEWS_MS * 1000ull ? FC_CHANGELOG_WRITER_BESIDE_NEWS
-                                                   : FC_CHANGELOG_WRITER_ALONE;
+    return now_us < d->news_us + ARRIVAL_BURST_MS * 1000ull ? FC_CHANGELOG_WRITER_BESIDE_NEWS
+                                                            : FC_CHANGELOG_WRITER_ALONE;
 }
 
-/* A key that was copied back from a snapshot, counter and all, shows when a peer holds more of its
- * feed than we do: so nothing is signed before a peer was heard, if any can be. */
-static enum fc_err settle(struct fc_daemon *d, uint64_t now_us)
+/* Sets `settled`, which allows signing, and checks the clock and the alerts. A key that was
+ * restored from a snapshot together with its counter is detected only when a peer holds more of its
+ * feed than we do. So after a start, signing waits for a peer, if there can be any. */
+static enum fc_err check_readiness(struct fc_daemon *d, uint64_t now_us)
 {
     struct fc_core_status status = {0};
-    if (!d->settled) /* it looks at every link */
+    if (!d->settled) /* skipped later, because it visits every link */
         fc_core_get_status(d->core, &status);
     bool alone = fc_bootstrapper_is_empty(&d->boot) &&
                  fc_ledger_node_count(fc_replica_ledger(d->replica)) <= 1;
-    bool before = d->settled;
+    bool was_settled = d->settled;
     d->settled = d->settled || alone || status.in_sync_with > 0 ||
                  now_us - d->started_us > SETTLE_MS * 1000ull;
-    if (d->settled && !before)
-        d->timekeeping.next_us = 0; /* before anything is signed */
+    if (d->settled && !was_settled)
+        d->timekeeping.next_us = 0; /* check the clock before anything is signed */
     fc_timekeeping_run(&d->timekeeping, now_us);
     if (fc_alerts_run(&d->troubles, now_us))
         fc_daemon_note_success(d);
     return FC_OK;
 }
 
+/* After new arrivals, rechecks the connected peers and this node's operator against the ledger. */
 static enum fc_err recheck_members(struct fc_daemon *d, uint64_t now_us)
 {
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
@@ -79,7 +84,7 @@ static enum fc_err recheck_members(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
-static enum fc_err notify(struct fc_daemon *d, uint64_t now_us)
+static enum fc_err notify_systemd(struct fc_daemon *d, uint64_t now_us)
 {
     struct fc_core_status status;
     if (d->watchdog_interval_us && now_us >= d->watchdog_us) {
@@ -106,8 +111,9 @@ static enum fc_err notify(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
-/* To look at all feeds at each turn would cost more than many a turn does. */
-static void leave_snapshot(struct fc_daemon *d, uint64_t now_us)
+/* A snapshot visits all feeds, which is too expensive for every turn of the loop. `untold` records
+ * that one was skipped and is still owed. */
+static void publish_snapshot(struct fc_daemon *d, uint64_t now_us)
 {
     d->untold = now_us < d->snapshot_us;
     if (!d->untold) {
@@ -116,10 +122,10 @@ static void leave_snapshot(struct fc_daemon *d, uint64_t now_us)
     }
 }
 
-static enum fc_err tell_http(struct fc_daemon *d, uint64_t now_us)
+static enum fc_err update_http_status(struct fc_daemon *d, uint64_t now_us)
 {
     if (d->front.http) {
-        leave_snapshot(d, now_us);
+        publish_snapshot(d, now_us);
         struct fc_message_status status = {.running = true,
                                            .health = fc_health_of(&d->service),
                                            .core = fc_snapshots_last(d->snapshots)->core};
@@ -161,7 +167,7 @@ static enum fc_err watch_privacy(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
-static enum fc_err sign(struct fc_daemon *d, uint64_t now_us)
+static enum fc_err run_periodic_signing(struct fc_daemon *d, uint64_t now_us)
 {
     (void)now_us;
     return fc_upkeep_run(&d->upkeep, fc_clock_wall_ms(), d->settled);
@@ -174,14 +180,14 @@ static uint64_t purge_due_us(const struct fc_daemon *d)
 
 static enum fc_err purge(struct fc_daemon *d, uint64_t now_us)
 {
-    plan_tidying(d);
+    schedule_purge(d);
     if (!d->idle || now_us < purge_due_us(d))
         return FC_OK;
     bool more = false;
     enum fc_err err = fc_service_begin(d->replica, FC_DAEMON_WRITE_BYTES);
     if (err != FC_OK)
         return err;
-    err = fc_service_end(d->replica, fc_replica_tidy(d->replica, TIDY_ROWS, &more));
+    err = fc_service_end(d->replica, fc_replica_tidy(d->replica, PURGE_ROWS, &more));
     d->untidy = err == FC_OK && more;
     return err;
 }
@@ -247,6 +253,7 @@ static enum fc_err update_offers(struct fc_daemon *d, uint64_t now_us)
                                    fc_offer_worker_uncarried_list(d->offers), now_us);
 }
 
+/* `d->telling` is the changelog writer. */
 static uint64_t changelog_due_us(const struct fc_daemon *d)
 {
     return changelog_has_readers(d) ? fc_changelog_writer_due_us(&d->telling) : UINT64_MAX;
@@ -256,7 +263,7 @@ static enum fc_err write_changelog(struct fc_daemon *d, uint64_t now_us)
 {
     d->telling.interop = d->front.interop;
     return changelog_has_readers(d)
-               ? fc_changelog_writer_run(&d->telling, now_us, what_else(d, now_us))
+               ? fc_changelog_writer_run(&d->telling, now_us, current_load(d, now_us))
                : FC_OK;
 }
 
@@ -275,7 +282,7 @@ static enum fc_err update_views(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
-static enum fc_err send_elsewhere(struct fc_daemon *d, uint64_t now_us)
+static enum fc_err mirror_and_forward(struct fc_daemon *d, uint64_t now_us)
 {
     fc_sparql_mirror_run(d->sparql, d->config, &d->privacy.state);
     fc_forwarder_run(d->forwarder, d->config, now_us);
@@ -331,11 +338,11 @@ static const struct task {
     const char *failure;
 } tasks[] = {
     {find_peers},
-    {settle},
+    {check_readiness},
     {watch_restore},
     {watch_governance, .writes = true},
     {watch_privacy, .writes = true},
-    {sign, .writes = true},
+    {run_periodic_signing, .writes = true},
     {purge, purge_due_us, .writes = true},
     {flush_store, .writes = true},
     {watch_first_sync, .writes = true},
@@ -346,13 +353,13 @@ static const struct task {
     {write_changelog, changelog_due_us, .writes = true,
      "cannot update the change log (/ldes, /oai)"},
     {update_views, views_due_us},
-    {send_elsewhere},
+    {mirror_and_forward},
     {watch_tls_files},
-    {tell_http, http_due_us},
+    {update_http_status, http_due_us},
     {watch_conditions},
     {schedule_erasure},
     {recheck_members},
-    {notify},
+    {notify_systemd},
 };
 enum { TASKS = sizeof tasks / sizeof tasks[0] };
 _Static_assert((int)TASKS <= (int)FC_DAEMON_TASK_SLOTS, "struct fc_daemon has a slot for each");
@@ -367,7 +374,7 @@ void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write)
         const enum fc_err err = tasks[i].run(d, now_us);
         if (err != FC_OK && !tasks[i].failure) {
             fc_daemon_note_failure(d, err);
-            d->lost = true;
+            d->lost = true; /* the core must be told that a transaction was lost */
             continue;
         }
         if (err != FC_OK && *resume_us == 0)

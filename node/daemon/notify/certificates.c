@@ -14,7 +14,7 @@
 
 enum { CERTIFICATE_BYTES = 64 * 1024 };
 
-static size_t skip(struct fc_span text, size_t at, const char *characters)
+static size_t skip_any(struct fc_span text, size_t at, const char *characters)
 {
     while (at < text.len && text.data[at] && strchr(characters, text.data[at]))
         at++;
@@ -26,12 +26,13 @@ static bool find_key(struct fc_span text, const char *name, struct fc_curve_key 
 {
     const size_t name_len = strlen(name);
     for (size_t at = 0; at < text.len;) {
-        at = skip(text, at, " \t\r\n");
+        at = skip_any(text, at, " \t\r\n");
         if (text.len - at > name_len && memcmp(text.data + at, name, name_len) == 0) {
-            size_t start = skip(text, skip(text, at + name_len, " \t"), "=");
-            start = skip(text, start, " \t\"'");
+            size_t start = skip_any(text, skip_any(text, at + name_len, " \t"), "=");
+            start = skip_any(text, start, " \t\"'");
             const size_t end = start + FC_CURVE_KEY_CHARS;
-            return end <= text.len && (end == text.len || skip(text, end, " \t\r\n\"'") > end) &&
+            return end <= text.len &&
+                   (end == text.len || skip_any(text, end, " \t\r\n\"'") > end) &&
                    fc_curve_key_parse(fc_span(text.data + start, FC_CURVE_KEY_CHARS), key);
         }
         while (at < text.len && text.data[at] != '\n' && text.data[at] != '\r')
@@ -42,11 +43,11 @@ static bool find_key(struct fc_span text, const char *name, struct fc_curve_key 
 
 enum fc_err fc_curve_read(const char *path, struct fc_curve_pair *pair)
 {
-    struct fc_buf bytes = {0}, hold = {0};
+    struct fc_buf bytes = {0}, decoded = {0};
     struct fc_span text;
     enum fc_err err = fc_file_read(path, CERTIFICATE_BYTES, &bytes);
     if (err == FC_OK)
-        err = fc_decode(fc_buf_span(&bytes), &hold, &text);
+        err = fc_decode(fc_buf_span(&bytes), &decoded, &text);
     if (err == FC_OK && !find_key(text, "public-key", &pair->public_key))
         err = FC_E_FORMAT;
     if (err == FC_OK && !find_key(text, "secret-key", &pair->secret_key))
@@ -54,7 +55,7 @@ enum fc_err fc_curve_read(const char *path, struct fc_curve_pair *pair)
     if (bytes.len > 0)
         fc_wipe(bytes.data, bytes.len);
     fc_buf_finish(&bytes);
-    fc_buf_finish(&hold);
+    fc_buf_finish(&decoded);
     return err;
 }
 
@@ -110,12 +111,12 @@ enum fc_err fc_curve_node_pair(const struct fc_home *home, struct fc_curve_pair 
 
 static char *subscriber_path(const struct fc_home *home, const char *name)
 {
-    char inside[sizeof FC_CURVE_SUBSCRIBERS "/.key" + FC_HOME_NAME_BYTES_MAX];
-    snprintf(inside, sizeof inside, FC_CURVE_SUBSCRIBERS "/%s.key", name);
-    return fc_home_path(home, inside);
+    char relative[sizeof FC_CURVE_SUBSCRIBERS "/.key" + FC_HOME_NAME_BYTES_MAX];
+    snprintf(relative, sizeof relative, FC_CURVE_SUBSCRIBERS "/%s.key", name);
+    return fc_home_path(home, relative);
 }
 
-/* `file` is NAME.key. False: NAME is not a valid name. */
+/* `file` is NAME.key. Returns false if NAME is not a valid name. */
 static bool read_subscriber(const struct fc_home *home, const char *file,
                             struct fc_curve_subscriber *out)
 {
