@@ -103,7 +103,9 @@ static enum fc_err answer_request(struct slot *slot)
 {
     struct fc_service service = slot->jobs->service;
     struct fc_buf response = {0};
-    enum fc_err err = slot->reader ? fc_reader_begin(slot->reader, &service.replica) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (slot->reader)
+        err = fc_reader_begin(slot->reader, &service.replica);
     if (err != FC_OK)
         return respond(slot->client, err, fc_span(NULL, 0));
     err = fc_service_look(&service, fc_buf_span(&slot->request), fc_clock_wall_ms(), &response);
@@ -141,7 +143,12 @@ static void run_job(void *arg)
     fcntl(slot->client, F_SETFL, 0); /* make the socket blocking */
     /* A client that stops reading must not pin the map forever. */
     setsockopt(slot->client, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
-    if ((slot->verb == FC_VERB_COPY ? send_copy(slot) : answer_request(slot)) == FC_OK)
+    enum fc_err err;
+    if (slot->verb == FC_VERB_COPY)
+        err = send_copy(slot);
+    else
+        err = answer_request(slot);
+    if (err == FC_OK)
         shutdown(slot->client, SHUT_WR);
 }
 

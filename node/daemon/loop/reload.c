@@ -21,7 +21,9 @@ static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *con
 {
     const char *policy_path = config->http.dsp_default_policy;
     struct fc_buf policy = {0};
-    enum fc_err err = policy_path[0] ? fc_dsp_policy_load(policy_path, &policy, fault) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (policy_path[0])
+        err = fc_dsp_policy_load(policy_path, &policy, fault);
     struct fc_interop_setup setup = {.home = &d->cli->home,
                                      .node_key = d->service.node_key,
                                      .default_policy = fc_buf_span(&policy),
@@ -260,7 +262,9 @@ void fc_daemon_reread(struct fc_daemon *d)
 {
     struct fc_front next = {0};
     struct fc_error fault = {0};
-    enum fc_err err = d->next_config ? FC_OK : begin_reload(d, &fault);
+    enum fc_err err = FC_OK;
+    if (!d->next_config)
+        err = begin_reload(d, &fault);
     if (fc_thesaurus_loader_busy(&d->thesauri))
         return;
 

@@ -15,7 +15,8 @@ enum {
     ARRIVAL_BURST_MS = 1000, /* how long after an arrival more are expected */
     SETTLE_MS = 3000,        /* after a start, how long to wait for a peer before signing */
     RECHECK_MS = 1000,
-    SNAPSHOT_MS = 10,            /* minimum time between status snapshots */
+    SNAPSHOT_MS = 10, /* minimum time between status snapshots */
+    STATUS_INTERVAL_US = 5 * 1000 * 1000,
     RETRY_US = 30 * 1000 * 1000, /* pause of a task that failed */
 };
 
@@ -92,7 +93,7 @@ static enum fc_err notify_systemd(struct fc_daemon *d, uint64_t now_us)
         d->watchdog_us = now_us + d->watchdog_interval_us / 2;
     }
     if (now_us >= d->notify_us) {
-        d->notify_us = now_us + 5000000;
+        d->notify_us = now_us + STATUS_INTERVAL_US;
         fc_core_get_status(d->core, &status);
         struct fc_message_status all = {.core = status, .health = fc_health_of(&d->service)};
         if (d->service.store_fault != FC_OK) {
@@ -210,10 +211,11 @@ static uint64_t index_due_us(const struct fc_daemon *d)
 
 static enum fc_err build_index(struct fc_daemon *d, uint64_t now_us)
 {
-    d->service.index_fault =
-        d->first_sync.until_us
-            ? FC_OK
-            : fc_indexing_run(&d->indexing, now_us, fc_background_job_busy(d->aside));
+    if (d->first_sync.until_us) /* indexing waits for the first sync */
+        d->service.index_fault = FC_OK;
+    else
+        d->service.index_fault =
+            fc_indexing_run(&d->indexing, now_us, fc_background_job_busy(d->aside));
     return d->service.index_fault;
 }
 
@@ -262,9 +264,9 @@ static uint64_t changelog_due_us(const struct fc_daemon *d)
 static enum fc_err write_changelog(struct fc_daemon *d, uint64_t now_us)
 {
     d->telling.interop = d->front.interop;
-    return changelog_has_readers(d)
-               ? fc_changelog_writer_run(&d->telling, now_us, current_load(d, now_us))
-               : FC_OK;
+    if (!changelog_has_readers(d))
+        return FC_OK;
+    return fc_changelog_writer_run(&d->telling, now_us, current_load(d, now_us));
 }
 
 static uint64_t views_due_us(const struct fc_daemon *d)

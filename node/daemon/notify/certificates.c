@@ -96,7 +96,9 @@ static enum fc_err create_node_pair(const struct fc_home *home, const char *path
         err = fc_curve_generate(pair);
     if (err == FC_OK)
         err = fc_curve_write(path, &pair->public_key, &pair->secret_key);
-    return err == FC_E_KNOWN ? fc_curve_read(path, pair) : err; /* another process was first */
+    if (err == FC_E_KNOWN) /* another process was first */
+        return fc_curve_read(path, pair);
+    return err;
 }
 
 enum fc_err fc_curve_node_pair(const struct fc_home *home, struct fc_curve_pair *pair)
@@ -142,7 +144,8 @@ enum fc_err fc_curve_subscribers(const struct fc_home *home, struct fc_curve_sub
     *count = 0;
     *list = err == FC_OK ? calloc(files.count + 1, sizeof **list) : NULL;
     for (size_t i = 0; *list && i < files.count; i++)
-        *count += read_subscriber(home, files.entries[i].name, &(*list)[*count]);
+        if (read_subscriber(home, files.entries[i].name, &(*list)[*count]))
+            (*count)++;
     fc_directory_finish(&files);
     free(folder);
     return err == FC_OK && !*list ? FC_E_NOMEM : err;
