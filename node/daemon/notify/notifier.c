@@ -16,7 +16,7 @@
 #include "store/util/thread.h"
 
 enum {
-    IDLE_US = 50 * 1000,       /* between looks at the log */
+    IDLE_US = 50 * 1000,       /* between polls of the changelog */
     BUSY_US = 10 * 1000,       /* between batches, so that subscribers can keep up */
     RECONNECT_US = 500 * 1000, /* changes wait while subscribers connect to a new socket */
     GREETING_US = 100 * 1000,  /* between heartbeats for new subscribers */
@@ -32,7 +32,7 @@ struct fc_notifier {
     const struct fc_home *home;
     struct fc_readers *readers;
     const struct fc_log *log;
-    const char *refusal; /* the last one that was logged */
+    const char *refusal; /* the reason for pausing that was last logged */
     bool start_failed;
     struct fc_thread thread;
     pthread_mutex_t mutex; /* guards changes of the members below */
@@ -41,11 +41,6 @@ struct fc_notifier {
     _Atomic uint64_t generation; /* of the settings */
     bool stop;
 };
-
-/* -- the thread -------------------------------------------------------------------------------- */
-
-/* Keeps the notification socket open as configured: retries a failed bind, and follows the folder
- * of allowed subscribers. */
 
 /* Set the first four members; the others start as zero. */
 struct fc_pub_listener {
@@ -98,7 +93,8 @@ static void report_unreadable(struct fc_pub_listener *listener,
     listener->unreadable_count = unreadable;
 }
 
-/* True: the allowed keys have changed. If they cannot be read, nobody is allowed. */
+/* Rereads the allowed keys, and returns whether they have changed. If they cannot be read, nobody
+ * is allowed. */
 static bool scan_subscribers(struct fc_pub_listener *listener)
 {
     struct fc_curve_subscriber *list;
@@ -135,7 +131,8 @@ static bool subscribers_changed(struct fc_pub_listener *listener, uint64_t now_u
     return scan_subscribers(listener);
 }
 
-/* With a relative path made one in the home directory; on the heap. */
+/* Returns the endpoint, with a relative ipc:// path resolved in the home directory. The caller
+ * frees it. */
 static char *endpoint_of(const struct fc_pub_listener *listener)
 {
     const char *listen = listener->listen;
@@ -170,7 +167,8 @@ static const char *open_socket(struct fc_pub_listener *listener, const char *end
     return err == FC_OK ? NULL : bind_problem(err);
 }
 
-/* Call it several times a second. True: the socket was just opened, and has no subscribers. */
+/* Call it several times a second. Returns true if the socket was just opened, and so has no
+ * subscribers. */
 static bool pub_listener_run(struct fc_pub_listener *listener, uint64_t now_us)
 {
     /* Keys are checked only in the handshake, so everyone has to connect again. */
@@ -180,10 +178,12 @@ static bool pub_listener_run(struct fc_pub_listener *listener, uint64_t now_us)
     }
     if (listener->socket || now_us < listener->open_us)
         return false;
+
     char *endpoint = endpoint_of(listener);
     const char *problem = endpoint ? open_socket(listener, endpoint) : fc_err_text(FC_E_NOMEM);
     listener->failures = problem ? listener->failures + 1 : 0;
     listener->open_us = listener->failures >= QUICK_RETRIES ? now_us + RETRY_US : 0;
+
     if (!problem)
         fc_board_withdraw(listener->log->board, FC_CONDITION_TASK_FAILING, "notify");
     if (listener->failures == QUICK_RETRIES)
@@ -206,7 +206,7 @@ static void pub_listener_finish(struct fc_pub_listener *listener)
     free(listener->allowed);
 }
 
-/* The work under one generation of settings. */
+/* The thread's state for one generation of settings. */
 struct session {
     struct fc_notifier *notifier;
     struct settings settings;
@@ -214,7 +214,7 @@ struct session {
     struct fc_pub_listener listener;
     struct fc_reader *reader;
     struct fc_change_stream *stream;
-    uint64_t resume_us;                 /* no changes are sent before */
+    uint64_t resume_us;                 /* no changes are sent before this time */
     uint64_t heartbeat_us, greeting_us; /* the next heartbeat; the earliest extra one */
     bool read_failed, subscription_failed;
 };
@@ -247,7 +247,7 @@ static enum fc_err read_batch(struct session *session, bool *more)
 }
 
 /* Handles subscriptions for a while. A new subscriber soon gets a heartbeat to start from. */
-static void take_subscriptions(struct session *session, uint64_t until_us)
+static void handle_subscriptions(struct session *session, uint64_t until_us)
 {
     struct fc_pub_subscription change;
     for (uint64_t now_us; (now_us = fc_clock_mono_us()) < until_us;) {
@@ -266,8 +266,9 @@ static void take_subscriptions(struct session *session, uint64_t until_us)
     }
 }
 
-/* False: the session has to start again. */
-static bool step(struct session *session)
+/* Reads and sends one batch, and then waits for subscriptions. Returns false if the session must be
+ * restarted. */
+static bool step_session(struct session *session)
 {
     const uint64_t now_us = fc_clock_mono_us();
     bool more = false;
@@ -278,6 +279,7 @@ static bool step(struct session *session)
         fc_log_say(session->notifier->log, FC_LOG_ERROR,
                    "notify: cannot read the changelog: %s (retrying)", fc_err_text(err));
     session->read_failed = err != FC_OK;
+
     if (session->stream && pub_listener_run(&session->listener, now_us)) {
         fc_change_stream_unsubscribe_all(session->stream);
         session->resume_us = now_us + RECONNECT_US;
@@ -286,6 +288,7 @@ static bool step(struct session *session)
         usleep(IDLE_US);
         return true;
     }
+
     const struct fc_change_sink sink = {send_to_socket, session->listener.socket};
     if (err == FC_OK && now_us >= session->resume_us)
         fc_change_stream_send(session->stream, sink);
@@ -294,11 +297,11 @@ static bool step(struct session *session)
         session->heartbeat_us = now_us + session->settings.heartbeat_seconds * 1000000ull;
         session->greeting_us = now_us + GREETING_US;
     }
-    take_subscriptions(session, fc_clock_mono_us() + (more ? BUSY_US : IDLE_US));
+    handle_subscriptions(session, fc_clock_mono_us() + (more ? BUSY_US : IDLE_US));
     return true;
 }
 
-/* Waits for settings with an endpoint. False: the thread is to end. */
+/* Waits for settings with an endpoint. Returns false if the thread is to end. */
 static bool begin_session(struct fc_notifier *notifier, struct session *session)
 {
     pthread_mutex_lock(&notifier->mutex);
@@ -315,11 +318,11 @@ static bool begin_session(struct fc_notifier *notifier, struct session *session)
     return !stop;
 }
 
-static void *work(void *arg)
+static void *thread_main(void *arg)
 {
     struct session session;
     while (begin_session(arg, &session)) {
-        while (step(&session))
+        while (step_session(&session))
             continue;
         pub_listener_finish(&session.listener);
         fc_change_stream_destroy(session.stream);
@@ -344,7 +347,8 @@ enum fc_err fc_notifier_create(const struct fc_home *home, struct fc_readers *re
     return FC_OK;
 }
 
-static void change(struct fc_notifier *notifier, const struct settings *settings, bool stop)
+static void publish_settings(struct fc_notifier *notifier, const struct settings *settings,
+                             bool stop)
 {
     pthread_mutex_lock(&notifier->mutex);
     notifier->settings = *settings;
@@ -358,7 +362,7 @@ void fc_notifier_destroy(struct fc_notifier *notifier)
 {
     if (!notifier)
         return;
-    change(notifier, &(struct settings){0}, true);
+    publish_settings(notifier, &(struct settings){0}, true);
     fc_thread_join(&notifier->thread);
     pthread_cond_destroy(&notifier->changed);
     pthread_mutex_destroy(&notifier->mutex);
@@ -368,7 +372,7 @@ void fc_notifier_destroy(struct fc_notifier *notifier)
 static void start_thread(struct fc_notifier *notifier)
 {
     const bool failed =
-        !fc_thread_start(&notifier->thread, "notifier", FC_THREAD_READER, work, notifier);
+        !fc_thread_start(&notifier->thread, "notifier", FC_THREAD_READER, thread_main, notifier);
     if (failed && !notifier->start_failed)
         fc_log_say(notifier->log, FC_LOG_ERROR, "notify: cannot start a thread (retrying)");
     notifier->start_failed = failed;
@@ -383,10 +387,11 @@ void fc_notifier_run(struct fc_notifier *notifier, const struct fc_config_notify
     struct settings next = {.curve = config->curve, .heartbeat_seconds = config->heartbeat_seconds};
     if (wanted && !refusal)
         snprintf(next.listen, sizeof next.listen, "%s", config->listen);
-    const struct settings *now = &notifier->settings;
-    if (strcmp(next.listen, now->listen) != 0 || next.curve != now->curve ||
-        next.heartbeat_seconds != now->heartbeat_seconds)
-        change(notifier, &next, false);
+    const struct settings *current = &notifier->settings;
+    if (strcmp(next.listen, current->listen) != 0 || next.curve != current->curve ||
+        next.heartbeat_seconds != current->heartbeat_seconds)
+        publish_settings(notifier, &next, false);
+
     if (refusal && refusal != notifier->refusal)
         fc_log_say(notifier->log, FC_LOG_WARNING,
                    "notify: paused: %s; to send anyway, set notify.allow_private: true", refusal);

@@ -76,14 +76,14 @@ static zcert_t *certificate_of(const struct fc_curve_key *public_key,
 /* czmq flushes after each line: "I: 26-03-01 12:00:00 text". */
 static ssize_t log_line(void *cookie, const char *line, size_t len)
 {
-    enum { LEAD = sizeof "I: 26-03-01 12:00:00 " - 1 };
+    enum { PREFIX_LEN = sizeof "I: 26-03-01 12:00:00 " - 1 };
     const struct fc_pub_socket *pub = cookie;
-    if (len > LEAD) {
+    if (len > PREFIX_LEN) {
         const enum fc_log_level level = line[0] == 'E'   ? FC_LOG_ERROR
                                         : line[0] == 'W' ? FC_LOG_WARNING
                                                          : FC_LOG_DEBUG;
-        fc_log_say(pub->log, level, "notify: %.*s", (int)(len - LEAD - (line[len - 1] == '\n')),
-                   line + LEAD);
+        fc_log_say(pub->log, level, "notify: %.*s",
+                   (int)(len - PREFIX_LEN - (line[len - 1] == '\n')), line + PREFIX_LEN);
     }
     return (ssize_t)len;
 }
@@ -209,6 +209,7 @@ bool fc_pub_socket_wait(struct fc_pub_socket *pub, int timeout_ms, struct fc_pub
         return false;
     const char *data = (const char *)zframe_data(frame);
     const size_t len = zframe_size(frame);
+    /* The first byte is 1 to subscribe or 0 to unsubscribe, and the topic prefix follows. */
     const bool valid = len > 0 && (data[0] == 0 || data[0] == 1);
     if (valid) {
         out->active = data[0] == 1;

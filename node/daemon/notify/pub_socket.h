@@ -11,9 +11,9 @@ struct fc_curve_key {
 struct fc_curve_pair {
     struct fc_curve_key public_key, secret_key;
 };
-/* FC_E_IO: this libzmq has no CURVE. */
+/* Returns FC_E_IO if libzmq was built without CURVE. */
 FC_MUST_USE enum fc_err fc_curve_generate(struct fc_curve_pair *pair);
-/* False: the text is not 32 bytes in Z85. */
+/* Returns false unless the text is 32 bytes in Z85. */
 bool fc_curve_key_parse(struct fc_span text, struct fc_curve_key *key);
 
 enum { FC_PUB_QUEUE_MAX = 4096 }; /* messages that wait for one subscriber; more are dropped */
@@ -27,8 +27,8 @@ struct fc_pub_setup {
 };
 /* One per process at a time, used by one thread. */
 struct fc_pub_socket;
-/* FC_E_LOCKED: the address is in use. FC_E_KNOWN: the path is that of another file. FC_E_BOUND:
- * it is too long. FC_E_IO with errno set, FC_E_NOMEM. */
+/* Returns FC_E_LOCKED if the address is in use, FC_E_KNOWN if another file has the path, FC_E_BOUND
+ * if the path is too long, FC_E_IO with errno set, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_pub_socket_open(const struct fc_pub_setup *setup,
                                            struct fc_pub_socket **out);
 /* Disconnects all subscribers and drops what waits for them. NULL is fine. */
@@ -40,7 +40,7 @@ struct fc_pub_subscription {
     bool active;     /* false: its last subscriber has left */
     char prefix[96]; /* cut if it is longer */
 };
-/* Waits for a change of the subscriptions. False: there was none in that time. */
+/* Waits for a change of the subscriptions. Returns false if there was none in that time. */
 bool fc_pub_socket_wait(struct fc_pub_socket *pub, int timeout_ms, struct fc_pub_subscription *out);
 
 #endif

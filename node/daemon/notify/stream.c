@@ -10,15 +10,18 @@
 
 enum { BATCH = 256, ID_CHARS = 64 };
 
+/* A participant's message count and heartbeat subscriptions. */
 struct counter {
     struct fc_hash participant;
     uint64_t sequence;
-    uint32_t prefixes; /* bit n: the id and n bytes of "/heartbeat" is subscribed to */
+    /* Bit n is set if someone subscribes to the participant's id followed by the first n bytes of
+     * "/heartbeat". */
+    uint32_t prefixes;
 };
 
 struct change {
-    struct fc_activity activity; /* without its key, */
-    size_t key_at, key_len;      /* which is in `keys` */
+    struct fc_activity activity; /* without its key */
+    size_t key_at, key_len;      /* the key's place in the stream's `keys` */
     const char *reason;          /* of a deletion */
 };
 
@@ -27,8 +30,9 @@ struct fc_change_stream {
     uint64_t sequence;
     uint64_t sent_us;              /* time of the last activity that was sent */
     struct fc_arrival_mark cursor; /* all that arrived up to here has been sent */
-    uint64_t next_index;           /* the same once the batch is sent */
-    struct counter *counters;      /* by participant */
+    uint64_t next_index;           /* the cursor's index once the batch is sent */
+    struct counter *counters;      /* sorted by participant */
+    /* `watched` is the number of counters with a subscription. */
     size_t counter_count, counter_cap, watched;
     struct change batch[BATCH];
     size_t batch_count;
@@ -62,7 +66,8 @@ void fc_change_stream_destroy(struct fc_change_stream *stream)
 
 /* -- counters ---------------------------------------------------------------------------------- */
 
-/* Finds or adds a participant's counter; NULL: out of memory. Valid until the next is added. */
+/* Finds or adds a participant's counter, which is valid until the next is added. Returns NULL when
+ * out of memory. */
 static struct counter *counter_of(struct fc_change_stream *stream, const struct fc_hash *id)
 {
     const size_t low = fc_lower_bound(i, stream->counter_count,
@@ -83,16 +88,16 @@ enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream, const ch
     struct fc_hash id;
     if (!fc_span_unhex(fc_span_head(fc_span_str(prefix), ID_CHARS), id.b, sizeof id.b))
         return FC_OK;
-    const size_t rest = strlen(prefix + ID_CHARS);
-    if (strncmp(prefix + ID_CHARS, "/heartbeat", rest) != 0)
+    const size_t suffix_len = strlen(prefix + ID_CHARS);
+    if (strncmp(prefix + ID_CHARS, "/heartbeat", suffix_len) != 0)
         return FC_OK;
     struct counter *counter = counter_of(stream, &id);
     if (!counter)
         return FC_E_NOMEM;
     stream->watched -= counter->prefixes != 0;
     const bool refused = active && stream->watched >= FC_STREAM_WATCHED_MAX;
-    counter->prefixes &= ~(1u << rest);
-    counter->prefixes |= (uint32_t)(active && !refused) << rest;
+    counter->prefixes &= ~(1u << suffix_len);
+    counter->prefixes |= (uint32_t)(active && !refused) << suffix_len;
     stream->watched += counter->prefixes != 0;
     if (counter->prefixes == 0 && counter->sequence == 0) {
         const struct counter *last = &stream->counters[--stream->counter_count];
@@ -129,11 +134,11 @@ static enum fc_err add_change(void *ctx, const struct fc_activity *activity)
 
 static const char *deletion_reason(struct fc_replica *replica, const struct fc_activity *activity)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
     const enum fc_err err =
-        fc_replica_entry(replica, &activity->participant, &activity->key_hash, &hold, &entry);
-    fc_buf_finish(&hold);
+        fc_replica_entry(replica, &activity->participant, &activity->key_hash, &entry_buf, &entry);
+    fc_buf_finish(&entry_buf);
     if (err != FC_OK)
         return "deleted";
     if (entry.state == FC_CONTENT_REFUSED)

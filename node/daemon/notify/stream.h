@@ -13,20 +13,23 @@ struct fc_change_sink {
     void *ctx;
 };
 
-/* A stream with a new id, which starts at the end of the log. FC_E_NOMEM, FC_E_IO, store errors. */
+/* Creates a stream with a new id, which starts at the end of the log. May fail with FC_E_NOMEM,
+ * FC_E_IO or a store error. */
 FC_MUST_USE enum fc_err fc_change_stream_create(struct fc_replica *replica,
                                                 struct fc_change_stream **out);
 void fc_change_stream_destroy(struct fc_change_stream *stream); /* NULL is fine */
 
-/* Reads the next batch from a snapshot; send it before reading again. *more: the log goes on.
- * FC_E_STALE: the arrival log was reset, which needs a new stream. Store errors. */
+/* Reads the next batch from a snapshot; send it before reading again. Sets `*more` if the log
+ * continues. Returns FC_E_STALE if the arrival log was reset, which needs a new stream, or a store
+ * error. */
 FC_MUST_USE enum fc_err fc_change_stream_read(struct fc_change_stream *stream,
                                               struct fc_replica *replica, bool *more);
 void fc_change_stream_send(struct fc_change_stream *stream, struct fc_change_sink sink);
 
 /* Sends the general heartbeat, and one for each participant that is subscribed to. */
 void fc_change_stream_heartbeat(struct fc_change_stream *stream, struct fc_change_sink sink);
-/* Notes that a topic prefix has a subscriber, or none any more. FC_E_BOUND, FC_E_NOMEM. */
+/* Records that a topic prefix has a subscriber, or none any more. Returns FC_E_BOUND beyond
+ * FC_STREAM_WATCHED_MAX participants, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream,
                                                    const char *prefix, bool active);
 void fc_change_stream_unsubscribe_all(struct fc_change_stream *stream);

@@ -91,7 +91,7 @@ void fc_sparql_close(struct fc_sparql_endpoint *endpoint)
     *endpoint = (struct fc_sparql_endpoint){0};
 }
 
-static enum fc_err explain(struct fc_sparql_endpoint *endpoint, unsigned status)
+static enum fc_err explain_status(struct fc_sparql_endpoint *endpoint, unsigned status)
 {
     const struct fc_buf *response = &endpoint->response;
     char line[REASON_BYTES + 1];
@@ -111,9 +111,9 @@ static enum fc_err explain(struct fc_sparql_endpoint *endpoint, unsigned status)
                         reason);
 }
 
-/* `optional`: 404 means that the graph does not exist, which is no error. */
+/* With `may_be_absent`, 404 means that the graph does not exist, which is not an error. */
 static enum fc_err send_request(struct fc_sparql_endpoint *endpoint,
-                                struct fc_fetch_request request, bool optional)
+                                struct fc_fetch_request request, bool may_be_absent)
 {
     struct fc_fetch_head head;
     unsigned status = 0;
@@ -125,11 +125,11 @@ static enum fc_err send_request(struct fc_sparql_endpoint *endpoint,
                                    &endpoint->fault);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_IO;
-    if (optional && status == 404) {
+    if (may_be_absent && status == 404) {
         fc_buf_clear(&endpoint->response);
         return FC_OK;
     }
-    return status / 100 == 2 ? FC_OK : explain(endpoint, status);
+    return status / 100 == 2 ? FC_OK : explain_status(endpoint, status);
 }
 
 static void percent_encode(struct fc_buf *out, const char *text)
@@ -152,7 +152,7 @@ static const char *graph_url(struct fc_sparql_endpoint *endpoint, const char *na
 
 /* SPARQL may expand code point escapes before it parses (SPARQL 1.1 Query, 19.2), and would then
  * find one where a literal has a backslash and a "u". Escaping that "u" is right either way. */
-static void put_triples(struct fc_buf *out, struct fc_span triples)
+static void append_escaped_triples(struct fc_buf *out, struct fc_span triples)
 {
     size_t from = 0;
     for (size_t i = 0; i + 2 < triples.len; i++) {
@@ -182,7 +182,7 @@ static enum fc_err update(struct fc_sparql_endpoint *endpoint, const struct fc_s
             continue;
         fc_buf_format(body, "%sGRAPH <%s> {\n", inserts ? "" : ";\nINSERT DATA {\n",
                       graphs[i].name);
-        put_triples(body, graphs[i].triples);
+        append_escaped_triples(body, graphs[i].triples);
         fc_buf_text(body, "}\n");
         inserts = true;
     }

@@ -63,7 +63,7 @@ static struct fc_sparql_item item_of(struct fc_span takedowns, const struct fc_h
                                      struct fc_span name, const struct fc_entry *entry)
 {
     struct fc_sparql_item item = {.participant = *participant, .key_hash = entry->key_hash};
-    uint8_t state[40 + sizeof FEDCAT_VERSION];
+    uint8_t state[40 + sizeof FEDCAT_VERSION]; /* commitment (32 bytes), version (8), release */
     memcpy(state, entry->commitment.b, 32);
     fc_put_be64(state + 32, entry->version);
     memcpy(state + 40, FEDCAT_VERSION, sizeof FEDCAT_VERSION);
@@ -88,7 +88,7 @@ static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
 {
     struct listing *listing = ctx;
     if (entry->key_hash.b[0] != listing->shard)
-        return FC_E_AGAIN;
+        return FC_E_AGAIN; /* past the shard: stop */
     if (is_public(listing->replica, &listing->participant, entry)) {
         struct fc_sparql_item item =
             item_of(listing->takedowns, &listing->participant, listing->name, entry);
@@ -100,7 +100,7 @@ static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
 static enum fc_err list_feed(void *ctx, const struct fc_feed *feed)
 {
     struct listing *listing = ctx;
-    struct fc_hash before;
+    struct fc_hash before; /* the last hash of the previous shard */
     memset(before.b, 0xff, sizeof before.b);
     before.b[0] = (uint8_t)(listing->shard - 1);
     listing->participant = feed->participant;
@@ -140,12 +140,12 @@ static enum fc_err find_document(void *ctx, const struct fc_hash *publisher, str
 {
     struct rendering *rendering = ctx;
     struct fc_hash key_hash = fc_key_hash(key);
-    struct fc_buf hold = {0};
+    struct fc_buf scratch = {0};
     struct fc_entry entry;
-    if (fc_replica_entry(rendering->replica, publisher, &key_hash, &hold, &entry) == FC_OK &&
+    if (fc_replica_entry(rendering->replica, publisher, &key_hash, &scratch, &entry) == FC_OK &&
         entry.state == FC_CONTENT_MISSING)
         rendering->out->provisional = true;
-    fc_buf_finish(&hold);
+    fc_buf_finish(&scratch);
     return fc_replica_content(rendering->replica, publisher, &key_hash, content);
 }
 
@@ -155,11 +155,11 @@ static enum fc_err find_document(void *ctx, const struct fc_hash *publisher, str
 static bool is_allowed(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct rendering *rendering = ctx;
-    struct fc_buf hold = {0};
-    struct fc_span subject = fc_iri_strict(fc_rdf_term(rendering->rdf, triple->s).text, &hold);
-    bool allowed = !hold.failed && !fc_span_begins(subject, fc_span_str(rendering->prefix)) &&
+    struct fc_buf scratch = {0};
+    struct fc_span subject = fc_iri_strict(fc_rdf_term(rendering->rdf, triple->s).text, &scratch);
+    bool allowed = !scratch.failed && !fc_span_begins(subject, fc_span_str(rendering->prefix)) &&
                    !fc_span_begins(subject, fc_span_str(PARTICIPANT));
-    fc_buf_finish(&hold);
+    fc_buf_finish(&scratch);
     return allowed;
 }
 
@@ -190,8 +190,8 @@ static void put_term(const struct rendering *rendering, fc_rdf_id id)
     fc_buf_text(&rendering->out->triples, " ");
 }
 
-static enum fc_err describe(struct rendering *rendering, const struct fc_dcat_entry *entry,
-                            const char *folder)
+static enum fc_err render_triples(struct rendering *rendering, const struct fc_dcat_entry *entry,
+                                  const char *folder)
 {
     const struct fc_contexts contexts = {folder, find_document, rendering, entry->participant};
     struct fc_dcat_conformed conformed = {0};
@@ -225,33 +225,35 @@ enum fc_err fc_sparql_render(struct fc_replica *replica, struct fc_span takedown
                              const struct fc_sparql_item *item, struct fc_sparql_rendered *out)
 {
     struct rendering rendering = {.replica = replica, .prefix = prefix, .out = out};
-    struct fc_buf hold = {0}, content = {0};
-    struct fc_entry held;
+    struct fc_buf scratch = {0}, content = {0};
+    struct fc_entry stored;
     fc_sparql_name(prefix, item, rendering.name);
-    enum fc_err err = fc_replica_entry(replica, &item->participant, &item->key_hash, &hold, &held);
-    if (err == FC_OK && !is_public(replica, &item->participant, &held))
+    enum fc_err err =
+        fc_replica_entry(replica, &item->participant, &item->key_hash, &scratch, &stored);
+    if (err == FC_OK && !is_public(replica, &item->participant, &stored))
         err = FC_E_MISSING;
     if (err == FC_OK)
         err = fc_replica_content(replica, &item->participant, &item->key_hash, &content);
     if (err == FC_OK) {
         const struct fc_dcat_entry entry = {
-            .key = held.key,
+            .key = stored.key,
             .content = fc_buf_span(&content),
             .key_hash = item->key_hash,
             .participant = item->participant,
             .participant_name = fc_record_name(fc_replica_ledger(replica), &item->participant),
-            .version = held.version};
-        struct fc_sparql_item now =
-            item_of(takedowns, &item->participant, entry.participant_name, &held);
-        out->provisional = memcmp(now.stamp, item->stamp, sizeof now.stamp) != 0;
-        fc_buf_put(&out->key, held.key);
+            .version = stored.version};
+        struct fc_sparql_item current =
+            item_of(takedowns, &item->participant, entry.participant_name, &stored);
+        out->provisional = memcmp(current.stamp, item->stamp, sizeof current.stamp) != 0;
+        fc_buf_put(&out->key, stored.key);
         fc_buf_append(&out->key, "", 1);
-        err = out->key.failed ? FC_E_NOMEM : describe(&rendering, &entry, contexts);
+        err = out->key.failed ? FC_E_NOMEM : render_triples(&rendering, &entry, contexts);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&scratch);
     fc_buf_finish(&content);
     if (err == FC_OK || err == FC_E_NOMEM || err == FC_E_IO)
         return err;
+    /* The entry is gone or cannot be rendered, so its graph is empty for now. */
     fc_buf_clear(&out->triples);
     out->provisional = true;
     return FC_OK;

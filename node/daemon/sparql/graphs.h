@@ -8,18 +8,20 @@
 
 enum { FC_SPARQL_SHARDS = 256, FC_SPARQL_NAME_BYTES = FC_CONFIG_GRAPH_PREFIX_BYTES + 160 };
 
-struct fc_sparql_item { /* lists of these are sorted by their bytes */
+/* Identifies one entry's graph and its version. Lists of items are sorted by their bytes. */
+struct fc_sparql_item {
     struct fc_hash participant, key_hash;
     uint8_t stamp[8]; /* changes with the graph's content; all zero: the content is unknown */
 };
 
 /* Appends a sorted item for each takedown that withholds something. It names the main entry, and
- * its stamp identifies the entry or part. Store errors, FC_E_NOMEM. */
+ * its stamp identifies the entry or part. May fail with a store error or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_takedowns(struct fc_replica *replica, struct fc_buf *items);
-/* Appends the sorted items of a shard's public entries. `takedowns` is that list, from the same
- * snapshot. Store errors, FC_E_NOMEM. */
+/* Appends the sorted items of a shard's public entries. `takedowns` comes from fc_sparql_takedowns,
+ * on the same snapshot. Fails in the same ways. */
 FC_MUST_USE enum fc_err fc_sparql_list(struct fc_replica *replica, struct fc_span takedowns,
                                        unsigned shard, struct fc_buf *items);
+/* Writes the IRI of the item's graph. */
 void fc_sparql_name(const char *prefix, const struct fc_sparql_item *item,
                     char name[FC_SPARQL_NAME_BYTES]);
 
@@ -28,8 +30,8 @@ struct fc_sparql_rendered { /* all zero at first; the caller frees the buffers *
     size_t triple_count;
     bool provisional; /* not what the item's stamp says: the entry changed, or a part is missing */
 };
-/* An entry's graph as N-Triples; empty if the entry is no longer public. `contexts` is the
- * operator's folder. Store errors, FC_E_NOMEM. */
+/* Renders an entry's graph as N-Triples; it is empty if the entry is no longer public. `contexts`
+ * is the operator's folder of JSON-LD contexts. May fail with a store error or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_render(struct fc_replica *replica, struct fc_span takedowns,
                                          const char *prefix, const char *contexts,
                                          const struct fc_sparql_item *item,

@@ -14,6 +14,7 @@
 
 /* -- client.c ---------------------------------------------------------------------------------- */
 
+/* A connection to the triple store. */
 struct fc_sparql_endpoint {
     const struct fc_config_sparql *config; /* borrowed */
     struct fc_fetch *fetch;                /* NULL: closed */
@@ -21,7 +22,8 @@ struct fc_sparql_endpoint {
     struct fc_error fault; /* why the last call failed */
 };
 
-/* Reads the credentials; sends nothing. Close it even if this fails. FC_E_IO, FC_E_NOMEM. */
+/* Reads the credentials, but sends nothing. Close the endpoint even if this fails, with FC_E_IO or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_open(struct fc_sparql_endpoint *endpoint,
                                        const struct fc_config_sparql *config,
                                        const struct fc_home *home, const atomic_bool *stop);
@@ -31,8 +33,9 @@ struct fc_sparql_graph {
     const char *name;       /* a valid IRI */
     struct fc_span triples; /* N-Triples without blank nodes; empty: drop the graph */
 };
-/* Replaces the graphs. After a failure, any of them may have changed. FC_E_FORMAT: the store
- * answered with an error that the data may have caused. FC_E_IO, FC_E_NOMEM. */
+/* Replaces the graphs. After a failure, any of them may have changed. Returns FC_E_FORMAT if the
+ * store answered with an error that the data may have caused, and otherwise FC_E_IO or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_write(struct fc_sparql_endpoint *endpoint,
                                         const struct fc_sparql_graph *graphs, size_t count);
 /* A text that contains the graph's literals, in the store's choice of format; valid until the next
@@ -51,6 +54,7 @@ struct fc_sparql_shard_job {
     /* As fc_sparql_render. */
     enum fc_err (*render)(void *ctx, const struct fc_sparql_item *item,
                           struct fc_sparql_rendered *out);
+    /* Called for each graph that the store refuses. */
     void (*refused)(void *ctx, const char *graph, const char *key, const char *reason);
 
     /* Results: */
@@ -58,11 +62,13 @@ struct fc_sparql_shard_job {
     uint64_t written; /* graphs replaced or dropped */
     bool unfinished;  /* some graphs were refused or are provisional: try again later */
 };
-/* Errors of the endpoint and of `render`. */
+/* Brings the store's graphs of one shard in line with `wanted`. Returns the errors of the endpoint
+ * and of `render`. */
 FC_MUST_USE enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job);
 
 /* -- worker.c ---------------------------------------------------------------------------------- */
 
+/* What the event loop shares with the worker thread. */
 struct fc_sparql_setup {
     const struct fc_home *home;
     const struct fc_log *log;
