@@ -83,7 +83,8 @@ static void report_unreadable(struct fc_pub_listener *listener,
 {
     size_t unreadable = 0;
     for (size_t i = 0; i < count; i++)
-        unreadable += list[i].err != FC_OK;
+        if (list[i].err != FC_OK)
+            unreadable++;
     for (size_t i = 0; i < count && unreadable > listener->unreadable_count; i++)
         if (list[i].err != FC_OK)
             fc_log_say(listener->log, FC_LOG_WARNING,
@@ -139,8 +140,9 @@ static char *endpoint_of(const struct fc_pub_listener *listener)
     char *endpoint;
     if (strncmp(listen, "ipc://", 6) != 0 || listen[6] == '/')
         return strdup(listen);
-    return asprintf(&endpoint, "ipc://%s/%s", listener->home->path, listen + 6) < 0 ? NULL
-                                                                                    : endpoint;
+    if (asprintf(&endpoint, "ipc://%s/%s", listener->home->path, listen + 6) < 0)
+        return NULL;
+    return endpoint;
 }
 
 static const char *bind_problem(enum fc_err err)
@@ -232,8 +234,9 @@ static void send_to_socket(void *ctx, const char *topic, struct fc_span body)
 static enum fc_err read_batch(struct session *session, bool *more)
 {
     struct fc_replica *replica;
-    enum fc_err err =
-        session->reader ? FC_OK : fc_reader_open(session->notifier->readers, &session->reader);
+    enum fc_err err = FC_OK;
+    if (!session->reader)
+        err = fc_reader_open(session->notifier->readers, &session->reader);
     if (err == FC_OK)
         err = fc_reader_begin(session->reader, &replica);
     if (err != FC_OK)
@@ -250,7 +253,7 @@ static enum fc_err read_batch(struct session *session, bool *more)
 static void handle_subscriptions(struct session *session, uint64_t until_us)
 {
     struct fc_pub_subscription change;
-    for (uint64_t now_us; (now_us = fc_clock_mono_us()) < until_us;) {
+    for (uint64_t now_us = fc_clock_mono_us(); now_us < until_us; now_us = fc_clock_mono_us()) {
         const int timeout_ms = (int)((until_us - now_us) / 1000) + 1;
         if (!fc_pub_socket_wait(session->listener.socket, timeout_ms, &change))
             continue;

@@ -79,11 +79,13 @@ static ssize_t log_line(void *cookie, const char *line, size_t len)
     enum { PREFIX_LEN = sizeof "I: 26-03-01 12:00:00 " - 1 };
     const struct fc_pub_socket *pub = cookie;
     if (len > PREFIX_LEN) {
-        const enum fc_log_level level = line[0] == 'E'   ? FC_LOG_ERROR
-                                        : line[0] == 'W' ? FC_LOG_WARNING
-                                                         : FC_LOG_DEBUG;
-        fc_log_say(pub->log, level, "notify: %.*s",
-                   (int)(len - PREFIX_LEN - (line[len - 1] == '\n')), line + PREFIX_LEN);
+        enum fc_log_level level = FC_LOG_DEBUG;
+        if (line[0] == 'E')
+            level = FC_LOG_ERROR;
+        else if (line[0] == 'W')
+            level = FC_LOG_WARNING;
+        const size_t end = line[len - 1] == '\n' ? len - 1 : len;
+        fc_log_say(pub->log, level, "notify: %.*s", (int)(end - PREFIX_LEN), line + PREFIX_LEN);
     }
     return (ssize_t)len;
 }
@@ -166,7 +168,8 @@ enum fc_err fc_pub_socket_open(const struct fc_pub_setup *setup, struct fc_pub_s
         zsock_set_maxmsgsize(pub->socket, INCOMING_BYTES);
         zsock_set_handshake_ivl(pub->socket, HANDSHAKE_MS);
         zsock_set_xpub_verbose(pub->socket, 1);
-        err = setup->curve ? require_curve(pub, setup) : FC_OK;
+        if (setup->curve)
+            err = require_curve(pub, setup);
     }
     if (err == FC_OK)
         err = bind_endpoint(pub, setup->endpoint);

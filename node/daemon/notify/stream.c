@@ -94,12 +94,17 @@ enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream, const ch
     struct counter *counter = counter_of(stream, &id);
     if (!counter)
         return FC_E_NOMEM;
-    stream->watched -= counter->prefixes != 0;
+
+    if (counter->prefixes != 0)
+        stream->watched--;
     const bool refused = active && stream->watched >= FC_STREAM_WATCHED_MAX;
-    counter->prefixes &= ~(1u << suffix_len);
-    counter->prefixes |= (uint32_t)(active && !refused) << suffix_len;
-    stream->watched += counter->prefixes != 0;
-    if (counter->prefixes == 0 && counter->sequence == 0) {
+    if (active && !refused)
+        counter->prefixes |= 1u << suffix_len;
+    else
+        counter->prefixes &= ~(1u << suffix_len);
+    if (counter->prefixes != 0) {
+        stream->watched++;
+    } else if (counter->sequence == 0) { /* unused: remove it */
         const struct counter *last = &stream->counters[--stream->counter_count];
         memmove(counter, counter + 1, (size_t)(last - counter) * sizeof *counter);
     }
