@@ -31,6 +31,7 @@ static const struct slot *pinned_successor(const struct roll *roll, const struct
     return NULL;
 }
 
+/* Walks back to the chain (`chain_at` is 0 outside it), looking for a pinned rival. */
 bool fc_roll_excludes(const struct roll *roll, const struct slot *charter)
 {
     for (; charter && charter->chain_at == 0; charter = predecessor(roll, charter)) {
@@ -44,6 +45,7 @@ bool fc_roll_excludes(const struct roll *roll, const struct slot *charter)
 uint64_t fc_ledger_settled_version(const struct fc_ledger *ledger)
 {
     const struct slots *chain = &ledger->roll->chain;
+    /* The first charter needs no pin. */
     size_t settled = chain->count > 0;
     while (settled < chain->count &&
            fc_roll_is_pinned(ledger->roll, &chain->list[settled]->fact->held.record.hash))
@@ -70,11 +72,13 @@ uint32_t fc_ledger_rival_count(const struct fc_ledger *ledger, const struct fc_h
             count++;
         }
     }
+
+    /* Add the rivals that are known only from evidence. */
     for (size_t i = 0; i < roll->disputes.count; i++) {
-        const struct about *about = roll->disputes.list[i]->fact->about;
-        for (int k = 0; k < 2 && fc_hash_eq(&about->previous, &charter->charter.previous); k++) {
-            if (!fc_ledger_slot(roll, &about->records[k])) {
-                *rival = about->records[k];
+        const struct about *conflict = roll->disputes.list[i]->fact->about;
+        for (int k = 0; k < 2 && fc_hash_eq(&conflict->previous, &charter->charter.previous); k++) {
+            if (!fc_ledger_slot(roll, &conflict->records[k])) {
+                *rival = conflict->records[k];
                 count++;
             }
         }

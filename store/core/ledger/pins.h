@@ -1,12 +1,14 @@
-/* What pins settle, and what they exclude (docs/reference/protocol.md, section 11.2). */
+/* Pinned charters. Two charters with the same predecessor are rivals, and halt governance. A pin is
+ * this node's choice of a charter, and excludes its rivals and their successors
+ * (docs/reference/protocol.md, section 11.2). */
 #ifndef FC_STORE_CORE_LEDGER_PINS_H
 #define FC_STORE_CORE_LEDGER_PINS_H
 
 #include "store/core/ledger/ledger.h"
 
 bool fc_ledger_is_pinned(const struct fc_ledger *ledger, const struct fc_hash *charter);
-/* The version up to which every charter of the chain is pinned. The first needs no pin; 0 if it is
- * not held. */
+/* Returns the version up to which every charter of the chain is pinned. The first charter needs no
+ * pin, so the result is 0 only if that one is missing. */
 uint64_t fc_ledger_settled_version(const struct fc_ledger *ledger);
 /* Whether the chain ends before a pinned charter, because its carry list has not arrived. */
 bool fc_ledger_lacks_pinned_list(const struct fc_ledger *ledger);
@@ -14,8 +16,8 @@ bool fc_ledger_lacks_pinned_list(const struct fc_ledger *ledger);
  * `*rival` is the hash of one. */
 uint32_t fc_ledger_rival_count(const struct fc_ledger *ledger, const struct fc_held *charter,
                                struct fc_hash *rival);
-/* The version of a held charter if it is in the chain, or else that of the last one before it that
- * is. 0 if it is not held. */
+/* Returns the charter's version if it is in the chain, or else that of its nearest ancestor in the
+ * chain. Returns 0 for an unknown charter. */
 uint64_t fc_ledger_chain_version(const struct fc_ledger *ledger, const struct fc_hash *charter);
 bool fc_ledger_is_in_chain(const struct fc_ledger *ledger, const struct fc_hash *charter);
 

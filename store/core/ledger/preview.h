@@ -6,16 +6,17 @@
 
 enum fc_decision_effect {
     FC_DECISION_NORMAL,    /* also for records of other types */
-    FC_DECISION_READMITS,  /* a certificate that lifts the standing revocation */
-    FC_DECISION_REPEATS,   /* none: another record in force already does the same */
-    FC_DECISION_SETTLED,   /* none: governors have decided otherwise since */
-    FC_DECISION_OUTRANKED, /* none: a revocation that a renewal overtook, perhaps unintentionally */
+    FC_DECISION_READMITS,  /* a certificate that lifts the current revocation */
+    FC_DECISION_REPEATS,   /* no effect: a record in force already does the same */
+    FC_DECISION_SETTLED,   /* no effect: governors have decided otherwise since */
+    FC_DECISION_OUTRANKED, /* no effect: a renewal overtook this revocation, perhaps by accident */
 };
 /* The record's signatures and charter are ignored. */
 enum fc_decision_effect fc_ledger_effect(const struct fc_ledger *ledger,
                                          const struct fc_record *record);
 
-/* Ends the reason of an ordinary takedown that only serves a block; takes the block's serial. */
+/* The suffix of the reason of an ordinary takedown that only enforces a block. It is a printf
+ * format for the block's serial. */
 #define FC_UNDER_BLOCK_START "[under block "
 #define FC_UNDER_BLOCK       FC_UNDER_BLOCK_START "%" PRIu64 "]"
 

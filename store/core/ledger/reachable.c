@@ -1,12 +1,13 @@
-/* The list of the nodes that have an endpoint, from which peers are drawn. It holds their places
- * among all nodes, so it shifts when a node comes or goes. */
+/* The list of the nodes that have an endpoint, from which peers are chosen. `places` holds their
+ * indexes in the sorted array of all nodes, so it is adjusted when a node is inserted or removed
+ * there. */
 #include <string.h>
 
 #include "store/core/ledger/priv.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-/* Sets `*at` to the first item that is not below `place`. */
+/* Returns whether `place` is listed, and sets `*at` to the first item that is not below it. */
 static bool find_place(const struct reachable *reachable, size_t place, size_t *at)
 {
     *at = fc_lower_bound(i, reachable->count, reachable->places[i] < place);

@@ -32,6 +32,8 @@ bool fc_ledger_updates_since(const struct fc_ledger *ledger, struct fc_ledger_id
     const struct fc_ledger_id wanted = *seen;
     struct fc_ledger_id reached = *seen = fc_ledger_id(ledger);
     out->count = 0;
+
+    /* Walk back through the ring of updates until the ledger had the wanted id. */
     while (memcmp(&reached, &wanted, sizeof wanted) != 0) {
         if (out->count == recent->total || out->count == FC_LEDGER_UPDATES_KEPT) {
             out->count = 0;

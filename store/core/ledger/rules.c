@@ -8,9 +8,11 @@ static const struct fc_takedown *takedown_at(const struct party *party, size_t i
     return &party->takedowns.list[index]->fact->held.takedown;
 }
 
-/* A dispute suspends a rule that no pin would keep. A lift is exempt, because the block that it
- * ended would delete documents. The privacy rule needs every rival: retired governors can start a
- * dispute, and must not open a federation by it. A suspended "on" still holds (rules/privacy.h). */
+/* Whether a dispute between rival charters suspends a rule. In general it does if every rival omits
+ * the rule. There are two exceptions:
+ * - A lift is never suspended, because the block that it ended would delete documents.
+ * - The privacy rule is suspended if any rival omits it: retired governors can start a dispute, and
+ *   must not open a federation by it. A suspended "on" still holds (rules/privacy.h). */
 static bool is_suspended(const struct roll *roll, const struct fc_held *held,
                          const struct fc_rule *rule)
 {
@@ -29,7 +31,9 @@ bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash
            fc_rule_read(held->takedown.reason, &rule) && is_suspended(ledger->roll, held, &rule);
 }
 
-static void consider(const struct roll *roll, const struct slot *slot, struct fc_ruling *ruling)
+/* Makes this takedown the ruling if it is a rule in force and outranks the best so far. */
+static void update_ruling(const struct roll *roll, const struct slot *slot,
+                          struct fc_ruling *ruling)
 {
     const struct fc_held *held = &slot->fact->held;
     struct fc_rule rule;
@@ -48,13 +52,13 @@ static void consider(const struct roll *roll, const struct slot *slot, struct fc
 }
 
 /* Decides among the takedowns of `key_hash` from `*at` on, and moves past them. */
-static struct fc_ruling decide(const struct roll *roll, const struct party *party,
-                               const struct fc_hash *key_hash, size_t *at)
+static struct fc_ruling select_rule(const struct roll *roll, const struct party *party,
+                                    const struct fc_hash *key_hash, size_t *at)
 {
     struct fc_ruling ruling = {0};
     for (; *at < party->takedowns.count && fc_hash_eq(&takedown_at(party, *at)->key, key_hash);
          ++*at)
-        consider(roll, party->takedowns.list[*at], &ruling);
+        update_ruling(roll, party->takedowns.list[*at], &ruling);
     return ruling;
 }
 
@@ -66,7 +70,7 @@ struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct f
         return (struct fc_ruling){0};
     size_t at = fc_lower_bound(i, party->takedowns.count,
                                fc_hash_cmp(&takedown_at(party, i)->key, key_hash) < 0);
-    return decide(ledger->roll, party, key_hash, &at);
+    return select_rule(ledger->roll, party, key_hash, &at);
 }
 
 enum fc_err fc_ledger_sections(const struct fc_ledger *ledger, const struct fc_hash *participant,
@@ -107,7 +111,8 @@ enum fc_err fc_ledger_rulings(const struct fc_ledger *ledger, const struct fc_ha
     const struct party *party = fc_ledger_party(ledger->roll, participant);
     enum fc_err err = FC_OK;
     for (size_t at = 0; party && at < party->takedowns.count && err == FC_OK;) {
-        struct fc_ruling ruling = decide(ledger->roll, party, &takedown_at(party, at)->key, &at);
+        struct fc_ruling ruling =
+            select_rule(ledger->roll, party, &takedown_at(party, at)->key, &at);
         if (ruling.held)
             err = each(ctx, &ruling);
     }

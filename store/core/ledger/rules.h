@@ -9,6 +9,7 @@
 
 #define FC_PRIVACY_SECTION "private" /* store/core/rules/privacy.h */
 
+/* The outcome of the rules about one participant and key. */
 struct fc_ruling {
     const struct fc_held *held; /* the rule in force, or NULL */
     struct fc_rule rule;        /* its tag; zero without one */

@@ -5,16 +5,18 @@
 
 #include "store/core/ledger/priv.h"
 
-enum { MISSED_KEPT = 1024 }; /* beside verifying more records than these, a copy costs little */
+/* Beyond this many records the spare is dropped: a copy costs little compared with verifying
+ * them. */
+enum { MISSED_MAX = 1024 };
 
 struct spare_roll {
     struct roll *roll;
     size_t missed_count;
-    /* The rolls go through the same steps, so a record has the same place in both. */
+    /* The records added since. Both rolls add them in the same order, so their indexes agree. */
     struct missed_record {
         struct fact *fact;
-        size_t displaced_at; /* the place of the record that it displaced; SIZE_MAX: none */
-    } missed[MISSED_KEPT];
+        size_t displaced_at; /* index of the record that it superseded, or SIZE_MAX */
+    } missed[MISSED_MAX];
 };
 
 enum fc_err fc_ledger_share(const struct fc_ledger *ledger, struct fc_ledger **out)
@@ -72,7 +74,7 @@ void fc_ledger_note_for_spare(struct fc_ledger *ledger, const struct slot *slot,
                               const struct slot *displaced)
 {
     struct spare_roll *spare = ledger->spare;
-    if (!spare || spare->missed_count == MISSED_KEPT) {
+    if (!spare || spare->missed_count == MISSED_MAX) {
         fc_ledger_drop_spare(ledger);
         return;
     }
@@ -110,6 +112,7 @@ static struct roll *take_spare(struct fc_ledger *ledger)
     return err == FC_OK ? roll : NULL;
 }
 
+/* Gives the ledger a roll that no snapshot shares, so that it may be changed. */
 enum fc_err fc_ledger_own_roll(struct fc_ledger *ledger)
 {
     if (ledger->roll->refs == 1)
@@ -136,6 +139,7 @@ void fc_ledger_release_checkpoints(struct fc_ledger *ledger)
     free(ledger->checkpoint_sharers);
 }
 
+/* Copies the list of checkpoints if a snapshot shares it. */
 enum fc_err fc_ledger_own_checkpoints(struct fc_ledger *ledger)
 {
     if (ledger->checkpoint_sharers && *ledger->checkpoint_sharers == 1)

@@ -1,7 +1,8 @@
-/* Signer lookup: who signed a record. */
+/* Signature and quorum checks for the ledger's records; priv.h declares most of them. */
 #include "store/core/ledger/signatures.h"
 #include "store/core/ledger/priv.h"
 
+/* Whether the record has a valid signature by `key`. */
 bool fc_ledger_verify(const struct roll *roll, const struct fc_record *record,
                       const struct fc_key *key)
 {
@@ -17,6 +18,7 @@ bool fc_ledger_verify(const struct roll *roll, const struct fc_record *record,
     return false;
 }
 
+/* Counts the record's valid signatures by the charter's governors. */
 uint32_t fc_ledger_signatures(const struct roll *roll, const struct fc_record *record,
                               const struct fc_charter *charter)
 {
@@ -30,6 +32,7 @@ uint32_t fc_ledger_signatures(const struct roll *roll, const struct fc_record *r
                 jobs[count++] = (struct fc_verify_job){
                     .key = signature.signer, .hash = record->hash, .sig = signature.sig};
     }
+
     if (count > 0)
         roll->verifier.verify(roll->verifier.ctx, jobs, count);
     for (uint32_t i = 0; i < count; i++)
@@ -37,6 +40,7 @@ uint32_t fc_ledger_signatures(const struct roll *roll, const struct fc_record *r
     return valid;
 }
 
+/* A charter needs a quorum of its own governors, and one of its predecessor's. */
 enum fc_err fc_ledger_charter_signed(const struct roll *roll, const struct fc_record *record,
                                      const struct fc_charter *charter)
 {
@@ -44,13 +48,14 @@ enum fc_err fc_ledger_charter_signed(const struct roll *roll, const struct fc_re
         return FC_E_QUORUM;
     if (charter->version == 1)
         return FC_OK;
-    const struct slot *before = fc_ledger_held_charter(roll, &charter->previous);
-    if (!before)
+
+    const struct slot *previous = fc_ledger_held_charter(roll, &charter->previous);
+    if (!previous)
         return FC_E_UNKNOWN;
-    if (before->fact->held.charter.version + 1 != charter->version)
+    if (previous->fact->held.charter.version + 1 != charter->version)
         return FC_E_DENIED;
-    if (fc_ledger_signatures(roll, record, &before->fact->held.charter) <
-        before->fact->held.charter.quorum)
+    if (fc_ledger_signatures(roll, record, &previous->fact->held.charter) <
+        previous->fact->held.charter.quorum)
         return FC_E_QUORUM;
     return FC_OK;
 }

@@ -17,10 +17,12 @@ static unsigned find_traits(const struct party *party)
         traits |= FC_TRAIT_FOREIGN_KEYS;
     for (size_t i = 0; i < party->certificates.count; i++) {
         const struct fc_certificate *first = &party->certificates.list[0]->fact->held.certificate;
-        const struct fc_certificate *one = &party->certificates.list[i]->fact->held.certificate;
-        if (one->incarnation != 1)
+        const struct fc_certificate *certificate =
+            &party->certificates.list[i]->fact->held.certificate;
+        if (certificate->incarnation != 1)
             traits |= FC_TRAIT_RECOVERED;
-        if (!fc_span_eq(one->name, first->name) || !fc_span_eq(one->url, first->url))
+        if (!fc_span_eq(certificate->name, first->name) ||
+            !fc_span_eq(certificate->url, first->url))
             traits |= FC_TRAIT_RENAMED;
     }
     return traits;

@@ -1,11 +1,12 @@
-/* Removes the signatures that do nothing for a record. They would be bytes of anyone's choice. */
+/* Removes invalid and unauthorised signatures from a record. Its hash does not cover them, so
+ * anyone could otherwise attach arbitrary bytes for all nodes to store. */
 #include "store/core/ledger/priv.h"
 
 /* Whose signatures a record can use. */
 struct signers {
-    const struct fc_charter *charters[2]; /* their governors; or NULL */
+    const struct fc_charter *charters[2]; /* whose governors may sign; unused ones are NULL */
     const struct fc_key *recovery_key;    /* or NULL */
-    uint32_t needed;                      /* a record with no more than these has none to spare */
+    uint32_t needed;                      /* the number of signatures that the record requires */
 };
 
 static const struct fc_charter *held_charter(const struct roll *roll, const struct fc_hash *hash)
@@ -14,7 +15,7 @@ static const struct fc_charter *held_charter(const struct roll *roll, const stru
     return slot ? &slot->fact->held.charter : NULL;
 }
 
-/* False if the record depends on a charter that is not held. */
+/* Returns false if the record depends on an unknown charter. */
 static bool find_signers(const struct roll *roll, enum fc_record_type type,
                          const union fc_record_any *body, struct signers *out)
 {
@@ -45,6 +46,7 @@ static bool may_sign(const struct signers *signers, const struct fc_key *key)
     return signers->recovery_key && fc_key_eq(signers->recovery_key, key);
 }
 
+/* Appends a trimmed copy of the record, or nothing if there is nothing to remove. */
 static enum fc_err trim_record(const struct roll *roll, const struct fc_record *record,
                                struct fc_buf *out)
 {
@@ -58,6 +60,7 @@ static enum fc_err trim_record(const struct roll *roll, const struct fc_record *
         !find_signers(roll, record->type, &body, &signers) ||
         record->signature_count <= signers.needed)
         return FC_OK;
+
     for (uint32_t i = 0; i < record->signature_count; i++) {
         fc_record_signature(record, i, &kept[count]);
         count += may_sign(&signers, &kept[count].signer) &&
@@ -68,7 +71,7 @@ static enum fc_err trim_record(const struct roll *roll, const struct fc_record *
                : fc_record_write(record->type, record->body, kept, count, out);
 }
 
-/* Points `*bytes` to `copy` if the record had to be trimmed. */
+/* Trims one of the two records in evidence. If that changes it, points `*bytes` to `copy`. */
 static enum fc_err trim_enclosed(const struct roll *roll, struct fc_span *bytes,
                                  struct fc_buf *copy)
 {

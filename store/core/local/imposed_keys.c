@@ -14,7 +14,8 @@ static struct fc_local_key row_key(const struct fc_held *certificate)
     return key;
 }
 
-/* The mark ends only if the owner has chosen the same key since. */
+/* Merges a stored row into `mark`. The row no longer applies if nothing is imposed now and the
+ * owner has chosen the same key since. */
 static void apply_row(const struct fc_ledger *ledger, const struct fc_held *held,
                       struct fc_span row, struct fc_imposition *mark)
 {
@@ -88,7 +89,8 @@ static bool sets_the_same_keys(const struct fc_held *a, const struct fc_held *b)
     return fc_hash_eq(&one, &other);
 }
 
-/* By the time of arrival, because the governors choose a certificate's place in the list. */
+/* Keeps the mark that arrived last; one that is not stored yet is the newest. The order of the list
+ * cannot be trusted, because the governors choose it. */
 static enum fc_err keep_latest(void *ctx, const struct fc_imposition *mark)
 {
     struct fc_imposition *latest = ctx;
@@ -130,20 +132,20 @@ bool fc_impositions_are_new(struct fc_replica *replica)
     return fc_impositions_all(replica, stop_at_new, NULL) == FC_E_AGAIN;
 }
 
-struct remembering {
+struct store_context {
     struct fc_replica *replica;
     uint64_t now_ms;
 };
 
-static enum fc_err remember(void *ctx, const struct fc_imposition *mark)
+static enum fc_err store_if_new(void *ctx, const struct fc_imposition *mark)
 {
-    const struct remembering *remembering = ctx;
-    struct fc_replica *replica = remembering->replica;
+    const struct store_context *store_context = ctx;
+    struct fc_replica *replica = store_context->replica;
     const struct fc_local_key key = row_key(mark->certificate);
     uint8_t row[ROW_BYTES];
     if (mark->since_ms != 0)
         return FC_OK;
-    fc_put_be64(row, remembering->now_ms);
+    fc_put_be64(row, store_context->now_ms);
     fc_put_be32(row + CHOICES_AT,
                 fc_ledger_owner_choices(replica->ledger, &mark->certificate->certificate));
     row[WHAT_AT] = (uint8_t)mark->what;
@@ -154,5 +156,5 @@ static enum fc_err remember(void *ctx, const struct fc_imposition *mark)
 
 enum fc_err fc_impositions_remember(struct fc_replica *replica, uint64_t now_ms)
 {
-    return fc_impositions_all(replica, remember, &(struct remembering){replica, now_ms});
+    return fc_impositions_all(replica, store_if_new, &(struct store_context){replica, now_ms});
 }

@@ -13,7 +13,7 @@ struct fc_imposition {
     uint64_t since_ms; /* when this node remembered it; 0: it has not yet */
 };
 
-/* The mark of one held certificate. Errors of the store. */
+/* Gets the mark of one stored certificate. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_imposition_of(struct fc_replica *replica,
                                          const struct fc_held *certificate,
                                          struct fc_imposition *out);
@@ -35,8 +35,9 @@ struct fc_hash fc_imposition_id(const struct fc_certificate *certificate);
 
 /* Whether any mark is not remembered yet. */
 bool fc_impositions_are_new(struct fc_replica *replica);
-/* Remembers those, in the write transaction. Call it only while the records are in sync, because a
- * renewal looks imposed until the recovery before it arrives. Errors of the store. */
+/* Stores the new marks. Needs the write transaction, and returns the store's errors. Call it only
+ * while the records are in sync, because a renewal looks imposed until the recovery before it
+ * arrives. */
 FC_MUST_USE enum fc_err fc_impositions_remember(struct fc_replica *replica, uint64_t now_ms);
 
 #endif

@@ -26,8 +26,8 @@ static enum fc_err read_pin(struct fc_replica *replica, const struct fc_held *ch
     return read_row(replica, fc_span(key.b, key.len), row, sizeof *row);
 }
 
-static enum fc_err read_start(struct fc_replica *replica, const struct fc_held *charter,
-                              uint64_t *since_ms)
+static enum fc_err read_period_start(struct fc_replica *replica, const struct fc_held *charter,
+                                     uint64_t *since_ms)
 {
     const struct fc_local_key key = fc_charter_key(FC_LOCAL_IN_FORCE, &charter->record.hash);
     uint8_t value[8] = {0};
@@ -47,7 +47,7 @@ enum fc_err fc_settling_state(struct fc_replica *replica, struct fc_settlement *
     if (err == FC_OK && out->settled)
         err = read_pin(replica, out->settled, &pin);
     if (err == FC_OK && out->next)
-        err = read_start(replica, out->next, &out->next_since_ms);
+        err = read_period_start(replica, out->next, &out->next_since_ms);
     out->automatic = pin.automatic;
     return err;
 }
@@ -60,20 +60,20 @@ bool fc_settling_has_new_rival(struct fc_replica *replica, const struct fc_held 
     return rivals > 0 && (read_pin(replica, charter, &pin) != FC_OK || rivals > pin.rivals);
 }
 
-enum step { WAIT, START, PIN };
+enum action { WAIT, START_PERIOD, PIN };
 
 /* The chain holds no charter with a rival unless it is pinned, so rivals need no check. */
-static enum step step_for(struct fc_replica *replica, const struct fc_held *charter,
-                          uint64_t now_ms, uint64_t period_ms)
+static enum action next_action(struct fc_replica *replica, const struct fc_held *charter,
+                               uint64_t now_ms, uint64_t period_ms)
 {
     uint64_t since_ms;
     /* Releases up to 0.4 pinned a charter without those before it. */
     if (fc_ledger_is_pinned(replica->ledger, &charter->record.hash))
         return PIN;
-    if (read_start(replica, charter, &since_ms) != FC_OK)
+    if (read_period_start(replica, charter, &since_ms) != FC_OK)
         return WAIT;
-    if (since_ms == 0 || since_ms > now_ms) /* the clock was ahead then */
-        return START;
+    if (since_ms == 0 || since_ms > now_ms) /* not started, or the clock was ahead */
+        return START_PERIOD;
     return period_ms > 0 && now_ms - since_ms >= period_ms ? PIN : WAIT;
 }
 
@@ -83,7 +83,7 @@ bool fc_settling_is_due(struct fc_replica *replica, uint64_t now_ms, uint64_t pe
         const struct fc_held *charter = fc_ledger_charter_version(replica->ledger, version);
         if (!charter)
             return false;
-        if (step_for(replica, charter, now_ms, period_ms) != WAIT)
+        if (next_action(replica, charter, now_ms, period_ms) != WAIT)
             return true;
     }
 }
@@ -106,10 +106,10 @@ enum fc_err fc_settling_run(struct fc_replica *replica, uint64_t now_ms, uint64_
         const struct fc_held *charter = fc_ledger_charter_version(replica->ledger, version);
         if (!charter)
             break;
-        const enum step step = step_for(replica, charter, now_ms, period_ms);
-        if (step == START)
+        const enum action action = next_action(replica, charter, now_ms, period_ms);
+        if (action == START_PERIOD)
             err = start_period(replica, charter, now_ms);
-        else if (step == PIN)
+        else if (action == PIN)
             err = fc_replica_pin_as(replica, &charter->record.hash, true);
     }
     return err;

@@ -6,13 +6,15 @@
 #include "store/core/replica/replica.h"
 
 struct fc_settlement {
-    const struct fc_held *settled; /* the last one that is, with all before it; NULL: no charter */
-    bool automatic;                /* the node pinned it by itself */
-    const struct fc_held *next;    /* the charter of the chain after it, or NULL */
-    uint64_t next_since_ms;        /* when that one's period began; 0: not yet */
-    struct fc_hash awaited;        /* see fc_replica_pin_when_held; zero: none */
+    /* The last charter that is pinned together with all before it; NULL if there is no charter. */
+    const struct fc_held *settled;
+    bool automatic;             /* the node pinned it by itself */
+    const struct fc_held *next; /* the charter of the chain after it, or NULL */
+    uint64_t next_since_ms;     /* when that one's period began; 0: not yet */
+    struct fc_hash awaited;     /* see fc_replica_pin_when_held; zero: none */
 };
-/* The records are borrowed from the ledger. Errors of the store. */
+/* Reports how far the charters are settled. The records are borrowed from the ledger. Returns the
+ * store's errors. */
 FC_MUST_USE enum fc_err fc_settling_state(struct fc_replica *replica, struct fc_settlement *out);
 /* Whether a pinned charter has rivals that were not known when it was pinned. */
 bool fc_settling_has_new_rival(struct fc_replica *replica, const struct fc_held *charter,
@@ -20,9 +22,9 @@ bool fc_settling_has_new_rival(struct fc_replica *replica, const struct fc_held 
 
 /* Whether fc_settling_run would write anything. */
 bool fc_settling_is_due(struct fc_replica *replica, uint64_t now_ms, uint64_t period_ms);
-/* Starts the periods of new charters, and pins those whose period is over; a period of 0 never is.
- * Call it only while the clock is trusted and the records are in sync, in the write transaction.
- * Errors of the store. */
+/* Starts the periods of new charters, and pins those whose period is over. A period of 0 never
+ * ends. Call it only while the clock is trusted and the records are in sync. Needs the write
+ * transaction, and returns the store's errors. */
 FC_MUST_USE enum fc_err fc_settling_run(struct fc_replica *replica, uint64_t now_ms,
                                         uint64_t period_ms);
 
