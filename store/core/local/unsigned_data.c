@@ -2,7 +2,7 @@
 
 #include "store/core/replica/priv.h"
 
-static bool is_stray_list(const struct fc_ledger *ledger, const struct fc_record *record)
+static bool is_orphan_carry_list(const struct fc_ledger *ledger, const struct fc_record *record)
 {
     struct fc_carry carry;
     return record->type == FC_RECORD_CARRY && !fc_ledger_find(ledger, &record->hash) &&
@@ -21,12 +21,12 @@ static enum fc_err find_unsigned(struct fc_replica *replica, struct fc_buf *hash
         if (fc_record_parse(scan.value, &record) != FC_OK)
             continue; /* damaged: verification reports it */
         err = fc_ledger_trim_signatures(replica->ledger, &record, copies);
-        if (copies->len > before || is_stray_list(replica->ledger, &record))
+        if (copies->len > before || is_orphan_carry_list(replica->ledger, &record))
             fc_buf_append(hashes, record.hash.b, sizeof record.hash.b);
     }
-    const enum fc_err ended = fc_kv_scan_end(&scan);
+    const enum fc_err scan_err = fc_kv_scan_end(&scan);
     if (err == FC_OK)
-        err = ended;
+        err = scan_err;
     return err == FC_OK ? fc_buf_check(hashes) : err;
 }
 

@@ -6,6 +6,7 @@
 
 enum { MINUTE_MS = 60 * 1000 };
 
+/* Finds the member in good standing whose current feed key this is. */
 static enum fc_err find_witness(const struct fc_ledger *ledger, const struct fc_sign_key *secret,
                                 struct fc_participant *out)
 {
@@ -25,6 +26,7 @@ static enum fc_err find_witness(const struct fc_ledger *ledger, const struct fc_
     return err;
 }
 
+/* Reads the feed, and checks that its head is the requested one and still valid. */
 static enum fc_err check_feed(struct fc_replica *replica, const struct fc_witness_request *request,
                               struct fc_feed *feed)
 {
@@ -37,6 +39,7 @@ static enum fc_err check_feed(struct fc_replica *replica, const struct fc_witnes
         return FC_E_REVOKED;
     if (owner.contested)
         return FC_E_CONTESTED;
+
     err = fc_replica_feed(replica, &request->participant, feed);
     if (err != FC_OK)
         return err;
@@ -71,6 +74,7 @@ enum fc_err fc_witness_sign(struct fc_replica *replica, const struct fc_witness_
         err = check_feed(replica, request, &feed);
     if (err != FC_OK)
         return err;
+
     const struct fc_head head = {.federation = fc_replica_federation(replica),
                                  .participant = feed.participant,
                                  .version = feed.version,
@@ -79,6 +83,7 @@ enum fc_err fc_witness_sign(struct fc_replica *replica, const struct fc_witness_
     receipt.participant = witness.id;
     receipt.charter = fc_ledger_charter(ledger, NULL)->record.hash;
     receipt.time_ms = receipt_time_ms(&feed, request->now_ms);
+
     struct fc_buf body = {0}, bytes = {0};
     struct fc_record record;
     err = fc_checkpoint_body(&receipt, &body);

@@ -1,4 +1,4 @@
-/* The caches in struct fc_shared, as replicas use them. Those who only create one need shared.h. */
+/* The caches that the replicas of a simulation share. To create or destroy them, see shared.h. */
 #ifndef FC_STORE_CORE_MEMO_MEMO_H
 #define FC_STORE_CORE_MEMO_MEMO_H
 
@@ -8,8 +8,8 @@
 
 enum { FC_MEMO_CONTENTS = 8192, FC_MEMO_DIGESTS = 4096 }; /* powers of two */
 
-/* Which heads are held, as a sum over their hashes. It tells sets of honest hashes apart, and is
- * shown to nobody. */
+/* Identifies a set of heads by the sum of their hashes. It is not collision-resistant against an
+ * attacker, and never leaves the process. */
 struct fc_heads_sum {
     uint64_t words[4];
 };
@@ -23,14 +23,15 @@ struct fc_known_digest {
 struct fc_shared {
     struct fc_ledger_pool *ledgers;
     struct fc_codec *codec;
-    /* In both tables, a new item replaces the one at its place. */
+    /* Both tables are direct-mapped: a new item evicts the one in its slot. */
     struct fc_known_content *contents[FC_MEMO_CONTENTS]; /* by commitment */
     size_t content_bytes;
     struct fc_known_digest digests[FC_MEMO_DIGESTS]; /* by the sum */
 };
 
-/* Contents that matched their commitments, so that each is unpacked and hashed once for all nodes.
- * They are compared byte for byte, so the verdict is that of a check. Large ones are not kept. */
+/* Look up and add contents that matched their commitments, so that each is decompressed and hashed
+ * once for all nodes. They are compared byte for byte, so a hit is as good as a check. Large
+ * contents are not cached. */
 bool fc_content_memo_knows(struct fc_shared *memo, const struct fc_content *content, uint64_t size,
                            const struct fc_hash *commitment);
 void fc_content_memo_note(struct fc_shared *memo, const struct fc_content *content, uint64_t size,

@@ -9,6 +9,7 @@ const struct fc_key fc_receipt_node_key = {.b[31] = 2};
 
 struct fc_checkpoint fc_receipt_for(const struct fc_head *head, const struct fc_hash *head_hash)
 {
+    /* The digest is that of a replica with only this feed: participant, version and head hash. */
     uint8_t feed[sizeof head->participant.b + 8];
     memcpy(feed, head->participant.b, sizeof head->participant.b);
     fc_put_be64(feed + sizeof head->participant.b, head->version);
@@ -37,6 +38,7 @@ enum fc_err fc_receipts_attach(struct fc_span proof, const struct fc_span *recei
     struct fc_unpack in;
     fc_unpack_init(&in, proof);
     fc_unpack_array(&in, PROOF_FIELDS, PROOF_FIELDS);
+    /* Skip to the last field, the list of checkpoints. */
     for (int i = 0; i < PROOF_FIELDS - 1; i++)
         fc_unpack_any(&in);
     if (in.err != FC_OK || count > FC_RECEIPTS_MAX)

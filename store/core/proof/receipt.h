@@ -12,6 +12,7 @@ enum {
     FC_RECEIPT_BYTES_MAX = 512 * 1024,          /* with the witness's certificates */
 };
 
+/* The placeholder that marks a checkpoint as a receipt. */
 extern const struct fc_key fc_receipt_node_key;
 
 /* The fields of a receipt for this head, except its witness, charter and time. */
@@ -20,7 +21,7 @@ bool fc_receipt_covers(const struct fc_checkpoint *receipt, const struct fc_head
                        const struct fc_hash *head_hash);
 
 /* Appends the proof with these receipts in place of its checkpoints. Each is one item of that list,
- * as a witness sends it. Nothing is verified. FC_E_FORMAT, FC_E_NOMEM. */
+ * as a witness sends it. Nothing is verified. Can fail with FC_E_FORMAT or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_receipts_attach(struct fc_span proof, const struct fc_span *receipts,
                                            uint32_t count, struct fc_buf *out);
 

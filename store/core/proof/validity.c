@@ -26,6 +26,7 @@ static enum fc_proof_validity explain_certificate(const struct fc_ledger *ledger
     return disputed ? FC_PROOF_DISPUTED : FC_PROOF_UNKNOWN_CERTIFICATE;
 }
 
+/* Translates the error with which the ledger refused the proof's head. */
 static enum fc_proof_validity explain_refusal(const struct fc_ledger *ledger,
                                               const struct fc_proof *proof, enum fc_err err)
 {

@@ -5,9 +5,12 @@
 
 #include "store/core/record/body.h"
 
+/* One struct fc_body_field. `least` and `most` bound a number's value, a string's length or a
+ * list's count. */
 #define FIELD(kind, type, member, least, most, ...)                                                \
     {kind,       offsetof(struct type, member), sizeof(((struct type *)0)->member), least, most,   \
      __VA_ARGS__}
+/* A HASH may be all zero; HASH_SET and HASH_NAMED must not be. */
 #define HASH(type, member)                FIELD(FC_FIELD_HASH, type, member, 0, 0, #member)
 #define HASH_SET(type, member)            HASH_NAMED(type, member, #member)
 #define HASH_NAMED(type, member, name)    FIELD(FC_FIELD_HASH, type, member, 1, 0, name)
@@ -27,6 +30,7 @@
     FIELD(FC_FIELD_TEXT, type, member, least, FC_TEXT_BYTES_MAX, #member)
 #define COUNTRY(type, member)      FIELD(FC_FIELD_COUNTRY, type, member, 0, 0, #member)
 #define BINARY(type, member, most) FIELD(FC_FIELD_BINARY, type, member, 1, most, #member)
+/* A list, whose length is in the member `count`. */
 #define MANY(kind, type, member, count, least, most)                                               \
     FIELD(kind, type, member, least, most, #member, .offset_count = offsetof(struct type, count))
 #define COUNT(fields) (uint32_t)(sizeof fields / sizeof fields[0])

@@ -3,13 +3,12 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Removes `before` and a word from the start of `rest`. Returns the word; empty if there is none.
- */
-static struct fc_span take_word(struct fc_span *rest, const char *before)
+/* Consumes `prefix` and the word after it from `rest`. Returns the word, or an empty span. */
+static struct fc_span read_word_after(struct fc_span *rest, const char *prefix)
 {
     static const char letters[] = "abcdefghijklmnopqrstuvwxyz0123456789.+-";
-    size_t start = strlen(before), end = start;
-    if (!fc_span_begins(*rest, fc_span_str(before)))
+    size_t start = strlen(prefix), end = start;
+    if (!fc_span_begins(*rest, fc_span_str(prefix)))
         return fc_span(NULL, 0);
     while (end < rest->len && memchr(letters, rest->data[end], sizeof letters - 1))
         end++;
@@ -20,18 +19,22 @@ static struct fc_span take_word(struct fc_span *rest, const char *before)
 
 struct fc_node_tag fc_node_tag_read(struct fc_span text)
 {
-    const struct fc_node_tag none = {.region = text};
+    const struct fc_node_tag untagged = {.region = text};
     if (text.len == 0 || text.data[text.len - 1] != ']')
-        return none;
+        return untagged;
+
     size_t start = text.len - 1;
     while (start > 0 && text.data[start] != '[')
         start--;
+
     struct fc_span rest = fc_span(text.data + start, text.len - start);
-    struct fc_node_tag tag = {.release = take_word(&rest, "[fedcat ")};
-    tag.privacy = take_word(&rest, "; private: ");
+    struct fc_node_tag tag = {.release = read_word_after(&rest, "[fedcat ")};
+    tag.privacy = read_word_after(&rest, "; private: ");
     if (tag.release.len == 0 || tag.privacy.len == 0 || rest.len == 0 ||
         (rest.data[0] != ']' && rest.data[0] != ';'))
-        return none;
+        return untagged;
+
+    /* The space before the tag is not part of the region. */
     tag.region = fc_span(text.data, start > 0 && text.data[start - 1] == ' ' ? start - 1 : start);
     return tag;
 }

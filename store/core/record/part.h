@@ -1,7 +1,7 @@
 /* Entry parts. A dataset's description may exceed the size of one entry; the rest is stored in
  * parts, which are entries of the same feed that the dataset's main entry refers to. Parts are
- * replicated, signed and proven like other entries, but searches, lists and interfaces skip them.
- * Only a part that nothing stands for is listed (store/derived/strays/strays.h).
+ * replicated, signed and proven like other entries, but searches, lists and interfaces skip them,
+ * unless they belong to nothing (store/derived/strays/strays.h).
  *
  * A part's key is the main entry's key, "#" (or "/" if that key has a "#"), "fedcat-part-" and
  * binary digits. The digits identify the part: a part "01" that grows too large is split into "010"
@@ -21,23 +21,23 @@ static inline bool fc_part_is(struct fc_span key)
 }
 /* Whether an entry with this key can have parts: parts cannot, nor can restricted offers, groups
  * and reading keys. */
-bool fc_part_can_belong_to(struct fc_span whole);
+bool fc_part_can_belong_to(struct fc_span main_key);
 /* The digits of a part's key, borrowed from it. */
 struct fc_span fc_part_digits(struct fc_span key);
-/* A part's key, NUL-terminated; free it. The digits are the first `count` bits of `place`. NULL:
- * out of memory. */
-char *fc_part_key(struct fc_span whole, uint64_t place, unsigned count);
+/* Returns a part's key as a string that the caller frees, or NULL if out of memory. Its digits are
+ * the `count` most significant bits of `bits`. */
+char *fc_part_key(struct fc_span main_key, uint64_t bits, unsigned count);
 
-/* Calls back for each reference to a part of `whole` in its document, including repeated ones; keys
- * are borrowed from the document. A return other than FC_OK stops and is returned. */
-FC_MUST_USE enum fc_err fc_part_named(struct fc_span whole, struct fc_span document,
+/* Calls back for each reference to a part of `main_key` in its document, including repeated ones;
+ * keys are borrowed from the document. A return other than FC_OK stops and is returned. */
+FC_MUST_USE enum fc_err fc_part_named(struct fc_span main_key, struct fc_span document,
                                       enum fc_err (*each)(void *ctx, struct fc_span key),
                                       void *ctx);
-bool fc_part_has(struct fc_span whole,
-                 struct fc_span document); /* whether it refers to any parts */
-/* Advances `text` past its next reference to a part, and borrows that part's digits. False: there
- * is none. Only the end of a key is looked for, so that a client which writes the IRI in another
- * way, as with escaped slashes, does not lose the part. */
+/* Whether the document refers to any part of `main_key`. */
+bool fc_part_has(struct fc_span main_key, struct fc_span document);
+/* Advances `text` past its next reference to a part, and borrows that part's digits. Returns false
+ * if there is none. Only the end of a key is looked for, so that a client which writes the IRI in
+ * another way, as with escaped slashes, does not lose the part. */
 bool fc_part_next_reference(struct fc_span *text, struct fc_span *digits);
 
 #endif

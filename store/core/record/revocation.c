@@ -15,7 +15,7 @@ static const struct fc_body_field fields[] = {
     TEXT(fc_revocation, reason, 0),
 };
 
-static bool rule(const void *object)
+static bool is_consistent(const void *object)
 {
     const struct fc_revocation *revocation = object;
     if (revocation->last_valid == 0)
@@ -23,12 +23,12 @@ static bool rule(const void *object)
     return fc_version_valid(revocation->last_valid);
 }
 
-static const char *const order[] = {"participant", "g",       "mode",   "last_valid",
-                                    "last_head",   "charter", "reason", NULL};
+static const char *const display_order[] = {"participant", "g",       "mode",   "last_valid",
+                                            "last_head",   "charter", "reason", NULL};
 
 const struct fc_body fc_revocation_layout = {.type = FC_RECORD_REVOCATION,
                                              .size = sizeof(struct fc_revocation),
                                              .fields = fields,
                                              .field_count = COUNT(fields),
-                                             .rule = rule,
-                                             .order = order};
+                                             .rule = is_consistent,
+                                             .order = display_order};

@@ -5,12 +5,12 @@
 
 #include "store/core/record/part.h"
 
-static const char opening[] = "[rule ";
+static const char tag_prefix[] = "[rule ";
 static const char *const statements[] = {[FC_RULE_BLOCK] = "block this key",
                                          [FC_RULE_LIFT] = "lift the block",
                                          [FC_RULE_SECTION] = "section "};
 
-/* Returns the number of digits; 0 if they are no serial number. */
+/* Parses a serial number without leading zeros. Returns its length, or 0 if it is invalid. */
 static size_t read_serial(struct fc_span text, uint64_t *serial)
 {
     size_t digits = 0;
@@ -43,15 +43,18 @@ bool fc_rule_read(struct fc_span text, struct fc_rule *out)
     *out = (struct fc_rule){.reason = text};
     if (text.len == 0 || text.data[text.len - 1] != ']')
         return false;
+
     size_t start = text.len - 1;
     while (start > 0 && text.data[start] != '[')
         start--;
     struct fc_span tag = fc_span(text.data + start, text.len - 1 - start);
-    if (!fc_span_begins(tag, fc_span_str(opening)) ||
+    /* The tag is the whole text, or follows a non-empty reason and a space. */
+    if (!fc_span_begins(tag, fc_span_str(tag_prefix)) ||
         (start > 0 && (start == 1 || text.data[start - 1] != ' ')))
         return false;
+
     uint64_t serial;
-    tag = fc_span_from(tag, sizeof opening - 1);
+    tag = fc_span_from(tag, sizeof tag_prefix - 1);
     size_t digits = read_serial(tag, &serial);
     if (digits == 0 || !fc_span_begins(fc_span_from(tag, digits), fc_span_str(": ")))
         return false;
@@ -63,11 +66,12 @@ bool fc_rule_read(struct fc_span text, struct fc_rule *out)
 enum fc_err fc_rule_write(const struct fc_rule *rule, struct fc_buf *out)
 {
     char tag[64];
-    struct fc_rule read;
+    struct fc_rule parsed;
     size_t start = out->len;
     if (rule->kind < FC_RULE_BLOCK || rule->kind > FC_RULE_SECTION)
         return FC_E_ARG;
-    snprintf(tag, sizeof tag, "%s%s%" PRIu64 ": %s", rule->reason.len ? " " : "", opening,
+
+    snprintf(tag, sizeof tag, "%s%s%" PRIu64 ": %s", rule->reason.len ? " " : "", tag_prefix,
              rule->serial, statements[rule->kind]);
     fc_buf_append(out, rule->reason.data, rule->reason.len);
     fc_buf_append(out, tag, strlen(tag));
@@ -75,12 +79,13 @@ enum fc_err fc_rule_write(const struct fc_rule *rule, struct fc_buf *out)
     fc_buf_append(out, "]", 1);
     if (out->failed)
         return FC_E_NOMEM;
+
     struct fc_span text = fc_span_from(fc_buf_span(out), start);
     if (text.len > FC_TEXT_BYTES_MAX)
         return FC_E_BOUND;
-    bool same = fc_rule_read(text, &read) && read.kind == rule->kind &&
-                fc_span_eq(read.section, rule->section);
-    return same ? FC_OK : FC_E_ARG;
+    bool round_trips = fc_rule_read(text, &parsed) && parsed.kind == rule->kind &&
+                       fc_span_eq(parsed.section, rule->section);
+    return round_trips ? FC_OK : FC_E_ARG;
 }
 
 struct fc_hash fc_rule_no_content(void)
@@ -90,8 +95,8 @@ struct fc_hash fc_rule_no_content(void)
 
 struct fc_hash fc_rule_subject(struct fc_span key, const struct fc_hash *key_hash)
 {
-    struct fc_span whole = fc_part_whole(key);
-    return whole.len > 0 ? fc_key_hash(whole) : *key_hash;
+    struct fc_span main_key = fc_part_whole(key);
+    return main_key.len > 0 ? fc_key_hash(main_key) : *key_hash;
 }
 
 bool fc_rule_shown(const struct fc_takedown *takedown, struct fc_rule *out)

@@ -7,12 +7,12 @@ static const struct fc_body_field fields[] = {
     HASH_SET(fc_takedown, commitment),  TEXT(fc_takedown, reason, 0),
 };
 
-static const char *const order[] = {"participant", "key_hash", "commitment",
-                                    "charter",     "reason",   NULL};
+static const char *const display_order[] = {"participant", "key_hash", "commitment",
+                                            "charter",     "reason",   NULL};
 
 const struct fc_body fc_takedown_layout = {.type = FC_RECORD_TAKEDOWN,
                                            .size = sizeof(struct fc_takedown),
                                            .fields = fields,
                                            .field_count = COUNT(fields),
                                            .title = "takedown of a content",
-                                           .order = order};
+                                           .order = display_order};

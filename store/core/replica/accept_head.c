@@ -1,16 +1,19 @@
-/* Head validation: how a head relates to the stored ones, and who may sign it. */
+/* Head validation: how a head relates to the stored ones, and who may sign it. The results are
+ * those of fc_replica_judge (replica.h): FC_OK for the next head, FC_E_GAP if the feed must catch
+ * up, FC_E_KNOWN, FC_E_STALE, and FC_E_CONTESTED for a fork. */
 #include <assert.h>
 
 #include "store/core/ledger/frozen.h"
 #include "store/core/replica/priv.h"
 
-struct kept {
-    struct fc_record record; /* in the store */
+struct stored_head {
+    struct fc_record record; /* borrowed from the store */
     struct fc_head head;
 };
 
-static enum fc_err kept_get(struct fc_txn *txn, const struct fc_hash *participant,
-                            fc_version version, struct kept *out)
+/* A damaged head is reported as FC_E_MISSING. */
+static enum fc_err read_stored_head(struct fc_txn *txn, const struct fc_hash *participant,
+                                    fc_version version, struct stored_head *out)
 {
     struct fc_span record, ops;
     enum fc_err err = fc_replica_head_get(txn, participant, version, &record, &ops);
@@ -30,23 +33,25 @@ static enum fc_err find_rival(struct fc_replica *replica, const struct fc_record
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    struct kept kept;
+
+    struct stored_head stored;
     bool forks = false;
-    err = kept_get(read.txn, &head->participant, head->version, &kept);
+    err = read_stored_head(read.txn, &head->participant, head->version, &stored);
     if (err == FC_OK)
-        forks = !fc_hash_eq(&kept.record.hash, &record->hash);
+        forks = !fc_hash_eq(&stored.record.hash, &record->hash);
     if ((err == FC_OK || err == FC_E_MISSING) && !forks && !fc_hash_is_zero(&head->previous)) {
-        err = kept_get(read.txn, &head->participant, head->version - 1, &kept);
+        err = read_stored_head(read.txn, &head->participant, head->version - 1, &stored);
         if (err == FC_OK)
-            forks = !fc_hash_eq(&kept.record.hash, &head->previous);
+            forks = !fc_hash_eq(&stored.record.hash, &head->previous);
     }
     if ((err == FC_OK || err == FC_E_MISSING) && !forks) {
-        err = kept_get(read.txn, &head->participant, head->version + 1, &kept);
+        err = read_stored_head(read.txn, &head->participant, head->version + 1, &stored);
         if (err == FC_OK)
-            forks = !fc_hash_eq(&kept.head.previous, &record->hash);
+            forks = !fc_hash_eq(&stored.head.previous, &record->hash);
     }
+
     if (forks) {
-        fc_buf_append(rival, kept.record.bytes.data, kept.record.bytes.len);
+        fc_buf_append(rival, stored.record.bytes.data, stored.record.bytes.len);
         err = fc_buf_check(rival);
     } else if (err == FC_OK) {
         err = FC_E_MISSING;
@@ -55,7 +60,8 @@ static enum fc_err find_rival(struct fc_replica *replica, const struct fc_record
     return err;
 }
 
-static enum fc_err relate_apart(struct fc_replica *replica, const struct fc_record *record,
+/* Returns FC_E_CONTESTED if the head conflicts with a stored one, and else `otherwise`. */
+static enum fc_err contested_or(struct fc_replica *replica, const struct fc_record *record,
                                 const struct fc_head *head, enum fc_err otherwise)
 {
     struct fc_buf rival = {0};
@@ -68,7 +74,8 @@ static enum fc_err relate_apart(struct fc_replica *replica, const struct fc_reco
 
 /* For a feed that is not held, only the very first head can be applied as a delta: a later
  * incarnation's first head builds on entries that are not here. */
-static enum fc_err relate_first(const struct fc_replica *replica, const struct fc_head *head)
+static enum fc_err relate_to_empty_feed(const struct fc_replica *replica,
+                                        const struct fc_head *head)
 {
     const struct fc_held *certificate = fc_ledger_find(replica->ledger, &head->certificate);
     bool first = certificate && certificate->record.type == FC_RECORD_CERTIFICATE &&
@@ -83,12 +90,13 @@ enum fc_err fc_replica_relate(struct fc_replica *replica, const struct fc_record
     struct fc_replica_row row;
     enum fc_err err = fc_replica_row_get(replica, &head->participant, &row);
     if (err != FC_OK)
-        return err == FC_E_MISSING ? relate_first(replica, head) : err;
+        return err == FC_E_MISSING ? relate_to_empty_feed(replica, head) : err;
+
     const struct fc_feed *held = &row.feed;
     if (head->version < held->version)
-        return relate_apart(replica, record, head, FC_E_STALE);
+        return contested_or(replica, record, head, FC_E_STALE);
     if (held->damaged)
-        return relate_apart(replica, record, head, FC_E_GAP);
+        return contested_or(replica, record, head, FC_E_GAP);
     if (head->version == held->version)
         return fc_hash_eq(&record->hash, &held->head_hash) ? FC_E_KNOWN : FC_E_CONTESTED;
     if (fc_version_incarnation(head->version) != fc_version_incarnation(held->version))
@@ -102,7 +110,7 @@ enum fc_err fc_replica_relate(struct fc_replica *replica, const struct fc_record
 
 /* A new node accepts a contested feed as it finds it: nodes agree that it is contested, not on its
  * content. So does a node whose own head was set aside, since it has nothing to show either. */
-static bool newcomer(const struct fc_replica_row *row, const struct fc_head *head)
+static bool is_new_to_feed(const struct fc_replica_row *row, const struct fc_head *head)
 {
     return !row || row->feed.damaged || row->feed.aside ||
            fc_version_incarnation(row->feed.version) < fc_version_incarnation(head->version);
@@ -120,11 +128,11 @@ static enum fc_err relate_frozen(struct fc_replica *replica, const struct fc_rec
     struct fc_frozen_head ours = {row->feed.version, fc_frozen_names(freeze, &row->feed.head_hash)};
     if (row->feed.damaged && theirs.version == ours.version)
         return fc_replica_relate(replica, record, head);
-    bool beyond = head->version > freeze->last_valid;
+    bool beyond_last_valid = head->version > freeze->last_valid;
     if (!fc_frozen_prefers(freeze, theirs, ours))
-        return beyond ? FC_E_FROZEN : relate_apart(replica, record, head, FC_E_STALE);
-    return beyond || head->version < row->feed.version
-               ? relate_apart(replica, record, head, FC_E_GAP)
+        return beyond_last_valid ? FC_E_FROZEN : contested_or(replica, record, head, FC_E_STALE);
+    return beyond_last_valid || head->version < row->feed.version
+               ? contested_or(replica, record, head, FC_E_GAP)
                : fc_replica_relate(replica, record, head);
 }
 
@@ -139,26 +147,34 @@ enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record 
     enum fc_err verdict = fc_ledger_judge(replica->ledger, head, key);
     if (row && !row->feed.damaged && fc_hash_eq(&row->feed.head_hash, &record->hash))
         return FC_E_KNOWN;
+
+    /* Two exceptions to the ledger's refusal: the head that a freeze names, and a contested feed
+     * that this node has no usable copy of. */
     struct fc_freeze freeze;
     bool frozen =
         fc_frozen_by(replica->ledger, &head->participant, row ? row->feed.version : 0, &freeze);
     bool named = frozen && fc_frozen_names(&freeze, &record->hash);
-    bool contested = verdict == FC_E_CONTESTED && (newcomer(row, head) || named);
-    if (contested || (verdict == FC_E_STALE && named))
+    bool accept_contested = verdict == FC_E_CONTESTED && (is_new_to_feed(row, head) || named);
+    if (accept_contested || (verdict == FC_E_STALE && named))
         verdict = FC_OK;
+
     if (frozen && (verdict == FC_OK || verdict == FC_E_FROZEN))
         verdict = relate_frozen(replica, record, head, &freeze, row);
     else if (verdict == FC_OK)
         verdict = fc_replica_relate(replica, record, head);
-    if (verdict == FC_E_CONTESTED && contested && row && row->feed.aside)
+
+    if (verdict == FC_E_CONTESTED && accept_contested && row && row->feed.aside)
         verdict = FC_E_GAP; /* the fork is already known */
+    /* Do not roll back a feed that a pin may yet restore. */
     if (verdict == FC_E_GAP && row && head->version < row->feed.version &&
         fc_frozen_awaits_pin(replica->ledger, &row->feed.certificate))
         verdict = FC_E_DISPUTED;
-    if (verdict == FC_OK && contested)
+    /* A contested feed is only taken by catching up, never as a delta. */
+    if (verdict == FC_OK && accept_contested)
         verdict = FC_E_GAP;
     if (verdict == FC_E_FROZEN)
         verdict = FC_E_REVOKED;
+
     bool future = head->time_ms > now_ms && head->time_ms - now_ms > FC_SKEW_MS;
     return future && (verdict == FC_OK || verdict == FC_E_GAP) ? FC_E_FUTURE : verdict;
 }

@@ -1,14 +1,16 @@
-/* Generations: the rows of one state of one feed, identified by the first four bytes of their keys.
- */
+/* Generations. A generation is one copy of a feed's rows; its number is the first four bytes of
+ * their keys. Marks in table META track them: "drop:" says that the rows may be purged, and "kept:"
+ * that a number derived from a participant's id (FC_GENERATION_NAMED) is in use. */
 #include <string.h>
 
 #include "store/core/replica/priv.h"
 
 static const char mark_drop[] = "drop:", mark_kept[] = "kept:";
 
-enum { NAMED_TURNS = 4 };
+enum { DERIVE_ATTEMPTS = 4 };
 
-struct mark_key { /* in META: a generation's metadata */
+/* The five characters of the mark, and the generation as four big-endian bytes. */
+struct mark_key {
     uint8_t b[9];
 };
 
@@ -60,17 +62,17 @@ enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t gene
     return err == FC_OK ? FC_OBSERVE(replica, kept, generation) : err;
 }
 
-/* A generation number derived from the feed's id, so that its rows are the same in other stores; 0
- * if it is already in use. */
-static enum fc_err draw_named(struct fc_replica *replica, const struct fc_hash *participant,
-                              uint32_t *generation)
+/* Derives an unused generation number from the feed's id, so that simulated stores have identical
+ * rows. Sets it to 0 if all attempts collide. */
+static enum fc_err derive_generation(struct fc_replica *replica, const struct fc_hash *participant,
+                                     uint32_t *generation)
 {
-    for (uint8_t turn = 0; turn < NAMED_TURNS; turn++) {
+    for (uint8_t attempt = 0; attempt < DERIVE_ATTEMPTS; attempt++) {
         struct fc_hash hash = *participant;
         bool kept = false, dropped = false;
-        if (turn > 0)
+        if (attempt > 0)
             hash = fc_hash2("fedcat.turn.1", fc_span(participant->b, sizeof participant->b),
-                            fc_span(&turn, 1));
+                            fc_span(&attempt, 1));
         *generation = FC_GENERATION_NAMED | fc_get_be32(hash.b);
         enum fc_err err = is_marked(replica, mark_kept, *generation, &kept);
         if (err == FC_OK)
@@ -88,7 +90,7 @@ enum fc_err fc_replica_generation_new(struct fc_replica *replica, const struct f
     enum fc_err err = FC_OK;
     *generation = 0;
     if (replica->shared)
-        err = draw_named(replica, participant, generation);
+        err = derive_generation(replica, participant, generation);
     if (err == FC_OK && *generation == 0) {
         if (replica->state.generation == FC_GENERATION_NAMED - 1)
             return FC_E_BOUND;
@@ -100,6 +102,7 @@ enum fc_err fc_replica_generation_new(struct fc_replica *replica, const struct f
     return err == FC_OK ? FC_OBSERVE(replica, created, *generation, participant) : err;
 }
 
+/* Finds the first dropped generation above `after`, or returns FC_E_MISSING. */
 enum fc_err fc_replica_generation_dropped(struct fc_replica *replica, uint32_t after,
                                           uint32_t *generation)
 {
