@@ -7,13 +7,15 @@
 
 static const char key_ledger[] = "ledger";
 
-static enum fc_err refill_one(struct fc_ledger *ledger, struct fc_txn *txn,
-                              const struct fc_hash *hash, bool *waits)
+/* Adds a stored record to the ledger. Sets `*retry` if it was refused, but may be accepted
+ * later. */
+static enum fc_err load_record(struct fc_ledger *ledger, struct fc_txn *txn,
+                               const struct fc_hash *hash, bool *retry)
 {
     struct fc_span bytes;
     struct fc_record record;
     enum fc_err err = fc_kv_get(txn, FC_TABLE_RECORD, fc_span(hash->b, sizeof hash->b), &bytes);
-    *waits = false;
+    *retry = false;
     if (err == FC_E_MISSING || (err == FC_OK && fc_record_parse(bytes, &record) != FC_OK))
         return FC_OK; /* damaged: fc_replica_verify reports it, and peers have a copy */
     if (err != FC_OK)
@@ -22,31 +24,32 @@ static enum fc_err refill_one(struct fc_ledger *ledger, struct fc_txn *txn,
     err = fc_ledger_add(ledger, &record, &change);
     fc_buf_finish(&change.evidence);
     /* A superseded record may be refused until the record that supersedes it is loaded. */
-    *waits = err != FC_OK && err != FC_E_KNOWN && err != FC_E_STALE;
+    *retry = err != FC_OK && err != FC_E_KNOWN && err != FC_E_STALE;
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
 /* One pass over `hashes`; those that wait for another record are left in it. */
-static enum fc_err refill_pass(struct fc_ledger *ledger, struct fc_txn *txn, struct fc_buf *hashes)
+static enum fc_err load_records(struct fc_ledger *ledger, struct fc_txn *txn, struct fc_buf *hashes)
 {
-    size_t left = 0;
+    size_t retry_bytes = 0;
     for (size_t at = 0; at < hashes->len; at += sizeof(struct fc_hash)) {
         struct fc_hash hash;
-        bool waits;
+        bool retry;
         memcpy(hash.b, hashes->data + at, sizeof hash.b);
-        enum fc_err err = refill_one(ledger, txn, &hash, &waits);
+        enum fc_err err = load_record(ledger, txn, &hash, &retry);
         if (err != FC_OK)
             return err;
-        if (waits) {
-            memcpy(hashes->data + left, hash.b, sizeof hash.b);
-            left += sizeof hash.b;
+        if (retry) {
+            memcpy(hashes->data + retry_bytes, hash.b, sizeof hash.b);
+            retry_bytes += sizeof hash.b;
         }
     }
-    hashes->len = left;
+    hashes->len = retry_bytes;
     return FC_OK;
 }
 
-/* Loads one type; FC_RECORD_HEAD: all types except heads. */
+/* Appends the hashes of the records of one type, in order of arrival. As a special case,
+ * FC_RECORD_HEAD selects all types except heads. */
 static enum fc_err list_arrived(struct fc_txn *txn, enum fc_record_type type, struct fc_buf *hashes)
 {
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_ARRIVAL, (struct fc_span){0});
@@ -60,7 +63,8 @@ static enum fc_err list_arrived(struct fc_txn *txn, enum fc_record_type type, st
     return err == FC_OK ? fc_buf_check(hashes) : err;
 }
 
-static enum fc_err pin_again(struct fc_ledger *ledger, struct fc_txn *txn)
+/* A pin's key is 'P' and the charter's hash (local_rows.h). */
+static enum fc_err restore_pins(struct fc_ledger *ledger, struct fc_txn *txn)
 {
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span_str("P"));
     while (fc_kv_scan_next(&scan)) {
@@ -80,23 +84,26 @@ enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *tx
 {
     struct fc_buf hashes = {0};
     struct fc_ledger *ledger = NULL;
-    size_t before;
+    size_t pending_before;
     bool pinned = false;
     enum fc_err err = fc_ledger_create(&replica->federation, verifier, &ledger);
     if (err == FC_OK)
         err = list_arrived(txn, FC_RECORD_HEAD, &hashes);
+
     /* Two passes come before the pins, which would refuse what was stored for a rival. A carry list
      * that was stored before its charter needs the second. */
     if (err == FC_OK)
-        err = refill_pass(ledger, txn, &hashes);
+        err = load_records(ledger, txn, &hashes);
+    /* Repeat while that makes progress, and at least once after the pins. */
     do {
-        before = pinned ? hashes.len : SIZE_MAX;
+        pending_before = pinned ? hashes.len : SIZE_MAX;
         pinned = true;
         if (err == FC_OK)
-            err = refill_pass(ledger, txn, &hashes);
+            err = load_records(ledger, txn, &hashes);
         if (err == FC_OK)
-            err = pin_again(ledger, txn);
-    } while (err == FC_OK && hashes.len > 0 && hashes.len < before);
+            err = restore_pins(ledger, txn);
+    } while (err == FC_OK && hashes.len > 0 && hashes.len < pending_before);
+
     fc_buf_finish(&hashes);
     if (err != FC_OK) {
         fc_ledger_destroy(ledger);
@@ -112,11 +119,12 @@ static enum fc_err load_checkpoints(struct fc_txn *txn, struct fc_ledger *ledger
     struct fc_buf hashes = {0};
     enum fc_err err = list_arrived(txn, FC_RECORD_CHECKPOINT, &hashes);
     if (err == FC_OK)
-        err = refill_pass(ledger, txn, &hashes);
+        err = load_records(ledger, txn, &hashes);
     fc_buf_finish(&hashes);
     return err;
 }
 
+/* Reads the awaited pin, and counts this node's own takedowns (the 'T' rows). */
 enum fc_err fc_replica_local_load(struct fc_replica *replica, struct fc_txn *txn)
 {
     struct fc_span awaited;
@@ -126,6 +134,7 @@ enum fc_err fc_replica_local_load(struct fc_replica *replica, struct fc_txn *txn
     replica->awaited_pin = (struct fc_hash){{0}};
     if (err == FC_OK && awaited.len == sizeof replica->awaited_pin.b)
         memcpy(replica->awaited_pin.b, awaited.data, awaited.len);
+
     replica->takedowns_local = 0;
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span_str("T"));
     while (fc_kv_scan_next(&scan))
@@ -133,8 +142,8 @@ enum fc_err fc_replica_local_load(struct fc_replica *replica, struct fc_txn *txn
     return fc_kv_scan_end(&scan);
 }
 
-/* -- which ledger the store holds, for replicas that share them: its id and how many checkpoints */
-
+/* Stores the ledger's id (32 bytes) and number of checkpoints (8), with which a simulated replica
+ * finds it in the shared pool. Other replicas delete the row, as it would go stale. */
 enum fc_err fc_replica_ledger_note(struct fc_replica *replica)
 {
     struct fc_span key = fc_span_str(key_ledger);
@@ -144,35 +153,38 @@ enum fc_err fc_replica_ledger_note(struct fc_replica *replica)
         enum fc_err err = fc_kv_del(replica->txn, FC_TABLE_META, key);
         return err == FC_E_MISSING ? FC_OK : err;
     }
+
     struct fc_ledger_id id = fc_ledger_id(replica->ledger);
-    uint8_t note[40];
-    memcpy(note, id.b, sizeof id.b);
-    fc_put_be64(note + 32, fc_ledger_checkpoint_count(replica->ledger));
-    return fc_kv_put(replica->txn, FC_TABLE_META, key, fc_span(note, sizeof note));
+    uint8_t row[40];
+    memcpy(row, id.b, sizeof id.b);
+    fc_put_be64(row + 32, fc_ledger_checkpoint_count(replica->ledger));
+    return fc_kv_put(replica->txn, FC_TABLE_META, key, fc_span(row, sizeof row));
 }
 
-/* FC_E_MISSING: it must be rebuilt from its records. */
-static enum fc_err open_noted(struct fc_replica *replica, struct fc_txn *txn,
-                              struct fc_ledger **ledger)
+/* Opens the shared ledger that the store names. Returns FC_E_MISSING if it must be rebuilt from its
+ * records. */
+static enum fc_err open_from_pool(struct fc_replica *replica, struct fc_txn *txn,
+                                  struct fc_ledger **ledger)
 {
-    struct fc_span note;
+    struct fc_span row;
     struct fc_ledger_id id;
-    enum fc_err err = fc_kv_get(txn, FC_TABLE_META, fc_span_str(key_ledger), &note);
+    enum fc_err err = fc_kv_get(txn, FC_TABLE_META, fc_span_str(key_ledger), &row);
     replica->ledger_noted = err == FC_OK;
-    if (err == FC_OK && (!replica->shared || note.len != 40))
+    if (err == FC_OK && (!replica->shared || row.len != 40))
         err = FC_E_MISSING;
     if (err != FC_OK)
         return err;
-    memcpy(id.b, note.data, sizeof id.b);
-    bool checkpoints = fc_get_be64(note.data + 32) > 0;
+
+    memcpy(id.b, row.data, sizeof id.b);
+    bool has_checkpoints = fc_get_be64(row.data + 32) > 0;
     err = fc_ledger_pool_open(replica->shared->ledgers, &replica->federation, &id, ledger);
-    if (err == FC_OK && checkpoints)
+    if (err == FC_OK && has_checkpoints)
         err = load_checkpoints(txn, *ledger);
     return err;
 }
 
-static enum fc_err fill_ledger(struct fc_replica *replica, struct fc_txn *txn,
-                               struct fc_ledger **ledger)
+static enum fc_err rebuild_ledger(struct fc_replica *replica, struct fc_txn *txn,
+                                  struct fc_ledger **ledger)
 {
     enum fc_err err = fc_replica_ledger_load(replica, txn, fc_verifier_of_stored(), ledger);
     if (err == FC_OK && replica->shared)
@@ -185,9 +197,9 @@ static enum fc_err fill_ledger(struct fc_replica *replica, struct fc_txn *txn,
 enum fc_err fc_replica_ledger_reload(struct fc_replica *replica, struct fc_txn *txn)
 {
     struct fc_ledger *ledger = NULL;
-    enum fc_err err = open_noted(replica, txn, &ledger);
+    enum fc_err err = open_from_pool(replica, txn, &ledger);
     if (err == FC_E_MISSING)
-        err = fill_ledger(replica, txn, &ledger);
+        err = rebuild_ledger(replica, txn, &ledger);
     if (err != FC_OK) {
         fc_ledger_destroy(ledger);
         return err;

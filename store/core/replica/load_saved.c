@@ -49,12 +49,14 @@ void fc_load_save(struct fc_load *load, fc_version since)
         load->saved = (struct fc_load_saved){.since = since, .after = load->at.key_hash};
 }
 
+/* Whether the load was saved, has not `lost` rows in an aborted transaction, and has not `built`
+ * its state tree yet. */
 static bool is_resumable(const struct fc_load *load)
 {
     return load->saved.since != 0 && !load->lost && !load->built;
 }
 
-static enum fc_err write_one(struct fc_load *load)
+static enum fc_err write_progress(struct fc_load *load)
 {
     struct fc_replica *replica = load->replica;
     struct saved_row row = {.feed = load->row.feed, .at = load->saved};
@@ -83,7 +85,7 @@ enum fc_err fc_load_write_saved(struct fc_replica *replica)
     enum fc_err err = FC_OK;
     for (struct fc_load *load = replica->loads; load && err == FC_OK; load = load->next)
         if (is_resumable(load) && load->touched)
-            err = write_one(load);
+            err = write_progress(load);
         else if (!is_resumable(load) && load->saved.since != 0)
             replica->saved_load_ended = true;
     if (err == FC_OK && replica->saved_load_ended)
@@ -109,9 +111,9 @@ static bool is_loading(const struct fc_replica *replica, const struct fc_hash *p
     return false;
 }
 
-/* FC_E_MISSING: the load cannot be resumed. */
-static enum fc_err read_one(struct fc_replica *replica, uint32_t generation,
-                            struct fc_span annotation, struct saved_row *row)
+/* Returns FC_E_MISSING if the load cannot be resumed. */
+static enum fc_err read_progress(struct fc_replica *replica, uint32_t generation,
+                                 struct fc_span annotation, struct saved_row *row)
 {
     struct fc_unpack in;
     struct fc_hash first;
@@ -125,17 +127,18 @@ static enum fc_err read_one(struct fc_replica *replica, uint32_t generation,
     return err == FC_OK && !fc_hash_eq(&first, &row->first_content) ? FC_E_MISSING : err;
 }
 
-static enum fc_err restore_one(struct fc_replica *replica, uint32_t generation,
-                               struct fc_span annotation)
+static enum fc_err restore_load(struct fc_replica *replica, uint32_t generation,
+                                struct fc_span annotation)
 {
     struct saved_row row;
-    enum fc_err err = read_one(replica, generation, annotation, &row);
+    enum fc_err err = read_progress(replica, generation, annotation, &row);
     if (err == FC_E_MISSING) {
         replica->saved_load_ended = true;
         return FC_OK;
     }
     if (err != FC_OK)
         return err;
+
     struct fc_load *load = malloc(sizeof *load);
     if (!load)
         return FC_E_NOMEM;
@@ -158,7 +161,7 @@ enum fc_err fc_load_restore_all(struct fc_replica *replica)
     enum fc_err err = fc_kv_begin(replica->kv, false, &replica->txn);
     if (err != FC_OK)
         return err;
-    err = fc_replica_generations_annotated(replica, restore_one);
+    err = fc_replica_generations_annotated(replica, restore_load);
     fc_kv_abort(replica->txn);
     replica->txn = NULL;
     return err == FC_E_CORRUPT ? FC_OK : err; /* a damaged store must open, to be verified */
@@ -180,6 +183,7 @@ enum fc_err fc_load_take_restored(struct fc_replica *replica, struct fc_restored
         fc_load_abort(load);
     if (!load)
         return FC_E_MISSING;
+
     assert(replica->txn);
     load->touched = true;
     load->saved.starts++;

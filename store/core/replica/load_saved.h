@@ -12,16 +12,17 @@
 enum { FC_LOAD_STARTS_MAX = 16 }; /* restarts without progress before a saved load is dropped */
 
 struct fc_restored_load {
-    struct fc_load *load; /* whole; fc_load_at tells where it continues */
+    struct fc_load *load; /* a full sync; fc_load_at returns where it continues */
     struct fc_hash participant;
-    fc_version since;
+    fc_version since; /* as given to fc_load_save */
 };
 
-/* [w] Saves a whole load with the next commit. Call it after each block that was added without an
- * error. `since` is the version of the head under which the transfer began. */
+/* Saves a full sync's progress with the next commit. Call it in the write transaction, after each
+ * block that was added without an error. `since` is the version of the head under which the
+ * transfer began. */
 void fc_load_save(struct fc_load *load, fc_version since);
-/* [w] Hands the largest restored load to the caller, who finishes or aborts it. FC_E_MISSING: none
- * is left. */
+/* Hands the largest restored load to the caller, who finishes or aborts it. Returns FC_E_MISSING if
+ * none is left. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_load_take_restored(struct fc_replica *replica,
                                               struct fc_restored_load *out);
 /* Aborts the restored loads that nobody has taken. */
@@ -31,8 +32,9 @@ void fc_load_drop_restored(struct fc_replica *replica);
 uint64_t fc_load_staged_entries(const struct fc_replica *replica,
                                 const struct fc_hash *participant);
 
-/* For the replica: when it is opened, and before each commit. */
+/* The replica calls this when it is opened. */
 FC_MUST_USE enum fc_err fc_load_restore_all(struct fc_replica *replica);
+/* The replica calls this before each commit. */
 FC_MUST_USE enum fc_err fc_load_write_saved(struct fc_replica *replica);
 
 #endif

@@ -3,6 +3,8 @@
 
 #include "store/core/replica/load_priv.h"
 
+/* Whether the load holds changes in memory, as opposed to a staged full sync, and its head is still
+ * acceptable. */
 static bool is_acceptable(const struct fc_load_end *end, uint64_t now_ms)
 {
     const struct fc_load *load = end->load;
@@ -16,7 +18,7 @@ static bool is_acceptable(const struct fc_load_end *end, uint64_t now_ms)
     return err == FC_OK || err == FC_E_GAP;
 }
 
-static enum fc_err apply(const struct fc_load_end *end, uint64_t now_ms)
+static enum fc_err apply_load(const struct fc_load_end *end, uint64_t now_ms)
 {
     struct fc_load *load = end->load;
     struct fc_replica_row row;
@@ -37,20 +39,22 @@ enum fc_err fc_load_finish_together(const struct fc_load_end *ends, size_t count
             return FC_E_AGAIN;
         changes += ends[i].load->item_count;
     }
+
     const struct fc_replica_state before = replica->state;
     fc_kv_undo_mark(replica->txn);
     enum fc_err err = FC_OBSERVE(replica, batch_begin, fc_load_generation(ends[0].load), changes);
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        err = apply(&ends[i], now_ms);
+        err = apply_load(&ends[i], now_ms);
     if (err != FC_OK) {
-        bool ones_fault = err == FC_E_ROOT || err == FC_E_FORMAT || err == FC_E_CORRUPT ||
-                          err == FC_E_MISSING || err == FC_E_BOUND;
-        err = fc_replica_rollback(replica, ones_fault ? FC_E_AGAIN : err);
+        bool one_load_failed = err == FC_E_ROOT || err == FC_E_FORMAT || err == FC_E_CORRUPT ||
+                               err == FC_E_MISSING || err == FC_E_BOUND;
+        err = fc_replica_rollback(replica, one_load_failed ? FC_E_AGAIN : err);
         replica->state = before;
         return err;
     }
+
     err = fc_replica_release(replica);
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        fc_load_abort(ends[i].load);
+        fc_load_abort(ends[i].load); /* only frees it: its changes are applied */
     return err;
 }

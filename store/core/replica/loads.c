@@ -1,4 +1,6 @@
-/* A replica's full syncs (loads) in progress: the interface for its other files. */
+/* The list of a replica's catch-ups (loads) in progress. A load is `staged` if it writes rows under
+ * a generation of its own, `touched` if it did so in the open transaction, and `lost` once such a
+ * transaction was not committed. */
 #include <stdlib.h>
 
 #include "store/core/replica/load_priv.h"

@@ -7,13 +7,13 @@
 #include "store/core/replica/replica.h"
 
 struct fc_observed_content {
-    struct fc_span frame; /* as it is stored; NULL data: none comes with the entry */
-    struct fc_span plain; /* the same decompressed, if it is at hand; else empty */
-    bool keeps;           /* the entry had one, which stays unless another comes */
+    struct fc_span frame; /* as stored; data is NULL if no content comes with the entry */
+    struct fc_span plain; /* decompressed, if available; otherwise empty */
+    bool keeps;           /* the entry's previous content stays, unless `frame` replaces it */
 };
 
-/* All members are required. Those with an error write in the replica's open transaction, except
- * for `open` and `load`. */
+/* All callbacks are required. Those that return an error code write in the replica's open
+ * transaction, except for `open` and `load`. */
 struct fc_replica_observer {
     /* For the writer's replica, and for each reader's on that reader's thread. `close` is called
      * even if `open` failed. `load` reads the observer's state from the store. */
@@ -37,26 +37,28 @@ struct fc_replica_observer {
     enum fc_err (*batch_begin)(struct fc_replica *replica, uint32_t generation, size_t count);
     enum fc_err (*batch_end)(struct fc_replica *replica, bool keep);
 
-    /* Generations: created for a feed, made current, dropped, and about to lose `*left` rows. */
+    /* A generation was created for a feed, made current (`kept`) or dropped, or is being purged.
+     * `*left` is the number of rows that may still be deleted. */
     enum fc_err (*created)(struct fc_replica *replica, uint32_t generation,
                            const struct fc_hash *participant);
     enum fc_err (*kept)(struct fc_replica *replica, uint32_t generation);
     enum fc_err (*dropped)(struct fc_replica *replica, uint32_t generation);
     enum fc_err (*purging)(struct fc_replica *replica, uint32_t generation, uint32_t *left);
-    /* The ledger says something new about the feed, or it was set aside or taken up again. */
+    /* The participant's status in the ledger has changed, or its feed was set aside or restored. */
     enum fc_err (*standing_changed)(struct fc_replica *replica, uint32_t generation, bool aside);
 
-    /* Full syncs: a large one has staged an entry, one pauses or ends, or one has all entries. */
+    /* A large full sync has staged an entry; a full sync has paused or ended; a full sync has
+     * received all its entries. */
     enum fc_err (*staged)(struct fc_replica *replica, uint32_t generation,
                           const struct fc_entry *entry, struct fc_span plain);
     void (*sync_paused)(struct fc_replica *replica, uint32_t generation);
     enum fc_err (*sync_received)(struct fc_replica *replica);
 
-    /* There is time to merge at most `rows_max` rows. `*more`: some is left. */
+    /* Does background merging of at most `rows_max` rows, and sets `*more` if work remains. */
     enum fc_err (*idle)(struct fc_replica *replica, uint32_t rows_max, bool *more);
 
-    /* Verification. `check` only reads; FC_E_CORRUPT: the rows do not match the entries. After a
-     * repair they are discarded, to be built again. */
+    /* Verification. `check` only reads, and returns FC_E_CORRUPT if the rows do not match the
+     * entries. After a repair they are discarded, to be built again. */
     enum fc_err (*check)(struct fc_replica *replica);
     enum fc_err (*discard)(struct fc_replica *replica);
 };

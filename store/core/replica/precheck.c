@@ -9,21 +9,21 @@
 
 struct job {
     struct fc_workers_job job;
-    const atomic_bool *ended; /* no longer needed */
+    const atomic_bool *cancelled;
     struct fc_content content;
     uint64_t size;
-    bool named; /* the result holds the expected commitment */
+    bool has_commitment; /* the result holds the expected commitment */
     struct fc_precheck_content result;
-    struct fc_buf out; /* the content converted to its other form */
+    struct fc_buf out; /* the content decompressed, or compressed if it came plain */
 };
 struct fc_precheck {
-    struct fc_thread_pool *crew;
+    struct fc_thread_pool *pool;
     struct job *jobs;
-    size_t count, cap, put, taken;
-    atomic_bool ended;
+    size_t count, cap, submitted, taken;
+    atomic_bool cancelled;
 };
 
-static enum fc_err check(struct job *job, struct fc_codec *codec)
+static enum fc_err check_content(struct job *job, struct fc_codec *codec)
 {
     const struct fc_content *content = &job->content;
     struct fc_precheck_content *result = &job->result;
@@ -31,7 +31,7 @@ static enum fc_err check(struct job *job, struct fc_codec *codec)
     if (err != FC_OK)
         return err;
     struct fc_hash actual = fc_commitment(content->salt, result->plain);
-    if (job->named && !fc_hash_eq(&actual, &result->commitment))
+    if (job->has_commitment && !fc_hash_eq(&actual, &result->commitment))
         return FC_E_SIGNATURE;
     result->commitment = actual;
     err = content->compressed ? FC_OK : fc_content_pack(codec, result->plain, &job->out);
@@ -39,63 +39,65 @@ static enum fc_err check(struct job *job, struct fc_codec *codec)
     return err;
 }
 
-static size_t work(struct fc_workers_job *given, struct fc_codec *codec)
+static size_t run_job(struct fc_workers_job *header, struct fc_codec *codec)
 {
-    struct job *job = (struct job *)(void *)given;
-    job->result.err = *job->ended ? FC_E_CLOSED : check(job, codec);
+    struct job *job = (struct job *)(void *)header;
+    job->result.err = *job->cancelled ? FC_E_CLOSED : check_content(job, codec);
     return job->out.cap;
 }
 
 /* Queues as many as fit. */
-static void put_more(struct fc_precheck *ahead)
+static void submit_jobs(struct fc_precheck *precheck)
 {
-    while (ahead->put < ahead->count && !fc_thread_pool_full(ahead->crew)) {
-        struct job *job = &ahead->jobs[ahead->put++];
-        job->ended = &ahead->ended;
-        fc_thread_pool_put(ahead->crew, job);
+    while (precheck->submitted < precheck->count && !fc_thread_pool_full(precheck->pool)) {
+        struct job *job = &precheck->jobs[precheck->submitted++];
+        job->cancelled = &precheck->cancelled;
+        fc_thread_pool_put(precheck->pool, job);
     }
 }
 
-static bool add(struct fc_precheck *list, struct job job)
+static bool add_job(struct fc_precheck *list, struct job job)
 {
     if (!fc_list_room(list->jobs, list->count, list->cap))
         return false;
-    job.job.work = work;
+    job.job.work = run_job;
     list->jobs[list->count++] = job;
     return true;
 }
 
-/* Takes ownership of the list. */
-static struct fc_precheck *start(struct fc_replica *replica, struct fc_precheck *list, bool whole)
+/* Takes ownership of the list's jobs. Frees them and returns NULL if the list is not `usable` or
+ * cannot be run in parallel. */
+static struct fc_precheck *start_jobs(struct fc_replica *replica, struct fc_precheck *list,
+                                      bool usable)
 {
-    list->crew = whole ? fc_workers_call(replica, list->count) : NULL;
-    struct fc_precheck *ahead = list->crew ? malloc(sizeof *ahead) : NULL;
-    if (!ahead) {
+    list->pool = usable ? fc_workers_call(replica, list->count) : NULL;
+    struct fc_precheck *precheck = list->pool ? malloc(sizeof *precheck) : NULL;
+    if (!precheck) {
         free(list->jobs);
         return NULL;
     }
-    *ahead = *list;
-    put_more(ahead);
-    return ahead;
+    *precheck = *list;
+    submit_jobs(precheck);
+    return precheck;
 }
 
 struct fc_precheck *fc_precheck_begin(const struct fc_change *change, struct fc_ops ops)
 {
     struct fc_precheck list = {0};
     struct fc_op op;
-    bool whole = fc_workers_call(change->replica, change->content_count) != NULL;
-    while (whole && fc_ops_next(&ops, &op)) {
+    bool usable = fc_workers_call(change->replica, change->content_count) != NULL;
+    while (usable && fc_ops_next(&ops, &op)) {
         const struct fc_content *content =
             op.kind == FC_OP_PUT
                 ? fc_contents_find(change->contents, change->content_count, &op.key_hash)
                 : NULL;
         if (content)
-            whole = add(&list, (struct job){.content = *content,
-                                            .size = op.size,
-                                            .named = true,
-                                            .result.commitment = op.commitment});
+            usable = add_job(&list, (struct job){.content = *content,
+                                                 .size = op.size,
+                                                 .has_commitment = true,
+                                                 .result.commitment = op.commitment});
     }
-    return start(change->replica, &list, whole);
+    return start_jobs(change->replica, &list, usable);
 }
 
 struct fc_precheck *fc_precheck_begin_block(struct fc_replica *replica, struct fc_span items,
@@ -105,39 +107,40 @@ struct fc_precheck *fc_precheck_begin_block(struct fc_replica *replica, struct f
     struct fc_unpack in;
     struct fc_item item;
     struct fc_span frame;
-    bool whole = !replica->alone;
+    bool usable = !replica->alone;
     fc_unpack_init(&in, items);
-    while (whole && in.pos < in.len && fc_item_read(&in, &item) == FC_OK &&
+    while (usable && in.pos < in.len && fc_item_read(&in, &item) == FC_OK &&
            fc_item_frame(&item, &frames, &frame) == FC_OK) {
         struct job job = {.content.bytes = frame, .size = item.size};
         job.content.compressed = !fc_content_is_raw(frame, &job.content.bytes);
         memcpy(job.content.salt, item.salt, sizeof item.salt);
-        whole = !item.has_content || add(&list, job);
+        usable = !item.has_content || add_job(&list, job);
     }
-    return start(replica, &list, whole);
+    return start_jobs(replica, &list, usable);
 }
 
-const struct fc_precheck_content *fc_precheck_take(struct fc_precheck *ahead)
+const struct fc_precheck_content *fc_precheck_take(struct fc_precheck *precheck)
 {
-    if (ahead->taken > 0)
-        fc_buf_finish(&ahead->jobs[ahead->taken - 1].out);
-    put_more(ahead);
-    struct job *job = fc_thread_pool_take(ahead->crew);
-    assert(job == &ahead->jobs[ahead->taken]);
-    ahead->taken++;
+    if (precheck->taken > 0)
+        fc_buf_finish(&precheck->jobs[precheck->taken - 1].out);
+    submit_jobs(precheck);
+    struct job *job = fc_thread_pool_take(precheck->pool);
+    assert(job == &precheck->jobs[precheck->taken]);
+    precheck->taken++;
     return &job->result;
 }
 
-void fc_precheck_end(struct fc_precheck *ahead)
+void fc_precheck_end(struct fc_precheck *precheck)
 {
-    if (!ahead)
+    if (!precheck)
         return;
-    ahead->ended =
-        true; /* a few bytes from a peer may decompress to a megabyte, thousands of times */
-    while (fc_thread_pool_take(ahead->crew)) {
+    /* Skip the queued jobs: a few bytes from a peer may decompress to a megabyte, thousands of
+     * times. */
+    precheck->cancelled = true;
+    while (fc_thread_pool_take(precheck->pool)) {
     }
-    for (size_t i = 0; i < ahead->put; i++)
-        fc_buf_finish(&ahead->jobs[i].out);
-    free(ahead->jobs);
-    free(ahead);
+    for (size_t i = 0; i < precheck->submitted; i++)
+        fc_buf_finish(&precheck->jobs[i].out);
+    free(precheck->jobs);
+    free(precheck);
 }

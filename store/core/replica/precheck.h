@@ -6,21 +6,23 @@
 #include "store/core/replica/priv.h"
 
 struct fc_precheck;
-/* For the puts of `ops` that have a document in `change`. NULL: too few, so the caller checks each
- * entry itself. */
+/* Starts checking the puts of `ops` that have a document in `change`, which is borrowed until
+ * fc_precheck_end. Returns NULL if there are too few or no threads are available; the caller then
+ * checks each entry itself. */
 struct fc_precheck *fc_precheck_begin(const struct fc_change *change, struct fc_ops ops);
-/* The same for the items that have one, up to the first that cannot be read. */
+/* The same for the items of a sync block that have a document, up to the first malformed item. */
 struct fc_precheck *fc_precheck_begin_block(struct fc_replica *replica, struct fc_span items,
                                             struct fc_span frames);
-void fc_precheck_end(struct fc_precheck *ahead); /* NULL is fine, and so are unfinished jobs */
+/* Cancels unfinished jobs and frees `precheck`, which may be NULL. */
+void fc_precheck_end(struct fc_precheck *precheck);
 
 struct fc_precheck_content {
-    enum fc_err err;           /* from fc_replica_content_check; for an item, from _commit */
-    struct fc_hash commitment; /* the commitment */
-    struct fc_span frame;      /* to store */
+    enum fc_err err;           /* FC_E_SIGNATURE if the size or commitment does not match */
+    struct fc_hash commitment; /* computed from the content */
+    struct fc_span frame;      /* the compressed content, to be stored */
     struct fc_span plain;      /* its decompressed content */
 };
-/* The next result; valid until the following call. */
-const struct fc_precheck_content *fc_precheck_take(struct fc_precheck *ahead);
+/* Waits for the next result, in input order. It is valid until the following call. */
+const struct fc_precheck_content *fc_precheck_take(struct fc_precheck *precheck);
 
 #endif

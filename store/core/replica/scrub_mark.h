@@ -15,6 +15,7 @@ struct fc_removals {
     bool marked;       /* the store has the row */
 };
 
+/* Whether nothing has been removed since the last scrub. */
 static inline bool fc_removals_none(const struct fc_removals *removals)
 {
     return removals->marked && removals->count == removals->scrubbed;
@@ -22,9 +23,9 @@ static inline bool fc_removals_none(const struct fc_removals *removals)
 
 /* Reads the row when the replica is opened. */
 FC_MUST_USE enum fc_err fc_removals_load(struct fc_replica *replica);
-/* [w] Before each commit: updates or deletes the row. */
+/* Updates or deletes the row. Call it in the write transaction, before each commit. */
 FC_MUST_USE enum fc_err fc_removals_write(struct fc_replica *replica);
-/* [w] Writes the row. Set `marked` and `scrubbed` once that is committed. */
+/* Writes the row in the write transaction. Set `marked` and `scrubbed` once that is committed. */
 FC_MUST_USE enum fc_err fc_removals_mark(struct fc_replica *replica);
 
 #endif

@@ -158,21 +158,23 @@ void fc_replica_read_end(struct fc_replica_read *read)
     *read = (struct fc_replica_read){0};
 }
 
-/* The index is written last, so it needs no undo information. */
+/* Keeps the changes since the undo mark. The index is written last, so it needs no undo
+ * information. */
 enum fc_err fc_replica_release(struct fc_replica *replica)
 {
     enum fc_err err = fc_kv_undo_release(replica->txn);
-    const enum fc_err observed = FC_OBSERVE(replica, batch_end, err == FC_OK);
-    err = err == FC_OK ? observed : err;
+    const enum fc_err observer_err = FC_OBSERVE(replica, batch_end, err == FC_OK);
+    err = err == FC_OK ? observer_err : err;
     if (err != FC_OK)
         fc_kv_undo_spoil(replica->txn, err);
     return err;
 }
 
+/* Undoes the changes since the undo mark. Returns `err`, unless the rollback itself fails. */
 enum fc_err fc_replica_rollback(struct fc_replica *replica, enum fc_err err)
 {
     (void)FC_OBSERVE(replica, batch_end, false);
-    enum fc_err lost = fc_kv_undo_rollback(replica->txn);
+    enum fc_err rollback_err = fc_kv_undo_rollback(replica->txn);
     replica->heads_known = replica->row_known = false;
-    return lost != FC_OK ? lost : err;
+    return rollback_err != FC_OK ? rollback_err : err;
 }

@@ -9,14 +9,16 @@
 #include "store/core/replica/observer.h"
 #include "store/core/replica/scrub_mark.h"
 
+/* The counters that are stored in table META. */
 struct fc_replica_state {
-    uint64_t epoch;
-    uint64_t index;      /* of the last arrival */
-    uint64_t draws;      /* of entropy that must never repeat, over the store's whole life */
-    uint32_t generation; /* the last one given out */
+    uint64_t epoch;      /* identifies the arrival log; changes after a restore or repair */
+    uint64_t index;      /* the index of the last arrival */
+    uint64_t draws;      /* calls of fc_replica_draw in the store's lifetime */
+    uint32_t generation; /* the last sequential generation number */
 };
 
-/* What others keep beside a replica; it goes with it. `destroy` is called unless `data` is NULL. */
+/* Another module's data that is attached to a replica and destroyed with it. `destroy` is called
+ * unless `data` is NULL. */
 struct fc_replica_guest {
     void *data;
     void (*destroy)(void *data);
@@ -25,7 +27,7 @@ void fc_replica_guest_destroy(struct fc_replica_guest *guest);
 
 struct fc_replica {
     struct fc_kv *kv;
-    struct fc_shared *shared; /* or NULL */
+    struct fc_shared *shared; /* caches shared in a simulation, or NULL */
     struct fc_txn *txn;       /* the open write transaction, or NULL */
     struct fc_verifier verifier;
     uint8_t seed[32];
@@ -35,50 +37,58 @@ struct fc_replica {
     struct fc_replica *source; /* or NULL */
     uint64_t side_changes;     /* counts changes of records and contents that came without a head */
     uint64_t evidence_changes; /* counts the batches of store/derived/offers that changed any */
-    bool ledger_noted;         /* the store says which ledger it holds */
-    struct fc_codec *codec;    /* made when first needed; unused beside `shared` */
+    bool ledger_noted;         /* table META has a row with the ledger's id */
+    struct fc_codec *codec;    /* created on first use; unused if `shared` is set */
     struct fc_replica_state state;
-    bool row_known; /* the row that was asked for last */
+
+    bool row_known; /* `last_row` caches the most recently used feed row */
     struct fc_replica_row last_row;
     bool state_changed, ledger_changed, local_changed; /* since the last commit */
-    bool heads_known;                                  /* `heads`, `missing`, the digest's counts */
+
+    /* Cached totals over all feeds (digest.c). `heads_known` says that `heads`, `missing` and the
+     * digest's counts are valid, and `digest_known` that its hash is. */
+    bool heads_known;
     bool digest_known;
     struct fc_heads_sum heads;
-    struct fc_buf head_list; /* store/core/replica/digest.c */
+    struct fc_buf head_list;
     struct fc_digest digest;
-    uint64_t missing; /* contents, of all feeds */
-    uint64_t takedowns_local;
+    uint64_t missing; /* the number of contents still to be fetched */
+
+    uint64_t takedowns_local;   /* the number of this node's own takedowns */
     struct fc_hash awaited_pin; /* see fc_replica_pin_when_held; zero: none */
-    uint8_t rove[36];           /* generation and H(key) of the last content wanted */
+    uint8_t rove[36];           /* where fc_replica_wanted resumes: generation and H(key) */
     struct fc_removals removals;
-    struct fc_load *loads;
-    bool saved_load_ended;      /* the store still has it: the next commit erases that */
-    struct fc_readers *readers; /* told of every commit; or NULL */
+    struct fc_load *loads;      /* linked list of the catch-ups in progress */
+    bool saved_load_ended;      /* the next commit must erase a load's saved progress */
+    struct fc_readers *readers; /* notified of every commit; may be NULL */
+
     const struct fc_replica_observer *observer; /* or NULL; it never changes */
-    struct fc_index *index, *second;     /* the observer's: the replica does not look at them */
-    struct fc_thesaurus_slot *thesaurus; /* store/search/thesaurus/slot.h; or NULL */
-    struct fc_cache_budget *budget;      /* store/util/cache.h; or NULL */
-    struct fc_replica_guest searches;    /* store/search/run */
-    struct fc_replica_guest strays;      /* store/derived/strays/strays.c */
-    struct fc_replica_guest kept;        /* of whoever asks (fc_replica_keep) */
-    struct fc_replica_guest helpers;     /* store/core/replica/workers.c */
-    bool alone;                          /* has none: it is one of many in a simulation */
-    bool at_commit;                      /* a reader's: `txn` sees one and does not write */
-    bool index_forget; /* the store may have one that this replica does not keep up */
+    struct fc_index *index, *second;            /* the observer's indexes; opaque to the replica */
+    struct fc_thesaurus_slot *thesaurus;        /* store/search/thesaurus/slot.h; or NULL */
+    struct fc_cache_budget *budget;             /* store/util/cache.h; or NULL */
+    struct fc_replica_guest searches;           /* store/search/run */
+    struct fc_replica_guest strays;             /* store/derived/strays/strays.c */
+    struct fc_replica_guest kept;               /* the caller's data (fc_replica_keep) */
+    struct fc_replica_guest helpers;            /* the thread pool of workers.c */
+
+    bool alone;        /* uses no worker threads, as in a simulation */
+    bool at_commit;    /* a reader's replica: `txn` is a read-only snapshot */
+    bool index_forget; /* the next commit must invalidate the unmaintained search index */
     struct fc_buf row, old, plain, frame; /* scratch, each used by one function at a time */
 };
 
-/* A transaction to read from: the open one, or one of its own until the end. */
+/* A transaction to read from: the replica's open one, or else a temporary one. */
 struct fc_replica_read {
     struct fc_txn *txn;
-    bool own;
+    bool own; /* it is temporary, and fc_replica_read_end closes it */
 };
 
 FC_MUST_USE enum fc_err fc_replica_read_begin(struct fc_replica *replica,
                                               struct fc_replica_read *read);
 void fc_replica_read_end(struct fc_replica_read *read);
 
-/* 32 bytes that no other draw of this store gives, for those who do not know the seed. */
+/* Returns 32 pseudo-random bytes that never repeat in this store, and are unpredictable without the
+ * seed. `personal` is the hash's domain separation string. */
 struct fc_hash fc_replica_draw(struct fc_replica *replica, const char *personal);
 
 #endif

@@ -1,70 +1,83 @@
 /* Direct access to the tables of a replica, without the checks of replica.h. It is for code that
- * derives, verifies or repairs a store. */
+ * derives, verifies or repairs a store. Functions that change the store need the write
+ * transaction. */
 #ifndef FC_STORE_CORE_REPLICA_TABLES_H
 #define FC_STORE_CORE_REPLICA_TABLES_H
 
 #include "store/core/replica/feed_row.h"
 
-/* From here on they follow from the feed's participant, as replicas that share have it; below they
- * are counted, so that a new one's rows come last in their tables. */
+/* A generation is one copy of a feed's rows. Numbers from this one up are derived from the
+ * participant's id, so that simulated replicas can share rows. Lower ones are sequential, so that a
+ * new generation's rows are appended to their tables. */
 #define FC_GENERATION_NAMED 0x80000000u
 
-/* A new one, marked to be dropped unless fc_replica_generation_keep is called for it. */
+/* Allocates a generation. It is marked as dropped until fc_replica_generation_keep is called. */
 FC_MUST_USE enum fc_err fc_replica_generation_new(struct fc_replica *replica,
                                                   const struct fc_hash *participant,
                                                   uint32_t *generation);
 FC_MUST_USE enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t generation);
+/* Marks a generation's rows for purging by fc_replica_tidy. */
 FC_MUST_USE enum fc_err fc_replica_generation_drop(struct fc_replica *replica, uint32_t generation);
 
+/* Whether a full sync in progress is staging rows under this generation. */
 bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generation);
 
-struct fc_head_key { /* participant, version */
+/* A key of table HEAD: the participant (32 bytes) and the version (8). */
+struct fc_head_key {
     uint8_t b[40];
 };
 struct fc_head_key fc_head_key(const struct fc_hash *participant, fc_version version);
 
-/* A row of table HEAD; `ops` has NULL data when they are not held. */
+/* Splits a value of table HEAD into spans that borrow from it. `ops->data` is NULL if the head was
+ * stored without its operations. */
 FC_MUST_USE enum fc_err fc_replica_head_parse(struct fc_span value, struct fc_span *record,
                                               struct fc_span *ops);
 
+/* Appends a record to the arrival log, replacing the previous arrival of its `subject`. That is the
+ * participant for a head, and the record's hash otherwise. */
 FC_MUST_USE enum fc_err fc_replica_arrival_add(struct fc_replica *replica, enum fc_record_type type,
                                                const struct fc_hash *subject,
                                                const struct fc_hash *hash, fc_version version,
                                                uint64_t accepted_ms);
-/* When a feed's held head was accepted; 0 when that is not known. */
+/* Gets the time when a feed's current head was accepted, or 0 if that is unknown. */
 FC_MUST_USE enum fc_err fc_replica_arrival_accepted(struct fc_txn *txn,
                                                     const struct fc_hash *participant,
                                                     uint64_t *accepted_ms);
+/* Removes a subject from the arrival log. */
 FC_MUST_USE enum fc_err fc_replica_arrival_drop(struct fc_replica *replica,
                                                 enum fc_record_type type,
                                                 const struct fc_hash *subject);
+/* Decodes a row of table ARRIVAL, which does not contain the record itself. */
 FC_MUST_USE enum fc_err fc_replica_arrival_parse(struct fc_span key, struct fc_span value,
                                                  struct fc_arrival *out);
-/* The record an arrival is of, in the store. */
+/* Sets `arrival->record` to the record's bytes, which are borrowed from the store. */
 FC_MUST_USE enum fc_err fc_replica_arrival_record(struct fc_txn *txn, struct fc_arrival *arrival);
 
-/* Where a feed's held head stands in the arrival log. FC_E_MISSING. */
+/* Gets the index of a feed's current head in the arrival log, or returns FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_replica_arrival_index(struct fc_txn *txn,
                                                  const struct fc_hash *participant,
                                                  uint64_t *index);
 
-/* [w] Notes that this arrival brought this head (store/core/replica/news.c). */
+/* Records that the arrival `index` brought this head. Unlike the arrival log, these "steps" also
+ * cover a feed's recent earlier heads (news.h). */
 FC_MUST_USE enum fc_err fc_replica_step_add(struct fc_replica *replica,
                                             const struct fc_hash *participant, uint64_t index,
                                             const struct fc_head *head, uint64_t accepted_ms);
 
-/* The same for who knows what is there. */
+/* The arguments of fc_replica_entry_write. */
 struct fc_entry_put {
-    const struct fc_entry *old; /* NULL: nothing */
-    const struct fc_entry *entry;
-    struct fc_span frame;
-    struct fc_span plain; /* what the frame holds, from who has it at hand; else empty */
-    bool fresh;
+    const struct fc_entry *old;   /* the entry that is replaced, or NULL */
+    const struct fc_entry *entry; /* must not borrow from the store */
+    struct fc_span frame; /* the compressed content; NULL data keeps the one that is present */
+    struct fc_span plain; /* the decompressed content if available; otherwise empty */
+    bool fresh;           /* the key is new to the generation, and keys come in order */
 };
+/* Writes an entry, and updates its content, the tables that index it and the counts in `row`. */
 FC_MUST_USE enum fc_err fc_replica_entry_write(struct fc_replica *replica,
                                                struct fc_replica_row *row,
                                                const struct fc_entry_put *put);
-/* FC_E_MISSING when it is not there. `version` 0: not kept among the recent deletes. */
+/* Deletes an entry, and logs that among the recent deletes unless `version` is 0. Returns
+ * FC_E_MISSING if there is no such entry. */
 FC_MUST_USE enum fc_err fc_replica_entry_delete(struct fc_replica *replica,
                                                 struct fc_replica_row *row,
                                                 const struct fc_hash *key_hash, fc_version version);
@@ -74,7 +87,7 @@ FC_MUST_USE enum fc_err fc_replica_withheld(struct fc_replica *replica, struct f
                                             const struct fc_hash *participant,
                                             const struct fc_entry *entry, bool *withheld);
 
-/* What a content of that size commits to. FC_E_SIGNATURE when it has another size. */
+/* Computes a content's commitment. Returns FC_E_SIGNATURE if its plain size is not `size`. */
 FC_MUST_USE enum fc_err fc_replica_content_commit(struct fc_replica *replica,
                                                   const struct fc_content *content, uint64_t size,
                                                   struct fc_hash *commitment);
@@ -85,12 +98,12 @@ FC_MUST_USE enum fc_err fc_replica_pin_as(struct fc_replica *replica, const stru
 /* Deletes a record and its arrival from the store, but not from the ledger. */
 FC_MUST_USE enum fc_err fc_replica_drop_record(struct fc_replica *replica,
                                                const struct fc_hash *hash);
-/* A ledger filled from the store, and what this node alone decided. */
+/* Builds a new ledger from the stored records and this node's pins. The caller destroys it. */
 FC_MUST_USE enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *txn,
                                                struct fc_verifier verifier,
                                                struct fc_ledger **ledger);
 
-/* Makes the replica's ledger what the store holds. */
+/* Replaces the replica's ledger with one loaded from the store. */
 FC_MUST_USE enum fc_err fc_replica_ledger_reload(struct fc_replica *replica, struct fc_txn *txn);
 
 /* Iterates over the full syncs in progress that have staged rows. Start with `*cursor` set to the

@@ -3,7 +3,8 @@
 
 #include "store/core/replica/priv.h"
 
-/* Appends the participant and H(key) of each takedown. */
+/* Appends the participant and H(key), 32 bytes each, of the governors' takedowns and then of this
+ * node's own. */
 static enum fc_err list_subjects(struct fc_replica *replica, struct fc_buf *out)
 {
     for (size_t i = 0; i < fc_ledger_record_count(replica->ledger); i++) {
@@ -13,6 +14,7 @@ static enum fc_err list_subjects(struct fc_replica *replica, struct fc_buf *out)
             fc_buf_append(out, held->takedown.key.b, 32);
         }
     }
+
     struct fc_replica_read read;
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
@@ -31,21 +33,21 @@ enum fc_err fc_replica_taken_down(struct fc_replica *replica,
                                                       const struct fc_entry *entry),
                                   void *ctx)
 {
-    struct fc_buf subjects = {0}, hold = {0};
+    struct fc_buf subjects = {0}, entry_buf = {0};
     enum fc_err err = list_subjects(replica, &subjects);
     for (size_t at = 0; at < subjects.len && err == FC_OK; at += 64) {
         struct fc_hash participant, key_hash;
         struct fc_entry entry;
         memcpy(participant.b, subjects.data + at, 32);
         memcpy(key_hash.b, subjects.data + at + 32, 32);
-        fc_buf_clear(&hold);
-        err = fc_replica_entry(replica, &participant, &key_hash, &hold, &entry);
+        fc_buf_clear(&entry_buf);
+        err = fc_replica_entry(replica, &participant, &key_hash, &entry_buf, &entry);
         if (err == FC_OK && entry.state == FC_CONTENT_REFUSED)
             err = each(ctx, &participant, &entry);
         else if (err == FC_E_MISSING || err == FC_E_CORRUPT)
             err = FC_OK;
     }
     fc_buf_finish(&subjects);
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err;
 }

@@ -15,9 +15,9 @@ struct fc_workers_job {
     size_t (*work)(struct fc_workers_job *job, struct fc_codec *codec);
 };
 
-/* The pool for this many jobs, all of which must be taken before it is requested again. NULL: run
- * them sequentially, because they are few, memory is short, or this replica is one of many in a
- * simulation. */
+/* Returns the replica's thread pool for this many jobs. Collect all their results before calling it
+ * again. Returns NULL if they should run sequentially: they are few, memory is short, or the
+ * replica is simulated. */
 struct fc_thread_pool *fc_workers_call(struct fc_replica *replica, size_t jobs);
 
 #endif
