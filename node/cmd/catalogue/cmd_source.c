@@ -1,12 +1,11 @@
 /* `fedcat source`: manages the external catalogues that this node harvests. */
 #include <inttypes.h>
-#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/catalogue/ingest/source_report.h"
+#include "node/cmd/catalogue/token_options.h"
 #include "node/control/cli/cli.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/discover.h"
@@ -16,146 +15,6 @@
 #include "store/util/config/option.h"
 #include "store/util/config/quantity.h"
 #include "store/util/date.h"
-
-/* Options that were not given are NULL. */
-struct fc_token_options {
-    const char *file, *command, *url, *client_id, *client_secret_file;
-    const char *audience, *scope, *bearer_access_scope;
-};
-/* Rows of an option table whose `struct input` has these options as `token`. */
-/* clang-format off */
-#define FC_TOKEN_OPTIONS                                                                           \
-    {"token-file", 't', "FILE",                                                                    \
-     "add, check: authenticate with the token, or the full Authorization header value, in this "   \
-     "file", FC_TEXT(token.file)},                                                                 \
-    {"token-command", 0, "COMMAND",                                                                \
-     "add, check: run this command, without a shell, for each request; it prints a token",         \
-     FC_TEXT(token.command)},                                                                      \
-    {"token-url", 0, "URL",                                                                        \
-     "add, check: get a token for each request from this OAuth 2 or DCP token endpoint",           \
-     FC_TEXT(token.url)},                                                                          \
-    {"client-id", 0, "ID", "With --token-url: your client id", FC_TEXT(token.client_id)},          \
-    {"client-secret-file", 0, "FILE", "With --token-url: the file that holds your client secret",  \
-     FC_TEXT(token.client_secret_file)},                                                           \
-    {"audience", 0, "ID", "With --token-url: who the token is for; for DCP, the provider's DID",   \
-     FC_TEXT(token.audience)},                                                                     \
-    {"scope", 0, "SCOPES", "With --token-url: OAuth 2 scopes, separated by spaces",                \
-     FC_TEXT(token.scope)},                                                                        \
-    {"bearer-access-scope", 0, "SCOPES",                                                           \
-     "With --token-url, for DCP: which of your credentials the provider may read",                 \
-     FC_TEXT(token.bearer_access_scope)}
-
-/* clang-format on */
-static bool token_options_given(const struct fc_token_options *options)
-{
-    return options->file || options->command || options->url;
-}
-
-static bool has_text(const char *text)
-{
-    return text && text[0];
-}
-
-static void check_token_endpoint(struct argp_state *state, const struct fc_token_options *options)
-{
-    if (strncmp(options->url, "https://", 8) != 0 && strncmp(options->url, "http://", 7) != 0)
-        argp_error(state, "--token-url must be an http or https URL");
-    if (fc_login_in(options->url).data || strstr(options->url, "client_secret="))
-        argp_error(state, "--token-url must not contain a secret: use --client-secret-file");
-    if (!has_text(options->client_id) || !has_text(options->client_secret_file))
-        argp_error(state, "--token-url requires --client-id and --client-secret-file");
-    if (options->bearer_access_scope && !has_text(options->audience))
-        argp_error(state, "--bearer-access-scope requires --audience, the provider's DID");
-}
-
-/* Ends the command with a usage error if the options do not fit together or with the subcommand. */
-static void token_options_check(struct argp_state *state, const struct fc_token_options *options,
-                                const char *verb)
-{
-    if ((options->file != NULL) + (options->command != NULL) + (options->url != NULL) > 1)
-        argp_error(state, "--token-file, --token-command and --token-url are mutually exclusive");
-    if ((options->command || options->url) && strcmp(verb, "add") != 0 &&
-        strcmp(verb, "check") != 0)
-        argp_error(state, "--token-command and --token-url are options of \"add\" and \"check\"");
-    if (options->command && !has_text(options->command))
-        argp_error(state, "--token-command is empty");
-    if (options->url)
-        check_token_endpoint(state, options);
-    else if (options->client_id || options->client_secret_file || options->audience ||
-             options->scope || options->bearer_access_scope)
-        argp_error(state, "--client-id, --client-secret-file, --audience, --scope and "
-                          "--bearer-access-scope require --token-url");
-}
-
-/* Copies `text` (NULL counts as empty) to `out`. Warns and returns false if it does not fit. */
-static bool copy_setting(struct fc_cli *cli, const char *name, const char *text, char *out,
-                         size_t size)
-{
-    bool fits = (size_t)snprintf(out, size, "%s", text ? text : "") < size;
-    if (!fits)
-        fc_cli_warn(cli, "the token setting \"%s\" is longer than the limit of %zu bytes", name,
-                    size - 1);
-    return fits;
-}
-
-/* Prefixes a relative path with the working directory, enclosed in `quote`. Returns `out`, or
- * `path` if it is unchanged. Symbolic links are not resolved, because mounted secrets are rotated
- * by pointing a link at a new file. The result is truncated only if it is too long for any
- * setting. */
-static const char *make_absolute(const char *path, const char *quote, char out[PATH_MAX])
-{
-    char folder[PATH_MAX];
-    if (!has_text(path) || path[0] == '/' || !getcwd(folder, sizeof folder))
-        return path;
-    return snprintf(out, PATH_MAX, "%s%s%s/%s", quote, folder, quote, path) < 0 ? path : out;
-}
-
-/* Whether a command names its program by a relative path, rather than by a name to look up. */
-static bool is_relative(const char *command)
-{
-    const char *program = command + strspn(command, "'\"");
-    return program[0] != '/' && memchr(program, '/', strcspn(program, " \t"));
-}
-
-/* Creates the source's credential and reports any error. The caller destroys the credential. */
-static enum fc_exit token_options_open(struct fc_cli *cli, const struct fc_source *source,
-                                       struct fc_crawl_credential **credential)
-{
-    struct fc_error fault = {0};
-    enum fc_err err = fc_credential_create(source, credential, &fault);
-    if (err == FC_OK)
-        return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s", fault.text[0] ? fault.text : fc_err_text(err));
-    return fc_cli_exit(err);
-}
-
-/* If any are given, replaces the source's token settings with them; paths become absolute, for the
- * running node. Reports errors. */
-static enum fc_exit token_options_apply(struct fc_cli *cli, const struct fc_token_options *options,
-                                        struct fc_source *source)
-{
-    char path[PATH_MAX], secret_path[PATH_MAX];
-    struct fc_token_options full = *options;
-    if (!token_options_given(options))
-        return FC_EXIT_OK;
-
-    full.client_secret_file = make_absolute(options->client_secret_file, "", secret_path);
-    if (options->command && is_relative(options->command))
-        full.command = make_absolute(options->command, "\"", path);
-    else
-        full.file = make_absolute(options->file, "", path);
-
-    bool fits = copy_setting(cli, "file", full.file, source->token_file, sizeof source->token_file);
-#define COPY(name, bytes_max)                                                                      \
-    fits &= copy_setting(cli, #name, full.name, source->token.name, sizeof source->token.name);
-    FC_TOKEN_SUPPLY_TABLE(COPY)
-#undef COPY
-    if (!fits)
-        return fc_cli_exit(FC_E_BOUND);
-    if (options->file && !options->file[0])
-        return fc_cli_fail(cli, FC_E_ARG, "--token-file is empty");
-    return FC_EXIT_OK;
-}
 
 struct input {
     const char *verb, *target, *as, *name, *max_delete, *group;
@@ -402,7 +261,7 @@ static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
         err = fc_login_take(source->url, source->login);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot store the password");
-    enum fc_exit status = token_options_apply(cli, &input->token, source);
+    enum fc_exit status = fc_token_options_apply(cli, &input->token, source);
     if (status != FC_EXIT_OK)
         return status;
     choose_access(input, source);
@@ -421,8 +280,8 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
 
     struct fc_crawl_credential *credential = NULL;
     enum fc_exit status = set_access(cli, input, source);
-    if (status == FC_EXIT_OK && token_options_given(&input->token)) /* is its file readable? */
-        status = token_options_open(cli, source, &credential);
+    if (status == FC_EXIT_OK && fc_token_options_given(&input->token)) /* is its file readable? */
+        status = fc_token_options_open(cli, source, &credential);
     fc_credential_destroy(credential);
     if (status != FC_EXIT_OK)
         return status;
@@ -460,7 +319,7 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     snprintf(source.url, sizeof source.url, "%s", input->target);
     enum fc_exit status = set_access(cli, input, &source);
     status = status == FC_EXIT_OK ? refuse_duplicate(cli, source.url) : status;
-    status = status == FC_EXIT_OK ? token_options_open(cli, &source, &find.credential) : status;
+    status = status == FC_EXIT_OK ? fc_token_options_open(cli, &source, &find.credential) : status;
     if (status != FC_EXIT_OK)
         return status;
 
@@ -496,7 +355,7 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
     enum fc_exit status = check_key(cli, input);
     if (status != FC_EXIT_OK)
         return status;
-    bool changes = token_options_given(&input->token) || input->public || input->not_public ||
+    bool changes = fc_token_options_given(&input->token) || input->public || input->not_public ||
                    input->group || fc_login_in(input->target).data;
     if (changes && fc_source_find(&cli->home, input->target, &known) == FC_OK)
         return change_access(cli, input, &known);
@@ -507,9 +366,9 @@ static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.paused = false};
     struct fc_crawl_credential *credential = NULL;
-    enum fc_exit status = token_options_apply(cli, &input->token, &source);
+    enum fc_exit status = fc_token_options_apply(cli, &input->token, &source);
     if (status == FC_EXIT_OK)
-        status = token_options_open(cli, &source, &credential);
+        status = fc_token_options_open(cli, &source, &credential);
     if (status == FC_EXIT_OK)
         status = fc_source_check(cli, input->target, input->any_address, credential);
     fc_credential_destroy(credential);
@@ -634,7 +493,7 @@ static void check(struct argp_state *state)
         argp_error(state, "--for is an option of \"source add\"");
     fc_audience_check_options(
         state, &(struct fc_audience){.group = input->group, .is_public = input->public});
-    token_options_check(state, &input->token, input->verb);
+    fc_token_options_check(state, &input->token, input->verb);
     if (input->every_ms < FC_SOURCE_EVERY_MS_MIN)
         argp_error(state, "--every must be at least one minute, such as 30min, 6h or 1d");
 }
