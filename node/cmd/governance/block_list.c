@@ -4,7 +4,7 @@
 #include "node/control/render/show.h"
 #include "node/os/terminal.h"
 
-static enum fc_err put_json(void *ctx, const struct fc_block *block)
+static enum fc_err write_block_json(void *ctx, const struct fc_block *block)
 {
     struct fc_json *json = ctx;
     if (block->lifted)
@@ -21,7 +21,7 @@ static enum fc_err put_json(void *ctx, const struct fc_block *block)
     return FC_OK;
 }
 
-static void put_block(const struct fc_block *block)
+static void print_block(const struct fc_block *block)
 {
     if (block->key.len > 0)
         fc_terminal_put(stdout, block->key, FC_KEY_BYTES_MAX, false);
@@ -39,17 +39,17 @@ static void put_block(const struct fc_block *block)
     putchar('\n');
 }
 
-static enum fc_err put_status_line(void *ctx, const struct fc_block *block)
+static enum fc_err print_status_line(void *ctx, const struct fc_block *block)
 {
     (void)ctx;
     printf("%-12s", block->lifted ? "unblocked" : "blocked");
-    put_block(block);
+    print_block(block);
     return FC_OK;
 }
 
 void fc_status_blocks_print(struct fc_client *client)
 {
-    enum fc_err err = fc_client_blocks(client, NULL, true, put_status_line, NULL);
+    enum fc_err err = fc_client_blocks(client, NULL, true, print_status_line, NULL);
     if (err != FC_OK)
         printf("%-12sunknown: %s\n", "blocked", fc_client_explain(client, err));
 }
@@ -57,30 +57,30 @@ void fc_status_blocks_print(struct fc_client *client)
 void fc_status_blocks_json(struct fc_json *json, struct fc_client *client)
 {
     fc_json_array(json, "blocked");
-    enum fc_err err = fc_client_blocks(client, NULL, true, put_json, json);
+    enum fc_err err = fc_client_blocks(client, NULL, true, write_block_json, json);
     fc_json_end(json);
     if (err != FC_OK)
         fc_json_text(json, "blocked_error", fc_client_explain(client, err));
 }
 
-static enum fc_err put_line(void *ctx, const struct fc_block *block)
+static enum fc_err print_active_block(void *ctx, const struct fc_block *block)
 {
     size_t *count = ctx;
     if (!block->lifted) {
-        put_block(block);
+        print_block(block);
         ++*count;
     }
     return FC_OK;
 }
 
-static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *input)
+static enum fc_exit list_blocks(struct fc_cli *cli, struct fc_client *client, void *input)
 {
     struct fc_json *json = cli->json ? fc_json_create() : NULL;
     size_t count = 0;
     (void)input;
     fc_json_array(json, NULL);
-    enum fc_err err = cli->json ? fc_client_blocks(client, NULL, false, put_json, json)
-                                : fc_client_blocks(client, NULL, false, put_line, &count);
+    enum fc_err err = cli->json ? fc_client_blocks(client, NULL, false, write_block_json, json)
+                                : fc_client_blocks(client, NULL, false, print_active_block, &count);
     fc_json_end(json);
     if (err != FC_OK) {
         fc_json_destroy(json);
@@ -99,6 +99,6 @@ const struct fc_command fc_command_blocks = {
     .help = "Every version of a blocked key is withheld. fedcat takedown blocks a key, and fedcat "
             "takedown --lift ends the block.",
     .example = "fedcat blocks --json",
-    .work = list,
+    .work = list_blocks,
     .run = fc_client_run_command,
 };

@@ -9,7 +9,7 @@
 #include "store/util/hash_map.h"
 
 enum {
-    SAMPLE = 10000, /* documents that are checked only for the sake of a warning */
+    SAMPLE_MAX = 10000, /* without `strict`, only this many documents are checked */
     VIOLATIONS_SHOWN = 20,
     ENTRIES_SHOWN = 50,
 };
@@ -22,6 +22,7 @@ enum fc_exit fc_conformity_init(struct fc_conformity *check, struct fc_cli *cli,
     *check = (struct fc_conformity){.cli = cli, .strict = strict};
     if (!strict && (cli->quiet || cli->json))
         return FC_EXIT_OK;
+
     enum fc_err err = fc_client_ruleset(client, NULL, &rules, &fault);
     if (err != FC_OK && err != FC_E_MISSING && strict) {
         fc_cli_warn(cli, "--strict needs the rule set, so nothing was published: %s", fault.text);
@@ -48,7 +49,7 @@ static void put_violation(struct fc_buf *out, const struct fc_violation *violati
     fc_buf_format(out, "%s. %s", violation->problem, violation->fix);
 }
 
-static enum fc_err describe(const struct fc_judgement *judgement, struct fc_buf *out)
+static enum fc_err describe_failure(const struct fc_judgement *judgement, struct fc_buf *out)
 {
     uint32_t shown = 0;
     fc_buf_clear(out);
@@ -61,7 +62,9 @@ static enum fc_err describe(const struct fc_judgement *judgement, struct fc_buf 
     if (shown < judgement->violations)
         fc_buf_format(out, "\n    and %" PRIu32 " more; fedcat validate lists all",
                       judgement->violations - shown);
-    for (size_t i = 0; i < out->len; i++) /* it quotes the document */
+
+    /* Replace control characters, because the text quotes the document. */
+    for (size_t i = 0; i < out->len; i++)
         if ((out->data[i] < ' ' && out->data[i] != '\n') || out->data[i] == 0x7f)
             out->data[i] = '?';
     fc_buf_append(out, "", 1);
@@ -73,22 +76,23 @@ enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
 {
     struct fc_judgement judgement;
     *refused = false;
-    if (!check->judge || (++check->seen > SAMPLE && !check->strict))
+    if (!check->judge || (++check->seen > SAMPLE_MAX && !check->strict))
         return FC_OK;
     enum fc_err err = fc_judge_document(check->judge, input, &judgement);
     if (err != FC_OK || !fc_judgement_fails(&judgement) ||
         strcmp(judgement.reason, "unreadable") == 0)
         return err;
+
     if (check->failed++ == 0)
         (void)snprintf(check->first, sizeof check->first, "%.400s: %.600s", place,
                        judgement.violations > 0 ? judgement.results[0].problem : judgement.detail);
     *refused = check->strict;
-    return check->strict ? describe(&judgement, &check->problems) : FC_OK;
+    return check->strict ? describe_failure(&judgement, &check->problems) : FC_OK;
 }
 
 void fc_conformity_warn(const struct fc_conformity *check)
 {
-    const uint64_t checked = check->seen < SAMPLE ? check->seen : SAMPLE;
+    const uint64_t checked = check->seen < SAMPLE_MAX ? check->seen : SAMPLE_MAX;
     if (check->strict || check->failed == 0)
         return;
     fc_cli_note(check->cli,
@@ -100,55 +104,61 @@ void fc_conformity_warn(const struct fc_conformity *check)
 
 /* -- the entries of a catalogue ---------------------------------------------------------------- */
 
-struct checking {
+/* A large dataset's parts arrive before its main entry, and are buffered until that is checked. */
+struct catalogue_check {
     struct fc_conformity check;
-    struct fc_hash_map places; /* of the next entry's parts, by H(key) */
+    struct fc_hash_map part_ranges; /* maps a part's key hash to its range in `parts` */
     struct fc_buf parts;
 };
-struct place {
+struct range {
     size_t start, len;
 };
 
-static enum fc_err keep_part(struct checking *checking, struct fc_span key, struct fc_span document)
+static enum fc_err store_part(struct catalogue_check *catalogue_check, struct fc_span key,
+                              struct fc_span document)
 {
     const struct fc_hash hash = fc_key_hash(key);
-    const struct place place = {checking->parts.len, document.len};
-    fc_buf_append(&checking->parts, document.data, document.len);
-    if (checking->parts.failed)
+    const struct range range = {catalogue_check->parts.len, document.len};
+    fc_buf_append(&catalogue_check->parts, document.data, document.len);
+    if (catalogue_check->parts.failed)
         return FC_E_NOMEM;
-    return fc_hash_map_add(&checking->places, fc_span(hash.b, sizeof hash.b), &place, sizeof place);
+    return fc_hash_map_add(&catalogue_check->part_ranges, fc_span(hash.b, sizeof hash.b), &range,
+                           sizeof range);
 }
 
 static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *content)
 {
-    const struct checking *checking = ctx;
+    const struct catalogue_check *catalogue_check = ctx;
     const struct fc_hash hash = fc_key_hash(key);
-    const struct place *place = fc_hash_map_get(&checking->places, fc_span(hash.b, sizeof hash.b));
-    if (!place)
+    const struct range *range =
+        fc_hash_map_get(&catalogue_check->part_ranges, fc_span(hash.b, sizeof hash.b));
+    if (!range)
         return FC_E_MISSING;
-    fc_buf_append(content, checking->parts.data + place->start, place->len);
+    fc_buf_append(content, catalogue_check->parts.data + range->start, range->len);
     return fc_buf_check(content);
 }
 
+/* Returns FC_E_CLOSED to stop the iteration once the sample is complete. */
 static enum fc_err check_entry(void *ctx, const char *iri, struct fc_span document)
 {
-    struct checking *checking = ctx;
-    struct fc_conformity *check = &checking->check;
-    const struct fc_judge_input input = {document, fc_span_str(iri), read_part, checking};
+    struct catalogue_check *catalogue_check = ctx;
+    struct fc_conformity *check = &catalogue_check->check;
+    const struct fc_judge_input input = {document, fc_span_str(iri), read_part, catalogue_check};
     bool refused;
     if (fc_part_is(input.key))
-        return keep_part(checking, input.key, document);
+        return store_part(catalogue_check, input.key, document);
+
     enum fc_err err = fc_conformity_check(check, iri, &input, &refused);
     if (err == FC_OK && refused && check->failed <= ENTRIES_SHOWN)
         fc_cli_warn(check->cli, "%s: %s", iri, (const char *)check->problems.data);
-    fc_hash_map_finish(&checking->places);
-    fc_buf_clear(&checking->parts);
-    const bool has_sample = !check->strict && check->seen > SAMPLE;
-    return err == FC_OK && has_sample ? FC_E_CLOSED : err;
+    fc_hash_map_finish(&catalogue_check->part_ranges);
+    fc_buf_clear(&catalogue_check->parts);
+    const bool sample_complete = !check->strict && check->seen > SAMPLE_MAX;
+    return err == FC_OK && sample_complete ? FC_E_CLOSED : err;
 }
 
 /* The import itself reports entries that cannot become documents. */
-static void ignore_fault(void *ctx, const char *name, const char *text)
+static void ignore_error(void *ctx, const char *name, const char *text)
 {
     (void)ctx;
     (void)name;
@@ -158,11 +168,11 @@ static void ignore_fault(void *ctx, const char *name, const char *text)
 enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *client,
                                         const struct fc_rdf *catalogue, bool strict)
 {
-    struct checking checking = {0};
+    struct catalogue_check catalogue_check = {0};
     const struct fc_dcat_split split = {
-        .ctx = &checking, .each = check_entry, .fault = ignore_fault};
-    const struct fc_conformity *check = &checking.check;
-    enum fc_exit status = fc_conformity_init(&checking.check, cli, client, strict);
+        .ctx = &catalogue_check, .each = check_entry, .fault = ignore_error};
+    const struct fc_conformity *check = &catalogue_check.check;
+    enum fc_exit status = fc_conformity_init(&catalogue_check.check, cli, client, strict);
     enum fc_err err = check->judge ? fc_dcat_split(catalogue, &split) : FC_OK;
     if (err != FC_OK && err != FC_E_CLOSED) {
         status = fc_cli_fail(cli, err, "cannot check the entries against the rules");
@@ -177,8 +187,9 @@ enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *cl
     } else {
         fc_conformity_warn(check);
     }
-    fc_conformity_finish(&checking.check);
-    fc_hash_map_finish(&checking.places);
-    fc_buf_finish(&checking.parts);
+
+    fc_conformity_finish(&catalogue_check.check);
+    fc_hash_map_finish(&catalogue_check.part_ranges);
+    fc_buf_finish(&catalogue_check.parts);
     return status;
 }

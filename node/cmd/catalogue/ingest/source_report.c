@@ -33,7 +33,7 @@ enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err e
 
 /* -- source check ------------------------------------------------------------------------------ */
 
-struct checking {
+struct preview {
     struct fc_cli *cli;
     struct fc_faults faults;
     uint64_t entries;
@@ -42,21 +42,21 @@ struct checking {
 
 static enum fc_err count_entry(void *ctx, const char *iri, struct fc_span document)
 {
-    struct checking *checking = ctx;
+    struct preview *preview = ctx;
     (void)document;
-    checking->entries += !fc_part_is(fc_span_str(iri));
+    preview->entries += !fc_part_is(fc_span_str(iri));
     return FC_OK;
 }
 
-static void keep_fault(void *ctx, const char *name, const char *text)
+static void record_failure(void *ctx, const char *name, const char *text)
 {
-    struct checking *checking = ctx;
-    fc_faults_keep(&checking->faults, checking->cli, name, text);
+    struct preview *preview = ctx;
+    fc_faults_keep(&preview->faults, preview->cli, name, text);
 }
 
-static void keep_bare(void *ctx, const char *iri)
+static void record_undescribed(void *ctx, const char *iri)
 {
-    keep_fault(ctx, iri, "is listed in the catalogue but not described");
+    record_failure(ctx, iri, "is listed in the catalogue but not described");
 }
 
 static void print_sets(const struct fc_oai_sets *sets)
@@ -84,84 +84,87 @@ static void put_sets(const struct fc_oai_sets *sets, struct fc_json *json)
     fc_json_bool(json, "more_sets", sets->more);
 }
 
-static enum fc_exit print_check(struct checking *checking, const struct fc_download *gather)
+static enum fc_exit print_check(struct preview *preview, const struct fc_download *download)
 {
-    struct fc_cli *cli = checking->cli;
-    const struct fc_rdf_diagnostics *odds = &gather->catalogue.odds;
-    bool whole = checking->faults.count == 0 && fc_rdf_diagnostics_values(odds) == 0 &&
-                 !gather->visit.missing[0] && checking->entries > 0;
+    struct fc_cli *cli = preview->cli;
+    const struct fc_rdf_diagnostics *diagnostics = &download->catalogue.odds;
+    bool is_clean = preview->faults.count == 0 && fc_rdf_diagnostics_values(diagnostics) == 0 &&
+                    !download->visit.missing[0] && preview->entries > 0;
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
-        fc_json_text(json, "catalogue", gather->url);
-        fc_json_uint(json, "pages", gather->visit.count);
-        fc_json_uint(json, "bytes", gather->visit.bytes);
-        fc_json_uint(json, "entries", checking->entries);
-        fc_json_text(json, "missing", gather->visit.missing[0] ? gather->visit.missing : NULL);
-        fc_faults_json(json, &checking->faults, "entry");
-        fc_rdf_diagnostics_json(json, odds);
-        put_sets(&checking->sets, json);
+        fc_json_text(json, "catalogue", download->url);
+        fc_json_uint(json, "pages", download->visit.count);
+        fc_json_uint(json, "bytes", download->visit.bytes);
+        fc_json_uint(json, "entries", preview->entries);
+        fc_json_text(json, "missing", download->visit.missing[0] ? download->visit.missing : NULL);
+        fc_faults_json(json, &preview->faults, "entry");
+        fc_rdf_diagnostics_json(json, diagnostics);
+        put_sets(&preview->sets, json);
         fc_json_end(json);
         enum fc_exit status = fc_cli_print_json(cli, json);
-        return status != FC_EXIT_OK || whole ? status : FC_EXIT_PARTLY;
+        return status != FC_EXIT_OK || is_clean ? status : FC_EXIT_PARTLY;
     }
-    printf("%s: %" PRIu64 " %s, %zu page%s, %" PRIu64 " bytes\n", gather->url, checking->entries,
-           fc_cli_entries(checking->entries), gather->visit.count,
-           gather->visit.count == 1 ? "" : "s", gather->visit.bytes);
+
+    printf("%s: %" PRIu64 " %s, %zu page%s, %" PRIu64 " bytes\n", download->url, preview->entries,
+           fc_cli_entries(preview->entries), download->visit.count,
+           download->visit.count == 1 ? "" : "s", download->visit.bytes);
     (void)fflush(stdout);
-    fc_faults_print(&checking->faults, NULL);
-    fc_rdf_diagnostics_print(odds, !cli->quiet);
-    if (gather->visit.missing[0])
-        fc_cli_warn(cli, "a page is missing: %s", gather->visit.missing);
-    return whole ? FC_EXIT_OK : FC_EXIT_PARTLY;
+    fc_faults_print(&preview->faults, NULL);
+    fc_rdf_diagnostics_print(diagnostics, !cli->quiet);
+    if (download->visit.missing[0])
+        fc_cli_warn(cli, "a page is missing: %s", download->visit.missing);
+    return is_clean ? FC_EXIT_OK : FC_EXIT_PARTLY;
 }
 
-static enum fc_err look_into(struct checking *checking, struct fc_download *gather,
-                             struct fc_error *fault)
+static enum fc_err download_and_count(struct preview *preview, struct fc_download *download,
+                                      struct fc_error *fault)
 {
-    const struct fc_dcat_split split = {checking, count_entry, keep_fault};
-    enum fc_err err = fc_download_run(gather, fault);
-    if (err == FC_OK && gather->kind->documents)
-        return fc_newest_each(gather->catalogue.rdf, checking, count_entry);
+    const struct fc_dcat_split split = {preview, count_entry, record_failure};
+    enum fc_err err = fc_download_run(download, fault);
+    if (err == FC_OK && download->kind->documents)
+        return fc_newest_each(download->catalogue.rdf, preview, count_entry);
     if (err == FC_OK)
-        err = fc_dcat_split(gather->catalogue.rdf, &split);
+        err = fc_dcat_split(download->catalogue.rdf, &split);
     if (err == FC_OK)
-        err = fc_dcat_listed_bare(gather->catalogue.rdf, keep_bare, checking);
+        err = fc_dcat_listed_bare(download->catalogue.rdf, record_undescribed, preview);
     return err;
 }
 
 enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
                              struct fc_crawl_credential *credential)
 {
-    struct checking checking = {.cli = cli};
+    struct preview preview = {.cli = cli};
     const struct fc_reporter reporter = fc_cli_reporter(cli);
     char folder[PATH_MAX];
     struct fc_find find = {.url = url, .any_address = any_address, .credential = credential};
     enum fc_err err = fc_discover_catalogue(&find);
-    struct fc_download gather = {.kind = find.kind,
-                                 .url = find.found,
-                                 .given = url,
-                                 .folder = folder,
-                                 .credential = credential,
-                                 .any_address = any_address,
-                                 .anew = true,
-                                 .reporter = &reporter};
+    struct fc_download download = {.kind = find.kind,
+                                   .url = find.found,
+                                   .given = url,
+                                   .folder = folder,
+                                   .credential = credential,
+                                   .any_address = any_address,
+                                   .anew = true,
+                                   .reporter = &reporter};
     if (err != FC_OK)
         return fc_source_refuse(cli, url, err, find.fault.text);
     if (fc_download_folder_create(folder) != FC_OK)
         return fc_cli_fail(cli, FC_E_IO, "%s", folder);
+
     const struct fc_crawl_setup source = {
         .kind = find.kind, .url = find.found, .credential = credential, .any_address = any_address};
-    fc_oai_sets_fetch(&source, &checking.sets);
+    fc_oai_sets_fetch(&source, &preview.sets);
     if (!cli->json && !cli->quiet) /* first, since reading all records may take hours */
-        print_sets(&checking.sets);
-    err = look_into(&checking, &gather, &find.fault);
-    enum fc_exit status = err == FC_OK ? print_check(&checking, &gather)
+        print_sets(&preview.sets);
+
+    err = download_and_count(&preview, &download, &find.fault);
+    enum fc_exit status = err == FC_OK ? print_check(&preview, &download)
                                        : fc_source_refuse(cli, find.found, err, find.fault.text);
     fc_download_folder_remove(folder);
-    fc_download_finish(&gather);
-    fc_faults_finish(&checking.faults);
-    fc_oai_sets_finish(&checking.sets);
+    fc_download_finish(&download);
+    fc_faults_finish(&preview.faults);
+    fc_oai_sets_finish(&preview.sets);
     return status;
 }
 
@@ -205,6 +208,7 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
         return refuse_paused(cli, source);
     if (err != FC_OK)
         return fc_source_refuse(cli, fc_source_url(source->catalogue, url), err, result->problem);
+
     if (fc_source_warning(source, text) || fc_source_held_back(source, text))
         fc_cli_warn(cli, "%s: %s", source->name, text);
     print_names(&result->hidden, "held back", cli);
@@ -217,6 +221,7 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
         fc_cli_note(cli, "%s: unchanged", source->name);
         return FC_EXIT_OK;
     }
+
     enum fc_exit status = fc_import_report_print(cli, result->report);
     if (source->counts.elsewhere > 0 && !result->problem[0]) {
         fc_cli_note(cli,
@@ -248,6 +253,7 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     order.reporter = fc_cli_reporter(cli);
     order.ctx = cli;
     order.connect = connect_as;
+
     enum fc_err err = fc_source_run_open(&cli->home, source, &order, &run);
     if (err == FC_E_PROTECTED)
         return refuse_paused(cli, source);
@@ -260,11 +266,15 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
         fc_cli_fail(cli, err, "%s", source->name);
     if (err != FC_OK)
         return fc_cli_exit(err);
-    (void)!fc_context_folder(cli, &contexts); /* the harvest can do without */
-    struct fc_buf passphrase = {0};           /* a harvest may open the feed key more than once */
+
+    /* A failure is ignored, because the harvest also works without local contexts. */
+    (void)!fc_context_folder(cli, &contexts);
+    /* Cache the passphrase, because a harvest may open the feed key more than once. */
+    struct fc_buf passphrase = {0};
     fc_passphrase_keep(cli, &passphrase);
     err = fc_source_run_harvest(run, contexts, &result);
     fc_passphrase_forget(cli);
+
     enum fc_exit status = print_harvest(cli, source, &result, err);
     fc_source_run_close(run);
     free(contexts);

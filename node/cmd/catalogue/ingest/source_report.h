@@ -7,8 +7,8 @@
 #include "node/ingest/harvest/run.h"
 
 /* Harvests, prints the result and updates `source`, which is saved unless this is a dry run.
- * FC_EXIT_PARTLY if something was skipped, FC_EXIT_BUSY if another process is harvesting it. It
- * sets the order's reporter and `connect`. */
+ * Returns FC_EXIT_PARTLY if something was skipped, and FC_EXIT_BUSY if another process is
+ * harvesting it. The caller need not set the order's `reporter`, `ctx` and `connect`. */
 FC_MUST_USE enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
                                            struct fc_harvest_order order);
 

@@ -7,7 +7,7 @@
 #include "store/rdf/contexts/contexts.h"
 #include "store/util/json/view.h"
 
-static void note_one(struct fc_named_contexts *contexts, const struct fc_json_view *address)
+static void count_context(struct fc_named_contexts *contexts, const struct fc_json_view *address)
 {
     if (address->kind != FC_JSON_TEXT)
         return;
@@ -26,17 +26,17 @@ static void note_one(struct fc_named_contexts *contexts, const struct fc_json_vi
 
 void fc_named_contexts_note(struct fc_named_contexts *contexts, struct fc_span document)
 {
-    const struct fc_json_view *top, *context = NULL;
+    const struct fc_json_view *root, *context = NULL;
     struct fc_arena arena = {0};
     if (fc_span_begins(document, fc_span_str("{\"@context\":{")))
         return; /* an inline context, as in every imported document */
-    if (fc_json_view_read(&arena, document, NULL, &top, NULL) == FC_OK)
-        context = fc_json_view_get(top, "@context");
+    if (fc_json_view_read(&arena, document, NULL, &root, NULL) == FC_OK)
+        context = fc_json_view_get(root, "@context");
     if (context && context->kind == FC_JSON_ARRAY)
-        for (const struct fc_json_view *one = context->first; one; one = one->next)
-            note_one(contexts, one);
+        for (const struct fc_json_view *item = context->first; item; item = item->next)
+            count_context(contexts, item);
     else if (context)
-        note_one(contexts, context);
+        count_context(contexts, context);
     fc_arena_finish(&arena);
 }
 

@@ -7,7 +7,8 @@
 
 enum { FC_NAMED_CONTEXTS_MAX = 32 }; /* distinct contexts; further ones are ignored */
 
-struct fc_named_contexts { /* all zero is empty */
+/* The context URLs seen so far (owned), and how many documents use each. Zero-initialise it. */
+struct fc_named_contexts {
     struct {
         char *address;
         uint64_t documents;

@@ -13,7 +13,7 @@ static const char *const verbs[] = {"import", "withdraw", "list", NULL};
 
 struct input {
     struct fc_publisher_options key;
-    const char *word, *scheme, *dates, *out, *group;
+    const char *verb_name, *scheme, *dates, *out, *group;
     char **arguments;
     int argument_count;
     enum verb verb;
@@ -34,7 +34,7 @@ static const struct fc_option options[] = {
     {"for", 0, "GROUP", "Refused: a register cannot be restricted to a group", FC_TEXT(group)},
     {"public", 0, NULL, "Has no effect: a register is always public", FC_FLAG(is_public)},
     FC_PUBLISHER_OPTIONS,
-    FC_ARGUMENT(word, NULL),
+    FC_ARGUMENT(verb_name, NULL),
     FC_ARGUMENTS(arguments, argument_count, NULL),
     {0}};
 
@@ -66,12 +66,14 @@ static void check(struct argp_state *state)
     } forms[] = {{1, 1, "import SHEET"}, {1, INT_MAX, "withdraw KEY..."}, {0, 0, "list"}};
     struct input *input = state->input;
     enum fc_sheet_format format;
-    fc_cli_check_subcommand(state, input->word, verbs);
-    while (input->verb < LIST && strcmp(input->word, verbs[input->verb]) != 0)
+
+    fc_cli_check_subcommand(state, input->verb_name, verbs);
+    while (input->verb < LIST && strcmp(input->verb_name, verbs[input->verb]) != 0)
         input->verb++;
     if (input->argument_count < forms[input->verb].min ||
         input->argument_count > forms[input->verb].max)
         argp_error(state, "expected %s", forms[input->verb].usage);
+
     if (input->group)
         argp_error(state, "a register is always public, so that every node can check it: omit "
                           "--for");
@@ -80,18 +82,18 @@ static void check(struct argp_state *state)
     check_sheet_options(state, input);
 }
 
-struct withdrawing {
+struct failure_log {
     struct fc_cli *cli;
     struct fc_faults faults; /* for JSON */
 };
 
-static void on_fault(void *ctx, const char *key, const char *text)
+static void on_failure(void *ctx, const char *key, const char *text)
 {
-    struct withdrawing *withdrawing = ctx;
-    if (withdrawing->cli->json)
-        fc_faults_keep(&withdrawing->faults, withdrawing->cli, key, text);
+    struct failure_log *failure_log = ctx;
+    if (failure_log->cli->json)
+        fc_faults_keep(&failure_log->faults, failure_log->cli, key, text);
     else
-        fc_cli_warn(withdrawing->cli, "%s: %s", key, text);
+        fc_cli_warn(failure_log->cli, "%s: %s", key, text);
 }
 
 static enum fc_exit print_withdrawal(struct fc_cli *cli, const struct fc_withdrawal *withdrawal,
@@ -107,6 +109,7 @@ static enum fc_exit print_withdrawal(struct fc_cli *cli, const struct fc_withdra
                version ? version : "");
         return FC_EXIT_OK;
     }
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &publisher->participant);
@@ -121,19 +124,20 @@ static enum fc_exit print_withdrawal(struct fc_cli *cli, const struct fc_withdra
 static enum fc_exit withdraw(struct fc_cli *cli, struct fc_publisher *publisher,
                              const struct input *input)
 {
-    struct withdrawing withdrawing = {.cli = cli};
+    struct failure_log failure_log = {.cli = cli};
     struct fc_withdrawal withdrawal = {.publisher = publisher,
                                        .keys = (const char *const *)input->arguments,
                                        .key_count = (size_t)input->argument_count,
-                                       .ctx = &withdrawing,
-                                       .fault = on_fault};
+                                       .ctx = &failure_log,
+                                       .fault = on_failure};
     const enum fc_err err = fc_own_rows_withdraw(&withdrawal);
     const enum fc_exit status = err == FC_OK
-                                    ? print_withdrawal(cli, &withdrawal, &withdrawing.faults)
+                                    ? print_withdrawal(cli, &withdrawal, &failure_log.faults)
                                     : fc_client_fail(cli, publisher->client, err, "stopped");
-    fc_faults_finish(&withdrawing.faults);
+    fc_faults_finish(&failure_log.faults);
     if (withdrawal.withdrawn > 0)
         fc_cli_note(cli, "change the status in your sheet too, or its next import undoes this");
+
     if (status != FC_EXIT_OK || withdrawal.missing + withdrawal.failed == 0)
         return status;
     if (withdrawal.withdrawn + withdrawal.unchanged > 0)
@@ -141,8 +145,8 @@ static enum fc_exit withdraw(struct fc_cli *cli, struct fc_publisher *publisher,
     return withdrawal.failed > 0 ? FC_EXIT_REFUSED : FC_EXIT_MISSING;
 }
 
-static enum fc_exit change(struct fc_cli *cli, struct fc_publisher *publisher,
-                           const struct input *input)
+static enum fc_exit change_register(struct fc_cli *cli, struct fc_publisher *publisher,
+                                    const struct input *input)
 {
     const struct fc_register_import import = {
         .publisher = publisher, .options = input->sheet, .dry_run = input->dry_run};
@@ -165,7 +169,7 @@ static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client,
     }
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
-    const enum fc_exit status = change(cli, &publisher, input);
+    const enum fc_exit status = change_register(cli, &publisher, input);
     fc_publisher_close(&publisher);
     return status;
 }
@@ -182,7 +186,7 @@ const struct fc_command fc_command_register = {
     .example = "fedcat register import qualified.xlsx --scheme secnumcloud",
     .options = options,
     .check = check,
-    .input = &(struct input){.word = NULL},
+    .input = &(struct input){.verb_name = NULL},
     .work = run_subcommand,
     .run = fc_client_run_command,
 };

@@ -104,7 +104,7 @@ static enum fc_exit print_json(const struct output *output, const char *version)
     return fc_cli_print_json(output->cli, json);
 }
 
-static enum fc_exit report(const struct output *output)
+static enum fc_exit print_summary(const struct output *output)
 {
     const struct fc_publisher *publisher = output->import->publisher;
     const uint64_t *changes = output->changes;
@@ -119,11 +119,12 @@ static enum fc_exit report(const struct output *output)
                version ? "; version " : "", version ? version : "");
     else if (print_json(output, version) != FC_EXIT_OK)
         return output->cli->status;
+
     if (output->errors == 0)
         return FC_EXIT_OK;
-    const uint64_t good =
+    const uint64_t succeeded =
         changes[FC_REGISTER_NEW] + changes[FC_REGISTER_CHANGED] + changes[FC_REGISTER_UNCHANGED];
-    return good > 0 ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
+    return succeeded > 0 ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
 }
 
 static enum fc_exit import_and_report(struct fc_cli *cli, const char *path,
@@ -137,15 +138,17 @@ static enum fc_exit import_and_report(struct fc_cli *cli, const char *path,
                             .absent = begin_list(cli)};
     enum fc_exit status = FC_EXIT_USAGE;
     bool unreadable;
+
     import->options.ctx = &output;
     import->options.problem = on_problem;
     import->line = on_line;
     import->absent = on_absent;
     const enum fc_err err = fc_register_import(import, &unreadable);
     if (err == FC_OK || (unreadable && cli->json))
-        status = report(&output);
+        status = print_summary(&output);
     else if (!unreadable)
         status = fc_client_fail(cli, import->publisher->client, err, "stopped");
+
     import->options.ctx = NULL;
     fc_faults_finish(&output.faults);
     fc_json_destroy(output.problems);
@@ -165,6 +168,7 @@ static void read_section(struct fc_client *client, const struct fc_hash *manifes
     fc_buf_finish(&data);
 }
 
+/* Loads the list of trusted issuers in force; `issuers` stays empty if there is none. */
 static enum fc_exit read_issuers(struct fc_cli *cli, struct fc_client *client,
                                  struct fc_issuers *issuers)
 {

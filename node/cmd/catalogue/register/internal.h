@@ -1,13 +1,13 @@
-/* The parts of `fedcat register`. Each prints its result, or what is wrong. */
+/* The subcommands of `fedcat register`. Each prints its result or error. */
 #ifndef FC_NODE_CMD_CATALOGUE_REGISTER_INTERNAL_H
 #define FC_NODE_CMD_CATALOGUE_REGISTER_INTERNAL_H
 
 #include "node/ingest/register/register_import.h"
 
-/* `import` has its publisher, options and `dry_run`; this sets the rest. */
+/* Imports the sheet at `path`. The caller sets the publisher, options and `dry_run` of `import`. */
 enum fc_exit fc_register_run_import(struct fc_cli *cli, const char *path,
                                     struct fc_register_import import);
-/* `out` is the path of a sheet to write, or NULL. */
+/* Prints the participant's rows, or writes them to the sheet `out` if that is not NULL. */
 enum fc_exit fc_register_run_list(struct fc_cli *cli, struct fc_client *client,
                                   const struct fc_hash *participant, const char *out);
 

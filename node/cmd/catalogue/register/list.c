@@ -7,13 +7,13 @@
 
 enum { SHOWN_BYTES = 200, SHEET_MODE = 0644 };
 
-static void print_field(const char *before, const char *text)
+static void print_field(const char *prefix, const char *text)
 {
     char shown[SHOWN_BYTES];
     if (!text)
         return;
     (void)snprintf(shown, sizeof shown, "%s", text);
-    printf("%s%s", before, fc_sheet_printable(shown));
+    printf("%s%s", prefix, fc_sheet_printable(shown));
 }
 
 void fc_register_print_row(const char *label, const struct fc_register_row *row)
@@ -81,8 +81,9 @@ static enum fc_exit print_text(const struct fc_cli *cli, const struct fc_own_row
     return FC_EXIT_OK;
 }
 
-/* The holder's name, if an import would find the same participant by it. */
-static bool is_named_clearly(const struct fc_holders *holders, const struct fc_register_row *row)
+/* Whether an import would find the same participant by the row's holder name. */
+static bool has_unambiguous_name(const struct fc_holders *holders,
+                                 const struct fc_register_row *row)
 {
     const struct fc_holder *found[2];
     return row->holder_name && fc_holders_find(holders, row->holder_name, found) == 1 &&
@@ -99,7 +100,7 @@ static enum fc_err write_rows(const struct fc_cli *cli, struct fc_client *client
         const struct fc_register_row *row = &rows->items[i].row;
         if (!rows->items[i].readable)
             fc_cli_warn(cli, "%s cannot be read, and is left out", row->key);
-        else if (is_named_clearly(&holders, row))
+        else if (has_unambiguous_name(&holders, row))
             err = fc_register_sheet_write_row(writer, row, row->holder_name);
         else
             err = fc_register_sheet_write_row(writer, row, fc_hex_of(&row->holder));
@@ -116,9 +117,9 @@ static enum fc_exit write_sheet(struct fc_cli *cli, struct fc_client *client,
     struct fc_table_writer writer = {.separator = format == FC_SHEET_CSV ? ',' : 0};
     struct fc_buf file = {0};
     enum fc_err err = write_rows(cli, client, rows, &writer);
-    const enum fc_err ended = fc_table_writer_end(&writer, FC_REGISTER_COLUMNS, &file);
+    const enum fc_err end_err = fc_table_writer_end(&writer, FC_REGISTER_COLUMNS, &file);
     if (err == FC_OK)
-        err = ended;
+        err = end_err;
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&file), SHEET_MODE, false);
     fc_buf_finish(&file);
