@@ -79,8 +79,11 @@ static enum fc_exit list_blocks(struct fc_cli *cli, struct fc_client *client, vo
     size_t count = 0;
     (void)input;
     fc_json_array(json, NULL);
-    enum fc_err err = cli->json ? fc_client_blocks(client, NULL, false, write_block_json, json)
-                                : fc_client_blocks(client, NULL, false, print_active_block, &count);
+    enum fc_err err;
+    if (cli->json)
+        err = fc_client_blocks(client, NULL, false, write_block_json, json);
+    else
+        err = fc_client_blocks(client, NULL, false, print_active_block, &count);
     fc_json_end(json);
     if (err != FC_OK) {
         fc_json_destroy(json);

@@ -76,8 +76,12 @@ enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
 {
     struct fc_judgement judgement;
     *refused = false;
-    if (!check->judge || (++check->seen > SAMPLE_MAX && !check->strict))
+    if (!check->judge)
         return FC_OK;
+    check->seen++;
+    if (check->seen > SAMPLE_MAX && !check->strict)
+        return FC_OK;
+
     enum fc_err err = fc_judge_document(check->judge, input, &judgement);
     if (err != FC_OK || !fc_judgement_fails(&judgement) ||
         strcmp(judgement.reason, "unreadable") == 0)

@@ -6,6 +6,9 @@
 #include "node/control/render/record_text.h"
 #include "node/control/rpc/groups/group_members.h"
 
+/* Indexes of fc_sheet_result.problem_counts. */
+enum { ERRORS, WARNINGS };
+
 enum {
     PRINTED_MAX = 100, /* errors in text output, and as many warnings */
     LISTED_MAX = 1000, /* problems and changes in JSON */
@@ -107,8 +110,8 @@ static enum fc_exit print_json(struct output *output, const char *version)
     fc_json_uint(json, "deleted", output->result.counts.deleted);
     fc_json_uint(json, "gone", output->result.counts.gone);
     fc_faults_json(json, &output->faults, "entry");
-    fc_json_uint(json, "errors", output->result.problem_counts[0]);
-    fc_json_uint(json, "warnings", output->result.problem_counts[1]);
+    fc_json_uint(json, "errors", output->result.problem_counts[ERRORS]);
+    fc_json_uint(json, "warnings", output->result.problem_counts[WARNINGS]);
     fc_import_keys_json(json, "deleted_keys", output->result.gone.list,
                         (size_t)output->result.counts.deleted);
     embed_list(json, "problems", output->problems);
@@ -154,11 +157,12 @@ static enum fc_exit print_summary(struct output *output)
     if (!output->cli->json && !output->result.dry)
         fc_import_keys_print(output->cli, "deleted", output->result.gone.list,
                              (size_t)counts->deleted);
-    if (!output->cli->json && (output->result.problem_counts[0] > PRINTED_MAX ||
-                               output->result.problem_counts[1] > PRINTED_MAX))
-        fc_cli_warn(
-            output->cli, "%" PRIu64 " errors and %" PRIu64 " warnings; at most %d of each shown",
-            output->result.problem_counts[0], output->result.problem_counts[1], PRINTED_MAX);
+    const uint64_t errors = output->result.problem_counts[ERRORS];
+    const uint64_t warnings = output->result.problem_counts[WARNINGS];
+    if (!output->cli->json && (errors > PRINTED_MAX || warnings > PRINTED_MAX))
+        fc_cli_warn(output->cli,
+                    "%" PRIu64 " errors and %" PRIu64 " warnings; at most %d of each shown", errors,
+                    warnings, PRINTED_MAX);
 
     if (counts->gone > counts->deleted && !output->plan->keep)
         fc_cli_note(output->cli,
@@ -182,7 +186,9 @@ static enum fc_exit report_outcome(struct output *output, const char *path, enum
     case FC_SHEET_READ:
         break;
     case FC_SHEET_UNREADABLE:
-        return cli->json && print_json(output, NULL) != FC_EXIT_OK ? cli->status : FC_EXIT_USAGE;
+        if (cli->json && print_json(output, NULL) != FC_EXIT_OK)
+            return cli->status;
+        return FC_EXIT_USAGE;
     case FC_SHEET_NEEDS_AUDIENCE:
         return fc_audience_refuse_unspecified(cli, output->result.restricted);
     case FC_SHEET_TOO_MANY_GONE:

@@ -44,7 +44,8 @@ static enum fc_err count_entry(void *ctx, const char *iri, struct fc_span docume
 {
     struct preview *preview = ctx;
     (void)document;
-    preview->entries += !fc_part_is(fc_span_str(iri));
+    if (!fc_part_is(fc_span_str(iri)))
+        preview->entries++;
     return FC_OK;
 }
 
@@ -159,8 +160,12 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
         print_sets(&preview.sets);
 
     err = download_and_count(&preview, &download, &find.fault);
-    enum fc_exit status = err == FC_OK ? print_check(&preview, &download)
-                                       : fc_source_refuse(cli, find.found, err, find.fault.text);
+    enum fc_exit status;
+    if (err == FC_OK)
+        status = print_check(&preview, &download);
+    else
+        status = fc_source_refuse(cli, find.found, err, find.fault.text);
+
     fc_download_folder_remove(folder);
     fc_download_finish(&download);
     fc_faults_finish(&preview.faults);
@@ -278,7 +283,7 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     enum fc_exit status = print_harvest(cli, source, &result, err);
     fc_source_run_close(run);
     free(contexts);
-    return result.saved == FC_OK || status != FC_EXIT_OK
-               ? status
-               : fc_cli_fail(cli, result.saved, "%s", source->name);
+    if (status == FC_EXIT_OK && result.saved != FC_OK)
+        return fc_cli_fail(cli, result.saved, "%s", source->name);
+    return status;
 }

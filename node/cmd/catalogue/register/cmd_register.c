@@ -131,9 +131,11 @@ static enum fc_exit withdraw(struct fc_cli *cli, struct fc_publisher *publisher,
                                        .ctx = &failure_log,
                                        .fault = on_failure};
     const enum fc_err err = fc_own_rows_withdraw(&withdrawal);
-    const enum fc_exit status = err == FC_OK
-                                    ? print_withdrawal(cli, &withdrawal, &failure_log.faults)
-                                    : fc_client_fail(cli, publisher->client, err, "stopped");
+    enum fc_exit status;
+    if (err == FC_OK)
+        status = print_withdrawal(cli, &withdrawal, &failure_log.faults);
+    else
+        status = fc_client_fail(cli, publisher->client, err, "stopped");
     fc_faults_finish(&failure_log.faults);
     if (withdrawal.withdrawn > 0)
         fc_cli_note(cli, "change the status in your sheet too, or its next import undoes this");
@@ -153,8 +155,9 @@ static enum fc_exit change_register(struct fc_cli *cli, struct fc_publisher *pub
     const enum fc_err err = fc_audience_choose(publisher, &(struct fc_audience){.is_public = true});
     if (err != FC_OK)
         return fc_client_fail(cli, publisher->client, err, "audience");
-    return input->verb == IMPORT ? fc_register_run_import(cli, input->arguments[0], import)
-                                 : withdraw(cli, publisher, input);
+    if (input->verb == IMPORT)
+        return fc_register_run_import(cli, input->arguments[0], import);
+    return withdraw(cli, publisher, input);
 }
 
 static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client, void *ctx)
@@ -163,9 +166,10 @@ static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client,
     struct fc_publisher publisher;
     struct fc_hash participant;
     if (input->verb == LIST) {
-        const enum fc_exit found = fc_provider_find(cli, client, &input->key, &participant);
-        return found == FC_EXIT_OK ? fc_register_run_list(cli, client, &participant, input->out)
-                                   : found;
+        const enum fc_exit status = fc_provider_find(cli, client, &input->key, &participant);
+        if (status != FC_EXIT_OK)
+            return status;
+        return fc_register_run_list(cli, client, &participant, input->out);
     }
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;

@@ -30,8 +30,11 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
     const bool is_warning = problem->warning && !problem->note;
     char place[FC_SHEET_PLACE_BYTES];
     fc_sheet_place(problem, place);
-    output->errors += !problem->warning;
-    output->warnings += is_warning;
+    if (!problem->warning)
+        output->errors++;
+    if (is_warning)
+        output->warnings++;
+
     if (output->cli->json) {
         if (!problem->warning)
             fc_faults_keep(&output->faults, output->cli, place, problem->message);
@@ -191,8 +194,12 @@ enum fc_exit fc_register_run_import(struct fc_cli *cli, const char *path,
     struct fc_issuers issuers = {0};
     struct fc_buf file = {0};
     const enum fc_err err = fc_file_read(path, FC_WORKBOOK_BYTES_MAX, &file);
-    enum fc_exit status = err == FC_OK ? read_issuers(cli, import.publisher->client, &issuers)
-                                       : fc_cli_fail(cli, err, "%s", path);
+    enum fc_exit status;
+    if (err == FC_OK)
+        status = read_issuers(cli, import.publisher->client, &issuers);
+    else
+        status = fc_cli_fail(cli, err, "%s", path);
+
     import.issuers = &issuers;
     import.bytes = fc_buf_span(&file);
     import.now_ms = fc_clock_wall_ms();

@@ -136,8 +136,10 @@ enum fc_exit fc_register_run_list(struct fc_cli *cli, struct fc_client *client,
         status = fc_client_fail(cli, client, err, "the register");
     else if (out)
         status = write_sheet(cli, client, &rows, out);
+    else if (cli->json)
+        status = print_json(cli, participant, &rows);
     else
-        status = cli->json ? print_json(cli, participant, &rows) : print_text(cli, &rows);
+        status = print_text(cli, &rows);
     fc_own_rows_finish(&rows);
     return status;
 }
