@@ -28,20 +28,20 @@ static const struct fc_option options[] = {
 
 /* -- keys -------------------------------------------------------------------------------------- */
 
-/* Keeps an existing key, and does not set `*made` for it. */
-static enum fc_exit make_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
-                             bool sealed, bool *made)
+/* Creates the key unless it exists. Sets `*created` only for a new key. */
+static enum fc_exit ensure_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
+                               bool sealed, bool *created)
 {
     struct fc_key public_key;
     char *path = NULL;
     enum fc_exit status = fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path);
     if (status == FC_EXIT_OK && access(path, F_OK) != 0)
-        *made = fc_passphrase_create_key(cli, path, kind, sealed, &public_key, &status) == FC_OK;
+        *created = fc_passphrase_create_key(cli, path, kind, sealed, &public_key, &status) == FC_OK;
     free(path);
     return status;
 }
 
-static void drop_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name)
+static void delete_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name)
 {
     char *path = NULL;
     if (fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path) == FC_EXIT_OK)
@@ -50,18 +50,18 @@ static void drop_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name
 }
 
 /* Deletes the new keys after a row failed. This is safe because no application has been written. */
-static void drop_made(struct fc_cli *cli, const struct fc_hosted *item)
+static void delete_new_keys(struct fc_cli *cli, const struct fc_hosted *item)
 {
     if (item->feed_made)
-        drop_key(cli, FC_KEY_FEED, item->key);
+        delete_key(cli, FC_KEY_FEED, item->key);
     if (item->recovery_made)
-        drop_key(cli, FC_KEY_RECOVERY, item->key);
+        delete_key(cli, FC_KEY_RECOVERY, item->key);
 }
 
 /* -- applications ------------------------------------------------------------------------------ */
 
-static enum fc_exit apply(struct fc_cli *cli, const struct fc_ledger *ledger,
-                          struct fc_hosted *item, struct fc_buf *out)
+static enum fc_exit append_application(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                       struct fc_hosted *item, struct fc_buf *out)
 {
     char *feed = NULL, *recovery = NULL;
     enum fc_exit status = fc_cli_key_path(cli, "feed", item->key, &feed);
@@ -93,20 +93,23 @@ static enum fc_exit host_all(struct fc_cli *cli, const struct input *input,
         if (list->items[i].member)
             continue;
         struct fc_hosted *item = &list->items[i];
-        status = make_key(cli, FC_KEY_FEED, item->key, false, &item->feed_made);
+        status = ensure_key(cli, FC_KEY_FEED, item->key, false, &item->feed_made);
         if (status == FC_EXIT_OK)
-            status = make_key(cli, FC_KEY_RECOVERY, item->key, input->sealed, &item->recovery_made);
+            status =
+                ensure_key(cli, FC_KEY_RECOVERY, item->key, input->sealed, &item->recovery_made);
         if (status == FC_EXIT_OK)
-            status = apply(cli, ledger, item, &applications);
+            status = append_application(cli, ledger, item, &applications);
     }
+
     if (status == FC_EXIT_OK && applications.len > 0) {
         enum fc_err err = fc_buf_check(&applications);
         if (err == FC_OK)
             err = fc_output_write(cli, NULL, input->out, fc_buf_span(&applications), 0644);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
     }
+
     for (size_t i = 0; i < list->count && status != FC_EXIT_OK; i++)
-        drop_made(cli, &list->items[i]);
+        delete_new_keys(cli, &list->items[i]);
     fc_buf_finish(&applications);
     return status;
 }
@@ -135,6 +138,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct input *input,
     fc_json_end(json);
     fc_json_text(json, "file", applied > 0 ? input->out : NULL);
     fc_json_end(json);
+
     if (cli->json)
         return fc_cli_print_json(cli, json);
     printf("%zu applying, %zu already admitted\n", applied, list->count - applied);
@@ -147,10 +151,11 @@ static enum fc_exit read_table(struct fc_cli *cli, const char *path, const char 
                                struct fc_workbook *table)
 {
     struct fc_buf bytes = {0};
-    const struct fc_workbook_options how = {.encoding = encoding, .is_heading = fc_heading_is};
+    const struct fc_workbook_options read_options = {.encoding = encoding,
+                                                     .is_heading = fc_heading_is};
     enum fc_err err = fc_file_read(path, FC_WORKBOOK_BYTES_MAX, &bytes);
     if (err == FC_OK)
-        err = fc_workbook_read(fc_buf_span(&bytes), &how, table);
+        err = fc_workbook_read(fc_buf_span(&bytes), &read_options, table);
     fc_buf_finish(&bytes);
     if (err == FC_OK && table->guessed_encoding)
         fc_cli_note(cli,
@@ -177,6 +182,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
+
     fc_passphrase_keep(cli, &passphrase);
     status = read_table(cli, input.path, input.encoding, &table);
     if (status == FC_EXIT_OK)
@@ -189,6 +195,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = host_all(cli, &input, ledger, &list);
     if (status == FC_EXIT_OK)
         status = report(cli, &input, &list);
+
     fc_passphrase_forget(cli);
     fc_hosted_finish(&list);
     fc_workbook_finish(&table);

@@ -23,13 +23,14 @@
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
+/* The subcommands. The tables `actions` and `forms` follow this order. */
 enum action { ADD, REMOVE, TRY, LIST, EXPORT, PRIVATE, RESTRICTED, ISSUER, SET, GET };
 static const char *const actions[] = {"add",        "remove", "try", "list", "export", "private",
                                       "restricted", "issuer", "set", "get",  NULL};
 
 struct input {
     struct fc_governance_input common;
-    const char *word, *reason, *role;
+    const char *action_name, *reason, *role;
     const char *kinds[FC_RULESET_KINDS], *removals[64];
     uint32_t kind_count;
     char **arguments;
@@ -67,7 +68,7 @@ static const struct fc_option options[] = {
     {"fresh", 0, NULL, "Start from an empty rule set or list of issuers", FC_FLAG(edit.fresh)},
     {"reason", 0, "TEXT", "Reason for the change, visible to everyone", FC_TEXT(reason)},
     FC_GOVERNANCE_OPTIONS,
-    FC_ARGUMENT(word, NULL),
+    FC_ARGUMENT(action_name, NULL),
     FC_ARGUMENTS(arguments, argument_count, NULL),
     {0}};
 
@@ -84,11 +85,13 @@ static void check_edit(struct argp_state *state, struct input *input)
         else
             edit->kinds |= 1U << kind;
     }
+
     for (enum fc_ruleset_role role = FC_RULESET_SHAPES; role <= FC_RULESET_CONTEXT; role++)
         if (input->role && strcmp(input->role, fc_ruleset_role_name(role)) == 0)
             edit->role = role;
     if (input->role && !edit->role)
         argp_error(state, "invalid --as: expected shapes, vocabulary or context");
+
     edit->removals = input->removals;
     if (input->action == ADD || input->action == TRY) {
         edit->paths = input->arguments;
@@ -100,6 +103,7 @@ static void check_edit(struct argp_state *state, struct input *input)
         edit->removals = (const char *const *)input->arguments;
         edit->removal_count = (uint32_t)input->argument_count;
     }
+
     if (edit->path_count == 0 && (edit->kinds || edit->role || edit->url))
         argp_error(state, "--kind, --as and --url describe the files of add or try");
     if (edit->url && edit->path_count > 1)
@@ -156,9 +160,10 @@ static void check(struct argp_state *state)
                  {1, 1, "export FOLDER"},           {1, 1, "private on|off"},
                  {1, 1, "restricted forbid|allow"}, {1, INT_MAX, "issuer add|remove|list"},
                  {2, 2, "set SECTION FILE"},        {1, 1, "get SECTION"}};
+
     struct input *input = state->input;
-    fc_cli_check_subcommand(state, input->word, actions);
-    while (input->action < GET && strcmp(input->word, actions[input->action]) != 0)
+    fc_cli_check_subcommand(state, input->action_name, actions);
+    while (input->action < GET && strcmp(input->action_name, actions[input->action]) != 0)
         input->action++;
     if (input->argument_count < forms[input->action].min ||
         input->argument_count > forms[input->action].max)
@@ -180,7 +185,9 @@ static struct fc_ruling section_ruling(const struct fc_ledger *ledger, const cha
     return fc_ledger_ruling(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name_hash);
 }
 
-static enum fc_err carry(struct fc_publisher *publisher, struct fc_span piece)
+/* Stores one piece of a section on the node, and publishes it as an entry that is keyed by its
+ * hash. */
+static enum fc_err publish_piece(struct fc_publisher *publisher, struct fc_span piece)
 {
     char key[FC_CARRIER_KEY_BYTES];
     struct fc_hash hash = fc_piece_hash(piece);
@@ -191,6 +198,7 @@ static enum fc_err carry(struct fc_publisher *publisher, struct fc_span piece)
                        .status = FC_STATUS_ACTIVE};
     op.key_hash = fc_key_hash(op.key);
     struct fc_content content = {.key_hash = op.key_hash, .bytes = piece};
+
     struct fc_buf arguments = {0};
     uint32_t changed;
     fc_pack_array(&arguments, 1);
@@ -200,17 +208,17 @@ static enum fc_err carry(struct fc_publisher *publisher, struct fc_span piece)
 }
 
 /* Publishes the data in the operator's feed, where the other governors' nodes find it. */
-static enum fc_exit publish(struct fc_cli *cli, struct fc_client *client, struct fc_span manifest,
-                            struct fc_span data)
+static enum fc_exit publish_section(struct fc_cli *cli, struct fc_client *client,
+                                    struct fc_span manifest, struct fc_span data)
 {
     static const struct fc_publisher_options operator_key = {0};
     struct fc_publisher publisher;
     if (fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK)
         return cli->status;
     publisher.audience.is_public = true;
-    enum fc_err err = carry(&publisher, manifest);
+    enum fc_err err = publish_piece(&publisher, manifest);
     for (uint32_t i = 0; err == FC_OK && (size_t)i * FC_SECTION_PIECE_BYTES < data.len; i++)
-        err = carry(&publisher, fc_piece_at(data, i));
+        err = publish_piece(&publisher, fc_piece_at(data, i));
     const enum fc_exit status =
         err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "cannot publish the section");
     fc_publisher_close(&publisher);
@@ -225,11 +233,14 @@ static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *le
         fc_ledger_next_serial(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
     if (input->action != PRIVATE)
         return serial;
-    /* Nodes remember an "on" that the ledger may have lost. */
+    /* Nodes remember the serial of a "private on" rule even if the ledger has lost it. Go past that
+     * serial, unless it is too far ahead. */
     const uint64_t last = fc_privacy_rule_of_home(&cli->home, ledger).last.serial;
     return last >= serial && last - serial < FC_SKIPPED_NUMBERS_MAX ? last + 1 : serial;
 }
 
+/* Appends the unsigned record of the rule. A rule is encoded as a takedown record whose participant
+ * is the federation, whose key is the section and whose commitment is the manifest's hash. */
 static enum fc_exit write_rule(struct fc_cli *cli, const struct input *input,
                                const struct fc_ledger *ledger, struct fc_span manifest,
                                struct fc_buf *record)
@@ -259,21 +270,21 @@ static enum fc_exit sign_and_publish(struct fc_cli *cli, struct fc_client *clien
                                      const struct fc_signing *signing, struct fc_span data,
                                      struct fc_buf *out)
 {
-    struct fc_buf manifest = {0}, bare = {0};
+    struct fc_buf manifest = {0}, unsigned_record = {0};
     struct fc_record record;
     enum fc_err err = fc_manifest_write(data, &manifest);
-    enum fc_exit status = err == FC_OK
-                              ? write_rule(cli, input, ledger, fc_buf_span(&manifest), &bare)
-                              : fc_cli_fail(cli, err, "cannot publish the section");
+    enum fc_exit status =
+        err == FC_OK ? write_rule(cli, input, ledger, fc_buf_span(&manifest), &unsigned_record)
+                     : fc_cli_fail(cli, err, "cannot publish the section");
     if (status == FC_EXIT_OK) {
-        err = fc_record_parse(fc_buf_span(&bare), &record);
+        err = fc_record_parse(fc_buf_span(&unsigned_record), &record);
         status = err == FC_OK ? fc_signing_add(cli, signing, &record, out)
                               : fc_cli_fail(cli, err, "cannot create the rule");
     }
     if (status == FC_EXIT_OK)
-        status = publish(cli, client, fc_buf_span(&manifest), data);
+        status = publish_section(cli, client, fc_buf_span(&manifest), data);
     fc_buf_finish(&manifest);
-    fc_buf_finish(&bare);
+    fc_buf_finish(&unsigned_record);
     return status;
 }
 
@@ -291,6 +302,7 @@ static enum fc_exit propose(struct fc_cli *cli, struct fc_client *client, const 
     if (status == FC_EXIT_OK)
         status = sign_and_publish(cli, client, input, ledger, &signing, data, &record);
     fc_client_close(client);
+
     const bool published = status == FC_EXIT_OK;
     common.open_keys = &signing;
     if (published)
@@ -303,7 +315,8 @@ static enum fc_exit propose(struct fc_cli *cli, struct fc_client *client, const 
     return status;
 }
 
-static enum fc_exit get(struct fc_cli *cli, struct fc_client *client, const struct input *input)
+static enum fc_exit print_section(struct fc_cli *cli, struct fc_client *client,
+                                  const struct input *input)
 {
     struct fc_ledger *ledger = NULL;
     struct fc_buf data = {0};
@@ -341,6 +354,7 @@ static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, 
                            FC_SECTION_BYTES_MAX >> 20);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", path);
+
     if (strcmp(input->name, FC_ISSUERS_SECTION) == 0)
         return fc_issuers_check_file(cli, path, fc_buf_span(data));
     if (strcmp(input->name, FC_RULESET_SECTION) == 0 &&
@@ -365,8 +379,6 @@ static bool changes_rules(const struct fc_cli *cli, const struct fc_ruleset_draf
     }
     return true;
 }
-
-/* `fedcat rules list` and `fedcat rules export`: the rule set in force. */
 
 static void print_text(const struct fc_ruleset_status *status)
 {
@@ -415,8 +427,10 @@ static enum fc_exit export_files(struct fc_cli *cli, const struct fc_ruleset_fil
     return status;
 }
 
-static enum fc_exit report(struct fc_cli *cli, const struct fc_ruleset_status *status,
-                           bool required)
+/* Prints the rule set or why it is unavailable. Having none is an error only if it is
+ * `required`. */
+static enum fc_exit report_ruleset(struct fc_cli *cli, const struct fc_ruleset_status *status,
+                                   bool required)
 {
     enum fc_exit result = FC_EXIT_OK;
     if (cli->json) {
@@ -426,6 +440,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_ruleset_status *s
     } else if (status->rules) {
         print_text(status);
     }
+
     if (status->err == FC_E_MISSING && !required)
         fc_cli_note(cli, "the federation has no rule set; propose one with fedcat rules add");
     if (status->err == FC_OK || (status->err == FC_E_MISSING && !required))
@@ -436,7 +451,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_ruleset_status *s
                                          : FC_EXIT_FAILED;
 }
 
-/* With a folder, also writes the files into it. */
+/* Prints the rule set in force. If `folder` is not NULL, also writes the files into it. */
 static enum fc_exit ruleset_list(struct fc_cli *cli, struct fc_client *client, const char *folder)
 {
     struct fc_ledger *ledger = NULL;
@@ -448,7 +463,7 @@ static enum fc_exit ruleset_list(struct fc_cli *cli, struct fc_client *client, c
     if (folder && status.rules)
         result = export_files(cli, fc_ruleset_files(status.rules), folder);
     if (result == FC_EXIT_OK)
-        result = report(cli, &status, folder != NULL);
+        result = report_ruleset(cli, &status, folder != NULL);
     fc_ruleset_release(status.rules);
     fc_ledger_destroy(ledger);
     return result;
@@ -472,9 +487,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &client);
     if (status != FC_EXIT_OK)
         return status;
+
     const enum action action = input.action;
     if (action == GET)
-        status = get(cli, client, &input);
+        status = print_section(cli, client, &input);
     else if (action == LIST || action == EXPORT)
         status = ruleset_list(cli, client, action == EXPORT ? input.arguments[0] : NULL);
     else if (action == PRIVATE)
@@ -489,6 +505,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = read_section(cli, &input, &draft.data);
     else
         status = fc_ruleset_draft_init(&draft, cli, client, &input.edit);
+
     if (status == FC_EXIT_OK && draft.data.failed)
         status = fc_cli_fail(cli, FC_E_NOMEM, "section %s", input.name);
     if (status == FC_EXIT_OK && action == TRY)

@@ -14,18 +14,21 @@ static bool is_did(const char *text)
     return strncmp(text, "did:", 4) == 0;
 }
 
-/* DID Core 1.0, section 3.1: no path, query or fragment. */
+/* Whether `text`, which starts with "did:", is a DID without path, query or fragment (DID Core 1.0,
+ * section 3.1). */
 static bool is_plain_did(const char *text)
 {
-    static const char lower[] = "abcdefghijklmnopqrstuvwxyz0123456789";
-    static const char any[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:%";
-    const size_t len = strlen(text), method = strspn(text + 4, lower);
-    return method > 0 && text[4 + method] == ':' && strspn(text, any) == len &&
+    static const char method_chars[] = "abcdefghijklmnopqrstuvwxyz0123456789";
+    static const char did_chars[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:%";
+    const size_t len = strlen(text), method_len = strspn(text + 4, method_chars);
+    return method_len > 0 && text[4 + method_len] == ':' && strspn(text, did_chars) == len &&
            text[len - 1] != ':';
 }
 
-/* A further value of --scheme or --keys, as in `--keys *.json`. */
-static void take_value(struct fc_issuer_edit *edit, const char *word, struct argp_state *state)
+/* Treats an extra argument as a further value of --scheme or --keys, as in `--keys *.json`. */
+static void add_extra_argument(struct fc_issuer_edit *edit, const char *word,
+                               struct argp_state *state)
 {
     const bool is_scheme = fc_code_find(FC_CODES_SCHEME, fc_span_str(word)) != NULL;
     const bool is_file = edit->key_file_count > 0 && (!is_scheme || access(word, F_OK) == 0);
@@ -77,7 +80,7 @@ void fc_issuer_edit_check(struct fc_issuer_edit *edit, char *const *words, int c
         return;
     }
     for (int i = 2; i < count; i++)
-        take_value(edit, words[i], state);
+        add_extra_argument(edit, words[i], state);
     check_add(edit, state);
 }
 

@@ -1,5 +1,5 @@
-/* `fedcat rules issuer`: drafts and prints the list of trusted issuers. All functions print what is
- * wrong. */
+/* `fedcat rules issuer`: drafts and prints the list of trusted issuers. All functions print their
+ * errors. */
 #ifndef FC_NODE_CMD_GOVERNANCE_ISSUERS_H
 #define FC_NODE_CMD_GOVERNANCE_ISSUERS_H
 

@@ -16,6 +16,7 @@ struct draft {
     struct fc_issuers list; /* points into the two above, and into its own arena */
 };
 
+/* Gets the hash of the proposal that --amend names, either directly or as a record file. */
 static enum fc_exit proposal_hash(struct fc_cli *cli, const char *path, struct fc_hash *out)
 {
     struct fc_record_file file = {0};
@@ -52,8 +53,8 @@ static enum fc_exit load_amended(struct draft *draft, struct fc_client *client)
     return fc_issuers_exit(&draft->amended);
 }
 
-/* Leaves capacity for one more issuer. */
-static enum fc_exit start_from(struct draft *draft, const struct fc_issuers *base)
+/* Copies `base` into the draft, with capacity for one more issuer. */
+static enum fc_exit copy_base_list(struct draft *draft, const struct fc_issuers *base)
 {
     struct fc_issuers *list = &draft->list;
     list->items = fc_arena_take(&list->arena, (base->count + 1) * sizeof *list->items);
@@ -64,20 +65,20 @@ static enum fc_exit start_from(struct draft *draft, const struct fc_issuers *bas
     return FC_EXIT_OK;
 }
 
-static enum fc_exit start(struct draft *draft, struct fc_client *client)
+static enum fc_exit load_base_list(struct draft *draft, struct fc_client *client)
 {
     struct fc_error fault;
     const enum fc_err err =
         fc_client_issuers_in_force(client, draft->ledger, &draft->in_force, &fault);
     const enum fc_issuers_state state = draft->in_force.state;
     if (draft->edit->fresh)
-        return start_from(draft, &(struct fc_issuers){0});
+        return copy_base_list(draft, &(struct fc_issuers){0});
     if (draft->edit->amend) {
         const enum fc_exit status = load_amended(draft, client);
-        return status == FC_EXIT_OK ? start_from(draft, &draft->amended) : status;
+        return status == FC_EXIT_OK ? copy_base_list(draft, &draft->amended) : status;
     }
     if (err == FC_OK && (state == FC_ISSUERS_READY || state == FC_ISSUERS_NONE))
-        return start_from(draft, &draft->in_force);
+        return copy_base_list(draft, &draft->in_force);
     fc_cli_warn(draft->cli, "%s. To replace the whole list in force, use --fresh", fault.text);
     return fc_issuers_exit(&draft->in_force);
 }
@@ -107,8 +108,8 @@ static enum fc_exit add_issuer(struct draft *draft)
 }
 
 /* A participant also goes by its certified name, and by the start of its id. */
-static bool is_called(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
-                      const char *text)
+static bool matches_name(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
+                         const char *text)
 {
     enum { PREFIX_DIGITS = 4 };
     const size_t len = strlen(text);
@@ -126,7 +127,7 @@ static uint32_t find_issuer(const struct draft *draft, const char *text, uint32_
     uint32_t found = 0;
     for (uint32_t i = 0; i < draft->list.count; i++) {
         const bool has_id = strcmp(draft->list.items[i].id, text) == 0;
-        if (!has_id && !is_called(&draft->list.items[i], draft->ledger, text))
+        if (!has_id && !matches_name(&draft->list.items[i], draft->ledger, text))
             continue;
         *index = i;
         if (has_id)
@@ -167,8 +168,9 @@ static bool is_in_force(const struct draft *draft)
     return true;
 }
 
-/* `bytes`: how much of the section a governor must read. Releases print only the section in force,
- * but they can get the entries that carry a proposed one. */
+/* Warns if releases 0.3 and 0.4 would not show all the `bytes` of the section that a governor must
+ * read. Those releases can print only the section in force, so this lists the commands that fetch
+ * the proposed one piece by piece. */
 static void warn_if_long(const struct fc_cli *cli, struct fc_span data, size_t bytes)
 {
     if (bytes <= RELEASED_PREVIEW_BYTES)
@@ -191,10 +193,10 @@ static enum fc_exit write_list(const struct draft *draft, struct fc_buf *data)
         fc_cli_warn(draft->cli, "these issuers are in force already; nothing was proposed");
         return FC_EXIT_OK;
     }
-    const size_t summary = fc_issuers_write(draft->list.items, draft->list.count, data);
+    const size_t summary_len = fc_issuers_write(draft->list.items, draft->list.count, data);
     if (data->failed)
         return fc_cli_fail(draft->cli, FC_E_NOMEM, "the list of issuers");
-    warn_if_long(draft->cli, fc_buf_span(data), summary);
+    warn_if_long(draft->cli, fc_buf_span(data), summary_len);
     return FC_EXIT_OK;
 }
 
@@ -204,7 +206,7 @@ enum fc_exit fc_issuers_draft(struct fc_cli *cli, struct fc_client *client,
     struct draft draft = {.cli = cli, .edit = edit};
     enum fc_exit status = fc_governance_from(cli, client, &draft.ledger);
     if (status == FC_EXIT_OK)
-        status = start(&draft, client);
+        status = load_base_list(&draft, client);
     if (status == FC_EXIT_OK)
         status = edit->action == FC_ISSUER_ADD ? add_issuer(&draft) : remove_issuer(&draft);
     if (status == FC_EXIT_OK)
@@ -226,14 +228,15 @@ static enum fc_err check_keys(const struct fc_issuers *issuers, struct fc_error 
     return FC_OK;
 }
 
-/* In a file with another layout than ours, the issuers may be anywhere. */
+/* Returns how much of the file a governor must read: only the summary at its start if it is laid
+ * out as fc_issuers_write does, and otherwise all of it. */
 static size_t bytes_to_read(const struct fc_issuers *issuers, struct fc_span data)
 {
     struct fc_buf ours = {0};
-    const size_t summary = fc_issuers_write(issuers->items, issuers->count, &ours);
-    const bool same = !ours.failed && fc_span_begins(data, fc_span(ours.data, summary));
+    const size_t summary_len = fc_issuers_write(issuers->items, issuers->count, &ours);
+    const bool same = !ours.failed && fc_span_begins(data, fc_span(ours.data, summary_len));
     fc_buf_finish(&ours);
-    return same ? summary : data.len;
+    return same ? summary_len : data.len;
 }
 
 enum fc_exit fc_issuers_check_file(struct fc_cli *cli, const char *path, struct fc_span data)

@@ -57,7 +57,7 @@ static bool privacy_node_complies(const struct fc_node *node)
     return has_setting(node, FC_PRIVACY_BY_RULE) || has_setting(node, FC_PRIVACY_ALWAYS);
 }
 
-static const char *conduct_of(const struct fc_node *node)
+static const char *describe_compliance(const struct fc_node *node)
 {
     if (privacy_node_complies(node))
         return has_setting(node, FC_PRIVACY_ALWAYS) ? "always private" : "follows the privacy rule";
@@ -73,7 +73,7 @@ void fc_privacy_node_print(const struct fc_ledger *ledger, const struct fc_node 
     (void)fputs("  ", out);
     fc_terminal_put(out, node->release.len > 0 ? node->release : fc_span_str("unknown"),
                     RELEASE_COLUMNS, true);
-    (void)fprintf(out, "  %s\n", conduct_of(node));
+    (void)fprintf(out, "  %s\n", describe_compliance(node));
 }
 
 void fc_privacy_warn_of_nodes(const struct fc_cli *cli, const struct fc_ledger *ledger)

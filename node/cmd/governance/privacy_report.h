@@ -6,14 +6,15 @@
 #include "store/core/ledger/ledger.h"
 #include "store/core/rules/privacy.h"
 
-/* The node's state when it last ran. Prints nothing for an ordinary public node. */
+/* Prints the privacy state in which the node last ran, or nothing for an ordinary public node. */
 void fc_status_privacy_print(const struct fc_home *home);
 /* Writes the member "privacy". */
 void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home);
 
+/* Returns what this node has saved about the privacy rule, which the ledger may have lost. */
 struct fc_privacy_memory fc_privacy_memory_of_home(const struct fc_home *home,
                                                    const struct fc_ledger *ledger);
-/* The rule as this home knows it. */
+/* Returns the privacy rule in force, from the ledger and the node's saved state. */
 struct fc_privacy_rule fc_privacy_rule_of_home(const struct fc_home *home,
                                                const struct fc_ledger *ledger);
 /* Prints one line: key, operator, release and what the node does about the rule. */
