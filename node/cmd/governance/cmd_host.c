@@ -125,7 +125,8 @@ static enum fc_exit report(struct fc_cli *cli, const struct input *input,
     fc_json_array(json, "participants");
     for (size_t i = 0; i < list->count; i++) {
         const struct fc_hosted *item = &list->items[i];
-        applied += !item->member;
+        if (!item->member)
+            applied++;
         fc_json_object(json, NULL);
         fc_json_text(json, "name", item->name);
         fc_json_hash(json, "participant", &item->participant);

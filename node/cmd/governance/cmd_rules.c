@@ -169,8 +169,10 @@ static void check(struct argp_state *state)
         input->argument_count > forms[input->action].max)
         argp_error(state, "expected %s", forms[input->action].usage);
     check_edit(state, input);
-    const char *name = input->name =
-        input->action >= SET ? input->arguments[0] : FC_RULESET_SECTION;
+
+    const bool names_section = input->action == SET || input->action == GET;
+    input->name = names_section ? input->arguments[0] : FC_RULESET_SECTION;
+    const char *name = input->name;
     size_t len = strlen(name);
     if (len == 0 || len > 64 || strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-.") != len)
         argp_error(state, "invalid section name: expected 1 to 64 of a-z, 0-9, \"-\" and \".\"");
@@ -273,13 +275,17 @@ static enum fc_exit sign_and_publish(struct fc_cli *cli, struct fc_client *clien
     struct fc_buf manifest = {0}, unsigned_record = {0};
     struct fc_record record;
     enum fc_err err = fc_manifest_write(data, &manifest);
-    enum fc_exit status =
-        err == FC_OK ? write_rule(cli, input, ledger, fc_buf_span(&manifest), &unsigned_record)
-                     : fc_cli_fail(cli, err, "cannot publish the section");
+    enum fc_exit status;
+    if (err == FC_OK)
+        status = write_rule(cli, input, ledger, fc_buf_span(&manifest), &unsigned_record);
+    else
+        status = fc_cli_fail(cli, err, "cannot publish the section");
     if (status == FC_EXIT_OK) {
         err = fc_record_parse(fc_buf_span(&unsigned_record), &record);
-        status = err == FC_OK ? fc_signing_add(cli, signing, &record, out)
-                              : fc_cli_fail(cli, err, "cannot create the rule");
+        if (err == FC_OK)
+            status = fc_signing_add(cli, signing, &record, out);
+        else
+            status = fc_cli_fail(cli, err, "cannot create the rule");
     }
     if (status == FC_EXIT_OK)
         status = publish_section(cli, client, fc_buf_span(&manifest), data);
@@ -324,9 +330,9 @@ static enum fc_exit print_section(struct fc_cli *cli, struct fc_client *client,
     if (status != FC_EXIT_OK)
         return status;
     struct fc_ruling ruling = section_ruling(ledger, input->name);
-    enum fc_err err = ruling.rule.kind == FC_RULE_SECTION
-                          ? fc_client_section(client, &ruling.held->takedown.commitment, &data)
-                          : FC_E_MISSING;
+    enum fc_err err = FC_E_MISSING;
+    if (ruling.rule.kind == FC_RULE_SECTION)
+        err = fc_client_section(client, &ruling.held->takedown.commitment, &data);
     if (err == FC_E_MISSING) {
         fc_cli_warn(cli,
                     ruling.held ? "section %s has not arrived completely: try again later"
@@ -446,9 +452,9 @@ static enum fc_exit report_ruleset(struct fc_cli *cli, const struct fc_ruleset_s
     if (status->err == FC_OK || (status->err == FC_E_MISSING && !required))
         return result;
     fc_cli_warn(cli, "%s", status->fault.text);
-    return status->err == FC_E_AGAIN     ? FC_EXIT_BUSY
-           : status->err == FC_E_MISSING ? FC_EXIT_MISSING
-                                         : FC_EXIT_FAILED;
+    if (status->err == FC_E_AGAIN)
+        return FC_EXIT_BUSY;
+    return status->err == FC_E_MISSING ? FC_EXIT_MISSING : FC_EXIT_FAILED;
 }
 
 /* Prints the rule set in force. If `folder` is not NULL, also writes the files into it. */

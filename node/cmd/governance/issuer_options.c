@@ -200,8 +200,10 @@ enum fc_exit fc_issuer_edit_read(const struct fc_issuer_edit *edit, struct fc_cl
     enum fc_exit status = read_schemes(edit, cli, out);
     if (status != FC_EXIT_OK)
         return status;
-    status = is_did(edit->issuer) ? read_keys(edit, cli, arena, out)
-                                  : read_participant(cli, ledger, arena, out);
+    if (is_did(edit->issuer))
+        status = read_keys(edit, cli, arena, out);
+    else
+        status = read_participant(cli, ledger, arena, out);
     if (status != FC_EXIT_OK || fc_text_valid(fc_span_str(out->name), 1, FC_ISSUER_NAME_BYTES_MAX))
         return status;
     fc_cli_warn(cli, "give a --name of 1 to %d bytes, without control characters",

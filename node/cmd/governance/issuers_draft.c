@@ -151,7 +151,8 @@ static enum fc_exit remove_issuer(struct draft *draft)
         fc_cli_warn(draft->cli, "more than one issuer is named \"%s\"; specify the full id", text);
         return FC_EXIT_USAGE;
     }
-    for (list->count--; index < list->count; index++)
+    list->count--;
+    for (; index < list->count; index++)
         list->items[index] = list->items[index + 1];
     return FC_EXIT_OK;
 }

@@ -15,6 +15,13 @@ void fc_status_privacy_print(const struct fc_home *home)
         printf("privacy     %s\n", text);
 }
 
+static const char *rule_state_name(const struct fc_privacy_state *state)
+{
+    if (state->rule_on)
+        return "on";
+    return state->waiting ? "unknown" : "off";
+}
+
 void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home)
 {
     struct fc_privacy_state state;
@@ -23,7 +30,7 @@ void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home)
     fc_json_object(json, "privacy");
     fc_json_bool(json, "private",
                  by_rule ? state.rule_on || state.waiting : state.setting == FC_PRIVACY_ALWAYS);
-    fc_json_text(json, "rule", state.rule_on ? "on" : state.waiting ? "unknown" : "off");
+    fc_json_text(json, "rule", rule_state_name(&state));
     fc_json_text(json, "setting", fc_config_privacy_words[state.setting]);
     fc_json_bool(json, "overridden", state.rule_on && state.setting == FC_PRIVACY_NEVER);
     fc_json_end(json);
