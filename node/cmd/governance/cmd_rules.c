@@ -2,24 +2,21 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
-#include <stdlib.h>
-#include <sys/stat.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/governance/issuers.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/governance/ruleset_draft.h"
+#include "node/cmd/governance/ruleset_list.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/restricted/group_check_cache.h"
 #include "node/governance/governance.h"
 #include "node/governance/signing.h"
 #include "node/governance/takedowns.h"
-#include "node/os/terminal.h"
 #include "store/core/ledger/numbers.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/section.h"
-#include "store/derived/rules/ruleset_summary.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
@@ -386,95 +383,6 @@ static bool changes_rules(const struct fc_cli *cli, const struct fc_ruleset_draf
     return true;
 }
 
-static void print_text(const struct fc_ruleset_status *status)
-{
-    const struct fc_ruleset_files *files = fc_ruleset_files(status->rules);
-    struct fc_buf line = {0};
-    printf("rule set %" PRIu64 ", %s%s", status->ruling.serial, fc_hex_of(&status->ruling.hash),
-           status->ruling.reason.len ? ": " : "");
-    fc_terminal_put_unwrapped(stdout, status->ruling.reason);
-    puts(files->count ? "" : "\nit has no files");
-    for (uint32_t i = 0; i < files->count; i++) {
-        fc_buf_clear(&line);
-        fc_ruleset_file_text(status->rules, i, &line);
-        printf("%.*s: ", (int)files->items[i].name.len, (const char *)files->items[i].name.data);
-        fc_terminal_put_unwrapped(stdout, fc_buf_span(&line));
-        putchar('\n');
-    }
-    for (uint32_t i = 0; fc_ruleset_warning(status->rules, i); i++) {
-        fputs("warning: ", stdout);
-        fc_terminal_put_unwrapped(stdout, fc_span_str(fc_ruleset_warning(status->rules, i)));
-        putchar('\n');
-    }
-    fc_buf_finish(&line);
-}
-
-static enum fc_exit export_files(struct fc_cli *cli, const struct fc_ruleset_files *files,
-                                 const char *folder)
-{
-    enum fc_exit status = FC_EXIT_OK;
-    if (mkdir(folder, 0777) != 0 && errno != EEXIST)
-        return fc_cli_fail(cli, fc_file_error(errno), "%s", folder);
-    for (uint32_t i = 0; i < files->count && status == FC_EXIT_OK; i++) {
-        const struct fc_ruleset_file *file = &files->items[i];
-        char *path = NULL;
-        if (asprintf(&path, "%s/%.*s", folder, (int)file->name.len, (const char *)file->name.data) <
-            0)
-            return fc_cli_fail(cli, FC_E_NOMEM, "%s", folder);
-        enum fc_err err = fc_file_write(path, file->content, 0644, true);
-        if (err == FC_E_KNOWN) {
-            fc_cli_warn(cli, "%s exists already: export into an empty folder", path);
-            status = FC_EXIT_USAGE;
-        } else if (err != FC_OK) {
-            status = fc_cli_fail(cli, err, "%s", path);
-        }
-        free(path);
-    }
-    return status;
-}
-
-/* Prints the rule set or why it is unavailable. Having none is an error only if it is
- * `required`. */
-static enum fc_exit report_ruleset(struct fc_cli *cli, const struct fc_ruleset_status *status,
-                                   bool required)
-{
-    enum fc_exit result = FC_EXIT_OK;
-    if (cli->json) {
-        struct fc_json *json = fc_json_create();
-        fc_ruleset_status_json(json, status, NULL);
-        result = fc_cli_print_json(cli, json);
-    } else if (status->rules) {
-        print_text(status);
-    }
-
-    if (status->err == FC_E_MISSING && !required)
-        fc_cli_note(cli, "the federation has no rule set; propose one with fedcat rules add");
-    if (status->err == FC_OK || (status->err == FC_E_MISSING && !required))
-        return result;
-    fc_cli_warn(cli, "%s", status->fault.text);
-    if (status->err == FC_E_AGAIN)
-        return FC_EXIT_BUSY;
-    return status->err == FC_E_MISSING ? FC_EXIT_MISSING : FC_EXIT_FAILED;
-}
-
-/* Prints the rule set in force. If `folder` is not NULL, also writes the files into it. */
-static enum fc_exit ruleset_list(struct fc_cli *cli, struct fc_client *client, const char *folder)
-{
-    struct fc_ledger *ledger = NULL;
-    struct fc_ruleset_status status = {.err = FC_E_MISSING,
-                                       .fault = {.text = "the federation has no rule set"}};
-    enum fc_exit result = fc_governance_from(cli, client, &ledger);
-    if (result == FC_EXIT_OK && fc_ruleset_ruling(ledger, &status.ruling))
-        status.err = fc_client_ruleset(client, &status.ruling.hash, &status.rules, &status.fault);
-    if (folder && status.rules)
-        result = export_files(cli, fc_ruleset_files(status.rules), folder);
-    if (result == FC_EXIT_OK)
-        result = report_ruleset(cli, &status, folder != NULL);
-    fc_ruleset_release(status.rules);
-    fc_ledger_destroy(ledger);
-    return result;
-}
-
 static bool has_proposal(const struct fc_cli *cli, enum action action,
                          const struct fc_ruleset_draft *draft)
 {
@@ -498,7 +406,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (action == GET)
         status = print_section(cli, client, &input);
     else if (action == LIST || action == EXPORT)
-        status = ruleset_list(cli, client, action == EXPORT ? input.arguments[0] : NULL);
+        status = fc_ruleset_list(cli, client, action == EXPORT ? input.arguments[0] : NULL);
     else if (action == PRIVATE)
         fc_buf_put(&draft.data, fc_privacy_data(input.makes_private));
     else if (action == RESTRICTED)
