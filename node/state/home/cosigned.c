@@ -11,46 +11,51 @@ enum fc_err fc_cosigned_merge(const struct fc_record *one, const struct fc_recor
     if (one->type != other->type || !fc_hash_eq(&one->hash, &other->hash))
         return FC_E_ARG;
     uint32_t count = one->signature_count;
-    struct fc_signature *all = calloc(count + other->signature_count + 1, sizeof *all);
-    if (!all)
+    struct fc_signature *signatures =
+        calloc(count + other->signature_count + 1, sizeof *signatures);
+    if (!signatures)
         return FC_E_NOMEM;
+
     for (uint32_t i = 0; i < one->signature_count; i++)
-        fc_record_signature(one, i, &all[i]);
+        fc_record_signature(one, i, &signatures[i]);
     for (uint32_t i = 0; i < other->signature_count; i++) {
         bool known = false;
-        fc_record_signature(other, i, &all[count]);
+        fc_record_signature(other, i, &signatures[count]);
         for (uint32_t j = 0; j < one->signature_count; j++)
-            known = known || fc_key_eq(&all[j].signer, &all[count].signer);
+            known = known || fc_key_eq(&signatures[j].signer, &signatures[count].signer);
         count += !known;
     }
-    enum fc_err err = fc_record_write(one->type, one->body, all, count, out);
-    free(all);
+
+    enum fc_err err = fc_record_write(one->type, one->body, signatures, count, out);
+    free(signatures);
     return err;
 }
 
 bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *record)
 {
     union fc_record_any *body = calloc(1, sizeof *body);
-    struct fc_participant known;
+    struct fc_participant member;
     enum fc_decision_effect effect = fc_ledger_effect(ledger, record);
-    bool over = fc_ledger_find(ledger, &record->hash) || effect == FC_DECISION_REPEATS ||
-                effect == FC_DECISION_SETTLED ||
-                (record->type == FC_RECORD_CERTIFICATE && body &&
-                 fc_record_read_body(record, body) == FC_OK &&
-                 fc_ledger_participant(ledger, &body->certificate.participant, &known) == FC_OK &&
-                 known.certificate->certificate.g >= body->certificate.g);
+    /* A certificate is superseded by one with the same or a higher serial number, `g`. */
+    bool settled =
+        fc_ledger_find(ledger, &record->hash) || effect == FC_DECISION_REPEATS ||
+        effect == FC_DECISION_SETTLED ||
+        (record->type == FC_RECORD_CERTIFICATE && body &&
+         fc_record_read_body(record, body) == FC_OK &&
+         fc_ledger_participant(ledger, &body->certificate.participant, &member) == FC_OK &&
+         member.certificate->certificate.g >= body->certificate.g);
     free(body);
-    return over;
+    return settled;
 }
 
 bool fc_cosigned_is_current(const struct fc_ledger *ledger, const struct fc_record *record)
 {
-    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *in_force = fc_ledger_charter(ledger, NULL);
     union fc_record_any *body = calloc(1, sizeof *body);
-    bool current = held && body && fc_record_read_body(record, body) == FC_OK &&
-                   fc_hash_eq(&held->record.hash, record->type == FC_RECORD_CERTIFICATE
-                                                      ? &body->certificate.charter
-                                                      : &body->governed.charter);
+    bool current = in_force && body && fc_record_read_body(record, body) == FC_OK &&
+                   fc_hash_eq(&in_force->record.hash, record->type == FC_RECORD_CERTIFICATE
+                                                          ? &body->certificate.charter
+                                                          : &body->governed.charter);
     free(body);
     return current;
 }
@@ -68,8 +73,8 @@ static bool find_signature(const struct fc_record *record, const struct fc_key *
 }
 
 /* Writes the record without invalid signatures, which anyone could add. */
-static enum fc_err write_valid(const struct fc_ledger *ledger, const struct fc_record *record,
-                               struct fc_buf *out)
+static enum fc_err write_valid_signatures(const struct fc_ledger *ledger,
+                                          const struct fc_record *record, struct fc_buf *out)
 {
     const struct fc_charter *charter = &fc_ledger_charter(ledger, NULL)->charter;
     struct fc_signature *valid = calloc((size_t)charter->governor_count + 1, sizeof *valid);
@@ -84,49 +89,53 @@ static enum fc_err write_valid(const struct fc_ledger *ledger, const struct fc_r
     return err;
 }
 
-/* Appends `signed_here` plus any further signatures of the pending copy. */
-static enum fc_err add_waiting(const struct fc_home *home, struct fc_span signed_here,
-                               struct fc_buf *out)
+/* Appends `submitted`, merged with the pending copy if there is one. Returns FC_E_KNOWN if it adds
+ * no signature to that copy. */
+static enum fc_err merge_with_pending(const struct fc_home *home, struct fc_span submitted,
+                                      struct fc_buf *out)
 {
-    struct fc_buf waiting = {0};
-    struct fc_record there, record;
-    enum fc_err err = fc_record_parse(signed_here, &record);
+    struct fc_buf pending_bytes = {0};
+    struct fc_record pending, record;
+    enum fc_err err = fc_record_parse(submitted, &record);
     if (err != FC_OK)
         return err;
-    const char *digits = fc_hex_of(&record.hash);
-    err = fc_applications_read(home, digits, &waiting);
+
+    const char *hash_hex = fc_hex_of(&record.hash);
+    err = fc_applications_read(home, hash_hex, &pending_bytes);
     if (err == FC_E_MISSING) {
-        fc_buf_append(out, signed_here.data, signed_here.len);
+        fc_buf_append(out, submitted.data, submitted.len);
         return fc_buf_check(out);
     }
+
     if (err == FC_OK)
-        err = fc_record_parse(fc_buf_span(&waiting), &there);
+        err = fc_record_parse(fc_buf_span(&pending_bytes), &pending);
     if (err == FC_OK)
-        err = fc_cosigned_merge(&there, &record, out);
-    if (err == FC_OK && out->len == there.bytes.len)
+        err = fc_cosigned_merge(&pending, &record, out);
+    if (err == FC_OK && out->len == pending.bytes.len)
         err = FC_E_KNOWN;
-    fc_buf_finish(&waiting);
+    fc_buf_finish(&pending_bytes);
     return err;
 }
 
 enum fc_err fc_cosigned_check(const struct fc_home *home, const struct fc_ledger *ledger,
                               const struct fc_record *record, struct fc_buf *out)
 {
-    const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
+    const struct fc_held *first_charter = fc_ledger_charter_version(ledger, 1);
     struct fc_buf valid = {0};
     if (!fc_record_is_governed(record->type))
         return FC_E_ARG;
-    if (!first || !fc_hash_eq(&record->federation, &first->record.hash))
+    if (!first_charter || !fc_hash_eq(&record->federation, &first_charter->record.hash))
         return FC_E_FEDERATION;
+
     enum fc_err err = fc_record_check_body(record);
     if (err == FC_OK && !fc_cosigned_is_current(ledger, record))
         err = FC_E_STALE;
     if (err == FC_OK)
-        err = write_valid(ledger, record, &valid);
+        err = write_valid_signatures(ledger, record, &valid);
     if (err == FC_OK && fc_cosigned_over(ledger, record))
         err = FC_E_ARG;
     if (err == FC_OK)
-        err = add_waiting(home, fc_buf_span(&valid), out);
+        err = merge_with_pending(home, fc_buf_span(&valid), out);
     fc_buf_finish(&valid);
     return err;
 }

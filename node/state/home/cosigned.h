@@ -10,9 +10,11 @@
  * records; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_cosigned_merge(const struct fc_record *one,
                                           const struct fc_record *other, struct fc_buf *out);
-/* Whether it needs no more signatures: the ledger has it, or another decision superseded it. */
+/* Whether the record needs no more signatures: the ledger has it, or another decision superseded
+ * it. */
 bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *record);
-/* Whether it names the charter in force. Others are obsolete, and anyone could replay them. */
+/* Whether the record names the charter in force. Others are obsolete, and anyone could replay
+ * them. */
 bool fc_cosigned_is_current(const struct fc_ledger *ledger, const struct fc_record *record);
 /* Checks a submitted record, which a current governor must have signed, and appends it merged with
  * the pending copy's signatures. Errors: FC_E_KNOWN if it adds nothing; FC_E_ARG if it is not for

@@ -36,7 +36,7 @@ static enum fc_err add_owner(struct fc_feed_owners *owners, const struct fc_part
     return FC_OK;
 }
 
-static enum fc_err rebuild(struct fc_feed_owners *owners, const struct fc_ledger *ledger)
+static enum fc_err rebuild_index(struct fc_feed_owners *owners, const struct fc_ledger *ledger)
 {
     const uint32_t count = (uint32_t)fc_ledger_participant_count(ledger);
     fc_hash_table_clear(&owners->table);
@@ -50,12 +50,13 @@ static enum fc_err rebuild(struct fc_feed_owners *owners, const struct fc_ledger
 }
 
 /* Replaced keys stay in the table, because a lookup checks each candidate. */
-static enum fc_err update(struct fc_feed_owners *owners, const struct fc_ledger *ledger)
+static enum fc_err update_index(struct fc_feed_owners *owners, const struct fc_ledger *ledger)
 {
     struct fc_ledger_updates updates;
     enum fc_err err = FC_OK;
     if (!fc_ledger_updates_since(ledger, &owners->seen, &updates))
-        return rebuild(owners, ledger);
+        return rebuild_index(owners, ledger);
+
     for (size_t i = 0; i < updates.count && err == FC_OK; i++) {
         struct fc_participant member;
         if (fc_ledger_participant(ledger, &updates.list[i].participant, &member) != FC_OK)
@@ -64,7 +65,7 @@ static enum fc_err update(struct fc_feed_owners *owners, const struct fc_ledger 
         if (!fc_hash_probe_next(&probe))
             err = add_owner(owners, &member);
         else if (!fc_hash_eq(&owners->ids[probe.value], &member.id))
-            return rebuild(owners, ledger); /* which puts the owners of one key in order of id */
+            return rebuild_index(owners, ledger); /* keeps the owners of one key sorted by id */
     }
     return err;
 }
@@ -72,10 +73,11 @@ static enum fc_err update(struct fc_feed_owners *owners, const struct fc_ledger 
 enum fc_err fc_feed_owners_find(struct fc_feed_owners *owners, const struct fc_ledger *ledger,
                                 const struct fc_key *key, size_t skip, struct fc_participant *out)
 {
-    if (update(owners, ledger) != FC_OK) {
+    if (update_index(owners, ledger) != FC_OK) {
         fc_feed_owners_finish(owners);
         return FC_E_NOMEM;
     }
+
     struct fc_hash_probe probe = fc_hash_table_probe(&owners->table, fc_get_be32(key->b));
     while (fc_hash_probe_next(&probe))
         if (fc_ledger_participant(ledger, &owners->ids[probe.value], out) == FC_OK &&

@@ -10,14 +10,15 @@ bool fc_members_changed(const struct fc_ledger *ledger, struct fc_ledger_id *see
 
 /* Index of a ledger's participants by feed key. All zero is empty. */
 struct fc_feed_owners {
-    struct fc_hash_table table; /* start of a feed key -> place in `ids` */
+    struct fc_hash_table table; /* maps a feed key's first four bytes to an index in `ids` */
     struct fc_hash *ids;
     size_t id_cap;
-    struct fc_ledger_id seen;
+    struct fc_ledger_id seen; /* the state of the ledger that is indexed */
 };
 void fc_feed_owners_finish(struct fc_feed_owners *owners);
-/* Finds a participant with this feed key that is not revoked, after skipping `skip` such ones.
- * The index is updated if the ledger has changed. FC_E_MISSING, FC_E_NOMEM. */
+/* Finds a participant that has this feed key and is not revoked. Several may share a key: the first
+ * `skip` matches are passed over. Updates the index if the ledger has changed. Returns FC_E_MISSING
+ * if there is no match, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_feed_owners_find(struct fc_feed_owners *owners,
                                             const struct fc_ledger *ledger,
                                             const struct fc_key *key, size_t skip,

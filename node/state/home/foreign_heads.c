@@ -13,6 +13,7 @@ bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *repli
         fc_ledger_participant(ledger, participant, &owner) != FC_OK ||
         fc_replica_feed_kept(replica, participant, &feed) != FC_OK)
         return false;
+
     const struct fc_held *signer = fc_ledger_find(ledger, &feed.certificate);
     return signer && signer->record.type == FC_RECORD_CERTIFICATE &&
            !fc_key_eq(&signer->certificate.feed_key, &owner.certificate->certificate.feed_key) &&

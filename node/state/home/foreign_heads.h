@@ -11,11 +11,12 @@
     "ask the governors why, take the feed back with fedcat recover NAME --stolen --recovery KEY, " \
     "and check its entries with fedcat history"
 
-/* Whether the feed ends in a foreign head, and the participant now has another key. `home` may be
- * NULL. */
+/* Whether signing is blocked: the feed ends in a foreign head that has not been adopted, and the
+ * participant now has another key. If `home` is NULL, no head counts as adopted. */
 bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *replica,
                             const struct fc_hash *participant);
-/* Lets the owner sign on top of the heads of all keys imposed so far. Errors of writing files. */
+/* Lets the owner sign on top of the heads of all keys imposed so far. Returns the errors of
+ * fc_mark_set. */
 FC_MUST_USE enum fc_err fc_foreign_heads_adopt(const struct fc_home *home,
                                                const struct fc_ledger *ledger,
                                                const struct fc_hash *participant);

@@ -63,9 +63,9 @@ bool fc_hash_folder_has(const struct fc_home *home, const struct fc_hash_folder 
                         const struct fc_hash *name)
 {
     char *path = fc_hash_folder_path(home, folder, name);
-    bool has = path && access(path, F_OK) == 0;
+    bool exists = path && access(path, F_OK) == 0;
     free(path);
-    return has;
+    return exists;
 }
 
 enum fc_err fc_hash_folder_read(const struct fc_home *home, const struct fc_hash_folder *folder,
@@ -77,7 +77,8 @@ enum fc_err fc_hash_folder_read(const struct fc_home *home, const struct fc_hash
     return err;
 }
 
-/* Takes ownership of `path`, which lies inside the home. */
+/* Writes a file inside the home, creating its parent folders, and frees `path`. A NULL path gives
+ * FC_E_NOMEM. */
 static enum fc_err write_path(const struct fc_home *home, char *path, struct fc_span bytes)
 {
     enum fc_err err = path ? FC_OK : FC_E_NOMEM;

@@ -25,7 +25,7 @@ struct fc_hash_files {
 FC_MUST_USE enum fc_err fc_hash_folder_list(const struct fc_home *home,
                                             const struct fc_hash_folder *folder,
                                             struct fc_hash_files *out);
-/* The file's path, on the heap; NULL when out of memory. */
+/* Returns the file's path, which the caller frees, or NULL when out of memory. */
 char *fc_hash_folder_path(const struct fc_home *home, const struct fc_hash_folder *folder,
                           const struct fc_hash *name);
 bool fc_hash_folder_has(const struct fc_home *home, const struct fc_hash_folder *folder,
@@ -42,7 +42,7 @@ FC_MUST_USE enum fc_err fc_hash_folder_write(const struct fc_home *home,
 struct fc_json_value *fc_hash_folder_read_json(const struct fc_home *home,
                                                const struct fc_hash_folder *folder,
                                                const struct fc_hash *name);
-/* As fc_hash_folder_write. Destroys `json`. */
+/* Like fc_hash_folder_write, for a JSON document. Destroys `json`, even on failure. */
 FC_MUST_USE enum fc_err fc_hash_folder_write_json(const struct fc_home *home,
                                                   const struct fc_hash_folder *folder,
                                                   const struct fc_hash *name, struct fc_json *json);

@@ -50,11 +50,12 @@ const char *fc_key_reason_text(enum fc_key_reason reason)
 }
 
 struct local_key {
-    struct fc_key key; /* first, for compare_keys; zero if the file is unreadable */
-    size_t index;      /* of its name */
+    struct fc_key key; /* must be first, for fc_compare_keys; zero if unreadable */
+    size_t index;      /* position in the list of key names */
     char *path;
-    bool sealed;
+    bool sealed;                 /* protected by a passphrase */
     struct fc_participant owner; /* without a certificate if none names the key */
+    /* Whether this is the owner's current feed key, and whether that key is in this home. */
     bool current, successor_here;
 };
 
@@ -64,7 +65,8 @@ static int compare_indexes(const void *a, const void *b)
     return (x->index > y->index) - (x->index < y->index);
 }
 
-/* `keys` is sorted by key. A participant that uses a key now outranks one that used it before. */
+/* Sets each key's owner. `keys` must be sorted by key. A participant that uses a key now takes
+ * precedence over one that used it before. */
 static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, size_t count)
 {
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
@@ -78,6 +80,7 @@ static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, 
             fc_ledger_participant(ledger, &held->certificate.participant, &owner) != FC_OK ||
             owner.revocation)
             continue;
+
         const struct fc_key *current = &owner.certificate->certificate.feed_key;
         local->owner = owner;
         local->current = fc_key_eq(current, &local->key);
@@ -89,28 +92,31 @@ static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, 
 /* Mirrors the checks that fc_author_sign makes before it signs. */
 static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
                                             const struct fc_participant *owner,
-                                            const struct fc_counter_state *last)
+                                            const struct fc_counter_state *counter)
 {
     uint16_t incarnation = owner->certificate->certificate.incarnation;
     fc_version stored = 0;
     struct fc_hash hash = {{0}};
     if (fc_replica_highest_head(replica, &owner->id, &stored, &hash) != FC_OK)
         stored = 0;
-    if (last->serial == 0 || fc_version_incarnation(last->version) < incarnation) {
+
+    /* If the counter shows no signature in this incarnation, the feed must have no head in it. */
+    if (counter->serial == 0 || fc_version_incarnation(counter->version) < incarnation) {
         bool unused = fc_version_incarnation(stored) != incarnation;
         return unused ? FC_KEY_REASON_NONE : FC_KEY_REASON_COUNTER_BEHIND;
     }
-    if (stored > last->version || (stored == last->version && !fc_hash_eq(&hash, &last->head_hash)))
+    if (stored > counter->version ||
+        (stored == counter->version && !fc_hash_eq(&hash, &counter->head_hash)))
         return FC_KEY_REASON_COUNTER_BEHIND;
     /* The counter has a copy of the last version, so one missing version does no harm. */
-    bool behind = stored + 1 < last->version && fc_version_seq(last->version) > 1;
+    bool behind = stored + 1 < counter->version && fc_version_seq(counter->version) > 1;
     return behind ? FC_KEY_REASON_FEED_BEHIND : FC_KEY_REASON_NONE;
 }
 
 static enum fc_key_reason diagnose(const struct fc_home *home, struct fc_replica *replica,
                                    const struct local_key *local)
 {
-    struct fc_counter_state last;
+    struct fc_counter_state counter;
     if (fc_key_is_zero(&local->key))
         return FC_KEY_REASON_UNREADABLE;
     if (!local->owner.certificate)
@@ -118,17 +124,17 @@ static enum fc_key_reason diagnose(const struct fc_home *home, struct fc_replica
     if (!local->current && local->successor_here)
         return FC_KEY_REASON_NONE;
     if (!local->current) {
-        const struct fc_certificate *standing = &local->owner.certificate->certificate;
-        return fc_ledger_imposes(fc_replica_ledger(replica), standing) ? FC_KEY_REASON_IMPOSED
-                                                                       : FC_KEY_REASON_REPLACED;
+        const struct fc_certificate *certificate = &local->owner.certificate->certificate;
+        return fc_ledger_imposes(fc_replica_ledger(replica), certificate) ? FC_KEY_REASON_IMPOSED
+                                                                          : FC_KEY_REASON_REPLACED;
     }
     if (fc_foreign_heads_block(home, replica, &local->owner.id))
         return FC_KEY_REASON_IMPOSED;
     if (local->owner.contested)
         return FC_KEY_REASON_CONTESTED;
-    if (!fc_counter_peek(local->path, &local->key, &last))
+    if (!fc_counter_peek(local->path, &local->key, &counter))
         return FC_KEY_REASON_NO_COUNTER;
-    enum fc_key_reason reason = compare_with_feed(replica, &local->owner, &last);
+    enum fc_key_reason reason = compare_with_feed(replica, &local->owner, &counter);
     return reason == FC_KEY_REASON_NONE && local->sealed ? FC_KEY_REASON_SEALED : reason;
 }
 
@@ -149,7 +155,8 @@ static enum fc_err read_keys(const struct fc_home *home, char **names, struct lo
     return FC_OK;
 }
 
-/* A damaged key file has been reported already. */
+/* Whether the key's file is missing or now holds another key. A damaged file does not count,
+ * because it has been reported already. */
 static bool is_gone(const struct fc_home *home, const struct local_key *keys, size_t count,
                     const struct fc_key_trace *trace)
 {
@@ -160,7 +167,7 @@ static bool is_gone(const struct fc_home *home, const struct local_key *keys, si
     return err == FC_E_MISSING || (err == FC_OK && !fc_key_eq(&file.public_key, &trace->key));
 }
 
-/* `keys` is sorted by key. */
+/* Reports the members' feed keys that this home once had. `keys` must be sorted by key. */
 static enum fc_err visit_missing(const struct fc_home *home, const struct fc_ledger *ledger,
                                  const struct local_key *keys, size_t count,
                                  void (*visit)(void *ctx, const struct fc_key_problem *problem),
@@ -191,6 +198,7 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
     enum fc_err err = fc_home_keys(home, "feed", &names, &count);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
+
     struct local_key *keys = calloc(count + 1, sizeof *keys);
     err = keys ? read_keys(home, names, keys, count) : FC_E_NOMEM;
     if (err == FC_OK) {
@@ -198,6 +206,7 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
         find_owners(fc_replica_ledger(replica), keys, count);
         qsort(keys, count, sizeof *keys, compare_indexes);
     }
+
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_key_problem problem = {.reason = diagnose(home, replica, &keys[i]),
                                          .key_name = names[i],
@@ -207,10 +216,12 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
         if (problem.reason != FC_KEY_REASON_NONE)
             visit(ctx, &problem);
     }
+
     if (err == FC_OK) {
         qsort(keys, count, sizeof *keys, fc_compare_keys);
         err = visit_missing(home, fc_replica_ledger(replica), keys, count, visit, ctx);
     }
+
     for (size_t i = 0; keys && i < count; i++)
         free(keys[i].path);
     free(keys);
@@ -218,9 +229,7 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
     return err;
 }
 
-/* -- key set ----------------------------------------------------------------------------------- */
-
-static int by_key(const void *a, const void *b)
+static int compare_public_keys(const void *a, const void *b)
 {
     return fc_key_cmp(&((const struct fc_keyfile *)a)->public_key,
                       &((const struct fc_keyfile *)b)->public_key);
@@ -241,7 +250,7 @@ enum fc_err fc_key_set_load(const struct fc_home *home, enum fc_key_kind kind,
         free(path);
     }
     if (out->count > 1)
-        qsort(out->list, out->count, sizeof *out->list, by_key);
+        qsort(out->list, out->count, sizeof *out->list, compare_public_keys);
     fc_home_names_free(names, count);
     return err;
 }
@@ -249,5 +258,6 @@ enum fc_err fc_key_set_load(const struct fc_home *home, enum fc_key_kind kind,
 const struct fc_keyfile *fc_key_set_find(const struct fc_key_set *set, const struct fc_key *key)
 {
     const struct fc_keyfile wanted = {.public_key = *key};
-    return set->count ? bsearch(&wanted, set->list, set->count, sizeof wanted, by_key) : NULL;
+    return set->count ? bsearch(&wanted, set->list, set->count, sizeof wanted, compare_public_keys)
+                      : NULL;
 }

@@ -6,7 +6,7 @@
 #include "node/state/home/keyfile.h"
 #include "store/core/replica/replica.h"
 
-/* The numbers are sent over the control socket. */
+/* Why a key cannot sign. The numeric values are sent over the control socket. */
 enum fc_key_reason {
     FC_KEY_REASON_NONE,
     FC_KEY_REASON_UNREADABLE,
@@ -29,25 +29,26 @@ struct fc_key_problem {
     enum fc_key_reason reason;
     const char *key_name;       /* NAME in keys/feed-NAME.key */
     struct fc_hash participant; /* zero, with an empty name, if the key file is unreadable */
-    struct fc_span name;
+    struct fc_span name;        /* the participant's name */
 };
-/* Calls `visit` for each such key, in order of name, and then for those that are gone. Skips keys
- * that no certificate names, those of revoked participants, and replaced keys whose successor is
- * here too. Errors: FC_E_NOMEM. */
+/* Calls `visit` for each key that cannot sign, in order of name, and then for keys whose files are
+ * gone. `problem` is valid only during the call. Skips keys that no certificate names, those of
+ * revoked participants, and replaced keys whose successor is here too. Fails only with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *replica,
                                              void (*visit)(void *ctx,
                                                            const struct fc_key_problem *problem),
                                              void *ctx);
 
-/* The public halves of a home's key files of one kind, for questions about many participants. */
-
 struct fc_key_set {          /* all zero is empty */
-    struct fc_keyfile *list; /* without secrets, ascending by key; free it */
+    struct fc_keyfile *list; /* without secrets, sorted by public key */
     size_t count;
 };
-/* Skips files that cannot be read. FC_E_IO, FC_E_NOMEM. */
+/* Loads the keys of one kind, skipping files that cannot be read. The caller frees `out->list`,
+ * even on failure. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_key_set_load(const struct fc_home *home, enum fc_key_kind kind,
                                         struct fc_key_set *out);
+/* Returns a pointer into the set, or NULL if the key is not in it. */
 const struct fc_keyfile *fc_key_set_find(const struct fc_key_set *set, const struct fc_key *key);
 
 #endif

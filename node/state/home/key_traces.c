@@ -16,7 +16,7 @@ static const char file_name[] = "feed-keys.json";
 struct traces {
     struct fc_key_trace *list;
     size_t count, cap;
-    bool has_news; /* a counter shows a key that the file does not list */
+    bool file_is_stale; /* a counter shows a key that the file does not list */
 };
 
 static int compare_names(const void *a, const void *b)
@@ -30,7 +30,7 @@ static void sort_by_name(struct traces *traces)
         qsort(traces->list, traces->count, sizeof *traces->list, compare_names);
 }
 
-static enum fc_err append(struct traces *traces, const struct fc_key_trace *trace)
+static enum fc_err append_trace(struct traces *traces, const struct fc_key_trace *trace)
 {
     if (!fc_list_room(traces->list, traces->count, traces->cap))
         return FC_E_NOMEM;
@@ -44,16 +44,17 @@ static enum fc_err read_file(const struct fc_home *home, struct traces *traces)
     struct fc_json_value *file = NULL;
     if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
         return FC_OK;
+
     const struct fc_json_value *value;
     const char *name;
     enum fc_err err = FC_OK;
-    for (void *at = NULL; err == FC_OK && (name = fc_json_next(file, &at, &value));) {
+    for (void *iterator = NULL; err == FC_OK && (name = fc_json_next(file, &iterator, &value));) {
         struct fc_key_trace trace;
         const char *hex = fc_json_as_text(value);
         (void)snprintf(trace.name, sizeof trace.name, "%s", name);
         if (fc_home_name_fits(name) && hex &&
             fc_unhex(hex, trace.key.b, sizeof trace.key.b) == FC_OK)
-            err = append(traces, &trace);
+            err = append_trace(traces, &trace);
     }
     fc_json_free(file);
     sort_by_name(traces);
@@ -68,6 +69,7 @@ static bool read_counter(const struct fc_directory_entry *file, struct fc_key_tr
         return false;
     (void)snprintf(trace->name, sizeof trace->name, "%.*s", (int)name_len,
                    file->name + strlen(KEY_PREFIX));
+
     char *key_path = strndup(file->path, strlen(file->path) - strlen(COUNTER_SUFFIX));
     struct fc_counter_state last;
     const bool has_signed = key_path && fc_counter_peek_key(key_path, &trace->key) &&
@@ -76,26 +78,31 @@ static bool read_counter(const struct fc_directory_entry *file, struct fc_key_tr
     return has_signed;
 }
 
-static enum fc_err collect(const struct fc_home *home, struct traces *traces)
+/* Merges the traces in feed-keys.json with those of the counters. For the same name, the counter
+ * wins. */
+static enum fc_err collect_traces(const struct fc_home *home, struct traces *traces)
 {
     struct fc_directory counters = {0};
     enum fc_err err = read_file(home, traces);
-    const size_t listed = traces->count;
+    const size_t listed_count = traces->count;
     if (err == FC_OK &&
         fc_home_list(home, "keys", KEY_PREFIX "?*.key" COUNTER_SUFFIX, &counters) == FC_E_NOMEM)
         err = FC_E_NOMEM;
+
     for (size_t i = 0; i < counters.count && err == FC_OK; i++) {
         struct fc_key_trace trace;
         if (!read_counter(&counters.entries[i], &trace) || !fc_home_name_fits(trace.name))
             continue;
-        struct fc_key_trace *known =
-            listed > 0 ? bsearch(&trace, traces->list, listed, sizeof trace, compare_names) : NULL;
-        traces->has_news |= !known || !fc_key_eq(&known->key, &trace.key);
+        struct fc_key_trace *known = listed_count > 0 ? bsearch(&trace, traces->list, listed_count,
+                                                                sizeof trace, compare_names)
+                                                      : NULL;
+        traces->file_is_stale |= !known || !fc_key_eq(&known->key, &trace.key);
         if (known)
             *known = trace;
         else
-            err = append(traces, &trace);
+            err = append_trace(traces, &trace);
     }
+
     fc_directory_finish(&counters);
     sort_by_name(traces);
     return err;
@@ -105,7 +112,7 @@ enum fc_err fc_key_traces_list(const struct fc_home *home, struct fc_key_trace *
                                size_t *count)
 {
     struct traces found = {0};
-    const enum fc_err err = collect(home, &found);
+    const enum fc_err err = collect_traces(home, &found);
     *traces = found.list;
     *count = found.count;
     return err;
@@ -114,8 +121,8 @@ enum fc_err fc_key_traces_list(const struct fc_home *home, struct fc_key_trace *
 enum fc_err fc_key_traces_update(const struct fc_home *home)
 {
     struct traces traces = {0};
-    enum fc_err err = collect(home, &traces);
-    if (err == FC_OK && traces.has_news) {
+    enum fc_err err = collect_traces(home, &traces);
+    if (err == FC_OK && traces.file_is_stale) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         for (size_t i = 0; i < traces.count; i++)

@@ -1,6 +1,6 @@
-/* Traces of the feed keys that a home has had, by which a lost key is noticed: a signing counter
- * without its key, and HOME/feed-keys.json, in which the running node lists the keys that have
- * signed here. */
+/* Remembers which feed keys a home has had, so that the loss of one is noticed. A key leaves two
+ * traces: its signing counter, and an item in HOME/feed-keys.json, where the running node lists the
+ * keys that have signed here. */
 #ifndef FC_NODE_STATE_HOME_KEY_TRACES_H
 #define FC_NODE_STATE_HOME_KEY_TRACES_H
 
@@ -12,11 +12,11 @@ struct fc_key_trace {
     char name[FC_HOME_NAME_BYTES_MAX + 1]; /* NAME in keys/feed-NAME.key */
 };
 
-/* Lists one trace for each name, in order of name, whether or not the key is still there. Free the
- * array. FC_E_NOMEM. */
+/* Lists one trace for each name, in order of name, whether or not the key is still there. The
+ * caller frees `*traces`, even if this fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_key_traces_list(const struct fc_home *home, struct fc_key_trace **traces,
                                            size_t *count);
-/* Adds the keys that have signed to feed-keys.json. Errors of writing files. */
+/* Adds the keys that have signed to feed-keys.json. Returns the errors of fc_state_file_save. */
 FC_MUST_USE enum fc_err fc_key_traces_update(const struct fc_home *home);
 
 #endif

@@ -18,12 +18,12 @@ enum fc_err fc_dismissed_read(const struct fc_home *home, struct fc_buf *hashes)
     struct fc_buf text = {0};
     char *path = fc_home_path(home, "dismissed");
     enum fc_err err = read_text(path, &text);
-    for (size_t at = 0; err == FC_OK && at + 64 <= text.len;) {
+    for (size_t offset = 0; err == FC_OK && offset + 64 <= text.len;) {
         struct fc_hash hash;
-        bool found = fc_span_unhex(fc_span(text.data + at, 64), hash.b, sizeof hash.b);
+        bool found = fc_span_unhex(fc_span(text.data + offset, 64), hash.b, sizeof hash.b);
         if (found)
             fc_buf_append(hashes, hash.b, sizeof hash.b);
-        at += found ? 64 : 1;
+        offset += found ? 64 : 1;
     }
     if (err == FC_OK)
         err = fc_buf_check(hashes);
@@ -39,9 +39,9 @@ enum fc_err fc_dismissed_add(const struct fc_home *home, struct fc_span hashes)
     struct fc_buf text = {0};
     char *path = fc_home_path(home, "dismissed");
     enum fc_err err = read_text(path, &text);
-    for (size_t at = 0; at < hashes.len; at += 32) {
+    for (size_t offset = 0; offset < hashes.len; offset += 32) {
         char line[65];
-        fc_hex(hashes.data + at, 32, line);
+        fc_hex(hashes.data + offset, 32, line);
         line[64] = '\n';
         fc_buf_append(&text, line, sizeof line);
     }

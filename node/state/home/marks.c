@@ -18,7 +18,7 @@ const char *fc_mark_name(enum fc_mark mark, const uint8_t id[32], char out[FC_MA
     return out;
 }
 
-static char *path_of(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
+static char *mark_path(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
 {
     char name[FC_MARK_NAME_BYTES], *path = NULL;
     return asprintf(&path, "%s/marks/%s", home->path, fc_mark_name(mark, id, name)) < 0 ? NULL
@@ -27,10 +27,11 @@ static char *path_of(const struct fc_home *home, enum fc_mark mark, const uint8_
 
 enum fc_err fc_mark_set(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
 {
-    char *folder = fc_home_path(home, "marks"), *path = path_of(home, mark, id);
+    char *folder = fc_home_path(home, "marks"), *path = mark_path(home, mark, id);
     enum fc_err err = folder && path ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && mkdir(folder, 0700) == 0) {
-        fc_home_give_back(home); /* a running node looks into it */
+        /* If root made the folder, give it to the home's owner: a running node must read it. */
+        fc_home_give_back(home);
         err = fc_file_sync_directory(folder);
     }
     if (err == FC_OK)
@@ -42,7 +43,7 @@ enum fc_err fc_mark_set(const struct fc_home *home, enum fc_mark mark, const uin
 
 enum fc_err fc_mark_clear(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
 {
-    char *path = path_of(home, mark, id);
+    char *path = mark_path(home, mark, id);
     enum fc_err err = path ? fc_file_remove(path) : FC_E_NOMEM;
     free(path);
     return err == FC_E_MISSING ? FC_OK : err;
@@ -50,7 +51,7 @@ enum fc_err fc_mark_clear(const struct fc_home *home, enum fc_mark mark, const u
 
 enum fc_err fc_mark_find(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
 {
-    char *path = path_of(home, mark, id);
+    char *path = mark_path(home, mark, id);
     enum fc_err err = !path ? FC_E_NOMEM : access(path, F_OK) == 0 ? FC_OK : fc_file_error(errno);
     free(path);
     return err;

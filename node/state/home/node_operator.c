@@ -30,6 +30,7 @@ static struct fc_hash choose_claimant(const struct fc_home *home, const struct f
     struct fc_hash best = node->participant;
     unsigned best_score = 0;
     (void)!fc_key_set_load(home, FC_KEY_FEED, &feed_keys);
+
     for (uint32_t i = 0; i < node->claims; i++) {
         struct fc_node claim;
         struct fc_participant claimant;
@@ -62,6 +63,7 @@ bool fc_node_operator(const struct fc_home *home, const struct fc_ledger *ledger
     const struct fc_hash id = fc_own_operator(home, ledger, key);
     if (!fc_hash_is_zero(&id))
         return fc_ledger_participant(ledger, &id, out) == FC_OK;
+
     const struct fc_descriptor *latest = NULL;
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);

@@ -5,17 +5,18 @@
 #include "node/state/home/home.h"
 #include "store/core/ledger/pool.h"
 
-/* Who runs this home's node, which has `key`; zero if it is no member's. Any member can claim a
- * node key. Of several claimants it is one whose feed key is here, or else the one that was
- * remembered. */
+/* Returns the participant that runs this home's node, whose node key is `key`, or zero if no member
+ * does. Any member can claim a node key. Among several claimants, one whose feed key is here is
+ * preferred, and then the one named in HOME/operator. `home` may be NULL. */
 struct fc_hash fc_own_operator(const struct fc_home *home, const struct fc_ledger *ledger,
                                const struct fc_key *key);
-/* Remembers the operator in HOME/operator, if that does not name it yet. Errors of writing files.
- */
+/* Writes the operator's id to HOME/operator, unless it is there already. Returns the errors of
+ * fc_home_write. */
 FC_MUST_USE enum fc_err fc_own_operator_remember(const struct fc_home *home,
                                                  const struct fc_hash *participant);
-/* That participant, or else one that has a descriptor for the node: it was then retired or exceeds
- * the quota. False if there is none. */
+/* Looks up the participant that fc_own_operator returns. If there is none, because the node was
+ * retired or exceeds the quota, takes the one with the latest descriptor for the node. Returns
+ * false if neither exists. */
 bool fc_node_operator(const struct fc_home *home, const struct fc_ledger *ledger,
                       const struct fc_key *key, struct fc_participant *out);
 

@@ -9,8 +9,8 @@
 
 bool fc_path_is_regular(const char *path)
 {
-    struct stat about;
-    return strcmp(path, "-") != 0 && stat(path, &about) == 0 && S_ISREG(about.st_mode);
+    struct stat info;
+    return strcmp(path, "-") != 0 && stat(path, &info) == 0 && S_ISREG(info.st_mode);
 }
 
 static const char *protected_by_content(const char *path)
@@ -19,10 +19,10 @@ static const char *protected_by_content(const char *path)
     int fd = fc_path_is_regular(path) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
     if (fd < 0)
         return fc_path_is_regular(path) ? "unreadable, so it may be a key" : NULL;
-    ssize_t got = read(fd, start, sizeof start - 1);
+    ssize_t len = read(fd, start, sizeof start - 1);
     close(fd);
     const char *text = start + (strncmp(start, "\xef\xbb\xbf", 3) == 0 ? 3 : 0);
-    if (got > 0 && (strncmp(text, "fedcat-key ", 11) == 0 ||
+    if (len > 0 && (strncmp(text, "fedcat-key ", 11) == 0 ||
                     (strncmp(text, "-----BEGIN ", 11) == 0 && strstr(text, "PRIVATE KEY-----"))))
         return "a key";
     return strncmp(text, "fedcat-token ", 13) == 0 || strncmp(text, "fedcat_", 7) == 0 ? "a token"
@@ -70,12 +70,13 @@ const char *fc_protected_file(const char *path, const char *passphrase_file)
 {
     char *real = realpath(path, NULL);
     char *passphrase = passphrase_file ? realpath(passphrase_file, NULL) : NULL;
-    const char *what = protected_by_content(path);
-    if (!what)
-        what = protected_by_name(real ? real : path);
-    if (!what && real && passphrase && fc_path_is_regular(real) && strcmp(real, passphrase) == 0)
-        what = "the passphrase file";
+    const char *description = protected_by_content(path);
+    if (!description)
+        description = protected_by_name(real ? real : path);
+    if (!description && real && passphrase && fc_path_is_regular(real) &&
+        strcmp(real, passphrase) == 0)
+        description = "the passphrase file";
     free(real);
     free(passphrase);
-    return what;
+    return description;
 }

@@ -4,8 +4,9 @@
 
 #include <stdbool.h>
 
-/* Says what `path` leads to, such as "a key", if that is a key, a file that belongs to one, a
- * token, or a node's store or configuration; otherwise NULL. `passphrase_file` may be NULL. */
+/* If `path` leads to a key, a file that belongs to one, a token, or a node's store or
+ * configuration, returns a static description such as "a key". Otherwise returns NULL.
+ * `passphrase_file`, which is protected too, may be NULL. */
 const char *fc_protected_file(const char *path, const char *passphrase_file);
 /* False for "-", pipes and devices, which must not be read to find out what they hold. */
 bool fc_path_is_regular(const char *path);
