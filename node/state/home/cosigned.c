@@ -23,7 +23,8 @@ enum fc_err fc_cosigned_merge(const struct fc_record *one, const struct fc_recor
         fc_record_signature(other, i, &signatures[count]);
         for (uint32_t j = 0; j < one->signature_count; j++)
             known = known || fc_key_eq(&signatures[j].signer, &signatures[count].signer);
-        count += !known;
+        if (!known)
+            count++;
     }
 
     enum fc_err err = fc_record_write(one->type, one->body, signatures, count, out);

@@ -79,10 +79,14 @@ enum fc_err fc_feed_owners_find(struct fc_feed_owners *owners, const struct fc_l
     }
 
     struct fc_hash_probe probe = fc_hash_table_probe(&owners->table, fc_get_be32(key->b));
-    while (fc_hash_probe_next(&probe))
-        if (fc_ledger_participant(ledger, &owners->ids[probe.value], out) == FC_OK &&
-            !out->revocation && fc_key_eq(&out->certificate->certificate.feed_key, key) &&
-            skip-- == 0)
+    while (fc_hash_probe_next(&probe)) {
+        if (fc_ledger_participant(ledger, &owners->ids[probe.value], out) != FC_OK)
+            continue;
+        if (out->revocation || !fc_key_eq(&out->certificate->certificate.feed_key, key))
+            continue;
+        if (skip == 0)
             return FC_OK;
+        skip--;
+    }
     return FC_E_MISSING;
 }

@@ -23,8 +23,9 @@ const struct fc_hash_folder fc_folder_applications = {"applications", ".fcr"},
 
 static bool parse_name(const char *text, const char *suffix, struct fc_hash *name)
 {
-    return fc_span_unhex(fc_span_head(fc_span_str(text), 64), name->b, sizeof name->b) &&
-           strcmp(text + 64, suffix) == 0;
+    const size_t digits = 2 * sizeof name->b;
+    return fc_span_unhex(fc_span_head(fc_span_str(text), digits), name->b, sizeof name->b) &&
+           strcmp(text + digits, suffix) == 0;
 }
 
 enum fc_err fc_hash_folder_list(const struct fc_home *home, const struct fc_hash_folder *folder,
@@ -81,13 +82,17 @@ enum fc_err fc_hash_folder_read(const struct fc_home *home, const struct fc_hash
  * FC_E_NOMEM. */
 static enum fc_err write_path(const struct fc_home *home, char *path, struct fc_span bytes)
 {
-    enum fc_err err = path ? FC_OK : FC_E_NOMEM;
-    char *slash = path ? path + strlen(home->path) : NULL;
-    while (err == FC_OK && (slash = strchr(slash + 1, '/'))) {
+    if (!path)
+        return FC_E_NOMEM;
+
+    enum fc_err err = FC_OK;
+    char *slash = strchr(path + strlen(home->path) + 1, '/');
+    while (slash && err == FC_OK) {
         *slash = 0;
         if (mkdir(path, 0700) != 0 && errno != EEXIST)
             err = fc_file_error(errno);
         *slash = '/';
+        slash = strchr(slash + 1, '/');
     }
     if (err == FC_OK)
         err = fc_file_write(path, bytes, 0600, false);

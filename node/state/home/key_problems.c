@@ -246,7 +246,8 @@ enum fc_err fc_key_set_load(const struct fc_home *home, enum fc_key_kind kind,
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         char *path = NULL;
         err = fc_home_key_path(home, fc_key_kind_name(kind), names[i], &path);
-        out->count += err == FC_OK && fc_keyfile_read(path, &out->list[out->count]) == FC_OK;
+        if (err == FC_OK && fc_keyfile_read(path, &out->list[out->count]) == FC_OK)
+            out->count++;
         free(path);
     }
     if (out->count > 1)

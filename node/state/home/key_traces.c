@@ -46,9 +46,12 @@ static enum fc_err read_file(const struct fc_home *home, struct traces *traces)
         return FC_OK;
 
     const struct fc_json_value *value;
-    const char *name;
+    void *iterator = NULL;
     enum fc_err err = FC_OK;
-    for (void *iterator = NULL; err == FC_OK && (name = fc_json_next(file, &iterator, &value));) {
+    while (err == FC_OK) {
+        const char *name = fc_json_next(file, &iterator, &value);
+        if (!name)
+            break;
         struct fc_key_trace trace;
         const char *hex = fc_json_as_text(value);
         (void)snprintf(trace.name, sizeof trace.name, "%s", name);
@@ -96,7 +99,8 @@ static enum fc_err collect_traces(const struct fc_home *home, struct traces *tra
         struct fc_key_trace *known = listed_count > 0 ? bsearch(&trace, traces->list, listed_count,
                                                                 sizeof trace, compare_names)
                                                       : NULL;
-        traces->file_is_stale |= !known || !fc_key_eq(&known->key, &trace.key);
+        if (!known || !fc_key_eq(&known->key, &trace.key))
+            traces->file_is_stale = true;
         if (known)
             *known = trace;
         else

@@ -7,6 +7,8 @@
 #include "store/util/os/file.h"
 #include "store/util/sorted.h"
 
+enum { HASH_BYTES = sizeof(struct fc_hash), HASH_DIGITS = 2 * HASH_BYTES };
+
 static enum fc_err read_text(const char *path, struct fc_buf *text)
 {
     enum fc_err err = path ? fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, text) : FC_E_NOMEM;
@@ -18,17 +20,21 @@ enum fc_err fc_dismissed_read(const struct fc_home *home, struct fc_buf *hashes)
     struct fc_buf text = {0};
     char *path = fc_home_path(home, "dismissed");
     enum fc_err err = read_text(path, &text);
-    for (size_t offset = 0; err == FC_OK && offset + 64 <= text.len;) {
+
+    /* Anything between the hashes is skipped. */
+    for (size_t offset = 0; err == FC_OK && offset + HASH_DIGITS <= text.len;) {
         struct fc_hash hash;
-        bool found = fc_span_unhex(fc_span(text.data + offset, 64), hash.b, sizeof hash.b);
-        if (found)
+        if (fc_span_unhex(fc_span(text.data + offset, HASH_DIGITS), hash.b, sizeof hash.b)) {
             fc_buf_append(hashes, hash.b, sizeof hash.b);
-        offset += found ? 64 : 1;
+            offset += HASH_DIGITS;
+        } else {
+            offset++;
+        }
     }
     if (err == FC_OK)
         err = fc_buf_check(hashes);
     if (err == FC_OK && hashes->len > 0)
-        qsort(hashes->data, hashes->len / 32, 32, fc_compare_hashes);
+        qsort(hashes->data, hashes->len / HASH_BYTES, HASH_BYTES, fc_compare_hashes);
     fc_buf_finish(&text);
     free(path);
     return err;
@@ -39,10 +45,10 @@ enum fc_err fc_dismissed_add(const struct fc_home *home, struct fc_span hashes)
     struct fc_buf text = {0};
     char *path = fc_home_path(home, "dismissed");
     enum fc_err err = read_text(path, &text);
-    for (size_t offset = 0; offset < hashes.len; offset += 32) {
-        char line[65];
-        fc_hex(hashes.data + offset, 32, line);
-        line[64] = '\n';
+    for (size_t offset = 0; offset < hashes.len; offset += HASH_BYTES) {
+        char line[HASH_DIGITS + 1];
+        fc_hex(hashes.data + offset, HASH_BYTES, line);
+        line[HASH_DIGITS] = '\n';
         fc_buf_append(&text, line, sizeof line);
     }
     if (err == FC_OK)
@@ -63,7 +69,8 @@ uint64_t fc_lapsed_count(const struct fc_home *home, const struct fc_ledger *led
     uint64_t count = lapsed.count;
     if (count > 0 && fc_dismissed_read(home, &dismissed) == FC_OK)
         for (size_t i = 0; i < lapsed.count; i++)
-            count -= fc_carry_lists(fc_buf_span(&dismissed), &lapsed.list[i]->record.hash);
+            if (fc_carry_lists(fc_buf_span(&dismissed), &lapsed.list[i]->record.hash))
+                count--;
     fc_buf_finish(&dismissed);
     free(lapsed.list);
     return count;

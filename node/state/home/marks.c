@@ -21,8 +21,9 @@ const char *fc_mark_name(enum fc_mark mark, const uint8_t id[32], char out[FC_MA
 static char *mark_path(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
 {
     char name[FC_MARK_NAME_BYTES], *path = NULL;
-    return asprintf(&path, "%s/marks/%s", home->path, fc_mark_name(mark, id, name)) < 0 ? NULL
-                                                                                        : path;
+    if (asprintf(&path, "%s/marks/%s", home->path, fc_mark_name(mark, id, name)) < 0)
+        return NULL;
+    return path;
 }
 
 enum fc_err fc_mark_set(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
@@ -52,7 +53,9 @@ enum fc_err fc_mark_clear(const struct fc_home *home, enum fc_mark mark, const u
 enum fc_err fc_mark_find(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
 {
     char *path = mark_path(home, mark, id);
-    enum fc_err err = !path ? FC_E_NOMEM : access(path, F_OK) == 0 ? FC_OK : fc_file_error(errno);
+    if (!path)
+        return FC_E_NOMEM;
+    enum fc_err err = access(path, F_OK) == 0 ? FC_OK : fc_file_error(errno);
     free(path);
     return err;
 }

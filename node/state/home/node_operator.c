@@ -18,14 +18,15 @@ static bool is_remembered(const struct fc_home *home, const struct fc_hash *part
 
 enum fc_err fc_own_operator_remember(const struct fc_home *home, const struct fc_hash *participant)
 {
-    return is_remembered(home, participant)
-               ? FC_OK
-               : fc_home_write(home, operator_file, fc_span_str(fc_hex_of(participant)), 0644);
+    if (is_remembered(home, participant))
+        return FC_OK;
+    return fc_home_write(home, operator_file, fc_span_str(fc_hex_of(participant)), 0644);
 }
 
 static struct fc_hash choose_claimant(const struct fc_home *home, const struct fc_ledger *ledger,
                                       const struct fc_node *node)
 {
+    enum { REMEMBERED_SCORE = 1, LOCAL_KEY_SCORE = 2 };
     struct fc_key_set feed_keys;
     struct fc_hash best = node->participant;
     unsigned best_score = 0;
@@ -35,10 +36,10 @@ static struct fc_hash choose_claimant(const struct fc_home *home, const struct f
         struct fc_node claim;
         struct fc_participant claimant;
         fc_ledger_node_claim_at(ledger, &node->key, i, &claim);
-        unsigned score = is_remembered(home, &claim.participant);
+        unsigned score = is_remembered(home, &claim.participant) ? REMEMBERED_SCORE : 0;
         if (fc_ledger_participant(ledger, &claim.participant, &claimant) == FC_OK &&
             fc_key_set_find(&feed_keys, &claimant.certificate->certificate.feed_key))
-            score += 2;
+            score += LOCAL_KEY_SCORE;
         if (score > best_score) {
             best = claim.participant;
             best_score = score;
@@ -54,7 +55,9 @@ struct fc_hash fc_own_operator(const struct fc_home *home, const struct fc_ledge
     struct fc_node node;
     if (fc_ledger_node(ledger, key, &node) != FC_OK)
         return (struct fc_hash){{0}};
-    return node.claims == 1 || !home ? node.participant : choose_claimant(home, ledger, &node);
+    if (node.claims == 1 || !home)
+        return node.participant;
+    return choose_claimant(home, ledger, &node);
 }
 
 bool fc_node_operator(const struct fc_home *home, const struct fc_ledger *ledger,

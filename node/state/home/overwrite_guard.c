@@ -13,6 +13,11 @@ bool fc_path_is_regular(const char *path)
     return strcmp(path, "-") != 0 && stat(path, &info) == 0 && S_ISREG(info.st_mode);
 }
 
+static bool starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
 static const char *protected_by_content(const char *path)
 {
     char start[128] = "";
@@ -21,12 +26,16 @@ static const char *protected_by_content(const char *path)
         return fc_path_is_regular(path) ? "unreadable, so it may be a key" : NULL;
     ssize_t len = read(fd, start, sizeof start - 1);
     close(fd);
-    const char *text = start + (strncmp(start, "\xef\xbb\xbf", 3) == 0 ? 3 : 0);
-    if (len > 0 && (strncmp(text, "fedcat-key ", 11) == 0 ||
-                    (strncmp(text, "-----BEGIN ", 11) == 0 && strstr(text, "PRIVATE KEY-----"))))
+
+    const char *text = start;
+    if (starts_with(text, "\xef\xbb\xbf")) /* a UTF-8 byte order mark */
+        text += 3;
+    const bool is_pem_key = starts_with(text, "-----BEGIN ") && strstr(text, "PRIVATE KEY-----");
+    if (len > 0 && (starts_with(text, "fedcat-key ") || is_pem_key))
         return "a key";
-    return strncmp(text, "fedcat-token ", 13) == 0 || strncmp(text, "fedcat_", 7) == 0 ? "a token"
-                                                                                       : NULL;
+    if (starts_with(text, "fedcat-token ") || starts_with(text, "fedcat_"))
+        return "a token";
+    return NULL;
 }
 
 /* Whether a directory above the file is a home's store, or one that was set aside. */
@@ -35,8 +44,9 @@ static bool is_in_store(const char *path)
     bool inside = false;
     for (const char *at = strstr(path, "/store"); at && !inside; at = strstr(at + 1, "/store")) {
         char *config = NULL;
-        if ((at[6] != '/' && at[6] != '.') || !strchr(at + 1, '/') ||
-            asprintf(&config, "%.*s/fedcat.yaml", (int)(at - path), path) < 0)
+        const char after = at[strlen("/store")];
+        const bool is_store_folder = (after == '/' || after == '.') && strchr(at + 1, '/');
+        if (!is_store_folder || asprintf(&config, "%.*s/fedcat.yaml", (int)(at - path), path) < 0)
             continue;
         inside = access(config, F_OK) == 0;
         free(config);
@@ -63,7 +73,8 @@ static const char *protected_by_name(const char *path)
     }
     if (is_either(dot, ".mdb", ".mdb-lock") || is_in_store(path))
         return "a file of a node's store";
-    return strcmp(slash ? slash + 1 : path, "fedcat.yaml") == 0 ? "a node's configuration" : NULL;
+    const char *file_name = slash ? slash + 1 : path;
+    return strcmp(file_name, "fedcat.yaml") == 0 ? "a node's configuration" : NULL;
 }
 
 const char *fc_protected_file(const char *path, const char *passphrase_file)
