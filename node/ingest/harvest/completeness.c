@@ -9,7 +9,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/quick_hash.h"
 
-enum { REREADS = 3 }; /* after that, unchanged pages would only give the same result again */
+enum { REREADS_MAX = 3 }; /* after that, unchanged pages would only give the same result again */
 
 /* Hydra does not say what its total counts. Most portals count datasets, some everything that the
  * catalogue lists, and fedcat its catalogue records. A dataset on two pages counts once. Returns
@@ -18,27 +18,29 @@ static uint64_t count_in_graph(const struct fc_rdf *rdf, uint64_t total)
 {
     size_t count;
     uint64_t datasets = 0, listed = 0, records = 0;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
     fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
     fc_rdf_id dataset = fc_rdf_find_iri(rdf, FC_DCAT "Dataset");
     fc_rdf_id topic = fc_rdf_find_iri(rdf, FC_FOAF "primaryTopic");
-    bool several = false; /* catalogues list entries, so one may be counted twice */
-    fc_rdf_id lister = FC_RDF_NONE;
+    bool several_catalogues = false; /* if so, an entry may be counted twice */
+    fc_rdf_id last_catalogue = FC_RDF_NONE;
+
     for (size_t i = 0; i < count; i++) {
-        datasets += all[i].p == type && all[i].o == dataset;
-        records += all[i].p == topic && fc_rdf_kind(rdf, all[i].s) == FC_RDF_IRI;
-        if (fc_dcat_lists(&lists, &all[i])) {
-            several = several || (lister != FC_RDF_NONE && lister != all[i].s);
-            lister = all[i].s;
+        datasets += triples[i].p == type && triples[i].o == dataset;
+        records += triples[i].p == topic && fc_rdf_kind(rdf, triples[i].s) == FC_RDF_IRI;
+        if (fc_dcat_lists(&lists, &triples[i])) {
+            several_catalogues = several_catalogues ||
+                                 (last_catalogue != FC_RDF_NONE && last_catalogue != triples[i].s);
+            last_catalogue = triples[i].s;
             listed++;
         }
     }
-    return (listed == total && !several) || records == total ? total : datasets;
+    return (listed == total && !several_catalogues) || records == total ? total : datasets;
 }
 
 /* Whether a page that was only guessed has failed, which need not mean that the list has ended. */
-static bool lost_a_guess(const struct fc_download *download)
+static bool has_lost_guessed_page(const struct fc_download *download)
 {
     for (size_t i = 0; i < download->visit.count && download->kind->without; i++)
         if (download->visit.pages[i].lost &&
@@ -47,21 +49,24 @@ static bool lost_a_guess(const struct fc_download *download)
     return false;
 }
 
-static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *state,
-                   struct fc_download *download)
+/* Fills in `coverage` from a finished download. */
+static void assess_coverage(struct fc_coverage *coverage, const struct fc_harvest_state *state,
+                            struct fc_download *download)
 {
     struct fc_catalogue *catalogue = &download->catalogue;
     const struct fc_inventory *inventory = &catalogue->inventory;
     char *doubt = coverage->doubt;
     const size_t size = sizeof coverage->doubt;
+
     fc_harvest_state_prepare(&catalogue->inventory);
     uint64_t total = inventory->has_total ? inventory->total_max : catalogue->pages.total;
-    uint64_t got = fc_harvest_state_count_listed(inventory);
-    if (got == 0 && total > 0)
-        got = count_in_graph(catalogue->rdf, total);
+    uint64_t delivered = fc_harvest_state_count_listed(inventory);
+    if (delivered == 0 && total > 0)
+        delivered = count_in_graph(catalogue->rdf, total);
     coverage->has_total = inventory->has_total || total > 0;
     coverage->partial =
         download->visit.missing[0] || catalogue->pages.part || fc_catalogue_has_gaps(catalogue);
+
     doubt[0] = 0;
     if (coverage->partial)
         (void)snprintf(doubt, size, "a part of the source could not be read");
@@ -70,17 +75,17 @@ static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *
                        "the source's total varied between %" PRIu64 " and %" PRIu64
                        " while it was read",
                        inventory->total_min, total);
-    else if (got < total)
+    else if (delivered < total)
         (void)snprintf(doubt, size,
                        "the source announced %" PRIu64 " records but delivered %" PRIu64, total,
-                       got);
+                       delivered);
     else if (download->kind->may_cap_total && total == FC_HARVESTER_CAPPED_TOTAL)
         (void)snprintf(doubt, size,
                        "it announces exactly 10,000, the limit of many servers, and may have more; "
                        "divide it among several sources, each with a filter in its URL");
     else if (inventory->broke_off && !coverage->has_total)
         (void)snprintf(doubt, size, "the source sent an error in place of its next page");
-    else if (lost_a_guess(download))
+    else if (has_lost_guessed_page(download))
         (void)snprintf(doubt, size, "the source refused the page after a full one");
     else if (state->had_total && !coverage->has_total && !coverage->changes)
         (void)snprintf(doubt, size, "the source no longer announces its total");
@@ -88,17 +93,20 @@ static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *
 
 /* Converted values are signed into the entries, so after an upgrade the whole source is read once,
  * even if it is unchanged. Any release may have corrected a mapping. */
-static uint64_t current_mapping(void)
+static uint64_t mapping_version(void)
 {
     return fc_fnv(fc_codes_version(), fc_span_str(FEDCAT_VERSION));
 }
 
-static bool are_changes_due(struct fc_coverage *coverage, const struct fc_harvest_state *state,
-                            const struct fc_download *download)
+/* Returns whether this harvest may request only the changes. If so, their URL is stored in
+ * `coverage`. */
+static bool prepare_changes_request(struct fc_coverage *coverage,
+                                    const struct fc_harvest_state *state,
+                                    const struct fc_download *download)
 {
     uint64_t now_ms = fc_clock_wall_ms();
     return download->kind->changes && !download->anew && !download->reread &&
-           state->mapping == current_mapping() && state->absences.count == 0 &&
+           state->mapping == mapping_version() && state->absences.count == 0 &&
            state->since_ms > FC_COVERAGE_OVERLAP_MS && state->complete_ms <= now_ms &&
            now_ms - state->complete_ms < FC_COVERAGE_COMPLETE_EVERY_MS &&
            download->kind->changes(download->url, state->since_ms - FC_COVERAGE_OVERLAP_MS,
@@ -120,23 +128,25 @@ static bool do_changes_suffice(const struct fc_coverage *coverage,
 static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harvest_state *state,
                                     struct fc_download *download, struct fc_error *fault)
 {
-    const struct fc_download unused = *download;
+    const struct fc_download initial = *download;
     coverage->changes = true;
     download->url = coverage->url;
     enum fc_err err = fc_download_run(download, fault);
-    download->url = unused.url;
+    download->url = initial.url;
     if (err == FC_OK && download->visit.unchanged)
         return FC_OK;
     if (err == FC_OK) {
-        assess(coverage, state, download);
+        assess_coverage(coverage, state, download);
         if (do_changes_suffice(coverage, state, &download->catalogue.inventory))
             return FC_OK;
     } else if (err != FC_E_FORMAT && err != FC_E_DENIED && err != FC_E_MISSING) {
-        return err; /* otherwise the server may not support the request */
+        return err;
     }
+
+    /* The changes do not suffice, or the server may not support the request. */
     err = fc_crawl_drop(&download->visit);
     fc_download_finish(download);
-    *download = unused;
+    *download = initial;
     coverage->changes = false;
     state->complete_ms = 0; /* so that the complete harvest is resumed if it is interrupted */
     return err == FC_OK ? fc_harvest_state_write(download->folder, FC_HARVEST_STATE_FILE, state)
@@ -147,28 +157,32 @@ static bool awaits_confirmation(const struct fc_harvest_state *state)
 {
     for (size_t i = 0; i < state->absences.count; i++)
         if (!state->absences.list[i].proven)
-            return state->rereads < REREADS;
+            return state->rereads < REREADS_MAX;
     return false;
 }
 
 enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest_state *state,
-                                 struct fc_download *download, bool allowed, struct fc_error *fault)
+                                 struct fc_download *download, bool changes_allowed,
+                                 struct fc_error *fault)
 {
     enum fc_err err = FC_OK;
     *coverage = (struct fc_coverage){.changes = false};
-    if (allowed && are_changes_due(coverage, state, download))
+    if (changes_allowed && prepare_changes_request(coverage, state, download))
         err = download_changes(coverage, state, download, fault);
     if (err != FC_OK || coverage->changes)
         return err;
+
     download->reread =
-        download->reread || awaits_confirmation(state) || state->mapping != current_mapping();
+        download->reread || awaits_confirmation(state) || state->mapping != mapping_version();
+    /* Lets the download detect that the pages are the same as last time. */
     if (state->feed && !download->reread && state->complete_ms > 0 && state->absences.count == 0)
         download->known = state->pages;
     err = fc_download_run(download, fault);
     if (err != FC_OK || download->visit.unchanged || download->repeated)
         return err;
+
     state->rereads = download->was_reread ? state->rereads + 1 : 0;
-    assess(coverage, state, download);
+    assess_coverage(coverage, state, download);
     return FC_OK;
 }
 
@@ -179,9 +193,10 @@ void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_s
         state->had_total = coverage->has_total || (state->had_total && coverage->partial);
         state->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
         state->since_ms = 0;
-        state->mapping = coverage->partial ? state->mapping : current_mapping();
+        state->mapping = coverage->partial ? state->mapping : mapping_version();
         state->server_clock = inventory->time_ms > 0;
     }
+
     uint64_t time_ms =
         state->server_clock && inventory->time_ms < started_ms ? inventory->time_ms : started_ms;
     if (!coverage->doubt[0] && time_ms > state->since_ms)

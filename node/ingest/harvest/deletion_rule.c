@@ -16,28 +16,32 @@
 #include "store/util/sorted.h"
 
 enum {
-    ABSENCES_NEEDED = 2,
-    ABSENCES_UNANSWERED = 4, /* some servers fail at the address of every deleted record */
-    PROBES_EACH = 3,
-    WAS_LIVE = UINT8_MAX - 1, /* as `probes`: one other answer may be a maintenance page */
-    REPLACED = UINT8_MAX, /* as `probes`: the record now has another key, so do not ask for it */
+    ABSENCES_NEEDED = 2, /* complete harvests that must lack an entry */
+    /* The number needed if the record's address does not respond. Some servers fail at the address
+     * of every deleted record. */
+    ABSENCES_UNANSWERED = 4,
+    PROBES_PER_ENTRY_MAX = 3,
+    /* Special values of an absence's `probes` counter. WAS_LIVE means that the source served the
+     * record when it was last asked; a single different response may be a maintenance page.
+     * REPLACED means that the record now has another key, so it is not requested. */
+    WAS_LIVE = UINT8_MAX - 1,
+    REPLACED = UINT8_MAX,
 };
-
-/* Probes: asks a source at a missing record's own address whether it is gone (404 or 410).
- *
- * Many portals answer 404 at the IRIs of live datasets, or for everything during an upgrade. So an
- * answer counts only between two controls: requests for live records with similar addresses, which
- * must succeed. Requests are anonymous, sent one at a time, and only to the source's own host. */
 
 enum { FC_PROBES_MAX = 20 }; /* missing records per harvest */
 
 enum fc_liveness {
-    FC_LIVENESS_NOT_SHOWN, /* also if the source has no way to show it, or is filtered */
-    FC_LIVENESS_SHOWN,
+    FC_LIVENESS_UNKNOWN, /* also if the source has no way to show it, or is filtered */
+    FC_LIVENESS_LIVE,
     FC_LIVENESS_UNANSWERED, /* the server is busy or unreachable */
 };
 
-enum { CONTROLS = 2, PROBE_MS = 15 * 1000, PAUSE_MS = 1000, ANSWER_BYTES = 8 * 1024 * 1024 };
+enum {
+    CONTROLS = 2,
+    PROBE_TIMEOUT_MS = 15 * 1000,
+    PAUSE_MS = 1000,
+    RESPONSE_BYTES_MAX = 8 * 1024 * 1024
+};
 
 /* Addresses that differ only in the record's identifier. */
 struct group {
@@ -62,7 +66,7 @@ struct fc_probes {
     bool live; /* the last answer held a live record */
 };
 
-/* NULL is fine */
+/* Accepts NULL. */
 static void probes_destroy(struct fc_probes *probes)
 {
     if (probes)
@@ -70,16 +74,17 @@ static void probes_destroy(struct fc_probes *probes)
     free(probes);
 }
 
-/* A key with a fragment names a part of a document, so the document's status says nothing. */
+/* Writes the URL of an entry's record, and returns false if it has none on the source's host. A key
+ * with a fragment names a part of a document, so the document's status says nothing. */
 static bool address_of(const struct fc_probes *probes, const char *key,
                        char out[FC_FETCH_URL_BYTES])
 {
     const struct fc_download *download = probes->download;
-    bool has = download->kind->address
-                   ? download->kind->address(download->url, key, out)
-                   : !strchr(key, '#') &&
-                         snprintf(out, FC_FETCH_URL_BYTES, "%s", key) < FC_FETCH_URL_BYTES;
-    return has && fc_fetch_is_same_server(download->url, out);
+    bool has_address = download->kind->address
+                           ? download->kind->address(download->url, key, out)
+                           : !strchr(key, '#') &&
+                                 snprintf(out, FC_FETCH_URL_BYTES, "%s", key) < FC_FETCH_URL_BYTES;
+    return has_address && fc_fetch_is_same_server(download->url, out);
 }
 
 /* The length of an address without its last path segment or parameter value. */
@@ -119,7 +124,7 @@ static void probes_add(struct fc_probes *probes, const char *key, struct fc_abse
     }
 }
 
-/* Whether one of those entries still lacks a control. */
+/* Whether any added entry still needs a control. */
 static bool probes_want_control(const struct fc_probes *probes)
 {
     for (size_t i = 0; i < probes->group_count; i++)
@@ -137,18 +142,20 @@ static void probes_offer_control(struct fc_probes *probes, const char *key)
         memcpy(group->controls[group->control_count++], address, strlen(address) + 1);
 }
 
-static unsigned status_by_content(const struct fc_harvester *kind,
+/* Translates the response of a protocol that reports deletions in the body: 410 if the record is
+ * gone, 200 if it is served, and 0 if the response is inconclusive. */
+static unsigned status_by_content(const struct fc_harvester *harvester,
                                   const struct fc_source_page *page, unsigned status)
 {
-    if (page->body.len == 0 || !kind->is(page))
+    if (page->body.len == 0 || !harvester->is(page))
         return 0;
-    if (kind->is_gone(page))
+    if (harvester->is_gone(page))
         return 410;
     return status == 200 ? 200 : 0;
 }
 
 /* Returns the status, or 0 if it says nothing about the record. */
-static unsigned ask(struct fc_probes *probes, const char *address)
+static unsigned request_status(struct fc_probes *probes, const char *address)
 {
     const struct fc_fetch_request request = {.url = address};
     struct fc_fetch_head head = {.final = false};
@@ -157,34 +164,38 @@ static unsigned ask(struct fc_probes *probes, const char *address)
     probes->live = false;
     if (probes->busy)
         return 0;
+
     fc_answer_rest(probes->took_ms < PAUSE_MS ? probes->took_ms : PAUSE_MS);
     uint64_t before_us = fc_clock_mono_us();
     enum fc_err err = fc_fetch_ask(probes->fetch, &request, &body, &head, &status, NULL);
     probes->took_ms = (fc_clock_mono_us() - before_us) / 1000;
     probes->busy = err == FC_E_IO || (err == FC_OK && fc_fetch_status_is_temporary(status));
-    const struct fc_harvester *kind = probes->download->kind;
+
+    const struct fc_harvester *harvester = probes->download->kind;
     const struct fc_source_page page = {address, head.url, head.type, "", fc_buf_span(&body)};
-    probes->live =
-        err == FC_OK && status == 200 && body.len > 0 && kind->is_live && kind->is_live(&page);
-    if (err == FC_OK && kind->is_gone) /* the protocol has its own words for it */
-        status = status_by_content(kind, &page, status);
+    probes->live = err == FC_OK && status == 200 && body.len > 0 && harvester->is_live &&
+                   harvester->is_live(&page);
+    if (err == FC_OK && harvester->is_gone) /* the protocol has its own words for it */
+        status = status_by_content(harvester, &page, status);
     fc_buf_finish(&body);
     return err == FC_OK && fc_fetch_is_same_server(address, head.url) ? status : 0;
 }
 
+/* Requests a control, then the group's missing records, then a control again. */
 static void probe_group(struct fc_probes *probes, const struct group *group)
 {
-    bool trusted = group->control_count > 0 && ask(probes, group->controls[0]) == 200;
-    bool any = false;
+    bool trusted = group->control_count > 0 && request_status(probes, group->controls[0]) == 200;
+    bool any_gone = false;
     for (size_t i = 0; i < probes->count && trusted; i++) {
         struct probe *probe = &probes->list[i];
         if (probe->group != group)
             continue;
-        unsigned status = ask(probes, probe->address);
+        unsigned status = request_status(probes, probe->address);
         probe->gone = status == 404 || status == 410;
-        any = any || probe->gone;
+        any_gone = any_gone || probe->gone;
     }
-    trusted = any && ask(probes, group->controls[group->control_count - 1]) == 200;
+
+    trusted = any_gone && request_status(probes, group->controls[group->control_count - 1]) == 200;
     for (size_t i = 0; i < probes->count; i++) {
         struct probe *probe = &probes->list[i];
         if (probe->group == group && probe->gone && trusted)
@@ -198,8 +209,8 @@ static void probe_group(struct fc_probes *probes, const struct group *group)
  * the server is busy. Only FC_E_NOMEM is an error. */
 static enum fc_err probes_run(struct fc_probes *probes)
 {
-    const struct fc_fetch_setup setup = {.timeout_ms = PROBE_MS,
-                                         .bytes_max = ANSWER_BYTES,
+    const struct fc_fetch_setup setup = {.timeout_ms = PROBE_TIMEOUT_MS,
+                                         .bytes_max = RESPONSE_BYTES_MAX,
                                          .accept = fc_crawl_accepted,
                                          .public_only = !probes->download->any_address};
     enum fc_err err = fc_fetch_create(&setup, &probes->fetch);
@@ -216,16 +227,17 @@ static enum fc_liveness probes_ask_live(struct fc_probes *probes, const char *ke
     char address[FC_FETCH_URL_BYTES];
     if (!download->kind->is_live || download->kind->is_filtered(download->url) ||
         !address_of(probes, key, address))
-        return FC_LIVENESS_NOT_SHOWN;
+        return FC_LIVENESS_UNKNOWN;
     if (!probes->fetch)
         return FC_LIVENESS_UNANSWERED;
-    (void)ask(probes, address);
+    (void)request_status(probes, address);
     if (probes->live)
-        return FC_LIVENESS_SHOWN;
-    return probes->busy ? FC_LIVENESS_UNANSWERED : FC_LIVENESS_NOT_SHOWN;
+        return FC_LIVENESS_LIVE;
+    return probes->busy ? FC_LIVENESS_UNANSWERED : FC_LIVENESS_UNKNOWN;
 }
 
-struct judging {
+/* The state of one application of the rule. */
+struct pass {
     const struct fc_deletion_rule *rule;
     struct fc_harvest_state_keys keys;
     struct fc_harvest_keys suspects; /* sorted: entries that may be missing */
@@ -237,47 +249,46 @@ struct judging {
     bool may_be_skipped; /* a missing entry may be a record that was skipped */
 };
 
-static bool is_whole(const struct fc_coverage *coverage)
+static bool has_read_all_pages(const struct fc_coverage *coverage)
 {
     return !coverage->changes && !coverage->partial;
 }
 
 static bool is_complete(const struct fc_coverage *coverage)
 {
-    return is_whole(coverage) && !coverage->doubt[0];
+    return has_read_all_pages(coverage) && !coverage->doubt[0];
 }
 
 /* -- which entries are missing ----------------------------------------------------------------- */
 
-static enum fc_err suspect(struct judging *judging, const struct fc_hash *key)
+static enum fc_err add_suspect(struct pass *pass, const struct fc_hash *key)
 {
-    return fc_harvest_keys_have(&judging->keys.live, key)
-               ? FC_OK
-               : fc_harvest_keys_add(&judging->suspects, key);
+    return fc_harvest_keys_have(&pass->keys.live, key) ? FC_OK
+                                                       : fc_harvest_keys_add(&pass->suspects, key);
 }
 
-static enum fc_err suspect_all(struct judging *judging, const struct fc_harvest_keys *keys)
+static enum fc_err add_suspects(struct pass *pass, const struct fc_harvest_keys *keys)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < keys->count && err == FC_OK; i++)
-        err = suspect(judging, &keys->list[i]);
+        err = add_suspect(pass, &keys->list[i]);
     return err;
 }
 
-static enum fc_err find_suspects(struct judging *judging)
+static enum fc_err find_suspects(struct pass *pass)
 {
-    const struct fc_deletion_rule *rule = judging->rule;
+    const struct fc_deletion_rule *rule = pass->rule;
     const struct fc_absences *earlier = &rule->state->absences;
-    bool whole = is_whole(rule->coverage);
+    bool all_pages = has_read_all_pages(rule->coverage);
     enum fc_err err = fc_harvest_state_update(rule->state, &rule->download->catalogue.inventory,
-                                              whole, &judging->keys);
+                                              all_pages, &pass->keys);
     if (err == FC_OK)
-        err = suspect_all(judging, whole ? rule->harvest->absent : &judging->keys.deleted);
-    if (err == FC_OK && !whole)
-        err = suspect_all(judging, &judging->keys.replaced);
-    for (size_t i = 0; i < earlier->count && !whole && err == FC_OK; i++)
-        err = suspect(judging, &earlier->list[i].key);
-    fc_harvest_keys_sort(&judging->suspects);
+        err = add_suspects(pass, all_pages ? rule->harvest->absent : &pass->keys.deleted);
+    if (err == FC_OK && !all_pages)
+        err = add_suspects(pass, &pass->keys.replaced);
+    for (size_t i = 0; i < earlier->count && !all_pages && err == FC_OK; i++)
+        err = add_suspect(pass, &earlier->list[i].key);
+    fc_harvest_keys_sort(&pass->suspects);
     return err;
 }
 
@@ -288,19 +299,21 @@ static bool was_delivered(const struct fc_download *download, const char *key)
                                      : fc_dcat_has(rdf, key);
 }
 
-static enum fc_err note_missing(void *ctx, const struct fc_message_entry *message)
+/* Visits an entry of the feed, and records it if it is this source's and was not delivered. */
+static enum fc_err collect_missing(void *ctx, const struct fc_message_entry *message)
 {
-    struct judging *judging = ctx;
-    const struct fc_deletion_rule *rule = judging->rule;
-    struct fc_harvest_names *missing = &judging->missing;
-    struct fc_absences *absences = &judging->absences;
+    struct pass *pass = ctx;
+    const struct fc_deletion_rule *rule = pass->rule;
+    struct fc_harvest_names *missing = &pass->missing;
+    struct fc_absences *absences = &pass->absences;
     const struct fc_span key = message->entry.key;
     const struct fc_hash hash = message->entry.key_hash;
     if (fc_part_is(key) || !fc_harvest_keys_have(rule->harvest->mine, &hash))
         return FC_OK;
-    judging->held++;
-    if (!fc_harvest_keys_have(&judging->suspects, &hash))
+    pass->held++;
+    if (!fc_harvest_keys_have(&pass->suspects, &hash))
         return FC_OK;
+
     if (!fc_list_room(absences->list, absences->count, absences->cap) ||
         fc_harvest_names_add(missing, key) != FC_OK)
         return FC_E_NOMEM;
@@ -313,75 +326,79 @@ static enum fc_err note_missing(void *ctx, const struct fc_message_entry *messag
     return FC_OK;
 }
 
-static enum fc_err scan_feed(struct judging *judging,
+static enum fc_err scan_feed(struct pass *pass,
                              enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry))
 {
-    const struct fc_publisher *publisher = judging->rule->harvest->publisher;
-    enum fc_err err = fc_held_entries(publisher, each, judging);
+    const struct fc_publisher *publisher = pass->rule->harvest->publisher;
+    enum fc_err err = fc_held_entries(publisher, each, pass);
     return err == FC_E_MISSING ? FC_OK : err; /* nothing was published yet */
 }
 
 /* -- evidence ---------------------------------------------------------------------------------- */
 
-/* Which entry a record without an identifier used to be is unknown, so it protects all of them,
- * unless it was there before they went missing and cannot account for so many. */
-static void weigh_skipped(struct judging *judging)
+/* A record that was skipped without an identifier may be any of the missing entries. So skipped
+ * records protect all of them, unless they were skipped before the entries went missing and are too
+ * few to account for them. */
+static void assess_skipped(struct pass *pass)
 {
-    const struct fc_deletion_rule *rule = judging->rule;
+    const struct fc_deletion_rule *rule = pass->rule;
     uint64_t skipped = rule->download->catalogue.inventory.unidentified;
     uint64_t *known = &rule->state->unidentified;
-    judging->may_be_skipped = skipped > *known || skipped >= judging->absences.count;
-    if (is_complete(rule->coverage) && (judging->absences.count == 0 || skipped < *known))
+    pass->may_be_skipped = skipped > *known || skipped >= pass->absences.count;
+    if (is_complete(rule->coverage) && (pass->absences.count == 0 || skipped < *known))
         *known = skipped;
 }
 
-static void weigh(struct judging *judging)
+/* Counts this harvest towards each absence, and marks those that are now proven. */
+static void update_proofs(struct pass *pass)
 {
-    const struct fc_deletion_rule *rule = judging->rule;
-    struct fc_absences *absences = &judging->absences;
+    const struct fc_deletion_rule *rule = pass->rule;
+    struct fc_absences *absences = &pass->absences;
     bool may_have_shifted = false;
     for (size_t i = 0; i < absences->count && rule->download->visit.count > 1; i++)
         may_have_shifted = may_have_shifted || absences->list[i].harvests == 0;
+
     for (size_t i = 0; i < absences->count; i++) {
         struct fc_absence *absence = &absences->list[i];
-        if (fc_harvest_keys_have(&judging->keys.replaced, &absence->key))
+        if (fc_harvest_keys_have(&pass->keys.replaced, &absence->key))
             absence->probes = REPLACED;
-        if (is_complete(rule->coverage) && !judging->may_be_skipped && !absence->proven &&
+        if (is_complete(rule->coverage) && !pass->may_be_skipped && !absence->proven &&
             ++absence->harvests >= ABSENCES_NEEDED + may_have_shifted)
             absence->proven = FC_PROOF_ABSENT;
-        if (!rule->coverage->partial && fc_harvest_keys_have(&judging->keys.deleted, &absence->key))
+        if (!rule->coverage->partial && fc_harvest_keys_have(&pass->keys.deleted, &absence->key))
             absence->proven = FC_PROOF_STATED;
     }
 }
 
-static enum fc_err note_control(void *ctx, const struct fc_message_entry *message)
+static enum fc_err collect_control(void *ctx, const struct fc_message_entry *message)
 {
-    struct judging *judging = ctx;
+    struct pass *pass = ctx;
     const struct fc_hash *hash = &message->entry.key_hash;
-    if (!probes_want_control(judging->probes) || fc_part_is(message->entry.key) ||
-        !fc_harvest_keys_have(judging->rule->harvest->now, hash) ||
-        fc_harvest_keys_have(&judging->suspects, hash))
+    if (!probes_want_control(pass->probes) || fc_part_is(message->entry.key) ||
+        !fc_harvest_keys_have(pass->rule->harvest->now, hash) ||
+        fc_harvest_keys_have(&pass->suspects, hash))
         return FC_OK;
     char *key = (char *)fc_span_dup(message->entry.key);
     if (!key)
         return FC_E_NOMEM;
-    probes_offer_control(judging->probes, key);
+    probes_offer_control(pass->probes, key);
     free(key);
     return FC_OK;
 }
 
-/* A list can have gaps that its total does not show, so absence yields to the record itself. */
-static void spare_live(struct judging *judging)
+/* Withdraws the proof by absence from records that their own address still serves, because a list
+ * can have gaps that its total does not show. */
+static void spare_live(struct pass *pass)
 {
-    for (size_t i = 0; i < judging->absences.count; i++) {
-        struct fc_absence *absence = &judging->absences.list[i];
+    for (size_t i = 0; i < pass->absences.count; i++) {
+        struct fc_absence *absence = &pass->absences.list[i];
         if (absence->proven != FC_PROOF_ABSENT || absence->probes == REPLACED)
             continue;
-        enum fc_liveness answer = probes_ask_live(judging->probes, judging->missing.list[i]);
-        if (answer == FC_LIVENESS_SHOWN) {
+        enum fc_liveness liveness = probes_ask_live(pass->probes, pass->missing.list[i]);
+        if (liveness == FC_LIVENESS_LIVE) {
             *absence = (struct fc_absence){.key = absence->key, .harvests = 1, .probes = WAS_LIVE};
-            judging->live++;
-        } else if (answer == FC_LIVENESS_UNANSWERED && absence->harvests < ABSENCES_UNANSWERED) {
+            pass->live++;
+        } else if (liveness == FC_LIVENESS_UNANSWERED && absence->harvests < ABSENCES_UNANSWERED) {
             absence->proven = FC_PROOF_NONE;
         } else if (absence->probes == WAS_LIVE) {
             absence->proven = FC_PROOF_NONE;
@@ -390,66 +407,71 @@ static void spare_live(struct judging *judging)
     }
 }
 
-static enum fc_err probe(struct judging *judging)
+static enum fc_err probe_missing(struct pass *pass)
 {
-    if (judging->rule->download->credential) /* a private record would look gone */
+    if (pass->rule->download->credential) /* a private record would look gone */
         return FC_OK;
-    judging->probes = calloc(1, sizeof *judging->probes);
-    if (!judging->probes)
+    pass->probes = calloc(1, sizeof *pass->probes);
+    if (!pass->probes)
         return FC_E_NOMEM;
-    judging->probes->download = judging->rule->download;
-    for (size_t i = 0; i < judging->absences.count; i++) {
-        struct fc_absence *absence = &judging->absences.list[i];
-        if (!absence->proven && absence->probes < PROBES_EACH)
-            probes_add(judging->probes, judging->missing.list[i], absence);
+    pass->probes->download = pass->rule->download;
+
+    for (size_t i = 0; i < pass->absences.count; i++) {
+        struct fc_absence *absence = &pass->absences.list[i];
+        if (!absence->proven && absence->probes < PROBES_PER_ENTRY_MAX)
+            probes_add(pass->probes, pass->missing.list[i], absence);
     }
-    enum fc_err err =
-        probes_want_control(judging->probes) ? scan_feed(judging, note_control) : FC_OK;
+
+    enum fc_err err = probes_want_control(pass->probes) ? scan_feed(pass, collect_control) : FC_OK;
     if (err == FC_OK)
-        err = probes_run(judging->probes);
+        err = probes_run(pass->probes);
     if (err == FC_OK)
-        spare_live(judging);
+        spare_live(pass);
     return err;
 }
 
 /* -- deleting ---------------------------------------------------------------------------------- */
 
 /* Divides the missing entries; those that stay become the harvest state's absences. */
-static enum fc_err divide(struct judging *judging, bool may_delete, struct fc_harvest_names *gone,
-                          struct fc_harvest_keys *gone_keys, struct fc_harvest_names *kept)
+static enum fc_err partition_missing(struct pass *pass, bool may_delete,
+                                     struct fc_harvest_names *gone,
+                                     struct fc_harvest_keys *gone_keys,
+                                     struct fc_harvest_names *kept)
 {
-    struct fc_absences *absences = &judging->absences;
+    struct fc_absences *absences = &pass->absences;
     enum fc_err err = FC_OK;
     absences->count = 0;
-    for (size_t i = 0; i < judging->missing.count && err == FC_OK; i++) {
-        bool goes = may_delete && absences->list[i].proven;
-        err = fc_harvest_names_add(goes ? gone : kept, fc_span_str(judging->missing.list[i]));
-        if (err == FC_OK && goes)
+    for (size_t i = 0; i < pass->missing.count && err == FC_OK; i++) {
+        bool is_deleted = may_delete && absences->list[i].proven;
+        err = fc_harvest_names_add(is_deleted ? gone : kept, fc_span_str(pass->missing.list[i]));
+        if (err == FC_OK && is_deleted)
             err = fc_harvest_keys_add(gone_keys, &absences->list[i].key);
         else
             absences->list[absences->count++] = absences->list[i];
     }
+
     if (absences->count > 1)
         qsort(absences->list, absences->count, sizeof *absences->list, fc_compare_hashes);
-    const struct fc_absences earlier = judging->rule->state->absences;
-    judging->rule->state->absences = *absences;
+    const struct fc_absences earlier = pass->rule->state->absences;
+    pass->rule->state->absences = *absences;
     *absences = earlier;
     fc_harvest_keys_sort(gone_keys);
     return err;
 }
 
-static enum fc_err carry_out(struct judging *judging, bool may_delete,
-                             struct fc_deletion_result *result)
+static enum fc_err delete_proven(struct pass *pass, bool may_delete,
+                                 struct fc_deletion_result *result)
 {
-    const struct fc_harvest *harvest = judging->rule->harvest;
+    const struct fc_harvest *harvest = pass->rule->harvest;
     struct fc_harvest_names gone = {0};
     struct fc_harvest_keys gone_keys = {0};
     size_t count = 0;
-    enum fc_err err = divide(judging, may_delete, &gone, &gone_keys, &result->kept);
+    enum fc_err err = partition_missing(pass, may_delete, &gone, &gone_keys, &result->kept);
     if (harvest->dry_run)
         result->deleted = fc_harvest_preview_deletion(harvest->publisher, &gone);
     else if (err == FC_OK && gone.count > 0)
         err = fc_harvest_delete(harvest->publisher, &gone, &result->deleted);
+
     for (size_t i = 0; i < harvest->now->count; i++)
         if (!fc_harvest_keys_have(&gone_keys, &harvest->now->list[i]))
             harvest->now->list[count++] = harvest->now->list[i];
@@ -459,24 +481,24 @@ static enum fc_err carry_out(struct judging *judging, bool may_delete,
     return err;
 }
 
-static void explain(const struct judging *judging, struct fc_deletion_result *result)
+static void set_reason(const struct pass *pass, struct fc_deletion_result *result)
 {
     const char *reason = "another complete harvest must confirm the absence";
     if (result->too_many)
         reason = "more are missing than may be deleted at once";
-    else if (judging->rule->coverage->doubt[0])
-        reason = judging->rule->coverage->doubt;
-    else if (judging->live > 0)
+    else if (pass->rule->coverage->doubt[0])
+        reason = pass->rule->coverage->doubt;
+    else if (pass->live > 0)
         reason = "the source's list lacks records that it still serves at their own addresses";
-    else if (judging->may_be_skipped && result->kept.count > 0)
+    else if (pass->may_be_skipped && result->kept.count > 0)
         reason = "they may be among the records that were skipped as unreadable";
     (void)snprintf(result->reason, sizeof result->reason, "%s", reason);
 }
 
-static bool is_within_limit(const struct judging *judging)
+static bool is_within_limit(const struct pass *pass)
 {
-    struct fc_harvest limit = *judging->rule->harvest;
-    const struct fc_harvest_counts counts = {.held = judging->held, .gone = judging->missing.count};
+    struct fc_harvest limit = *pass->rule->harvest;
+    const struct fc_harvest_counts counts = {.held = pass->held, .gone = pass->missing.count};
     limit.keep = false;
     return fc_harvest_may_delete(&limit, &counts);
 }
@@ -484,23 +506,26 @@ static bool is_within_limit(const struct judging *judging)
 enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,
                                    struct fc_deletion_result *result)
 {
-    struct judging judging = {.rule = rule};
-    enum fc_err err = find_suspects(&judging);
-    if (err == FC_OK && judging.suspects.count > 0)
-        err = scan_feed(&judging, note_missing);
-    bool within = is_within_limit(&judging), may_delete = within && !rule->coverage->partial;
-    weigh_skipped(&judging);
-    weigh(&judging);
-    if (err == FC_OK && may_delete && judging.missing.count > 0)
-        err = probe(&judging);
+    struct pass pass = {.rule = rule};
+    enum fc_err err = find_suspects(&pass);
+    if (err == FC_OK && pass.suspects.count > 0)
+        err = scan_feed(&pass, collect_missing);
+
+    bool within_limit = is_within_limit(&pass),
+         may_delete = within_limit && !rule->coverage->partial;
+    assess_skipped(&pass);
+    update_proofs(&pass);
+    if (err == FC_OK && may_delete && pass.missing.count > 0)
+        err = probe_missing(&pass);
     if (err == FC_OK)
-        err = carry_out(&judging, may_delete, result);
-    result->too_many = !within && !rule->coverage->partial;
-    explain(&judging, result);
-    probes_destroy(judging.probes);
-    fc_harvest_state_keys_finish(&judging.keys);
-    fc_harvest_names_finish(&judging.missing);
-    free(judging.suspects.list);
-    free(judging.absences.list);
+        err = delete_proven(&pass, may_delete, result);
+    result->too_many = !within_limit && !rule->coverage->partial;
+    set_reason(&pass, result);
+
+    probes_destroy(pass.probes);
+    fc_harvest_state_keys_finish(&pass.keys);
+    fc_harvest_names_finish(&pass.missing);
+    free(pass.suspects.list);
+    free(pass.absences.list);
     return err;
 }

@@ -10,17 +10,19 @@ struct fc_find {
      * serves it at a conventional path. The search stays below this URL.
      * "data.example" means https://data.example. */
     const char *url;
-    bool any_address;
+    bool any_address;                       /* allow this machine and private networks */
     struct fc_crawl_credential *credential; /* NULL: none */
     /* Results. */
     char found[FC_FETCH_URL_BYTES];
     const struct fc_harvester *kind;
     struct fc_error fault;
 };
-/* FC_E_MISSING: no catalogue was found; FC_E_ARG: invalid URL; FC_E_AGAIN, FC_E_DENIED: the server
- * failed or refused; each with a message in `fault`. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_discover_catalogue(struct fc_find *find);
-/* Finds the catalogue that a web page links to in its head. False: none. Exposed for tests. */
+/* Searches for the catalogue and fills in the results. Returns FC_E_MISSING if there is none,
+ * FC_E_ARG if the URL is invalid, and FC_E_AGAIN or FC_E_DENIED if the server failed or refused,
+ * each with a message in `fault`; or FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_discover_catalogue(struct fc_find *discovery);
+/* Finds the catalogue that a web page links to in its head, and returns false if there is none.
+ * Exposed for tests. */
 bool fc_discover_in_page(const char *url, struct fc_span page, char found[FC_FETCH_URL_BYTES]);
 
 #endif

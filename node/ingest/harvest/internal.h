@@ -1,4 +1,4 @@
-/* What the files of node/ingest/harvest share with each other only. */
+/* Declarations that are private to node/ingest/harvest. */
 #ifndef FC_NODE_INGEST_HARVEST_INTERNAL_H
 #define FC_NODE_INGEST_HARVEST_INTERNAL_H
 
@@ -27,13 +27,15 @@ struct fc_provider_harvest {
     struct fc_config *config;
     struct fc_confinement confinement;
 };
-/* Confines the process until _end, if a provider added the source. */
+/* If a provider added the source, limits the process's outbound requests until
+ * fc_provider_harvest_end is called. */
 void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct fc_home *home,
                                const struct fc_source *source);
 void fc_provider_harvest_end(struct fc_provider_harvest *harvest);
 
-/* Finds and stores the catalogue of such a source, unless it is known. Errors of
- * fc_discover_catalogue, with `fault`, and of fc_source_write. */
+/* Discovers and stores the catalogue of a source that a provider added, unless it is already known.
+ * Returns the errors of fc_discover_catalogue, with a message in `fault`, and those of
+ * fc_source_write. */
 FC_MUST_USE enum fc_err fc_provider_source_discover(const struct fc_home *home,
                                                     struct fc_source *source, bool dry_run,
                                                     struct fc_error *fault);
