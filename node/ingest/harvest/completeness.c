@@ -27,8 +27,10 @@ static uint64_t count_in_graph(const struct fc_rdf *rdf, uint64_t total)
     fc_rdf_id last_catalogue = FC_RDF_NONE;
 
     for (size_t i = 0; i < count; i++) {
-        datasets += triples[i].p == type && triples[i].o == dataset;
-        records += triples[i].p == topic && fc_rdf_kind(rdf, triples[i].s) == FC_RDF_IRI;
+        if (triples[i].p == type && triples[i].o == dataset)
+            datasets++;
+        if (triples[i].p == topic && fc_rdf_kind(rdf, triples[i].s) == FC_RDF_IRI)
+            records++;
         if (fc_dcat_lists(&lists, &triples[i])) {
             several_catalogues = several_catalogues ||
                                  (last_catalogue != FC_RDF_NONE && last_catalogue != triples[i].s);
@@ -105,11 +107,16 @@ static bool prepare_changes_request(struct fc_coverage *coverage,
                                     const struct fc_download *download)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    return download->kind->changes && !download->anew && !download->reread &&
-           state->mapping == mapping_version() && state->absences.count == 0 &&
-           state->since_ms > FC_COVERAGE_OVERLAP_MS && state->complete_ms <= now_ms &&
-           now_ms - state->complete_ms < FC_COVERAGE_COMPLETE_EVERY_MS &&
-           download->kind->changes(download->url, state->since_ms - FC_COVERAGE_OVERLAP_MS,
+    if (!download->kind->changes || download->anew || download->reread)
+        return false;
+    if (state->mapping != mapping_version() || state->absences.count > 0)
+        return false;
+
+    bool recently_complete =
+        state->complete_ms <= now_ms && now_ms - state->complete_ms < FC_COVERAGE_COMPLETE_EVERY_MS;
+    if (!recently_complete || state->since_ms <= FC_COVERAGE_OVERLAP_MS)
+        return false;
+    return download->kind->changes(download->url, state->since_ms - FC_COVERAGE_OVERLAP_MS,
                                    coverage->url);
 }
 

@@ -1,0 +1,60 @@
+#include "node/ingest/harvest/discover_paths.h"
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <string.h>
+
+#include "node/ingest/harvesters/harvesters.h"
+#include "node/ingest/harvesters/portal_addresses.h"
+
+/* The portal's own DCAT needs no conversion, and its native API has more than its exports for
+ * other catalogues. "" stands for the harvesters that are not listed, and a path overrides the
+ * rank of its harvester. */
+static const char *const preference[] = {"dcat", "ckan",    "csw",    "data.json", FC_DKAN_PACKAGES,
+                                         "",     "oai-pmh", "events", "dataspace"};
+enum { RANKS = sizeof preference / sizeof preference[0] };
+
+static size_t position_of(const char *name)
+{
+    size_t i = 0;
+    while (i < RANKS && strcmp(preference[i], name) != 0)
+        i++;
+    return i;
+}
+
+static size_t rank_of(const struct fc_harvester *harvester, const char *path)
+{
+    size_t rank = position_of(path[0] ? path : harvester->name);
+    if (rank == RANKS)
+        rank = position_of(harvester->name);
+    return rank < RANKS ? rank : position_of("");
+}
+
+static bool is_listed_earlier(const struct fc_harvester *const *harvester, const char *path)
+{
+    size_t rank = rank_of(*harvester, path);
+    for (const struct fc_harvester *const *other = fc_harvesters; *other; other++) {
+        size_t other_rank = rank_of(*other, path);
+        bool earlier = other_rank < rank || (other_rank == rank && other < harvester);
+        for (const char *const *at = (*other)->places; earlier && *at; at++)
+            if (strcmp(*at, path) == 0)
+                return true;
+    }
+    return false;
+}
+
+const char *fc_discover_path_at(size_t index)
+{
+    for (size_t rank = 0; rank < RANKS; rank++) {
+        for (const struct fc_harvester *const *harvester = fc_harvesters; *harvester; harvester++) {
+            for (const char *const *path = (*harvester)->places; *path; path++) {
+                if (rank_of(*harvester, *path) != rank || is_listed_earlier(harvester, *path))
+                    continue;
+                if (index == 0)
+                    return *path;
+                index--;
+            }
+        }
+    }
+    return NULL;
+}
