@@ -18,12 +18,10 @@
 #include "store/util/os/directory.h"
 #include "store/util/quick_hash.h"
 
-/* Whether a page brings new entries. Some portals name a next page for ever, and the crawl ends a
- * chain of pages that bring none (node/ingest/crawl/crawl.h). */
-
 /* A larger response without entries may have records that are deleted or are not datasets. */
 enum { BARE_PAGE_BYTES = 2048 };
-enum seed { DESCRIBED = 1, LISTED, BODY };
+/* Hash seeds, so that an entry that one page lists is still new when another describes it. */
+enum seed { SEED_DESCRIBED = 1, SEED_LISTED, SEED_BODY };
 
 struct tally {
     struct fc_hash_map *seen; /* digests of the entries and pages so far */
@@ -31,7 +29,7 @@ struct tally {
     enum fc_err err;
 };
 
-static void note(struct tally *tally, uint64_t hash)
+static void tally_entry(struct tally *tally, uint64_t hash)
 {
     const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span(&hash, sizeof hash));
     const struct fc_span key = fc_span(digest.b, sizeof hash);
@@ -54,83 +52,85 @@ static uint64_t hash_of_unnamed(const struct fc_rdf *rdf)
                                          FC_DCAT "landingPage", FC_DCAT "accessURL",
                                          FC_DCAT "downloadURL", NULL};
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     uint64_t sum = 0;
     for (size_t i = 0; i < count; i++)
-        if (fc_rdf_kind(rdf, all[i].s) == FC_RDF_BLANK &&
-            fc_rdf_kind(rdf, all[i].o) != FC_RDF_BLANK && is_one_of(rdf, all[i].p, naming))
-            sum += fc_quick_hash(DESCRIBED, fc_rdf_term(rdf, all[i].o).text);
+        if (fc_rdf_kind(rdf, triples[i].s) == FC_RDF_BLANK &&
+            fc_rdf_kind(rdf, triples[i].o) != FC_RDF_BLANK && is_one_of(rdf, triples[i].p, naming))
+            sum += fc_quick_hash(SEED_DESCRIBED, fc_rdf_term(rdf, triples[i].o).text);
     return sum;
 }
 
-static void note_entries(struct tally *tally, const struct fc_rdf *rdf)
+static void tally_graph_entries(struct tally *tally, const struct fc_rdf *rdf)
 {
     static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
                                           FC_DCAT "DatasetSeries", FC_DCAT "Resource", NULL};
     static const char *const listing[] = {FC_DCAT "dataset", FC_DCAT "service", FC_DCAT "resource",
                                           FC_DCAT "catalog", FC_TREE "member",  NULL};
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
     bool unnamed = false;
     for (size_t i = 0; i < count && tally->err == FC_OK; i++) {
-        bool typed = all[i].p == type;
-        if (typed ? !is_one_of(rdf, all[i].o, classes) : !is_one_of(rdf, all[i].p, listing))
+        bool typed = triples[i].p == type;
+        if (typed ? !is_one_of(rdf, triples[i].o, classes) : !is_one_of(rdf, triples[i].p, listing))
             continue;
-        struct fc_rdf_term entry = fc_rdf_term(rdf, typed ? all[i].s : all[i].o);
+        struct fc_rdf_term entry = fc_rdf_term(rdf, typed ? triples[i].s : triples[i].o);
         if (entry.kind == FC_RDF_BLANK)
             unnamed = true;
         else
-            note(tally, fc_quick_hash(typed ? DESCRIBED : LISTED, entry.text));
+            tally_entry(tally, fc_quick_hash(typed ? SEED_DESCRIBED : SEED_LISTED, entry.text));
     }
     if (unnamed)
-        note(tally, hash_of_unnamed(rdf));
+        tally_entry(tally, hash_of_unnamed(rdf));
 }
 
-/* Sets `page->waste`. The catalogue has only this page. FC_E_NOMEM. */
-static enum fc_err novelty_judge(struct fc_hash_map *seen, const struct fc_harvester *kind,
+/* Sets `page->waste`, and adds the page's entries to `seen`. The catalogue must hold only this
+ * page. Fails only with FC_E_NOMEM. */
+static enum fc_err novelty_judge(struct fc_hash_map *seen, const struct fc_harvester *harvester,
                                  const struct fc_catalogue *catalogue, struct fc_span body,
                                  struct fc_crawl_page *page)
 {
-    enum { FULL = FC_CRAWL_EMPTY_PAGES_MAX / FC_CRAWL_IDLE_PAGES_MAX };
+    enum { IDLE_PAGE_WASTE = FC_CRAWL_EMPTY_PAGES_MAX / FC_CRAWL_IDLE_PAGES_MAX };
     struct tally tally = {.seen = seen};
     page->waste = 0;
-    if (page->link_count == 0 || kind->documents)
+    if (page->link_count == 0 || harvester->documents)
         return FC_OK;
+
     if (catalogue->rdf)
-        note_entries(&tally, catalogue->rdf);
-    for (size_t i = 0; !kind->next && i < catalogue->inventory.records.count; i++)
-        note(&tally, fc_get_be64(catalogue->inventory.records.list[i].id.b));
-    if (tally.entries == 0 && kind != &fc_dcat_harvester) {
-        note(&tally, fc_quick_hash(BODY, body));
+        tally_graph_entries(&tally, catalogue->rdf);
+    for (size_t i = 0; !harvester->next && i < catalogue->inventory.records.count; i++)
+        tally_entry(&tally, fc_get_be64(catalogue->inventory.records.list[i].id.b));
+    if (tally.entries == 0 && harvester != &fc_dcat_harvester) {
+        tally_entry(&tally, fc_quick_hash(SEED_BODY, body));
         /* Retention empties many pages of a stream, and a small page may list a few deletions. */
-        if (tally.fresh > 0 && (kind->pages_expire || body.len < BARE_PAGE_BYTES))
+        if (tally.fresh > 0 && (harvester->pages_expire || body.len < BARE_PAGE_BYTES))
             page->waste = 1;
     }
     if (tally.fresh == 0)
-        page->waste = FULL;
+        page->waste = IDLE_PAGE_WASTE;
     return tally.err;
 }
 
-struct work {
-    struct fc_download *gather;
+struct crawl_state {
+    struct fc_download *download;
     struct fc_hash_map seen;
 };
 
-struct leading { /* collects the links to following pages */
-    bool exact;  /* use the harvester's URLs unchanged */
+struct link_sink { /* collects the links to following pages */
+    bool exact;    /* use the harvester's URLs unchanged */
     struct fc_crawl_page *page;
     const char *from;
     enum fc_err err;
 };
 
-static void lead_on(void *ctx, const char *address)
+static void add_link(void *ctx, const char *address)
 {
-    struct leading *leading = ctx;
-    bool exact = leading->exact || fc_listing_is_document(address);
-    if (leading->err == FC_OK)
-        leading->err = exact ? fc_page_list_link(leading->page, address)
-                             : fc_links_add(leading->page, leading->from, address);
+    struct link_sink *link_sink = ctx;
+    bool exact = link_sink->exact || fc_listing_is_document(address);
+    if (link_sink->err == FC_OK)
+        link_sink->err = exact ? fc_page_list_link(link_sink->page, address)
+                               : fc_links_add(link_sink->page, link_sink->from, address);
 }
 
 /* Extends a digest by a page, without its time stamp. The crawl may copy that into the fragments of
@@ -138,226 +138,236 @@ static void lead_on(void *ctx, const char *address)
 static uint64_t digest_page(uint64_t digest, const char *stamp, const struct fc_source_page *page)
 {
     const struct fc_span body = page->body;
-    const char *end = stamp ? "#" : "";
+    const char *url_end = stamp ? "#" : "";
     const uint8_t *at =
         stamp && body.len > 0 ? memmem(body.data, body.len, stamp, strlen(stamp)) : NULL;
-    const size_t time = at ? (size_t)(at - body.data) + strlen(stamp) : body.len;
-    size_t rest = time;
-    while (rest < body.len && body.data[rest] && strchr("0123456789-:.+TZ", body.data[rest]))
-        rest++;
+    const size_t time_start = at ? (size_t)(at - body.data) + strlen(stamp) : body.len;
+    size_t time_end = time_start;
+    while (time_end < body.len && body.data[time_end] &&
+           strchr("0123456789-:.+TZ", body.data[time_end]))
+        time_end++;
+
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.pages.1");
     fc_hasher_add(&hasher, fc_span(&digest, sizeof digest));
-    fc_hasher_add(&hasher, fc_span(page->url, strcspn(page->url, end)));
-    fc_hasher_add(&hasher, fc_span(page->from, strcspn(page->from, end)));
+    fc_hasher_add(&hasher, fc_span(page->url, strcspn(page->url, url_end)));
+    fc_hasher_add(&hasher, fc_span(page->from, strcspn(page->from, url_end)));
     fc_hasher_add(&hasher, fc_span(page->type, strlen(page->type) + 1));
-    fc_hasher_add(&hasher, fc_span_head(body, time));
-    fc_hasher_add(&hasher, fc_span_from(body, rest));
+    fc_hasher_add(&hasher, fc_span_head(body, time_start));
+    fc_hasher_add(&hasher, fc_span_from(body, time_end));
     return fc_get_be64(fc_hasher_end(&hasher).b);
 }
 
-/* The first page is usually the only one, and large, so it is parsed only once. */
-static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
-                        struct fc_crawl_page *page, struct fc_error *fault)
+/* The crawler's callback: validates a page and collects its links. The first page is usually the
+ * only one, and large, so it is parsed straight into the catalogue. */
+static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
+                                struct fc_crawl_page *page, struct fc_error *fault)
 {
-    struct fc_download *gather = ((struct work *)ctx)->gather;
-    const bool first = !gather->catalogue.rdf && strcmp(page->url, gather->url) == 0;
-    struct fc_catalogue other = {.contexts = gather->catalogue.contexts},
-                        *to = first && gather->kind->next ? &gather->catalogue : &other;
-    struct leading leading = {gather->kind->ask != NULL, page, fc_crawl_page_base(page), FC_OK};
-    const struct fc_source_leads leads = {&leading, lead_on};
-    const struct fc_source_page answer = {
-        page->url, fc_crawl_page_base(page), head->type, head->next, body, &leads, gather->given};
-    if (first && gather->known && !head->next[0] &&
-        digest_page(gather->seed, gather->kind->stamp, &answer) == gather->known)
+    struct fc_download *download = ((struct crawl_state *)ctx)->download;
+    const bool first = !download->catalogue.rdf && strcmp(page->url, download->url) == 0;
+    struct fc_catalogue scratch = {.contexts = download->catalogue.contexts},
+                        *target = first && download->kind->next ? &download->catalogue : &scratch;
+    struct link_sink link_sink = {download->kind->ask != NULL, page, fc_crawl_page_base(page),
+                                  FC_OK};
+    const struct fc_source_leads leads = {&link_sink, add_link};
+    const struct fc_source_page response = {
+        page->url, fc_crawl_page_base(page), head->type, head->next, body, &leads, download->given};
+
+    if (first && download->known && !head->next[0] &&
+        digest_page(download->seed, download->kind->stamp, &response) == download->known)
         return FC_OK; /* it was the whole catalogue, so it has no next page */
-    enum fc_err err = gather->kind->read(to, &answer, fault);
+
+    enum fc_err err = download->kind->read(target, &response, fault);
     if (err == FC_E_FORMAT && fc_cause_bot_check(body))
         fc_error_set(fault, err, "%s", fc_cause_bot_check(body));
-    if (err == FC_OK && gather->kind->next)
-        gather->kind->next(to, &answer, &leads);
+    if (err == FC_OK && download->kind->next)
+        download->kind->next(target, &response, &leads);
     if (err == FC_OK)
-        err = novelty_judge(&((struct work *)ctx)->seen, gather->kind, to, body, page);
-    gather->first_read = gather->first_read || (first && err == FC_OK);
-    fc_catalogue_finish(&other);
-    return err == FC_OK ? leading.err : err;
+        err = novelty_judge(&((struct crawl_state *)ctx)->seen, download->kind, target, body, page);
+    download->first_read = download->first_read || (first && err == FC_OK);
+    fc_catalogue_finish(&scratch);
+    return err == FC_OK ? link_sink.err : err;
 }
 
-static void show_pages(void *ctx, uint64_t pages, uint64_t bytes)
+static void report_progress(void *ctx, uint64_t pages, uint64_t bytes)
 {
-    struct work *work = ctx;
+    struct crawl_state *crawl_state = ctx;
     (void)bytes;
-    fc_report_step(work->gather->reporter, pages, 0);
+    fc_report_step(crawl_state->download->reporter, pages, 0);
 }
 
 /* Reports an unavailable document, unless another form of it was fetched from the same URL. */
-static void tell_lost(struct fc_download *gather, const struct fc_crawl_page *lost)
+static void report_lost(struct fc_download *download, const struct fc_crawl_page *lost)
 {
-    const struct fc_crawl *visit = &gather->visit;
+    const struct fc_crawl *visit = &download->visit;
     size_t len = strcspn(lost->url, "#");
-    bool had = !gather->kind->documents;
-    for (size_t i = 0; i < visit->count && !had; i++)
-        had = !visit->pages[i].lost && strcspn(visit->pages[i].url, "#") == len &&
-              memcmp(visit->pages[i].url, lost->url, len) == 0;
-    if (!had)
+    bool is_covered = !download->kind->documents;
+    for (size_t i = 0; i < visit->count && !is_covered; i++)
+        is_covered = !visit->pages[i].lost && strcspn(visit->pages[i].url, "#") == len &&
+                     memcmp(visit->pages[i].url, lost->url, len) == 0;
+    if (!is_covered)
         (void)fc_rdf_diagnostics_add(
-            &gather->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(lost->url, len),
+            &download->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(lost->url, len),
             fc_span_str("it cannot be downloaded, or is not what was announced"));
 }
 
-static void tell_failed(struct fc_download *gather, const struct fc_crawl_page *page)
+static void report_failed(struct fc_download *download, const struct fc_crawl_page *page)
 {
     char text[300];
     fc_rdf_format(text, sizeof text, "%s: %s", page->lost ? "not read" : "its last copy is used",
                   page->problem);
-    gather->catalogue.odds.file = gather->url;
-    (void)fc_rdf_diagnostics_add(&gather->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE,
+    download->catalogue.odds.file = download->url;
+    (void)fc_rdf_diagnostics_add(&download->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE,
                                  fc_span(page->url, strcspn(page->url, "#")), fc_span_str(text));
 }
 
-/* A page that describes itself as <> gets its URL after redirects, while the page before it links
- * to the URL that was requested. Unless the two are joined, the page seems to be missing. */
-
-/* Renames such Hydra pages to the requested URL. `rdf` may be NULL. FC_E_NOMEM. */
-static enum fc_err redirected_pages_join(const struct fc_crawl *visit, struct fc_rdf *rdf)
+/* A Hydra page that describes itself as <> gets its URL after redirects, while the page before it
+ * links to the URL that was requested, so it seems to be missing. This renames such pages to the
+ * requested URL. `rdf` may be NULL. */
+static enum fc_err join_redirected_pages(const struct fc_crawl *visit, struct fc_rdf *rdf)
 {
-    fc_rdf_id *names = NULL;
+    fc_rdf_id *renames = NULL;
     for (size_t i = 0; rdf && i < visit->count; i++) {
         const struct fc_crawl_page *page = &visit->pages[i];
         fc_rdf_id linked = page->from ? fc_rdf_find_iri(rdf, page->url) : FC_RDF_NONE;
         fc_rdf_id own = page->from ? fc_rdf_find_iri(rdf, page->from) : FC_RDF_NONE;
         if (linked == FC_RDF_NONE || own == FC_RDF_NONE)
             continue;
-        if (!names) {
+        if (!renames) {
             uint32_t terms = fc_rdf_term_count(rdf);
-            names = calloc(terms, sizeof *names);
-            if (!names)
+            renames = calloc(terms, sizeof *renames);
+            if (!renames)
                 return FC_E_NOMEM;
             for (uint32_t id = 0; id < terms; id++)
-                names[id] = FC_RDF_NONE;
+                renames[id] = FC_RDF_NONE;
             fc_rdf_sort(rdf);
         }
         if (fc_rdf_has_type(rdf, own, FC_HYDRA "PagedCollection") ||
             fc_rdf_has_type(rdf, own, FC_HYDRA "PartialCollectionView"))
-            names[own] = linked;
+            renames[own] = linked;
     }
-    if (names)
-        fc_rdf_rename(rdf, names);
-    free(names);
+    if (renames)
+        fc_rdf_rename(rdf, renames);
+    free(renames);
     return FC_OK;
 }
 
-static enum fc_err put_together(struct fc_download *gather, struct fc_error *fault)
+static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_error *fault)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < gather->visit.count && err == FC_OK; i++) {
-        const struct fc_crawl_page *page = &gather->visit.pages[i];
+    for (size_t i = 0; i < download->visit.count && err == FC_OK; i++) {
+        const struct fc_crawl_page *page = &download->visit.pages[i];
         struct fc_spill_text body = {0};
         if (page->problem)
-            tell_failed(gather, page);
+            report_failed(download, page);
         else if (page->lost)
-            tell_lost(gather, page);
-        if (page->file == 0 || (i == 0 && gather->first_read && gather->kind->next))
+            report_lost(download, page);
+        if (page->file == 0 || (i == 0 && download->first_read && download->kind->next))
             continue;
-        err = fc_crawl_body(&gather->visit, page, &body);
-        const struct fc_source_page answer = {page->url,    fc_crawl_page_base(page),  page->type,
-                                              "",           fc_spill_text_span(&body), NULL,
-                                              gather->given};
+        err = fc_crawl_body(&download->visit, page, &body);
+        const struct fc_source_page response = {
+            page->url, fc_crawl_page_base(page), page->type, "", fc_spill_text_span(&body),
+            NULL,      download->given};
         if (err == FC_OK)
-            err = gather->kind->read(&gather->catalogue, &answer, fault);
+            err = download->kind->read(&download->catalogue, &response, fault);
         fc_spill_text_finish(&body);
     }
-    fc_source_contexts_report(&gather->fetched, &gather->catalogue.odds);
+
+    fc_source_contexts_report(&download->fetched, &download->catalogue.odds);
     if (err == FC_OK)
-        err = redirected_pages_join(&gather->visit, gather->catalogue.rdf);
-    if (err == FC_OK && gather->kind->settle)
-        err = gather->kind->settle(&gather->catalogue);
-    if (err == FC_OK && gather->kind->recall)
-        err = gather->kind->recall(&gather->catalogue, gather->folder);
+        err = join_redirected_pages(&download->visit, download->catalogue.rdf);
+    if (err == FC_OK && download->kind->settle)
+        err = download->kind->settle(&download->catalogue);
+    if (err == FC_OK && download->kind->recall)
+        err = download->kind->recall(&download->catalogue, download->folder);
     if (err == FC_OK)
-        err = fc_schema_org_to_dcat(&gather->catalogue);
+        err = fc_schema_org_to_dcat(&download->catalogue);
     if (err == FC_OK)
-        err = fc_catalogue_close(&gather->catalogue);
-    if (err == FC_OK && gather->keep_keys)
-        err = gather->keep_keys(gather->ctx, &gather->catalogue);
+        err = fc_catalogue_close(&download->catalogue);
+    if (err == FC_OK && download->keep_keys)
+        err = download->keep_keys(download->ctx, &download->catalogue);
     return err;
 }
 
-/* A crawl in which anything failed has no digest. */
-static enum fc_err recognise(struct fc_download *gather)
+/* Computes the digest of the pages, and sets `download->repeated`. A crawl in which anything failed
+ * has no digest. */
+static enum fc_err detect_repeat(struct fc_download *download)
 {
-    const struct fc_crawl *visit = &gather->visit;
-    uint64_t digest = visit->missing[0] ? 0 : gather->seed;
+    const struct fc_crawl *visit = &download->visit;
+    uint64_t digest = visit->missing[0] ? 0 : download->seed;
     for (size_t i = 0; i < visit->count && digest; i++) {
         const struct fc_crawl_page *page = &visit->pages[i];
         struct fc_spill_text body = {0};
-        const bool has =
+        const bool has_body =
             !page->lost && !page->problem && fc_crawl_body(visit, page, &body) == FC_OK;
-        const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), page->type, "",
-                                              fc_spill_text_span(&body)};
-        digest = has ? digest_page(digest, gather->kind->stamp, &answer) : 0;
+        const struct fc_source_page response = {page->url, fc_crawl_page_base(page), page->type, "",
+                                                fc_spill_text_span(&body)};
+        digest = has_body ? digest_page(digest, download->kind->stamp, &response) : 0;
         fc_spill_text_finish(&body);
     }
-    gather->digest = digest;
-    gather->repeated = digest && digest == gather->known;
-    return gather->repeated ? gather->confirm(gather->ctx, &gather->repeated) : FC_OK;
+
+    download->digest = digest;
+    download->repeated = digest && digest == download->known;
+    return download->repeated ? download->confirm(download->ctx, &download->repeated) : FC_OK;
 }
 
-enum fc_err fc_download_reject(struct fc_download *gather, enum fc_err err)
+enum fc_err fc_download_reject(struct fc_download *download, enum fc_err err)
 {
-    enum fc_err dropped = fc_crawl_drop(&gather->visit);
-    return dropped == FC_OK ? err : dropped;
+    enum fc_err drop_err = fc_crawl_drop(&download->visit);
+    return drop_err == FC_OK ? err : drop_err;
 }
 
 /* Unchanged pages are downloaded again, unless their bodies are stored. Taking "not modified" as a
  * repeat of the last harvest would also repeat the effect of a truncated response. */
-static enum fc_err reread(struct fc_download *gather, struct fc_crawl_setup setup,
+static enum fc_err reread(struct fc_download *download, struct fc_crawl_setup setup,
                           struct fc_error *fault)
 {
-    gather->was_reread = true;
-    gather->visit.unchanged = false;
-    if (gather->visit.keeps)
+    download->was_reread = true;
+    download->visit.unchanged = false;
+    if (download->visit.keeps)
         return FC_OK;
-    fc_crawl_finish(&gather->visit);
+    fc_crawl_finish(&download->visit);
     setup.anew = true;
-    return fc_crawl_run(&setup, &gather->visit, fault);
+    return fc_crawl_run(&setup, &download->visit, fault);
 }
 
-enum fc_err fc_download_run(struct fc_download *gather, struct fc_error *fault)
+enum fc_err fc_download_run(struct fc_download *download, struct fc_error *fault)
 {
-    struct work work = {.gather = gather};
-    const struct fc_crawl_setup setup = {.kind = gather->kind,
-                                         .url = gather->url,
-                                         .credential = gather->credential,
-                                         .folder = gather->folder,
-                                         .any_address = gather->any_address,
-                                         .anew = gather->anew,
-                                         .ctx = &work,
-                                         .look = look,
-                                         .progress = show_pages};
-    gather->fetched.folder = gather->folder;
-    gather->fetched.any_address = gather->any_address;
-    gather->catalogue.contexts = (struct fc_contexts){
-        .folder = gather->contexts, .entry = fc_source_contexts_get, .ctx = &gather->fetched};
-    fc_report_begin(gather->reporter, "pages:");
-    enum fc_err err = fc_crawl_run(&setup, &gather->visit, fault);
-    if (err == FC_OK && gather->visit.unchanged && gather->reread)
-        err = reread(gather, setup, fault);
-    fc_report_end(gather->reporter);
-    fc_hash_map_finish(&work.seen);
-    if (err == FC_OK && !gather->visit.unchanged)
-        err = recognise(gather);
-    if (err != FC_OK || gather->visit.unchanged || gather->repeated)
+    struct crawl_state crawl_state = {.download = download};
+    const struct fc_crawl_setup setup = {.kind = download->kind,
+                                         .url = download->url,
+                                         .credential = download->credential,
+                                         .folder = download->folder,
+                                         .any_address = download->any_address,
+                                         .anew = download->anew,
+                                         .ctx = &crawl_state,
+                                         .look = examine_page,
+                                         .progress = report_progress};
+    download->fetched.folder = download->folder;
+    download->fetched.any_address = download->any_address;
+    download->catalogue.contexts = (struct fc_contexts){
+        .folder = download->contexts, .entry = fc_source_contexts_get, .ctx = &download->fetched};
+
+    fc_report_begin(download->reporter, "pages:");
+    enum fc_err err = fc_crawl_run(&setup, &download->visit, fault);
+    if (err == FC_OK && download->visit.unchanged && download->reread)
+        err = reread(download, setup, fault);
+    fc_report_end(download->reporter);
+    fc_hash_map_finish(&crawl_state.seen);
+
+    if (err == FC_OK && !download->visit.unchanged)
+        err = detect_repeat(download);
+    if (err != FC_OK || download->visit.unchanged || download->repeated)
         return err;
-    err = put_together(gather, fault);
-    return err == FC_E_FORMAT ? fc_download_reject(gather, err) : err;
+    err = assemble_catalogue(download, fault);
+    return err == FC_E_FORMAT ? fc_download_reject(download, err) : err;
 }
 
-void fc_download_finish(struct fc_download *gather)
+void fc_download_finish(struct fc_download *download)
 {
-    fc_catalogue_finish(&gather->catalogue);
-    fc_crawl_finish(&gather->visit);
-    fc_source_contexts_finish(&gather->fetched);
+    fc_catalogue_finish(&download->catalogue);
+    fc_crawl_finish(&download->visit);
+    fc_source_contexts_finish(&download->fetched);
 }
 
 enum fc_err fc_download_folder_create(char folder[PATH_MAX])

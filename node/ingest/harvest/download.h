@@ -10,38 +10,42 @@
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/publish/reporter.h"
 
+/* The caller sets the members above "Results", whose pointers are borrowed, and zeroes the rest. */
 struct fc_download {
     const struct fc_harvester *kind;
     const char *url, *folder;               /* as in struct fc_crawl_setup */
     const char *given;                      /* as in struct fc_source_page */
     struct fc_crawl_credential *credential; /* NULL: none */
-    bool any_address, anew;
+    bool any_address, anew;                 /* as in struct fc_crawl_setup */
     const struct fc_reporter *reporter;
     const char *contexts; /* context folder (store/rdf/contexts/contexts.h), or NULL */
     bool reread;          /* read the catalogue even if no page has changed */
-    /* Pages with the digest `known` are not converted if `confirm` leaves `repeated` true. */
-    uint64_t seed, known; /* `seed` begins the digest; 0: there is none */
+    /* Conversion is skipped if the pages have the known digest of an earlier harvest, and the
+     * callback confirms it by leaving `*repeated` true. The seed is the digest's initial value.
+     * Either may be 0 for none. */
+    uint64_t seed, known;
     enum fc_err (*confirm)(void *ctx, bool *repeated);
     /* Gives records the keys that they already have in the feed; NULL: there is no feed. */
     enum fc_err (*keep_keys)(void *ctx, struct fc_catalogue *catalogue);
     void *ctx;
     /* Results. */
-    uint64_t digest;
-    bool repeated;
-    bool was_reread;
+    uint64_t digest; /* of the pages; 0 if any failed */
+    bool repeated;   /* the pages are the same as last time */
+    bool was_reread; /* unchanged pages were read again */
     struct fc_crawl visit;
     struct fc_source_contexts fetched;
     struct fc_catalogue catalogue; /* empty if nothing changed, or if it is repeated */
     bool first_read;               /* the first page was read and is valid */
 };
-/* Errors and `fault` as for fc_crawl_run. */
-FC_MUST_USE enum fc_err fc_download_run(struct fc_download *gather, struct fc_error *fault);
+/* Crawls the source and assembles its catalogue. Errors and `fault` are as for fc_crawl_run. Call
+ * fc_download_finish in any case. */
+FC_MUST_USE enum fc_err fc_download_run(struct fc_download *download, struct fc_error *fault);
 /* Call when the download succeeded but has nothing usable: it is then fetched again next time, in
  * case it was fixed. Returns `err`, or an error of its own. */
-FC_MUST_USE enum fc_err fc_download_reject(struct fc_download *gather, enum fc_err err);
-void fc_download_finish(struct fc_download *gather);
+FC_MUST_USE enum fc_err fc_download_reject(struct fc_download *download, enum fc_err err);
+void fc_download_finish(struct fc_download *download);
 
-/* Creates a temporary folder for a crawl that keeps no state. FC_E_IO. */
+/* Creates a temporary folder for a crawl that keeps no state, or returns FC_E_IO. */
 FC_MUST_USE enum fc_err fc_download_folder_create(char folder[PATH_MAX]);
 void fc_download_folder_remove(const char *folder);
 

@@ -40,11 +40,11 @@ enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source 
 {
     if (fc_harvester(source->kind) != &fc_dcat_harvester || !asks_for_records(source->catalogue))
         return FC_OK;
-    struct fc_find find = {
+    struct fc_find discovery = {
         .url = source->catalogue, .any_address = source->any_address, .credential = credential};
-    enum fc_err err = fc_discover_catalogue(&find);
-    if (err != FC_OK || find.kind != &fc_csw_harvester || !asks_for_records(find.found))
+    enum fc_err err = fc_discover_catalogue(&discovery);
+    if (err != FC_OK || discovery.kind != &fc_csw_harvester || !asks_for_records(discovery.found))
         return err == FC_E_NOMEM ? err : FC_OK; /* the harvest reports a failing server */
-    (void)snprintf(source->kind, sizeof source->kind, "%s", find.kind->name);
+    (void)snprintf(source->kind, sizeof source->kind, "%s", discovery.kind->name);
     return dry_run ? FC_OK : store_kind(home, source);
 }

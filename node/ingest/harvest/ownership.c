@@ -17,8 +17,8 @@
 #include "store/util/list.h"
 
 enum verdict {
-    ADOPTED,
-    BY_HAND,
+    ADOPTED,       /* the source becomes its owner */
+    BY_HAND,       /* published by hand; the operator may have it taken over */
     LEFT_SILENTLY, /* a restricted offer, or this federation's own copy of another one's entry */
     IMPORTED,      /* adopted if it was signed together with an entry of this catalogue */
 };
@@ -32,11 +32,13 @@ struct candidate {
     enum verdict verdict;
 };
 
-struct deciding {
+struct decision {
     const struct fc_ownership_request *request;
     struct fc_ownership *out;
-    struct fc_harvest_keys public_keys, published, listed; /* each includes the one before */
-    struct fc_harvest_keys present;                        /* those of `listed` in the feed */
+    /* The source's public keys; those plus its group's; and those plus the ones that it
+     * withholds. */
+    struct fc_harvest_keys public_keys, published, listed;
+    struct fc_harvest_keys present; /* those of `listed` in the feed */
     struct fc_harvest_keys was_claimed, was_foreign;
     struct candidate *candidates;
     size_t candidate_count;
@@ -78,17 +80,19 @@ static enum fc_err visit_record_keys(const struct fc_rdf *records, bool has_docu
         return FC_OK;
     if (has_documents)
         return fc_newest_each(records, &visitor, visit_document_key);
+
     struct fc_dcat_names names;
-    size_t count, run;
-    const struct fc_rdf_triple *all = fc_rdf_all(records, &count);
+    size_t count, run_length;
+    const struct fc_rdf_triple *triples = fc_rdf_all(records, &count);
     enum fc_err err = FC_OK;
     fc_dcat_names_find(records, &names);
-    for (size_t i = 0; i < count && err == FC_OK; i += run) {
-        for (run = 1; i + run < count && all[i + run].s == all[i].s;)
-            run++;
-        if (fc_rdf_kind(records, all[i].s) == FC_RDF_IRI &&
-            (fc_dcat_kind_of(records, &names, &all[i], run) & FC_DCAT_IS_ENTRY))
-            err = visitor.visit(visitor.ctx, fc_rdf_term(records, all[i].s).text);
+    /* Each run of triples has one subject. */
+    for (size_t i = 0; i < count && err == FC_OK; i += run_length) {
+        for (run_length = 1; i + run_length < count && triples[i + run_length].s == triples[i].s;)
+            run_length++;
+        if (fc_rdf_kind(records, triples[i].s) == FC_RDF_IRI &&
+            (fc_dcat_kind_of(records, &names, &triples[i], run_length) & FC_DCAT_IS_ENTRY))
+            err = visitor.visit(visitor.ctx, fc_rdf_term(records, triples[i].s).text);
     }
     return err;
 }
@@ -105,26 +109,26 @@ static enum fc_err add_record_keys(const struct fc_rdf *records, bool has_docume
     return visit_record_keys(records, has_documents, (struct key_visitor){add_key, keys});
 }
 
-struct naming {
+struct name_filter {
     const struct fc_harvest_keys *wanted;
     struct fc_harvest_names *names;
 };
 
 static enum fc_err add_name_if_wanted(void *ctx, struct fc_span key)
 {
-    const struct naming *naming = ctx;
+    const struct name_filter *name_filter = ctx;
     const struct fc_hash key_hash = fc_key_hash(key);
-    if (!fc_harvest_keys_have(naming->wanted, &key_hash))
+    if (!fc_harvest_keys_have(name_filter->wanted, &key_hash))
         return FC_OK;
-    return fc_harvest_names_add(naming->names, key);
+    return fc_harvest_names_add(name_filter->names, key);
 }
 
 enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request,
                                       const struct fc_harvest_keys *keys,
                                       struct fc_harvest_names *names)
 {
-    struct naming naming = {keys, names};
-    const struct key_visitor visitor = {add_name_if_wanted, &naming};
+    struct name_filter name_filter = {keys, names};
+    const struct key_visitor visitor = {add_name_if_wanted, &name_filter};
     enum fc_err err = visit_record_keys(request->public_records, request->has_documents, visitor);
     if (err == FC_OK)
         err = visit_record_keys(request->group_records, request->has_documents, visitor);
@@ -132,19 +136,19 @@ enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request
     return err;
 }
 
-static enum fc_err list_source(struct deciding *deciding)
+static enum fc_err list_source(struct decision *decision)
 {
-    const struct fc_ownership_request *request = deciding->request;
+    const struct fc_ownership_request *request = decision->request;
     enum fc_err err =
-        add_record_keys(request->public_records, request->has_documents, &deciding->public_keys);
-    fc_harvest_keys_sort(&deciding->public_keys);
+        add_record_keys(request->public_records, request->has_documents, &decision->public_keys);
+    fc_harvest_keys_sort(&decision->public_keys);
     if (err == FC_OK)
-        err = add_record_keys(request->group_records, request->has_documents, &deciding->published);
+        err = add_record_keys(request->group_records, request->has_documents, &decision->published);
     if (err == FC_OK)
-        err = fc_harvest_keys_merge(&deciding->published, &deciding->public_keys);
+        err = fc_harvest_keys_merge(&decision->published, &decision->public_keys);
     for (size_t i = 0; i < request->hidden->count && err == FC_OK; i++)
-        err = add_key(&deciding->listed, fc_span_str(request->hidden->list[i]));
-    return err == FC_OK ? fc_harvest_keys_merge(&deciding->listed, &deciding->published) : err;
+        err = add_key(&decision->listed, fc_span_str(request->hidden->list[i]));
+    return err == FC_OK ? fc_harvest_keys_merge(&decision->listed, &decision->published) : err;
 }
 
 /* -- what the feed has ------------------------------------------------------------------------- */
@@ -156,26 +160,26 @@ static bool is_own(const struct fc_ownership_request *request, const struct fc_h
 }
 
 /* A harvest may deliver only some records, so what is known of the others is kept. */
-static enum fc_err keep_earlier_verdict(struct deciding *deciding, const struct fc_hash *key_hash)
+static enum fc_err keep_earlier_verdict(struct decision *decision, const struct fc_hash *key_hash)
 {
     enum fc_err err = FC_OK;
-    if (fc_harvest_keys_have(&deciding->was_claimed, key_hash))
-        err = fc_harvest_keys_add(&deciding->out->claimed, key_hash);
-    if (err == FC_OK && fc_harvest_keys_have(&deciding->was_foreign, key_hash))
-        err = fc_harvest_keys_add(&deciding->out->foreign, key_hash);
+    if (fc_harvest_keys_have(&decision->was_claimed, key_hash))
+        err = fc_harvest_keys_add(&decision->out->claimed, key_hash);
+    if (err == FC_OK && fc_harvest_keys_have(&decision->was_foreign, key_hash))
+        err = fc_harvest_keys_add(&decision->out->foreign, key_hash);
     return err;
 }
 
-static enum fc_err add_candidate(struct deciding *deciding, const struct fc_entry *entry,
+static enum fc_err add_candidate(struct decision *decision, const struct fc_entry *entry,
                                  struct fc_span group)
 {
-    const char *own_group = fc_source_group(deciding->request->source);
+    const char *own_group = fc_source_group(decision->request->source);
     char *key = (char *)fc_span_dup(entry->key);
-    if (!key || !fc_list_room_of(deciding->candidates, deciding->candidate_count)) {
+    if (!key || !fc_list_room_of(decision->candidates, decision->candidate_count)) {
         free(key);
         return FC_E_NOMEM;
     }
-    deciding->candidates[deciding->candidate_count++] =
+    decision->candidates[decision->candidate_count++] =
         (struct candidate){.key = key,
                            .key_hash = entry->key_hash,
                            .version = entry->version,
@@ -185,50 +189,51 @@ static enum fc_err add_candidate(struct deciding *deciding, const struct fc_entr
 }
 
 /* `group` is empty for a public entry. */
-static enum fc_err note_entry(struct deciding *deciding, const struct fc_entry *entry,
-                              struct fc_span group)
+static enum fc_err classify_entry(struct decision *decision, const struct fc_entry *entry,
+                                  struct fc_span group)
 {
     const struct fc_hash *key_hash = &entry->key_hash;
     if (fc_part_is(entry->key))
         return FC_OK;
-    if (!fc_harvest_keys_have(&deciding->listed, key_hash))
-        return is_own(deciding->request, key_hash) ? FC_OK
-                                                   : keep_earlier_verdict(deciding, key_hash);
-    enum fc_err err = fc_harvest_keys_add(&deciding->present, key_hash);
-    if (err != FC_OK || is_own(deciding->request, key_hash))
+    if (!fc_harvest_keys_have(&decision->listed, key_hash))
+        return is_own(decision->request, key_hash) ? FC_OK
+                                                   : keep_earlier_verdict(decision, key_hash);
+
+    enum fc_err err = fc_harvest_keys_add(&decision->present, key_hash);
+    if (err != FC_OK || is_own(decision->request, key_hash))
         return err;
-    if (!fc_harvest_keys_have(deciding->request->other_sources, key_hash))
-        return add_candidate(deciding, entry, group);
-    err = fc_harvest_keys_add(&deciding->out->claimed, key_hash);
-    return err == FC_OK ? fc_harvest_keys_add(&deciding->out->foreign, key_hash) : err;
+    if (!fc_harvest_keys_have(decision->request->other_sources, key_hash))
+        return add_candidate(decision, entry, group);
+    err = fc_harvest_keys_add(&decision->out->claimed, key_hash);
+    return err == FC_OK ? fc_harvest_keys_add(&decision->out->foreign, key_hash) : err;
 }
 
 /* A source loses the key of a register's row, even if it had that key first. */
-static enum fc_err note_register_row(struct deciding *deciding, const struct fc_hash *key_hash)
+static enum fc_err classify_register_row(struct decision *decision, const struct fc_hash *key_hash)
 {
-    fc_harvest_keys_remove(deciding->request->own_public, key_hash);
-    if (!fc_harvest_keys_have(&deciding->listed, key_hash))
+    fc_harvest_keys_remove(decision->request->own_public, key_hash);
+    if (!fc_harvest_keys_have(&decision->listed, key_hash))
         return FC_OK;
-    const enum fc_err err = fc_harvest_keys_add(&deciding->present, key_hash);
-    return err == FC_OK ? fc_harvest_keys_add(&deciding->out->foreign, key_hash) : err;
+    const enum fc_err err = fc_harvest_keys_add(&decision->present, key_hash);
+    return err == FC_OK ? fc_harvest_keys_add(&decision->out->foreign, key_hash) : err;
 }
 
-static enum fc_err note_public(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err classify_public(void *ctx, const struct fc_message_entry *entry)
 {
     if (fc_own_row_is(entry))
-        return note_register_row(ctx, &entry->entry.key_hash);
-    return note_entry(ctx, &entry->entry, fc_span(NULL, 0));
+        return classify_register_row(ctx, &entry->entry.key_hash);
+    return classify_entry(ctx, &entry->entry, fc_span(NULL, 0));
 }
 
-static enum fc_err note_restricted(void *ctx, const struct fc_own_offer *offer)
+static enum fc_err classify_restricted(void *ctx, const struct fc_own_offer *offer)
 {
-    return note_entry(ctx, &offer->entry.entry, offer->group);
+    return classify_entry(ctx, &offer->entry.entry, offer->group);
 }
 
 /* Without the reading key, no restricted offer is listed, and the node refuses every new key. */
-static enum fc_err list_feed(struct deciding *deciding)
+static enum fc_err list_feed(struct decision *decision)
 {
-    const struct fc_publisher *publisher = deciding->request->publisher;
+    const struct fc_publisher *publisher = decision->request->publisher;
     struct fc_message_participant participant;
     struct fc_certificate certificate;
     enum fc_err err =
@@ -237,44 +242,46 @@ static enum fc_err list_feed(struct deciding *deciding)
         err = fc_message_certificate(&participant, &certificate);
     if (err != FC_OK)
         return err;
-    deciding->incarnation = certificate.incarnation;
-    err = fc_client_entries(publisher->client, &publisher->participant, note_public, deciding);
+
+    decision->incarnation = certificate.incarnation;
+    err = fc_client_entries(publisher->client, &publisher->participant, classify_public, decision);
     if (err == FC_OK)
-        err = fc_client_own_offers(publisher->client, &publisher->participant, note_restricted,
-                                   deciding);
-    fc_harvest_keys_sort(&deciding->present);
+        err = fc_client_own_offers(publisher->client, &publisher->participant, classify_restricted,
+                                   decision);
+    fc_harvest_keys_sort(&decision->present);
     return err == FC_E_MISSING || err == FC_E_DENIED ? FC_OK : err;
 }
 
 /* -- verdicts ---------------------------------------------------------------------------------- */
 
-/* NULL if the source only withholds the record. */
-static const struct fc_rdf *records_of(const struct deciding *deciding,
+/* Returns the graph that holds the candidate's record, or NULL if the source withholds it. */
+static const struct fc_rdf *records_of(const struct decision *decision,
                                        const struct candidate *candidate)
 {
-    if (fc_harvest_keys_have(&deciding->public_keys, &candidate->key_hash))
-        return deciding->request->public_records;
-    if (fc_harvest_keys_have(&deciding->published, &candidate->key_hash))
-        return deciding->request->group_records;
+    if (fc_harvest_keys_have(&decision->public_keys, &candidate->key_hash))
+        return decision->request->public_records;
+    if (fc_harvest_keys_have(&decision->published, &candidate->key_hash))
+        return decision->request->group_records;
     return NULL;
 }
 
 /* Whether the document and the source's record describe the same thing. One publisher has many
  * catalogues, so that is no evidence. */
-static enum fc_err resembles_record(struct deciding *deciding, const struct candidate *candidate,
+static enum fc_err resembles_record(struct decision *decision, const struct candidate *candidate,
                                     struct fc_span document, bool *resembles)
 {
-    const struct fc_rdf *records = records_of(deciding, candidate);
+    const struct fc_rdf *records = records_of(decision, candidate);
     fc_rdf_id entry;
     *resembles = false;
     if (!records)
         return FC_OK;
-    enum fc_err err = deciding->document ? FC_OK : fc_rdf_create(&deciding->document);
+    enum fc_err err = decision->document ? FC_OK : fc_rdf_create(&decision->document);
     if (err == FC_OK)
-        err = fc_imported_read(deciding->document, candidate->key, FC_OK, document, &entry);
+        err = fc_imported_read(decision->document, candidate->key, FC_OK, document, &entry);
     if (err != FC_OK)
         return err;
-    const struct fc_dcat_traits held = fc_dcat_traits_of(deciding->document, entry);
+
+    const struct fc_dcat_traits held = fc_dcat_traits_of(decision->document, entry);
     const struct fc_dcat_traits listed =
         fc_dcat_traits_of(records, fc_rdf_find_iri(records, candidate->key));
     for (enum fc_dcat_trait trait = FC_TRAIT_CONTENT; trait < FC_TRAITS; trait++)
@@ -284,18 +291,18 @@ static enum fc_err resembles_record(struct deciding *deciding, const struct cand
     return FC_OK;
 }
 
-static bool has_same_origins(const struct deciding *deciding, const struct candidate *candidate,
+static bool has_same_origins(const struct decision *decision, const struct candidate *candidate,
                              struct fc_span document)
 {
-    const struct fc_rdf *records = records_of(deciding, candidate);
-    return !records || deciding->request->has_documents || document.len == 0 ||
+    const struct fc_rdf *records = records_of(decision, candidate);
+    return !records || decision->request->has_documents || document.len == 0 ||
            fc_dcat_origins_agree(records, fc_span_str(candidate->key), document);
 }
 
 /* Whether a harvest of this kind could have published it. A withheld document is empty. */
-static bool looks_harvested(const struct deciding *deciding, struct fc_span document)
+static bool looks_harvested(const struct decision *decision, struct fc_span document)
 {
-    return document.len == 0 || fc_dcat_is_split(document) != deciding->request->has_documents;
+    return document.len == 0 || fc_dcat_is_split(document) != decision->request->has_documents;
 }
 
 static struct fc_span version_key(const struct candidate *candidate)
@@ -303,29 +310,31 @@ static struct fc_span version_key(const struct candidate *candidate)
     return fc_span(&candidate->version, sizeof candidate->version);
 }
 
-static bool has_signed_own_entry(const struct deciding *deciding, const struct candidate *candidate)
+static bool has_signed_own_entry(const struct decision *decision, const struct candidate *candidate)
 {
-    return fc_hash_map_get(&deciding->versions, version_key(candidate)) != NULL;
+    return fc_hash_map_get(&decision->versions, version_key(candidate)) != NULL;
 }
 
 /* Before its first complete harvest, a source looks for the entries of its catalogue. */
-static enum fc_err decide_first(struct deciding *deciding, struct candidate *candidate,
+static enum fc_err decide_first(struct decision *decision, struct candidate *candidate,
                                 struct fc_span document)
 {
-    const struct fc_rdf *records = records_of(deciding, candidate);
-    /* What the previous machine knew of it is lost. */
-    bool adopts = fc_version_incarnation(candidate->version) < deciding->incarnation;
+    const struct fc_rdf *records = records_of(decision, candidate);
+    /* An entry of an earlier incarnation is adopted: the previous machine's record of its owner is
+     * lost. */
+    bool adopts = fc_version_incarnation(candidate->version) < decision->incarnation;
     enum fc_err err = FC_OK;
-    if (deciding->request->has_documents) {
+    if (decision->request->has_documents) {
         adopts = adopts || (records && fc_newest_has(records, candidate->key, document));
         candidate->verdict = adopts ? ADOPTED : BY_HAND;
         return FC_OK;
     }
-    adopts = adopts || has_signed_own_entry(deciding, candidate);
+
+    adopts = adopts || has_signed_own_entry(decision, candidate);
     if (!adopts && document.len > 0) {
-        err = resembles_record(deciding, candidate, document, &adopts);
+        err = resembles_record(decision, candidate, document, &adopts);
         if (err == FC_OK && adopts)
-            err = fc_hash_map_add(&deciding->versions, version_key(candidate), NULL, 0);
+            err = fc_hash_map_add(&decision->versions, version_key(candidate), NULL, 0);
     }
     candidate->verdict = adopts ? ADOPTED : IMPORTED;
     return err;
@@ -333,92 +342,94 @@ static enum fc_err decide_first(struct deciding *deciding, struct candidate *can
 
 /* A restricted offer gets another audience only if a restored source would give it one, and the
  * operator has accepted that. */
-static enum fc_err decide_other_audience(struct deciding *deciding, struct candidate *candidate,
+static enum fc_err decide_other_audience(struct decision *decision, struct candidate *candidate,
                                          struct fc_span document)
 {
-    const struct fc_source_restored *restored = &deciding->request->source->restored;
-    const bool goes_public = fc_harvest_keys_have(&deciding->public_keys, &candidate->key_hash);
+    const struct fc_source_restored *restored = &decision->request->source->restored;
+    const bool goes_public = fc_harvest_keys_have(&decision->public_keys, &candidate->key_hash);
     const bool was_foreign = candidate->version <= restored->version && !candidate->is_in_group;
     candidate->verdict = LEFT_SILENTLY;
-    if (!restored->needs_check || was_foreign || !records_of(deciding, candidate))
+    if (!restored->needs_check || was_foreign || !records_of(decision, candidate))
         return FC_OK;
     if (restored->accepted & (goes_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP)) {
-        if (!looks_harvested(deciding, document))
+        if (!looks_harvested(decision, document))
             return FC_OK;
         candidate->verdict = ADOPTED;
     }
-    return fc_harvest_names_add(goes_public ? &deciding->out->disclosed : &deciding->out->regrouped,
+    return fc_harvest_names_add(goes_public ? &decision->out->disclosed : &decision->out->regrouped,
                                 fc_span_str(candidate->key));
 }
 
-static enum fc_err decide_on_document(struct deciding *deciding, struct candidate *candidate,
+static enum fc_err decide_on_document(struct decision *decision, struct candidate *candidate,
                                       struct fc_span document)
 {
-    const struct fc_ownership_request *request = deciding->request;
-    const bool is_claimed = fc_harvest_keys_have(&deciding->was_claimed, &candidate->key_hash);
+    const struct fc_ownership_request *request = decision->request;
+    const bool is_claimed = fc_harvest_keys_have(&decision->was_claimed, &candidate->key_hash);
     const bool keeps_group = candidate->is_in_group &&
-                             !fc_harvest_keys_have(&deciding->public_keys, &candidate->key_hash);
+                             !fc_harvest_keys_have(&decision->public_keys, &candidate->key_hash);
     candidate->verdict = BY_HAND;
     if (candidate->is_restricted && !keeps_group)
-        return decide_other_audience(deciding, candidate, document);
-    if (!has_same_origins(deciding, candidate, document))
+        return decide_other_audience(decision, candidate, document);
+    if (!has_same_origins(decision, candidate, document))
         candidate->verdict = LEFT_SILENTLY;
-    else if ((request->takes_over && records_of(deciding, candidate)) ||
-             (is_claimed && looks_harvested(deciding, document)))
+    else if ((request->takes_over && records_of(decision, candidate)) ||
+             (is_claimed && looks_harvested(decision, document)))
         candidate->verdict = ADOPTED;
-    else if (request->is_first && looks_harvested(deciding, document))
-        return decide_first(deciding, candidate, document);
+    else if (request->is_first && looks_harvested(decision, document))
+        return decide_first(decision, candidate, document);
     return FC_OK;
 }
 
-static enum fc_err decide_on_candidates(struct deciding *deciding)
+static enum fc_err decide_on_candidates(struct decision *decision)
 {
     struct fc_buf document = {0};
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < deciding->candidate_count && err == FC_OK; i++) {
-        struct candidate *candidate = &deciding->candidates[i];
+    for (size_t i = 0; i < decision->candidate_count && err == FC_OK; i++) {
+        struct candidate *candidate = &decision->candidates[i];
         fc_buf_clear(&document);
         err =
-            fc_held_content_anywhere(deciding->request->publisher, &candidate->key_hash, &document);
+            fc_held_content_anywhere(decision->request->publisher, &candidate->key_hash, &document);
         if (err == FC_OK || err == FC_E_WITHHELD || err == FC_E_MISSING || err == FC_E_DENIED)
-            err = decide_on_document(deciding, candidate, fc_buf_span(&document));
+            err = decide_on_document(decision, candidate, fc_buf_span(&document));
     }
     fc_buf_finish(&document);
     return err;
 }
 
-static enum fc_err apply_verdict(struct deciding *deciding, const struct candidate *candidate)
+static enum fc_err apply_verdict(struct decision *decision, const struct candidate *candidate)
 {
-    const struct fc_ownership_request *request = deciding->request;
-    struct fc_ownership *out = deciding->out;
+    const struct fc_ownership_request *request = decision->request;
+    struct fc_ownership *out = decision->out;
     const struct fc_hash *key_hash = &candidate->key_hash;
     if (candidate->verdict == ADOPTED ||
-        (candidate->verdict == IMPORTED && has_signed_own_entry(deciding, candidate))) {
+        (candidate->verdict == IMPORTED && has_signed_own_entry(decision, candidate))) {
         enum fc_err err = fc_harvest_keys_add(&out->claimed, key_hash);
         struct fc_harvest_keys *own =
             candidate->is_restricted ? request->own_restricted : request->own_public;
         return err == FC_OK ? fc_harvest_keys_add(own, key_hash) : err;
     }
+
     enum fc_err err = fc_harvest_keys_add(&out->foreign, key_hash);
-    if (err != FC_OK || candidate->verdict == LEFT_SILENTLY || !records_of(deciding, candidate))
+    if (err != FC_OK || candidate->verdict == LEFT_SILENTLY || !records_of(decision, candidate))
         return err;
-    const bool is_public = fc_harvest_keys_have(&deciding->public_keys, key_hash);
+    const bool is_public = fc_harvest_keys_have(&decision->public_keys, key_hash);
     return fc_harvest_names_add(is_public ? &out->by_hand_public : &out->by_hand_private,
                                 fc_span_str(candidate->key));
 }
 
-static enum fc_err apply_verdicts(struct deciding *deciding)
+static enum fc_err apply_verdicts(struct decision *decision)
 {
-    const struct fc_ownership_request *request = deciding->request;
-    struct fc_ownership *out = deciding->out;
+    const struct fc_ownership_request *request = decision->request;
+    struct fc_ownership *out = decision->out;
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < deciding->published.count && err == FC_OK; i++) {
-        const struct fc_hash *key_hash = &deciding->published.list[i];
-        if (!fc_harvest_keys_have(&deciding->present, key_hash) && !is_own(request, key_hash))
+    for (size_t i = 0; i < decision->published.count && err == FC_OK; i++) {
+        const struct fc_hash *key_hash = &decision->published.list[i];
+        if (!fc_harvest_keys_have(&decision->present, key_hash) && !is_own(request, key_hash))
             err = fc_harvest_keys_add(&out->absent, key_hash);
     }
-    for (size_t i = 0; i < deciding->candidate_count && err == FC_OK; i++)
-        err = apply_verdict(deciding, &deciding->candidates[i]);
+    for (size_t i = 0; i < decision->candidate_count && err == FC_OK; i++)
+        err = apply_verdict(decision, &decision->candidates[i]);
+
     fc_harvest_keys_sort(request->own_public);
     fc_harvest_keys_sort(request->own_restricted);
     fc_harvest_keys_sort(&out->foreign);
@@ -437,39 +448,39 @@ static enum fc_err read_sorted(const struct fc_home *home, const char *source, c
     return err;
 }
 
-static void deciding_finish(struct deciding *deciding)
+static void decision_finish(struct decision *decision)
 {
-    for (size_t i = 0; i < deciding->candidate_count; i++)
-        free(deciding->candidates[i].key);
-    free(deciding->candidates);
-    free(deciding->public_keys.list);
-    free(deciding->published.list);
-    free(deciding->listed.list);
-    free(deciding->present.list);
-    free(deciding->was_claimed.list);
-    free(deciding->was_foreign.list);
-    fc_hash_map_finish(&deciding->versions);
-    fc_rdf_destroy(deciding->document);
+    for (size_t i = 0; i < decision->candidate_count; i++)
+        free(decision->candidates[i].key);
+    free(decision->candidates);
+    free(decision->public_keys.list);
+    free(decision->published.list);
+    free(decision->listed.list);
+    free(decision->present.list);
+    free(decision->was_claimed.list);
+    free(decision->was_foreign.list);
+    fc_hash_map_finish(&decision->versions);
+    fc_rdf_destroy(decision->document);
 }
 
 enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
                                 struct fc_ownership *out)
 {
-    struct deciding deciding = {.request = request, .out = out};
+    struct decision decision = {.request = request, .out = out};
     const struct fc_home *home = request->publisher->home;
     const char *name = request->source->name;
-    enum fc_err err = read_sorted(home, name, FC_SOURCE_CLAIMED_KEYS, &deciding.was_claimed);
+    enum fc_err err = read_sorted(home, name, FC_SOURCE_CLAIMED_KEYS, &decision.was_claimed);
     if (err == FC_OK)
-        err = read_sorted(home, name, FC_SOURCE_FOREIGN_KEYS, &deciding.was_foreign);
+        err = read_sorted(home, name, FC_SOURCE_FOREIGN_KEYS, &decision.was_foreign);
     if (err == FC_OK)
-        err = list_source(&deciding);
+        err = list_source(&decision);
     if (err == FC_OK)
-        err = list_feed(&deciding);
+        err = list_feed(&decision);
     if (err == FC_OK)
-        err = decide_on_candidates(&deciding);
+        err = decide_on_candidates(&decision);
     if (err == FC_OK)
-        err = apply_verdicts(&deciding);
-    deciding_finish(&deciding);
+        err = apply_verdicts(&decision);
+    decision_finish(&decision);
     return err;
 }
 
@@ -491,7 +502,7 @@ enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,
                         : err;
 }
 
-struct digesting {
+struct digest_state {
     const struct fc_harvest_keys *own, *other_sources;
     struct fc_harvest_keys foreign;
     struct fc_hasher hasher;
@@ -499,17 +510,18 @@ struct digesting {
 
 static enum fc_err digest_entry(void *ctx, const struct fc_message_entry *message)
 {
-    struct digesting *digesting = ctx;
+    struct digest_state *digest_state = ctx;
     const struct fc_entry *entry = &message->entry;
-    const bool is_own_entry = fc_harvest_keys_have(digesting->own, &entry->key_hash);
-    if (!is_own_entry && !fc_harvest_keys_have(&digesting->foreign, &entry->key_hash))
+    const bool is_own_entry = fc_harvest_keys_have(digest_state->own, &entry->key_hash);
+    if (!is_own_entry && !fc_harvest_keys_have(&digest_state->foreign, &entry->key_hash))
         return FC_OK;
     const uint8_t facts[] = {(uint8_t)entry->state, message->hidden,
-                             fc_harvest_keys_have(digesting->other_sources, &entry->key_hash)};
-    fc_hasher_add(&digesting->hasher, fc_span(entry->key_hash.b, sizeof entry->key_hash.b));
-    fc_hasher_add(&digesting->hasher, fc_span(facts, sizeof facts));
+                             fc_harvest_keys_have(digest_state->other_sources, &entry->key_hash)};
+    fc_hasher_add(&digest_state->hasher, fc_span(entry->key_hash.b, sizeof entry->key_hash.b));
+    fc_hasher_add(&digest_state->hasher, fc_span(facts, sizeof facts));
     if (is_own_entry)
-        fc_hasher_add(&digesting->hasher, fc_span(entry->commitment.b, sizeof entry->commitment.b));
+        fc_hasher_add(&digest_state->hasher,
+                      fc_span(entry->commitment.b, sizeof entry->commitment.b));
     return FC_OK;
 }
 
@@ -517,14 +529,14 @@ enum fc_err fc_ownership_digest(const struct fc_publisher *publisher, const char
                                 const struct fc_harvest_keys *own,
                                 const struct fc_harvest_keys *other_sources, uint64_t *digest)
 {
-    struct digesting digesting = {.own = own, .other_sources = other_sources};
-    fc_hasher_init(&digesting.hasher, "fedcat.owned.1");
+    struct digest_state digest_state = {.own = own, .other_sources = other_sources};
+    fc_hasher_init(&digest_state.hasher, "fedcat.owned.1");
     enum fc_err err =
-        read_sorted(publisher->home, source, FC_SOURCE_FOREIGN_KEYS, &digesting.foreign);
+        read_sorted(publisher->home, source, FC_SOURCE_FOREIGN_KEYS, &digest_state.foreign);
     if (err == FC_OK)
-        err =
-            fc_client_entries(publisher->client, &publisher->participant, digest_entry, &digesting);
-    *digest = fc_get_be64(fc_hasher_end(&digesting.hasher).b) | 1;
-    free(digesting.foreign.list);
+        err = fc_client_entries(publisher->client, &publisher->participant, digest_entry,
+                                &digest_state);
+    *digest = fc_get_be64(fc_hasher_end(&digest_state.hasher).b) | 1;
+    free(digest_state.foreign.list);
     return err == FC_E_MISSING ? FC_OK : err;
 }

@@ -27,11 +27,14 @@ struct fc_ownership_request {             /* all borrowed; lists of keys are sor
     const struct fc_harvest_names *hidden; /* the keys that only its credential sees */
     const struct fc_harvest_keys *other_sources;
     bool has_documents; /* the graphs hold signed documents, not DCAT */
+    /* Whether the source has had no complete harvest yet, and whether the operator told it to take
+     * over entries. */
     bool is_first, takes_over;
     struct fc_harvest_keys *own_public, *own_restricted; /* get the entries that it adopts */
 };
 
 struct fc_ownership { /* all zero is empty; lists of keys are sorted */
+    /* The keys that the source must leave alone, and those that it claims. */
     struct fc_harvest_keys foreign, claimed;
     struct fc_harvest_keys absent; /* it would publish them, and the feed lacks them */
     /* The foreign entries that it could be told to take over, by who sees their records. */
@@ -41,7 +44,8 @@ struct fc_ownership { /* all zero is empty; lists of keys are sorted */
 };
 void fc_ownership_finish(struct fc_ownership *ownership);
 
-/* Changes nothing on disk. File errors, and those of calls to the node. */
+/* Fills in the empty `out`, which the caller finishes. Changes nothing on disk. Returns file
+ * errors, and those of calls to the node. */
 FC_MUST_USE enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
                                             struct fc_ownership *out);
 /* Adds to `names` the keys of the source's records whose hashes are in `keys`, which is sorted.
@@ -49,7 +53,8 @@ FC_MUST_USE enum fc_err fc_ownership_decide(const struct fc_ownership_request *r
 FC_MUST_USE enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request,
                                                   const struct fc_harvest_keys *keys,
                                                   struct fc_harvest_names *names);
-/* Call it before anything is published. File errors. */
+/* Stores the claimed and foreign keys. Call it before anything is published. Returns file
+ * errors. */
 FC_MUST_USE enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,
                                           const struct fc_ownership *ownership);
 

@@ -42,7 +42,7 @@ static enum fc_err add_public(void *ctx, const char *key, struct fc_span documen
     return err == FC_OK ? fc_harvest_keys_add(&comparison->versions, &version) : err;
 }
 
-static enum fc_err compare(void *ctx, const char *key, struct fc_span document)
+static enum fc_err compare_with_public(void *ctx, const char *key, struct fc_span document)
 {
     struct comparison *comparison = ctx;
     struct fc_private_entries *out = comparison->out;
@@ -59,24 +59,21 @@ static enum fc_err compare(void *ctx, const char *key, struct fc_span document)
 }
 
 /* The harvest itself reports the errors of public entries; the others are private. */
-static void ignore_fault(void *ctx, const char *name, const char *text)
+static void ignore_error(void *ctx, const char *name, const char *text)
 {
     (void)ctx;
     (void)name;
     (void)text;
 }
 
-static enum fc_err each_entry(const struct fc_download *gather, struct comparison *comparison,
+static enum fc_err each_entry(const struct fc_download *download, struct comparison *comparison,
                               enum fc_err (*each)(void *ctx, const char *key,
                                                   struct fc_span document))
 {
-    const struct fc_dcat_split split = {.ctx = comparison, .each = each, .fault = ignore_fault};
-    return gather->kind->documents ? fc_newest_each(gather->catalogue.rdf, comparison, each)
-                                   : fc_dcat_split(gather->catalogue.rdf, &split);
+    const struct fc_dcat_split split = {.ctx = comparison, .each = each, .fault = ignore_error};
+    return download->kind->documents ? fc_newest_each(download->catalogue.rdf, comparison, each)
+                                     : fc_dcat_split(download->catalogue.rdf, &split);
 }
-
-/* Removes a temporary folder when this process ends, even if it is killed: a child process waits
- * for a pipe to close. */
 
 struct fc_folder_guard { /* all zero: not started */
     pid_t child;
@@ -99,7 +96,7 @@ static _Noreturn void await_and_remove(int pipe, const char *folder)
     _exit(0);
 }
 
-/* FC_E_IO. */
+/* Forks the process that will remove `folder`, or returns FC_E_IO. */
 static enum fc_err folder_guard_start(struct fc_folder_guard *guard, const char *folder)
 {
     int ends[2];
@@ -149,11 +146,13 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
                                  .keep_keys = anonymous->keep_keys,
                                  .ctx = anonymous->ctx,
                                  .catalogue.audience_stated = true}; /* it is never public */
+
     enum fc_err err = fc_download_folder_create(folder);
     if (err != FC_OK) {
         return fc_error_set(fault, err, "cannot create %s: set TMPDIR to a writable folder",
                             folder);
     }
+
     err = folder_guard_start(&guard, folder);
     if (err == FC_OK && shown)
         err = each_entry(anonymous, &comparison, add_public);
@@ -162,10 +161,12 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
         err = full->kind->remember(&anonymous->catalogue, folder, true);
     fc_harvest_keys_sort(&comparison.keys);
     fc_harvest_keys_sort(&comparison.versions);
+
     if (err == FC_OK)
         err = fc_coverage_download(&crawl->coverage, &crawl->state, full, false, fault);
     if (err == FC_OK && !full->visit.unchanged)
-        err = each_entry(full, &comparison, compare);
+        err = each_entry(full, &comparison, compare_with_public);
+
     fc_download_folder_remove(folder);
     folder_guard_finish(&guard);
     full->folder = full->visit.folder = full->fetched.folder = NULL;
@@ -181,12 +182,12 @@ void fc_private_crawl_finish(struct fc_private_crawl *crawl)
     *crawl = (struct fc_private_crawl){.coverage.changes = false};
 }
 
-void fc_private_entries_finish(struct fc_private_entries *held_back)
+void fc_private_entries_finish(struct fc_private_entries *entries)
 {
-    fc_harvest_names_finish(&held_back->hidden);
-    fc_harvest_names_finish(&held_back->reduced);
-    free(held_back->shown.list);
-    *held_back = (struct fc_private_entries){.entries = 0};
+    fc_harvest_names_finish(&entries->hidden);
+    fc_harvest_names_finish(&entries->reduced);
+    free(entries->shown.list);
+    *entries = (struct fc_private_entries){.entries = 0};
 }
 
 enum fc_err fc_private_entries_check_cache(const char *folder, bool anonymous)

@@ -17,19 +17,19 @@ struct fc_private_entries {          /* all zero is empty */
 struct fc_private_crawl {        /* all zero is empty */
     struct fc_download download; /* its pages are no longer on disk */
     struct fc_coverage coverage;
-    struct fc_harvest_state state; /* an input */
+    struct fc_harvest_state state; /* set by the caller */
 };
 void fc_private_crawl_finish(struct fc_private_crawl *crawl);
 
-/* Crawls the source of `anonymous` again with the credential, in a temporary folder, and compares.
- * `shown`: the anonymous crawl succeeded; otherwise everything is hidden. Errors and `fault` as for
- * fc_download_run. Finish `crawl` and `out` in any case. */
+/* Crawls the source of `anonymous` again with the credential, in a temporary folder, and compares
+ * the two. `shown` says whether the anonymous crawl succeeded; otherwise everything is hidden.
+ * Errors and `fault` are as for fc_download_run. Finish `crawl` and `out` in any case. */
 FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                                 struct fc_crawl_credential *credential,
                                                 struct fc_private_crawl *crawl,
                                                 struct fc_private_entries *out,
                                                 struct fc_error *fault);
-void fc_private_entries_finish(struct fc_private_entries *held_back);
+void fc_private_entries_finish(struct fc_private_entries *entries);
 
 /* Discards a source's cached pages when it switches between anonymous and authenticated crawls: a
  * page that was fetched with the credential must never be reused without it. File errors. */

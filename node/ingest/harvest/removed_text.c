@@ -18,10 +18,11 @@ static const char publishing_mark[] = "pages/publishing";
 struct item {
     struct fc_hash key_hash;
     struct fc_hash commitment; /* zero: the feed has no such entry */
-    uint8_t taken_down;        /* a version was, and may stay in the source's history for ever */
+    uint8_t taken_down; /* some version was taken down, and the source's history may keep it */
 };
 _Static_assert(sizeof(struct item) == 2 * sizeof(struct fc_hash) + 1, "stored without padding");
 
+/* The state of one comparison of the list file with the feed. */
 struct review {
     const struct fc_home *home;
     struct fc_client *client;
@@ -33,8 +34,8 @@ struct review {
     struct finding {
         struct fc_hash commitment;
         bool withheld, blocked;
-    } *found; /* for each item */
-    bool removed;
+    } *findings;  /* for each item */
+    bool removed; /* the stored pages may hold removed text */
 };
 
 static enum fc_err set_mark(const struct review *review, const char *mark, bool set)
@@ -52,9 +53,9 @@ static enum fc_err set_mark(const struct review *review, const char *mark, bool 
 static bool has_mark(const struct review *review, const char *mark)
 {
     char *path = fc_source_path(review->home, review->name, mark);
-    bool has = !path || access(path, F_OK) == 0;
+    bool exists = !path || access(path, F_OK) == 0;
     free(path);
-    return has;
+    return exists;
 }
 
 static void locate_items(struct review *review)
@@ -63,7 +64,7 @@ static void locate_items(struct review *review)
     review->count = (review->file.len - sizeof review->participant) / sizeof *review->items;
 }
 
-static struct item *find(const struct review *review, const struct fc_hash *key_hash)
+static struct item *find_item(const struct review *review, const struct fc_hash *key_hash)
 {
     return bsearch(key_hash, review->items, review->count, sizeof *review->items,
                    fc_compare_hashes);
@@ -79,6 +80,7 @@ static enum fc_err read_list(struct review *review)
     free(path);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
+
     bool valid = file->len >= header && (file->len - header) % sizeof(struct item) == 0;
     if (valid && fc_hash_is_zero(&review->participant))
         memcpy(&review->participant, file->data, header);
@@ -89,18 +91,20 @@ static enum fc_err read_list(struct review *review)
     return fc_buf_check(file);
 }
 
-/* Unless the keys are `fresh`, one that is not listed was published by an earlier release, and what
- * has happened to its entry since then is unknown. */
-static enum fc_err add_keys(struct review *review, const struct fc_harvest_keys *keys, bool fresh)
+/* Unless the keys are `just_published`, one that is not listed was published by an earlier release,
+ * and what has happened to its entry since then is unknown. */
+static enum fc_err add_keys(struct review *review, const struct fc_harvest_keys *keys,
+                            bool just_published)
 {
     struct fc_buf added = {0};
     locate_items(review);
     for (size_t i = 0; i < keys->count; i++) {
         const struct item item = {.key_hash = keys->list[i]};
-        if (!find(review, &item.key_hash))
+        if (!find_item(review, &item.key_hash))
             fc_buf_append(&added, &item, sizeof item);
     }
-    review->removed = added.len > 0 && !fresh;
+
+    review->removed = added.len > 0 && !just_published;
     if (added.len > 0)
         fc_buf_append(&review->file, added.data, added.len);
     bool failed = added.failed || review->file.failed;
@@ -112,64 +116,66 @@ static enum fc_err add_keys(struct review *review, const struct fc_harvest_keys 
     return FC_OK;
 }
 
-static enum fc_err note_entry(void *ctx, const struct fc_message_entry *message)
+static enum fc_err record_entry(void *ctx, const struct fc_message_entry *message)
 {
     struct review *review = ctx;
-    const struct item *item = find(review, &message->entry.key_hash);
+    const struct item *item = find_item(review, &message->entry.key_hash);
     if (item)
-        review->found[item - review->items] =
+        review->findings[item - review->items] =
             (struct finding){.commitment = message->entry.commitment,
                              .withheld = message->entry.state == FC_CONTENT_REFUSED};
     return FC_OK;
 }
 
-static enum fc_err note_block(void *ctx, const struct fc_block *block)
+static enum fc_err record_block(void *ctx, const struct fc_block *block)
 {
     struct review *review = ctx;
-    const struct item *item = find(review, &block->key_hash);
+    const struct item *item = find_item(review, &block->key_hash);
     if (item && !block->lifted)
-        review->found[item - review->items].blocked = true;
+        review->findings[item - review->items].blocked = true;
     return FC_OK;
 }
 
 /* Brings the items up to date with the feed. */
-static enum fc_err compare(struct review *review)
+static enum fc_err compare_with_feed(struct review *review)
 {
-    review->found = calloc(review->count + 1, sizeof *review->found);
-    if (!review->found)
+    review->findings = calloc(review->count + 1, sizeof *review->findings);
+    if (!review->findings)
         return FC_E_NOMEM;
-    enum fc_err err = fc_client_entries(review->client, &review->participant, note_entry, review);
+    enum fc_err err = fc_client_entries(review->client, &review->participant, record_entry, review);
     if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
-        err = fc_client_blocks(review->client, &review->participant, false, note_block, review);
+        err = fc_client_blocks(review->client, &review->participant, false, record_block, review);
+
     for (size_t i = 0; i < review->count && err == FC_OK; i++) {
         struct item *item = &review->items[i];
-        const struct finding *found = &review->found[i];
+        const struct finding *finding = &review->findings[i];
         bool changed = !fc_hash_is_zero(&item->commitment) &&
-                       !fc_hash_eq(&item->commitment, &found->commitment);
-        if (found->withheld && !found->blocked)
+                       !fc_hash_eq(&item->commitment, &finding->commitment);
+        if (finding->withheld && !finding->blocked)
             item->taken_down = 1;
-        review->removed = review->removed || changed || found->blocked || item->taken_down;
-        item->commitment = found->commitment;
+        review->removed = review->removed || changed || finding->blocked || item->taken_down;
+        item->commitment = finding->commitment;
     }
     return err;
 }
 
 /* The mark is written first, because the new list no longer shows what was removed. */
-static enum fc_err update(struct review *review, const struct fc_harvest_keys *keys, bool fresh)
+static enum fc_err update_list(struct review *review, const struct fc_harvest_keys *keys,
+                               bool just_published)
 {
     char *path = fc_source_path(review->home, review->name, list_file);
     enum fc_err err = path ? read_list(review) : FC_E_NOMEM;
     bool known = !fc_hash_is_zero(&review->participant);
     if (err == FC_OK)
-        err = add_keys(review, keys, fresh);
+        err = add_keys(review, keys, just_published);
     if (err == FC_OK && known)
-        err = compare(review);
+        err = compare_with_feed(review);
     if (err == FC_OK && review->removed)
         err = set_mark(review, removed_mark, true);
     if (err == FC_OK && known)
         err = fc_file_write(path, fc_buf_span(&review->file), 0600, false);
     fc_buf_finish(&review->file);
-    free(review->found);
+    free(review->findings);
     free(path);
     return err;
 }
@@ -183,21 +189,21 @@ static struct review review_of(const struct fc_publisher *publisher, const char 
 }
 
 enum fc_err fc_removed_text_begin(const struct fc_publisher *publisher, const char *name,
-                                  const struct fc_harvest_keys *keys, bool keeps)
+                                  const struct fc_harvest_keys *keys, bool keeps_pages)
 {
     struct review review = review_of(publisher, name);
-    enum fc_err err = keeps ? update(&review, keys, false) : FC_OK;
+    enum fc_err err = keeps_pages ? update_list(&review, keys, false) : FC_OK;
     if (err == FC_OK && has_mark(&review, publishing_mark))
         err = set_mark(&review, removed_mark, true);
     return err == FC_OK ? set_mark(&review, publishing_mark, true) : err;
 }
 
 enum fc_err fc_removed_text_end(const struct fc_publisher *publisher, const char *name,
-                                const struct fc_harvest_keys *keys, bool keeps)
+                                const struct fc_harvest_keys *keys, bool keeps_pages)
 {
     struct review review = review_of(publisher, name);
-    enum fc_err err = update(&review, keys, true);
-    if (err == FC_OK && !keeps)
+    enum fc_err err = update_list(&review, keys, true);
+    if (err == FC_OK && !keeps_pages)
         err = set_mark(&review, removed_mark, false);
     return err == FC_OK ? set_mark(&review, publishing_mark, false) : err;
 }
@@ -212,7 +218,7 @@ bool fc_removed_text_in_pages(const struct fc_home *home, struct fc_client *clie
     if (err == FC_OK)
         err = fc_harvested_add(home, name, FC_SOURCE_KEYS, &keys);
     if (err == FC_OK)
-        err = update(&review, &keys, false);
+        err = update_list(&review, &keys, false);
     free(keys.list);
     return err != FC_OK || has_mark(&review, removed_mark) || has_mark(&review, publishing_mark);
 }
