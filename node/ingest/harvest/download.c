@@ -35,7 +35,8 @@ static void tally_entry(struct tally *tally, uint64_t hash)
     const struct fc_span key = fc_span(digest.b, sizeof hash);
     const bool fresh = !fc_hash_map_get(tally->seen, key);
     tally->entries++;
-    tally->fresh += fresh;
+    if (fresh)
+        tally->fresh++;
     if (fresh && tally->err == FC_OK)
         tally->err = fc_hash_map_add(tally->seen, key, NULL, 0);
 }
@@ -73,7 +74,9 @@ static void tally_graph_entries(struct tally *tally, const struct fc_rdf *rdf)
     bool unnamed = false;
     for (size_t i = 0; i < count && tally->err == FC_OK; i++) {
         bool typed = triples[i].p == type;
-        if (typed ? !is_one_of(rdf, triples[i].o, classes) : !is_one_of(rdf, triples[i].p, listing))
+        bool is_entry =
+            typed ? is_one_of(rdf, triples[i].o, classes) : is_one_of(rdf, triples[i].p, listing);
+        if (!is_entry)
             continue;
         struct fc_rdf_term entry = fc_rdf_term(rdf, typed ? triples[i].s : triples[i].o);
         if (entry.kind == FC_RDF_BLANK)
@@ -127,10 +130,12 @@ struct link_sink { /* collects the links to following pages */
 static void add_link(void *ctx, const char *address)
 {
     struct link_sink *link_sink = ctx;
-    bool exact = link_sink->exact || fc_listing_is_document(address);
-    if (link_sink->err == FC_OK)
-        link_sink->err = exact ? fc_page_list_link(link_sink->page, address)
-                               : fc_links_add(link_sink->page, link_sink->from, address);
+    if (link_sink->err != FC_OK)
+        return;
+    if (link_sink->exact || fc_listing_is_document(address))
+        link_sink->err = fc_page_list_link(link_sink->page, address);
+    else
+        link_sink->err = fc_links_add(link_sink->page, link_sink->from, address);
 }
 
 /* Extends a digest by a page, without its time stamp. The crawl may copy that into the fragments of
@@ -165,8 +170,8 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
 {
     struct fc_download *download = ((struct crawl_state *)ctx)->download;
     const bool first = !download->catalogue.rdf && strcmp(page->url, download->url) == 0;
-    struct fc_catalogue scratch = {.contexts = download->catalogue.contexts},
-                        *target = first && download->kind->next ? &download->catalogue : &scratch;
+    struct fc_catalogue scratch = {.contexts = download->catalogue.contexts};
+    struct fc_catalogue *target = first && download->kind->next ? &download->catalogue : &scratch;
     struct link_sink link_sink = {download->kind->ask != NULL, page, fc_crawl_page_base(page),
                                   FC_OK};
     const struct fc_source_leads leads = {&link_sink, add_link};
@@ -308,7 +313,9 @@ static enum fc_err detect_repeat(struct fc_download *download)
 
     download->digest = digest;
     download->repeated = digest && digest == download->known;
-    return download->repeated ? download->confirm(download->ctx, &download->repeated) : FC_OK;
+    if (!download->repeated)
+        return FC_OK;
+    return download->confirm(download->ctx, &download->repeated);
 }
 
 enum fc_err fc_download_reject(struct fc_download *download, enum fc_err err)

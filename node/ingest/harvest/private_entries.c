@@ -37,7 +37,8 @@ static enum fc_err add_public(void *ctx, const char *key, struct fc_span documen
     struct comparison *comparison = ctx;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     const struct fc_hash version = version_of(&key_hash, document);
-    comparison->out->public_entries += !fc_part_is(fc_span_str(key));
+    if (!fc_part_is(fc_span_str(key)))
+        comparison->out->public_entries++;
     enum fc_err err = fc_harvest_keys_add(&comparison->keys, &key_hash);
     return err == FC_OK ? fc_harvest_keys_add(&comparison->versions, &version) : err;
 }
@@ -50,7 +51,8 @@ static enum fc_err compare_with_public(void *ctx, const char *key, struct fc_spa
     const struct fc_hash version = version_of(&key_hash, document);
     bool part = fc_part_is(fc_span_str(key));
     if (!fc_harvest_keys_have(&comparison->keys, &key_hash)) {
-        out->entries += !part;
+        if (!part)
+            out->entries++;
         return fc_harvest_names_add(&out->hidden, fc_span_str(key));
     }
     if (part || fc_harvest_keys_have(&comparison->versions, &version))
