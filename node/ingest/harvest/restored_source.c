@@ -16,14 +16,14 @@ enum { HEADS_PER_CALL = 64 };
 /* The operator may have changed or paused the source while it was downloaded. */
 static enum fc_err store_restored(const struct fc_home *home, struct fc_source *source)
 {
-    const struct fc_source_restored *now = &source->restored;
+    const struct fc_source_restored *restored = &source->restored;
     struct fc_source stored;
     enum fc_err err = fc_source_find(home, source->name, &stored);
     if (err != FC_OK)
         return err;
     const bool is_paused_by_operator = stored.paused && !stored.restored.pause_reason[0];
-    stored.paused = source->paused = is_paused_by_operator || now->pause_reason[0];
-    stored.restored = *now;
+    stored.paused = source->paused = is_paused_by_operator || restored->pause_reason[0];
+    stored.restored = *restored;
     return fc_source_write(home, &stored, false);
 }
 
@@ -92,6 +92,7 @@ enum fc_err fc_restored_source_compare(const struct fc_home *home, struct fc_cli
     const bool has_changed =
         comparison.remaining < comparison.backed_up.count || comparison.newly_restricted > 0;
     free(comparison.backed_up.list);
+
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_DENIED)
         return err;
     if (!has_changed)
@@ -110,6 +111,8 @@ enum fc_err fc_restored_source_compare(const struct fc_home *home, struct fc_cli
 
 /* -- in a harvest ------------------------------------------------------------------------------ */
 
+/* Reads one [head, operations] pair of a history response, and stores its version. If that is after
+ * `since`, adds the keys that it deletes. */
 static enum fc_err add_deleted_in_head(struct fc_unpack *in, fc_version since, fc_version *version,
                                        struct fc_harvest_keys *keys)
 {
@@ -124,6 +127,7 @@ static enum fc_err add_deleted_in_head(struct fc_unpack *in, fc_version since, f
         err = fc_head_parse(&record, &head);
     if (err != FC_OK)
         return err;
+
     *version = head.version;
     if (head.version <= since || op_bytes.len == 0)
         return FC_OK;
@@ -171,6 +175,7 @@ static enum fc_err find_deleted(const struct fc_ownership_request *request,
     if (err == FC_OK)
         err = add_deleted_since(publisher, source->restored.version, &known);
     fc_harvest_keys_sort(&known);
+
     const struct fc_hash *encrypted_keys = (const void *)encrypted.data;
     for (size_t i = 0; i < absent->count && err == FC_OK; i++) {
         const bool was_restricted = i < encrypted.len / sizeof *encrypted_keys &&

@@ -16,13 +16,14 @@ enum { NAMES_REPORTED = 20 };
 
 static const char state_file[] = "restricted_ledger";
 
+/* Filters the feed's entries: those in `keys` go to `names`, or the others to `foreign`. */
 struct selection {
     const struct fc_harvest_keys *keys;
     struct fc_harvest_keys *foreign;
     struct fc_harvest_names names;
 };
 
-struct faults {
+struct errors {
     const struct fc_reporter *reporter;
     uint64_t count;
 };
@@ -44,7 +45,7 @@ void fc_restricted_pass_finish(struct fc_restricted_pass *pass)
     free(pass->closed.list);
 }
 
-static enum fc_err note_foreign(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err collect_foreign(void *ctx, const struct fc_message_entry *entry)
 {
     const struct selection *selection = ctx;
     return fc_harvest_keys_have(selection->keys, &entry->entry.key_hash)
@@ -69,16 +70,16 @@ enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
     }
     publisher->audience = (struct fc_audience){.is_public = pass->mine.count > 0,
                                                .otherwise = FC_AUDIENCE_PUBLIC_IF_NEW};
-    err = fc_held_for_others(publisher, note_foreign, &selection);
+    err = fc_held_for_others(publisher, collect_foreign, &selection);
     fc_harvest_keys_sort(others);
     return err;
 }
 
-static void report_fault(void *ctx, const char *name, const char *text)
+static void report_entry_error(void *ctx, const char *name, const char *text)
 {
-    struct faults *faults = ctx;
-    if (faults->count++ < NAMES_REPORTED)
-        fc_report_note(faults->reporter, "%s: %s", name, text);
+    struct errors *errors = ctx;
+    if (errors->count++ < NAMES_REPORTED)
+        fc_report_note(errors->reporter, "%s: %s", name, text);
 }
 
 static void report_details(const struct fc_restricted_pass *pass,
@@ -107,32 +108,36 @@ static enum fc_err prepare_catalogue(struct fc_restricted_pass *pass,
                         : err;
 }
 
-static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harvest *plan,
-                           struct fc_harvest_keys *now)
+/* Publishes the private crawl's records and applies the deletion rule. `new_keys` receives the
+ * source's restricted keys. */
+static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struct fc_harvest *plan,
+                                    struct fc_harvest_keys *new_keys)
 {
     struct fc_private_crawl *crawl = &pass->crawl;
     struct fc_catalogue *catalogue = &crawl->download.catalogue;
-    struct faults faults = {.reporter = &plan->publisher->reporter};
+    struct errors errors = {.reporter = &plan->publisher->reporter};
     struct fc_harvest_keys absent = {0};
     struct fc_harvest harvest = *plan;
     harvest.mine = &pass->mine;
-    harvest.now = now;
+    harvest.now = new_keys;
     harvest.absent = &absent;
     harvest.keep = true; /* only the deletion rule deletes */
     harvest.part = crawl->download.visit.missing[0] || catalogue->pages.part;
-    harvest.ctx = &faults;
-    harvest.fault = report_fault;
+    harvest.ctx = &errors;
+    harvest.fault = report_entry_error;
     const struct fc_deletion_rule rule = {&harvest, &crawl->download, &crawl->coverage,
                                           &crawl->state};
+
     enum fc_err err = prepare_catalogue(pass, &harvest);
     if (err == FC_OK)
         err = (crawl->download.kind->documents ? fc_signed_run : fc_harvest_run)(
             &harvest, catalogue->rdf, &pass->counts);
     if (err == FC_OK)
         err = fc_deletion_rule_apply(&rule, &pass->deletion);
+
     pass->counts.deleted = pass->deletion.deleted;
     pass->values = fc_rdf_diagnostics_values(&catalogue->odds);
-    report_details(pass, faults.reporter);
+    report_details(pass, errors.reporter);
     free(absent.list);
     if (err != FC_OK || plan->dry_run)
         return err;
@@ -140,7 +145,7 @@ static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harv
     return fc_harvest_state_write(pass->folder, state_file, &crawl->state);
 }
 
-static enum fc_err note_selected(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err collect_selected(void *ctx, const struct fc_message_entry *entry)
 {
     struct selection *selection = ctx;
     return fc_harvest_keys_have(selection->keys, &entry->entry.key_hash) &&
@@ -150,7 +155,7 @@ static enum fc_err note_selected(void *ctx, const struct fc_message_entry *entry
 }
 
 /* Deletes the entries with these keys that `list` still finds, because they did not move. */
-static enum fc_err delete_left(
+static enum fc_err delete_remaining(
     struct fc_restricted_pass *pass, const struct fc_harvest *plan,
     const struct fc_harvest_keys *keys,
     enum fc_err (*list)(const struct fc_publisher *,
@@ -159,7 +164,7 @@ static enum fc_err delete_left(
     struct selection selection = {.keys = keys};
     if (keys->count == 0 || plan->dry_run)
         return FC_OK;
-    enum fc_err err = list(plan->publisher, note_selected, &selection);
+    enum fc_err err = list(plan->publisher, collect_selected, &selection);
     if (err == FC_OK && selection.names.count > 0)
         err = fc_harvest_delete(plan->publisher, &selection.names, &pass->counts.deleted);
     fc_harvest_names_finish(&selection.names);
@@ -169,31 +174,36 @@ static enum fc_err delete_left(
 enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct fc_harvest *plan)
 {
     struct fc_publisher *publisher = plan->publisher;
-    struct fc_harvest_keys now = {0};
+    struct fc_harvest_keys new_keys = {0};
     const char *group = fc_source_group(pass->source);
     enum fc_err err = FC_OK;
     publisher->audience = (struct fc_audience){.group = group};
     if (pass->crawled)
-        err = publish(pass, plan, &now);
+        err = publish_to_group(pass, plan, &new_keys);
+
     /* Entries of a former group are deleted once everything had its chance to move. */
-    const bool whole = group ? pass->crawled && !pass->crawl.coverage.partial : !plan->part;
-    if (err == FC_OK && whole)
-        err = delete_left(pass, plan, &pass->mine, fc_held_for_others);
-    for (size_t i = 0; i < pass->mine.count && (!whole || err != FC_OK); i++)
-        if (fc_harvest_keys_add(&now, &pass->mine.list[i]) != FC_OK)
+    const bool saw_all_records =
+        group ? pass->crawled && !pass->crawl.coverage.partial : !plan->part;
+    if (err == FC_OK && saw_all_records)
+        err = delete_remaining(pass, plan, &pass->mine, fc_held_for_others);
+
+    /* After a partial or failed pass, the source keeps its earlier keys too. */
+    for (size_t i = 0; i < pass->mine.count && (!saw_all_records || err != FC_OK); i++)
+        if (fc_harvest_keys_add(&new_keys, &pass->mine.list[i]) != FC_OK)
             err = FC_E_NOMEM;
-    fc_harvest_keys_sort(&now);
-    enum fc_err saved = FC_OK;
-    if (!plan->dry_run && err != FC_E_NOMEM && now.count + pass->mine.count > 0)
-        saved = fc_harvested_write(publisher->home, pass->source->name, FC_SOURCE_RESTRICTED_KEYS,
-                                   &now);
+    fc_harvest_keys_sort(&new_keys);
+    enum fc_err save_err = FC_OK;
+    if (!plan->dry_run && err != FC_E_NOMEM && new_keys.count + pass->mine.count > 0)
+        save_err = fc_harvested_write(publisher->home, pass->source->name,
+                                      FC_SOURCE_RESTRICTED_KEYS, &new_keys);
     free(pass->mine.list);
-    pass->mine = now;
+    pass->mine = new_keys;
+
     /* After an error too: what the source has closed must not stay public. */
     publisher->audience = (struct fc_audience){.group = NULL};
     fc_harvest_keys_sort(&pass->closed);
-    const enum fc_err closed = delete_left(pass, plan, &pass->closed, fc_held_entries);
-    return err != FC_OK ? err : saved != FC_OK ? saved : closed;
+    const enum fc_err delete_err = delete_remaining(pass, plan, &pass->closed, fc_held_entries);
+    return err != FC_OK ? err : save_err != FC_OK ? save_err : delete_err;
 }
 
 void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,

@@ -49,7 +49,8 @@ FC_MUST_USE enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass,
 void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
                                 const struct fc_reporter *reporter, enum fc_err err,
                                 struct fc_error *fault);
-/* Writes what the operator may need to fix, without naming a record. False: nothing. */
+/* Writes what the operator may need to fix, without naming a record. Returns false if there is
+ * nothing. */
 bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass, struct fc_error *out);
 
 #endif

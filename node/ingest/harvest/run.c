@@ -15,20 +15,21 @@
 #include "node/state/home/restored.h"
 #include "store/util/os/memory_budget.h"
 
-enum { PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
+enum { PASSES_MAX = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 /* Leaves room below 200 MB for the pages that are touched between two checks. */
 enum { RESIDENT_BYTES = 150 * 1024 * 1024 };
 
-static enum fc_err remember(const struct fc_harvest_work *work, bool whole)
+static enum fc_err save_harvester_state(const struct fc_harvest_work *work, bool all_published)
 {
-    const struct fc_download *gather = &work->gather;
-    return gather->kind->remember
-               ? gather->kind->remember(&gather->catalogue, gather->folder, whole)
+    const struct fc_download *download = &work->gather;
+    return download->kind->remember
+               ? download->kind->remember(&download->catalogue, download->folder, all_published)
                : FC_OK;
 }
 
-/* Locks the source. -1: another process holds the lock, or there is no folder. */
-static int lock(const struct fc_home *home, const char *name)
+/* Returns a descriptor that holds the source's lock, or -1 if another process holds it or there is
+ * no folder. */
+static int lock_source(const struct fc_home *home, const char *name)
 {
     char *path = fc_source_path(home, name, "lock");
     int fd = path ? open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600) : -1;
@@ -40,7 +41,8 @@ static int lock(const struct fc_home *home, const char *name)
     return fd;
 }
 
-/* Also deletes the cache: pages that become public again must not count as unchanged. */
+/* Ends the public pass of a source that has nothing public. It also deletes the cache: pages that
+ * become public again must not count as unchanged. */
 static enum fc_err publish_nothing(struct fc_harvest_work *work)
 {
     enum fc_err err = fc_crawl_forget(&work->gather.visit);
@@ -52,16 +54,17 @@ static enum fc_err publish_nothing(struct fc_harvest_work *work)
 }
 
 /* A harvest may be skipped next time only if all of its entries were published. */
-static void note_digests(struct fc_harvest_work *work)
+static void record_digests(struct fc_harvest_work *work)
 {
-    const struct fc_download *gather = &work->gather;
+    const struct fc_download *download = &work->gather;
     const struct fc_harvest_counts *counts = &work->report.counts;
-    const bool plain = gather->digest && !gather->fetched.asked &&
-                       counts->failed + counts->elsewhere + work->own == 0 &&
-                       work->state.entries == work->now.count;
-    work->state.feed = plain ? fc_harvest_memory_digest(&work->publisher, &work->now, NULL) : 0;
-    work->state.pages = gather->digest;
-    work->state.warned = fc_rdf_diagnostics_any(&gather->catalogue.odds);
+    const bool is_repeatable = download->digest && !download->fetched.asked &&
+                               counts->failed + counts->elsewhere + work->own == 0 &&
+                               work->state.entries == work->now.count;
+    work->state.feed =
+        is_repeatable ? fc_harvest_memory_digest(&work->publisher, &work->now, NULL) : 0;
+    work->state.pages = download->digest;
+    work->state.warned = fc_rdf_diagnostics_any(&download->catalogue.odds);
 }
 
 /* What could not be published must be delivered again, so the next harvest does not skip it. */
@@ -77,18 +80,20 @@ static enum fc_err write_state(struct fc_harvest_work *work)
         fc_coverage_advance(&work->coverage, state, &work->gather.catalogue.inventory, started_ms);
     if (work->publisher.full[0] || work->unowned > 0)
         state->complete_ms = 0;
+
     state->entries =
         counts->fresh + counts->changed + counts->unchanged + counts->elsewhere + counts->failed;
     state->filtered = work->source->access == FC_SOURCE_FILTERED;
     state->published_all = fc_source_publishes_all(work->source);
     if (!work->gather.repeated && !work->coverage.changes)
-        note_digests(work);
+        record_digests(work);
     enum fc_err err = fc_ownership_digest(&work->publisher, work->source->name, &work->now,
                                           &work->other_sources, &state->owned);
     return err == FC_OK ? fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, state)
                         : err;
 }
 
+/* The first pass: downloads the source, publishes its public records and saves its state. */
 static enum fc_err harvest_public(struct fc_harvest_work *work)
 {
     const struct fc_home *home = work->home;
@@ -97,6 +102,7 @@ static enum fc_err harvest_public(struct fc_harvest_work *work)
                             "this version does not support sources of kind \"%s\"",
                             work->source->kind);
     }
+
     enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->other_sources);
     if (err == FC_OK)
         err = fc_harvest_state_read(work->gather.folder, FC_HARVEST_STATE_FILE, &work->state);
@@ -109,22 +115,26 @@ static enum fc_err harvest_public(struct fc_harvest_work *work)
         return err;
     if (work->nothing_public)
         return publish_nothing(work);
+
     if (!work->order->dry_run)
-        err = remember(work, false);
+        err = save_harvester_state(work, false);
     if (err == FC_OK)
         err = fc_work_publish(work);
     if (err == FC_E_FORMAT || (err == FC_E_DENIED && work->source->restored.pause_reason[0]))
         return fc_download_reject(&work->gather, err);
     if (work->order->dry_run)
         return err == FC_OK ? fc_crawl_drop(&work->gather.visit) : err;
+
     if (err == FC_OK && work->deletion.kept.count == 0 && !fc_work_is_partial(work) &&
         !work->coverage.changes)
-        err = remember(work, true);
+        err = save_harvester_state(work, true);
     if (err == FC_OK)
         err = fc_harvested_write(home, work->source->name, FC_SOURCE_KEYS, &work->now);
     if (err == FC_OK)
         err = write_state(work);
-    /* After these, the next harvest must not count as unchanged. */
+
+    /* If the private crawl or a context's download failed, the next harvest must not count as
+     * unchanged. */
     if (err == FC_OK &&
         (work->uncompared.text[0] || fc_source_contexts_failed(&work->gather.fetched)))
         err = fc_crawl_drop(&work->gather.visit);
@@ -150,7 +160,7 @@ static enum fc_err harvest_once(struct fc_harvest_work *work)
     return err;
 }
 
-static void finish(struct fc_harvest_work *work)
+static void finish_work(struct fc_harvest_work *work)
 {
     if (work->report.publisher)
         fc_publisher_disconnect(&work->publisher);
@@ -181,19 +191,22 @@ static bool awaits_confirmation(const struct fc_deletion_result *deletion,
  * confirm them follow at once, and are reported as one. */
 static enum fc_err harvest_and_confirm(struct fc_harvest_work *work)
 {
-    const struct fc_harvest_work unused = *work;
+    const struct fc_harvest_work initial = *work;
     struct fc_harvest_counts *counts = &work->report.counts;
     enum fc_err err = harvest_once(work);
-    for (unsigned pass = 1; pass < PASSES && work->order->limited && !work->order->dry_run;
+    for (unsigned pass = 1; pass < PASSES_MAX && work->order->limited && !work->order->dry_run;
          pass++) {
         const struct fc_harvest_counts earlier = *counts;
         if (err != FC_OK ||
             !(awaits_confirmation(&work->deletion, &work->coverage) ||
               awaits_confirmation(&work->restricted.deletion, &work->restricted.crawl.coverage)))
             break;
-        finish(work);
-        *work = unused;
+        finish_work(work);
+        *work = initial;
         err = harvest_once(work);
+
+        /* What earlier passes published is unchanged for this one, and must not be counted
+         * twice. */
         uint64_t published = earlier.fresh + earlier.changed;
         counts->unchanged -= published < counts->unchanged ? published : counts->unchanged;
         counts->fresh += earlier.fresh;
@@ -217,7 +230,7 @@ static enum fc_err harvest_within_limits(struct fc_harvest_work *work)
 
 /* Records the harvest as failed in advance; otherwise one that crashes would restart immediately.
  */
-static enum fc_err write_begun(const struct fc_home *home, const struct fc_source *source)
+static enum fc_err record_start(const struct fc_home *home, const struct fc_source *source)
 {
     struct fc_source begun = *source;
     begun.failures++;
@@ -232,25 +245,26 @@ struct fc_source_run {
 };
 
 enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
-                               const struct fc_harvest_order *order, struct fc_source_run **out)
+                               const struct fc_harvest_order *options, struct fc_source_run **out)
 {
     *out = NULL;
-    if (!order->dry_run && fc_restored_pending(home))
+    if (!options->dry_run && fc_restored_pending(home))
         return FC_E_DENIED;
     char *folder = fc_source_path(home, source->name, "");
     struct fc_source_run *run = calloc(1, sizeof *run);
-    const int fd = folder && run ? lock(home, source->name) : -1;
+    const int fd = folder && run ? lock_source(home, source->name) : -1;
     if (fd < 0) {
         const enum fc_err err = run ? FC_E_LOCKED : FC_E_NOMEM;
         free(folder);
         free(run);
         return err;
     }
+
     /* Its settings may have changed since the caller read them, --public among them. */
     struct fc_source stored;
     if (fc_source_find(home, source->name, &stored) == FC_OK)
         *source = stored;
-    if (order->dry_run) { /* it shows what the source would do if it were resumed */
+    if (options->dry_run) { /* it shows what the source would do if it were resumed */
         source->restored.accepted = FC_RISKS_ALL;
     } else if (source->restored.pause_reason[0] && !source->restored.resumes_itself) {
         close(fd);
@@ -258,20 +272,21 @@ enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *sou
         free(run);
         return FC_E_PROTECTED;
     }
+
     struct fc_harvest_work *work = &run->work;
-    *run = (struct fc_source_run){{.home = home, .source = source, .order = order}, folder, fd};
+    *run = (struct fc_source_run){{.home = home, .source = source, .order = options}, folder, fd};
     work->report = (struct fc_import_report){.catalogue = &work->gather.catalogue,
                                              .harvested = true,
                                              .name = source->name,
-                                             .dry_run = order->dry_run};
+                                             .dry_run = options->dry_run};
     work->gather = (struct fc_download){.kind = fc_harvester(source->kind),
                                         .url = source->catalogue,
                                         .given = source->url,
                                         .folder = folder,
                                         .any_address = source->any_address,
-                                        .anew = order->anew || order->dry_run,
-                                        .reread = order->takes_over,
-                                        .reporter = &order->reporter,
+                                        .anew = options->anew || options->dry_run,
+                                        .reread = options->takes_over,
+                                        .reporter = &options->reporter,
                                         .confirm = fc_work_confirm_repeat,
                                         .keep_keys = fc_work_keep_keys,
                                         .ctx = work};
@@ -290,9 +305,10 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
     if (!dry_run)
         fc_source_reading_mark(run->lock);
     source->started_ms = fc_clock_wall_ms();
-    enum fc_err err = dry_run ? FC_OK : write_begun(work->home, source);
+    enum fc_err err = dry_run ? FC_OK : record_start(work->home, source);
     err = err == FC_OK ? harvest_within_limits(work) : err;
-    const enum fc_err saved = fc_work_report(work, before, err);
+
+    const enum fc_err save_err = fc_work_report(work, before, err);
     *result = (struct fc_harvest_result){.problem = work->fault.text,
                                          .unchanged =
                                              work->gather.visit.unchanged && !work->gather.repeated,
@@ -302,7 +318,7 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
                                          .ownership = &work->ownership,
                                          .risks = &work->risks,
                                          .kept_reason = work->deletion.reason,
-                                         .saved = saved};
+                                         .saved = save_err};
     if (!work->restricted.crawled) /* else they are in the group */
         result->hidden = work->held_back.hidden;
     return err;
@@ -310,7 +326,7 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
 
 void fc_source_run_close(struct fc_source_run *run)
 {
-    finish(&run->work);
+    finish_work(&run->work);
     free(run->folder);
     close(run->lock);
     free(run);

@@ -7,11 +7,12 @@
 #include "node/state/sources/source.h"
 
 struct fc_harvest_order {
-    bool dry_run;          /* only report what would be done */
-    bool anew;             /* download everything, even if unchanged */
-    bool scheduled;        /* nobody waits for the warnings, so the last report may stand */
-    bool takes_over;       /* also the entries that were published by hand */
-    bool limited, percent; /* as in struct fc_harvest */
+    bool dry_run;    /* only report what would be done */
+    bool anew;       /* download everything, even if unchanged */
+    bool scheduled;  /* nobody waits for the warnings, so the last report may stand */
+    bool takes_over; /* take over entries that were published by hand */
+    /* Whether `deletes_max` was given, and whether it is a percentage. */
+    bool limited, percent;
     uint64_t deletes_max;
     struct fc_reporter reporter;
     void *ctx;
@@ -21,15 +22,15 @@ struct fc_harvest_order {
 };
 struct fc_harvest_result { /* borrowed from the run */
     const char *problem;   /* why it failed, or what the operator may need to fix; "": nothing */
-    bool unchanged;        /* the source is, so there is no report */
+    bool unchanged;        /* the source has not changed, so there is no report */
     const struct fc_import_report *report;
     /* Entries that are held back wholly or partly. Unlike the report, these keys are private. */
     struct fc_harvest_names hidden, reduced;
     const struct fc_ownership *ownership;
     const struct fc_restore_risks *risks; /* of a restored source */
-    bool was_paused;                      /* because of those */
+    bool was_paused;                      /* those risks paused the source */
     const char *kept_reason;              /* why missing entries were not deleted */
-    enum fc_err saved;                    /* of writing the report and the source's state */
+    enum fc_err saved; /* the result of writing the report and the source's state */
 };
 
 struct fc_source_run;
@@ -37,7 +38,7 @@ struct fc_source_run;
  * restored and must catch up first; FC_E_PROTECTED: the restore has paused the source; FC_E_LOCKED:
  * another process is harvesting it; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
-                                           const struct fc_harvest_order *order,
+                                           const struct fc_harvest_order *options,
                                            struct fc_source_run **run);
 /* Harvests once and updates the source, which is saved unless this is a dry run. `contexts` is as
  * in struct fc_download. `result` is also set after an error. */

@@ -14,7 +14,7 @@
 enum { TIMEOUT_MS = 30 * 1000, FRESH_S = 24 * 60 * 60, NAME_BYTES = 16 };
 
 /* Appends a document with only the "@context" of a response. FC_E_FORMAT: it has none. */
-static enum fc_err extract(struct fc_span body, struct fc_buf *out)
+static enum fc_err extract_context(struct fc_span body, struct fc_buf *out)
 {
     struct fc_json_value *document = NULL;
     enum fc_err err = fc_json_parse(body, &document, NULL);
@@ -31,8 +31,8 @@ static enum fc_err extract(struct fc_span body, struct fc_buf *out)
 }
 
 /* Replaces the file; after a failure `problem` says why. */
-static void download(const struct fc_source_contexts *contexts, const char *url, const char *path,
-                     char *problem, size_t size)
+static void download_context(const struct fc_source_contexts *contexts, const char *url,
+                             const char *path, char *problem, size_t size)
 {
     const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
                                          .bytes_max = FC_CONTEXT_BYTES_MAX,
@@ -43,6 +43,8 @@ static void download(const struct fc_source_contexts *contexts, const char *url,
     char encoded[FC_FETCH_URL_BYTES];
     struct fc_error fault = {0};
     unsigned status = 0;
+
+    /* Resolving against a dummy base percent-encodes the absolute URL. */
     enum fc_err err = fc_fetch_resolve("http://localhost/", url, encoded)
                           ? fc_fetch_create(&setup, &fetch)
                           : FC_E_ARG;
@@ -50,7 +52,7 @@ static void download(const struct fc_source_contexts *contexts, const char *url,
         err = fc_fetch_get(fetch, encoded, &body, &status, &fault);
     if (err == FC_OK && status != 200)
         err = fc_error_set(&fault, FC_E_MISSING, "the server responded with status %u", status);
-    if (err == FC_OK && (err = extract(fc_buf_span(&body), &context)) == FC_E_FORMAT)
+    if (err == FC_OK && (err = extract_context(fc_buf_span(&body), &context)) == FC_E_FORMAT)
         fc_error_set(&fault, err, "the response is not a JSON-LD context");
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&context), 0600, false);
@@ -63,26 +65,27 @@ static void download(const struct fc_source_contexts *contexts, const char *url,
     fc_buf_finish(&context);
 }
 
-/* Tries each URL once. */
-static enum fc_err refresh(struct fc_source_contexts *contexts, struct fc_span url,
-                           const char *path)
+/* Downloads a context unless its copy is fresh. Each URL is tried once per harvest. */
+static enum fc_err refresh_copy(struct fc_source_contexts *contexts, struct fc_span url,
+                                const char *path)
 {
     struct stat status;
-    bool kept = stat(path, &status) == 0;
+    bool has_copy = stat(path, &status) == 0;
     size_t i = 0;
     while (i < contexts->count && !fc_span_eq(fc_span_str(contexts->tried[i].url), url))
         i++;
-    if ((kept && time(NULL) - status.st_mtime < FRESH_S) || i < contexts->count ||
+    if ((has_copy && time(NULL) - status.st_mtime < FRESH_S) || i < contexts->count ||
         i == FC_SOURCE_CONTEXTS_MAX) {
         return FC_OK;
     }
+
     contexts->tried[i].url = (char *)fc_span_dup(url);
     if (!contexts->tried[i].url)
         return FC_E_NOMEM;
     contexts->count++;
-    download(contexts, contexts->tried[i].url, path, contexts->tried[i].problem,
-             sizeof contexts->tried[i].problem);
-    if (kept)
+    download_context(contexts, contexts->tried[i].url, path, contexts->tried[i].problem,
+                     sizeof contexts->tried[i].problem);
+    if (has_copy)
         contexts->tried[i].problem[0] = 0;
     return FC_OK;
 }
@@ -100,7 +103,7 @@ enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher, s
     fc_hex(hash.b, NAME_BYTES, name);
     if (asprintf(&path, "%s/context-%s", contexts->folder, name) < 0)
         return FC_E_NOMEM;
-    enum fc_err err = refresh(contexts, url, path);
+    enum fc_err err = refresh_copy(contexts, url, path);
     if (err == FC_OK)
         err = fc_file_read(path, FC_CONTEXT_BYTES_MAX, content);
     free(path);
@@ -116,12 +119,12 @@ bool fc_source_contexts_failed(const struct fc_source_contexts *contexts)
 }
 
 void fc_source_contexts_report(const struct fc_source_contexts *contexts,
-                               struct fc_rdf_diagnostics *odds)
+                               struct fc_rdf_diagnostics *diagnostics)
 {
-    odds->file = NULL;
+    diagnostics->file = NULL;
     for (size_t i = 0; i < contexts->count; i++) {
         if (contexts->tried[i].problem[0]) {
-            (void)fc_rdf_diagnostics_add(odds, FC_RDF_DIAGNOSTIC_PLACE,
+            (void)fc_rdf_diagnostics_add(diagnostics, FC_RDF_DIAGNOSTIC_PLACE,
                                          fc_span_str(contexts->tried[i].url),
                                          fc_span_str(contexts->tried[i].problem));
         }

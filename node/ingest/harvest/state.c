@@ -30,7 +30,8 @@ enum field {
 enum { THIS_FORMAT = 4, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
 _Static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
 
-static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
+/* Leaves `state` empty if the file is damaged or has an unknown format. */
+static enum fc_err decode_state(struct fc_span file, struct fc_harvest_state *state)
 {
     uint64_t fields[FIELDS] = {0};
     const uint64_t format = file.len >= FIELD_BYTES ? fc_get_be64(file.data) : 0;
@@ -40,6 +41,7 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
         return FC_OK;
     for (size_t i = 0; i < header_bytes / FIELD_BYTES; i++)
         fields[i] = fc_get_be64(file.data + (i * FIELD_BYTES));
+
     if (fields[RECORDS] > file.len || fields[ABSENCES] > file.len)
         return FC_OK;
     size_t records = (size_t)fields[RECORDS], absences = (size_t)fields[ABSENCES];
@@ -47,6 +49,7 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
     size_t absence_bytes = absences * sizeof(struct fc_absence);
     if (header_bytes + record_bytes + absence_bytes != file.len)
         return FC_OK;
+
     *state = (struct fc_harvest_state){.records = {malloc(record_bytes + 1), records, records},
                                        .absences = {malloc(absence_bytes + 1), absences, absences},
                                        .complete_ms = fields[COMPLETE_MS],
@@ -81,7 +84,7 @@ enum fc_err fc_harvest_state_read(const char *folder, const char *name,
     *state = (struct fc_harvest_state){.entries = 0};
     enum fc_err err = path ? fc_file_read(path, INT32_MAX, &file) : FC_E_NOMEM;
     if (err == FC_OK)
-        err = decode(fc_buf_span(&file), state);
+        err = decode_state(fc_buf_span(&file), state);
     fc_buf_finish(&file);
     free(path);
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
@@ -116,6 +119,7 @@ enum fc_err fc_harvest_state_write(const char *folder, const char *name,
     fc_buf_append(&file, state->records.list, state->records.count * sizeof *state->records.list);
     fc_buf_append(&file, state->absences.list,
                   state->absences.count * sizeof *state->absences.list);
+
     char *path = fc_path_join(folder, name);
     enum fc_err err = path ? fc_buf_check(&file) : FC_E_NOMEM;
     if (err == FC_OK)
@@ -135,10 +139,10 @@ void fc_harvest_state_finish(struct fc_harvest_state *state)
 const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *state,
                                                   const struct fc_hash *key)
 {
-    const struct fc_absences *all = &state->absences;
-    return all->count > 0
-               ? bsearch(key, all->list, all->count, sizeof *all->list, fc_compare_hashes)
-               : NULL;
+    const struct fc_absences *absences = &state->absences;
+    return absences->count > 0 ? bsearch(key, absences->list, absences->count,
+                                         sizeof *absences->list, fc_compare_hashes)
+                               : NULL;
 }
 
 /* -- records ----------------------------------------------------------------------------------- */
@@ -148,7 +152,7 @@ static int by_id_and_key(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct fc_inventory_record));
 }
 
-static void sort(struct fc_inventory_records *records)
+static void sort_records(struct fc_inventory_records *records)
 {
     records->count =
         fc_sort_unique(records->list, records->count, sizeof *records->list, by_id_and_key);
@@ -156,13 +160,13 @@ static void sort(struct fc_inventory_records *records)
 
 void fc_harvest_state_prepare(struct fc_inventory *inventory)
 {
-    sort(&inventory->records);
-    sort(&inventory->deleted);
+    sort_records(&inventory->records);
+    sort_records(&inventory->deleted);
 }
 
 /* The last item with this id, which has a key if any of them has; NULL if there is none. */
-static const struct fc_inventory_record *find(const struct fc_inventory_records *records,
-                                              const struct fc_hash *id)
+static const struct fc_inventory_record *find_record(const struct fc_inventory_records *records,
+                                                     const struct fc_hash *id)
 {
     size_t end = fc_lower_bound(i, records->count, fc_hash_cmp(&records->list[i].id, id) <= 0);
     return end > 0 && fc_hash_eq(&records->list[end - 1].id, id) ? &records->list[end - 1] : NULL;
@@ -170,14 +174,14 @@ static const struct fc_inventory_record *find(const struct fc_inventory_records 
 
 /* Counts the distinct ids that are in neither of the other lists. */
 static uint64_t count_ids(const struct fc_inventory_records *records,
-                          const struct fc_inventory_records *other,
-                          const struct fc_inventory_records *another)
+                          const struct fc_inventory_records *excluded,
+                          const struct fc_inventory_records *also_excluded)
 {
     uint64_t count = 0;
     for (size_t i = 0; i < records->count; i++) {
         const struct fc_hash *id = &records->list[i].id;
-        count += (i == 0 || !fc_hash_eq(id, &records->list[i - 1].id)) && !find(other, id) &&
-                 !(another && find(another, id));
+        count += (i == 0 || !fc_hash_eq(id, &records->list[i - 1].id)) &&
+                 !find_record(excluded, id) && !(also_excluded && find_record(also_excluded, id));
     }
     return count;
 }
@@ -194,8 +198,9 @@ uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *state,
            count_ids(&changes->records, &changes->deleted, NULL);
 }
 
-static enum fc_err add(struct fc_inventory_records *records,
-                       const struct fc_inventory_record *record, struct fc_harvest_state_keys *keys)
+static enum fc_err add_live_record(struct fc_inventory_records *records,
+                                   const struct fc_inventory_record *record,
+                                   struct fc_harvest_state_keys *keys)
 {
     if (!fc_list_room(records->list, records->count, records->cap))
         return FC_E_NOMEM;
@@ -204,27 +209,29 @@ static enum fc_err add(struct fc_inventory_records *records,
 }
 
 enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
-                                    const struct fc_inventory *inventory, bool whole,
+                                    const struct fc_inventory *inventory, bool is_complete,
                                     struct fc_harvest_state_keys *keys)
 {
     struct fc_inventory_records next = {0};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < state->records.count && err == FC_OK; i++) {
         const struct fc_inventory_record *old = &state->records.list[i];
-        const struct fc_inventory_record *listed = find(&inventory->records, &old->id);
-        if (find(&inventory->deleted, &old->id))
+        const struct fc_inventory_record *listed = find_record(&inventory->records, &old->id);
+        if (find_record(&inventory->deleted, &old->id))
             err = fc_harvest_keys_add(&keys->deleted, &old->key);
         else if (listed && !fc_hash_is_zero(&listed->key))
             err = fc_harvest_keys_add(&keys->replaced, &old->key);
-        else if (listed || !whole) /* an invalid record keeps its entries */
-            err = add(&next, old, keys);
+        else if (listed || !is_complete) /* an invalid record keeps its entries */
+            err = add_live_record(&next, old, keys);
     }
+
     for (size_t i = 0; i < inventory->records.count && err == FC_OK; i++)
-        if (!find(&inventory->deleted, &inventory->records.list[i].id))
-            err = add(&next, &inventory->records.list[i], keys);
+        if (!find_record(&inventory->deleted, &inventory->records.list[i].id))
+            err = add_live_record(&next, &inventory->records.list[i], keys);
     for (size_t i = 0; i < inventory->deleted.count && err == FC_OK; i++)
         err = fc_harvest_keys_add(&keys->deleted, &inventory->deleted.list[i].id);
-    sort(&next);
+
+    sort_records(&next);
     free(state->records.list);
     state->records = next;
     fc_harvest_keys_sort(&keys->live);

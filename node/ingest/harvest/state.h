@@ -16,6 +16,8 @@ struct fc_absence {
     uint8_t probes;   /* requests for its own address that did not show it to be gone */
     uint8_t proven;   /* an fc_absence_proof; not 0: there is enough evidence to delete it */
 };
+/* STATED means that the source reported the deletion, or answered that the record is gone. ABSENT
+ * means that enough complete harvests lacked it. */
 enum fc_absence_proof { FC_PROOF_NONE, FC_PROOF_STATED, FC_PROOF_ABSENT };
 struct fc_absences { /* sorted by key */
     struct fc_absence *list;
@@ -28,16 +30,18 @@ struct fc_harvest_state {                /* all zero is empty */
     uint64_t since_ms;     /* the changes up to this time are known */
     uint64_t entries;      /* in the source */
     uint64_t rereads;      /* of unchanged pages, since they last changed */
-    uint64_t unidentified; /* records without an identifier that cost no entry */
+    uint64_t unidentified; /* records without an identifier that account for no missing entry */
     uint64_t mapping;      /* identifies the conversion that the last complete harvest used */
-    uint64_t pages, feed;  /* digests of its pages and entries; `feed` 0: convert it again */
-    uint64_t owned;        /* fc_ownership_digest after the last harvest; 0: unknown */
-    bool refused;          /* the last anonymous crawl was refused without a reason */
-    bool published_all;    /* the last harvest published all that a credential sees */
-    bool warned;           /* converting those pages gave warnings */
-    bool server_clock;     /* `since_ms` is by the server's clock */
-    bool had_total;        /* the last complete harvest announced a total */
-    bool filtered;         /* the last harvest was that of an FC_SOURCE_FILTERED source */
+    /* Digests of that harvest's pages and entries. If the latter is 0, the pages must be converted
+     * again. */
+    uint64_t pages, feed;
+    uint64_t owned;     /* fc_ownership_digest after the last harvest; 0: unknown */
+    bool refused;       /* the last anonymous crawl was refused without a reason */
+    bool published_all; /* the last harvest published all that a credential sees */
+    bool warned;        /* converting those pages gave warnings */
+    bool server_clock;  /* `since_ms` is by the server's clock */
+    bool had_total;     /* the last complete harvest announced a total */
+    bool filtered;      /* the last harvest was that of an FC_SOURCE_FILTERED source */
 };
 
 /* A missing or damaged file reads as empty. File errors. */
@@ -61,12 +65,13 @@ uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *state,
 struct fc_harvest_state_keys {       /* each sorted */
     struct fc_harvest_keys live;     /* of the records that exist now */
     struct fc_harvest_keys deleted;  /* of the records that were deleted explicitly */
-    struct fc_harvest_keys replaced; /* that records of the inventory had before */
+    struct fc_harvest_keys replaced; /* the earlier keys of the inventory's records */
 };
-/* Updates the records from an inventory. Unless it is `whole`, records that it does not mention
- * stay. FC_E_NOMEM. */
+/* Updates the records from an inventory, and fills in `keys`. Unless `is_complete`, records that it
+ * does not mention stay. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
-                                                const struct fc_inventory *inventory, bool whole,
+                                                const struct fc_inventory *inventory,
+                                                bool is_complete,
                                                 struct fc_harvest_state_keys *keys);
 void fc_harvest_state_keys_finish(struct fc_harvest_state_keys *keys);
 
