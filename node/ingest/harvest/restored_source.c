@@ -59,7 +59,8 @@ static enum fc_err count_remaining(void *ctx, const struct fc_message_entry *mes
 {
     struct comparison *comparison = ctx;
     const struct fc_entry *entry = &message->entry;
-    comparison->remaining += fc_harvest_keys_have(&comparison->backed_up, &entry->key_hash);
+    if (fc_harvest_keys_have(&comparison->backed_up, &entry->key_hash))
+        comparison->remaining++;
     return FC_OK;
 }
 

@@ -129,9 +129,10 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
                                           &crawl->state};
 
     enum fc_err err = prepare_catalogue(pass, &harvest);
-    if (err == FC_OK)
-        err = (crawl->download.kind->documents ? fc_signed_run : fc_harvest_run)(
-            &harvest, catalogue->rdf, &pass->counts);
+    if (err == FC_OK && crawl->download.kind->documents)
+        err = fc_signed_run(&harvest, catalogue->rdf, &pass->counts);
+    else if (err == FC_OK)
+        err = fc_harvest_run(&harvest, catalogue->rdf, &pass->counts);
     if (err == FC_OK)
         err = fc_deletion_rule_apply(&rule, &pass->deletion);
 

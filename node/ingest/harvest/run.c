@@ -22,9 +22,9 @@ enum { RESIDENT_BYTES = 150 * 1024 * 1024 };
 static enum fc_err save_harvester_state(const struct fc_harvest_work *work, bool all_published)
 {
     const struct fc_download *download = &work->gather;
-    return download->kind->remember
-               ? download->kind->remember(&download->catalogue, download->folder, all_published)
-               : FC_OK;
+    if (!download->kind->remember)
+        return FC_OK;
+    return download->kind->remember(&download->catalogue, download->folder, all_published);
 }
 
 /* Returns a descriptor that holds the source's lock, or -1 if another process holds it or there is

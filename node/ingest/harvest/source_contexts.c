@@ -52,8 +52,11 @@ static void download_context(const struct fc_source_contexts *contexts, const ch
         err = fc_fetch_get(fetch, encoded, &body, &status, &fault);
     if (err == FC_OK && status != 200)
         err = fc_error_set(&fault, FC_E_MISSING, "the server responded with status %u", status);
-    if (err == FC_OK && (err = extract_context(fc_buf_span(&body), &context)) == FC_E_FORMAT)
-        fc_error_set(&fault, err, "the response is not a JSON-LD context");
+    if (err == FC_OK) {
+        err = extract_context(fc_buf_span(&body), &context);
+        if (err == FC_E_FORMAT)
+            fc_error_set(&fault, err, "the response is not a JSON-LD context");
+    }
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&context), 0600, false);
     if (err != FC_OK) {
@@ -74,10 +77,10 @@ static enum fc_err refresh_copy(struct fc_source_contexts *contexts, struct fc_s
     size_t i = 0;
     while (i < contexts->count && !fc_span_eq(fc_span_str(contexts->tried[i].url), url))
         i++;
-    if ((has_copy && time(NULL) - status.st_mtime < FRESH_S) || i < contexts->count ||
-        i == FC_SOURCE_CONTEXTS_MAX) {
+    bool is_fresh = has_copy && time(NULL) - status.st_mtime < FRESH_S;
+    bool was_tried = i < contexts->count;
+    if (is_fresh || was_tried || i == FC_SOURCE_CONTEXTS_MAX)
         return FC_OK;
-    }
 
     contexts->tried[i].url = (char *)fc_span_dup(url);
     if (!contexts->tried[i].url)

@@ -180,8 +180,11 @@ static uint64_t count_ids(const struct fc_inventory_records *records,
     uint64_t count = 0;
     for (size_t i = 0; i < records->count; i++) {
         const struct fc_hash *id = &records->list[i].id;
-        count += (i == 0 || !fc_hash_eq(id, &records->list[i - 1].id)) &&
-                 !find_record(excluded, id) && !(also_excluded && find_record(also_excluded, id));
+        bool is_repeat = i > 0 && fc_hash_eq(id, &records->list[i - 1].id);
+        if (is_repeat || find_record(excluded, id))
+            continue;
+        if (!also_excluded || !find_record(also_excluded, id))
+            count++;
     }
     return count;
 }
