@@ -1,8 +1,9 @@
-/* Changelog internals: changes of entries whose key another participant's entry represents in the
- * main log. Only the tail (store/derived/changelog/tail.h) shows them.
+/* The log of duplicates. If several participants publish the same key, the main log follows only
+ * one of their entries. The changes of the others are logged here, and only the tail
+ * (store/derived/changelog/tail.h) shows them.
  *
- * 'A' 'D' H(key) participant -> its last activity; that of a deletion expires
- * 'A' 'T' time -> H(key) participant; expires */
+ * 'A' 'D' H(key), participant -> the entry's last activity; expires if it is a deletion
+ * 'A' 'T' time -> H(key), participant; expires */
 #include "store/derived/changelog/internal.h"
 
 #include <string.h>
@@ -23,10 +24,12 @@ static struct fc_activity_key row_key(const struct fc_activity *activity)
     return fc_activity_pair_key('D', &activity->key_hash, &activity->participant);
 }
 
-/* Fills in an activity whose participant and key hash are set. FC_E_MISSING, also if damaged. */
-static enum fc_err get(struct fc_txn *txn, struct fc_buf *hold, struct fc_activity *activity)
+/* Fills in an activity whose participant and key hash are set. Returns FC_E_MISSING if its row is
+ * absent or damaged. */
+static enum fc_err load_activity(struct fc_txn *txn, struct fc_buf *storage,
+                                 struct fc_activity *activity)
 {
-    enum fc_err err = fc_activity_row_read(txn, row_key(activity), fields, hold, activity);
+    enum fc_err err = fc_activity_row_read(txn, row_key(activity), fields, storage, activity);
     return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
@@ -47,7 +50,7 @@ enum fc_err fc_duplicate_note(struct fc_activity_log *log, const struct fc_activ
                               bool existed)
 {
     struct fc_activity next = {.participant = *participant, .key_hash = last->key_hash};
-    enum fc_err err = get(log->replica->txn, &log->row, &next);
+    enum fc_err err = load_activity(log->replica->txn, &log->row, &next);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
     const bool live = err == FC_OK && next.kind != FC_ACTIVITY_DELETE;
@@ -61,9 +64,9 @@ enum fc_err fc_duplicate_note(struct fc_activity_log *log, const struct fc_activ
 }
 
 enum fc_err fc_duplicate_succeed(struct fc_activity_log *log, const struct fc_activity *gone,
-                                 const struct fc_activity *heir)
+                                 const struct fc_activity *successor)
 {
-    const struct fc_activity_key key = row_key(heir);
+    const struct fc_activity_key key = row_key(successor);
     struct fc_activity deletion = *gone;
     deletion.kind = FC_ACTIVITY_DELETE;
     deletion.time_us = log->mark.last_us = fc_activity_next_us(log);
@@ -77,44 +80,44 @@ enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *k
     const struct fc_activity_key key =
         row_key(&(struct fc_activity){.key_hash = *key_hash, .participant = *participant});
     struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), 34);
-    bool some = fc_kv_scan_next(&scan);
-    if (some && fc_span_eq(scan.key, fc_activity_key_span(&key)))
-        some = fc_kv_scan_next(&scan);
-    some = some && scan.key.len == key.len;
-    if (some)
+    bool found = fc_kv_scan_next(&scan);
+    if (found && fc_span_eq(scan.key, fc_activity_key_span(&key)))
+        found = fc_kv_scan_next(&scan);
+    found = found && scan.key.len == key.len;
+    if (found)
         memcpy(participant->b, scan.key.data + 34, 32);
     enum fc_err err = fc_kv_scan_end(&scan);
-    return err == FC_OK && !some ? FC_E_MISSING : err;
+    return err == FC_OK && !found ? FC_E_MISSING : err;
 }
 
-/* Reads the first time row after a time (UINT64_MAX: none), and the activity that it points to. If
- * that has another time, it has replaced the row's. */
-static enum fc_err next_time(struct fc_txn *txn, uint64_t *time_us, struct fc_buf *hold,
-                             struct fc_activity *activity)
+/* Advances `*time_us` to the next 'T' row, or to UINT64_MAX at the end, and reads the activity that
+ * the row points to. If the activity has a different time, the row is outdated. */
+static enum fc_err read_next_time_row(struct fc_txn *txn, uint64_t *time_us, struct fc_buf *storage,
+                                      struct fc_activity *activity)
 {
     const struct fc_activity_key from = fc_activity_time_key('T', *time_us + 1);
     struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
-    const bool some = fc_kv_scan_next(&scan) && scan.key.len == from.len;
+    const bool found = fc_kv_scan_next(&scan) && scan.key.len == from.len;
     *activity = (struct fc_activity){.time_us = UINT64_MAX};
-    *time_us = some ? fc_get_be64(scan.key.data + 2) : UINT64_MAX;
-    if (some && scan.value.len == 64) {
+    *time_us = found ? fc_get_be64(scan.key.data + 2) : UINT64_MAX;
+    if (found && scan.value.len == 64) {
         memcpy(activity->key_hash.b, scan.value.data, 32);
         memcpy(activity->participant.b, scan.value.data + 32, 32);
     }
     enum fc_err err = fc_kv_scan_end(&scan);
-    if (err == FC_OK && some)
-        err = get(txn, hold, activity);
+    if (err == FC_OK && found)
+        err = load_activity(txn, storage, activity);
     if (err == FC_E_MISSING)
         activity->time_us = UINT64_MAX;
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum fc_err fc_duplicate_after(struct fc_txn *txn, uint64_t after_us, struct fc_buf *hold,
+enum fc_err fc_duplicate_after(struct fc_txn *txn, uint64_t after_us, struct fc_buf *storage,
                                struct fc_activity *out)
 {
     enum fc_err err;
     do {
-        err = next_time(txn, &after_us, hold, out);
+        err = read_next_time_row(txn, &after_us, storage, out);
     } while (err == FC_OK && out->time_us != after_us);
     return err;
 }
@@ -126,7 +129,7 @@ enum fc_err fc_duplicate_expire(struct fc_activity_log *log, uint32_t max)
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < max && err == FC_OK; i++) {
         struct fc_activity activity;
-        err = next_time(txn, &time_us, &log->row, &activity);
+        err = read_next_time_row(txn, &time_us, &log->row, &activity);
         if (err != FC_OK || time_us >= log->now_us || log->now_us - time_us < EXPIRY_US)
             break;
         const struct fc_activity_key key = row_key(&activity);

@@ -1,18 +1,18 @@
-/* Changelog internals: the row formats. Rows are in table LOCAL, which holds this node's private
- * data, and start with a letter that older releases do not use:
+/* Changelog internals. The rows are in table LOCAL, which holds this node's private data. Their
+ * keys start with 'A', which older releases do not use, and a letter for the kind of row:
  *
- * 'A' 'm' -> progress of the log
- * 'A' 'f' participant -> logged state of a feed
- * 'A' 'k' H(key) -> last activity of a key
- * 'A' 't' time -> its key
- * 'A' 's' participant time -> its key; the index by participant
- * 'A' 'i' -> the time up to which that index is complete
- * 'A' 'd' time -> empty; marks a deletion, which expires
- * 'A' 'w' participant H(key) -> empty; marks an entry whose content is missing
- * 'A' 'r' record hash -> when a decision was received
- * 'A' 'n' -> the last arrival that was examined for that
- * 'A' 'v' time -> empty; start of a volume
- * 'A' 'p' time -> empty; start of a part */
+ * 'm' -> the state of the log (struct fc_activity_mark)
+ * 'f' participant -> how far its feed is logged
+ * 'k' H(key) -> the key's last activity
+ * 't' time -> H(key) of the activity; the index by time
+ * 's' participant, time -> H(key) of the activity; the index by participant
+ * 'i' -> the time up to which the index by participant is complete
+ * 'd' time -> empty; marks a deletion, which expires
+ * 'w' participant, H(key) -> marks an entry whose content is awaited
+ * 'r' record hash -> when a decision of the governors was received
+ * 'n' -> the last arrival that was examined for the 'r' rows
+ * 'v' time -> empty; the start of a volume (see log.h)
+ * 'p' time -> empty; the start of a part */
 #ifndef FC_STORE_DERIVED_CHANGELOG_INTERNAL_H
 #define FC_STORE_DERIVED_CHANGELOG_INTERNAL_H
 
@@ -33,19 +33,21 @@ static inline struct fc_span fc_activity_key_span(const struct fc_activity_key *
 {
     return fc_span(key->b, key->len);
 }
-/* Unpacks a row into `object`, whose spans `hold` backs. FC_E_MISSING, FC_E_CORRUPT. */
+/* Copies a row to `storage` and unpacks it into `object`, whose spans point into the copy. Returns
+ * FC_E_MISSING or FC_E_CORRUPT if the row is absent or malformed. */
 FC_MUST_USE enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activity_key key,
-                                             const struct fc_member *members, struct fc_buf *hold,
-                                             void *object);
+                                             const struct fc_member *members,
+                                             struct fc_buf *storage, void *object);
 
+/* The persistent state of the log and its writer. */
 struct fc_activity_mark {
     uint64_t epoch, arrival; /* how far the arrival log has been read */
     uint64_t last_us;        /* of the last activity */
     uint64_t in_part;        /* activities logged in the last part */
     uint64_t in_volume;      /* parts of the last volume */
     uint64_t deletions;      /* currently retained */
-    uint64_t forgotten_us;   /* the last deletion that was dropped early; 0: none */
-    uint64_t takedowns;      /* this node's own, as of the last scan for them */
+    uint64_t forgotten_us;   /* time of the last deletion that was dropped early, or 0 */
+    uint64_t takedowns;      /* the count of local takedowns when last checked */
     uint64_t reviewed_ms;    /* time of the last full scan */
     bool review;             /* all feeds must be scanned */
     bool sweep;              /* all keys must be scanned */
@@ -56,13 +58,13 @@ struct fc_activity_log {
     struct fc_replica *replica;
     struct fc_activity_mark mark;
     uint64_t now_us;
-    struct fc_buf row;
+    struct fc_buf row; /* scratch space */
 };
 FC_MUST_USE enum fc_err fc_activity_row_write(struct fc_activity_log *log,
                                               struct fc_activity_key key,
                                               const struct fc_member *members, const void *object);
 FC_MUST_USE enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *mark);
-/* Writes nothing if nothing changed. */
+/* Stores the log's state, if it has changed. */
 FC_MUST_USE enum fc_err fc_activity_mark_write(struct fc_activity_log *log);
 
 /* The last activity logged for a key. */
@@ -70,20 +72,23 @@ struct fc_activity_last {
     struct fc_activity activity;
     bool shared; /* other participants have, or had, an entry under it too */
 };
-/* `hold` backs its key. FC_E_MISSING, FC_E_CORRUPT. */
+/* Reads a key's last activity, whose `key` points into `storage`. Fails like
+ * fc_activity_row_read. */
 FC_MUST_USE enum fc_err fc_activity_last(struct fc_txn *txn, const struct fc_hash *key_hash,
-                                         struct fc_buf *hold, struct fc_activity_last *last);
-/* fc_activities within a transaction. */
+                                         struct fc_buf *storage, struct fc_activity_last *last);
+/* Like fc_activities, but within the caller's transaction. */
 FC_MUST_USE enum fc_err fc_activities_in(struct fc_txn *txn, const struct fc_activity_range *range,
                                          enum fc_err (*each)(void *ctx,
                                                              const struct fc_activity *activity),
                                          void *ctx);
 /* The timestamp for the next activity. */
 uint64_t fc_activity_next_us(const struct fc_activity_log *log);
-/* Logs an activity with a unique timestamp, replacing `before` (NULL: none). */
+/* Logs `next` with a unique timestamp. It replaces `before`, the key's last activity, unless that
+ * is NULL. */
 FC_MUST_USE enum fc_err fc_activity_tell(struct fc_activity_log *log,
                                          const struct fc_activity_last *next,
                                          const struct fc_activity_last *before);
+/* Sets `last->shared` and stores it, without logging a new activity. */
 FC_MUST_USE enum fc_err fc_activity_share(struct fc_activity_log *log,
                                           struct fc_activity_last *last);
 /* Expires at most `max` old deletions. */
@@ -98,35 +103,37 @@ FC_MUST_USE enum fc_err fc_activity_prune(struct fc_activity_log *log);
 
 /* -- received.c -------------------------------------------------------------------------------- */
 
-/* Notes the time for a batch of the decisions that have arrived. `*caught_up_us` is when none was
- * last left, or 0 if that is unknown. Sets *more if some are left. */
+/* Records the time of receipt for a batch of newly arrived decisions, and sets `*more` if some
+ * remain. `*caught_up_us` is the last time that none remained, or 0 if that is unknown. */
 FC_MUST_USE enum fc_err fc_received_note(struct fc_activity_log *log, uint64_t *caught_up_us,
                                          bool *more);
 
 /* -- duplicates.c ------------------------------------------------------------------------------ */
 
 /* Logs the state of a participant's entry under the key of `last`, if it has changed. `shown` is
- * NULL if the entry is not shown; `existed`: log its deletion even if it has no row, as in a
- * log that an older release wrote. */
+ * the entry, or NULL if it is not visible. If `existed` is set, a deletion is logged even if the
+ * entry has no row, as in a log that an older release wrote. */
 FC_MUST_USE enum fc_err fc_duplicate_note(struct fc_activity_log *log,
                                           const struct fc_activity *last,
                                           const struct fc_hash *participant,
                                           const struct fc_entry *shown, bool existed);
-/* Keeps an activity at its own time, such as a deletion that another participant's entry replaces
- * in the main log. */
+/* Stores an activity under its existing timestamp, such as a deletion that another participant's
+ * entry replaces in the main log. */
 FC_MUST_USE enum fc_err fc_duplicate_keep(struct fc_activity_log *log,
                                           const struct fc_activity *activity);
-/* Logs the deletion of the entry that represented a key, whose place a duplicate takes. */
+/* Logs the deletion of `gone`, which represented a key, and drops the duplicate's row of
+ * `successor`, which takes its place. */
 FC_MUST_USE enum fc_err fc_duplicate_succeed(struct fc_activity_log *log,
                                              const struct fc_activity *gone,
-                                             const struct fc_activity *heir);
-/* Moves `*participant` (zero at first) to the next one that has a row for the key. FC_E_MISSING. */
+                                             const struct fc_activity *successor);
+/* Advances `*participant`, which starts as zero, to the next one that has a row for the key.
+ * Returns FC_E_MISSING at the end. */
 FC_MUST_USE enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *key_hash,
                                                  struct fc_hash *participant);
-/* The first activity after a time, with the time UINT64_MAX if there is none. `hold` backs its key.
- */
+/* Reads the first activity after `after_us`. Its time is UINT64_MAX if there is none, and its key
+ * points into `storage`. */
 FC_MUST_USE enum fc_err fc_duplicate_after(struct fc_txn *txn, uint64_t after_us,
-                                           struct fc_buf *hold, struct fc_activity *out);
+                                           struct fc_buf *storage, struct fc_activity *out);
 /* Expires at most `max` old activities. */
 FC_MUST_USE enum fc_err fc_duplicate_expire(struct fc_activity_log *log, uint32_t max);
 

@@ -1,40 +1,43 @@
-/* Rebuilds the search index from the entries, in steps. */
+/* Rebuilds the search index from the entries, in steps. A renewal is an online rebuild, which fills
+ * a second index while the first serves queries.
+ *
+ * These functions open their own transactions, so none may be open. They return FC_E_ARG if the
+ * replica has no index. After a store error they may be called again. */
 #ifndef FC_STORE_INDEX_POSTINGS_REBUILD_H
 #define FC_STORE_INDEX_POSTINGS_REBUILD_H
 
 #include "store/index/postings/observer.h"
 
-/* What follows has transactions of its own: none may be open. FC_E_ARG without an index; store
- * errors, after which it may be called again. */
-/* Does the next part of making the index again, about as much as `entries_max` entries take, until
- * it is ready and no renewal is under way. All else may happen between two parts. */
+/* Does the next step of a rebuild: about the work of indexing `entries_max` entries. Repeat it
+ * until the index is ready and no renewal is under way. The replica may be used freely between
+ * steps. */
 FC_MUST_USE enum fc_err fc_replica_index_build(struct fc_replica *replica, uint32_t entries_max);
-/* Begins a renewal, unless an index is being made already. */
+/* Begins a renewal, unless a rebuild is already under way. */
 FC_MUST_USE enum fc_err fc_replica_index_renew(struct fc_replica *replica);
-/* Gives the index up, to be made again. */
+/* Marks the index as stale, so that it has to be rebuilt. */
 FC_MUST_USE enum fc_err fc_replica_index_discard(struct fc_replica *replica);
-/* Whether the index has given out this many document numbers, mostly to documents that are gone. A
- * new index numbers them from 0 again. */
+/* Whether the index has used up `count` document numbers, mostly on documents that are gone. A
+ * rebuild numbers the documents from 0 again. */
 bool fc_replica_index_has_numbered(struct fc_replica *replica, uint32_t count);
 struct fc_index_progress {
-    uint64_t done, total; /* entries, about */
+    uint64_t done, total; /* approximate numbers of entries */
 };
 FC_MUST_USE enum fc_err fc_replica_index_progress(struct fc_replica *replica,
                                                   struct fc_index_progress *at);
-/* The same of the second, while one is filled. */
+/* Reports the progress of the second index, while a renewal fills it. */
 FC_MUST_USE enum fc_err fc_replica_renewal_progress(struct fc_replica *replica,
                                                     struct fc_index_progress *at);
-/* All of it at once. */
+/* Runs a complete rebuild in one call, and reports to `progress` along the way. */
 FC_MUST_USE enum fc_err fc_replica_reindex(struct fc_replica *replica,
                                            void (*progress)(void *ctx,
                                                             const struct fc_index_progress *at),
                                            void *ctx);
 
-/* Like fc_replica_index_build, but asks `has_time` after every millisecond or so of work, and
- * commits once it says no. Work that cannot be divided runs on another thread. */
+/* Like fc_replica_index_build, but calls `has_time` after every millisecond or so of work, and
+ * commits once that returns false. Work that cannot be divided runs on a background thread. */
 FC_MUST_USE enum fc_err fc_replica_index_build_while(struct fc_replica *replica,
                                                      bool (*has_time)(void *ctx), void *ctx);
-/* Whether the rebuild waits for that thread. Until it ends, steps return at once. */
+/* Whether the rebuild is waiting for its background thread. Meanwhile, steps return at once. */
 bool fc_replica_index_build_waits(const struct fc_replica *replica);
 
 #endif

@@ -11,10 +11,12 @@
 #include "store/util/thread_pool.h"
 
 enum { SLICE_ENTRIES = 64 };
-/* How many of these take about as long as one entry. */
+/* How many cleared rows, written words or written names take about as long as indexing one
+ * entry. */
 enum { CLEARED_PER_ENTRY = 16, WORDS_PER_ENTRY = 16, NAMES_PER_ENTRY = 4 };
 
-/* How many entries' worth of work to do next; 0: the step is over. */
+/* Takes the next slice of work from the step's budget. Returns its size in entries, or 0 if the
+ * step is over. */
 static uint32_t next_slice(struct fc_fill_step *step)
 {
     uint32_t slice = step->entries;
@@ -29,13 +31,13 @@ static uint32_t next_slice(struct fc_fill_step *step)
 
 /* -- clearing ---------------------------------------------------------------------------------- */
 
-/* An index that will be queried has the table to itself. */
+/* When the active index is rebuilt in place, there is no second one in the table. */
 static bool owns_table(const struct fc_index *index)
 {
     return index->role == FC_INDEX_ASKED && !index->other_side;
 }
 
-static bool is_anothers(const struct fc_index *index, struct fc_span key)
+static bool belongs_to_other_index(const struct fc_index *index, struct fc_span key)
 {
     return index->role != FC_INDEX_ASKED && !index->other_side &&
            key.data[0] >= FC_INDEX_OTHER_SIDE;
@@ -48,7 +50,7 @@ static enum fc_err clear_rows(struct fc_index *index, uint32_t rows_max, bool *m
 {
     struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, (struct fc_span){0});
     uint32_t left = rows_max;
-    for (; left > 0 && fc_kv_scan_next(&scan) && !is_anothers(index, scan.key); left--)
+    for (; left > 0 && fc_kv_scan_next(&scan) && !belongs_to_other_index(index, scan.key); left--)
         if (!(scan.key.len == 1 && scan.key.data[0] == FC_INDEX_INFO))
             fc_kv_scan_del(&scan);
     *more = left == 0;
@@ -57,7 +59,7 @@ static enum fc_err clear_rows(struct fc_index *index, uint32_t rows_max, bool *m
 
 enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step, bool *more)
 {
-    /* So that no version mistakes the remaining rows for an index. */
+    /* Mark the index as stale, so that no release mistakes the remaining rows for an index. */
     index->stale = index->changed = true;
     *more =
         step->has_time || step->entries * CLEARED_PER_ENTRY < LONG_STEP_ROWS || !owns_table(index);
@@ -91,14 +93,15 @@ enum fc_err fc_index_fill_feed(struct fc_index *index, uint32_t generation,
 enum fc_err fc_index_fill_load(struct fc_index *index, uint32_t generation,
                                const struct fc_hash *participant, uint64_t entries)
 {
-    uint32_t room = UINT32_MAX - index->staged;
-    index->staged += entries < room ? (uint32_t)entries : room;
+    uint32_t headroom = UINT32_MAX - index->staged;
+    index->staged += entries < headroom ? (uint32_t)entries : headroom;
     return fc_index_generation_new(index, generation, participant);
 }
 
-/* The first unfinished generation from `*generation` on; FC_E_MISSING: all are done. */
-static enum fc_err next_filling(struct fc_index *index, uint32_t *generation,
-                                struct fc_index_generation *row)
+/* Advances `*generation` to the first that is still filling. Returns FC_E_MISSING if all are
+ * done. */
+static enum fc_err next_unfinished_generation(struct fc_index *index, uint32_t *generation,
+                                              struct fc_index_generation *row)
 {
     struct fc_index_key from = fc_index_key_doc(FC_INDEX_GENERATION, *generation);
     struct fc_kv_scan scan = fc_kv_scan_from(index->txn, FC_TABLE_INDEX, fc_index_span(&from), 1);
@@ -121,15 +124,16 @@ struct filler {
     struct fc_read_ahead *ahead;
     struct fc_held_names names;
     struct fc_word_prefixes_writer prefixes;
-    uint32_t has_below; /* of the buffered documents */
-    enum { GATHERING, SORTING, WORDS, NAMES, PREFIXES } doing;
-    bool timed;                    /* an event loop drives it, and must not wait for the sorting */
+    uint32_t buffered_end; /* the number after that of the last buffered document */
+    /* The phases repeat in this order for each group of buffered documents. */
+    enum { BUFFERING, SORTING, WRITING_WORDS, WRITING_NAMES, WRITING_PREFIXES } phase;
+    bool is_timed;                 /* an event loop drives it, and must not wait for the sorting */
     struct fc_thread_pool *sorter; /* while it exists, it owns `bulk`, `names` and `sort_err` */
     atomic_bool sorted;
     enum fc_err sort_err;
 };
 
-static void join(struct filler *filler)
+static void join_sorter(struct filler *filler)
 {
     if (filler->sorter)
         fc_thread_pool_take(filler->sorter);
@@ -140,18 +144,19 @@ static void join(struct filler *filler)
 static void filler_destroy(void *data)
 {
     struct filler *filler = data;
-    join(filler);
+    join_sorter(filler);
     fc_bulk_destroy(filler->bulk);
     fc_read_ahead_destroy(filler->ahead);
     fc_held_names_finish(&filler->names);
     free(filler);
 }
 
-static enum fc_err take_filler(struct fc_index *index, struct filler **out)
+static enum fc_err get_or_create_filler(struct fc_index *index, struct filler **out)
 {
     *out = index->filler;
     if (*out)
         return FC_OK;
+
     struct filler *filler = calloc(1, sizeof *filler);
     if (!filler)
         return FC_E_NOMEM;
@@ -161,8 +166,9 @@ static enum fc_err take_filler(struct fc_index *index, struct filler **out)
         filler_destroy(filler);
         return err;
     }
+
     fc_bulk_for_rebuild(filler->bulk, filler->ahead, &filler->names);
-    filler->has_below = index->held_from;
+    filler->buffered_end = index->held_from;
     index->filler = *out = filler;
     index->filler_destroy = filler_destroy;
     return FC_OK;
@@ -170,7 +176,7 @@ static enum fc_err take_filler(struct fc_index *index, struct filler **out)
 
 /* -- sorting ----------------------------------------------------------------------------------- */
 
-static size_t sort(void *ctx, void *tools, void *data)
+static size_t sort_buffers(void *ctx, void *tools, void *data)
 {
     (void)ctx;
     (void)tools;
@@ -187,18 +193,18 @@ static size_t sort(void *ctx, void *tools, void *data)
 
 static void begin_sorting(struct filler *filler)
 {
-    filler->doing = SORTING;
+    filler->phase = SORTING;
     atomic_store(&filler->sorted, false);
-    filler->sorter = filler->timed ? fc_thread_pool_run_one(sort, filler) : NULL;
+    filler->sorter = filler->is_timed ? fc_thread_pool_run_one(sort_buffers, filler) : NULL;
 }
 
 static enum fc_err end_sorting(struct filler *filler)
 {
     if (filler->sorter)
-        join(filler);
+        join_sorter(filler);
     else
-        sort(NULL, NULL, filler);
-    filler->doing = WORDS;
+        sort_buffers(NULL, NULL, filler);
+    filler->phase = WRITING_WORDS;
     return filler->sort_err;
 }
 
@@ -210,6 +216,7 @@ bool fc_index_fill_waits(const struct fc_index *index)
 
 /* -- gathering --------------------------------------------------------------------------------- */
 
+/* Queues further entries for analysis on other threads, until the queue is full. */
 static enum fc_err read_ahead(struct fc_index *index, struct fc_read_ahead *ahead)
 {
     enum fc_err err = FC_OK;
@@ -217,14 +224,14 @@ static enum fc_err read_ahead(struct fc_index *index, struct fc_read_ahead *ahea
         struct fc_index_generation row;
         uint32_t generation = fc_read_ahead_generation(ahead);
         generation = generation > index->filled_below ? generation : index->filled_below;
-        err = next_filling(index, &generation, &row);
+        err = next_unfinished_generation(index, &generation, &row);
         if (err == FC_OK)
             err = fc_read_ahead_read(ahead, index->txn, generation, &row.upto);
     }
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* FC_E_MISSING: no entries are left. */
+/* Buffers up to `left` entries. Returns FC_E_MISSING if no entries are left. */
 static enum fc_err add_entries(struct fc_index *index, struct filler *filler, uint32_t left)
 {
     enum fc_err err = FC_OK;
@@ -232,7 +239,7 @@ static enum fc_err add_entries(struct fc_index *index, struct filler *filler, ui
         struct fc_index_generation row;
         uint32_t added = 0;
         bool done;
-        err = next_filling(index, &index->filled_below, &row);
+        err = next_unfinished_generation(index, &index->filled_below, &row);
         if (err == FC_OK)
             err = read_ahead(index, filler->ahead);
         if (err == FC_OK)
@@ -243,7 +250,9 @@ static enum fc_err add_entries(struct fc_index *index, struct filler *filler, ui
     return err;
 }
 
-static enum fc_err finish(struct fc_index *index, uint32_t rows)
+/* Purges up to `rows` documents that were deleted meanwhile. Once none is left, the rebuild is
+ * complete. */
+static enum fc_err purge_and_complete(struct fc_index *index, uint32_t rows)
 {
     bool more = false;
     enum fc_err err = fc_index_merge_purged(index, rows, &more);
@@ -255,34 +264,39 @@ static enum fc_err finish(struct fc_index *index, uint32_t rows)
 }
 
 /* Sorting on the caller's thread is the longest step, so fewer documents are held then. */
-static bool holds_enough(const struct fc_index *index, const struct filler *filler)
+static bool has_buffered_enough(const struct fc_index *index, const struct filler *filler)
 {
-    uint32_t held_max = index->held_max * (filler->timed ? FC_DOCS_CHUNK / FC_INDEX_HELD_MAX : 1);
+    uint32_t held_max =
+        index->held_max * (filler->is_timed ? FC_DOCS_CHUNK / FC_INDEX_HELD_MAX : 1);
     return fc_bulk_full(filler->bulk) || index->held_to - index->held_from >= held_max;
 }
 
-static enum fc_err gather(struct fc_index *index, struct filler *filler, struct fc_fill_step *step)
+/* The BUFFERING phase: writes the rows of the next documents, and buffers their words and names. */
+static enum fc_err buffer_entries(struct fc_index *index, struct filler *filler,
+                                  struct fc_fill_step *step)
 {
     uint32_t first = index->next_doc, slice = 0;
     enum fc_err err = FC_OK;
     while (err == FC_OK && !fc_bulk_full(filler->bulk) && (slice = next_slice(step)) > 0)
         err = add_entries(index, filler, slice);
-    bool through = err == FC_E_MISSING;
-    if (err == FC_OK || through)
+    bool all_indexed = err == FC_E_MISSING;
+    if (err == FC_OK || all_indexed)
         err = fc_bulk_write_documents(filler->bulk);
     if (err != FC_OK)
         return err;
+
     if (index->next_doc > first) {
         index->held_from = index->held_from < index->held_to ? index->held_from : first;
-        index->held_to = filler->has_below = index->next_doc;
+        index->held_to = filler->buffered_end = index->next_doc;
     }
     if (index->held_from < index->held_to) {
-        if (through || holds_enough(index, filler))
+        if (all_indexed || has_buffered_enough(index, filler))
             begin_sorting(filler);
         return FC_OK;
     }
-    for (; through && err == FC_OK && index->filling && slice > 0; slice = next_slice(step))
-        err = finish(index, slice);
+
+    for (; all_indexed && err == FC_OK && index->filling && slice > 0; slice = next_slice(step))
+        err = purge_and_complete(index, slice);
     return err;
 }
 
@@ -292,7 +306,7 @@ static enum fc_err gather(struct fc_index *index, struct filler *filler, struct 
 static enum fc_err begin_prefixes(struct fc_index *index, struct filler *filler)
 {
     enum fc_err err = fc_index_merge(index, true);
-    filler->doing = PREFIXES;
+    filler->phase = WRITING_PREFIXES;
     return err == FC_OK ? fc_word_prefixes_begin(index, index->held_from >> FC_DOCS_CHUNK_BITS,
                                                  &filler->prefixes)
                         : err;
@@ -301,12 +315,12 @@ static enum fc_err begin_prefixes(struct fc_index *index, struct filler *filler)
 static enum fc_err write_slice(struct fc_index *index, struct filler *filler, uint32_t entries)
 {
     bool more = true;
-    if (filler->doing == WORDS) {
+    if (filler->phase == WRITING_WORDS) {
         enum fc_err err = fc_bulk_words_write(filler->bulk, entries * WORDS_PER_ENTRY, &more);
-        filler->doing = more ? WORDS : NAMES;
+        filler->phase = more ? WRITING_WORDS : WRITING_NAMES;
         return err;
     }
-    if (filler->doing == NAMES) {
+    if (filler->phase == WRITING_NAMES) {
         enum fc_err err =
             fc_held_names_write(&filler->names, index, entries * NAMES_PER_ENTRY, &more);
         return err == FC_OK && !more ? begin_prefixes(index, filler) : err;
@@ -315,7 +329,7 @@ static enum fc_err write_slice(struct fc_index *index, struct filler *filler, ui
         fc_word_prefixes_write_some(index, &filler->prefixes, entries * WORDS_PER_ENTRY, &more);
     if (err == FC_OK && !more) {
         index->held_from = index->held_to = 0;
-        filler->doing = GATHERING;
+        filler->phase = BUFFERING;
     }
     return err;
 }
@@ -324,16 +338,17 @@ static enum fc_err do_step(struct fc_index *index, struct filler *filler, struct
 {
     enum fc_err err = FC_OK;
     uint32_t slice;
-    if (filler->has_below < index->held_to) {
-        while (err == FC_OK && filler->has_below < index->held_to && (slice = next_slice(step)) > 0)
-            err = fc_bulk_recall(filler->bulk, &filler->has_below, index->held_to, slice);
+    if (filler->buffered_end < index->held_to) {
+        while (err == FC_OK && filler->buffered_end < index->held_to &&
+               (slice = next_slice(step)) > 0)
+            err = fc_bulk_recall(filler->bulk, &filler->buffered_end, index->held_to, slice);
         return err;
     }
-    if (filler->doing == GATHERING)
-        return gather(index, filler, step);
-    if (filler->doing == SORTING)
+    if (filler->phase == BUFFERING)
+        return buffer_entries(index, filler, step);
+    if (filler->phase == SORTING)
         err = end_sorting(filler);
-    while (err == FC_OK && filler->doing != GATHERING && (slice = next_slice(step)) > 0)
+    while (err == FC_OK && filler->phase != BUFFERING && (slice = next_slice(step)) > 0)
         err = write_slice(index, filler, slice);
     return err;
 }
@@ -341,10 +356,10 @@ static enum fc_err do_step(struct fc_index *index, struct filler *filler, struct
 enum fc_err fc_index_fill(struct fc_index *index, struct fc_fill_step *step)
 {
     struct filler *filler;
-    enum fc_err err = take_filler(index, &filler);
+    enum fc_err err = get_or_create_filler(index, &filler);
     index->changed = index->filler_ahead = true;
     if (err == FC_OK) {
-        filler->timed |= step->has_time != NULL;
+        filler->is_timed |= step->has_time != NULL;
         err = do_step(index, filler, step);
     }
     if (err != FC_OK || !index->filling)

@@ -32,6 +32,7 @@ static enum fc_err check_row(struct fc_txn *txn, struct fc_span key, struct fc_s
     struct fc_linked_entry entry;
     struct fc_hash key_hash;
     uint32_t doc;
+    /* Parsing consumes all of a well-formed supplement. */
     while (fc_supplement_next(&supplement, &entry)) {
     }
     if (key.len != KEY_BYTES || supplement.len > 0)

@@ -1,7 +1,7 @@
-/* The index rows that hold supplements (store/model/description/supplement.h). A supplement belongs
- * to a document as its content does: it is written with the document, never changes, and goes with
- * it. So purging and verifying give the terms that were indexed, whatever became of the linked
- * entries.
+/* The index rows that hold supplements: the statements that an offer takes from the entries that it
+ * links (store/model/description/supplement.h). A supplement is written with its document, never
+ * changes, and is deleted with it. So purging and verifying get the terms that were indexed,
+ * whatever has become of the linked entries.
  *
  * 'O' generation, H(key) -> supplement */
 #ifndef FC_STORE_INDEX_POSTINGS_SUPPLEMENTS_H
@@ -9,14 +9,14 @@
 
 #include "store/index/postings/priv.h"
 
-/* It is borrowed from the store, and empty if there is none. */
+/* Reads an entry's supplement. `*out` is borrowed from the store, and is empty if there is none. */
 FC_MUST_USE enum fc_err fc_supplement_get(struct fc_txn *txn, uint32_t generation,
                                           const struct fc_hash *key_hash, struct fc_span *out);
-/* Needs the write transaction. An empty one deletes the row. */
+/* Stores a supplement, or deletes the row if it is empty. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_supplement_put(struct fc_index *index, uint32_t generation,
                                           const struct fc_hash *key_hash,
                                           struct fc_span supplement);
-/* FC_E_CORRUPT: a row is malformed, or has no document. */
+/* Verifies all rows. Returns FC_E_CORRUPT if one is malformed or has no document. */
 FC_MUST_USE enum fc_err fc_supplements_check(struct fc_txn *txn);
 
 #endif

@@ -4,7 +4,7 @@
 
 enum { MERGED_PER_STEP = 256 };
 
-static struct fc_index_key with_kind(struct fc_span from, uint8_t kind)
+static struct fc_index_key key_with_kind(struct fc_span from, uint8_t kind)
 {
     struct fc_index_key key;
     key.len = from.len;
@@ -15,12 +15,12 @@ static struct fc_index_key with_kind(struct fc_span from, uint8_t kind)
 
 struct fc_index_key fc_tail_key(struct fc_span postings_key)
 {
-    return with_kind(postings_key, FC_INDEX_TAILS);
+    return key_with_kind(postings_key, FC_INDEX_TAILS);
 }
 
 struct fc_index_key fc_tail_postings_key(struct fc_span tail_key)
 {
-    return with_kind(tail_key, FC_INDEX_POSTINGS);
+    return key_with_kind(tail_key, FC_INDEX_POSTINGS);
 }
 
 enum fc_err fc_tail_get(struct fc_txn *txn, struct fc_span key, struct fc_span row,
@@ -38,7 +38,7 @@ enum fc_err fc_tail_get(struct fc_txn *txn, struct fc_span key, struct fc_span r
     return found.len > 0 ? FC_OK : FC_E_CORRUPT;
 }
 
-/* The postings key of the first tail, and its chunk; UINT32_MAX: there is none. */
+/* Finds the first tail's postings key and chunk. `*chunk` is UINT32_MAX if there are no tails. */
 static enum fc_err first_tail(struct fc_txn *txn, struct fc_index_key *key, uint32_t *chunk)
 {
     static const uint8_t kind = FC_INDEX_TAILS;
@@ -61,7 +61,7 @@ enum fc_err fc_tails_first_chunk(struct fc_txn *txn, uint32_t *chunk)
     return first_tail(txn, &key, chunk);
 }
 
-/* Leaves the result in `index->value`. */
+/* Applies the change to an encoded set of documents, and leaves the result in `index->value`. */
 static enum fc_err patch_value(struct fc_index *index, struct fc_span value,
                                const struct fc_docs_change *change)
 {
@@ -70,9 +70,9 @@ static enum fc_err patch_value(struct fc_index *index, struct fc_span value,
                          change->in_count, &index->value);
 }
 
-/* The same for the union of a row and its tail. */
-static enum fc_err patch_both(struct fc_index *index, struct fc_span row, struct fc_span tail,
-                              const struct fc_docs_change *change)
+/* Like patch_value, for the union of a row and its tail. */
+static enum fc_err patch_row_and_tail(struct fc_index *index, struct fc_span row,
+                                      struct fc_span tail, const struct fc_docs_change *change)
 {
     struct fc_docs_bits bits = {.count = 0};
     enum fc_err err = fc_docs_bits_add(&bits, row);
@@ -86,6 +86,7 @@ static enum fc_err patch_both(struct fc_index *index, struct fc_span row, struct
     return err == FC_OK ? fc_docs_pack_bits(&bits, &index->value) : err;
 }
 
+/* Whether the change only adds documents, and the tail has space for them at 2 bytes each. */
 static bool fits_tail(struct fc_span key, struct fc_span row, struct fc_span tail,
                       const struct fc_docs_change *change)
 {
@@ -102,21 +103,25 @@ enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key, struct fc_
     enum fc_err err = fc_tail_get(index->txn, key, row, &tail);
     if (err != FC_OK)
         return err;
+
     if (fits_tail(key, row, tail, change)) {
         err = patch_value(index, tail, change);
         return err == FC_OK ? fc_index_row_put(index, &tail_key, fc_buf_span(&index->value)) : err;
     }
-    err = tail.len > 0 ? patch_both(index, row, tail, change) : patch_value(index, row, change);
+    err = tail.len > 0 ? patch_row_and_tail(index, row, tail, change)
+                       : patch_value(index, row, change);
     if (err == FC_OK && tail.len > 0)
         err = fc_index_row_del(index, &tail_key);
     if (err != FC_OK)
         return err;
+
     *remains = index->value.len > 0;
     if (*remains)
         return fc_kv_put(index->txn, FC_TABLE_INDEX, key, fc_buf_span(&index->value));
     return row.len > 0 ? fc_kv_del(index->txn, FC_TABLE_INDEX, key) : FC_OK;
 }
 
+/* Merges a tail into its row by applying an empty change, which never goes to the tail. */
 static enum fc_err merge_tail(struct fc_index *index, const struct fc_index_key *key,
                               uint32_t chunk)
 {
@@ -132,14 +137,14 @@ static enum fc_err merge_tail(struct fc_index *index, const struct fc_index_key 
 
 enum fc_err fc_tails_merge_old(struct fc_index *index, bool *more)
 {
-    const uint32_t last = index->next_doc >> FC_DOCS_CHUNK_BITS;
+    const uint32_t current_chunk = index->next_doc >> FC_DOCS_CHUNK_BITS;
     enum fc_err err = FC_OK;
-    *more = last > 0;
+    *more = current_chunk > 0;
     for (uint32_t i = 0; i < MERGED_PER_STEP && *more && err == FC_OK; i++) {
         struct fc_index_key key;
         uint32_t chunk;
         err = first_tail(index->txn, &key, &chunk);
-        *more = chunk < last;
+        *more = chunk < current_chunk;
         if (*more)
             err = merge_tail(index, &key, chunk);
     }

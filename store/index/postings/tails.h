@@ -14,37 +14,40 @@
 
 enum {
     FC_TAIL_AFTER_BYTES = 128, /* the size from which a postings row may have a tail */
-    FC_TAIL_BYTES = 384,       /* of a full one */
+    FC_TAIL_BYTES = 384,       /* the size of a full tail */
 };
 
-/* Whether this row of the index may have a tail. */
+/* Whether this row may have a tail: it must be a word's postings row, and large. In its key, the
+ * term follows 4 bytes of kind, chunk and tier. */
 static inline bool fc_tail_is_possible(struct fc_span key, struct fc_span row)
 {
     return row.len >= FC_TAIL_AFTER_BYTES && key.data[0] == FC_INDEX_POSTINGS && key.len > 4 &&
            fc_term_is_word(fc_span(key.data + 4, 1));
 }
-/* From a postings row's key, or a prefix of one, and back. */
+/* These convert between the key of a postings row, or a prefix of it, and that of its tail. */
 struct fc_index_key fc_tail_key(struct fc_span postings_key);
 struct fc_index_key fc_tail_postings_key(struct fc_span tail_key);
 
-/* The tail of a row; empty: it has none. */
+/* Reads the tail of the row with this key and value. `*tail` is borrowed from the store, and is
+ * empty if there is none. */
 FC_MUST_USE enum fc_err fc_tail_get(struct fc_txn *txn, struct fc_span key, struct fc_span row,
                                     struct fc_span *tail);
-/* The first chunk that has tails; UINT32_MAX: none has. */
+/* Finds the first chunk that has tails, or UINT32_MAX if none has. */
 FC_MUST_USE enum fc_err fc_tails_first_chunk(struct fc_txn *txn, uint32_t *chunk);
 
-struct fc_docs_change { /* in one chunk */
+/* A change to a set of documents, within one chunk. */
+struct fc_docs_change {
     uint32_t chunk;
-    const uint32_t *out, *in; /* removed first, then added */
+    const uint32_t *out, *in; /* `out` is removed first, then `in` is added */
     size_t out_count, in_count;
 };
-/* [w] Changes a row of documents, or its tail. `row` is its stored value, empty if there is none.
- * `*remains`: the row exists afterwards. */
+/* Applies a change to a row of documents, or to its tail. `row` is the stored value, or empty if
+ * there is none. Sets `*remains` if the row exists afterwards. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key,
                                       struct fc_span row, const struct fc_docs_change *change,
                                       bool *remains);
-/* [w] Merges some tails of full chunks, so that searches need not look for any there. `*more`: some
- * are left. */
+/* Merges a batch of the tails in full chunks, so that searches need not look for any there. Sets
+ * `*more` if some may be left. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_tails_merge_old(struct fc_index *index, bool *more);
 
 #endif

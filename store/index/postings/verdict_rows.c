@@ -4,6 +4,7 @@
 
 #include "store/core/record/part.h"
 
+/* The lengths of a key's chunk number, and of the two kinds of prefix before it. */
 enum { CHUNK_BYTES = 2, SET_BYTES = 3, VIOLATION_BYTES = 6 + FC_VIOLATION_ID_BYTES };
 
 struct fc_index_key fc_verdict_key_stamp(void)
@@ -38,10 +39,10 @@ struct fc_index_key fc_verdict_key_chunk(struct fc_index_key prefix, uint32_t ch
 enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
                                    struct fc_span part_key)
 {
-    struct fc_hash whole = fc_key_hash(fc_part_whole(part_key));
+    struct fc_hash main_key_hash = fc_key_hash(fc_part_whole(part_key));
     uint32_t doc = 0;
     index->part_changes++;
-    enum fc_err err = fc_index_doc_find(index->txn, generation, &whole, &doc);
+    enum fc_err err = fc_index_doc_find(index->txn, generation, &main_key_hash, &doc);
     for (unsigned set = 1; set <= FC_VERDICT_SETS && err == FC_OK; set++) {
         struct fc_index_key key =
             fc_verdict_key_chunk(fc_verdict_key_set(set), doc >> FC_DOCS_CHUNK_BITS);
@@ -63,6 +64,7 @@ static enum fc_err purge_violations(struct fc_index *index, uint32_t generation,
     }
     enum fc_err err = fc_kv_scan_end(&scan);
     err = err == FC_OK ? fc_buf_check(&ids) : err;
+
     for (size_t at = 0; at < ids.len && err == FC_OK; at += FC_VIOLATION_ID_BYTES) {
         const struct fc_index_key key = fc_verdict_key_chunk(
             fc_verdict_key_violation(generation, ids.data + at), docs[0] >> FC_DOCS_CHUNK_BITS);
@@ -94,8 +96,8 @@ enum fc_err fc_verdict_rows_delete(struct fc_index *index, struct fc_span prefix
     return fc_kv_scan_end(&scan);
 }
 
-/* `judged` collects the documents of the sets. */
-static enum fc_err check_row(struct fc_span key, struct fc_span value, struct fc_docs *judged)
+/* `with_verdict` collects the documents of the sets so far, to detect one that is in two sets. */
+static enum fc_err check_row(struct fc_span key, struct fc_span value, struct fc_docs *with_verdict)
 {
     if (key.len == 2 && key.data[1] == FC_VERDICT_ROW_STAMP)
         return value.len == sizeof(struct fc_hash) ? FC_OK : FC_E_CORRUPT;
@@ -103,12 +105,13 @@ static enum fc_err check_row(struct fc_span key, struct fc_span value, struct fc
     if (!is_set &&
         (key.len != VIOLATION_BYTES + CHUNK_BYTES || key.data[1] != FC_VERDICT_ROW_VIOLATION))
         return FC_E_CORRUPT;
+
     uint32_t chunk = (uint32_t)key.data[key.len - 2] << 8 | key.data[key.len - 1];
     struct fc_docs *docs = fc_docs_create();
     enum fc_err err = docs ? fc_docs_unpack(docs, chunk, value) : FC_E_NOMEM;
     if (err == FC_OK && is_set) {
-        err = fc_docs_count_and(judged, docs) == 0 ? FC_OK : FC_E_CORRUPT;
-        fc_docs_or(judged, docs);
+        err = fc_docs_count_and(with_verdict, docs) == 0 ? FC_OK : FC_E_CORRUPT;
+        fc_docs_or(with_verdict, docs);
     }
     fc_docs_destroy(docs);
     return err;
@@ -117,12 +120,12 @@ static enum fc_err check_row(struct fc_span key, struct fc_span value, struct fc
 enum fc_err fc_verdict_rows_check(struct fc_txn *txn)
 {
     static const uint8_t kind = FC_INDEX_VERDICTS;
-    struct fc_docs *judged = fc_docs_create();
-    if (!judged)
+    struct fc_docs *with_verdict = fc_docs_create();
+    if (!with_verdict)
         return FC_E_NOMEM;
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_INDEX, fc_span(&kind, 1));
     while (fc_kv_scan_next(&scan))
-        scan.err = check_row(scan.key, scan.value, judged);
-    fc_docs_destroy(judged);
+        scan.err = check_row(scan.key, scan.value, with_verdict);
+    fc_docs_destroy(with_verdict);
     return fc_kv_scan_end(&scan);
 }

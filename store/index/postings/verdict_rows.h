@@ -16,24 +16,27 @@ enum {
     FC_VIOLATION_ID_BYTES = 16,
 };
 
-/* Key prefixes; fc_verdict_key_chunk completes the last two. `id` may be NULL. */
+/* Returns the key of the stamp's row. */
 struct fc_index_key fc_verdict_key_stamp(void);
+/* Returns the key prefix of a verdict's set. fc_verdict_key_chunk completes it. */
 struct fc_index_key fc_verdict_key_set(unsigned verdict);
+/* Returns the key prefix for one kind of violation, or for all kinds if `id` is NULL. */
 struct fc_index_key fc_verdict_key_violation(uint32_t generation, const uint8_t *id);
 struct fc_index_key fc_verdict_key_chunk(struct fc_index_key prefix, uint32_t chunk);
 
-/* [w] A part (store/core/record/part.h) changes, so the verdict on its main entry no longer holds.
- */
+/* Drops the verdict on a main entry, because one of its parts (store/core/record/part.h) changes.
+ * Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
                                                struct fc_span part_key);
 /* Takes purged documents of one generation and chunk out of all rows. They are in ascending order.
  * Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_verdict_rows_purge(struct fc_index *index, uint32_t generation,
                                               const uint32_t *docs, size_t count);
-/* [w] Deletes rows with this prefix in key order, while *left > 0, and counts them off. */
+/* Deletes up to `*left` rows with this prefix, in key order, and subtracts their number. Needs the
+ * write transaction. */
 FC_MUST_USE enum fc_err fc_verdict_rows_delete(struct fc_index *index, struct fc_span prefix,
                                                uint32_t *left);
-/* FC_E_CORRUPT: a row is malformed, or a document has two verdicts. */
+/* Verifies all rows. Returns FC_E_CORRUPT if one is malformed, or a document has two verdicts. */
 FC_MUST_USE enum fc_err fc_verdict_rows_check(struct fc_txn *txn);
 
 #endif
