@@ -12,6 +12,12 @@
 
 #define EXPIRY_US ((uint64_t)24 * 3600 * 1000000)
 
+enum {
+    HASH_BYTES = sizeof(struct fc_hash),
+    PAIR_BYTES = 2 * HASH_BYTES,
+    PARTICIPANT_AT = FC_ACTIVITY_PREFIX_BYTES + HASH_BYTES, /* in the key of a 'D' row */
+};
+
 #define FIELD(kind, member, max) FC_MEMBER_OF(kind, struct fc_activity, member, max)
 static const struct fc_member fields[] = {FIELD(FC_MEMBER_UINT, time_us, UINT64_MAX),
                                           FIELD(FC_MEMBER_UINT, kind, FC_ACTIVITY_DELETE),
@@ -41,7 +47,8 @@ enum fc_err fc_duplicate_keep(struct fc_activity_log *log, const struct fc_activ
     struct fc_txn *txn = log->replica->txn;
     enum fc_err err = fc_activity_row_write(log, key, fields, activity);
     if (err == FC_OK)
-        err = fc_kv_put(txn, FC_TABLE_LOCAL, fc_activity_key_span(&time), fc_span(key.b + 2, 64));
+        err = fc_kv_put(txn, FC_TABLE_LOCAL, fc_activity_key_span(&time),
+                        fc_span(key.b + FC_ACTIVITY_PREFIX_BYTES, PAIR_BYTES));
     return err;
 }
 
@@ -53,11 +60,20 @@ enum fc_err fc_duplicate_note(struct fc_activity_log *log, const struct fc_activ
     enum fc_err err = load_activity(log->replica->txn, &log->row, &next);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    const bool live = err == FC_OK && next.kind != FC_ACTIVITY_DELETE;
-    if (shown ? live && next.version == shown->version : !live && !(existed && err == FC_E_MISSING))
-        return FC_OK;
-    next.kind = !shown ? FC_ACTIVITY_DELETE : live ? FC_ACTIVITY_UPDATE : FC_ACTIVITY_CREATE;
-    next.version = shown ? shown->version : 0;
+
+    const bool was_shown = err == FC_OK && next.kind != FC_ACTIVITY_DELETE;
+    if (shown) {
+        if (was_shown && next.version == shown->version)
+            return FC_OK;
+        next.kind = was_shown ? FC_ACTIVITY_UPDATE : FC_ACTIVITY_CREATE;
+        next.version = shown->version;
+    } else {
+        const bool existed_unlogged = existed && err == FC_E_MISSING;
+        if (!was_shown && !existed_unlogged)
+            return FC_OK;
+        next.kind = FC_ACTIVITY_DELETE;
+        next.version = 0;
+    }
     next.key = last->key;
     next.time_us = log->mark.last_us = fc_activity_next_us(log);
     return fc_duplicate_keep(log, &next);
@@ -79,13 +95,14 @@ enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *k
 {
     const struct fc_activity_key key =
         row_key(&(struct fc_activity){.key_hash = *key_hash, .participant = *participant});
-    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), 34);
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), PARTICIPANT_AT);
     bool found = fc_kv_scan_next(&scan);
     if (found && fc_span_eq(scan.key, fc_activity_key_span(&key)))
         found = fc_kv_scan_next(&scan);
     found = found && scan.key.len == key.len;
     if (found)
-        memcpy(participant->b, scan.key.data + 34, 32);
+        memcpy(participant->b, scan.key.data + PARTICIPANT_AT, HASH_BYTES);
     enum fc_err err = fc_kv_scan_end(&scan);
     return err == FC_OK && !found ? FC_E_MISSING : err;
 }
@@ -100,9 +117,9 @@ static enum fc_err read_next_time_row(struct fc_txn *txn, uint64_t *time_us, str
     const bool found = fc_kv_scan_next(&scan) && scan.key.len == from.len;
     *activity = (struct fc_activity){.time_us = UINT64_MAX};
     *time_us = found ? fc_get_be64(scan.key.data + 2) : UINT64_MAX;
-    if (found && scan.value.len == 64) {
-        memcpy(activity->key_hash.b, scan.value.data, 32);
-        memcpy(activity->participant.b, scan.value.data + 32, 32);
+    if (found && scan.value.len == PAIR_BYTES) {
+        memcpy(activity->key_hash.b, scan.value.data, HASH_BYTES);
+        memcpy(activity->participant.b, scan.value.data + HASH_BYTES, HASH_BYTES);
     }
     enum fc_err err = fc_kv_scan_end(&scan);
     if (err == FC_OK && found)

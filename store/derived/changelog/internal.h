@@ -20,8 +20,10 @@
 #include "store/derived/changelog/log.h"
 #include "store/util/field_table.h"
 
+enum { FC_ACTIVITY_PREFIX_BYTES = 2 }; /* 'A' and the kind of row */
+
 struct fc_activity_key {
-    uint8_t b[66];
+    uint8_t b[FC_ACTIVITY_PREFIX_BYTES + (2 * sizeof(struct fc_hash))];
     size_t len;
 };
 struct fc_activity_key fc_activity_key(char kind, struct fc_span rest);

@@ -61,13 +61,19 @@ enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step, bo
 {
     /* Mark the index as stale, so that no release mistakes the remaining rows for an index. */
     index->stale = index->changed = true;
-    *more =
-        step->has_time || step->entries * CLEARED_PER_ENTRY < LONG_STEP_ROWS || !owns_table(index);
+    const bool needs_short_steps =
+        step->has_time || step->entries * CLEARED_PER_ENTRY < LONG_STEP_ROWS;
+    *more = needs_short_steps || !owns_table(index);
     if (!*more)
         return fc_kv_clear(index->txn, FC_TABLE_INDEX); /* the commit writes row INFO again */
+
     enum fc_err err = FC_OK;
-    for (uint32_t slice; err == FC_OK && *more && (slice = next_slice(step)) > 0;)
+    while (err == FC_OK && *more) {
+        const uint32_t slice = next_slice(step);
+        if (slice == 0)
+            break;
         err = clear_rows(index, slice * CLEARED_PER_ENTRY, more);
+    }
     return err;
 }
 
@@ -214,7 +220,7 @@ bool fc_index_fill_waits(const struct fc_index *index)
     return filler && filler->sorter && !atomic_load(&filler->sorted);
 }
 
-/* -- gathering --------------------------------------------------------------------------------- */
+/* -- buffering --------------------------------------------------------------------------------- */
 
 /* Queues further entries for analysis on other threads, until the queue is full. */
 static enum fc_err read_ahead(struct fc_index *index, struct fc_read_ahead *ahead)
@@ -277,8 +283,12 @@ static enum fc_err buffer_entries(struct fc_index *index, struct filler *filler,
 {
     uint32_t first = index->next_doc, slice = 0;
     enum fc_err err = FC_OK;
-    while (err == FC_OK && !fc_bulk_full(filler->bulk) && (slice = next_slice(step)) > 0)
+    while (err == FC_OK && !fc_bulk_full(filler->bulk)) {
+        slice = next_slice(step);
+        if (slice == 0)
+            break;
         err = add_entries(index, filler, slice);
+    }
     bool all_indexed = err == FC_E_MISSING;
     if (err == FC_OK || all_indexed)
         err = fc_bulk_write_documents(filler->bulk);
@@ -286,7 +296,8 @@ static enum fc_err buffer_entries(struct fc_index *index, struct filler *filler,
         return err;
 
     if (index->next_doc > first) {
-        index->held_from = index->held_from < index->held_to ? index->held_from : first;
+        if (index->held_from >= index->held_to) /* nothing was buffered before */
+            index->held_from = first;
         index->held_to = filler->buffered_end = index->next_doc;
     }
     if (index->held_from < index->held_to) {
@@ -300,7 +311,7 @@ static enum fc_err buffer_entries(struct fc_index *index, struct filler *filler,
     return err;
 }
 
-/* -- writing what is held ---------------------------------------------------------------------- */
+/* -- writing the buffers ----------------------------------------------------------------------- */
 
 /* Pending documents are merged first: later they would make a publish rewrite the prefixes. */
 static enum fc_err begin_prefixes(struct fc_index *index, struct filler *filler)
@@ -334,22 +345,36 @@ static enum fc_err write_slice(struct fc_index *index, struct filler *filler, ui
     return err;
 }
 
-static enum fc_err do_step(struct fc_index *index, struct filler *filler, struct fc_fill_step *step)
+/* Buffers again the words and names that a restart or an abort has lost. */
+static enum fc_err restore_buffers(const struct fc_index *index, struct filler *filler,
+                                   struct fc_fill_step *step)
 {
     enum fc_err err = FC_OK;
-    uint32_t slice;
-    if (filler->buffered_end < index->held_to) {
-        while (err == FC_OK && filler->buffered_end < index->held_to &&
-               (slice = next_slice(step)) > 0)
-            err = fc_bulk_recall(filler->bulk, &filler->buffered_end, index->held_to, slice);
-        return err;
+    while (err == FC_OK && filler->buffered_end < index->held_to) {
+        const uint32_t slice = next_slice(step);
+        if (slice == 0)
+            break;
+        err = fc_bulk_recall(filler->bulk, &filler->buffered_end, index->held_to, slice);
     }
+    return err;
+}
+
+static enum fc_err do_step(struct fc_index *index, struct filler *filler, struct fc_fill_step *step)
+{
+    if (filler->buffered_end < index->held_to)
+        return restore_buffers(index, filler, step);
     if (filler->phase == BUFFERING)
         return buffer_entries(index, filler, step);
+
+    enum fc_err err = FC_OK;
     if (filler->phase == SORTING)
         err = end_sorting(filler);
-    while (err == FC_OK && filler->phase != BUFFERING && (slice = next_slice(step)) > 0)
+    while (err == FC_OK && filler->phase != BUFFERING) {
+        const uint32_t slice = next_slice(step);
+        if (slice == 0)
+            break;
         err = write_slice(index, filler, slice);
+    }
     return err;
 }
 
@@ -359,7 +384,8 @@ enum fc_err fc_index_fill(struct fc_index *index, struct fc_fill_step *step)
     enum fc_err err = get_or_create_filler(index, &filler);
     index->changed = index->filler_ahead = true;
     if (err == FC_OK) {
-        filler->is_timed |= step->has_time != NULL;
+        if (step->has_time)
+            filler->is_timed = true;
         err = do_step(index, filler, step);
     }
     if (err != FC_OK || !index->filling)

@@ -23,8 +23,9 @@ enum fc_err fc_supplement_put(struct fc_index *index, uint32_t generation,
                               const struct fc_hash *key_hash, struct fc_span supplement)
 {
     const struct fc_index_key key = key_of(generation, key_hash);
-    return supplement.len > 0 ? fc_index_row_put(index, &key, supplement)
-                              : fc_index_row_del(index, &key);
+    if (supplement.len == 0)
+        return fc_index_row_del(index, &key);
+    return fc_index_row_put(index, &key, supplement);
 }
 
 static enum fc_err check_row(struct fc_txn *txn, struct fc_span key, struct fc_span supplement)

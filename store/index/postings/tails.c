@@ -108,8 +108,11 @@ enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key, struct fc_
         err = patch_value(index, tail, change);
         return err == FC_OK ? fc_index_row_put(index, &tail_key, fc_buf_span(&index->value)) : err;
     }
-    err = tail.len > 0 ? patch_row_and_tail(index, row, tail, change)
-                       : patch_value(index, row, change);
+
+    if (tail.len > 0)
+        err = patch_row_and_tail(index, row, tail, change);
+    else
+        err = patch_value(index, row, change);
     if (err == FC_OK && tail.len > 0)
         err = fc_index_row_del(index, &tail_key);
     if (err != FC_OK)

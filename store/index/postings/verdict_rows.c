@@ -102,8 +102,9 @@ static enum fc_err check_row(struct fc_span key, struct fc_span value, struct fc
     if (key.len == 2 && key.data[1] == FC_VERDICT_ROW_STAMP)
         return value.len == sizeof(struct fc_hash) ? FC_OK : FC_E_CORRUPT;
     bool is_set = key.len == SET_BYTES + CHUNK_BYTES && key.data[1] == FC_VERDICT_ROW_SET;
-    if (!is_set &&
-        (key.len != VIOLATION_BYTES + CHUNK_BYTES || key.data[1] != FC_VERDICT_ROW_VIOLATION))
+    bool is_violation =
+        key.len == VIOLATION_BYTES + CHUNK_BYTES && key.data[1] == FC_VERDICT_ROW_VIOLATION;
+    if (!is_set && !is_violation)
         return FC_E_CORRUPT;
 
     uint32_t chunk = (uint32_t)key.data[key.len - 2] << 8 | key.data[key.len - 1];
