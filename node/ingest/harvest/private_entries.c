@@ -1,18 +1,15 @@
 #include "node/ingest/harvest/private_entries.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/types.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "node/formats/dcat_import/split.h"
-#include "node/ingest/crawl/page_list.h"
+#include "node/ingest/crawl/newest.h"
 #include "node/ingest/harvest/download.h"
+#include "node/ingest/harvest/folder_guard.h"
 #include "store/core/record/part.h"
 #include "store/core/record/record.h"
 #include "store/util/bytes.h"
@@ -77,56 +74,6 @@ static enum fc_err each_entry(const struct fc_download *download, struct compari
                                      : fc_dcat_split(download->catalogue.rdf, &split);
 }
 
-struct fc_folder_guard { /* all zero: not started */
-    pid_t child;
-    int pipe;
-};
-
-/* Blocks the signals that end the parent, and drops its locks and connections. */
-static _Noreturn void await_and_remove(int pipe, const char *folder)
-{
-    sigset_t all;
-    char byte;
-    (void)sigfillset(&all);
-    (void)pthread_sigmask(SIG_BLOCK, &all, NULL);
-    if (dup2(pipe, STDIN_FILENO) < 0)
-        _exit(1);
-    closefrom(STDOUT_FILENO);
-    while (read(STDIN_FILENO, &byte, 1) < 0 && errno == EINTR) {
-    }
-    fc_download_folder_remove(folder);
-    _exit(0);
-}
-
-/* Forks the process that will remove `folder`, or returns FC_E_IO. */
-static enum fc_err folder_guard_start(struct fc_folder_guard *guard, const char *folder)
-{
-    int ends[2];
-    if (pipe2(ends, O_CLOEXEC) != 0)
-        return FC_E_IO;
-    const pid_t child = fork();
-    if (child == 0)
-        await_and_remove(ends[0], folder);
-    (void)close(ends[0]);
-    if (child < 0) {
-        (void)close(ends[1]);
-        return FC_E_IO;
-    }
-    *guard = (struct fc_folder_guard){.child = child, .pipe = ends[1]};
-    return FC_OK;
-}
-
-/* Returns once the folder has been removed. */
-static void folder_guard_finish(struct fc_folder_guard *guard)
-{
-    if (guard->child == 0)
-        return;
-    (void)close(guard->pipe);
-    while (waitpid(guard->child, NULL, 0) < 0 && errno == EINTR) {
-    }
-    guard->child = 0;
-}
-
 enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                     struct fc_crawl_credential *credential,
                                     struct fc_private_crawl *crawl, struct fc_private_entries *out,
@@ -155,7 +102,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
                             folder);
     }
 
-    err = folder_guard_start(&guard, folder);
+    err = fc_folder_guard_start(&guard, folder);
     if (err == FC_OK && shown)
         err = each_entry(anonymous, &comparison, add_public);
     /* Connectors invent new offer ids for every response: both crawls must use the same. */
@@ -170,7 +117,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
         err = each_entry(full, &comparison, compare_with_public);
 
     fc_download_folder_remove(folder);
-    folder_guard_finish(&guard);
+    fc_folder_guard_finish(&guard);
     full->folder = full->visit.folder = full->fetched.folder = NULL;
     out->shown = comparison.keys;
     free(comparison.versions.list);

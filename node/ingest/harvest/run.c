@@ -19,6 +19,12 @@ enum { PASSES_MAX = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 /* Leaves room below 200 MB for the pages that are touched between two checks. */
 enum { RESIDENT_BYTES = 150 * 1024 * 1024 };
 
+struct fc_source_run {
+    struct fc_harvest_work work;
+    char *folder;
+    int lock;
+};
+
 static enum fc_err save_harvester_state(const struct fc_harvest_work *work, bool all_published)
 {
     const struct fc_download *download = &work->gather;
@@ -237,12 +243,6 @@ static enum fc_err record_start(const struct fc_home *home, const struct fc_sour
     begun.next_ms = fc_source_next_ms(&begun, source->started_ms, 0);
     return fc_source_write_state(home, &begun);
 }
-
-struct fc_source_run {
-    struct fc_harvest_work work;
-    char *folder;
-    int lock;
-};
 
 enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
                                const struct fc_harvest_order *options, struct fc_source_run **out)
