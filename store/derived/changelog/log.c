@@ -10,7 +10,7 @@ enum {
     VOLUME_PARTS = 100,
     STEP_US = 10, /* minimum gap between activities: a hundred per millisecond */
 };
-#define DELETIONS_KEPT        (1024u * 1024)
+#define DELETIONS_MAX         (1024u * 1024)
 #define DELETION_KEPT_SECONDS ((uint64_t)365 * 24 * 3600)
 
 /* -- rows -------------------------------------------------------------------------------------- */
@@ -69,13 +69,13 @@ static const struct fc_member last_members[] = {
     LAST(FC_MEMBER_UINT, shared, 1),
     {0}};
 
-static enum fc_err put(struct fc_activity_log *log, struct fc_activity_key key,
-                       struct fc_span value)
+static enum fc_err put_row(struct fc_activity_log *log, struct fc_activity_key key,
+                           struct fc_span value)
 {
     return fc_kv_put(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), value);
 }
 
-static enum fc_err del(struct fc_activity_log *log, struct fc_activity_key key)
+static enum fc_err delete_row(struct fc_activity_log *log, struct fc_activity_key key)
 {
     enum fc_err err = fc_kv_del(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
     return err == FC_E_MISSING ? FC_OK : err;
@@ -86,7 +86,7 @@ enum fc_err fc_activity_row_write(struct fc_activity_log *log, struct fc_activit
 {
     fc_buf_clear(&log->row);
     fc_fields_pack(&log->row, members, object);
-    return log->row.failed ? FC_E_NOMEM : put(log, key, fc_buf_span(&log->row));
+    return log->row.failed ? FC_E_NOMEM : put_row(log, key, fc_buf_span(&log->row));
 }
 
 enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *mark)
@@ -106,44 +106,46 @@ enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *m
 enum fc_err fc_activity_mark_write(struct fc_activity_log *log)
 {
     struct fc_activity_key key = fc_activity_key('m', (struct fc_span){0});
-    struct fc_span held;
+    struct fc_span stored;
     fc_buf_clear(&log->row);
     fc_fields_pack(&log->row, mark_members, &log->mark);
     if (log->row.failed)
         return FC_E_NOMEM;
     enum fc_err err =
-        fc_kv_get(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &held);
-    if (err == FC_OK && fc_span_eq(held, fc_buf_span(&log->row)))
+        fc_kv_get(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &stored);
+    if (err == FC_OK && fc_span_eq(stored, fc_buf_span(&log->row)))
         return FC_OK;
-    return err == FC_OK || err == FC_E_MISSING ? put(log, key, fc_buf_span(&log->row)) : err;
+    return err == FC_OK || err == FC_E_MISSING ? put_row(log, key, fc_buf_span(&log->row)) : err;
 }
 
 enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activity_key key,
-                                 const struct fc_member *members, struct fc_buf *hold, void *object)
+                                 const struct fc_member *members, struct fc_buf *storage,
+                                 void *object)
 {
     struct fc_span row;
     struct fc_unpack in;
     enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &row);
     if (err != FC_OK)
         return err;
-    fc_buf_clear(hold);
-    fc_buf_append(hold, row.data, row.len);
-    if (hold->failed)
+    fc_buf_clear(storage);
+    fc_buf_append(storage, row.data, row.len);
+    if (storage->failed)
         return FC_E_NOMEM;
-    fc_unpack_init(&in, fc_buf_span(hold));
+    fc_unpack_init(&in, fc_buf_span(storage));
     fc_fields_unpack(&in, members, object);
     return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_CORRUPT;
 }
 
 enum fc_err fc_activity_last(struct fc_txn *txn, const struct fc_hash *key_hash,
-                             struct fc_buf *hold, struct fc_activity_last *last)
+                             struct fc_buf *storage, struct fc_activity_last *last)
 {
     struct fc_activity_key key = fc_activity_key('k', fc_span(key_hash->b, sizeof key_hash->b));
     *last = (struct fc_activity_last){.activity.key_hash = *key_hash};
-    return fc_activity_row_read(txn, key, last_members, hold, last);
+    return fc_activity_row_read(txn, key, last_members, storage, last);
 }
 
-static enum fc_err last_put(struct fc_activity_log *log, const struct fc_activity_last *last)
+static enum fc_err save_last_activity(struct fc_activity_log *log,
+                                      const struct fc_activity_last *last)
 {
     const struct fc_hash *key_hash = &last->activity.key_hash;
     return fc_activity_row_write(
@@ -160,38 +162,40 @@ void fc_activity_break(struct fc_activity_log *log)
 
 /* Parts start on a millisecond boundary, for clients with no finer resolution: the current part
  * continues until the next boundary. */
-static enum fc_err make_room(struct fc_activity_log *log, uint64_t time_us)
+static enum fc_err start_part_if_full(struct fc_activity_log *log, uint64_t time_us)
 {
     struct fc_activity_mark *mark = &log->mark;
     bool first = mark->last_us == 0;
     uint64_t from_ms = time_us / 1000;
     if (!first && (mark->in_part < PART_ACTIVITIES || from_ms == mark->last_us / 1000))
         return FC_OK;
+
     enum fc_err err = FC_OK;
     if (first || mark->in_volume >= VOLUME_PARTS) {
-        err = put(log, fc_activity_time_key('v', from_ms), fc_span("", 0));
+        err = put_row(log, fc_activity_time_key('v', from_ms), fc_span("", 0));
         mark->in_volume = 0;
     }
     mark->in_volume++;
     mark->in_part = 0;
-    return err == FC_OK ? put(log, fc_activity_time_key('p', from_ms), fc_span("", 0)) : err;
+    return err == FC_OK ? put_row(log, fc_activity_time_key('p', from_ms), fc_span("", 0)) : err;
 }
 
-static enum fc_err leave(struct fc_activity_log *log, const struct fc_activity *activity)
+/* Removes an activity from the indexes by time, by participant and of deletions. */
+static enum fc_err unindex_activity(struct fc_activity_log *log, const struct fc_activity *activity)
 {
-    enum fc_err err = del(log, fc_activity_time_key('t', activity->time_us));
+    enum fc_err err = delete_row(log, fc_activity_time_key('t', activity->time_us));
     if (err == FC_OK)
-        err = del(log, fc_activity_feed_key(&activity->participant, activity->time_us));
+        err = delete_row(log, fc_activity_feed_key(&activity->participant, activity->time_us));
     if (err != FC_OK || activity->kind != FC_ACTIVITY_DELETE)
         return err;
     log->mark.deletions -= log->mark.deletions > 0 ? 1 : 0;
-    return del(log, fc_activity_time_key('d', activity->time_us));
+    return delete_row(log, fc_activity_time_key('d', activity->time_us));
 }
 
 uint64_t fc_activity_next_us(const struct fc_activity_log *log)
 {
-    uint64_t least_us = log->mark.last_us + STEP_US;
-    return log->now_us > least_us ? log->now_us : least_us;
+    uint64_t earliest_us = log->mark.last_us + STEP_US;
+    return log->now_us > earliest_us ? log->now_us : earliest_us;
 }
 
 enum fc_err fc_activity_tell(struct fc_activity_log *log, const struct fc_activity_last *next,
@@ -199,30 +203,31 @@ enum fc_err fc_activity_tell(struct fc_activity_log *log, const struct fc_activi
 {
     struct fc_activity_last last = *next;
     last.activity.time_us = fc_activity_next_us(log);
-    enum fc_err err = before ? leave(log, &before->activity) : FC_OK;
+    enum fc_err err = before ? unindex_activity(log, &before->activity) : FC_OK;
     if (err == FC_OK)
-        err = make_room(log, last.activity.time_us);
+        err = start_part_if_full(log, last.activity.time_us);
+
     log->mark.last_us = last.activity.time_us;
     log->mark.in_part++;
     if (err == FC_OK)
-        err = put(log, fc_activity_time_key('t', last.activity.time_us),
-                  fc_span(last.activity.key_hash.b, sizeof last.activity.key_hash.b));
+        err = put_row(log, fc_activity_time_key('t', last.activity.time_us),
+                      fc_span(last.activity.key_hash.b, sizeof last.activity.key_hash.b));
     if (err == FC_OK && last.activity.kind == FC_ACTIVITY_DELETE) {
         log->mark.deletions++;
-        err = put(log, fc_activity_time_key('d', last.activity.time_us), fc_span("", 0));
+        err = put_row(log, fc_activity_time_key('d', last.activity.time_us), fc_span("", 0));
     }
-    return err == FC_OK ? last_put(log, &last) : err;
+    return err == FC_OK ? save_last_activity(log, &last) : err;
 }
 
 enum fc_err fc_activity_share(struct fc_activity_log *log, struct fc_activity_last *last)
 {
     last->shared = true;
-    return last_put(log, last);
+    return save_last_activity(log, last);
 }
 
 /* -- expiry ------------------------------------------------------------------------------------ */
 
-static enum fc_err forget(struct fc_activity_log *log, uint64_t time_us)
+static enum fc_err expire_deletion(struct fc_activity_log *log, uint64_t time_us)
 {
     struct fc_activity_key key = fc_activity_time_key('t', time_us);
     struct fc_activity activity = {.time_us = time_us, .kind = FC_ACTIVITY_DELETE};
@@ -234,11 +239,12 @@ static enum fc_err forget(struct fc_activity_log *log, uint64_t time_us)
         memcpy(activity.key_hash.b, value.data, value.len);
         if (fc_activity_last(log->replica->txn, &activity.key_hash, &log->row, &last) == FC_OK)
             activity.participant = last.activity.participant;
-        err = del(log, fc_activity_key('k', fc_span(activity.key_hash.b, value.len)));
+        err = delete_row(log, fc_activity_key('k', fc_span(activity.key_hash.b, value.len)));
     }
-    return err == FC_OK || err == FC_E_MISSING ? leave(log, &activity) : err;
+    return err == FC_OK || err == FC_E_MISSING ? unindex_activity(log, &activity) : err;
 }
 
+/* Drops the oldest deletions while they are too old, or there are too many. */
 enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max)
 {
     struct fc_activity_key prefix = fc_activity_key('d', (struct fc_span){0});
@@ -246,15 +252,16 @@ enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max)
     for (uint32_t i = 0; i < max && err == FC_OK; i++) {
         struct fc_kv_scan scan =
             fc_kv_scan(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&prefix));
-        bool some = fc_kv_scan_next(&scan) && scan.key.len == 10;
-        uint64_t time_us = some ? fc_get_be64(scan.key.data + 2) : 0;
+        bool found = fc_kv_scan_next(&scan) && scan.key.len == 10;
+        uint64_t time_us = found ? fc_get_be64(scan.key.data + 2) : 0;
         err = fc_kv_scan_end(&scan);
-        bool old = time_us + DELETION_KEPT_SECONDS * 1000000 < log->now_us;
-        if (err != FC_OK || !some || (!old && log->mark.deletions <= DELETIONS_KEPT))
+
+        bool expired = time_us + DELETION_KEPT_SECONDS * 1000000 < log->now_us;
+        if (err != FC_OK || !found || (!expired && log->mark.deletions <= DELETIONS_MAX))
             break;
-        if (!old)
+        if (!expired)
             log->mark.forgotten_us = time_us;
-        err = forget(log, time_us);
+        err = expire_deletion(log, time_us);
     }
     return err;
 }
@@ -270,6 +277,7 @@ enum fc_err fc_activity_deletions_kept(struct fc_replica *replica, uint64_t now_
         return err;
     err = fc_activity_mark_read(read.txn, &mark);
     fc_replica_read_end(&read);
+
     uint64_t since_us = now_us > mark.forgotten_us ? now_us - mark.forgotten_us : 0;
     if (err == FC_OK && since_us / 1000000 < *seconds)
         *seconds = since_us / 1000000;
@@ -284,20 +292,20 @@ enum fc_err fc_activities_in(struct fc_txn *txn, const struct fc_activity_range 
 {
     struct fc_activity_key from = fc_activity_time_key('t', range->from_ms * 1000);
     struct fc_activity_last last;
-    struct fc_buf hold = {0};
+    struct fc_buf storage = {0};
     struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
     while (fc_kv_scan_next(&scan) && fc_get_be64(scan.key.data + 2) / 1000 < range->to_ms) {
         struct fc_hash key_hash;
         if (scan.value.len != sizeof key_hash.b)
             continue;
         memcpy(key_hash.b, scan.value.data, sizeof key_hash.b);
-        scan.err = fc_activity_last(txn, &key_hash, &hold, &last);
+        scan.err = fc_activity_last(txn, &key_hash, &storage, &last);
         if (scan.err == FC_OK)
             scan.err = each(ctx, &last.activity);
         else if (scan.err == FC_E_MISSING || scan.err == FC_E_CORRUPT)
             scan.err = FC_OK; /* a damaged row must not hide the others */
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&storage);
     return fc_kv_scan_end(&scan);
 }
 

@@ -29,18 +29,19 @@ struct fc_activity_range {
     uint64_t to_ms; /* UINT64_MAX: the last range, which still grows */
 };
 
-/* Calls back in time order for each range of a level inside `within` (NULL: all). A non-zero return
- * stops and is returned. */
+/* Calls `each` in time order for the ranges of a level inside `within`, or for all if that is NULL.
+ * A non-zero result of `each` stops the iteration and is returned. */
 FC_MUST_USE enum fc_err fc_activity_ranges(
     struct fc_replica *replica, enum fc_activity_level level,
     const struct fc_activity_range *within,
     enum fc_err (*each)(void *ctx, const struct fc_activity_range *range), void *ctx);
-/* The range of a level that starts at this time. FC_E_MISSING: there is none, or it is now empty.
- */
+/* Finds the range of a level that starts at `from_ms`. Returns FC_E_MISSING if there is none, or it
+ * has become empty. */
 FC_MUST_USE enum fc_err fc_activity_range_at(struct fc_replica *replica,
                                              enum fc_activity_level level, uint64_t from_ms,
                                              struct fc_activity_range *range);
-/* The activities of a range in time order; spans are valid during the callback. */
+/* Calls `each` for the activities of a range, in time order. Spans are valid during the
+ * callback. */
 FC_MUST_USE enum fc_err fc_activities(
     struct fc_replica *replica, const struct fc_activity_range *range,
     enum fc_err (*each)(void *ctx, const struct fc_activity *activity), void *ctx);

@@ -3,7 +3,7 @@
 #include "store/derived/changelog/internal.h"
 
 /* The time up to which the index by participant is complete. */
-static enum fc_err read_indexed(struct fc_txn *txn, uint64_t *time_us)
+static enum fc_err read_indexed_time(struct fc_txn *txn, uint64_t *time_us)
 {
     struct fc_activity_key key = fc_activity_key('i', (struct fc_span){0});
     struct fc_span value;
@@ -12,20 +12,22 @@ static enum fc_err read_indexed(struct fc_txn *txn, uint64_t *time_us)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Reads the activity that a row of either index points to. FC_E_MISSING: the row is damaged, or an
- * older release has replaced the activity without updating the index. */
-static enum fc_err resolve(struct fc_txn *txn, struct fc_span value, uint64_t time_us,
-                           struct fc_buf *hold, struct fc_activity_last *last)
+/* Reads the activity that a row of the index by time or by participant points to. Returns
+ * FC_E_MISSING if the row is damaged, or an older release has replaced the activity without
+ * updating the index. */
+static enum fc_err resolve_index_row(struct fc_txn *txn, struct fc_span value, uint64_t time_us,
+                                     struct fc_buf *storage, struct fc_activity_last *last)
 {
     struct fc_hash key_hash;
     if (value.len != sizeof key_hash.b)
         return FC_E_MISSING;
     memcpy(key_hash.b, value.data, value.len);
-    enum fc_err err = fc_activity_last(txn, &key_hash, hold, last);
+    enum fc_err err = fc_activity_last(txn, &key_hash, storage, last);
     bool stale = err == FC_OK && last->activity.time_us != time_us;
     return stale || err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
+/* The keys of both indexes end in the activity's time. */
 static uint64_t time_of(const struct fc_kv_scan *scan)
 {
     return fc_get_be64(scan->key.data + scan->key.len - 8);
@@ -35,15 +37,16 @@ enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t max, bool *m
 {
     struct fc_txn *txn = log->replica->txn;
     uint64_t time_us;
-    enum fc_err err = read_indexed(txn, &time_us);
+    enum fc_err err = read_indexed_time(txn, &time_us);
     if (err != FC_OK || time_us >= log->mark.last_us)
         return err;
+
     struct fc_activity_key from = fc_activity_time_key('t', time_us + 1);
     struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
     for (uint64_t i = 0; i < max && fc_kv_scan_next(&scan); i++) {
         struct fc_activity_last last;
         time_us = time_of(&scan);
-        err = resolve(txn, scan.value, time_us, &log->row, &last);
+        err = resolve_index_row(txn, scan.value, time_us, &log->row, &last);
         if (err == FC_OK) {
             const struct fc_hash *key_hash = &last.activity.key_hash;
             struct fc_activity_key key = fc_activity_feed_key(&last.activity.participant, time_us);
@@ -55,6 +58,7 @@ enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t max, bool *m
     time_us = scan.through ? log->mark.last_us : time_us;
     *more = *more || time_us < log->mark.last_us;
     err = fc_kv_scan_end(&scan);
+
     struct fc_activity_key key = fc_activity_key('i', (struct fc_span){0});
     uint8_t value[8];
     fc_put_be64(value, time_us);
@@ -63,42 +67,43 @@ enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t max, bool *m
                         : err;
 }
 
-static enum fc_err check_index(struct fc_txn *txn)
+static enum fc_err check_index_complete(struct fc_txn *txn)
 {
     struct fc_activity_mark mark;
     uint64_t indexed_us;
     enum fc_err err = fc_activity_mark_read(txn, &mark);
     if (err == FC_OK || err == FC_E_MISSING)
-        err = read_indexed(txn, &indexed_us);
+        err = read_indexed_time(txn, &indexed_us);
     return err == FC_OK && indexed_us < mark.last_us ? FC_E_GAP : err;
 }
 
-/* Visits up to `*left` rows and subtracts them. Without `each` it reads only the index. */
-static enum fc_err walk(struct fc_replica *replica, const struct fc_activity_selection *selection,
-                        enum fc_err (*each)(void *ctx, const struct fc_activity *activity),
-                        void *ctx, uint64_t *left)
+/* Visits up to `*left` rows, and subtracts their number. If `each` is NULL, it only counts them. */
+static enum fc_err scan_selection(
+    struct fc_replica *replica, const struct fc_activity_selection *selection,
+    enum fc_err (*each)(void *ctx, const struct fc_activity *activity), void *ctx, uint64_t *left)
 {
     struct fc_replica_read read;
-    struct fc_buf hold = {0};
+    struct fc_buf storage = {0};
     struct fc_activity_key from =
         selection->participant ? fc_activity_feed_key(selection->participant, selection->from_us)
                                : fc_activity_time_key('t', selection->from_us);
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
+
     struct fc_kv_scan scan =
         fc_kv_scan_from(read.txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), from.len - 8);
-    scan.err = selection->participant ? check_index(read.txn) : FC_OK;
+    scan.err = selection->participant ? check_index_complete(read.txn) : FC_OK;
     for (; *left > 0 && fc_kv_scan_next(&scan) && time_of(&scan) < selection->to_us; --*left) {
         struct fc_activity_last last;
         if (!each)
             continue;
-        err = resolve(read.txn, scan.value, time_of(&scan), &hold, &last);
+        err = resolve_index_row(read.txn, scan.value, time_of(&scan), &storage, &last);
         if (err != FC_E_MISSING)
             scan.err = err == FC_OK ? each(ctx, &last.activity) : err;
     }
     err = fc_kv_scan_end(&scan);
-    fc_buf_finish(&hold);
+    fc_buf_finish(&storage);
     fc_replica_read_end(&read);
     return err;
 }
@@ -109,7 +114,7 @@ enum fc_err fc_activity_select(struct fc_replica *replica,
                                void *ctx)
 {
     uint64_t left = UINT64_MAX;
-    return walk(replica, selection, each, ctx, &left);
+    return scan_selection(replica, selection, each, ctx, &left);
 }
 
 enum fc_err fc_activity_count(struct fc_replica *replica,
@@ -117,20 +122,20 @@ enum fc_err fc_activity_count(struct fc_replica *replica,
                               uint64_t *count)
 {
     uint64_t left = limit;
-    enum fc_err err = walk(replica, selection, NULL, NULL, &left);
+    enum fc_err err = scan_selection(replica, selection, NULL, NULL, &left);
     *count = limit - left;
     return err;
 }
 
 enum fc_err fc_activity_find(struct fc_replica *replica, const struct fc_hash *key_hash,
-                             struct fc_buf *hold, struct fc_activity *activity)
+                             struct fc_buf *storage, struct fc_activity *activity)
 {
     struct fc_replica_read read;
     struct fc_activity_last last;
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    err = fc_activity_last(read.txn, key_hash, hold, &last);
+    err = fc_activity_last(read.txn, key_hash, storage, &last);
     if (err == FC_OK)
         *activity = last.activity;
     fc_replica_read_end(&read);

@@ -1,12 +1,13 @@
 /* Changelog ranges: finding parts and volumes, and pruning empty ones. */
 #include "store/derived/changelog/internal.h"
 
-static char letter(enum fc_activity_level level)
+static char row_kind_of(enum fc_activity_level level)
 {
     return level == FC_ACTIVITY_VOLUME ? 'v' : 'p';
 }
 
-/* The start of the first range at or after `from_ms`; UINT64_MAX: there is none. */
+/* Finds the time of the first row of this kind at or after `from_ms`, or UINT64_MAX if there is
+ * none. */
 static enum fc_err next_start(struct fc_txn *txn, char kind, uint64_t from_ms, uint64_t *start_ms)
 {
     struct fc_activity_key from = fc_activity_time_key(kind, from_ms);
@@ -21,9 +22,10 @@ static enum fc_err each_range(struct fc_txn *txn, enum fc_activity_level level,
                               void *ctx)
 {
     struct fc_activity_range range = {0};
-    enum fc_err err = next_start(txn, letter(level), within ? within->from_ms : 0, &range.from_ms);
+    enum fc_err err =
+        next_start(txn, row_kind_of(level), within ? within->from_ms : 0, &range.from_ms);
     while (err == FC_OK && range.from_ms < (within ? within->to_ms : UINT64_MAX)) {
-        err = next_start(txn, letter(level), range.from_ms + 1, &range.to_ms);
+        err = next_start(txn, row_kind_of(level), range.from_ms + 1, &range.to_ms);
         if (err == FC_OK)
             err = each(ctx, &range);
         range.from_ms = range.to_ms;
@@ -53,21 +55,23 @@ enum fc_err fc_activity_range_at(struct fc_replica *replica, enum fc_activity_le
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    err = next_start(read.txn, letter(level), from_ms, &range->from_ms);
+    err = next_start(read.txn, row_kind_of(level), from_ms, &range->from_ms);
     if (err == FC_OK && range->from_ms != from_ms)
         err = FC_E_MISSING;
     if (err == FC_OK)
-        err = next_start(read.txn, letter(level), from_ms + 1, &range->to_ms);
+        err = next_start(read.txn, row_kind_of(level), from_ms + 1, &range->to_ms);
     fc_replica_read_end(&read);
     return err;
 }
 
 /* -- pruning ----------------------------------------------------------------------------------- */
 
+/* A range is deleted once it has no children. Those of a part are activities, and those of a volume
+ * are parts. */
 struct pruning {
     struct fc_txn *txn;
-    char within;   /* the row kind that keeps a range alive, */
-    uint64_t unit; /* and its time units per millisecond */
+    char child_kind;
+    uint64_t child_units_per_ms; /* the resolution of the times in the children's keys */
     char kind;
 };
 
@@ -77,9 +81,9 @@ static enum fc_err prune_range(void *ctx, const struct fc_activity_range *range)
     uint64_t next;
     if (range->to_ms == UINT64_MAX) /* the last range still grows */
         return FC_OK;
-    enum fc_err err =
-        next_start(pruning->txn, pruning->within, range->from_ms * pruning->unit, &next);
-    if (err != FC_OK || next / pruning->unit < range->to_ms)
+    enum fc_err err = next_start(pruning->txn, pruning->child_kind,
+                                 range->from_ms * pruning->child_units_per_ms, &next);
+    if (err != FC_OK || next / pruning->child_units_per_ms < range->to_ms)
         return err;
     struct fc_activity_key key = fc_activity_time_key(pruning->kind, range->from_ms);
     return fc_kv_del(pruning->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));

@@ -20,9 +20,9 @@ bool fc_record_is_decision(enum fc_record_type type)
 static enum fc_err read_row(struct fc_txn *txn, struct fc_activity_key key,
                             const struct fc_member *members, void *object, bool *found)
 {
-    struct fc_buf hold = {0};
-    enum fc_err err = fc_activity_row_read(txn, key, members, &hold, object);
-    fc_buf_finish(&hold);
+    struct fc_buf storage = {0};
+    enum fc_err err = fc_activity_row_read(txn, key, members, &storage, object);
+    fc_buf_finish(&storage);
     *found = err == FC_OK;
     return err == FC_E_MISSING || err == FC_E_CORRUPT ? FC_OK : err;
 }
@@ -60,8 +60,8 @@ static enum fc_err add_to_batch(void *ctx, const struct fc_arrival *arrival)
     return fc_buf_check(&batch->hashes);
 }
 
-/* The first note stays: a restore or a repair makes all records arrive again. */
-static enum fc_err note_once(struct fc_activity_log *log, struct fc_span hash, bool exact)
+/* An earlier time is kept, because a restore or a repair makes all records arrive again. */
+static enum fc_err record_receipt_once(struct fc_activity_log *log, struct fc_span hash, bool exact)
 {
     const struct fc_activity_key key = fc_activity_key('r', hash);
     const struct fc_received received = {log->now_us / 1000, exact};
@@ -85,6 +85,7 @@ enum fc_err fc_received_note(struct fc_activity_log *log, uint64_t *caught_up_us
         return err;
     if (!found || mark.epoch != end.epoch)
         mark = (struct fc_arrival_mark){.epoch = end.epoch};
+
     struct batch batch = {.last_index = mark.index};
     err = fc_replica_arrivals(log->replica, mark.index, add_to_batch, &batch);
     if (err == FC_E_AGAIN) {
@@ -93,8 +94,10 @@ enum fc_err fc_received_note(struct fc_activity_log *log, uint64_t *caught_up_us
     } else if (err == FC_OK) {
         *caught_up_us = log->now_us;
     }
+
     for (size_t at = 0; at < batch.hashes.len && err == FC_OK; at += sizeof(struct fc_hash))
-        err = note_once(log, fc_span(batch.hashes.data + at, sizeof(struct fc_hash)), exact);
+        err = record_receipt_once(log, fc_span(batch.hashes.data + at, sizeof(struct fc_hash)),
+                                  exact);
     fc_buf_finish(&batch.hashes);
     if (err != FC_OK || batch.last_index == mark.index)
         return err;

@@ -6,13 +6,14 @@
 #include "store/core/replica/replica.h"
 
 struct fc_received {
-    uint64_t time_ms; /* the node had the record at this time; 0: not noted */
-    bool exact;       /* it came in the minute before that; otherwise at any earlier time */
+    uint64_t time_ms; /* a time at which the node had the record, or 0 if unknown */
+    bool exact;       /* the record arrived at most a minute before `time_ms` */
 };
 
-/* Charters, certificates, revocations, takedowns and evidence. */
+/* Returns true for charters, certificates, revocations, takedowns and evidence. */
 bool fc_record_is_decision(enum fc_record_type type);
-/* All zero for a record that is not noted. Store errors. */
+/* Reads when a record was received. `*out` is all zero if that is not recorded. Returns the store's
+ * errors. */
 FC_MUST_USE enum fc_err fc_received_read(struct fc_replica *replica, const struct fc_hash *record,
                                          struct fc_received *out);
 

@@ -22,19 +22,19 @@ enum fc_err fc_activity_end(struct fc_replica *replica, struct fc_activity_end *
 struct merge {
     struct fc_txn *txn;
     uint64_t after_us;
-    struct fc_activity duplicate; /* the next one; time UINT64_MAX: none */
-    struct fc_buf hold;
+    struct fc_activity duplicate; /* the next one; its time is UINT64_MAX at the end */
+    struct fc_buf storage;        /* backs the key of `duplicate` */
     enum fc_err (*each)(void *ctx, const struct fc_activity *activity);
     void *ctx;
 };
 
-static enum fc_err duplicates_before(struct merge *merge, uint64_t time_us)
+static enum fc_err emit_duplicates_before(struct merge *merge, uint64_t time_us)
 {
     enum fc_err err = FC_OK;
     while (err == FC_OK && merge->duplicate.time_us < time_us) {
         err = merge->each(merge->ctx, &merge->duplicate);
         if (err == FC_OK)
-            err = fc_duplicate_after(merge->txn, merge->duplicate.time_us, &merge->hold,
+            err = fc_duplicate_after(merge->txn, merge->duplicate.time_us, &merge->storage,
                                      &merge->duplicate);
     }
     return err;
@@ -45,7 +45,7 @@ static enum fc_err merge_activity(void *ctx, const struct fc_activity *activity)
     struct merge *merge = ctx;
     if (activity->time_us <= merge->after_us)
         return FC_OK;
-    enum fc_err err = duplicates_before(merge, activity->time_us);
+    enum fc_err err = emit_duplicates_before(merge, activity->time_us);
     return err == FC_OK ? merge->each(merge->ctx, activity) : err;
 }
 
@@ -59,12 +59,12 @@ enum fc_err fc_activity_tail(struct fc_replica *replica, uint64_t after_us,
     if (err != FC_OK)
         return err;
     struct merge merge = {.txn = read.txn, .after_us = after_us, .each = each, .ctx = ctx};
-    err = fc_duplicate_after(read.txn, after_us, &merge.hold, &merge.duplicate);
+    err = fc_duplicate_after(read.txn, after_us, &merge.storage, &merge.duplicate);
     if (err == FC_OK)
         err = fc_activities_in(read.txn, &range, merge_activity, &merge);
     if (err == FC_OK)
-        err = duplicates_before(&merge, UINT64_MAX);
-    fc_buf_finish(&merge.hold);
+        err = emit_duplicates_before(&merge, UINT64_MAX);
+    fc_buf_finish(&merge.storage);
     fc_replica_read_end(&read);
     return err;
 }

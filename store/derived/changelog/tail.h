@@ -8,15 +8,15 @@
 #include "store/derived/changelog/log.h"
 
 struct fc_activity_end {
-    uint64_t time_us;               /* of the last activity; 0: none */
+    uint64_t time_us;               /* of the last activity, or 0 if there is none */
     struct fc_arrival_mark arrival; /* the last arrival that the writer has read */
     bool scanning;                  /* some effects of the arrivals so far are not logged yet */
 };
-/* Where the log ends. Store errors. */
+/* Reads the position at which the log ends. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_activity_end(struct fc_replica *replica, struct fc_activity_end *end);
 
-/* The activities after a time, in order. Spans are valid during the callback; a non-zero return
- * stops and is returned. */
+/* Calls `each` for the activities after `after_us`, in order. Spans are valid during the callback,
+ * and a non-zero result stops the iteration and is returned. */
 FC_MUST_USE enum fc_err fc_activity_tail(struct fc_replica *replica, uint64_t after_us,
                                          enum fc_err (*each)(void *ctx,
                                                              const struct fc_activity *activity),

@@ -19,7 +19,7 @@ enum {
 /* The state of one batch. */
 struct writer {
     struct fc_activity_log log;
-    struct fc_activity_place *place;
+    struct fc_activity_place *position;
     struct fc_buf entry_buf,
         activity_buf; /* buffers for an entry and for its key's last activity */
     uint32_t budget;  /* entries left to examine */
@@ -125,7 +125,8 @@ static enum fc_err await_content(const struct writer *writer, const struct fc_ha
     return fc_kv_put(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span("", 0));
 }
 
-/* Loads the current entry. FC_E_MISSING, FC_E_CORRUPT. */
+/* Loads the current entry into `entry_buf`. Returns FC_E_MISSING or FC_E_CORRUPT if it is absent or
+ * damaged. */
 static enum fc_err load_entry(struct writer *writer, const struct fc_hash *participant,
                               const struct fc_hash *key_hash, struct fc_entry *entry)
 {
@@ -142,14 +143,14 @@ static enum fc_err load_entry(struct writer *writer, const struct fc_hash *parti
 static enum fc_err log_main_entry_update(struct writer *writer, const struct fc_hash *participant,
                                          const struct fc_entry *part)
 {
-    struct fc_hash whole = fc_key_hash(fc_part_whole(part->key));
+    struct fc_hash main_key_hash = fc_key_hash(fc_part_whole(part->key));
     struct fc_activity_last before, next;
     struct fc_entry entry;
-    enum fc_err err = load_entry(writer, participant, &whole, &entry);
+    enum fc_err err = load_entry(writer, participant, &main_key_hash, &entry);
     if (err == FC_OK && visibility_of(writer, participant, &entry) != SHOWN)
         return FC_OK;
     if (err == FC_OK)
-        err = fc_activity_last(txn(writer), &whole, &writer->activity_buf, &before);
+        err = fc_activity_last(txn(writer), &main_key_hash, &writer->activity_buf, &before);
     if (err != FC_OK || before.activity.kind == FC_ACTIVITY_DELETE ||
         !fc_hash_eq(&before.activity.participant, participant))
         return err == FC_E_MISSING || err == FC_E_CORRUPT ? FC_OK : err;
@@ -237,13 +238,13 @@ static enum fc_err load_and_log_change(struct writer *writer, const struct fc_ha
 static void schedule_sweep(struct writer *writer)
 {
     writer->log.mark.sweep = true;
-    writer->place->swept = (struct fc_hash){0};
+    writer->position->swept = (struct fc_hash){0};
 }
 
 static void schedule_review(struct writer *writer)
 {
     writer->log.mark.review = true;
-    writer->place->reviewed = (struct fc_hash){0};
+    writer->position->reviewed = (struct fc_hash){0};
 }
 
 /* -- one feed ---------------------------------------------------------------------------------- */
@@ -252,12 +253,12 @@ static void schedule_review(struct writer *writer)
  * visible, 1 if none is, and otherwise 2 plus the last valid version. */
 static uint64_t standing_of(const struct fc_replica *replica, const struct fc_hash *participant)
 {
-    struct fc_participant who;
-    if (fc_ledger_participant(replica->ledger, participant, &who) != FC_OK)
+    struct fc_participant member;
+    if (fc_ledger_participant(replica->ledger, participant, &member) != FC_OK)
         return 1;
-    if (!who.revocation)
+    if (!member.revocation)
         return 0;
-    const struct fc_revocation *revocation = &who.revocation->revocation;
+    const struct fc_revocation *revocation = &member.revocation->revocation;
     return revocation->mode == FC_REVOKE_REMOVE ? 1 : revocation->last_valid + 2;
 }
 
@@ -288,13 +289,14 @@ static enum fc_err load_progress(const struct writer *writer, const struct fc_ha
     return FC_OK;
 }
 
-static enum fc_err save_progress(const struct writer *writer, const struct fc_activity_place *place)
+static enum fc_err save_progress(const struct writer *writer,
+                                 const struct fc_activity_place *position)
 {
-    struct fc_activity_key key = feed_key(&place->participant);
+    struct fc_activity_key key = feed_key(&position->participant);
     uint8_t value[PROGRESS_BYTES];
-    fc_put_be32(value, place->generation);
-    fc_put_be64(value + 4, place->version);
-    fc_put_be64(value + 12, place->standing);
+    fc_put_be32(value, position->generation);
+    fc_put_be64(value + 4, position->version);
+    fc_put_be64(value + 12, position->standing);
     return fc_kv_put(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key),
                      fc_span(value, sizeof value));
 }
@@ -302,7 +304,7 @@ static enum fc_err save_progress(const struct writer *writer, const struct fc_ac
 /* Starts reading a feed if it has changed. */
 static enum fc_err start_feed(struct writer *writer, const struct fc_hash *participant)
 {
-    struct fc_activity_place *place = writer->place;
+    struct fc_activity_place *position = writer->position;
     struct fc_replica_row row;
     struct feed_progress feed_progress;
     enum fc_err err = load_progress(writer, participant, &feed_progress);
@@ -333,34 +335,35 @@ static enum fc_err start_feed(struct writer *writer, const struct fc_hash *parti
     if (read_before && !incremental)
         schedule_sweep(writer);
 
-    place->at = incremental ? FC_ACTIVITY_PUTS : FC_ACTIVITY_WHOLE;
-    place->participant = *participant;
-    place->generation = feed->generation;
-    place->version = feed->version;
-    place->standing = standing;
-    place->since = place->entry_version = incremental ? feed_progress.version : 0;
-    memset(place->key_hash.b, incremental ? 0xff : 0, sizeof place->key_hash.b);
+    position->at = incremental ? FC_ACTIVITY_PUTS : FC_ACTIVITY_WHOLE;
+    position->participant = *participant;
+    position->generation = feed->generation;
+    position->version = feed->version;
+    position->standing = standing;
+    position->since = position->entry_version = incremental ? feed_progress.version : 0;
+    /* Reading resumes after this position, so the highest hash skips all of version `since`. */
+    memset(position->key_hash.b, incremental ? 0xff : 0, sizeof position->key_hash.b);
     return FC_OK;
 }
 
 /* Continues through a feed's entries in key order. */
 static enum fc_err read_all_entries(struct writer *writer, bool *finished)
 {
-    struct fc_activity_place *place = writer->place;
-    struct fc_entry_key key = fc_entry_key(place->generation, &place->key_hash);
+    struct fc_activity_place *position = writer->position;
+    struct fc_entry_key key = fc_entry_key(position->generation, &position->key_hash);
     struct fc_span from = fc_span(key.b, sizeof key.b);
     struct fc_kv_scan scan = fc_kv_scan_from(txn(writer), FC_TABLE_ENTRY, from, 4);
     while (writer->budget > 0 && fc_kv_scan_next(&scan)) {
         struct fc_entry entry;
         if (fc_span_eq(scan.key, from))
             continue;
-        memcpy(place->key_hash.b, scan.key.data + 4, sizeof place->key_hash.b);
+        memcpy(position->key_hash.b, scan.key.data + 4, sizeof position->key_hash.b);
         fc_buf_clear(&writer->entry_buf);
         fc_buf_append(&writer->entry_buf, scan.value.data, scan.value.len);
         scan.err = fc_buf_check(&writer->entry_buf);
         if (scan.err == FC_OK &&
-            fc_entry_parse(&place->key_hash, fc_buf_span(&writer->entry_buf), &entry) == FC_OK)
-            scan.err = log_change(writer, &place->participant, &place->key_hash, &entry);
+            fc_entry_parse(&position->key_hash, fc_buf_span(&writer->entry_buf), &entry) == FC_OK)
+            scan.err = log_change(writer, &position->participant, &position->key_hash, &entry);
     }
     *finished = scan.through && scan.err == FC_OK;
     return fc_kv_scan_end(&scan);
@@ -369,17 +372,17 @@ static enum fc_err read_all_entries(struct writer *writer, bool *finished)
 /* Continues through the entries added or deleted after a version. */
 static enum fc_err read_since(struct writer *writer, enum fc_table table, bool *finished)
 {
-    struct fc_activity_place *place = writer->place;
+    struct fc_activity_place *position = writer->position;
     struct fc_version_key key =
-        fc_version_key(place->generation, place->entry_version, &place->key_hash);
+        fc_version_key(position->generation, position->entry_version, &position->key_hash);
     struct fc_span from = fc_span(key.b, sizeof key.b);
     struct fc_kv_scan scan = fc_kv_scan_from(txn(writer), table, from, 4);
     while (writer->budget > 0 && fc_kv_scan_next(&scan)) {
         if (fc_span_eq(scan.key, from))
             continue;
-        place->entry_version = fc_get_be64(scan.key.data + 4);
-        memcpy(place->key_hash.b, scan.key.data + 12, sizeof place->key_hash.b);
-        scan.err = load_and_log_change(writer, &place->participant, &place->key_hash);
+        position->entry_version = fc_get_be64(scan.key.data + 4);
+        memcpy(position->key_hash.b, scan.key.data + 12, sizeof position->key_hash.b);
+        scan.err = load_and_log_change(writer, &position->participant, &position->key_hash);
     }
     *finished = scan.through && scan.err == FC_OK;
     return fc_kv_scan_end(&scan);
@@ -387,29 +390,30 @@ static enum fc_err read_since(struct writer *writer, enum fc_table table, bool *
 
 static enum fc_err continue_feed(struct writer *writer)
 {
-    struct fc_activity_place *place = writer->place;
+    struct fc_activity_place *position = writer->position;
     struct fc_replica_row row;
     bool finished = false;
-    enum fc_err err = fc_replica_row_seen(writer->log.replica, &place->participant, &row);
-    if (err == FC_E_MISSING || (err == FC_OK && row.feed.generation != place->generation)) {
-        place->at = FC_ACTIVITY_IDLE; /* it has changed meanwhile, so it is not marked as read */
-        return start_feed(writer, &place->participant);
+    enum fc_err err = fc_replica_row_seen(writer->log.replica, &position->participant, &row);
+    if (err == FC_E_MISSING || (err == FC_OK && row.feed.generation != position->generation)) {
+        position->at = FC_ACTIVITY_IDLE; /* it has changed meanwhile, so it is not marked as read */
+        return start_feed(writer, &position->participant);
     }
-    if (err == FC_OK && place->at == FC_ACTIVITY_WHOLE)
+    if (err == FC_OK && position->at == FC_ACTIVITY_WHOLE)
         err = read_all_entries(writer, &finished);
     else if (err == FC_OK)
-        err = read_since(writer, place->at == FC_ACTIVITY_PUTS ? FC_TABLE_BYVER : FC_TABLE_DELETED,
-                         &finished);
+        err =
+            read_since(writer, position->at == FC_ACTIVITY_PUTS ? FC_TABLE_BYVER : FC_TABLE_DELETED,
+                       &finished);
     if (err != FC_OK || !finished)
         return err;
-    if (place->at == FC_ACTIVITY_PUTS) {
-        place->at = FC_ACTIVITY_DELETES;
-        place->entry_version = place->since;
-        memset(place->key_hash.b, 0xff, sizeof place->key_hash.b);
+    if (position->at == FC_ACTIVITY_PUTS) {
+        position->at = FC_ACTIVITY_DELETES;
+        position->entry_version = position->since;
+        memset(position->key_hash.b, 0xff, sizeof position->key_hash.b);
         return FC_OK;
     }
-    place->at = FC_ACTIVITY_IDLE;
-    return save_progress(writer, place);
+    position->at = FC_ACTIVITY_IDLE;
+    return save_progress(writer, position);
 }
 
 /* -- finding work ------------------------------------------------------------------------------ */
@@ -464,7 +468,7 @@ static enum fc_err copy_first_arrival(void *ctx, const struct fc_arrival *arriva
     return next->record.failed ? FC_E_NOMEM : FC_E_AGAIN;
 }
 
-/* *idle: there are no unprocessed arrivals. */
+/* Sets `*idle` if there is no unprocessed arrival. */
 static enum fc_err process_next_arrival(struct writer *writer, bool *idle)
 {
     struct fc_activity_mark *mark = &writer->log.mark;
@@ -475,10 +479,10 @@ static enum fc_err process_next_arrival(struct writer *writer, bool *idle)
         err = process_record(writer, &next.arrival);
     *idle = !next.found;
     /* If the process exits before a feed is finished, its arrival is processed again. */
-    if (err == FC_OK && next.found && writer->place->at == FC_ACTIVITY_IDLE)
+    if (err == FC_OK && next.found && writer->position->at == FC_ACTIVITY_IDLE)
         mark->arrival = next.arrival.index;
     else if (err == FC_OK && next.found)
-        writer->place->arrival = next.arrival.index;
+        writer->position->arrival = next.arrival.index;
     spend_budget(writer);
     fc_buf_finish(&next.record);
     return err;
@@ -490,7 +494,7 @@ static enum fc_err review_next_feed(struct writer *writer)
     uint8_t above[33] = {0}; /* one byte longer than a key: sorts just after it */
     struct fc_kv_cursor *cursor = NULL;
     struct fc_replica_row row;
-    memcpy(above, writer->place->reviewed.b, 32);
+    memcpy(above, writer->position->reviewed.b, 32);
     spend_budget(writer);
     enum fc_err err = fc_kv_cursor_open(txn(writer), FC_TABLE_FEED, &cursor);
     if (err != FC_OK)
@@ -498,14 +502,15 @@ static enum fc_err review_next_feed(struct writer *writer)
     err = fc_replica_row_next(cursor, fc_span(above, sizeof above), &row);
     fc_kv_cursor_close(cursor);
     if (err == FC_OK) {
-        writer->place->reviewed = row.feed.participant;
+        writer->position->reviewed = row.feed.participant;
         return start_feed(writer, &row.feed.participant);
     }
     writer->log.mark.review = false;
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Copies the key of the next row of one kind after a position. *some: there is one. */
+/* Copies the key of the row of the same kind that follows `after`. Sets `*found` if there is
+ * one. */
 static enum fc_err next_row(const struct writer *writer, const struct fc_activity_key *after,
                             struct fc_activity_key *next, bool *found)
 {
@@ -543,30 +548,32 @@ static enum fc_err sweep_part(void *ctx, const struct fc_hash *participant,
  * withheld ones come first. */
 static enum fc_err sweep(struct writer *writer)
 {
-    struct fc_hash *at = &writer->place->swept;
-    enum fc_err err = fc_hash_is_zero(at)
+    struct fc_hash *key_hash = &writer->position->swept;
+    enum fc_err err = fc_hash_is_zero(key_hash)
                           ? fc_replica_taken_down(writer->log.replica, sweep_part, writer)
                           : FC_OK;
     while (err == FC_OK && writer->budget > 0) {
-        struct fc_activity_key after = fc_activity_key('k', fc_span(at->b, sizeof at->b)), next;
+        struct fc_activity_key after =
+                                   fc_activity_key('k', fc_span(key_hash->b, sizeof key_hash->b)),
+                               next;
         struct fc_activity_last last;
         bool found;
         err = next_row(writer, &after, &next, &found);
         if (err != FC_OK)
             return err;
         if (!found) {
-            *at = (struct fc_hash){0};
+            *key_hash = (struct fc_hash){0};
             writer->log.mark.sweep = false;
             return FC_OK;
         }
-        memcpy(at->b, next.b + 2, sizeof at->b);
-        err = fc_activity_last(txn(writer), at, &writer->activity_buf, &last);
+        memcpy(key_hash->b, next.b + 2, sizeof key_hash->b);
+        err = fc_activity_last(txn(writer), key_hash, &writer->activity_buf, &last);
         if (err == FC_OK && last.activity.kind != FC_ACTIVITY_DELETE) {
             struct fc_hash participant = last.activity.participant;
-            err = load_and_log_change(writer, &participant, at);
+            err = load_and_log_change(writer, &participant, key_hash);
         }
         if (err == FC_OK)
-            err = sweep_duplicates(writer, at);
+            err = sweep_duplicates(writer, key_hash);
         spend_budget(writer);
     }
     return err;
@@ -575,7 +582,7 @@ static enum fc_err sweep(struct writer *writer)
 /* Rechecks entries whose content was missing, a few at a time, round-robin. */
 static enum fc_err recheck_awaited(struct writer *writer)
 {
-    struct fc_hash *at = writer->place->awaited;
+    struct fc_hash *at = writer->position->awaited;
     for (uint32_t i = 0; i < AWAITED_MAX; i++) {
         struct fc_activity_key after = fc_activity_pair_key('w', &at[0], &at[1]), next;
         struct fc_entry entry;
@@ -617,7 +624,7 @@ static void schedule_full_scans(struct writer *writer)
         mark->epoch = replica->state.epoch;
         mark->arrival = 0;
         mark->reviewed_ms = writer->log.now_us / 1000;
-        *writer->place = (struct fc_activity_place){0};
+        *writer->position = (struct fc_activity_place){0};
         if (restored) {
             mark->reviewed_ms = 0;
             fc_activity_break(&writer->log);
@@ -636,16 +643,16 @@ static void schedule_full_scans(struct writer *writer)
 
 static enum fc_err process_batch(struct writer *writer, bool *more)
 {
-    struct fc_activity_place *place = writer->place;
+    struct fc_activity_place *position = writer->position;
     struct fc_activity_mark *mark = &writer->log.mark;
     enum fc_err err = FC_OK;
     bool idle = false;
     while (err == FC_OK && writer->budget > 0 && !idle) {
-        if (place->at != FC_ACTIVITY_IDLE) {
+        if (position->at != FC_ACTIVITY_IDLE) {
             err = continue_feed(writer);
-            if (err == FC_OK && place->at == FC_ACTIVITY_IDLE && place->arrival) {
-                mark->arrival = place->arrival;
-                place->arrival = 0;
+            if (err == FC_OK && position->at == FC_ACTIVITY_IDLE && position->arrival) {
+                mark->arrival = position->arrival;
+                position->arrival = 0;
             }
             continue;
         }
@@ -662,11 +669,11 @@ static enum fc_err process_batch(struct writer *writer, bool *more)
     return err;
 }
 
-enum fc_err fc_activity_follow(struct fc_replica *replica, struct fc_activity_place *place,
+enum fc_err fc_activity_follow(struct fc_replica *replica, struct fc_activity_place *position,
                                uint64_t now_us, uint32_t entries_max, bool *more)
 {
     struct writer writer = {
-        .log = {.replica = replica, .now_us = now_us}, .place = place, .budget = entries_max};
+        .log = {.replica = replica, .now_us = now_us}, .position = position, .budget = entries_max};
     assert(replica->txn);
     *more = false;
     enum fc_err err = fc_activity_mark_read(replica->txn, &writer.log.mark);
@@ -682,7 +689,7 @@ enum fc_err fc_activity_follow(struct fc_replica *replica, struct fc_activity_pl
     if (err == FC_OK && !*more)
         err = recheck_awaited(&writer);
     if (err == FC_OK)
-        err = fc_received_note(&writer.log, &place->received_us, more);
+        err = fc_received_note(&writer.log, &position->received_us, more);
     if (err == FC_OK) /* at least as many as this batch has logged */
         err = fc_activity_index(&writer.log, (uint64_t)entries_max + AWAITED_MAX, more);
     if (err == FC_OK)

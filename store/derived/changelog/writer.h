@@ -6,26 +6,29 @@
 
 #include "store/derived/changelog/log.h"
 
-/* Position in the current scan; all zero: at the start. If it is lost, some work is repeated. */
+/* The writer's position, which the caller keeps in memory between batches. Zero it to start. If it
+ * is lost, some work is repeated. */
 struct fc_activity_place {
+    /* A feed is read either in full, or incrementally: first its puts, then its deletions. */
     enum { FC_ACTIVITY_IDLE, FC_ACTIVITY_WHOLE, FC_ACTIVITY_PUTS, FC_ACTIVITY_DELETES } at;
     struct fc_hash participant; /* of the feed being read */
-    uint64_t arrival;           /* that triggered the read; 0: a full scan */
-    uint32_t generation;        /* the feed's state at that time, */
-    fc_version version, since;  /* its head, and the version read previously */
-    uint64_t standing;
-    fc_version entry_version; /* the last entry examined */
+    uint64_t arrival;           /* the arrival that triggered the read, or 0 in a full scan */
+    uint32_t generation;        /* the feed's generation when the read began */
+    fc_version version, since;  /* its version then, and the version read previously */
+    uint64_t standing;          /* encodes which of its versions were visible then */
+    fc_version entry_version;   /* with `key_hash`, the last entry examined */
     struct fc_hash key_hash;
-    struct fc_hash reviewed;   /* the last feed */
-    struct fc_hash swept;      /* the last key */
-    struct fc_hash awaited[2]; /* the last entry whose content was missing */
-    uint64_t received_us;      /* when all decisions last had their times of receipt */
+    struct fc_hash reviewed; /* the last participant in the scan of all feeds */
+    struct fc_hash swept;    /* the last key hash in the scan of all logged keys */
+    /* The participant and key hash of the last entry that was rechecked for missing content. */
+    struct fc_hash awaited[2];
+    uint64_t received_us; /* when the times of receipt (received.h) were last up to date */
 };
 
 /* Processes up to about `entries_max` entries, and sets `*more` if work remains. Needs the write
  * transaction. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_activity_follow(struct fc_replica *replica,
-                                           struct fc_activity_place *place, uint64_t now_us,
+                                           struct fc_activity_place *position, uint64_t now_us,
                                            uint32_t entries_max, bool *more);
 
 #endif
