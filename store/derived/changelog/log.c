@@ -152,7 +152,7 @@ static enum fc_err save_last_activity(struct fc_activity_log *log,
         log, fc_activity_key('k', fc_span(key_hash->b, sizeof key_hash->b)), last_members, last);
 }
 
-/* -- reporting --------------------------------------------------------------------------------- */
+/* -- appending --------------------------------------------------------------------------------- */
 
 void fc_activity_break(struct fc_activity_log *log)
 {
@@ -188,7 +188,8 @@ static enum fc_err unindex_activity(struct fc_activity_log *log, const struct fc
         err = delete_row(log, fc_activity_feed_key(&activity->participant, activity->time_us));
     if (err != FC_OK || activity->kind != FC_ACTIVITY_DELETE)
         return err;
-    log->mark.deletions -= log->mark.deletions > 0 ? 1 : 0;
+    if (log->mark.deletions > 0)
+        log->mark.deletions--;
     return delete_row(log, fc_activity_time_key('d', activity->time_us));
 }
 
@@ -252,7 +253,8 @@ enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max)
     for (uint32_t i = 0; i < max && err == FC_OK; i++) {
         struct fc_kv_scan scan =
             fc_kv_scan(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&prefix));
-        bool found = fc_kv_scan_next(&scan) && scan.key.len == 10;
+        bool found =
+            fc_kv_scan_next(&scan) && scan.key.len == FC_ACTIVITY_PREFIX_BYTES + sizeof(uint64_t);
         uint64_t time_us = found ? fc_get_be64(scan.key.data + 2) : 0;
         err = fc_kv_scan_end(&scan);
 

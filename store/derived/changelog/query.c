@@ -55,8 +55,10 @@ enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t max, bool *m
         }
         scan.err = err == FC_E_MISSING ? FC_OK : err;
     }
-    time_us = scan.through ? log->mark.last_us : time_us;
-    *more = *more || time_us < log->mark.last_us;
+    if (scan.through) /* the scan reached the end */
+        time_us = log->mark.last_us;
+    if (time_us < log->mark.last_us)
+        *more = true;
     err = fc_kv_scan_end(&scan);
 
     struct fc_activity_key key = fc_activity_key('i', (struct fc_span){0});
@@ -99,8 +101,10 @@ static enum fc_err scan_selection(
         if (!each)
             continue;
         err = resolve_index_row(read.txn, scan.value, time_of(&scan), &storage, &last);
-        if (err != FC_E_MISSING)
-            scan.err = err == FC_OK ? each(ctx, &last.activity) : err;
+        if (err == FC_OK)
+            scan.err = each(ctx, &last.activity);
+        else if (err != FC_E_MISSING)
+            scan.err = err;
     }
     err = fc_kv_scan_end(&scan);
     fc_buf_finish(&storage);

@@ -92,7 +92,8 @@ static enum fc_err prune_range(void *ctx, const struct fc_activity_range *range)
 enum fc_err fc_activity_prune(struct fc_activity_log *log)
 {
     struct fc_txn *txn = log->replica->txn;
-    struct pruning parts = {txn, 't', 1000, 'p'}, volumes = {txn, 'p', 1, 'v'};
+    struct pruning parts = {.txn = txn, .child_kind = 't', .child_units_per_ms = 1000, .kind = 'p'};
+    struct pruning volumes = {.txn = txn, .child_kind = 'p', .child_units_per_ms = 1, .kind = 'v'};
     enum fc_err err = each_range(txn, FC_ACTIVITY_PART, NULL, prune_range, &parts);
     return err == FC_OK ? each_range(txn, FC_ACTIVITY_VOLUME, NULL, prune_range, &volumes) : err;
 }

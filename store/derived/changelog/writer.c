@@ -20,9 +20,9 @@ enum {
 struct writer {
     struct fc_activity_log log;
     struct fc_activity_place *position;
-    struct fc_buf entry_buf,
-        activity_buf; /* buffers for an entry and for its key's last activity */
-    uint32_t budget;  /* entries left to examine */
+    struct fc_buf entry_buf;    /* backs the current entry */
+    struct fc_buf activity_buf; /* backs its key's last activity */
+    uint32_t budget;            /* entries left to examine */
 };
 
 static void spend_budget(struct writer *writer)
@@ -165,9 +165,11 @@ static enum fc_err log_part_change(struct writer *writer, const struct fc_hash *
                                    const struct fc_entry *part)
 {
     enum visibility visibility = visibility_of(writer, participant, part);
+    if (visibility == CONTENT_PENDING)
+        return await_content(writer, participant, &part->key_hash);
     if (visibility != WITHHELD)
-        return visibility == CONTENT_PENDING ? await_content(writer, participant, &part->key_hash)
-                                             : FC_OK;
+        return FC_OK;
+
     struct fc_activity_key key = fc_activity_pair_key('w', participant, &part->key_hash);
     struct fc_span logged;
     enum fc_err err = fc_kv_get(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), &logged);
@@ -549,9 +551,9 @@ static enum fc_err sweep_part(void *ctx, const struct fc_hash *participant,
 static enum fc_err sweep(struct writer *writer)
 {
     struct fc_hash *key_hash = &writer->position->swept;
-    enum fc_err err = fc_hash_is_zero(key_hash)
-                          ? fc_replica_taken_down(writer->log.replica, sweep_part, writer)
-                          : FC_OK;
+    enum fc_err err = FC_OK;
+    if (fc_hash_is_zero(key_hash))
+        err = fc_replica_taken_down(writer->log.replica, sweep_part, writer);
     while (err == FC_OK && writer->budget > 0) {
         struct fc_activity_key after =
                                    fc_activity_key('k', fc_span(key_hash->b, sizeof key_hash->b)),
@@ -582,28 +584,33 @@ static enum fc_err sweep(struct writer *writer)
 /* Rechecks entries whose content was missing, a few at a time, round-robin. */
 static enum fc_err recheck_awaited(struct writer *writer)
 {
-    struct fc_hash *at = writer->position->awaited;
+    struct fc_hash *participant = &writer->position->awaited[0];
+    struct fc_hash *key_hash = &writer->position->awaited[1];
     for (uint32_t i = 0; i < AWAITED_MAX; i++) {
-        struct fc_activity_key after = fc_activity_pair_key('w', &at[0], &at[1]), next;
+        struct fc_activity_key after = fc_activity_pair_key('w', participant, key_hash), next;
         struct fc_entry entry;
         bool found;
         enum fc_err err = next_row(writer, &after, &next, &found);
         if (err != FC_OK || !found) {
-            at[0] = at[1] = (struct fc_hash){0};
+            *participant = *key_hash = (struct fc_hash){0};
             return err;
         }
-        memcpy(at[0].b, next.b + 2, 32);
-        memcpy(at[1].b, next.b + 34, 32);
-        err = load_entry(writer, &at[0], &at[1], &entry);
-        enum visibility visibility = err == FC_OK ? visibility_of(writer, &at[0], &entry) : GONE;
+
+        const uint8_t *hashes = next.b + FC_ACTIVITY_PREFIX_BYTES;
+        memcpy(participant->b, hashes, sizeof participant->b);
+        memcpy(key_hash->b, hashes + sizeof participant->b, sizeof key_hash->b);
+        err = load_entry(writer, participant, key_hash, &entry);
+        enum visibility visibility =
+            err == FC_OK ? visibility_of(writer, participant, &entry) : GONE;
         if (visibility == CONTENT_PENDING || visibility == WITHHELD)
             continue;
+
         if (err == FC_OK || err == FC_E_MISSING || err == FC_E_CORRUPT)
             err = fc_kv_del(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&next));
         if (err == FC_OK && visibility == SHOWN && fc_part_is(entry.key))
-            err = log_main_entry_update(writer, &at[0], &entry);
+            err = log_main_entry_update(writer, participant, &entry);
         else if (err == FC_OK)
-            err = load_and_log_change(writer, &at[0], &at[1]);
+            err = load_and_log_change(writer, participant, key_hash);
         if (err != FC_OK)
             return err;
     }
