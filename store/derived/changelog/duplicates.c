@@ -113,10 +113,11 @@ static enum fc_err read_next_time_row(struct fc_txn *txn, uint64_t *time_us, str
                                       struct fc_activity *activity)
 {
     const struct fc_activity_key from = fc_activity_time_key('T', *time_us + 1);
-    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), FC_ACTIVITY_PREFIX_BYTES);
     const bool found = fc_kv_scan_next(&scan) && scan.key.len == from.len;
     *activity = (struct fc_activity){.time_us = UINT64_MAX};
-    *time_us = found ? fc_get_be64(scan.key.data + 2) : UINT64_MAX;
+    *time_us = found ? fc_get_be64(scan.key.data + FC_ACTIVITY_PREFIX_BYTES) : UINT64_MAX;
     if (found && scan.value.len == PAIR_BYTES) {
         memcpy(activity->key_hash.b, scan.value.data, HASH_BYTES);
         memcpy(activity->participant.b, scan.value.data + HASH_BYTES, HASH_BYTES);

@@ -17,9 +17,10 @@ enum {
 
 struct fc_activity_key fc_activity_key(char kind, struct fc_span rest)
 {
-    struct fc_activity_key key = {.b = {'A', (uint8_t)kind}, .len = 2 + rest.len};
+    struct fc_activity_key key = {.b = {'A', (uint8_t)kind},
+                                  .len = FC_ACTIVITY_PREFIX_BYTES + rest.len};
     if (rest.len > 0)
-        memcpy(key.b + 2, rest.data, rest.len);
+        memcpy(key.b + FC_ACTIVITY_PREFIX_BYTES, rest.data, rest.len);
     return key;
 }
 
@@ -255,7 +256,7 @@ enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max)
             fc_kv_scan(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&prefix));
         bool found =
             fc_kv_scan_next(&scan) && scan.key.len == FC_ACTIVITY_PREFIX_BYTES + sizeof(uint64_t);
-        uint64_t time_us = found ? fc_get_be64(scan.key.data + 2) : 0;
+        uint64_t time_us = found ? fc_get_be64(scan.key.data + FC_ACTIVITY_PREFIX_BYTES) : 0;
         err = fc_kv_scan_end(&scan);
 
         bool expired = time_us + DELETION_KEPT_SECONDS * 1000000 < log->now_us;
@@ -295,8 +296,10 @@ enum fc_err fc_activities_in(struct fc_txn *txn, const struct fc_activity_range 
     struct fc_activity_key from = fc_activity_time_key('t', range->from_ms * 1000);
     struct fc_activity_last last;
     struct fc_buf storage = {0};
-    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
-    while (fc_kv_scan_next(&scan) && fc_get_be64(scan.key.data + 2) / 1000 < range->to_ms) {
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), FC_ACTIVITY_PREFIX_BYTES);
+    while (fc_kv_scan_next(&scan) &&
+           fc_get_be64(scan.key.data + FC_ACTIVITY_PREFIX_BYTES) / 1000 < range->to_ms) {
         struct fc_hash key_hash;
         if (scan.value.len != sizeof key_hash.b)
             continue;

@@ -42,7 +42,8 @@ enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t max, bool *m
         return err;
 
     struct fc_activity_key from = fc_activity_time_key('t', time_us + 1);
-    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), FC_ACTIVITY_PREFIX_BYTES);
     for (uint64_t i = 0; i < max && fc_kv_scan_next(&scan); i++) {
         struct fc_activity_last last;
         time_us = time_of(&scan);
@@ -157,8 +158,8 @@ enum fc_err fc_activity_summarise(struct fc_replica *replica, struct fc_activity
         return err;
     err = fc_activity_mark_read(read.txn, &mark);
     if (err == FC_OK) {
-        struct fc_kv_scan scan =
-            fc_kv_scan_from(read.txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
+        struct fc_kv_scan scan = fc_kv_scan_from(
+            read.txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), FC_ACTIVITY_PREFIX_BYTES);
         summary->first_us = fc_kv_scan_next(&scan) ? time_of(&scan) : mark.last_us;
         summary->last_us = mark.last_us;
         summary->deletions = mark.deletions;

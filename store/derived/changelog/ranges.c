@@ -11,8 +11,10 @@ static char row_kind_of(enum fc_activity_level level)
 static enum fc_err next_start(struct fc_txn *txn, char kind, uint64_t from_ms, uint64_t *start_ms)
 {
     struct fc_activity_key from = fc_activity_time_key(kind, from_ms);
-    struct fc_kv_scan scan = fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), 2);
-    *start_ms = fc_kv_scan_next(&scan) ? fc_get_be64(scan.key.data + 2) : UINT64_MAX;
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(txn, FC_TABLE_LOCAL, fc_activity_key_span(&from), FC_ACTIVITY_PREFIX_BYTES);
+    *start_ms =
+        fc_kv_scan_next(&scan) ? fc_get_be64(scan.key.data + FC_ACTIVITY_PREFIX_BYTES) : UINT64_MAX;
     return fc_kv_scan_end(&scan);
 }
 

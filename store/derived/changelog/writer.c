@@ -516,8 +516,8 @@ static enum fc_err review_next_feed(struct writer *writer)
 static enum fc_err next_row(const struct writer *writer, const struct fc_activity_key *after,
                             struct fc_activity_key *next, bool *found)
 {
-    struct fc_kv_scan scan =
-        fc_kv_scan_from(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(after), 2);
+    struct fc_kv_scan scan = fc_kv_scan_from(txn(writer), FC_TABLE_LOCAL,
+                                             fc_activity_key_span(after), FC_ACTIVITY_PREFIX_BYTES);
     *found = fc_kv_scan_next(&scan);
     if (*found && fc_span_eq(scan.key, fc_activity_key_span(after)))
         *found = fc_kv_scan_next(&scan);
@@ -568,7 +568,7 @@ static enum fc_err sweep(struct writer *writer)
             writer->log.mark.sweep = false;
             return FC_OK;
         }
-        memcpy(key_hash->b, next.b + 2, sizeof key_hash->b);
+        memcpy(key_hash->b, next.b + FC_ACTIVITY_PREFIX_BYTES, sizeof key_hash->b);
         err = fc_activity_last(txn(writer), key_hash, &writer->activity_buf, &last);
         if (err == FC_OK && last.activity.kind != FC_ACTIVITY_DELETE) {
             struct fc_hash participant = last.activity.participant;
