@@ -7,7 +7,8 @@
 
 /* A participant's legal name; empty if it is unknown or `ledger` is NULL. */
 struct fc_span fc_record_name(const struct fc_ledger *ledger, const struct fc_hash *id);
-/* What follows a participant's id in text: " (Nimbus Cloud)", safe for a terminal; or nothing. */
+/* Text to print after a participant's id, such as " (Nimbus Cloud)". It is safe for a terminal, and
+ * empty if the name is. */
 struct fc_name_suffix {
     char text[256];
 };
@@ -16,10 +17,10 @@ struct fc_name_suffix fc_name_suffix(struct fc_span name);
 /* Prints a record's fields and signers. If `ledger` is not NULL, governors' names are shown beside
  * their keys. */
 void fc_record_print(const struct fc_record *record, const struct fc_ledger *ledger, FILE *out);
-/* The same as one JSON object. */
+/* Writes a record's fields and signers as one JSON object. */
 void fc_record_json(struct fc_json *json, const char *key, const struct fc_record *record,
                     const struct fc_ledger *ledger);
-/* Only the members of that object, for a caller that adds its own. */
+/* Writes only the members of that object, for a caller that adds its own. */
 void fc_record_json_members(struct fc_json *json, const struct fc_record *record,
                             const struct fc_ledger *ledger);
 /* A short label for a signer: the governor's or participant's name, else a prefix of the key. */

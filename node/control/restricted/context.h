@@ -1,4 +1,5 @@
-/* What the code of this folder needs of the request that it works for. */
+/* The parts of a control request's environment that the code for groups and restricted offers
+ * needs. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_CONTEXT_H
 #define FC_NODE_CONTROL_RESTRICTED_CONTEXT_H
 
@@ -6,12 +7,13 @@
 #include "node/state/home/home.h"
 #include "store/core/replica/replica.h"
 
-struct fc_group_context { /* all borrowed */
+/* All pointers are borrowed. */
+struct fc_group_context {
     struct fc_replica *replica;
-    const struct fc_home *home;           /* NULL: there are no reading keys */
-    const struct fc_group_checks *checks; /* or NULL */
+    const struct fc_home *home;           /* holds the reading keys; may be NULL */
+    const struct fc_group_checks *checks; /* the cache of up-to-date groups; may be NULL */
     uint64_t now_ms;
-    char *text; /* gets the explanation of an error */
+    char *text; /* a buffer that receives the error message */
     size_t text_bytes;
 };
 

@@ -7,47 +7,48 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-struct planning {
+struct planner {
     struct fc_group_rewrite *rewrite;
     const struct fc_rewrite_target *target;
     struct fc_part_plan *plan;
-    struct fc_span key;    /* the real key, also if the request names the encrypted entry */
-    enum fc_status status; /* of the dataset after the operation */
-    struct fc_span *names; /* of the parts that its old or new document names */
-    size_t name_count;
-    struct fc_hash_map planned; /* H(key) of the parts that the plan puts */
+    struct fc_span key;        /* the real key, also if the request names the encrypted entry */
+    enum fc_status status;     /* of the dataset after the operation */
+    struct fc_span *part_keys; /* the parts that the old or the new document refers to */
+    size_t part_key_count;
+    struct fc_hash_map planned; /* the set of key hashes of the parts that the plan puts */
 };
 
-static enum fc_err refuse(const struct planning *planning, enum fc_err err, const char *why)
+static enum fc_err refuse(const struct planner *planner, enum fc_err err, const char *message)
 {
-    return fc_group_owner_fail(&planning->rewrite->owner, err, "%s", why);
+    return fc_group_owner_fail(&planner->rewrite->owner, err, "%s", message);
 }
 
-static bool may_read(const struct planning *planning)
+static bool may_read(const struct planner *planner)
 {
-    return planning->rewrite->request->asker >= FC_ASKER_OWNER;
+    return planner->rewrite->request->asker >= FC_ASKER_OWNER;
 }
 
 /* -- entries of the feed and of the request ---------------------------------------------------- */
 
-/* An entry that is looked up for the sake of another. */
-struct related {
-    struct fc_op op;
+/* An entry other than the operation's target: one of a dataset's parts, or a part's dataset. */
+struct related_entry {
+    struct fc_op op; /* holds only the key, for the look-up */
     struct fc_rewrite_target found;
-    struct fc_buf hold;
+    struct fc_buf document_buf;
 };
 
-static enum fc_err related_open(const struct planning *planning, struct fc_span key,
-                                struct related *out)
+static enum fc_err related_open(const struct planner *planner, struct fc_span key,
+                                struct related_entry *out)
 {
-    *out = (struct related){.op = {.key = key, .key_hash = fc_key_hash(key)}, .found.op = &out->op};
-    return fc_rewrite_look_up(planning->rewrite, &out->found);
+    *out = (struct related_entry){.op = {.key = key, .key_hash = fc_key_hash(key)},
+                                  .found.op = &out->op};
+    return fc_rewrite_look_up(planner->rewrite, &out->found);
 }
 
-static void related_finish(struct related *related)
+static void related_finish(struct related_entry *related_entry)
 {
-    fc_restricted_opened_finish(&related->found.opened);
-    fc_buf_finish(&related->hold);
+    fc_restricted_opened_finish(&related_entry->found.opened);
+    fc_buf_finish(&related_entry->document_buf);
 }
 
 static bool entry_exists(const struct fc_rewrite_target *entry)
@@ -55,7 +56,7 @@ static bool entry_exists(const struct fc_rewrite_target *entry)
     return entry->is_public || entry->is_restricted;
 }
 
-/* `group` is NULL for the public. */
+/* Whether the entry is restricted to `group` or, if that is NULL, public. */
 static bool has_audience(const struct fc_rewrite_target *entry, const char *group)
 {
     if (!group)
@@ -63,18 +64,19 @@ static bool has_audience(const struct fc_rewrite_target *entry, const char *grou
     return entry->group && strcmp(entry->group, group) == 0;
 }
 
-/* The document is empty if there is none, if it is withheld, or if it cannot be opened. */
-static enum fc_err read_document(const struct planning *planning,
-                                 const struct fc_rewrite_target *entry, struct fc_buf *hold,
+/* Reads an entry's plain document. It is empty if there is none, if it is withheld, or if it cannot
+ * be decrypted. */
+static enum fc_err read_document(const struct planner *planner,
+                                 const struct fc_rewrite_target *entry, struct fc_buf *document_buf,
                                  struct fc_span *document)
 {
-    const struct fc_group_owner *owner = &planning->rewrite->owner;
+    const struct fc_group_owner *owner = &planner->rewrite->owner;
     *document = entry->opened.offer.document;
     if (!entry->is_public)
         return FC_OK;
-    enum fc_err err =
-        fc_replica_content(owner->context.replica, &owner->participant, &entry->op->key_hash, hold);
-    *document = err == FC_OK ? fc_buf_span(hold) : fc_span(NULL, 0);
+    enum fc_err err = fc_replica_content(owner->context.replica, &owner->participant,
+                                         &entry->op->key_hash, document_buf);
+    *document = err == FC_OK ? fc_buf_span(document_buf) : fc_span(NULL, 0);
     /* Publishing or deleting an entry is how a damaged document is removed. */
     return fc_group_error_is_fatal(err) && err != FC_E_CORRUPT ? err : FC_OK;
 }
@@ -103,15 +105,15 @@ static enum fc_err list_requested_keys(struct fc_group_rewrite *rewrite)
 }
 
 /* Whether the request has an operation of its own on the entry, under either of its keys. */
-static bool is_requested(const struct planning *planning, const struct fc_rewrite_target *entry)
+static bool is_requested(const struct planner *planner, const struct fc_rewrite_target *entry)
 {
-    const struct fc_hash_map *requested = &planning->rewrite->requested_keys;
+    const struct fc_hash_map *requested = &planner->rewrite->requested_keys;
     const struct fc_hash encrypted = fc_key_hash(fc_span_str(entry->id.text));
     return set_has(requested, &entry->op->key_hash) ||
            (entry->is_restricted && set_has(requested, &encrypted));
 }
 
-static bool names_part(struct fc_span document, struct fc_span part)
+static bool references_part(struct fc_span document, struct fc_span part)
 {
     const struct fc_span wanted = fc_part_digits(part);
     struct fc_span digits;
@@ -123,83 +125,93 @@ static bool names_part(struct fc_span document, struct fc_span part)
 
 /* -- an operation on a single part ------------------------------------------------------------- */
 
-static enum fc_err check_part_put(const struct planning *planning,
+/* A new part inherits its dataset's status, and must not become public by default if the dataset is
+ * restricted. */
+static enum fc_err check_part_put(const struct planner *planner,
                                   const struct fc_rewrite_target *dataset)
 {
-    const struct fc_audience *audience = &planning->rewrite->request->audience;
-    if (entry_exists(planning->target))
+    const struct fc_audience *audience = &planner->rewrite->request->audience;
+    if (entry_exists(planner->target))
         return FC_OK;
     if (dataset->is_restricted && !fc_audience_is_set(audience) &&
         audience->otherwise == FC_AUDIENCE_PUBLIC_IF_NEW)
-        return refuse(planning, FC_E_DENIED, FC_OFFER_NEEDS_AUDIENCE);
-    if (dataset->status != 0 && (dataset->is_public || audience->group || may_read(planning)))
-        planning->plan->entry.op.status = dataset->status;
+        return refuse(planner, FC_E_DENIED, FC_OFFER_NEEDS_AUDIENCE);
+    if (dataset->status != 0 && (dataset->is_public || audience->group || may_read(planner)))
+        planner->plan->entry.op.status = dataset->status;
     return FC_OK;
 }
 
-static enum fc_err check_part_is_unused(const struct planning *planning, struct related *dataset)
+/* Refuses to delete a part, or set its status, while its dataset refers to it, unless the request
+ * changes the dataset too. */
+static enum fc_err check_part_is_unused(const struct planner *planner,
+                                        struct related_entry *dataset)
 {
     struct fc_span document;
-    enum fc_err err = read_document(planning, &dataset->found, &dataset->hold, &document);
+    enum fc_err err = read_document(planner, &dataset->found, &dataset->document_buf, &document);
     if (err == FC_OK)
-        err = list_requested_keys(planning->rewrite);
-    if (err != FC_OK || !has_audience(&dataset->found, planning->target->group) ||
-        !names_part(document, planning->key) || is_requested(planning, &dataset->found))
+        err = list_requested_keys(planner->rewrite);
+    if (err != FC_OK || !has_audience(&dataset->found, planner->target->group) ||
+        !references_part(document, planner->key) || is_requested(planner, &dataset->found))
         return err;
-    return fc_group_owner_fail(&planning->rewrite->owner, FC_E_PROTECTED,
+    return fc_group_owner_fail(&planner->rewrite->owner, FC_E_PROTECTED,
                                "the entry is a part of the dataset %.*s: change or delete the "
                                "dataset, and its parts follow",
                                (int)dataset->op.key.len, (const char *)dataset->op.key.data);
 }
 
-static enum fc_err plan_single_part(const struct planning *planning)
+static enum fc_err plan_single_part(const struct planner *planner)
 {
-    const struct fc_rewrite_target *part = planning->target;
-    const struct fc_group_rewrite *rewrite = planning->rewrite;
+    const struct fc_rewrite_target *part = planner->target;
+    const struct fc_group_rewrite *rewrite = planner->rewrite;
     const bool is_put = part->op->kind == FC_OP_PUT;
-    if (!is_put && !part->is_public && !(part->is_restricted && may_read(planning))) {
-        planning->plan->is_done = part->op->kind == FC_OP_DELETE && rewrite->owner.locked == FC_OK;
+    /* If the requester can see no such part, a deletion succeeds without effect: the part may have
+     * gone with its dataset. */
+    if (!is_put && !part->is_public && !(part->is_restricted && may_read(planner))) {
+        planner->plan->is_done = part->op->kind == FC_OP_DELETE && rewrite->owner.locked == FC_OK;
         return FC_OK;
     }
+
     if (!is_put && (rewrite->request->asker == FC_ASKER_FORCING ||
-                    !fc_part_can_belong_to(fc_part_whole(planning->key))))
+                    !fc_part_can_belong_to(fc_part_whole(planner->key))))
         return FC_OK;
-    struct related dataset;
-    enum fc_err err = related_open(planning, fc_part_whole(planning->key), &dataset);
+
+    struct related_entry dataset;
+    enum fc_err err = related_open(planner, fc_part_whole(planner->key), &dataset);
     if (err == FC_OK && is_put)
-        err = check_part_put(planning, &dataset.found);
+        err = check_part_put(planner, &dataset.found);
     else if (err == FC_OK)
-        err = check_part_is_unused(planning, &dataset);
+        err = check_part_is_unused(planner, &dataset);
     related_finish(&dataset);
     return err;
 }
 
 /* -- an operation on a dataset ----------------------------------------------------------------- */
 
-static enum fc_err add_name(void *ctx, struct fc_span key)
+static enum fc_err add_part_key(void *ctx, struct fc_span key)
 {
-    struct planning *planning = ctx;
-    if (!fc_list_room_of(planning->names, planning->name_count))
+    struct planner *planner = ctx;
+    if (!fc_list_room_of(planner->part_keys, planner->part_key_count))
         return FC_E_NOMEM;
-    planning->names[planning->name_count++] = key;
+    planner->part_keys[planner->part_key_count++] = key;
     return FC_OK;
 }
 
-/* Adds the name of the part with these digits, if the feed has it. */
-static enum fc_err add_if_held(struct planning *planning, uint64_t place, unsigned digits)
+/* Adds the key of the part that is numbered by the top `digits` bits of `prefix`, if the feed has
+ * it. */
+static enum fc_err add_part_if_present(struct planner *planner, uint64_t prefix, unsigned digits)
 {
-    char *text = fc_part_key(planning->key, place, digits);
+    char *text = fc_part_key(planner->key, prefix, digits);
     if (!text)
         return FC_E_NOMEM;
     struct fc_span key = fc_span_str(text);
-    struct related part;
-    enum fc_err err = related_open(planning, key, &part);
-    const bool is_held = err == FC_OK && entry_exists(&part.found);
+    struct related_entry part;
+    enum fc_err err = related_open(planner, key, &part);
+    const bool exists = err == FC_OK && entry_exists(&part.found);
     related_finish(&part);
-    if (is_held)
-        err = fc_rewrite_retain(planning->rewrite, &key);
-    if (is_held && err == FC_OK)
-        err = add_name(planning, key);
+    if (exists)
+        err = fc_rewrite_retain(planner->rewrite, &key);
+    if (exists && err == FC_OK)
+        err = add_part_key(planner, key);
     free(text);
     return err;
 }
@@ -207,92 +219,96 @@ static enum fc_err add_if_held(struct planning *planning, uint64_t place, unsign
 /* Finds the parts of a dataset whose document was erased. The store has no index by prefix, and the
  * keys of restricted parts are hidden, so this tries the short keys: an even split of the largest
  * dataset uses no others. */
-static enum fc_err find_names(struct planning *planning)
+static enum fc_err probe_part_keys(struct planner *planner)
 {
     enum { DIGITS_MAX = 10 };
     enum fc_err err = FC_OK;
     for (unsigned digits = 1; digits <= DIGITS_MAX; digits++)
         for (uint64_t number = 0; number >> digits == 0 && err == FC_OK; number++)
-            err = add_if_held(planning, number << (64 - digits), digits);
+            err = add_part_if_present(planner, number << (64 - digits), digits);
     return err;
 }
 
-static enum fc_err add_op(struct planning *planning, enum fc_op_kind kind, struct fc_span key)
+static enum fc_err add_op(struct planner *planner, enum fc_op_kind kind, struct fc_span key)
 {
-    struct fc_part_plan *plan = planning->plan;
-    if (fc_rewrite_retain(planning->rewrite, &key) != FC_OK ||
+    struct fc_part_plan *plan = planner->plan;
+    if (fc_rewrite_retain(planner->rewrite, &key) != FC_OK ||
         !fc_list_room_of(plan->parts, plan->count))
         return FC_E_NOMEM;
     plan->parts[plan->count++] =
         (struct fc_planned_op){.op = {.kind = kind, .key = key, .key_hash = fc_key_hash(key)}};
     if (kind != FC_OP_DELETE)
-        plan->parts[plan->count - 1].op.status = planning->status;
+        plan->parts[plan->count - 1].op.status = planner->status;
     return FC_OK;
 }
 
-static enum fc_err set_document(struct planning *planning, struct fc_planned_op *put,
+/* Gives a planned put a copy of its document. */
+static enum fc_err set_document(struct planner *planner, struct fc_planned_op *put,
                                 struct fc_span document)
 {
     put->op.size = document.len;
     put->content = (struct fc_content){.key_hash = put->op.key_hash, .bytes = document};
-    return fc_rewrite_retain(planning->rewrite, &put->content.bytes);
+    return fc_rewrite_retain(planner->rewrite, &put->content.bytes);
 }
 
+/* Plans a put of a part, or replaces the dataset's document if `key` is the dataset's own. */
 static enum fc_err add_put(void *ctx, const char *key, struct fc_span document)
 {
-    struct planning *planning = ctx;
-    struct fc_part_plan *plan = planning->plan;
-    if (fc_span_eq(fc_span_str(key), planning->key))
-        return set_document(planning, &plan->entry, document);
-    enum fc_err err = add_op(planning, FC_OP_PUT, fc_span_str(key));
+    struct planner *planner = ctx;
+    struct fc_part_plan *plan = planner->plan;
+    if (fc_span_eq(fc_span_str(key), planner->key))
+        return set_document(planner, &plan->entry, document);
+    enum fc_err err = add_op(planner, FC_OP_PUT, fc_span_str(key));
     if (err != FC_OK)
         return err;
     struct fc_planned_op *put = &plan->parts[plan->count - 1];
     put->op.media_type = fc_span_str(FC_DCAT_DOCUMENT_TYPE);
-    err = set_document(planning, put, document);
-    return err == FC_OK ? set_add(&planning->planned, &put->op.key_hash) : err;
+    err = set_document(planner, put, document);
+    return err == FC_OK ? set_add(&planner->planned, &put->op.key_hash) : err;
 }
 
 /* Plans a put of the part's document as it is. `*bytes` adds up their sizes. */
-static enum fc_err add_move(struct planning *planning, struct related *part, size_t *bytes)
+static enum fc_err add_move(struct planner *planner, struct related_entry *part, size_t *bytes)
 {
     struct fc_span document, key = part->op.key;
-    if (part->found.is_restricted && !may_read(planning))
-        return refuse(planning, FC_E_DENIED,
+    if (part->found.is_restricted && !may_read(planner))
+        return refuse(planner, FC_E_DENIED,
                       "a part is restricted, and changing its audience needs the right to read");
-    enum fc_err err = read_document(planning, &part->found, &part->hold, &document);
+
+    enum fc_err err = read_document(planner, &part->found, &part->document_buf, &document);
     if (err == FC_OK && document.len == 0) {
-        return refuse(planning, FC_E_DENIED,
+        return refuse(planner, FC_E_DENIED,
                       "a part of the dataset is taken down or not on this node, so it cannot "
                       "move: import the dataset's catalogue again with --for or --public");
     }
+
     *bytes += document.len;
     if (err == FC_OK && *bytes > FC_REWRITE_BYTES)
-        return refuse(planning, FC_E_BOUND, FC_DATASET_TOO_LARGE_TO_MOVE);
+        return refuse(planner, FC_E_BOUND, FC_DATASET_TOO_LARGE_TO_MOVE);
     if (err == FC_OK)
-        err = fc_rewrite_retain(planning->rewrite, &key); /* for its terminating NUL */
-    return err == FC_OK ? add_put(planning, (const char *)key.data, document) : err;
+        err = fc_rewrite_retain(planner->rewrite, &key); /* for its terminating NUL */
+    return err == FC_OK ? add_put(planner, (const char *)key.data, document) : err;
 }
 
 /* Plans a put for each part of the new document that has another audience, or with `all` for each
  * part that the feed has. */
-static enum fc_err add_moves(struct planning *planning, bool all)
+static enum fc_err add_moves(struct planner *planner, bool all)
 {
-    const struct fc_span document = planning->plan->entry.content.bytes;
+    const struct fc_span document = planner->plan->entry.content.bytes;
     size_t bytes = document.len;
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < planning->name_count && err == FC_OK; i++) {
-        struct related part;
-        if (!names_part(document, planning->names[i]))
+    for (size_t i = 0; i < planner->part_key_count && err == FC_OK; i++) {
+        struct related_entry part;
+        if (!references_part(document, planner->part_keys[i]))
             continue;
-        err = related_open(planning, planning->names[i], &part);
-        const bool is_sent = err == FC_OK && is_requested(planning, &part.found);
+        err = related_open(planner, planner->part_keys[i], &part);
+        const bool is_in_request = err == FC_OK && is_requested(planner, &part.found);
         const bool moves =
-            all || !has_audience(&part.found, planning->rewrite->request->audience.group);
-        if (is_sent && all)
-            err = refuse(planning, FC_E_BOUND, "a part is too large: send the dataset alone");
-        else if (err == FC_OK && !is_sent && moves && entry_exists(&part.found))
-            err = add_move(planning, &part, &bytes);
+            all || !has_audience(&part.found, planner->rewrite->request->audience.group);
+        if (is_in_request && all)
+            err = refuse(planner, FC_E_BOUND, "a part is too large: send the dataset alone");
+        else if (err == FC_OK && !is_in_request && moves && entry_exists(&part.found))
+            err = add_move(planner, &part, &bytes);
         related_finish(&part);
     }
     return err;
@@ -306,20 +322,22 @@ static bool fits_restricted_offers(const struct fc_part_plan *plan)
     return plan->entry.content.bytes.len <= FC_RESTRICTED_DOCUMENT_BYTES_MAX;
 }
 
-static void forget_puts(struct planning *planning)
+static void clear_planned_puts(struct planner *planner)
 {
-    planning->plan->count = 0;
-    fc_hash_map_finish(&planning->planned);
+    planner->plan->count = 0;
+    fc_hash_map_finish(&planner->planned);
 }
 
-/* A restricted offer holds half as much as a public entry, so the dataset needs other parts. */
-static enum fc_err split_for_group(struct planning *planning)
+/* Splits the dataset again into smaller parts, because a restricted offer holds only half as much
+ * as a public entry. */
+static enum fc_err split_for_group(struct planner *planner)
 {
-    struct fc_part_plan *plan = planning->plan;
-    forget_puts(planning);
-    enum fc_err err = add_moves(planning, true);
+    struct fc_part_plan *plan = planner->plan;
+    clear_planned_puts(planner);
+    enum fc_err err = add_moves(planner, true);
     if (err != FC_OK)
         return err;
+
     const size_t count = plan->count + 1;
     struct fc_span *documents = calloc(count, sizeof *documents);
     if (!documents)
@@ -327,114 +345,120 @@ static enum fc_err split_for_group(struct planning *planning)
     documents[0] = plan->entry.content.bytes;
     for (size_t i = 1; i < count; i++)
         documents[i] = plan->parts[i - 1].content.bytes;
-    forget_puts(planning);
+
+    clear_planned_puts(planner);
     const struct fc_dcat_split split = {
-        .ctx = planning, .each = add_put, .bytes_max = FC_RESTRICTED_DOCUMENT_BYTES_MAX};
-    err = fc_dcat_split_again(planning->key, documents, count, &split);
+        .ctx = planner, .each = add_put, .bytes_max = FC_RESTRICTED_DOCUMENT_BYTES_MAX};
+    err = fc_dcat_split_again(planner->key, documents, count, &split);
     free(documents);
     if (err != FC_E_FORMAT)
         return err;
-    return refuse(planning, FC_E_BOUND,
+    return refuse(planner, FC_E_BOUND,
                   "the dataset's parts are too large for restricted offers, and it cannot be "
                   "split again without loss: import its catalogue again with --for");
 }
 
-static bool changes_audience(const struct planning *planning)
+static bool changes_audience(const struct planner *planner)
 {
-    const struct fc_audience *audience = &planning->rewrite->request->audience;
-    return planning->target->op->kind == FC_OP_PUT && fc_audience_is_set(audience) &&
-           entry_exists(planning->target) && !has_audience(planning->target, audience->group);
+    const struct fc_audience *audience = &planner->rewrite->request->audience;
+    return planner->target->op->kind == FC_OP_PUT && fc_audience_is_set(audience) &&
+           entry_exists(planner->target) && !has_audience(planner->target, audience->group);
 }
 
-static enum fc_err plan_move(struct planning *planning)
+static enum fc_err plan_move(struct planner *planner)
 {
-    const struct fc_part_plan *plan = planning->plan;
-    enum fc_err err = add_moves(planning, false);
-    if (err == FC_OK && planning->rewrite->request->audience.group && !fits_restricted_offers(plan))
-        err = split_for_group(planning);
+    const struct fc_part_plan *plan = planner->plan;
+    enum fc_err err = add_moves(planner, false);
+    if (err == FC_OK && planner->rewrite->request->audience.group && !fits_restricted_offers(plan))
+        err = split_for_group(planner);
     return err;
 }
 
 /* Plans the deletion or the new status of a part that is not put. */
-static enum fc_err plan_other_part(struct planning *planning, struct fc_span key)
+static enum fc_err plan_other_part(struct planner *planner, struct fc_span key)
 {
-    const struct fc_planned_op *entry = &planning->plan->entry;
-    const bool deletes = entry->op.kind == FC_OP_DELETE ||
-                         (entry->op.kind == FC_OP_PUT && !names_part(entry->content.bytes, key));
-    if (!deletes && planning->status == planning->target->status)
+    const struct fc_planned_op *entry = &planner->plan->entry;
+    const bool deletes =
+        entry->op.kind == FC_OP_DELETE ||
+        (entry->op.kind == FC_OP_PUT && !references_part(entry->content.bytes, key));
+    if (!deletes && planner->status == planner->target->status)
         return FC_OK;
-    struct related part;
-    enum fc_err err = related_open(planning, key, &part);
+
+    struct related_entry part;
+    enum fc_err err = related_open(planner, key, &part);
     const bool follows = err == FC_OK && entry_exists(&part.found) &&
-                         !is_requested(planning, &part.found) &&
-                         !set_has(&planning->planned, &part.op.key_hash) &&
-                         (may_read(planning) || has_audience(&part.found, planning->target->group));
-    if (follows && (deletes || part.found.status != planning->status))
-        err = add_op(planning, deletes ? FC_OP_DELETE : FC_OP_STATUS, key);
+                         !is_requested(planner, &part.found) &&
+                         !set_has(&planner->planned, &part.op.key_hash) &&
+                         (may_read(planner) || has_audience(&part.found, planner->target->group));
+    if (follows && (deletes || part.found.status != planner->status))
+        err = add_op(planner, deletes ? FC_OP_DELETE : FC_OP_STATUS, key);
     related_finish(&part);
     return err;
 }
 
-/* Even under the smallest quota of operations, a dataset can be deleted. A part that is left is
- * listed as a stray entry, and the next import deletes it. */
-static void fit_into_quota(const struct planning *planning)
+/* Drops the operations on parts that exceed the participant's quota per delta, so that a dataset
+ * can always be deleted. A part that is left behind is listed as a stray entry, and the next import
+ * deletes it. */
+static void fit_into_quota(const struct planner *planner)
 {
-    const struct fc_group_rewrite *rewrite = planning->rewrite;
-    if (rewrite->request->author->op_count == 1 && planning->planned.table.count == 0 &&
-        planning->plan->count >= rewrite->ops_max)
-        planning->plan->count = rewrite->ops_max - 1;
+    const struct fc_group_rewrite *rewrite = planner->rewrite;
+    if (rewrite->request->author->op_count == 1 && planner->planned.table.count == 0 &&
+        planner->plan->count >= rewrite->ops_max)
+        planner->plan->count = rewrite->ops_max - 1;
 }
 
-static enum fc_err plan_parts(struct planning *planning)
+static enum fc_err plan_parts(struct planner *planner)
 {
-    planning->name_count = fc_sort_unique(planning->names, planning->name_count,
-                                          sizeof *planning->names, fc_compare_spans);
-    enum fc_err err = list_requested_keys(planning->rewrite);
-    if (err == FC_OK && changes_audience(planning))
-        err = plan_move(planning);
-    for (size_t i = 0; i < planning->name_count && err == FC_OK; i++)
-        err = plan_other_part(planning, planning->names[i]);
-    fit_into_quota(planning);
+    planner->part_key_count = fc_sort_unique(planner->part_keys, planner->part_key_count,
+                                             sizeof *planner->part_keys, fc_compare_spans);
+    enum fc_err err = list_requested_keys(planner->rewrite);
+    if (err == FC_OK && changes_audience(planner))
+        err = plan_move(planner);
+    for (size_t i = 0; i < planner->part_key_count && err == FC_OK; i++)
+        err = plan_other_part(planner, planner->part_keys[i]);
+    fit_into_quota(planner);
     return err;
 }
 
 /* Whether the operation itself will be refused, so that nothing may be revealed about the parts. */
-static bool lacks_right(const struct planning *planning)
+static bool lacks_right(const struct planner *planner)
 {
-    const char *group = planning->rewrite->request->audience.group;
-    const struct fc_rewrite_target *target = planning->target;
-    return target->is_restricted && !may_read(planning) &&
+    const char *group = planner->rewrite->request->audience.group;
+    const struct fc_rewrite_target *target = planner->target;
+    return target->is_restricted && !may_read(planner) &&
            !(target->op->kind == FC_OP_PUT && group && has_audience(target, group));
 }
 
-static enum fc_err plan_dataset(struct planning *planning)
+static enum fc_err plan_dataset(struct planner *planner)
 {
-    const struct fc_rewrite_target *target = planning->target;
+    const struct fc_rewrite_target *target = planner->target;
     const bool is_put = target->op->kind == FC_OP_PUT;
     const bool has_plain_document = target->content && !target->content->compressed;
-    if (!entry_exists(target) || lacks_right(planning) || (is_put && !has_plain_document))
+    if (!entry_exists(target) || lacks_right(planner) || (is_put && !has_plain_document))
         return FC_OK;
-    const bool keeps_status = is_put && !planning->rewrite->request->author->puts_set_status;
-    planning->status = keeps_status && target->status != 0 ? target->status : target->op->status;
-    struct fc_buf hold = {0};
+
+    const bool keeps_status = is_put && !planner->rewrite->request->author->puts_set_status;
+    planner->status = keeps_status && target->status != 0 ? target->status : target->op->status;
+
+    struct fc_buf document_buf = {0};
     struct fc_span old;
-    enum fc_err err = read_document(planning, target, &hold, &old);
+    enum fc_err err = read_document(planner, target, &document_buf, &old);
     if (err == FC_OK && target->is_withheld)
-        err = find_names(planning);
+        err = probe_part_keys(planner);
     else if (err == FC_OK)
-        err = fc_part_named(planning->key, old, add_name, planning);
+        err = fc_part_named(planner->key, old, add_part_key, planner);
     if (err == FC_OK && is_put)
-        err = fc_part_named(planning->key, target->content->bytes, add_name, planning);
-    if (err == FC_OK && planning->name_count > 0)
-        err = plan_parts(planning);
-    fc_buf_finish(&hold);
+        err = fc_part_named(planner->key, target->content->bytes, add_part_key, planner);
+    if (err == FC_OK && planner->part_key_count > 0)
+        err = plan_parts(planner);
+    fc_buf_finish(&document_buf);
     return err;
 }
 
 enum fc_err fc_part_plan_make(struct fc_group_rewrite *rewrite,
                               const struct fc_rewrite_target *target, struct fc_part_plan *plan)
 {
-    struct planning planning = {
+    struct planner planner = {
         .rewrite = rewrite,
         .target = target,
         .plan = plan,
@@ -443,9 +467,8 @@ enum fc_err fc_part_plan_make(struct fc_group_rewrite *rewrite,
     plan->entry.op = *target->op;
     if (target->content)
         plan->entry.content = *target->content;
-    enum fc_err err =
-        fc_part_is(planning.key) ? plan_single_part(&planning) : plan_dataset(&planning);
-    free(planning.names);
-    fc_hash_map_finish(&planning.planned);
+    enum fc_err err = fc_part_is(planner.key) ? plan_single_part(&planner) : plan_dataset(&planner);
+    free(planner.part_keys);
+    fc_hash_map_finish(&planner.planned);
     return err;
 }

@@ -13,19 +13,22 @@
     "the dataset and its parts are too large to change their audience in one step: import the "    \
     "dataset's catalogue again with --for or --public"
 
-struct fc_planned_op { /* its spans last as long as the batch */
+/* An operation to add to the delta. Its spans are valid as long as the batch. */
+struct fc_planned_op {
     struct fc_op op;
     struct fc_content content; /* of a put */
 };
 
+/* The operations that one requested operation expands to. */
 struct fc_part_plan {
     bool is_done;                /* the operation deletes a part that has gone with its dataset */
     struct fc_planned_op entry;  /* the requested one; its document differs if it was split again */
-    struct fc_planned_op *parts; /* from malloc; the operations that must follow it */
+    struct fc_planned_op *parts; /* the operations on its parts; the caller frees the array */
     size_t count;
 };
 
-/* `target` has been looked up, and `plan` is zero. Errors as of fc_write_decide. */
+/* Plans the operation in `target`, which fc_rewrite_look_up has filled in. `plan` must be zeroed.
+ * Returns the errors of fc_write_decide. */
 FC_MUST_USE enum fc_err fc_part_plan_make(struct fc_group_rewrite *rewrite,
                                           const struct fc_rewrite_target *target,
                                           struct fc_part_plan *plan);

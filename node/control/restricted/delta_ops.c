@@ -18,8 +18,8 @@ enum fc_err fc_rewrite_keep(struct fc_group_rewrite *rewrite, const struct fc_op
     return FC_OK;
 }
 
-/* Frees `memory` with the batch, or at once if that fails. */
-static bool own(struct fc_encrypted_batch *out, void *memory)
+/* Makes the batch the owner of `memory`. On failure, frees it and returns false. */
+static bool take_ownership(struct fc_encrypted_batch *out, void *memory)
 {
     if (!memory || !fc_list_room_of(out->owned, out->owned_count)) {
         free(memory);
@@ -32,7 +32,7 @@ static bool own(struct fc_encrypted_batch *out, void *memory)
 enum fc_err fc_rewrite_retain(struct fc_group_rewrite *rewrite, struct fc_span *bytes)
 {
     uint8_t *copy = fc_span_dup(*bytes);
-    if (!own(rewrite->out, copy))
+    if (!take_ownership(rewrite->out, copy))
         return FC_E_NOMEM;
     bytes->data = copy;
     return FC_OK;
@@ -43,7 +43,7 @@ static bool set_key(struct fc_encrypted_batch *out, struct fc_span key, struct f
     uint8_t *copy = fc_span_dup(key);
     op->key = fc_span(copy, key.len);
     op->key_hash = fc_key_hash(key);
-    return own(out, copy);
+    return take_ownership(out, copy);
 }
 
 enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
@@ -56,7 +56,7 @@ enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
         .size = document->len,
         .status = FC_STATUS_ACTIVE,
     };
-    bool is_owned = own(rewrite->out, document->data);
+    bool is_owned = take_ownership(rewrite->out, document->data);
     *document = (struct fc_buf){0};
     if (!is_owned || !set_key(rewrite->out, key, &op))
         return FC_E_NOMEM;

@@ -10,9 +10,9 @@
 #include "store/util/sorted.h"
 
 struct fc_roster_row {
-    struct fc_hash participant; /* first, for by_id */
+    struct fc_hash participant; /* must be first, for fc_compare_hashes */
     enum fc_reader_state state;
-    bool is_loaded;
+    bool is_loaded; /* the reading key has been looked up */
     struct fc_key key;
 };
 
@@ -24,8 +24,8 @@ const char *fc_reader_state_name(enum fc_reader_state state)
     return names[state];
 }
 
-static enum fc_reader_state standing(const struct fc_ledger *ledger,
-                                     const struct fc_participant *member, uint64_t now_ms)
+static enum fc_reader_state state_by_ledger(const struct fc_ledger *ledger,
+                                            const struct fc_participant *member, uint64_t now_ms)
 {
     if (member->revocation)
         return FC_READER_REVOKED;
@@ -73,14 +73,16 @@ static enum fc_err hash_imposition(void *ctx, const struct fc_imposition *imposi
 static enum fc_err hash_key_entry(void *ctx, const struct fc_hash *participant,
                                   const struct fc_entry *entry)
 {
-    struct fingerprint *print = ctx;
+    struct fingerprint *fingerprint = ctx;
     struct fc_participant member;
-    if (fc_ledger_participant(print->ledger, participant, &member) == FC_OK &&
-        standing(print->ledger, &member, print->now_ms) == FC_READER_READS &&
+    if (fc_ledger_participant(fingerprint->ledger, participant, &member) == FC_OK &&
+        state_by_ledger(fingerprint->ledger, &member, fingerprint->now_ms) == FC_READER_READS &&
         entry->state == FC_CONTENT_PRESENT) {
-        fc_hasher_add(&print->hasher, fc_span(participant->b, sizeof participant->b));
-        fc_hasher_add(&print->hasher, fc_span(entry->commitment.b, sizeof entry->commitment.b));
-        return fc_impositions_each(print->replica, participant, hash_imposition, &print->hasher);
+        fc_hasher_add(&fingerprint->hasher, fc_span(participant->b, sizeof participant->b));
+        fc_hasher_add(&fingerprint->hasher,
+                      fc_span(entry->commitment.b, sizeof entry->commitment.b));
+        return fc_impositions_each(fingerprint->replica, participant, hash_imposition,
+                                   &fingerprint->hasher);
     }
     return FC_OK;
 }
@@ -89,18 +91,18 @@ enum fc_err fc_roster_fingerprint(struct fc_replica *replica, const struct fc_ho
                                   uint64_t now_ms, struct fc_hash *out)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
-    struct fingerprint print = {
+    struct fingerprint fingerprint = {
         .replica = replica, .ledger = fc_replica_ledger(replica), .now_ms = now_ms};
-    fc_hasher_init(&print.hasher, "fedcat.roster.1");
+    fc_hasher_init(&fingerprint.hasher, "fedcat.roster.1");
     struct fc_waiting_feeds waiting;
     enum fc_err err = fc_waiting_feeds_read(home, &waiting);
     for (size_t i = 0; i < waiting.count; i++)
-        fc_hasher_add(&print.hasher,
+        fc_hasher_add(&fingerprint.hasher,
                       fc_span(waiting.list[i].participant.b, sizeof(struct fc_hash)));
     free(waiting.list);
     if (err == FC_OK)
-        err = fc_replica_holders(replica, &key_hash, hash_key_entry, &print);
-    *out = fc_hasher_end(&print.hasher);
+        err = fc_replica_holders(replica, &key_hash, hash_key_entry, &fingerprint);
+    *out = fc_hasher_end(&fingerprint.hasher);
     return err;
 }
 
@@ -111,11 +113,13 @@ void fc_roster_finish(struct fc_roster *roster)
     roster->count = 0;
 }
 
-static enum fc_err list_rows(struct fc_roster *roster)
+/* On first use, creates a row for each participant, in order of id. */
+static enum fc_err load_rows(struct fc_roster *roster)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(roster->replica);
     if (roster->rows)
         return FC_OK;
+
     size_t count = fc_ledger_participant_count(ledger);
     struct fc_waiting_feeds waiting;
     const enum fc_err err = fc_waiting_feeds_read(roster->home, &waiting);
@@ -124,11 +128,12 @@ static enum fc_err list_rows(struct fc_roster *roster)
         free(waiting.list);
         return err == FC_OK ? FC_E_NOMEM : err;
     }
+
     for (size_t i = 0; i < count; i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
         roster->rows[i].participant = member.id;
-        roster->rows[i].state = standing(ledger, &member, roster->now_ms);
+        roster->rows[i].state = state_by_ledger(ledger, &member, roster->now_ms);
         if (roster->rows[i].state == FC_READER_READS && waiting.count > 0 &&
             bsearch(&member.id, waiting.list, waiting.count, sizeof *waiting.list,
                     fc_compare_hashes))
@@ -139,7 +144,7 @@ static enum fc_err list_rows(struct fc_roster *roster)
     return FC_OK;
 }
 
-static enum fc_err load_row(const struct fc_roster *roster, struct fc_roster_row *row)
+static enum fc_err load_reading_key(const struct fc_roster *roster, struct fc_roster_row *row)
 {
     if (row->is_loaded || row->state != FC_READER_READS)
         return FC_OK;
@@ -156,17 +161,19 @@ static enum fc_err find_row(struct fc_roster *roster, const struct fc_hash *part
 {
     *state = FC_READER_UNKNOWN;
     *key = (struct fc_key){0};
-    enum fc_err err = list_rows(roster);
+    enum fc_err err = load_rows(roster);
     struct fc_roster_row *row = err == FC_OK ? bsearch(participant, roster->rows, roster->count,
                                                        sizeof *row, fc_compare_hashes)
                                              : NULL;
-    if (row && (err = load_row(roster, row)) == FC_OK) {
+    if (row && (err = load_reading_key(roster, row)) == FC_OK) {
         *state = row->state;
         *key = row->key;
     }
     return err;
 }
 
+/* A provider's consent to keys that the governors imposed on a member is kept as a mark in the
+ * home, one for each imposition. */
 struct consent {
     const struct fc_home *home;
     const struct fc_hash *provider;
@@ -242,16 +249,16 @@ void fc_roster_sort(struct fc_restricted_group *group)
 }
 
 /* The built-in group lists only those who can read. */
-static enum fc_err list_readers(struct fc_roster *roster, const struct fc_hash *provider,
-                                struct fc_restricted_group *group, bool *grew)
+static enum fc_err rebuild_built_in_group(struct fc_roster *roster, const struct fc_hash *provider,
+                                          struct fc_restricted_group *group, bool *grew)
 {
-    enum fc_err err = list_rows(roster);
+    enum fc_err err = load_rows(roster);
     struct fc_restricted_member *members = calloc(roster->count + 1, sizeof *members);
     size_t count = 0;
     err = err == FC_OK && !members ? FC_E_NOMEM : err;
     for (size_t i = 0; i < roster->count && err == FC_OK; i++) {
         struct fc_roster_row *row = &roster->rows[i];
-        err = load_row(roster, row);
+        err = load_reading_key(roster, row);
         if (row->state == FC_READER_READS && !fc_hash_eq(&row->participant, provider)) {
             *grew = *grew || !fc_roster_member(group, &row->participant);
             members[count++] = (struct fc_restricted_member){row->participant, row->key};
@@ -284,7 +291,7 @@ enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *pro
         }
     }
     if (err == FC_OK && strcmp(group->name, FC_GROUP_OF_MEMBERS) == 0)
-        err = list_readers(roster, provider, group, &grew);
+        err = rebuild_built_in_group(roster, provider, group, &grew);
     *change = shrank ? FC_ROSTER_SHRANK : grew ? FC_ROSTER_GREW : FC_ROSTER_SAME;
     return err;
 }

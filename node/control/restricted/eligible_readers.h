@@ -1,4 +1,5 @@
-/* Who can be a reader now, and with which reading key, according to the ledger and the feeds. */
+/* The roster: which participants can read restricted offers now, and with which reading keys,
+ * according to the ledger and the feeds. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_ELIGIBLE_READERS_H
 #define FC_NODE_CONTROL_RESTRICTED_ELIGIBLE_READERS_H
 
@@ -16,12 +17,13 @@ enum fc_reader_state {
     FC_READER_UNKNOWN = 5,     /* it has no certificate */
     FC_READER_PENDING = 6,     /* it could read, but the group's entry does not include it yet */
     FC_READER_UNCONFIRMED = 7, /* the governors set its keys, and the provider has not agreed */
-    FC_READER_BEHIND = 8,      /* this node has no room for its feed, which may have a new key */
+    /* this node lacks the disk space for its feed, which may have a new key */
+    FC_READER_BEHIND = 8,
 };
 const char *fc_reader_state_name(enum fc_reader_state state);
 
-/* A participant's published reading key. FC_E_MISSING: it has none; FC_E_AGAIN: the document has
- * not arrived; FC_E_FORMAT, FC_E_WITHHELD and errors of the store. */
+/* Reads a participant's published reading key. Returns FC_E_MISSING if it has none, FC_E_AGAIN if
+ * the document has not arrived, FC_E_FORMAT, FC_E_WITHHELD or the store's errors. */
 FC_MUST_USE enum fc_err fc_roster_published_key(struct fc_replica *replica,
                                                 const struct fc_hash *participant,
                                                 struct fc_key *key);
@@ -30,25 +32,26 @@ FC_MUST_USE enum fc_err fc_roster_fingerprint(struct fc_replica *replica,
                                               const struct fc_home *home, uint64_t now_ms,
                                               struct fc_hash *out);
 
-/* Reads each participant's key at most once. Set the first three members; the rest starts as zero.
- * Valid while the replica does not change. */
+/* A cache that reads each participant's key at most once. Set the first three members and zero the
+ * rest. It is valid until the replica changes. */
 struct fc_roster {
     struct fc_replica *replica;
-    const struct fc_home *home; /* has the provider's confirmations; NULL: there are none */
+    const struct fc_home *home; /* holds the provider's confirmations; may be NULL */
     uint64_t now_ms;
     struct fc_roster_row *rows;
     size_t count;
 };
 void fc_roster_finish(struct fc_roster *roster);
-/* Whether a participant can read a provider's group. `key` is zero unless the state is
+/* Finds out whether a participant can read a provider's group. `key` is zero unless the state is
  * FC_READER_READS. In a named group, a member whose keys the governors have set keeps the reading
- * key that it has there, and gets no other until the provider confirms. Errors of the store. */
+ * key that it has there, and gets no other until the provider confirms. Returns the store's
+ * errors. */
 FC_MUST_USE enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provider,
                                        const struct fc_restricted_group *group,
                                        const struct fc_hash *participant,
                                        enum fc_reader_state *state, struct fc_key *key);
-/* Records that the provider accepts all keys imposed on the participant so far. FC_E_MISSING if
- * there are none; errors of the store and of writing files. */
+/* Records that the provider accepts all keys imposed on the participant so far. Returns
+ * FC_E_MISSING if there are none, or an error of the store or of writing files. */
 FC_MUST_USE enum fc_err fc_roster_confirm(const struct fc_roster *roster,
                                           const struct fc_hash *provider,
                                           const struct fc_hash *participant);

@@ -8,35 +8,39 @@ static enum fc_err add_members(struct fc_group_rewrite *rewrite, struct fc_group
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     struct fc_restricted_group *group = &draft->group;
-    size_t before = group->member_count, count = before;
+    size_t old_count = group->member_count, count = old_count;
     struct fc_restricted_member *members =
-        realloc(group->members, (before + audience->member_count + 1) * sizeof *members);
+        realloc(group->members, (old_count + audience->member_count + 1) * sizeof *members);
     if (!members)
         return FC_E_NOMEM;
     group->members = members;
+
     for (uint32_t i = 0; i < audience->member_count; i++) {
         const struct fc_hash *id = &audience->members[i];
         if (!fc_hash_eq(id, &rewrite->owner.participant) && !fc_roster_member(group, id))
             members[count++] = (struct fc_restricted_member){.participant = *id};
     }
+
+    /* Sort the list, and drop members that the request named twice. */
     group->member_count = count;
     fc_roster_sort(group);
     group->member_count = 0;
     for (size_t i = 0; i < count; i++)
         if (i == 0 || !fc_hash_eq(&members[i].participant, &members[i - 1].participant))
             members[group->member_count++] = members[i];
+
     if (group->member_count >= FC_RESTRICTED_MEMBERS_MAX) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_BOUND,
                                    "the group would have %zu members, and the limit is 4,096 "
                                    "including its provider",
                                    group->member_count + 1);
     }
-    draft->is_changed = draft->is_changed || group->member_count > before;
+    draft->is_changed = draft->is_changed || group->member_count > old_count;
     enum fc_roster_change change;
     return fc_roster_update(&rewrite->roster, &rewrite->owner.participant, group, &change);
 }
 
-static enum fc_err check_known(struct fc_group_rewrite *rewrite)
+static enum fc_err check_members_exist(struct fc_group_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
     for (uint32_t i = 0; i < audience->member_count; i++) {
@@ -87,7 +91,7 @@ static enum fc_err create_or_add(struct fc_group_rewrite *rewrite, const char *n
     }
     if (err == FC_OK)
         err = add_members(rewrite, draft);
-    return err == FC_OK ? check_known(rewrite) : err;
+    return err == FC_OK ? check_members_exist(rewrite) : err;
 }
 
 static enum fc_err remove_members(struct fc_group_rewrite *rewrite, const char *name)
@@ -135,6 +139,7 @@ static enum fc_err delete_group(struct fc_group_rewrite *rewrite, const char *na
                                    "the group still has offers: delete them, or publish them for "
                                    "another group; fedcat group show lists them");
     }
+
     struct fc_restricted_id id = fc_restricted_group_id(&index->naming_secret, fc_span_str(name));
     struct fc_hash key_hash = fc_key_hash(fc_span_str(id.text));
     struct fc_restricted_member *row = fc_roster_member(index, &key_hash);
@@ -162,6 +167,7 @@ static enum fc_err publish_reading_key(struct fc_group_rewrite *rewrite)
     return fc_rewrite_publish_key(rewrite);
 }
 
+/* Deletes an encrypted offer or group. Stops the scan with FC_E_CLOSED when the delta is full. */
 static enum fc_err discard_entry(void *ctx, const struct fc_entry *entry)
 {
     struct fc_group_rewrite *rewrite = ctx;
@@ -175,8 +181,9 @@ static enum fc_err discard_entry(void *ctx, const struct fc_entry *entry)
     return err == FC_OK && rewrite->out->op_count >= rewrite->ops_max ? FC_E_CLOSED : err;
 }
 
-/* The index goes last: while it is there, no restricted offer is published in the clear. */
-static enum fc_err discard(struct fc_group_rewrite *rewrite)
+/* Deletes as many groups and restricted offers as fit into a delta. The index goes last: while it
+ * is there, no restricted offer is published in the clear. */
+static enum fc_err discard_all(struct fc_group_rewrite *rewrite)
 {
     struct fc_restricted_id index = fc_group_index_id();
     enum fc_err err = fc_replica_entries_all(rewrite->roster.replica, &rewrite->owner.participant,
@@ -200,8 +207,9 @@ static enum fc_err confirm_member(struct fc_group_rewrite *rewrite)
                                    "that is not the reading key that the member has published, as "
                                    "far as this node knows; nothing was confirmed");
     }
+
     enum fc_err err = fc_roster_confirm(&rewrite->roster, &owner->participant, audience->members);
-    owner->context.checks = NULL; /* they do not cover confirmations */
+    owner->context.checks = NULL; /* the cached checks do not reflect confirmations */
     return err == FC_E_MISSING
                ? fc_group_owner_fail(owner, FC_E_ARG,
                                      "the governors have not set this member's keys, so there is "
@@ -216,7 +224,8 @@ enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite)
     if (rewrite->request->author->op_count > 0)
         return FC_E_ARG;
     if (audience->action == FC_GROUP_DISCARD)
-        return discard(rewrite);
+        return discard_all(rewrite);
+
     enum fc_err err = fc_group_owner_require(&rewrite->owner);
     if (err != FC_OK || audience->action == FC_GROUP_REFRESH)
         return err;

@@ -22,36 +22,34 @@ struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,
                                    .version = has_feed ? feed.version : 0};
 }
 
-/* The participant's place in the list; its length if there is none. */
-static size_t find(const struct fc_group_checks *checks, const struct fc_hash *participant)
+/* Returns the index of the participant's check, or `checks->count` if there is none. */
+static size_t find_index(const struct fc_group_checks *checks, const struct fc_hash *participant)
 {
-    size_t at = 0;
-    while (at < checks->count && !fc_hash_eq(&checks->list[at].participant, participant))
-        at++;
-    return at;
+    size_t index = 0;
+    while (index < checks->count && !fc_hash_eq(&checks->list[index].participant, participant))
+        index++;
+    return index;
 }
 
 bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_group_check *check)
 {
     if (!checks)
         return false;
-    size_t at = find(checks, &check->participant);
-    return at < checks->count && checks->list[at].version == check->version &&
-           fc_hash_eq(&checks->list[at].roster, &check->roster);
+    size_t index = find_index(checks, &check->participant);
+    return index < checks->count && checks->list[index].version == check->version &&
+           fc_hash_eq(&checks->list[index].roster, &check->roster);
 }
 
 void fc_group_checks_add(struct fc_group_checks *checks, const struct fc_group_check *check)
 {
     if (!checks)
         return;
-    size_t at = find(checks, &check->participant);
-    if (at < checks->count)
-        checks->list[at] = *check;
+    size_t index = find_index(checks, &check->participant);
+    if (index < checks->count)
+        checks->list[index] = *check;
     else if (fc_list_room_of(checks->list, checks->count))
         checks->list[checks->count++] = *check;
 }
-
-/* -- forbidden --------------------------------------------------------------------------------- */
 
 enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context)
 {
@@ -61,6 +59,7 @@ enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context)
         fc_ledger_ruling(fc_replica_ledger(context->replica), &federation, &name);
     if (!ruling.held || ruling.rule.kind != FC_RULE_SECTION)
         return FC_OK;
+
     struct fc_buf manifest = {0};
     enum fc_err err = fc_manifest_write(fc_span_str(fc_restricted_rule_data(true)), &manifest);
     const struct fc_hash forbidding = fc_piece_hash(fc_buf_span(&manifest));

@@ -5,6 +5,7 @@
 
 #include "store/core/replica/replica.h"
 
+/* The state in which a participant's groups were found up to date. */
 struct fc_group_check {
     struct fc_hash participant;
     struct fc_hash roster; /* fc_roster_fingerprint at the time */
@@ -16,18 +17,16 @@ struct fc_group_checks { /* all zero is empty */
 };
 void fc_group_checks_finish(struct fc_group_checks *checks);
 
-/* The check of a feed without a group index: as it is now, it has no restricted offers. */
+/* Returns the check which records that a feed without a group index has no restricted offers at its
+ * current version. */
 struct fc_group_check fc_group_check_unrestricted(struct fc_replica *replica,
                                                   const struct fc_hash *participant);
 
-/* `checks` may be NULL in both. */
+/* Whether exactly this check is cached. `checks` may be NULL. */
 bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_group_check *check);
-/* Replaces the participant's earlier check. Without memory it does nothing. */
+/* Caches a check, replacing the participant's earlier one. Does nothing if `checks` is NULL or
+ * memory runs out. */
 void fc_group_checks_add(struct fc_group_checks *checks, const struct fc_group_check *check);
-
-/* The section of the governors' rules that forbids restricted offers. Its two values are told apart
- * by their manifests' hashes, so the ledger alone decides. It binds what a node signs or prepares,
- * and never makes it refuse another's delta. */
 
 #define FC_RESTRICTED_SECTION "restricted"
 
@@ -37,7 +36,8 @@ static inline const char *fc_restricted_rule_data(bool forbids)
     return forbids ? "forbid\n" : "allow\n";
 }
 struct fc_group_context;
-/* FC_E_DENIED, with a text in `context`, if the rules in force forbid them. FC_E_NOMEM. */
+/* Returns FC_E_DENIED, with a message in `context`, if the rules in force forbid restricted offers.
+ * May also return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context);
 
 #endif
