@@ -224,7 +224,7 @@ static enum fc_err probe_part_keys(struct planner *planner)
     enum { DIGITS_MAX = 10 };
     enum fc_err err = FC_OK;
     for (unsigned digits = 1; digits <= DIGITS_MAX; digits++)
-        for (uint64_t number = 0; number >> digits == 0 && err == FC_OK; number++)
+        for (uint64_t number = 0; number < (UINT64_C(1) << digits) && err == FC_OK; number++)
             err = add_part_if_present(planner, number << (64 - digits), digits);
     return err;
 }
@@ -402,8 +402,9 @@ static enum fc_err plan_other_part(struct planner *planner, struct fc_span key)
 static void fit_into_quota(const struct planner *planner)
 {
     const struct fc_group_rewrite *rewrite = planner->rewrite;
-    if (rewrite->request->author->op_count == 1 && planner->planned.table.count == 0 &&
-        planner->plan->count >= rewrite->ops_max)
+    const bool is_only_op = rewrite->request->author->op_count == 1;
+    const bool puts_parts = planner->planned.table.count > 0;
+    if (is_only_op && !puts_parts && planner->plan->count >= rewrite->ops_max)
         planner->plan->count = rewrite->ops_max - 1;
 }
 
@@ -467,7 +468,12 @@ enum fc_err fc_part_plan_make(struct fc_group_rewrite *rewrite,
     plan->entry.op = *target->op;
     if (target->content)
         plan->entry.content = *target->content;
-    enum fc_err err = fc_part_is(planner.key) ? plan_single_part(&planner) : plan_dataset(&planner);
+
+    enum fc_err err;
+    if (fc_part_is(planner.key))
+        err = plan_single_part(&planner);
+    else
+        err = plan_dataset(&planner);
     free(planner.part_keys);
     fc_hash_map_finish(&planner.planned);
     return err;

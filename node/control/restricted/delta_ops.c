@@ -67,5 +67,7 @@ enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
 enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key)
 {
     struct fc_op op = {.kind = FC_OP_DELETE};
-    return set_key(rewrite->out, key, &op) ? fc_rewrite_keep(rewrite, &op, NULL) : FC_E_NOMEM;
+    if (!set_key(rewrite->out, key, &op))
+        return FC_E_NOMEM;
+    return fc_rewrite_keep(rewrite, &op, NULL);
 }

@@ -162,14 +162,20 @@ static enum fc_err find_row(struct fc_roster *roster, const struct fc_hash *part
     *state = FC_READER_UNKNOWN;
     *key = (struct fc_key){0};
     enum fc_err err = load_rows(roster);
-    struct fc_roster_row *row = err == FC_OK ? bsearch(participant, roster->rows, roster->count,
-                                                       sizeof *row, fc_compare_hashes)
-                                             : NULL;
-    if (row && (err = load_reading_key(roster, row)) == FC_OK) {
-        *state = row->state;
-        *key = row->key;
-    }
-    return err;
+    if (err != FC_OK)
+        return err;
+
+    struct fc_roster_row *row =
+        bsearch(participant, roster->rows, roster->count, sizeof *row, fc_compare_hashes);
+    if (!row)
+        return FC_OK;
+    err = load_reading_key(roster, row);
+    if (err != FC_OK)
+        return err;
+
+    *state = row->state;
+    *key = row->key;
+    return FC_OK;
 }
 
 /* A provider's consent to keys that the governors imposed on a member is kept as a mark in the
@@ -237,9 +243,10 @@ enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provi
 struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *group,
                                               const struct fc_hash *participant)
 {
-    return group->member_count == 0 ? NULL
-                                    : bsearch(participant, group->members, group->member_count,
-                                              sizeof *group->members, fc_compare_hashes);
+    if (group->member_count == 0)
+        return NULL;
+    return bsearch(participant, group->members, group->member_count, sizeof *group->members,
+                   fc_compare_hashes);
 }
 
 void fc_roster_sort(struct fc_restricted_group *group)
@@ -292,6 +299,12 @@ enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *pro
     }
     if (err == FC_OK && strcmp(group->name, FC_GROUP_OF_MEMBERS) == 0)
         err = rebuild_built_in_group(roster, provider, group, &grew);
-    *change = shrank ? FC_ROSTER_SHRANK : grew ? FC_ROSTER_GREW : FC_ROSTER_SAME;
+
+    if (shrank)
+        *change = FC_ROSTER_SHRANK;
+    else if (grew)
+        *change = FC_ROSTER_GREW;
+    else
+        *change = FC_ROSTER_SAME;
     return err;
 }

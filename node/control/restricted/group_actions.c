@@ -54,17 +54,23 @@ static enum fc_err check_members_exist(struct fc_group_rewrite *rewrite)
     return FC_OK;
 }
 
+static bool is_valid_group_name(const char *name)
+{
+    const size_t len = strlen(name);
+    if (len == 0 || len > FC_RESTRICTED_NAME_BYTES_MAX)
+        return false;
+    for (size_t i = 0; i < len; i++)
+        if ((unsigned char)name[i] < ' ' || name[i] == '\x7f')
+            return false;
+    return !strchr(" .-", name[0]) && name[len - 1] != ' ';
+}
+
 static enum fc_err check_new_name(struct fc_group_rewrite *rewrite, const char *name)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
     struct fc_entry entry;
-    size_t len = strlen(name);
-    bool is_printable = true;
-    for (size_t i = 0; i < len; i++)
-        is_printable = is_printable && (unsigned char)name[i] >= ' ' && name[i] != '\x7f';
-    if (len == 0 || len > FC_RESTRICTED_NAME_BYTES_MAX || !is_printable || strchr(" .-", name[0]) ||
-        name[len - 1] == ' ') {
+    if (!is_valid_group_name(name)) {
         return fc_group_owner_fail(
             owner, FC_E_ARG,
             "a group's name has 1 to 128 bytes, no control characters, and "
@@ -72,22 +78,29 @@ static enum fc_err check_new_name(struct fc_group_rewrite *rewrite, const char *
     }
     if (strcmp(name, "public") == 0)
         return fc_group_owner_fail(owner, FC_E_ARG, "a group cannot be named \"public\"");
-    enum fc_err err =
-        owner->has_index ? fc_group_owner_entry(owner, &key_hash, &entry) : FC_E_MISSING;
+
+    enum fc_err err = FC_E_MISSING;
+    if (owner->has_index)
+        err = fc_group_owner_entry(owner, &key_hash, &entry);
     if (err == FC_OK) {
         return fc_group_owner_fail(owner, FC_E_ARG,
                                    "the group \"%s\" exists already: use fedcat group add", name);
     }
-    return err == FC_E_MISSING ? fc_restricted_check_allowed(&owner->context) : err;
+    if (err != FC_E_MISSING)
+        return err;
+    return fc_restricted_check_allowed(&owner->context);
 }
 
 static enum fc_err create_or_add(struct fc_group_rewrite *rewrite, const char *name, bool is_new)
 {
     struct fc_group_draft *draft = NULL;
-    enum fc_err err = is_new ? check_new_name(rewrite, name) : FC_OK;
-    if (err == FC_OK) {
-        err = is_new ? fc_rewrite_new_group(rewrite, name, &draft)
-                     : fc_rewrite_use_group(rewrite, name, &draft);
+    enum fc_err err;
+    if (is_new) {
+        err = check_new_name(rewrite, name);
+        if (err == FC_OK)
+            err = fc_rewrite_new_group(rewrite, name, &draft);
+    } else {
+        err = fc_rewrite_use_group(rewrite, name, &draft);
     }
     if (err == FC_OK)
         err = add_members(rewrite, draft);
@@ -210,11 +223,11 @@ static enum fc_err confirm_member(struct fc_group_rewrite *rewrite)
 
     enum fc_err err = fc_roster_confirm(&rewrite->roster, &owner->participant, audience->members);
     owner->context.checks = NULL; /* the cached checks do not reflect confirmations */
-    return err == FC_E_MISSING
-               ? fc_group_owner_fail(owner, FC_E_ARG,
-                                     "the governors have not set this member's keys, so there is "
-                                     "nothing to confirm")
-               : err;
+    if (err == FC_E_MISSING)
+        return fc_group_owner_fail(owner, FC_E_ARG,
+                                   "the governors have not set this member's keys, so there is "
+                                   "nothing to confirm");
+    return err;
 }
 
 enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite)
@@ -240,7 +253,7 @@ enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite)
                                    "\"members\" is built in, and always holds all current members "
                                    "of the federation");
     }
-    return audience->action == FC_GROUP_REMOVE
-               ? remove_members(rewrite, name)
-               : create_or_add(rewrite, name, audience->action == FC_GROUP_NEW);
+    if (audience->action == FC_GROUP_REMOVE)
+        return remove_members(rewrite, name);
+    return create_or_add(rewrite, name, audience->action == FC_GROUP_NEW);
 }
