@@ -5,21 +5,21 @@
 
 #include "store/util/crypto.h"
 
-enum { PREFIX_DIGITS = 8 }; /* of a key or id in `hubs`, at least */
+enum { PREFIX_DIGITS_MIN = 8 }; /* to name a key or id in `hubs` */
 
 /* If the record assigns a node key to a revoked participant, returns that key; otherwise NULL. */
 static const struct fc_key *revoked_key(const struct fc_ledger *ledger, size_t index,
                                         struct fc_participant *owner)
 {
     const struct fc_held *held = fc_ledger_record_at(ledger, index);
-    bool certificate = held->record.type == FC_RECORD_CERTIFICATE;
-    if (!certificate && held->record.type != FC_RECORD_DESCRIPTOR)
+    bool is_certificate = held->record.type == FC_RECORD_CERTIFICATE;
+    if (!is_certificate && held->record.type != FC_RECORD_DESCRIPTOR)
         return NULL;
     const struct fc_hash *id =
-        certificate ? &held->certificate.participant : &held->descriptor.participant;
+        is_certificate ? &held->certificate.participant : &held->descriptor.participant;
     if (fc_ledger_participant(ledger, id, owner) != FC_OK || !owner->revocation)
         return NULL;
-    return certificate ? &held->certificate.node_key : &held->descriptor.node_key;
+    return is_certificate ? &held->certificate.node_key : &held->descriptor.node_key;
 }
 
 const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger,
@@ -28,6 +28,7 @@ const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger
     struct fc_node node;
     if (fc_key_is_zero(key) || fc_ledger_node(ledger, key, &node) == FC_OK)
         return NULL;
+
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         struct fc_participant owner;
         const struct fc_key *found = revoked_key(ledger, i, &owner);
@@ -39,30 +40,32 @@ const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger
 
 bool fc_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key)
 {
-    const struct fc_descriptor *own = NULL;
+    const struct fc_descriptor *retired_descriptor = NULL;
     struct fc_node node;
     if (fc_ledger_node(ledger, key, &node) == FC_OK)
         return false;
-    for (size_t i = 0; i < fc_ledger_record_count(ledger) && !own; i++) {
+
+    for (size_t i = 0; i < fc_ledger_record_count(ledger) && !retired_descriptor; i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_DESCRIPTOR && held->descriptor.retired &&
             fc_key_eq(&held->descriptor.node_key, key))
-            own = &held->descriptor;
+            retired_descriptor = &held->descriptor;
     }
-    for (size_t i = 0; i < fc_ledger_record_count(ledger) && own; i++) {
+
+    for (size_t i = 0; i < fc_ledger_record_count(ledger) && retired_descriptor; i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_DESCRIPTOR && !held->descriptor.retired &&
-            fc_hash_eq(&held->descriptor.participant, &own->participant))
+            fc_hash_eq(&held->descriptor.participant, &retired_descriptor->participant))
             return false;
     }
-    return own != NULL;
+    return retired_descriptor != NULL;
 }
 
-static bool starts_with(const uint8_t id[32], const char *prefix)
+static bool has_hex_prefix(const uint8_t id[32], const char *prefix)
 {
     char hex[65];
     fc_hex(id, 32, hex);
-    return strlen(prefix) >= PREFIX_DIGITS && strncasecmp(hex, prefix, strlen(prefix)) == 0;
+    return strlen(prefix) >= PREFIX_DIGITS_MIN && strncasecmp(hex, prefix, strlen(prefix)) == 0;
 }
 
 bool fc_revocation_matches_hub(const struct fc_ledger *ledger, const char *name)
@@ -71,17 +74,18 @@ bool fc_revocation_matches_hub(const struct fc_ledger *ledger, const char *name)
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
-        if (!starts_with(member.id.b, name) &&
+        if (!has_hex_prefix(member.id.b, name) &&
             !fc_span_eq(member.certificate->certificate.name, fc_span_str(name)))
             continue;
         if (!member.revocation)
             return false;
         revoked = true;
     }
+
     for (size_t i = 0; i < fc_ledger_record_count(ledger) && !revoked; i++) {
         struct fc_participant owner;
         const struct fc_key *key = revoked_key(ledger, i, &owner);
-        revoked = key && starts_with(key->b, name) && fc_revocation_of_node(ledger, key);
+        revoked = key && has_hex_prefix(key->b, name) && fc_revocation_of_node(ledger, key);
     }
     return revoked;
 }

@@ -12,16 +12,18 @@ enum {
 };
 
 struct fc_sign_command {
-    char line[FC_SIGN_COMMAND_BYTES_MAX + 1]; /* as in node/os/run_program.h */
+    /* the command line, in the syntax of node/os/run_program.h */
+    char line[FC_SIGN_COMMAND_BYTES_MAX + 1];
     uint64_t timeout_seconds;
 };
 
-/* Runs the command, and verifies that its output is `key`'s signature of `hash`. FC_E_SIGNATURE,
- * and the errors of fc_program_run_interactive. `error` continues the sentence "The command". */
+/* Runs the command, and verifies that its output is `key`'s signature of `hash`. Returns
+ * FC_E_SIGNATURE if it is not, or an error of fc_program_run_interactive. The text in `error` is
+ * worded to follow "The command". */
 FC_MUST_USE enum fc_err fc_sign_command_run(const struct fc_sign_command *command,
                                             const struct fc_key *key, const struct fc_hash *hash,
                                             struct fc_sig *out, struct fc_error *error);
-/* The same with a hash that no record or message can have. */
+/* Checks that the command works, by having it sign a hash that no record or message can have. */
 FC_MUST_USE enum fc_err fc_sign_command_test(const struct fc_sign_command *command,
                                              const struct fc_key *key, struct fc_error *error);
 

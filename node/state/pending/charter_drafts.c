@@ -10,10 +10,10 @@
 
 struct draft {
     struct fc_record_file file;
-    const struct fc_record *record;
+    const struct fc_record *record; /* the charter, which is the last record of `file` */
     struct fc_charter charter;
-    struct fc_signature valid[FC_SIGNATURES_MAX];
-    bool stored[FC_SIGNATURES_MAX]; /* a stored copy has this signature */
+    struct fc_signature valid[FC_SIGNATURES_MAX]; /* the signatures that have been verified */
+    bool stored[FC_SIGNATURES_MAX];               /* a stored copy has this signature */
     uint32_t valid_count;
 };
 
@@ -41,19 +41,21 @@ static bool has_its_carry_list(const struct draft *draft)
            fc_hash_eq(&root, &draft->charter.carried);
 }
 
-static enum fc_err parse(const struct fc_ledger *ledger, struct fc_span bytes, struct draft *draft)
+static enum fc_err parse_draft(const struct fc_ledger *ledger, struct fc_span bytes,
+                               struct draft *draft)
 {
-    const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
+    const struct fc_held *first_charter = fc_ledger_charter_version(ledger, 1);
     fc_buf_put(&draft->file.bytes, bytes);
     if (fc_buf_check(&draft->file.bytes) != FC_OK)
         return FC_E_NOMEM;
     if (fc_record_file_split(&draft->file) != FC_OK)
         return FC_E_FORMAT;
+
     draft->record = &draft->file.records[draft->file.count - 1];
     if (draft->record->type != FC_RECORD_CHARTER ||
         fc_charter_parse(draft->record, &draft->charter) != FC_OK || !has_its_carry_list(draft))
         return FC_E_FORMAT;
-    if (!first || !fc_hash_eq(&draft->record->federation, &first->record.hash))
+    if (!first_charter || !fc_hash_eq(&draft->record->federation, &first_charter->record.hash))
         return FC_E_FEDERATION;
     return fc_drafts_is_open(ledger, draft->record) ? FC_OK : FC_E_STALE;
 }
@@ -66,24 +68,26 @@ static bool is_governor(const struct fc_charter *charter, const struct fc_key *k
     return false;
 }
 
-/* Anyone can write a charter that names themselves, so a current governor must be a signer. */
+/* Keeps the valid signatures of current and proposed governors. Anyone can write a charter that
+ * names themselves, so at least one signer must be a current governor. */
 static enum fc_err collect_signatures(const struct fc_charter *current, struct draft *draft)
 {
-    bool vouched = false;
+    bool has_current_signer = false;
     for (uint32_t i = 0; i < draft->record->signature_count; i++) {
-        struct fc_signature *one = &draft->valid[draft->valid_count];
-        fc_record_signature(draft->record, i, one);
-        bool serving = is_governor(current, &one->signer);
-        if ((serving || is_governor(&draft->charter, &one->signer)) &&
-            fc_verify(&one->signer, &draft->record->hash, &one->sig)) {
+        struct fc_signature *signature = &draft->valid[draft->valid_count];
+        fc_record_signature(draft->record, i, signature);
+        bool is_current_governor = is_governor(current, &signature->signer);
+        if ((is_current_governor || is_governor(&draft->charter, &signature->signer)) &&
+            fc_verify(&signature->signer, &draft->record->hash, &signature->sig)) {
             draft->valid_count++;
-            vouched = vouched || serving;
+            has_current_signer = has_current_signer || is_current_governor;
         }
     }
-    return vouched ? FC_OK : FC_E_SIGNATURE;
+    return has_current_signer ? FC_OK : FC_E_SIGNATURE;
 }
 
-/* The charter of a stored copy, or NULL. The caller finishes `file` either way. */
+/* Reads a stored copy and returns its charter, or NULL. The caller finishes `file` in both
+ * cases. */
 static const struct fc_record *read_copy(const struct fc_home *home, const struct fc_hash *name,
                                          struct fc_record_file *file)
 {
@@ -94,17 +98,20 @@ static const struct fc_record *read_copy(const struct fc_home *home, const struc
     return fc_record_file_last(file, FC_RECORD_CHARTER);
 }
 
-static void note_stored(const struct fc_record *copy, struct draft *draft)
+static void mark_stored_signatures(const struct fc_record *copy, struct draft *draft)
 {
     for (uint32_t i = 0; i < copy->signature_count; i++) {
-        struct fc_signature one;
-        fc_record_signature(copy, i, &one);
+        struct fc_signature signature;
+        fc_record_signature(copy, i, &signature);
         for (uint32_t j = 0; j < draft->valid_count; j++)
-            draft->stored[j] = draft->stored[j] || fc_key_eq(&draft->valid[j].signer, &one.signer);
+            draft->stored[j] =
+                draft->stored[j] || fc_key_eq(&draft->valid[j].signer, &signature.signer);
     }
 }
 
-static enum fc_err check_news(const struct fc_home *home, struct draft *draft)
+/* Returns FC_E_KNOWN if the stored copies already have all of the draft's signatures, and
+ * FC_E_AGAIN if no more copies can be stored. */
+static enum fc_err check_adds_signature(const struct fc_home *home, struct draft *draft)
 {
     struct fc_hash_files copies;
     enum fc_err err = fc_hash_folder_list(home, &fc_folder_drafts, &copies);
@@ -112,20 +119,21 @@ static enum fc_err check_news(const struct fc_home *home, struct draft *draft)
         struct fc_record_file file;
         const struct fc_record *copy = read_copy(home, &copies.files[i].name, &file);
         if (copy && fc_hash_eq(&copy->hash, &draft->record->hash))
-            note_stored(copy, draft);
+            mark_stored_signatures(copy, draft);
         fc_record_file_finish(&file);
     }
     free(copies.files);
+
     for (uint32_t i = 0; i < draft->valid_count && err == FC_OK; i++)
         if (!draft->stored[i])
             return copies.count < FC_CHARTER_DRAFTS_MAX ? FC_OK : FC_E_AGAIN;
     return err == FC_OK ? FC_E_KNOWN : err;
 }
 
-static enum fc_err store(const struct fc_home *home, const struct draft *draft)
+static enum fc_err write_draft(const struct fc_home *home, const struct draft *draft)
 {
     struct fc_buf bytes = {0};
-    if (draft->file.count == 2)
+    if (draft->file.count == 2) /* the carry list comes first */
         fc_buf_put(&bytes, draft->file.records[0].bytes);
     enum fc_err err = fc_record_write(FC_RECORD_CHARTER, draft->record->body, draft->valid,
                                       draft->valid_count, &bytes);
@@ -143,18 +151,22 @@ enum fc_err fc_drafts_keep(const struct fc_home *home, const struct fc_ledger *l
     struct draft *draft = calloc(1, sizeof *draft);
     if (!draft)
         return FC_E_NOMEM;
-    enum fc_err err = parse(ledger, bytes, draft);
+    enum fc_err err = parse_draft(ledger, bytes, draft);
     if (err == FC_OK) {
         *hash = draft->record->hash;
         err = collect_signatures(&fc_ledger_charter(ledger, NULL)->charter, draft);
     }
+
+    /* A direct submission brings back a draft that was dropped here; a forwarded one does not. */
     if (err == FC_OK && !forwarded)
         fc_hash_folder_remove(home, &fc_folder_dropped, hash);
     if (err == FC_OK)
-        err = fc_hash_folder_has(home, &fc_folder_dropped, hash) ? FC_E_KNOWN
-                                                                 : check_news(home, draft);
+        err = fc_hash_folder_has(home, &fc_folder_dropped, hash)
+                  ? FC_E_KNOWN
+                  : check_adds_signature(home, draft);
     if (err == FC_OK)
-        err = store(home, draft);
+        err = write_draft(home, draft);
+
     fc_record_file_finish(&draft->file);
     free(draft);
     return err;

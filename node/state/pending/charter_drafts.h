@@ -1,6 +1,7 @@
-/* Charter drafts received over HTTP: a successor that lacks signatures, after its carry list.
- * Copies with different signatures are stored side by side and never merged here, because
- * completing a charter is a governor's decision, which `review` checks. */
+/* Charter drafts received over HTTP. A draft is a file with a proposed next charter that still
+ * lacks signatures, preceded by its carry list if it has one. Copies with different signatures are
+ * stored side by side and never merged here, because completing a charter is a governor's decision,
+ * which `review` checks. */
 #ifndef FC_NODE_STATE_PENDING_CHARTER_DRAFTS_H
 #define FC_NODE_STATE_PENDING_CHARTER_DRAFTS_H
 

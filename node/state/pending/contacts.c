@@ -118,15 +118,15 @@ static bool is_pending(const struct fc_home *home, const struct fc_ledger *ledge
     return false;
 }
 
-/* The contacts are listed first. Each was stored after its admission, so none is taken for an
- * orphan because its admission was still being written. */
+/* The contacts are listed before the admissions are read. Each contact is stored after its
+ * admission, so none can be mistaken for an orphan while its admission is being written. */
 void fc_contacts_prune(const struct fc_home *home, const struct fc_ledger *ledger)
 {
     struct fc_hash_files contacts;
     struct fc_pending_records records = {0};
-    bool known = fc_hash_folder_list(home, &fc_folder_contacts, &contacts) == FC_OK &&
-                 contacts.count > 0 && fc_pending_records_read(home, &records) == FC_OK;
-    for (size_t i = 0; known && i < contacts.count; i++)
+    bool listed = fc_hash_folder_list(home, &fc_folder_contacts, &contacts) == FC_OK &&
+                  contacts.count > 0 && fc_pending_records_read(home, &records) == FC_OK;
+    for (size_t i = 0; listed && i < contacts.count; i++)
         if (!is_pending(home, ledger, &records, &contacts.files[i].name))
             fc_hash_folder_remove(home, &fc_folder_contacts, &contacts.files[i].name);
     fc_pending_records_finish(&records);

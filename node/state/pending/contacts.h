@@ -11,17 +11,18 @@
 #define FC_CONTACT_HEADER "Fedcat-Contact" /* the contact as JSON, in base64url */
 enum { FC_CONTACT_LINE_BYTES_MAX = 255, FC_CONTACT_MESSAGE_BYTES_MAX = 1500 };
 
-enum fc_contact_field { /* only the message can have several lines */
-                        FC_CONTACT_PERSON,
-                        FC_CONTACT_EMAIL,
-                        FC_CONTACT_REGISTER,
-                        FC_CONTACT_MESSAGE,
-                        FC_CONTACT_FIELDS
+/* Only the message can have several lines. */
+enum fc_contact_field {
+    FC_CONTACT_PERSON,
+    FC_CONTACT_EMAIL,
+    FC_CONTACT_REGISTER,
+    FC_CONTACT_MESSAGE,
+    FC_CONTACT_FIELDS
 };
 extern const char *const fc_contact_field_names[FC_CONTACT_FIELDS];
 struct fc_contact {
-    char texts[FC_CONTACT_FIELDS][FC_CONTACT_MESSAGE_BYTES_MAX + 1]; /* empty: not given */
-    struct fc_key node;
+    char texts[FC_CONTACT_FIELDS][FC_CONTACT_MESSAGE_BYTES_MAX + 1]; /* empty if not given */
+    struct fc_key node; /* the node that hosts the applicant */
 };
 
 /* Reads an object, in which every member is optional; `value` may be NULL. Returns the name of an
@@ -29,15 +30,18 @@ struct fc_contact {
 const char *fc_contact_parse(const struct fc_json_value *value, struct fc_contact *out);
 /* Writes the members into an open object. */
 void fc_contact_json(struct fc_json *json, const struct fc_contact *contact);
-/* Converts from and to the header's value. The latter appends a NUL too. */
+/* Parses the value of FC_CONTACT_HEADER. Returns false if it is invalid. */
 bool fc_contact_decode(const char *header, struct fc_contact *out);
+/* Appends the value for FC_CONTACT_HEADER, and a NUL. */
 FC_MUST_USE enum fc_err fc_contact_encode(const struct fc_contact *contact, struct fc_buf *out);
 
-/* Stores the contact of an admission that is in applications/, unless it has one. Hold the intake
- * lock from before storing the admission. Errors of fc_file_write. */
+/* Stores the contact of an admission that is in applications/, unless it has one. The caller must
+ * have held the intake lock since before it stored the admission. Returns the errors of
+ * fc_file_write. */
 FC_MUST_USE enum fc_err fc_contact_keep(const struct fc_home *home, const struct fc_record *record,
                                         const struct fc_contact *contact);
-/* The contact of an application, or of a certificate that answers it. False: there is none. */
+/* Reads the contact of an application, or of a certificate that answers it. Returns false if there
+ * is none. */
 bool fc_contact_read(const struct fc_home *home, const struct fc_record *record,
                      struct fc_contact *out);
 /* Deletes the contacts whose admission is no longer pending. `ledger` may be NULL. Best effort:

@@ -9,30 +9,33 @@
 
 static const uint64_t lifetime_ms = FC_APPLICATION_DAYS * 24ULL * 3600000;
 
-static struct fc_hash chain(struct fc_hash before, struct fc_span more)
+static struct fc_hash extend_hash(struct fc_hash before, struct fc_span more)
 {
     return fc_hash2("fedcat.subject.1", fc_span(before.b, sizeof before.b), more);
 }
 
-/* The details count, so that a corrected application is not declined with the wrong one. */
+/* The subject covers the applicant's name, country and URL, so that declining a wrong application
+ * does not also decline its corrected version. */
 struct fc_hash fc_decline_subject(const struct fc_record *record, bool *admission)
 {
     struct fc_application parsed;
     const struct fc_certificate *wanted = &parsed.wanted;
-    bool first = record->type == FC_RECORD_APPLICATION
-                     ? fc_application_parse(record, &parsed) == FC_OK
-                     : record->type == FC_RECORD_CERTIFICATE &&
-                           fc_certificate_parse(record, &parsed.wanted) == FC_OK && wanted->g == 1;
+    bool is_admission = record->type == FC_RECORD_APPLICATION
+                            ? fc_application_parse(record, &parsed) == FC_OK
+                            : record->type == FC_RECORD_CERTIFICATE &&
+                                  fc_certificate_parse(record, &parsed.wanted) == FC_OK &&
+                                  wanted->g == 1;
     if (admission)
-        *admission = first;
-    if (!first)
+        *admission = is_admission;
+    if (!is_admission)
         return record->hash;
-    return chain(chain(chain(wanted->participant, wanted->name), wanted->country), wanted->url);
+    return extend_hash(extend_hash(extend_hash(wanted->participant, wanted->name), wanted->country),
+                       wanted->url);
 }
 
 struct fc_hash fc_decline_hash(const struct fc_decline *decline)
 {
-    char text[sizeof decline->reason + 24];
+    char text[sizeof decline->reason + 24]; /* with space for the time */
     (void)snprintf(text, sizeof text, "%" PRIu64 " %s", decline->time_ms, decline->reason);
     return fc_hash2("fedcat.decline.1", fc_span(decline->subject.b, sizeof decline->subject.b),
                     fc_span_str(text));
@@ -40,7 +43,7 @@ struct fc_hash fc_decline_hash(const struct fc_decline *decline)
 
 static struct fc_hash file_name(const struct fc_hash *subject, const struct fc_key *governor)
 {
-    return chain(*subject, fc_span(governor->b, sizeof governor->b));
+    return extend_hash(*subject, fc_span(governor->b, sizeof governor->b));
 }
 
 static void put_members(struct fc_json *json, const struct fc_decline *decline)
@@ -52,7 +55,7 @@ static void put_members(struct fc_json *json, const struct fc_decline *decline)
     fc_json_hex(json, "signature", decline->signature.b, sizeof decline->signature.b);
 }
 
-static bool parse(const struct fc_json_value *value, struct fc_decline *out)
+static bool parse_decline(const struct fc_json_value *value, struct fc_decline *out)
 {
     const char *reason = fc_json_get_text(value, "reason");
     const char *signature = fc_json_get_text(value, "signature");
@@ -75,12 +78,12 @@ enum fc_err fc_decline_save(const struct fc_home *home, const struct fc_decline 
     return fc_hash_folder_write_json(home, &fc_folder_declines, &name, json);
 }
 
-static bool load(const struct fc_home *home, const struct fc_hash *subject,
-                 const struct fc_key *governor, struct fc_decline *out)
+static bool load_decline(const struct fc_home *home, const struct fc_hash *subject,
+                         const struct fc_key *governor, struct fc_decline *out)
 {
     struct fc_hash name = file_name(subject, governor);
     struct fc_json_value *value = fc_hash_folder_read_json(home, &fc_folder_declines, &name);
-    bool found = value && parse(value, out);
+    bool found = value && parse_decline(value, out);
     fc_json_free(value);
     return found;
 }
@@ -89,10 +92,10 @@ enum fc_err fc_decline_keep(const struct fc_home *home, const struct fc_charter 
                             const struct fc_json_value *value, uint64_t now_ms)
 {
     struct fc_decline decline, stored;
-    if (!parse(value, &decline))
+    if (!parse_decline(value, &decline))
         return FC_E_FORMAT;
     if (decline.time_ms + lifetime_ms < now_ms ||
-        (load(home, &decline.subject, &decline.governor, &stored) &&
+        (load_decline(home, &decline.subject, &decline.governor, &stored) &&
          stored.time_ms >= decline.time_ms))
         return FC_E_KNOWN;
     struct fc_hash hash = fc_decline_hash(&decline);
@@ -109,7 +112,7 @@ void fc_declines_read(const struct fc_home *home, const struct fc_charter *chart
     out->count = 0;
     for (uint32_t i = 0; i < charter->governor_count; i++) {
         const struct fc_governor *governor = &charter->governors[i];
-        if (load(home, subject, &governor->key, &out->items[out->count]) &&
+        if (load_decline(home, subject, &governor->key, &out->items[out->count]) &&
             !(signed_copy && fc_record_signed_by(signed_copy, &governor->key)))
             out->names[out->count++] = governor->name;
     }

@@ -1,6 +1,7 @@
 /* Declines: a governor's signed statement that she will not sign a pending decision, with her
- * reason. A decline is no record and changes nothing in the ledger. It informs the other governors,
- * and the node that hosts an applicant. Declines are kept as long as applications are. */
+ * reason. A decline is not a record and changes nothing in the ledger. It informs the other
+ * governors, and the node that hosts an applicant. Declines are kept as long as applications
+ * are. */
 #ifndef FC_NODE_STATE_PENDING_DECLINES_H
 #define FC_NODE_STATE_PENDING_DECLINES_H
 
@@ -9,7 +10,7 @@
 #include "store/util/json/json.h"
 
 struct fc_decline {
-    struct fc_hash subject;
+    struct fc_hash subject; /* what is declined: see fc_decline_subject */
     struct fc_key governor;
     uint64_t time_ms;
     char reason[FC_TEXT_BYTES_MAX + 1];
@@ -21,29 +22,31 @@ struct fc_declines {
     uint32_t count;
 };
 
-/* What a decline of this record refers to. An application and the first certificates that answer it
- * have one subject, and set `*admission` (may be NULL). Of any other record it is the hash. */
+/* Returns the hash by which a decline refers to this record. An application and any first
+ * certificate that answers it share one subject; for those, `*admission` is set to true (the
+ * pointer may be NULL). The subject of any other record is its own hash. */
 struct fc_hash fc_decline_subject(const struct fc_record *record, bool *admission);
 
-/* What the governor signs. */
+/* Returns the hash that the governor signs. */
 struct fc_hash fc_decline_hash(const struct fc_decline *decline);
-/* Stores a decline that was signed here. Errors of fc_file_write. */
+/* Stores a decline that was signed here. Returns the errors of fc_file_write. */
 FC_MUST_USE enum fc_err fc_decline_save(const struct fc_home *home,
                                         const struct fc_decline *decline);
-/* Stores one that another node has, as written by fc_declines_json. FC_E_FORMAT; FC_E_SIGNATURE: no
- * governor of `charter` signed it; FC_E_KNOWN: it is stored, replaced or expired. */
+/* Verifies and stores a decline from another node, as written by fc_declines_json. Returns
+ * FC_E_FORMAT if it is malformed, FC_E_SIGNATURE if no governor of `charter` signed it, and
+ * FC_E_KNOWN if it is already stored, superseded or expired. */
 FC_MUST_USE enum fc_err fc_decline_keep(const struct fc_home *home,
                                         const struct fc_charter *charter,
                                         const struct fc_json_value *value, uint64_t now_ms);
 
-/* The declines of the charter's governors, except of those who have signed `signed_copy` (may be
- * NULL) after all. */
+/* Reads the declines of `subject` by the charter's governors. Leaves out governors who have signed
+ * `signed_copy`, which may be NULL. */
 void fc_declines_read(const struct fc_home *home, const struct fc_charter *charter,
                       const struct fc_hash *subject, const struct fc_record *signed_copy,
                       struct fc_declines *out);
-/* Whether too few governors remain to admit. */
+/* Whether so many governors have declined that the rest are too few to admit. */
 bool fc_declines_reject(const struct fc_declines *declines, const struct fc_charter *charter);
-/* Writes one object for each into an open array. */
+/* Writes one object for each decline into an open array. */
 void fc_declines_json(struct fc_json *json, const struct fc_declines *declines);
 
 #endif

@@ -15,8 +15,8 @@
 
 /* One pending record; a record may be listed more than once. */
 struct entry {
-    struct fc_hash id, stable_id;
-    const struct fc_hash_folder *folder; /* NULL: it is in to-sign.fcr */
+    struct fc_hash id, stable_id;        /* the record's hash, and its fc_work_stable_id */
+    const struct fc_hash_folder *folder; /* NULL if the record is in to-sign.fcr */
     struct fc_hash_file file;
 };
 struct entries {
@@ -26,16 +26,16 @@ struct entries {
     struct fc_record_file to_sign;
 };
 
-static enum fc_err add(struct entries *all, struct entry entry)
+static enum fc_err add_entry(struct entries *entries, struct entry entry)
 {
-    if (!fc_list_room_of(all->items, all->count))
+    if (!fc_list_room_of(entries->items, entries->count))
         return FC_E_NOMEM;
-    all->items[all->count++] = entry;
+    entries->items[entries->count++] = entry;
     return FC_OK;
 }
 
 static enum fc_err list_folder(const struct fc_home *home, const struct fc_hash_folder *folder,
-                               struct entries *all)
+                               struct entries *entries)
 {
     struct fc_hash_files list;
     enum fc_err err = fc_hash_folder_list(home, folder, &list);
@@ -49,150 +49,157 @@ static enum fc_err list_folder(const struct fc_home *home, const struct fc_hash_
                 entry.id = file.records[file.count - 1].hash;
         }
         fc_record_file_finish(&file);
-        err = add(all, entry);
+        err = add_entry(entries, entry);
     }
     free(list.files);
     return err;
 }
 
-/* The caller calls finish() either way. */
-static enum fc_err list_all(const struct fc_home *home, struct entries *all)
+/* The caller calls entries_finish, even on failure. */
+static enum fc_err list_entries(const struct fc_home *home, struct entries *entries)
 {
-    *all = (struct entries){.to_sign_path = fc_home_path(home, "to-sign.fcr")};
-    if (!all->to_sign_path)
+    *entries = (struct entries){.to_sign_path = fc_home_path(home, "to-sign.fcr")};
+    if (!entries->to_sign_path)
         return FC_E_NOMEM;
-    enum fc_err err = fc_record_file_read(all->to_sign_path, &all->to_sign);
-    err = err == FC_E_NOMEM ? err : list_folder(home, &fc_folder_applications, all);
+    enum fc_err err = fc_record_file_read(entries->to_sign_path, &entries->to_sign);
+    err = err == FC_E_NOMEM ? err : list_folder(home, &fc_folder_applications, entries);
     if (err == FC_OK)
-        err = list_folder(home, &fc_folder_drafts, all);
-    for (size_t i = 0; i < all->to_sign.count && err == FC_OK; i++)
-        if (all->to_sign.records[i].type != FC_RECORD_CARRY)
-            err =
-                add(all, (struct entry){.id = all->to_sign.records[i].hash,
-                                        .stable_id = fc_work_stable_id(&all->to_sign.records[i])});
+        err = list_folder(home, &fc_folder_drafts, entries);
+    for (size_t i = 0; i < entries->to_sign.count && err == FC_OK; i++)
+        if (entries->to_sign.records[i].type != FC_RECORD_CARRY)
+            err = add_entry(entries, (struct entry){.id = entries->to_sign.records[i].hash,
+                                                    .stable_id = fc_work_stable_id(
+                                                        &entries->to_sign.records[i])});
     return err;
 }
 
-static void finish(struct entries *all)
+static void entries_finish(struct entries *entries)
 {
-    fc_record_file_finish(&all->to_sign);
-    free(all->to_sign_path);
-    free(all->items);
+    fc_record_file_finish(&entries->to_sign);
+    free(entries->to_sign_path);
+    free(entries->items);
 }
 
-static enum fc_err drop(const struct fc_home *home, const struct entries *all,
-                        const struct fc_hash *id)
+/* Marks a record as dropped, and deletes its copies in the folders. */
+static enum fc_err drop_record(const struct fc_home *home, const struct entries *entries,
+                               const struct fc_hash *id)
 {
     enum fc_err err = fc_hash_folder_write(home, &fc_folder_dropped, id, fc_span_str(""));
-    for (size_t i = 0; i < all->count && err == FC_OK; i++)
-        if (all->items[i].folder && fc_hash_eq(&all->items[i].id, id))
-            fc_hash_folder_remove(home, all->items[i].folder, &all->items[i].file.name);
+    for (size_t i = 0; i < entries->count && err == FC_OK; i++)
+        if (entries->items[i].folder && fc_hash_eq(&entries->items[i].id, id))
+            fc_hash_folder_remove(home, entries->items[i].folder, &entries->items[i].file.name);
     return err;
 }
 
-/* Removes what has been dropped from to-sign.fcr, where a carry list goes with the next record, and
- * deletes its contacts. */
-static enum fc_err prune(const struct fc_home *home, const struct entries *all)
+/* Removes the dropped records from to-sign.fcr, and deletes their contacts. A carry list is kept or
+ * removed with the record that follows it. */
+static enum fc_err prune_dropped(const struct fc_home *home, const struct entries *entries)
 {
-    const struct fc_record_file *file = &all->to_sign;
+    const struct fc_record_file *file = &entries->to_sign;
     struct fc_buf kept = {0};
     for (size_t i = 0; i < file->count; i++) {
         size_t owner = i + (file->records[i].type == FC_RECORD_CARRY && i + 1 < file->count);
         if (!fc_hash_folder_has(home, &fc_folder_dropped, &file->records[owner].hash))
             fc_buf_put(&kept, file->records[i].bytes);
     }
+
     enum fc_err err = fc_buf_check(&kept);
     if (err == FC_OK && kept.len < file->bytes.len && kept.len > 0)
-        err = fc_file_write(all->to_sign_path, fc_buf_span(&kept), 0644, false);
-    else if (err == FC_OK && kept.len < file->bytes.len && unlink(all->to_sign_path) != 0)
+        err = fc_file_write(entries->to_sign_path, fc_buf_span(&kept), 0644, false);
+    else if (err == FC_OK && kept.len < file->bytes.len && unlink(entries->to_sign_path) != 0)
         err = FC_E_IO;
     fc_contacts_prune(home, NULL);
     fc_buf_finish(&kept);
     return err;
 }
 
-static enum fc_err find_by(const struct entries *all, bool stable, const char *prefix,
-                           struct fc_hash *id)
+static enum fc_err match_prefix(const struct entries *entries, bool use_stable_id,
+                                const char *prefix, struct fc_hash *id)
 {
     size_t len = strlen(prefix);
     bool found = false;
     if (len == 0 || len > 64 || strspn(prefix, "0123456789abcdef") != len)
         return FC_E_ARG;
-    for (size_t i = 0; i < all->count; i++) {
+    for (size_t i = 0; i < entries->count; i++) {
         char digits[65];
-        fc_hex(stable ? all->items[i].stable_id.b : all->items[i].id.b, 32, digits);
+        fc_hex(use_stable_id ? entries->items[i].stable_id.b : entries->items[i].id.b, 32, digits);
         if (strncmp(digits, prefix, len) != 0)
             continue;
-        if (found && !fc_hash_eq(id, &all->items[i].id))
+        if (found && !fc_hash_eq(id, &entries->items[i].id))
             return FC_E_ARG;
         found = true;
-        *id = all->items[i].id;
+        *id = entries->items[i].id;
     }
     return found ? FC_OK : FC_E_MISSING;
 }
 
-static enum fc_err find(const struct entries *all, const char *prefix, struct fc_hash *id)
+/* Finds the one record whose hash, or failing that whose stable id, has the prefix. */
+static enum fc_err resolve_prefix(const struct entries *entries, const char *prefix,
+                                  struct fc_hash *id)
 {
-    enum fc_err err = find_by(all, false, prefix, id);
-    return err == FC_E_MISSING ? find_by(all, true, prefix, id) : err;
+    enum fc_err err = match_prefix(entries, false, prefix, id);
+    return err == FC_E_MISSING ? match_prefix(entries, true, prefix, id) : err;
 }
 
 enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes, size_t count,
-                              size_t *bad)
+                              size_t *bad_index)
 {
-    struct entries all;
+    struct entries entries;
     struct fc_hash id;
-    enum fc_err err = list_all(home, &all);
+    enum fc_err err = list_entries(home, &entries);
+
+    /* Check all prefixes before anything is dropped. */
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        *bad = i;
-        err = find(&all, prefixes[i], &id);
+        *bad_index = i;
+        err = resolve_prefix(&entries, prefixes[i], &id);
     }
+
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        *bad = i;
-        err = find(&all, prefixes[i], &id);
+        *bad_index = i;
+        err = resolve_prefix(&entries, prefixes[i], &id);
         if (err == FC_OK)
-            err = drop(home, &all, &id);
+            err = drop_record(home, &entries, &id);
     }
     if (err == FC_OK)
-        err = prune(home, &all);
-    finish(&all);
+        err = prune_dropped(home, &entries);
+    entries_finish(&entries);
     return err;
 }
 
 enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms, unsigned *dropped)
 {
-    struct entries all;
-    enum fc_err err = list_all(home, &all);
+    struct entries entries;
+    enum fc_err err = list_entries(home, &entries);
     *dropped = 0;
-    for (size_t i = 0; i < all.count && err == FC_OK; i++) {
-        const struct entry *entry = &all.items[i];
+    for (size_t i = 0; i < entries.count && err == FC_OK; i++) {
+        const struct entry *entry = &entries.items[i];
         if (entry->folder && entry->file.written_ms / 1000 * 1000 < before_ms &&
             fc_hash_folder_has(home, entry->folder, &entry->file.name)) {
-            err = drop(home, &all, &entry->id);
+            err = drop_record(home, &entries, &entry->id);
             *dropped += err == FC_OK;
         }
     }
     if (err == FC_OK)
-        err = prune(home, &all);
-    finish(&all);
+        err = prune_dropped(home, &entries);
+    entries_finish(&entries);
     return err;
 }
 
 enum fc_err fc_dropping_rejected(const struct fc_home *home, const struct fc_ledger *ledger)
 {
-    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *current = fc_ledger_charter(ledger, NULL);
     struct fc_pending_records records;
     struct fc_decision_progress progress;
     enum fc_err err = fc_pending_records_read(home, &records);
-    for (size_t i = 0; held && i < records.count && err == FC_OK; i++) {
+    for (size_t i = 0; current && i < records.count && err == FC_OK; i++) {
         const struct fc_pending_record *item = &records.items[i];
         const char *const ids[] = {fc_hex_of(&item->record.hash)};
-        size_t bad;
+        size_t bad_index;
         if (!item->admission)
             continue;
-        fc_progress_of(home, &held->charter, &records, &item->subject, &progress);
-        if (fc_declines_reject(&progress.declines, &held->charter))
-            err = fc_dropping_by_id(home, ids, 1, &bad);
+        fc_progress_of(home, &current->charter, &records, &item->subject, &progress);
+        if (fc_declines_reject(&progress.declines, &current->charter))
+            err = fc_dropping_by_id(home, ids, 1, &bad_index);
         err = err == FC_E_MISSING ? FC_OK : err; /* another copy took it along */
     }
     fc_pending_records_finish(&records);

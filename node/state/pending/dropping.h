@@ -6,15 +6,15 @@
 #include "node/state/home/home.h"
 #include "store/core/ledger/ledger.h"
 
-/* Drops the applications, charter drafts and records in to-sign.fcr whose ids have these prefixes,
- * all or none. FC_E_MISSING: prefix `*bad` matches nothing; FC_E_ARG: it is ambiguous or not
- * hexadecimal. */
+/* Drops the applications, charter drafts and records in to-sign.fcr whose ids have these prefixes.
+ * If a prefix matches nothing (FC_E_MISSING), or is ambiguous or not hexadecimal (FC_E_ARG),
+ * nothing is dropped and `*bad_index` is set to its index. */
 FC_MUST_USE enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes,
-                                          size_t count, size_t *bad);
-/* Drops and counts what was received over HTTP before a time. */
+                                          size_t count, size_t *bad_index);
+/* Drops what was received over HTTP before `before_ms`, and sets `*dropped` to the count. */
 FC_MUST_USE enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms,
                                            unsigned *dropped);
-/* Drops the admissions that too many governors have declined. FC_E_IO, FC_E_NOMEM. */
+/* Drops the admissions that too many governors have declined. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dropping_rejected(const struct fc_home *home,
                                              const struct fc_ledger *ledger);
 

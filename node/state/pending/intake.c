@@ -6,7 +6,7 @@
 #include "node/state/home/cosigned.h"
 #include "node/state/home/hash_folder.h"
 
-static const uint64_t skew_ms = 5ull * 60 * 1000,
+static const uint64_t clock_skew_max_ms = 5ull * 60 * 1000,
                       lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600 * 1000;
 
 static pthread_mutex_t queue_lock = PTHREAD_MUTEX_INITIALIZER; /* guards pending work on disk */
@@ -31,15 +31,17 @@ bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_pendin
            fc_verify(&member.certificate->certificate.feed_key, &hash, &intake->signature);
 }
 
-/* A certificate's start decides precedence among publishers, so strangers may not backdate it. */
-static struct fc_receipt receipt_of(const struct fc_ledger *ledger,
-                                    const struct fc_pending_intake *intake,
-                                    const struct fc_record *application)
+/* Returns the sender's receipt if a member has signed it and it is plausible, and otherwise a new
+ * one. A certificate's start decides precedence among publishers, so strangers may not backdate
+ * it. */
+static struct fc_receipt choose_receipt(const struct fc_ledger *ledger,
+                                        const struct fc_pending_intake *intake,
+                                        const struct fc_record *application)
 {
     struct fc_receipt own = {intake->now_ms, fc_receipt_generation(ledger, application)};
     const struct fc_receipt *claimed = &intake->receipt;
     if (!fc_intake_is_vouched(ledger, intake, &application->hash) ||
-        claimed->received_ms > intake->now_ms + skew_ms ||
+        claimed->received_ms > intake->now_ms + clock_skew_max_ms ||
         claimed->received_ms + lifetime_ms < intake->now_ms ||
         claimed->generation > own.generation + 1)
         return own;
@@ -50,26 +52,30 @@ enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *
                             const struct fc_pending_intake *intake,
                             const struct fc_record *application)
 {
-    const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
+    const struct fc_held *first_charter = fc_ledger_charter_version(ledger, 1);
     struct fc_receipt stored;
     struct fc_hash hash;
-    enum fc_err err =
-        first ? fc_applications_check(home, &first->record.hash, application->bytes, &hash)
-              : FC_E_FEDERATION;
+    enum fc_err err = first_charter ? fc_applications_check(home, &first_charter->record.hash,
+                                                            application->bytes, &hash)
+                                    : FC_E_FEDERATION;
     if (err != FC_OK && err != FC_E_KNOWN)
         return err;
+
     uint64_t generation = fc_receipt_generation(ledger, application);
     if (intake->forwarded && (intake->receipt.generation < generation ||
                               fc_hash_folder_has(home, &fc_folder_dropped, &hash)))
         return FC_E_KNOWN;
     if (err == FC_OK)
         return err;
+
+    /* The application is already stored. */
     if (!fc_receipt_read(home, &hash, &stored))
         return generation > 0 ? FC_OK : FC_E_KNOWN;
     if (stored.generation < generation) /* the same application again asks for a renewal */
         return FC_OK;
+
     /* The applicant may have applied at several nodes: all keep the earliest receipt. */
-    struct fc_receipt receipt = receipt_of(ledger, intake, application);
+    struct fc_receipt receipt = choose_receipt(ledger, intake, application);
     if (receipt.generation == stored.generation && receipt.received_ms < stored.received_ms)
         err = fc_receipt_write(home, &hash, &receipt);
     return err == FC_OK ? FC_E_KNOWN : err;
@@ -80,11 +86,12 @@ enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *l
                            const struct fc_record *application)
 {
     const struct fc_hash *hash = &application->hash;
-    struct fc_receipt receipt = receipt_of(ledger, intake, application);
+    struct fc_receipt receipt = choose_receipt(ledger, intake, application);
     /* The receipt comes first, so that the forwarder never sees the application without it. */
     enum fc_err err = fc_receipt_write(home, hash, &receipt);
     if (err == FC_OK)
         err = fc_applications_keep(home, application->bytes, hash, intake->now_ms);
+    /* On success it no longer counts as dropped; on failure its receipt is removed again. */
     fc_hash_folder_remove(home, err == FC_OK ? &fc_folder_dropped : &fc_folder_receipts, hash);
     return err;
 }

@@ -5,11 +5,13 @@
 #include "node/state/pending/contacts.h"
 #include "node/state/pending/receipt.h"
 
+/* How and when an item arrived. */
 struct fc_pending_intake {
-    bool forwarded; /* by a node, which must not bring back what was dropped or answered here */
+    /* Another node sent it. That must not bring back what was dropped or answered here. */
+    bool forwarded;
     struct fc_receipt receipt; /* of a forwarded application, as the sender claims it */
-    struct fc_hash voucher;    /* the member who signed the receipt; zero: nobody */
-    struct fc_sig signature;
+    struct fc_hash voucher;    /* the member who signed the receipt, or zero */
+    struct fc_sig signature;   /* that member's signature */
     uint64_t now_ms;
 };
 

@@ -12,15 +12,16 @@ static const char sponsor_file[] = "forwarding/applied-at";
 bool fc_outbox_forwards(const struct fc_home *home)
 {
     struct fc_config *config = NULL;
-    bool has =
+    bool has_destinations =
         fc_config_load(home, &config, NULL) == FC_OK && config->governance.forward_to_count > 0;
     fc_config_free(config);
-    return has;
+    return has_destinations;
 }
 
 void fc_outbox_add(const struct fc_home *home, const struct fc_record *record)
 {
     char sponsor[FC_OUTBOX_URL_BYTES];
+    /* Only the first charter has no federation id. */
     bool successor = record->type == FC_RECORD_CHARTER && !fc_hash_is_zero(&record->federation);
     if (!home || !(successor || fc_record_is_governed(record->type)) ||
         !(fc_outbox_sponsor(home, sponsor) || fc_outbox_forwards(home)))

@@ -17,11 +17,11 @@ void fc_pending_records_finish(struct fc_pending_records *records)
     *records = (struct fc_pending_records){0};
 }
 
-static enum fc_err add(void *ctx, const struct fc_record *record, uint64_t came_ms)
+static enum fc_err add_record(void *ctx, const struct fc_record *record, uint64_t received_ms)
 {
     struct fc_pending_records *records = ctx;
     struct fc_pending_record item = {0};
-    (void)came_ms;
+    (void)received_ms;
     if (record->type == FC_RECORD_CARRY)
         return FC_OK;
     fc_buf_put(&item.bytes, record->bytes);
@@ -41,10 +41,10 @@ enum fc_err fc_pending_records_read(const struct fc_home *home, struct fc_pendin
     struct fc_record_file file;
     *out = (struct fc_pending_records){0};
     char *path = fc_home_path(home, "to-sign.fcr");
-    enum fc_err err = path ? fc_applications_each(home, out, add) : FC_E_NOMEM;
+    enum fc_err err = path ? fc_applications_each(home, out, add_record) : FC_E_NOMEM;
     if (err == FC_OK && fc_record_file_read(path, &file) == FC_OK) {
         for (size_t i = 0; i < file.count && err == FC_OK; i++)
-            err = add(out, &file.records[i], 0);
+            err = add_record(out, &file.records[i], 0);
         fc_record_file_finish(&file);
     }
     free(path);
@@ -87,6 +87,7 @@ enum fc_err fc_progress_answer(const struct fc_home *home, const struct fc_chart
     const struct fc_record *certificates[FC_PROGRESS_SUBJECTS_MAX];
     size_t found = 0;
     enum fc_err err = fc_pending_records_read(home, &records);
+
     fc_json_object(json, NULL);
     fc_json_array(json, "declines");
     for (size_t i = 0; i < count && i < FC_PROGRESS_SUBJECTS_MAX; i++) {
@@ -96,6 +97,7 @@ enum fc_err fc_progress_answer(const struct fc_home *home, const struct fc_chart
             certificates[found++] = progress.certificate;
     }
     fc_json_end(json);
+
     fc_json_array(json, "certificates");
     for (size_t i = 0; i < found; i++)
         fc_json_hex(json, NULL, certificates[i]->bytes.data, certificates[i]->bytes.len);
@@ -105,8 +107,8 @@ enum fc_err fc_progress_answer(const struct fc_home *home, const struct fc_chart
     return err;
 }
 
-static enum fc_err keep_certificate(const struct fc_home *home, const struct fc_ledger *ledger,
-                                    const char *hex, uint64_t now_ms)
+static enum fc_err import_certificate(const struct fc_home *home, const struct fc_ledger *ledger,
+                                      const char *hex, uint64_t now_ms)
 {
     const struct fc_pending_intake intake = {.forwarded = true, .now_ms = now_ms};
     uint8_t bytes[FC_APPLICATION_BYTES_MAX];
@@ -116,6 +118,7 @@ static enum fc_err keep_certificate(const struct fc_home *home, const struct fc_
         fc_record_parse(fc_span(bytes, len), &record) != FC_OK ||
         record.type != FC_RECORD_CERTIFICATE)
         return FC_E_FORMAT;
+
     fc_intake_lock();
     enum fc_err err = fc_intake_signed(home, ledger, &intake, &record);
     fc_intake_unlock();
@@ -125,14 +128,14 @@ static enum fc_err keep_certificate(const struct fc_home *home, const struct fc_
 void fc_progress_keep(const struct fc_home *home, const struct fc_ledger *ledger,
                       const struct fc_json_value *answer, uint64_t now_ms)
 {
-    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    const struct fc_held *current = fc_ledger_charter(ledger, NULL);
     const struct fc_json_value *certificates = fc_json_get(answer, "certificates");
     const struct fc_json_value *declines = fc_json_get(answer, "declines");
     for (size_t i = 0; i < fc_json_count(certificates); i++)
-        if (keep_certificate(home, ledger, fc_json_as_text(fc_json_at(certificates, i)), now_ms) ==
-            FC_E_NOMEM)
+        if (import_certificate(home, ledger, fc_json_as_text(fc_json_at(certificates, i)),
+                               now_ms) == FC_E_NOMEM)
             return;
-    for (size_t i = 0; held && i < fc_json_count(declines); i++)
-        if (fc_decline_keep(home, &held->charter, fc_json_at(declines, i), now_ms) == FC_E_NOMEM)
+    for (size_t i = 0; current && i < fc_json_count(declines); i++)
+        if (fc_decline_keep(home, &current->charter, fc_json_at(declines, i), now_ms) == FC_E_NOMEM)
             return;
 }

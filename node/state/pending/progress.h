@@ -1,6 +1,6 @@
 /* Progress of pending decisions: who has signed an admission, and who has declined anything. A node
- * asks the nodes that it forwards to (POST /v1/applications/progress), because they need not know
- * it. All that it learns is signed by governors. */
+ * polls the nodes that it forwards to (POST /v1/applications/progress), because they may not know
+ * of it and so cannot notify it. Everything that it learns this way is signed by governors. */
 #ifndef FC_NODE_STATE_PENDING_PROGRESS_H
 #define FC_NODE_STATE_PENDING_PROGRESS_H
 
@@ -14,11 +14,12 @@ struct fc_pending_records {
         struct fc_buf bytes;
         struct fc_record record; /* points into `bytes` */
         struct fc_hash subject;  /* fc_decline_subject */
-        bool admission;
+        bool admission;          /* an application, or a first certificate */
     } *items;
     size_t count;
 };
-/* Changes no file. The caller finishes `out` either way. FC_E_IO, FC_E_NOMEM. */
+/* Reads the records, without changing any file. The caller finishes `out`, even on failure. Fails
+ * with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_pending_records_read(const struct fc_home *home,
                                                 struct fc_pending_records *out);
 void fc_pending_records_finish(struct fc_pending_records *records);
@@ -28,11 +29,14 @@ struct fc_decision_progress {
     uint32_t signatures;
     struct fc_declines declines;
 };
+/* Collects the signatures and declines for `subject`. `out` borrows from `records` and
+ * `charter`. */
 void fc_progress_of(const struct fc_home *home, const struct fc_charter *charter,
                     const struct fc_pending_records *records, const struct fc_hash *subject,
                     struct fc_decision_progress *out);
 
-/* Writes {"certificates": [hex...], "declines": [...]} for these subjects. Errors as above. */
+/* Writes {"certificates": [hex...], "declines": [...]} for these subjects. Fails with FC_E_IO or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_progress_answer(const struct fc_home *home,
                                            const struct fc_charter *charter,
                                            const struct fc_hash *subjects, size_t count,
