@@ -160,10 +160,10 @@ enum fc_err fc_drafts_keep(const struct fc_home *home, const struct fc_ledger *l
     /* A direct submission brings back a draft that was dropped here; a forwarded one does not. */
     if (err == FC_OK && !forwarded)
         fc_hash_folder_remove(home, &fc_folder_dropped, hash);
+    if (err == FC_OK && fc_hash_folder_has(home, &fc_folder_dropped, hash))
+        err = FC_E_KNOWN;
     if (err == FC_OK)
-        err = fc_hash_folder_has(home, &fc_folder_dropped, hash)
-                  ? FC_E_KNOWN
-                  : check_adds_signature(home, draft);
+        err = check_adds_signature(home, draft);
     if (err == FC_OK)
         err = write_draft(home, draft);
 

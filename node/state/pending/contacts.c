@@ -19,22 +19,30 @@ static bool is_valid(enum fc_contact_field field, const char *text)
         return fc_text_valid(fc_span_str(text), 0, FC_CONTACT_LINE_BYTES_MAX);
     if (strlen(text) > FC_CONTACT_MESSAGE_BYTES_MAX)
         return false;
-    for (size_t len; *text; text += len + strspn(text + len, "\t\r\n")) {
-        len = strcspn(text, "\t\r\n");
+
+    /* Tabs and line breaks are allowed, so check only the text between them. */
+    while (*text) {
+        const size_t len = strcspn(text, "\t\r\n");
         if (!fc_text_valid(fc_span(text, len), 0, len))
             return false;
+        text += len + strspn(text + len, "\t\r\n");
     }
     return true;
+}
+
+static bool is_absent_or_null(const struct fc_json_value *value)
+{
+    return fc_json_kind(value) <= FC_JSON_NULL;
 }
 
 const char *fc_contact_parse(const struct fc_json_value *value, struct fc_contact *out)
 {
     memset(out, 0, sizeof *out);
-    if (fc_json_kind(value) > FC_JSON_NULL && fc_json_kind(value) != FC_JSON_OBJECT)
+    if (!is_absent_or_null(value) && fc_json_kind(value) != FC_JSON_OBJECT)
         return fc_contact_field_names[0];
     for (enum fc_contact_field field = 0; field < FC_CONTACT_FIELDS; field++) {
         const struct fc_json_value *member = fc_json_get(value, fc_contact_field_names[field]);
-        const char *text = fc_json_kind(member) <= FC_JSON_NULL ? "" : fc_json_as_text(member);
+        const char *text = is_absent_or_null(member) ? "" : fc_json_as_text(member);
         if (!text || !is_valid(field, text))
             return fc_contact_field_names[field];
         memcpy(out->texts[field], text, strlen(text));
@@ -110,9 +118,12 @@ static bool is_pending(const struct fc_home *home, const struct fc_ledger *ledge
 {
     for (size_t i = 0; i < records->count; i++) {
         const struct fc_record *record = &records->items[i].record;
-        if (fc_hash_eq(&records->items[i].subject, subject) &&
-            !fc_hash_folder_has(home, &fc_folder_dropped, &record->hash) &&
-            !(ledger && record->type == FC_RECORD_CERTIFICATE && fc_cosigned_over(ledger, record)))
+        if (!fc_hash_eq(&records->items[i].subject, subject) ||
+            fc_hash_folder_has(home, &fc_folder_dropped, &record->hash))
+            continue;
+        const bool is_completed =
+            ledger && record->type == FC_RECORD_CERTIFICATE && fc_cosigned_over(ledger, record);
+        if (!is_completed)
             return true;
     }
     return false;

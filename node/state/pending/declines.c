@@ -20,17 +20,21 @@ struct fc_hash fc_decline_subject(const struct fc_record *record, bool *admissio
 {
     struct fc_application parsed;
     const struct fc_certificate *wanted = &parsed.wanted;
-    bool is_admission = record->type == FC_RECORD_APPLICATION
-                            ? fc_application_parse(record, &parsed) == FC_OK
-                            : record->type == FC_RECORD_CERTIFICATE &&
-                                  fc_certificate_parse(record, &parsed.wanted) == FC_OK &&
-                                  wanted->g == 1;
+    bool is_admission = false;
+    if (record->type == FC_RECORD_APPLICATION) {
+        is_admission = fc_application_parse(record, &parsed) == FC_OK;
+    } else if (record->type == FC_RECORD_CERTIFICATE) {
+        /* A participant's first certificate has generation 1. */
+        is_admission = fc_certificate_parse(record, &parsed.wanted) == FC_OK && wanted->g == 1;
+    }
     if (admission)
         *admission = is_admission;
     if (!is_admission)
         return record->hash;
-    return extend_hash(extend_hash(extend_hash(wanted->participant, wanted->name), wanted->country),
-                       wanted->url);
+
+    struct fc_hash subject = extend_hash(wanted->participant, wanted->name);
+    subject = extend_hash(subject, wanted->country);
+    return extend_hash(subject, wanted->url);
 }
 
 struct fc_hash fc_decline_hash(const struct fc_decline *decline)

@@ -62,14 +62,17 @@ static enum fc_err list_entries(const struct fc_home *home, struct entries *entr
     if (!entries->to_sign_path)
         return FC_E_NOMEM;
     enum fc_err err = fc_record_file_read(entries->to_sign_path, &entries->to_sign);
-    err = err == FC_E_NOMEM ? err : list_folder(home, &fc_folder_applications, entries);
+    if (err != FC_E_NOMEM) /* a missing or damaged to-sign.fcr lists nothing */
+        err = list_folder(home, &fc_folder_applications, entries);
     if (err == FC_OK)
         err = list_folder(home, &fc_folder_drafts, entries);
-    for (size_t i = 0; i < entries->to_sign.count && err == FC_OK; i++)
-        if (entries->to_sign.records[i].type != FC_RECORD_CARRY)
-            err = add_entry(entries, (struct entry){.id = entries->to_sign.records[i].hash,
-                                                    .stable_id = fc_work_stable_id(
-                                                        &entries->to_sign.records[i])});
+    for (size_t i = 0; i < entries->to_sign.count && err == FC_OK; i++) {
+        const struct fc_record *record = &entries->to_sign.records[i];
+        if (record->type == FC_RECORD_CARRY)
+            continue;
+        const struct entry entry = {.id = record->hash, .stable_id = fc_work_stable_id(record)};
+        err = add_entry(entries, entry);
+    }
     return err;
 }
 
@@ -98,16 +101,20 @@ static enum fc_err prune_dropped(const struct fc_home *home, const struct entrie
     const struct fc_record_file *file = &entries->to_sign;
     struct fc_buf kept = {0};
     for (size_t i = 0; i < file->count; i++) {
-        size_t owner = i + (file->records[i].type == FC_RECORD_CARRY && i + 1 < file->count);
+        const bool belongs_to_next =
+            file->records[i].type == FC_RECORD_CARRY && i + 1 < file->count;
+        size_t owner = belongs_to_next ? i + 1 : i;
         if (!fc_hash_folder_has(home, &fc_folder_dropped, &file->records[owner].hash))
             fc_buf_put(&kept, file->records[i].bytes);
     }
 
     enum fc_err err = fc_buf_check(&kept);
-    if (err == FC_OK && kept.len < file->bytes.len && kept.len > 0)
-        err = fc_file_write(entries->to_sign_path, fc_buf_span(&kept), 0644, false);
-    else if (err == FC_OK && kept.len < file->bytes.len && unlink(entries->to_sign_path) != 0)
-        err = FC_E_IO;
+    if (err == FC_OK && kept.len < file->bytes.len) {
+        if (kept.len > 0)
+            err = fc_file_write(entries->to_sign_path, fc_buf_span(&kept), 0644, false);
+        else if (unlink(entries->to_sign_path) != 0)
+            err = FC_E_IO;
+    }
     fc_contacts_prune(home, NULL);
     fc_buf_finish(&kept);
     return err;
@@ -173,10 +180,12 @@ enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms, u
     *dropped = 0;
     for (size_t i = 0; i < entries.count && err == FC_OK; i++) {
         const struct entry *entry = &entries.items[i];
-        if (entry->folder && entry->file.written_ms / 1000 * 1000 < before_ms &&
+        const uint64_t written_ms = entry->file.written_ms / 1000 * 1000; /* whole seconds */
+        if (entry->folder && written_ms < before_ms &&
             fc_hash_folder_has(home, entry->folder, &entry->file.name)) {
             err = drop_record(home, &entries, &entry->id);
-            *dropped += err == FC_OK;
+            if (err == FC_OK)
+                (*dropped)++;
         }
     }
     if (err == FC_OK)
@@ -200,7 +209,8 @@ enum fc_err fc_dropping_rejected(const struct fc_home *home, const struct fc_led
         fc_progress_of(home, &current->charter, &records, &item->subject, &progress);
         if (fc_declines_reject(&progress.declines, &current->charter))
             err = fc_dropping_by_id(home, ids, 1, &bad_index);
-        err = err == FC_E_MISSING ? FC_OK : err; /* another copy took it along */
+        if (err == FC_E_MISSING) /* already dropped, with another copy of the record */
+            err = FC_OK;
     }
     fc_pending_records_finish(&records);
     return err;

@@ -55,9 +55,10 @@ enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *
     const struct fc_held *first_charter = fc_ledger_charter_version(ledger, 1);
     struct fc_receipt stored;
     struct fc_hash hash;
-    enum fc_err err = first_charter ? fc_applications_check(home, &first_charter->record.hash,
-                                                            application->bytes, &hash)
-                                    : FC_E_FEDERATION;
+    if (!first_charter)
+        return FC_E_FEDERATION;
+    enum fc_err err =
+        fc_applications_check(home, &first_charter->record.hash, application->bytes, &hash);
     if (err != FC_OK && err != FC_E_KNOWN)
         return err;
 

@@ -23,9 +23,11 @@ void fc_outbox_add(const struct fc_home *home, const struct fc_record *record)
     char sponsor[FC_OUTBOX_URL_BYTES];
     /* Only the first charter has no federation id. */
     bool successor = record->type == FC_RECORD_CHARTER && !fc_hash_is_zero(&record->federation);
-    if (!home || !(successor || fc_record_is_governed(record->type)) ||
-        !(fc_outbox_sponsor(home, sponsor) || fc_outbox_forwards(home)))
+    if (!home || !(successor || fc_record_is_governed(record->type)))
         return;
+    if (!fc_outbox_sponsor(home, sponsor) && !fc_outbox_forwards(home))
+        return;
+
     struct fc_hash_files queued;
     enum fc_err err = fc_hash_folder_list(home, &fc_folder_outbox, &queued);
     if (err == FC_OK && queued.count < FC_FINISHED_QUEUED_MAX)

@@ -55,7 +55,8 @@ static uint32_t count_signatures(const struct fc_record *record, const struct fc
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < charter->governor_count; i++)
-        count += fc_record_signed_by(record, &charter->governors[i].key);
+        if (fc_record_signed_by(record, &charter->governors[i].key))
+            count++;
     return count;
 }
 
@@ -131,10 +132,11 @@ void fc_progress_keep(const struct fc_home *home, const struct fc_ledger *ledger
     const struct fc_held *current = fc_ledger_charter(ledger, NULL);
     const struct fc_json_value *certificates = fc_json_get(answer, "certificates");
     const struct fc_json_value *declines = fc_json_get(answer, "declines");
-    for (size_t i = 0; i < fc_json_count(certificates); i++)
-        if (import_certificate(home, ledger, fc_json_as_text(fc_json_at(certificates, i)),
-                               now_ms) == FC_E_NOMEM)
+    for (size_t i = 0; i < fc_json_count(certificates); i++) {
+        const char *hex = fc_json_as_text(fc_json_at(certificates, i));
+        if (import_certificate(home, ledger, hex, now_ms) == FC_E_NOMEM)
             return;
+    }
     for (size_t i = 0; current && i < fc_json_count(declines); i++)
         if (fc_decline_keep(home, &current->charter, fc_json_at(declines, i), now_ms) == FC_E_NOMEM)
             return;
