@@ -31,7 +31,9 @@ enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite)
                                    "fedcat reading-key import, or replace it with fedcat "
                                    "reading-key new --replace");
     }
-    /* A key that is here already may have been withdrawn because it was stolen. */
+
+    /* Always generate a new key: one that is already in the home may have been withdrawn because it
+     * was stolen. */
     const struct fc_home *home = owner->context.home;
     struct fc_key public_key;
     err = fc_reading_key_create(home, &owner->participant, &public_key);
@@ -47,7 +49,8 @@ enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite)
     return fc_rewrite_publish_key(rewrite);
 }
 
-static enum fc_err add_key(struct fc_restricted_group *group)
+/* Generates a group key and puts it first, which makes it the current one. */
+static enum fc_err prepend_new_key(struct fc_restricted_group *group)
 {
     struct fc_group_key *keys = calloc(group->key_count + 1, sizeof *keys);
     enum fc_err err = keys ? fc_entropy_fill((uint8_t *)keys, sizeof *keys) : FC_E_NOMEM;
@@ -67,12 +70,13 @@ static enum fc_err add_key(struct fc_restricted_group *group)
 
 enum fc_err fc_rewrite_rotate(struct fc_group_draft *draft)
 {
-    enum fc_err err = draft->has_new_key ? FC_OK : add_key(&draft->group);
+    enum fc_err err = draft->has_new_key ? FC_OK : prepend_new_key(&draft->group);
     draft->is_changed = draft->has_new_key = true;
     return err;
 }
 
-/* Takes over `group`, whose members are up to date. */
+/* Moves `group`, whose members must be up to date, into a new draft. FC_ROSTER_SHRANK gives it a
+ * new key. */
 static enum fc_err add_draft(struct fc_group_rewrite *rewrite, struct fc_restricted_group *group,
                              enum fc_roster_change change, struct fc_group_draft **out)
 {
@@ -95,6 +99,7 @@ static struct fc_group_draft *find_draft(const struct fc_group_rewrite *rewrite,
     return draft;
 }
 
+/* Lists a group in the group index, which is created if this is the first group. */
 static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *name)
 {
     struct fc_group_owner *owner = &rewrite->owner;
@@ -103,10 +108,11 @@ static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *na
     if (!owner->has_index) {
         snprintf(index->name, sizeof index->name, "%s", FC_GROUP_INDEX_NAME);
         err = fc_entropy_fill(index->naming_secret.b, sizeof index->naming_secret.b);
-        err = err == FC_OK ? add_key(index) : err;
+        err = err == FC_OK ? prepend_new_key(index) : err;
         owner->has_index = true;
         rewrite->out->is_checked = false;
     }
+
     struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
     if (err != FC_OK || fc_roster_member(index, &key_hash))
         return err;
@@ -114,6 +120,7 @@ static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *na
         return fc_group_owner_fail(owner, FC_E_BOUND,
                                    "a participant can have at most 4,095 groups");
     }
+
     struct fc_restricted_member *rows =
         realloc(index->members, (index->member_count + 1) * sizeof *rows);
     if (!rows)
@@ -170,21 +177,24 @@ enum fc_err fc_rewrite_use_group(struct fc_group_rewrite *rewrite, const char *n
     return err;
 }
 
-/* At least the size of the group's entry: lists are padded to up to four times their length. */
-static size_t entry_bytes(const struct fc_restricted_group *group)
+/* An upper bound on the size of the group's entry. Lists are padded to up to four times their
+ * length. */
+static size_t entry_bytes_max(const struct fc_restricted_group *group)
 {
     enum { BASE_BYTES = 8192, MEMBER_BYTES = 4 * 200, KEY_BYTES = 4 * 100 };
     size_t bytes = BASE_BYTES + group->member_count * MEMBER_BYTES + group->key_count * KEY_BYTES;
     return bytes < FC_CONTENT_BYTES_MAX ? bytes : FC_CONTENT_BYTES_MAX;
 }
 
-struct room {
-    size_t ops, bytes; /* taken so far */
-    bool is_complete;  /* no group had to be left for a later delta */
+/* How much of the delta's capacity is used. */
+struct delta_usage {
+    size_t ops, bytes;
+    bool is_complete; /* no group had to be left for a later delta */
 };
 
+/* Adds a draft for the group if it is out of date and still fits into the delta. */
 static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct fc_hash *key_hash,
-                                 struct room *room)
+                                 struct delta_usage *usage)
 {
     struct fc_restricted_group group;
     struct fc_group_draft *draft;
@@ -192,9 +202,10 @@ static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct 
     bool is_stale;
     enum fc_err err = fc_group_owner_load(&rewrite->owner, key_hash, &group, &is_stale);
     if (err != FC_OK) {
-        room->is_complete = room->is_complete && err != FC_E_AGAIN;
+        usage->is_complete = usage->is_complete && err != FC_E_AGAIN;
         return fc_group_error_is_fatal(err) ? err : FC_OK;
     }
+
     err = fc_roster_update(&rewrite->roster, &rewrite->owner.participant, &group, &change);
     change = is_stale ? FC_ROSTER_SHRANK : change;
     /* A group beyond its limits is refused when it is used; it must not stop other changes. */
@@ -202,12 +213,12 @@ static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct 
         group.member_count < FC_RESTRICTED_MEMBERS_MAX && group.key_count < FC_RESTRICTED_KEYS_MAX;
     if (err == FC_OK && change != FC_ROSTER_SAME && is_writable &&
         !find_draft(rewrite, group.name)) {
-        room->ops++;
-        room->bytes += entry_bytes(&group);
-        if (room->ops <= rewrite->ops_max && room->bytes <= FC_REWRITE_BYTES)
+        usage->ops++;
+        usage->bytes += entry_bytes_max(&group);
+        if (usage->ops <= rewrite->ops_max && usage->bytes <= FC_REWRITE_BYTES)
             err = add_draft(rewrite, &group, change, &draft);
         else
-            room->is_complete = false;
+            usage->is_complete = false;
     }
     fc_restricted_group_finish(&group);
     return err;
@@ -221,24 +232,27 @@ enum fc_err fc_rewrite_refresh(struct fc_group_rewrite *rewrite)
     struct fc_feed feed;
     if (!owner->has_index || owner->locked != FC_OK || !owner->has_key)
         return FC_OK;
+
     check->participant = owner->participant;
     bool has_feed = fc_replica_feed_kept(context->replica, &owner->participant, &feed) == FC_OK;
     check->version = has_feed ? feed.version : 0;
     enum fc_err err =
         fc_roster_fingerprint(context->replica, context->home, context->now_ms, &check->roster);
-    struct room room = {rewrite->out->op_count + rewrite->index_is_changed, rewrite->bytes, true};
+    struct delta_usage usage = {rewrite->out->op_count + rewrite->index_is_changed, rewrite->bytes,
+                                true};
     for (const struct fc_group_draft *draft = rewrite->drafts; draft; draft = draft->next) {
-        room.ops += draft->is_changed;
-        room.bytes += draft->is_changed ? entry_bytes(&draft->group) : 0;
+        usage.ops += draft->is_changed;
+        usage.bytes += draft->is_changed ? entry_bytes_max(&draft->group) : 0;
     }
     if (owner->index_is_stale && !rewrite->index_is_changed) {
-        room.is_complete = rewrite->index_is_changed = ++room.ops <= rewrite->ops_max;
-        room.bytes += entry_bytes(&owner->index);
+        usage.is_complete = rewrite->index_is_changed = ++usage.ops <= rewrite->ops_max;
+        usage.bytes += entry_bytes_max(&owner->index);
     }
-    bool is_known = !owner->index_is_stale && fc_group_checks_has(context->checks, check);
-    for (size_t i = 0; i < owner->index.member_count && !is_known && err == FC_OK; i++)
-        err = refresh_group(rewrite, &owner->index.members[i].participant, &room);
-    rewrite->out->is_checked = room.is_complete;
+
+    bool is_cached = !owner->index_is_stale && fc_group_checks_has(context->checks, check);
+    for (size_t i = 0; i < owner->index.member_count && !is_cached && err == FC_OK; i++)
+        err = refresh_group(rewrite, &owner->index.members[i].participant, &usage);
+    rewrite->out->is_checked = usage.is_complete;
     return err;
 }
 
@@ -274,13 +288,15 @@ enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite)
 {
     const struct fc_restricted_group *index = &rewrite->owner.index;
     enum fc_err err = fc_rewrite_drop_unused_keys(rewrite);
-    for (struct fc_group_draft *at = rewrite->drafts; at && err == FC_OK; at = at->next) {
-        if (at->is_changed) {
+    for (struct fc_group_draft *draft = rewrite->drafts; draft && err == FC_OK;
+         draft = draft->next) {
+        if (draft->is_changed) {
             struct fc_restricted_id id =
-                fc_restricted_group_id(&index->naming_secret, fc_span_str(at->group.name));
-            err = write_group(rewrite, &at->group, &id);
+                fc_restricted_group_id(&index->naming_secret, fc_span_str(draft->group.name));
+            err = write_group(rewrite, &draft->group, &id);
         }
     }
+
     if (err != FC_OK || !rewrite->index_is_changed)
         return err;
     struct fc_restricted_id id = fc_group_index_id();

@@ -1,12 +1,13 @@
-/* Finds out which group keys a feed's offers still use, in one pass that ends when all were seen.
- */
+/* Finds out which group keys a feed's offers still use. One scan of the feed strikes each key that
+ * is in use off a list of candidates, and ends as soon as the answer is known. */
 #include <stdlib.h>
 
 #include "node/control/restricted/rewrite.h"
 
 struct search {
     struct fc_group_owner *owner;
-    struct fc_group_key *keys; /* those that no offer has used so far come first */
+    /* the first `unused_count` of them have not been seen in any offer yet */
+    struct fc_group_key *keys;
     size_t unused_count;
     size_t stop_at; /* the value of `unused_count` that ends the pass */
     struct fc_buf document;
@@ -19,11 +20,13 @@ static bool is_withheld_only_here(const struct fc_group_owner *owner, const stru
                                &entry->key_hash, &entry->commitment);
 }
 
-static enum fc_err examine(void *ctx, const struct fc_entry *entry)
+/* Removes the offer's key from the candidates. Stops the scan with FC_E_CLOSED. */
+static enum fc_err strike_key_of_offer(void *ctx, const struct fc_entry *entry)
 {
     struct search *search = ctx;
     if (fc_restricted_kind(entry->key) != FC_RESTRICTED_OFFER)
         return FC_OK;
+
     struct fc_restricted_place place = {search->owner->participant, entry->key};
     size_t found = 0;
     fc_buf_clear(&search->document);
@@ -34,6 +37,7 @@ static enum fc_err examine(void *ctx, const struct fc_entry *entry)
                                 is_withheld_only_here(search->owner, entry);
         return FC_OK;
     }
+
     if (err == FC_OK) {
         err = fc_restricted_offer_find_key(fc_buf_span(&search->document), &place, search->keys,
                                            search->unused_count, &found);
@@ -44,25 +48,27 @@ static enum fc_err examine(void *ctx, const struct fc_entry *entry)
     return search->unused_count <= search->stop_at ? FC_E_CLOSED : FC_OK;
 }
 
-static enum fc_err run(struct search *search)
+static enum fc_err scan_offers(struct search *search)
 {
-    enum fc_err err = fc_replica_entries_all(search->owner->context.replica,
-                                             &search->owner->participant, NULL, examine, search);
+    enum fc_err err =
+        fc_replica_entries_all(search->owner->context.replica, &search->owner->participant, NULL,
+                               strike_key_of_offer, search);
     fc_buf_finish(&search->document);
     return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;
 }
 
-static int by_bytes(const void *a, const void *b)
+static int compare_keys(const void *a, const void *b)
 {
     return memcmp(a, b, sizeof(struct fc_group_key));
 }
 
-static void drop(struct fc_restricted_group *group, const struct search *search)
+/* The current key, keys[0], is always kept. The search's keys must be sorted. */
+static void drop_unused_keys(struct fc_restricted_group *group, const struct search *search)
 {
     size_t kept = 1;
     for (size_t i = 1; i < group->key_count; i++) {
         if (!bsearch(&group->keys[i], search->keys, search->unused_count, sizeof *search->keys,
-                     by_bytes)) {
+                     compare_keys)) {
             group->keys[kept++] = group->keys[i];
         }
     }
@@ -74,21 +80,24 @@ enum fc_err fc_rewrite_drop_unused_keys(struct fc_group_rewrite *rewrite)
 {
     struct search search = {.owner = &rewrite->owner};
     size_t count = 0;
-    for (const struct fc_group_draft *at = rewrite->drafts; at; at = at->next)
-        count += at->is_changed ? at->group.key_count - 1 : 0;
+    for (const struct fc_group_draft *draft = rewrite->drafts; draft; draft = draft->next)
+        count += draft->is_changed ? draft->group.key_count - 1 : 0;
     if (count == 0)
         return FC_OK;
+
     search.keys = calloc(count, sizeof *search.keys);
     if (!search.keys)
         return FC_E_NOMEM;
-    for (const struct fc_group_draft *at = rewrite->drafts; at; at = at->next)
-        for (size_t i = 1; at->is_changed && i < at->group.key_count; i++)
-            search.keys[search.unused_count++] = at->group.keys[i];
-    enum fc_err err = run(&search);
-    qsort(search.keys, search.unused_count, sizeof *search.keys, by_bytes);
-    for (struct fc_group_draft *at = rewrite->drafts; at && err == FC_OK; at = at->next)
-        if (at->is_changed && !search.is_incomplete)
-            drop(&at->group, &search);
+    for (const struct fc_group_draft *draft = rewrite->drafts; draft; draft = draft->next)
+        for (size_t i = 1; draft->is_changed && i < draft->group.key_count; i++)
+            search.keys[search.unused_count++] = draft->group.keys[i];
+
+    enum fc_err err = scan_offers(&search);
+    qsort(search.keys, search.unused_count, sizeof *search.keys, compare_keys);
+    for (struct fc_group_draft *draft = rewrite->drafts; draft && err == FC_OK; draft = draft->next)
+        if (draft->is_changed && !search.is_incomplete)
+            drop_unused_keys(&draft->group, &search);
+
     fc_wipe(search.keys, count * sizeof *search.keys);
     free(search.keys);
     return err;
@@ -107,7 +116,7 @@ enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rewrite,
     if (!search.keys)
         return FC_E_NOMEM;
     memcpy(search.keys, group->keys, bytes);
-    enum fc_err err = run(&search);
+    enum fc_err err = scan_offers(&search);
     *has_offers = search.is_incomplete || search.unused_count < group->key_count;
     fc_wipe(search.keys, bytes);
     free(search.keys);

@@ -7,12 +7,13 @@
 #include "node/state/home/marks.h"
 #include "store/util/os/entropy.h"
 
-static enum fc_err refuse(const struct fc_group_rewrite *rewrite, enum fc_err err, const char *why)
+static enum fc_err refuse(const struct fc_group_rewrite *rewrite, enum fc_err err,
+                          const char *message)
 {
-    return fc_group_owner_fail(&rewrite->owner, err, "%s", why);
+    return fc_group_owner_fail(&rewrite->owner, err, "%s", message);
 }
 
-static enum fc_err check_confirmed(const struct fc_group_rewrite *rewrite)
+static enum fc_err check_groups_confirmed(const struct fc_group_rewrite *rewrite)
 {
     const struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_home *home = owner->context.home;
@@ -23,8 +24,11 @@ static enum fc_err check_confirmed(const struct fc_group_rewrite *rewrite)
                   "the node's operator must check them, and then run fedcat group confirm");
 }
 
-static enum fc_err seal(struct fc_group_rewrite *rewrite, const struct fc_rewrite_target *target,
-                        const struct fc_restricted_offer *offer, const struct fc_group_draft *draft)
+/* Encrypts the offer with the group's current key, and adds it to the delta. */
+static enum fc_err put_encrypted(struct fc_group_rewrite *rewrite,
+                                 const struct fc_rewrite_target *target,
+                                 const struct fc_restricted_offer *offer,
+                                 const struct fc_group_draft *draft)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(target->id.text)};
     struct fc_error fault = {0};
@@ -52,10 +56,11 @@ static enum fc_err seal(struct fc_group_rewrite *rewrite, const struct fc_rewrit
 static enum fc_status status_of_put(const struct fc_group_rewrite *rewrite,
                                     const struct fc_rewrite_target *target)
 {
-    bool keeps = target->status != 0 && !rewrite->request->author->puts_set_status;
-    return keeps ? target->status : target->op->status;
+    bool keeps_status = target->status != 0 && !rewrite->request->author->puts_set_status;
+    return keeps_status ? target->status : target->op->status;
 }
 
+/* Publishes an offer for a group, and deletes the public entry that it replaces, if any. */
 static enum fc_err put_restricted(struct fc_group_rewrite *rewrite,
                                   const struct fc_rewrite_target *target,
                                   const struct fc_group_draft *draft)
@@ -65,24 +70,25 @@ static enum fc_err put_restricted(struct fc_group_rewrite *rewrite,
         return FC_E_ARG;
     struct fc_restricted_offer offer = {op->key, op->media_type, status_of_put(rewrite, target),
                                         target->content->bytes};
-    bool is_same = target->group && strcmp(target->group, draft->group.name) == 0 &&
-                   fc_span_eq(target->opened.offer.document, offer.document) &&
-                   fc_span_eq(target->opened.offer.media_type, offer.media_type);
-    enum fc_err err = is_same ? FC_OK : seal(rewrite, target, &offer, draft);
+    bool is_unchanged = target->group && strcmp(target->group, draft->group.name) == 0 &&
+                        fc_span_eq(target->opened.offer.document, offer.document) &&
+                        fc_span_eq(target->opened.offer.media_type, offer.media_type);
+    enum fc_err err = is_unchanged ? FC_OK : put_encrypted(rewrite, target, &offer, draft);
     if (err == FC_OK && target->is_public) {
-        rewrite->out->extra_count += !is_same;
+        rewrite->out->extra_count += !is_unchanged;
         err = fc_rewrite_delete(rewrite, op->key);
     }
     return err;
 }
 
+/* Publishes a public entry. It replaces a restricted offer only if the request says "public". */
 static enum fc_err put_public(struct fc_group_rewrite *rewrite,
                               const struct fc_rewrite_target *target)
 {
     struct fc_op op = *target->op;
-    bool is_meant = rewrite->request->audience.is_public;
+    bool is_explicitly_public = rewrite->request->audience.is_public;
     const struct fc_group_owner *owner = &rewrite->owner;
-    if (owner->locked != FC_OK && !target->is_public && !is_meant) {
+    if (owner->locked != FC_OK && !target->is_public && !is_explicitly_public) {
         return fc_group_owner_fail(
             owner, owner->locked == FC_E_AGAIN ? FC_E_AGAIN : FC_E_DENIED,
             "this node cannot open the participant's groups, so it cannot tell whether the offer "
@@ -92,14 +98,16 @@ static enum fc_err put_public(struct fc_group_rewrite *rewrite,
     }
     if (!target->is_restricted)
         return fc_rewrite_keep(rewrite, &op, target->content);
-    if (!is_meant)
+    if (!is_explicitly_public)
         return refuse(rewrite, FC_E_DENIED, FC_OFFER_NEEDS_AUDIENCE);
+
     op.status = status_of_put(rewrite, target);
     rewrite->out->extra_count++;
     enum fc_err err = fc_rewrite_keep(rewrite, &op, target->content);
     return err == FC_OK ? fc_rewrite_delete(rewrite, fc_span_str(target->id.text)) : err;
 }
 
+/* A restricted offer's status is part of its ciphertext, so the offer is encrypted again. */
 static enum fc_err set_status(struct fc_group_rewrite *rewrite,
                               const struct fc_rewrite_target *target)
 {
@@ -112,9 +120,9 @@ static enum fc_err set_status(struct fc_group_rewrite *rewrite,
     if (offer.status == target->op->status)
         return FC_OK;
     offer.status = target->op->status;
-    enum fc_err err = check_confirmed(rewrite);
+    enum fc_err err = check_groups_confirmed(rewrite);
     err = err == FC_OK ? fc_rewrite_use_group(rewrite, target->group, &draft) : err;
-    return err == FC_OK ? seal(rewrite, target, &offer, draft) : err;
+    return err == FC_OK ? put_encrypted(rewrite, target, &offer, draft) : err;
 }
 
 static enum fc_err delete_or_set_status(struct fc_group_rewrite *rewrite,
@@ -128,7 +136,8 @@ static enum fc_err delete_or_set_status(struct fc_group_rewrite *rewrite,
                                     : set_status(rewrite, target);
 }
 
-/* Contents mostly come in the order of their operations, so the search starts after the last. */
+/* Returns the content of a put, or NULL. Contents mostly come in the order of their operations, so
+ * the search starts at `*next`, just after the previous match. */
 static const struct fc_content *find_content(const struct fc_author *author, const struct fc_op *op,
                                              uint32_t *next)
 {
@@ -154,20 +163,21 @@ static enum fc_err check_group(struct fc_group_rewrite *rewrite, const char *nam
     return err;
 }
 
+/* Checks that the request may use the group. Sets `*draft` only if the request has a put. */
 static enum fc_err open_group(struct fc_group_rewrite *rewrite, const char *name,
                               struct fc_group_draft **draft)
 {
     enum fc_err err = FC_OK;
     if (rewrite->puts || rewrite->request->author->op_count == 0) {
         err = fc_restricted_check_allowed(&rewrite->owner.context);
-        err = err == FC_OK ? check_confirmed(rewrite) : err;
+        err = err == FC_OK ? check_groups_confirmed(rewrite) : err;
     }
     if (err != FC_OK)
         return err;
     return rewrite->puts ? fc_rewrite_use_group(rewrite, name, draft) : check_group(rewrite, name);
 }
 
-/* `draft` is the group that the request names, or NULL. */
+/* Rewrites one operation. `draft` is the group that the request names, or NULL. */
 static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewrite_target *target,
                                 struct fc_group_draft *draft)
 {
@@ -177,6 +187,8 @@ static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewr
                                          !target->follows_dataset);
     /* Whoever may replace a dataset may also delete the parts that it no longer has. */
     const bool may_read = request->asker >= FC_ASKER_OWNER || (target->follows_dataset && !is_put);
+
+    /* A requester who may not read must not learn that a restricted offer exists. */
     if (!may_read && !is_put)
         target->is_restricted = false;
     if (needs_entry && !target->is_public && !(target->is_restricted && may_read)) {
@@ -185,11 +197,16 @@ static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewr
     }
     if (!is_put)
         return delete_or_set_status(rewrite, target);
-    const bool stays = draft && target->group && strcmp(target->group, draft->group.name) == 0;
-    if (target->is_restricted && !may_read && fc_audience_is_set(&request->audience) && !stays) {
+
+    const bool stays_in_group =
+        draft && target->group && strcmp(target->group, draft->group.name) == 0;
+    if (target->is_restricted && !may_read && fc_audience_is_set(&request->audience) &&
+        !stays_in_group) {
         return refuse(rewrite, FC_E_DENIED,
                       "the offer is restricted, and changing its audience needs the right to read");
     }
+
+    /* An edit that names no audience keeps the offer in its current group. */
     if (needs_entry && !fc_audience_is_set(&request->audience) && !target->is_public &&
         target->group) {
         enum fc_err err = open_group(rewrite, target->group, &draft);
@@ -199,7 +216,8 @@ static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewr
     return draft ? put_restricted(rewrite, target, draft) : put_public(rewrite, target);
 }
 
-/* Sealing a part again may not fit, and need not: readers go by the status of the dataset. */
+/* Whether to leave a restricted part's status as it is, because the part cannot be opened or might
+ * not fit into the delta. That is harmless: readers go by the status of the dataset. */
 static bool skips_status(const struct fc_group_rewrite *rewrite,
                          const struct fc_rewrite_target *part)
 {

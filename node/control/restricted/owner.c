@@ -74,11 +74,11 @@ enum fc_err fc_group_owner_require(const struct fc_group_owner *owner)
 enum fc_err fc_group_owner_entry(const struct fc_group_owner *owner, const struct fc_hash *key_hash,
                                  struct fc_entry *out)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     enum fc_err err =
-        fc_replica_entry(owner->context.replica, &owner->participant, key_hash, &hold, out);
+        fc_replica_entry(owner->context.replica, &owner->participant, key_hash, &entry_buf, out);
     out->key = out->media_type = fc_span(NULL, 0);
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err;
 }
 
@@ -94,13 +94,14 @@ enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner)
     return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
-struct stored {
+/* An encrypted entry as read from the store. `place.key` points into `row`. */
+struct stored_entry {
     struct fc_buf row, document;
     struct fc_restricted_place place;
 };
 
 static enum fc_err read_stored(const struct fc_group_owner *owner, const struct fc_hash *key_hash,
-                               struct stored *out)
+                               struct stored_entry *out)
 {
     struct fc_replica *replica = owner->context.replica;
     struct fc_entry entry;
@@ -112,14 +113,16 @@ static enum fc_err read_stored(const struct fc_group_owner *owner, const struct 
     return err == FC_E_MISSING ? FC_E_AGAIN : err;
 }
 
-static void stored_finish(struct stored *stored)
+static void stored_finish(struct stored_entry *stored)
 {
     fc_buf_finish(&stored->row);
     fc_buf_finish(&stored->document);
 }
 
-static enum fc_err recover_with_others(struct fc_group_owner *owner, const struct stored *stored,
-                                       struct fc_restricted_group *out)
+/* Tries all of the participant's reading keys that are in the home, including replaced ones. */
+static enum fc_err decrypt_with_home_keys(struct fc_group_owner *owner,
+                                          const struct stored_entry *stored,
+                                          struct fc_restricted_group *out)
 {
     const struct fc_home *home = owner->context.home;
     if (!owner->has_others && home) {
@@ -138,7 +141,7 @@ static enum fc_err recover_with_others(struct fc_group_owner *owner, const struc
 enum fc_err fc_group_owner_load(struct fc_group_owner *owner, const struct fc_hash *key_hash,
                                 struct fc_restricted_group *out, bool *is_stale)
 {
-    struct stored stored = {0};
+    struct stored_entry stored = {0};
     *out = (struct fc_restricted_group){0};
     *is_stale = false;
     enum fc_err err = read_stored(owner, key_hash, &stored);
@@ -150,7 +153,7 @@ enum fc_err fc_group_owner_load(struct fc_group_owner *owner, const struct fc_ha
     }
     if (err == FC_E_DENIED) {
         *is_stale = true;
-        err = recover_with_others(owner, &stored, out);
+        err = decrypt_with_home_keys(owner, &stored, out);
     }
     stored_finish(&stored);
     return err;
@@ -187,6 +190,7 @@ enum fc_err fc_group_owner_open(const struct fc_group_context *context,
     enum fc_err err = fc_group_owner_entry(out, &key_hash, &entry);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
+
     out->has_index = true;
     err = fc_group_owner_find_key(out);
     out->locked =
@@ -235,7 +239,8 @@ enum fc_err fc_group_owner_remember(struct fc_group_owner *owner,
     return FC_OK;
 }
 
-static enum fc_err remember_more(struct fc_group_owner *owner)
+/* Adds the keys of the next few groups of the index to the keyring. */
+static enum fc_err load_more_group_keys(struct fc_group_owner *owner)
 {
     for (int i = 0; i < GROUPS_PER_ATTEMPT && owner->ring_groups < owner->index.member_count; i++) {
         struct fc_restricted_group group;
@@ -254,9 +259,11 @@ static enum fc_err remember_more(struct fc_group_owner *owner)
 enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct fc_hash *key_hash,
                                       struct fc_restricted_opened *out, const char **group)
 {
-    struct stored stored = {0};
+    struct stored_entry stored = {0};
     *out = (struct fc_restricted_opened){0};
     enum fc_err err = read_stored(owner, key_hash, &stored);
+
+    /* Try the keys not tried yet; if none fits, load more groups and repeat. */
     for (size_t tried = 0; err == FC_OK;) {
         err = tried == owner->ring_count
                   ? FC_E_DENIED
@@ -268,7 +275,7 @@ enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct
         if (err != FC_E_DENIED || owner->ring_groups >= owner->index.member_count)
             break;
         tried = owner->ring_count;
-        err = remember_more(owner);
+        err = load_more_group_keys(owner);
     }
     stored_finish(&stored);
     return err;

@@ -32,6 +32,7 @@ struct fc_group_owner {
     size_t ring_count, ring_groups;
 };
 
+/* The key of the group index's entry. */
 struct fc_restricted_id fc_group_index_id(void);
 /* Calls back for the group index of each feed that has one. */
 FC_MUST_USE enum fc_err fc_group_indexes(struct fc_replica *replica,
@@ -42,7 +43,8 @@ FC_MUST_USE enum fc_err fc_group_indexes(struct fc_replica *replica,
 /* Whether the error is the store's or a lack of memory, rather than a fact about one entry. */
 bool fc_group_error_is_fatal(enum fc_err err);
 
-/* Fails only with errors of the store; see `locked`. Finish `out` in any case. */
+/* Opens the participant's group index, if it has one. Fails only with fatal errors; any other
+ * failure is left in `index_err`. The caller finishes `out` in any case. */
 FC_MUST_USE enum fc_err fc_group_owner_open(const struct fc_group_context *context,
                                             const struct fc_hash *participant,
                                             struct fc_group_owner *out);
@@ -50,34 +52,37 @@ void fc_group_owner_finish(struct fc_group_owner *owner);
 /* Sets the response's text and returns `err`. */
 __attribute__((format(printf, 3, 4))) enum fc_err fc_group_owner_fail(
     const struct fc_group_owner *owner, enum fc_err err, const char *format, ...);
-/* Returns `locked`, and explains it in the response. */
+/* Returns FC_OK if the index is open or there is none. Otherwise returns FC_E_AGAIN or FC_E_DENIED,
+ * with a message in the context. */
 FC_MUST_USE enum fc_err fc_group_owner_require(const struct fc_group_owner *owner);
-/* Loads the published reading key into `key`, if it is in the home. Errors of the store. */
+/* Loads the published reading key into `key`, if it is in the home. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner);
 
-/* The entry under H(key), without its key and media type. FC_E_MISSING. */
+/* Reads the entry with this key hash, leaving its key and media type empty. Returns FC_E_MISSING if
+ * there is none. */
 FC_MUST_USE enum fc_err fc_group_owner_entry(const struct fc_group_owner *owner,
                                              const struct fc_hash *key_hash, struct fc_entry *out);
-/* H(key) of the entry of a group. The index is open. */
+/* Returns the key hash of a group's entry. The index must be open. */
 struct fc_hash fc_group_owner_group_hash(const struct fc_group_owner *owner, const char *name);
-/* The key of the entry that holds the offer with this H(real key). The index is open. */
+/* Returns the key of the encrypted entry that holds an offer. The index must be open. */
 struct fc_restricted_id fc_group_owner_offer_id(const struct fc_group_owner *owner,
                                                 const struct fc_hash *real_key_hash);
 
-/* Opens the group under H(key). `*is_stale`: it was encrypted with a replaced reading key.
- * FC_E_MISSING; FC_E_AGAIN: its document has not arrived; FC_E_WITHHELD; errors of
- * fc_restricted_group_recover. */
+/* Decrypts the group with this key hash. Sets `*is_stale` if it was encrypted with a reading key
+ * that has been replaced. Returns FC_E_MISSING if there is no such entry, FC_E_AGAIN if its
+ * document has not arrived, FC_E_WITHHELD, or an error of fc_restricted_group_recover. */
 FC_MUST_USE enum fc_err fc_group_owner_load(struct fc_group_owner *owner,
                                             const struct fc_hash *key_hash,
                                             struct fc_restricted_group *out, bool *is_stale);
-/* The same by name, with the error explained in the response. FC_E_ARG: there is no such group. */
+/* Like fc_group_owner_load, but by name, and with an error message in the context. Returns FC_E_ARG
+ * if there is no such group. */
 FC_MUST_USE enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *name,
                                                   struct fc_restricted_group *out, bool *is_stale);
 /* Makes fc_group_owner_open_offer try this group's keys before it opens other groups. */
 FC_MUST_USE enum fc_err fc_group_owner_remember(struct fc_group_owner *owner,
                                                 const struct fc_restricted_group *group);
-/* Opens the offer stored under H(key). `*group` is valid until the owner is finished. Errors as of
- * fc_group_owner_load. */
+/* Decrypts the offer whose encrypted entry has this key hash. `*group` is its group's name, valid
+ * until the owner is finished. Returns the same errors as fc_group_owner_load. */
 FC_MUST_USE enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner,
                                                   const struct fc_hash *key_hash,
                                                   struct fc_restricted_opened *out,

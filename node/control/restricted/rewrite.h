@@ -1,4 +1,6 @@
-/* Internal to this folder: the state of one publish request while its operations are rewritten. */
+/* Internal to this folder: the state of one publish request while it is rewritten. A request names
+ * real keys and carries plain documents; rewriting turns it into the operations of the delta, on
+ * public and encrypted entries. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_REWRITE_H
 #define FC_NODE_CONTROL_RESTRICTED_REWRITE_H
 
@@ -14,6 +16,7 @@ enum {
     FC_REWRITE_BYTES = 6 * 1024 * 1024,
 };
 
+/* A decrypted group that this delta uses or changes. */
 struct fc_group_draft {
     struct fc_restricted_group group; /* with its members up to date */
     bool is_changed;                  /* its entry has to be written */
@@ -27,8 +30,8 @@ struct fc_group_rewrite {
     struct fc_group_owner owner;
     struct fc_roster roster;
     bool puts, forces; /* the request has a put; it deletes encrypted entries as they are */
-    uint32_t ops_max;
-    size_t bytes; /* of the documents in `out` */
+    uint32_t ops_max;  /* the most operations that the delta may have */
+    size_t bytes;      /* of the documents in `out` */
     struct fc_group_draft *drafts;
     bool index_is_changed;
     struct fc_hash_map requested_keys; /* H(key) of the request's operations; filled when needed */
@@ -44,22 +47,23 @@ struct fc_rewrite_target {
     const struct fc_content *content;
     bool follows_dataset; /* it is on a part, and was added for an operation on its dataset */
     bool is_public, is_restricted;
-    bool is_withheld;      /* a takedown has erased its document */
-    enum fc_status status; /* of the entry; 0 if there is none, or it cannot be opened */
-    struct fc_restricted_id id;
-    struct fc_restricted_opened opened;
-    const char *group; /* NULL unless it was opened */
+    bool is_withheld;           /* a takedown has erased its document */
+    enum fc_status status;      /* of the entry; 0 if there is none, or it cannot be opened */
+    struct fc_restricted_id id; /* the key that its encrypted entry has, or would have */
+    struct fc_restricted_opened opened; /* the decrypted offer */
+    const char *group;                  /* the name of its group; NULL unless it was decrypted */
 };
-/* Fills in the members from `is_public` on (target.c). Finish `opened` in any case. FC_E_AGAIN,
- * with a text; errors of the store. */
+/* Fills in the members from `is_public` on (target.c). The caller finishes `opened` in any case.
+ * Returns FC_E_AGAIN, with a message, if the offer has not arrived yet, or the store's errors. */
 FC_MUST_USE enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite,
                                            struct fc_rewrite_target *target);
 
 /* The operations of the delta (delta_ops.c). All return FC_OK or FC_E_NOMEM. */
+
 /* Adds an operation of the request as it is; `content` may be NULL. */
 FC_MUST_USE enum fc_err fc_rewrite_keep(struct fc_group_rewrite *rewrite, const struct fc_op *op,
                                         const struct fc_content *content);
-/* Takes over `document`, also when it fails. */
+/* Adds a put. Takes ownership of `document`, even on failure. */
 FC_MUST_USE enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
                                        const char *media_type, struct fc_buf *document);
 /* Replaces `*bytes` with a copy that lasts as long as the batch. */
@@ -67,14 +71,16 @@ FC_MUST_USE enum fc_err fc_rewrite_retain(struct fc_group_rewrite *rewrite, stru
 FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key);
 
 /* Groups (group_updates.c). */
+
 /* Makes sure that the owner has a published reading key in the home, generating one if needed. */
 FC_MUST_USE enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite);
 /* Publishes the reading key in `owner.key` with this delta. */
 FC_MUST_USE enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite);
-/* An existing group, checked against the roster. The built-in group is created when first used. */
+/* Gets the draft of an existing group, with its members checked against the roster. The built-in
+ * group is created when first used. The rewrite owns the draft. */
 FC_MUST_USE enum fc_err fc_rewrite_use_group(struct fc_group_rewrite *rewrite, const char *name,
                                              struct fc_group_draft **out);
-/* A new group without members. */
+/* Creates the draft of a new group without members. */
 FC_MUST_USE enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, const char *name,
                                              struct fc_group_draft **out);
 /* Gives the group a new key, once per delta. */
@@ -85,8 +91,10 @@ FC_MUST_USE enum fc_err fc_rewrite_refresh(struct fc_group_rewrite *rewrite);
 FC_MUST_USE enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite);
 
 /* Which group keys offers still use (key_use.c). */
+
 /* Drops the older keys that no offer uses from the changed drafts. */
 FC_MUST_USE enum fc_err fc_rewrite_drop_unused_keys(struct fc_group_rewrite *rewrite);
+/* Sets `*has_offers` if an offer uses one of the group's keys, or if that cannot be ruled out. */
 FC_MUST_USE enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rewrite,
                                                     const struct fc_restricted_group *group,
                                                     bool *has_offers);

@@ -17,8 +17,9 @@ enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite, struct fc_rewri
     } else {
         target->id = fc_group_owner_offer_id(owner, &target->op->key_hash);
     }
-    struct fc_hash stored = fc_key_hash(fc_span_str(target->id.text));
-    err = fc_group_owner_open_offer(owner, &stored, &target->opened, &target->group);
+
+    struct fc_hash encrypted_key_hash = fc_key_hash(fc_span_str(target->id.text));
+    err = fc_group_owner_open_offer(owner, &encrypted_key_hash, &target->opened, &target->group);
     target->is_restricted = err != FC_E_MISSING;
     target->is_withheld |= err == FC_E_WITHHELD;
     if (err == FC_OK)

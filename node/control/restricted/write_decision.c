@@ -35,6 +35,7 @@ static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const 
     const bool deletes = op->kind == FC_OP_DELETE;
     const bool creates =
         op->kind == FC_OP_PUT && request->audience.otherwise != FC_AUDIENCE_UNCHANGED;
+
     if (kind == FC_RESTRICTED_NONE || (deletes && request->asker == FC_ASKER_FORCING))
         return FC_OK;
     if (protections[kind] && !creates) {
@@ -53,6 +54,8 @@ static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const 
                                      "deleting a restricted offer needs the right to read");
 }
 
+/* Checks the requester's rights and each operation's key, and notes whether the request has puts or
+ * forced deletions. */
 static enum fc_err check_request(struct fc_group_rewrite *rewrite)
 {
     const struct fc_publish_request *request = rewrite->request;
@@ -62,12 +65,14 @@ static enum fc_err check_request(struct fc_group_rewrite *rewrite)
         return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
                                    "you may not publish for this participant");
     }
+
     const struct fc_group_context *context = &rewrite->owner.context;
     if (fc_foreign_heads_block(context->home, context->replica, &request->author->participant)) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
                                    "the feed's last versions were signed with a key that the "
                                    "governors set: " FC_FOREIGN_HEADS_REMEDY);
     }
+
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < request->author->op_count && err == FC_OK; i++) {
         const struct fc_op *op = &request->author->ops[i];
@@ -76,6 +81,7 @@ static enum fc_err check_request(struct fc_group_rewrite *rewrite)
             rewrite->forces || (request->asker == FC_ASKER_FORCING && fc_restricted_is(op->key));
         err = check_reserved(rewrite, op);
     }
+
     if (err == FC_OK && rewrite->puts && !fc_audience_is_set(audience) &&
         audience->otherwise == FC_AUDIENCE_NOT_STATED) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_ARG, "the request names no audience");
@@ -83,14 +89,16 @@ static enum fc_err check_request(struct fc_group_rewrite *rewrite)
     return err;
 }
 
+/* Stops a scan with FC_E_KNOWN at the first restricted offer. */
 static enum fc_err stop_at_offer(void *ctx, const struct fc_entry *entry)
 {
     (void)ctx;
     return fc_restricted_kind(entry->key) == FC_RESTRICTED_OFFER ? FC_E_KNOWN : FC_OK;
 }
 
-/* Without the index nothing tells which keys a feed's restricted offers have, and a new index would
- * hide that. Finding out takes a pass over the feed, so the result is remembered. */
+/* Marks the groups as unreadable if the feed has restricted offers but no group index. Without the
+ * index their real keys are unknown, and a new index would hide that. The check scans the feed, so
+ * its result is cached. */
 static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
@@ -100,6 +108,7 @@ static enum fc_err lock_if_index_is_lost(struct fc_group_rewrite *rewrite)
     out->is_checked = fc_group_checks_has(owner->context.checks, &out->check);
     if (out->is_checked || !(audience->group || (rewrite->puts && !audience->is_public)))
         return FC_OK;
+
     enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, NULL,
                                              stop_at_offer, NULL);
     out->is_checked = err == FC_OK;
@@ -126,9 +135,10 @@ static enum fc_err rewrite_request(struct fc_group_rewrite *rewrite)
         action == FC_GROUP_PUBLISH ? fc_rewrite_offers(rewrite) : fc_rewrite_action(rewrite);
     if (err != FC_OK || only_checks || action == FC_GROUP_DISCARD || !rewrite->out->uses_groups)
         return err;
+
     /* A change of one group writes that group alone. */
-    bool changes_one = action >= FC_GROUP_NEW && action <= FC_GROUP_DELETE;
-    if (!rewrite->forces && !changes_one)
+    bool changes_one_group = action >= FC_GROUP_NEW && action <= FC_GROUP_DELETE;
+    if (!rewrite->forces && !changes_one_group)
         err = fc_rewrite_refresh(rewrite);
     if (err == FC_OK)
         err = fc_rewrite_write_groups(rewrite);
@@ -153,6 +163,7 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
         .ops_max = ops_max_of(context->replica, participant),
     };
     *out = (struct fc_encrypted_batch){0};
+
     enum fc_err err = fc_group_owner_open(context, participant, &rewrite.owner);
     if (err == FC_OK)
         err = check_request(&rewrite);
@@ -163,6 +174,7 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
                        request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
     if (err == FC_OK)
         err = rewrite_request(&rewrite);
+
     while (rewrite.drafts) {
         struct fc_group_draft *draft = rewrite.drafts;
         rewrite.drafts = draft->next;
@@ -187,9 +199,10 @@ enum fc_err fc_encrypted_entry(const struct fc_group_context *context,
         err = FC_E_MISSING;
     if (err == FC_OK) {
         struct fc_restricted_id id = fc_group_owner_offer_id(&owner, key_hash);
-        struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
-        err = fc_group_owner_entry(&owner, &stored, out);
-        if (err == FC_OK && fc_group_owner_open_offer(&owner, &stored, &opened, &group) == FC_OK)
+        struct fc_hash encrypted_key_hash = fc_key_hash(fc_span_str(id.text));
+        err = fc_group_owner_entry(&owner, &encrypted_key_hash, out);
+        if (err == FC_OK &&
+            fc_group_owner_open_offer(&owner, &encrypted_key_hash, &opened, &group) == FC_OK)
             out->status = opened.offer.status;
     }
     fc_restricted_opened_finish(&opened);
