@@ -14,7 +14,8 @@ enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite)
         err = fc_rewrite_put(rewrite, fc_span_str(FC_READING_KEY_ENTRY), FC_READING_KEY_MEDIA_TYPE,
                              &document);
     }
-    rewrite->owner.has_key = rewrite->owner.has_published_key = err == FC_OK;
+    rewrite->owner.has_published_key = err == FC_OK;
+    rewrite->owner.has_key = err == FC_OK;
     fc_buf_finish(&document);
     return err;
 }
@@ -22,7 +23,9 @@ enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite)
 enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
-    enum fc_err err = owner->has_key ? FC_OK : fc_group_owner_find_key(owner);
+    if (owner->has_key)
+        return FC_OK;
+    enum fc_err err = fc_group_owner_find_key(owner);
     if (err != FC_OK || owner->has_key)
         return err;
     if (owner->has_published_key) {
@@ -53,7 +56,9 @@ enum fc_err fc_rewrite_need_key(struct fc_group_rewrite *rewrite)
 static enum fc_err prepend_new_key(struct fc_restricted_group *group)
 {
     struct fc_group_key *keys = calloc(group->key_count + 1, sizeof *keys);
-    enum fc_err err = keys ? fc_entropy_fill((uint8_t *)keys, sizeof *keys) : FC_E_NOMEM;
+    if (!keys)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_entropy_fill((uint8_t *)keys, sizeof *keys);
     if (err != FC_OK) {
         free(keys);
         return err;
@@ -70,9 +75,11 @@ static enum fc_err prepend_new_key(struct fc_restricted_group *group)
 
 enum fc_err fc_rewrite_rotate(struct fc_group_draft *draft)
 {
-    enum fc_err err = draft->has_new_key ? FC_OK : prepend_new_key(&draft->group);
-    draft->is_changed = draft->has_new_key = true;
-    return err;
+    draft->is_changed = true;
+    if (draft->has_new_key)
+        return FC_OK;
+    draft->has_new_key = true;
+    return prepend_new_key(&draft->group);
 }
 
 /* Moves `group`, whose members must be up to date, into a new draft. FC_ROSTER_SHRANK gives it a
@@ -87,8 +94,11 @@ static enum fc_err add_draft(struct fc_group_rewrite *rewrite, struct fc_restric
     fc_wipe(group, sizeof *group);
     draft->is_changed = change != FC_ROSTER_SAME;
     draft->next = rewrite->drafts;
-    *out = rewrite->drafts = draft;
-    return change == FC_ROSTER_SHRANK ? fc_rewrite_rotate(draft) : FC_OK;
+    rewrite->drafts = draft;
+    *out = draft;
+    if (change == FC_ROSTER_SHRANK)
+        return fc_rewrite_rotate(draft);
+    return FC_OK;
 }
 
 static struct fc_group_draft *find_draft(const struct fc_group_rewrite *rewrite, const char *name)
@@ -202,7 +212,8 @@ static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct 
     bool is_stale;
     enum fc_err err = fc_group_owner_load(&rewrite->owner, key_hash, &group, &is_stale);
     if (err != FC_OK) {
-        usage->is_complete = usage->is_complete && err != FC_E_AGAIN;
+        if (err == FC_E_AGAIN)
+            usage->is_complete = false;
         return fc_group_error_is_fatal(err) ? err : FC_OK;
     }
 
@@ -238,15 +249,24 @@ enum fc_err fc_rewrite_refresh(struct fc_group_rewrite *rewrite)
     check->version = has_feed ? feed.version : 0;
     enum fc_err err =
         fc_roster_fingerprint(context->replica, context->home, context->now_ms, &check->roster);
-    struct delta_usage usage = {rewrite->out->op_count + rewrite->index_is_changed, rewrite->bytes,
-                                true};
+
+    struct delta_usage usage = {
+        .ops = rewrite->out->op_count, .bytes = rewrite->bytes, .is_complete = true};
+    if (rewrite->index_is_changed)
+        usage.ops++;
     for (const struct fc_group_draft *draft = rewrite->drafts; draft; draft = draft->next) {
-        usage.ops += draft->is_changed;
-        usage.bytes += draft->is_changed ? entry_bytes_max(&draft->group) : 0;
+        if (draft->is_changed) {
+            usage.ops++;
+            usage.bytes += entry_bytes_max(&draft->group);
+        }
     }
+
     if (owner->index_is_stale && !rewrite->index_is_changed) {
-        usage.is_complete = rewrite->index_is_changed = ++usage.ops <= rewrite->ops_max;
+        usage.ops++;
         usage.bytes += entry_bytes_max(&owner->index);
+        const bool index_fits = usage.ops <= rewrite->ops_max;
+        rewrite->index_is_changed = index_fits;
+        usage.is_complete = index_fits;
     }
 
     bool is_cached = !owner->index_is_stale && fc_group_checks_has(context->checks, check);
@@ -300,6 +320,7 @@ enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite)
     if (err != FC_OK || !rewrite->index_is_changed)
         return err;
     struct fc_restricted_id id = fc_group_index_id();
-    return index->member_count > 0 ? write_group(rewrite, index, &id)
-                                   : fc_rewrite_delete(rewrite, fc_span_str(id.text));
+    if (index->member_count == 0)
+        return fc_rewrite_delete(rewrite, fc_span_str(id.text));
+    return write_group(rewrite, index, &id);
 }

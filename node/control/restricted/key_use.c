@@ -33,8 +33,8 @@ static enum fc_err strike_key_of_offer(void *ctx, const struct fc_entry *entry)
     enum fc_err err = fc_replica_content(search->owner->context.replica, &place.participant,
                                          &entry->key_hash, &search->document);
     if (err == FC_E_MISSING || err == FC_E_WITHHELD) {
-        search->is_incomplete = search->is_incomplete || err == FC_E_MISSING ||
-                                is_withheld_only_here(search->owner, entry);
+        if (err == FC_E_MISSING || is_withheld_only_here(search->owner, entry))
+            search->is_incomplete = true;
         return FC_OK;
     }
 
@@ -81,7 +81,8 @@ enum fc_err fc_rewrite_drop_unused_keys(struct fc_group_rewrite *rewrite)
     struct search search = {.owner = &rewrite->owner};
     size_t count = 0;
     for (const struct fc_group_draft *draft = rewrite->drafts; draft; draft = draft->next)
-        count += draft->is_changed ? draft->group.key_count - 1 : 0;
+        if (draft->is_changed)
+            count += draft->group.key_count - 1;
     if (count == 0)
         return FC_OK;
 

@@ -39,8 +39,10 @@ static enum fc_err put_encrypted(struct fc_group_rewrite *rewrite,
         err = fc_restricted_offer_seal(offer, &place, &draft->group.keys[0], &seed, &document,
                                        &fault);
     }
-    err = err == FC_OK ? fc_rewrite_put(rewrite, place.key, FC_RESTRICTED_MEDIA_TYPE, &document)
-                       : refuse(rewrite, err, fault.text);
+    if (err == FC_OK)
+        err = fc_rewrite_put(rewrite, place.key, FC_RESTRICTED_MEDIA_TYPE, &document);
+    else
+        err = refuse(rewrite, err, fault.text);
     if (err == FC_OK && rewrite->bytes > FC_REWRITE_BYTES) {
         err = refuse(rewrite, FC_E_BOUND,
                      target->follows_dataset ? FC_DATASET_TOO_LARGE_TO_MOVE
@@ -73,9 +75,13 @@ static enum fc_err put_restricted(struct fc_group_rewrite *rewrite,
     bool is_unchanged = target->group && strcmp(target->group, draft->group.name) == 0 &&
                         fc_span_eq(target->opened.offer.document, offer.document) &&
                         fc_span_eq(target->opened.offer.media_type, offer.media_type);
-    enum fc_err err = is_unchanged ? FC_OK : put_encrypted(rewrite, target, &offer, draft);
+
+    enum fc_err err = FC_OK;
+    if (!is_unchanged)
+        err = put_encrypted(rewrite, target, &offer, draft);
     if (err == FC_OK && target->is_public) {
-        rewrite->out->extra_count += !is_unchanged;
+        if (!is_unchanged)
+            rewrite->out->extra_count++;
         err = fc_rewrite_delete(rewrite, op->key);
     }
     return err;
@@ -129,11 +135,14 @@ static enum fc_err delete_or_set_status(struct fc_group_rewrite *rewrite,
                                         const struct fc_rewrite_target *target)
 {
     const struct fc_op *op = target->op;
-    enum fc_err err = target->is_public ? fc_rewrite_keep(rewrite, op, NULL) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (target->is_public)
+        err = fc_rewrite_keep(rewrite, op, NULL);
     if (err != FC_OK || !target->is_restricted)
         return err;
-    return op->kind == FC_OP_DELETE ? fc_rewrite_delete(rewrite, fc_span_str(target->id.text))
-                                    : set_status(rewrite, target);
+    if (op->kind == FC_OP_DELETE)
+        return fc_rewrite_delete(rewrite, fc_span_str(target->id.text));
+    return set_status(rewrite, target);
 }
 
 /* Returns the content of a put, or NULL. Contents mostly come in the order of their operations, so
@@ -141,7 +150,9 @@ static enum fc_err delete_or_set_status(struct fc_group_rewrite *rewrite,
 static const struct fc_content *find_content(const struct fc_author *author, const struct fc_op *op,
                                              uint32_t *next)
 {
-    for (uint32_t i = 0; op->kind == FC_OP_PUT && i < author->content_count; i++) {
+    if (op->kind != FC_OP_PUT)
+        return NULL;
+    for (uint32_t i = 0; i < author->content_count; i++) {
         uint32_t at = (*next + i) % author->content_count;
         if (fc_hash_eq(&author->contents[at].key_hash, &op->key_hash)) {
             *next = at + 1;
@@ -156,9 +167,9 @@ static enum fc_err check_group(struct fc_group_rewrite *rewrite, const char *nam
 {
     struct fc_restricted_group group = {0};
     bool is_stale;
-    enum fc_err err = strcmp(name, FC_GROUP_OF_MEMBERS) == 0
-                          ? fc_group_owner_require(&rewrite->owner)
-                          : fc_group_owner_load_named(&rewrite->owner, name, &group, &is_stale);
+    if (strcmp(name, FC_GROUP_OF_MEMBERS) == 0)
+        return fc_group_owner_require(&rewrite->owner);
+    enum fc_err err = fc_group_owner_load_named(&rewrite->owner, name, &group, &is_stale);
     fc_restricted_group_finish(&group);
     return err;
 }
@@ -174,7 +185,9 @@ static enum fc_err open_group(struct fc_group_rewrite *rewrite, const char *name
     }
     if (err != FC_OK)
         return err;
-    return rewrite->puts ? fc_rewrite_use_group(rewrite, name, draft) : check_group(rewrite, name);
+    if (rewrite->puts)
+        return fc_rewrite_use_group(rewrite, name, draft);
+    return check_group(rewrite, name);
 }
 
 /* Rewrites one operation. `draft` is the group that the request names, or NULL. */
@@ -269,7 +282,9 @@ enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite)
     const struct fc_author *author = rewrite->request->author;
     const char *group = rewrite->request->audience.group;
     struct fc_group_draft *draft = NULL;
-    enum fc_err err = group ? open_group(rewrite, group, &draft) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (group)
+        err = open_group(rewrite, group, &draft);
     for (uint32_t i = 0, next = 0; i < author->op_count && err == FC_OK; i++) {
         const struct fc_op *op = &author->ops[i];
         struct fc_rewrite_target target = {.op = op, .content = find_content(author, op, &next)};

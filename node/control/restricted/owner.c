@@ -145,18 +145,26 @@ enum fc_err fc_group_owner_load(struct fc_group_owner *owner, const struct fc_ha
     *out = (struct fc_restricted_group){0};
     *is_stale = false;
     enum fc_err err = read_stored(owner, key_hash, &stored);
-    if (err == FC_OK) {
-        err = owner->has_key
-                  ? fc_restricted_group_recover(fc_buf_span(&stored.document), &stored.place,
-                                                &owner->key.secret, out, NULL)
-                  : FC_E_DENIED;
-    }
+    if (err == FC_OK && !owner->has_key)
+        err = FC_E_DENIED;
+    if (err == FC_OK)
+        err = fc_restricted_group_recover(fc_buf_span(&stored.document), &stored.place,
+                                          &owner->key.secret, out, NULL);
     if (err == FC_E_DENIED) {
         *is_stale = true;
         err = decrypt_with_home_keys(owner, &stored, out);
     }
     stored_finish(&stored);
     return err;
+}
+
+static const char *load_error_text(enum fc_err err)
+{
+    if (err == FC_E_DENIED)
+        return "its reading key is not on this node";
+    if (err == FC_E_AGAIN)
+        return "it has not arrived from peers yet";
+    return fc_err_text(err);
 }
 
 enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *name,
@@ -167,7 +175,9 @@ enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *
     if (err != FC_OK)
         return err;
     struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
-    err = owner->has_index ? fc_group_owner_load(owner, &key_hash, out, is_stale) : FC_E_MISSING;
+    err = FC_E_MISSING;
+    if (owner->has_index)
+        err = fc_group_owner_load(owner, &key_hash, out, is_stale);
     if (err == FC_E_MISSING) {
         return fc_group_owner_fail(owner, FC_E_ARG,
                                    "there is no group \"%.128s\": see fedcat group list", name);
@@ -175,10 +185,7 @@ enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *
     if (err == FC_OK || fc_group_error_is_fatal(err))
         return err;
     return fc_group_owner_fail(owner, err == FC_E_AGAIN ? err : FC_E_DENIED,
-                               "cannot open the group \"%.128s\": %s", name,
-                               err == FC_E_DENIED  ? "its reading key is not on this node"
-                               : err == FC_E_AGAIN ? "it has not arrived from peers yet"
-                                                   : fc_err_text(err));
+                               "cannot open the group \"%.128s\": %s", name, load_error_text(err));
 }
 
 enum fc_err fc_group_owner_open(const struct fc_group_context *context,
@@ -193,9 +200,10 @@ enum fc_err fc_group_owner_open(const struct fc_group_context *context,
 
     out->has_index = true;
     err = fc_group_owner_find_key(out);
-    out->locked =
-        err == FC_OK ? fc_group_owner_load(out, &key_hash, &out->index, &out->index_is_stale) : err;
-    return fc_group_error_is_fatal(out->locked) ? out->locked : FC_OK;
+    if (err == FC_OK)
+        err = fc_group_owner_load(out, &key_hash, &out->index, &out->index_is_stale);
+    out->locked = err;
+    return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
 void fc_group_owner_finish(struct fc_group_owner *owner)
@@ -265,11 +273,11 @@ enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct
 
     /* Try the keys not tried yet; if none fits, load more groups and repeat. */
     for (size_t tried = 0; err == FC_OK;) {
-        err = tried == owner->ring_count
-                  ? FC_E_DENIED
-                  : fc_restricted_offer_open(fc_buf_span(&stored.document), &stored.place,
-                                             owner->ring + tried, owner->ring_count - tried, out,
-                                             NULL);
+        err = FC_E_DENIED;
+        if (tried < owner->ring_count)
+            err =
+                fc_restricted_offer_open(fc_buf_span(&stored.document), &stored.place,
+                                         owner->ring + tried, owner->ring_count - tried, out, NULL);
         if (err == FC_OK)
             *group = owner->ring_names[tried + out->key_index];
         if (err != FC_E_DENIED || owner->ring_groups >= owner->index.member_count)

@@ -21,15 +21,17 @@ struct fc_group_owner {
     bool has_index;
     enum fc_err locked; /* why the index cannot be opened; FC_OK if it is open or there is none */
     struct fc_restricted_group index;
-    bool index_is_stale; /* it was encrypted with a reading key that has been replaced */
-    bool has_published_key, has_key;
+    bool index_is_stale;           /* it was encrypted with a reading key that has been replaced */
+    bool has_published_key;        /* the feed has a reading key */
+    bool has_key;                  /* the home has its secret */
     struct fc_reading_key key;     /* the published reading key, if `has_key` */
     struct fc_reading_keys others; /* all of its keys in the home; loaded when `key` fails */
     bool has_others;
     /* The group keys loaded so far, and the name of the group of each. */
     struct fc_group_key *ring;
     char **ring_names;
-    size_t ring_count, ring_groups;
+    size_t ring_count;
+    size_t ring_groups; /* how many of the index's groups have been searched for keys */
 };
 
 /* The key of the group index's entry. */

@@ -10,8 +10,8 @@
 #include "store/util/hash_map.h"
 
 enum {
-    FC_PROVIDER_GROUPS_MAX =
-        FC_RESTRICTED_MEMBERS_MAX - 1, /* of one provider: the index lists them */
+    /* The group index lists a provider's groups in place of members. */
+    FC_PROVIDER_GROUPS_MAX = FC_RESTRICTED_MEMBERS_MAX - 1,
     /* The documents of a delta, which must fit the response to PREPARE beside its operations. */
     FC_REWRITE_BYTES = 6 * 1024 * 1024,
 };
@@ -29,9 +29,10 @@ struct fc_group_rewrite {
     struct fc_encrypted_batch *out;
     struct fc_group_owner owner;
     struct fc_roster roster;
-    bool puts, forces; /* the request has a put; it deletes encrypted entries as they are */
-    uint32_t ops_max;  /* the most operations that the delta may have */
-    size_t bytes;      /* of the documents in `out` */
+    bool puts;        /* the request has a put */
+    bool forces;      /* the request deletes encrypted entries directly, without decrypting them */
+    uint32_t ops_max; /* the most operations that the delta may have */
+    size_t bytes;     /* of the documents in `out` */
     struct fc_group_draft *drafts;
     bool index_is_changed;
     struct fc_hash_map requested_keys; /* H(key) of the request's operations; filled when needed */

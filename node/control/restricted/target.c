@@ -9,8 +9,11 @@ enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite, struct fc_rewri
     target->is_public = err == FC_OK;
     target->status = target->is_public ? entry.status : 0;
     target->is_withheld = target->is_public && entry.state == FC_CONTENT_REFUSED;
-    if ((err != FC_OK && err != FC_E_MISSING) || !owner->has_index || owner->locked != FC_OK)
-        return err == FC_E_MISSING ? FC_OK : err;
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    if (!owner->has_index || owner->locked != FC_OK)
+        return FC_OK;
+
     if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->forces) {
         target->is_public = false; /* it is named by the key of its encrypted entry */
         memcpy(target->id.text, target->op->key.data, target->op->key.len);
