@@ -9,7 +9,8 @@
 #include "store/util/os/file.h"
 #include "store/util/text_encoding.h"
 
-struct added { /* owns what the file's spans point to */
+/* Owns the memory that an added fc_ruleset_file points to. */
+struct added_file {
     struct fc_buf bytes, decoded;
     char name[FC_RULESET_NAME_BYTES_MAX + 1];
 };
@@ -27,9 +28,9 @@ static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, 
     struct fc_takedown takedown;
     struct fc_error fault;
     if (fc_cli_hash(path, &takedown.commitment) != FC_OK) {
-        enum fc_err unread = fc_record_file_read(path, &file);
-        if (unread != FC_OK)
-            return fc_governance_unread(cli, unread, path);
+        enum fc_err read_err = fc_record_file_read(path, &file);
+        if (read_err != FC_OK)
+            return fc_governance_unread(cli, read_err, path);
         const struct fc_record *record = fc_record_file_last(&file, FC_RECORD_TAKEDOWN);
         bool proposes = record && fc_takedown_parse(record, &takedown) == FC_OK &&
                         fc_proposal_is_ruleset(&takedown);
@@ -69,7 +70,7 @@ static const char *split_url(const char *argument, struct fc_span *url)
     return equals + 1;
 }
 
-static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct added *added,
+static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct added_file *added,
                               struct fc_ruleset_file *file)
 {
     enum fc_err err = fc_file_read(path, FC_SECTION_BYTES_MAX, &added->bytes);
@@ -77,6 +78,7 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct added
         err = fc_decode(fc_buf_span(&added->bytes), &added->decoded, &file->content);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", path);
+
     const enum fc_rdf_syntax syntax = fc_rdf_guess(path, file->content);
     if (syntax == FC_RDF_XML) /* it declares its own encoding */
         file->content = fc_buf_span(&added->bytes);
@@ -112,8 +114,10 @@ static enum fc_exit check_replacement(struct fc_cli *cli, const struct fc_rulese
     return FC_EXIT_OK;
 }
 
+/* Reads the edit's file number `index` into `added[index]` and puts it in `files`. Settings that
+ * the edit leaves open are inherited from the file that it replaces. */
 static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *edit, int index,
-                             struct added *added, struct fc_ruleset_files *files)
+                             struct added_file *added, struct fc_ruleset_files *files)
 {
     struct fc_error fault = {.text = "out of memory"};
     struct fc_ruleset_file file = {.role = edit->role,
@@ -128,10 +132,12 @@ static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *e
     }
     if (status != FC_EXIT_OK)
         return status;
+
     const struct fc_ruleset_file *old = fc_ruleset_files_find(files, file.name);
     status = check_replacement(cli, edit, added[index].name, old, &file);
     if (status != FC_EXIT_OK)
         return status;
+
     if (old && file.url.len == 0)
         file.url = old->url;
     if (old && !file.role)
@@ -147,14 +153,16 @@ static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *e
                     path, path);
         return FC_EXIT_USAGE;
     }
+
     err = fc_ruleset_files_put(files, &file);
     if (err == FC_E_BOUND)
         return fc_cli_fail(cli, err, "a rule set has at most %d files", FC_RULESET_FILES_MAX);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
 }
 
-static enum fc_exit keep_files(struct fc_cli *cli, const struct fc_ruleset *base,
-                               const struct fc_ruleset_edit *edit, struct fc_ruleset_files *files)
+static enum fc_exit copy_remaining_files(struct fc_cli *cli, const struct fc_ruleset *base,
+                                         const struct fc_ruleset_edit *edit,
+                                         struct fc_ruleset_files *files)
 {
     for (uint32_t i = 0; base && i < fc_ruleset_files(base)->count; i++)
         if (fc_ruleset_files_put(files, &fc_ruleset_files(base)->items[i]) != FC_OK)
@@ -182,18 +190,19 @@ static enum fc_exit compile(struct fc_cli *cli, const struct fc_ruleset_files *f
     return err == FC_OK ? FC_EXIT_OK : refuse(cli, err, &fault);
 }
 
-static enum fc_exit apply(struct fc_cli *cli, const struct fc_ruleset *base,
-                          const struct fc_ruleset_edit *edit, struct fc_ruleset_draft *draft)
+static enum fc_exit apply_edit(struct fc_cli *cli, const struct fc_ruleset *base,
+                               const struct fc_ruleset_edit *edit, struct fc_ruleset_draft *draft)
 {
     struct fc_ruleset_files files = {0};
-    struct added *added = calloc((size_t)edit->path_count + 1, sizeof *added);
+    struct added_file *added = calloc((size_t)edit->path_count + 1, sizeof *added);
     if (!added)
         return fc_cli_fail(cli, FC_E_NOMEM, "the rule set");
-    enum fc_exit status = keep_files(cli, base, edit, &files);
+    enum fc_exit status = copy_remaining_files(cli, base, edit, &files);
     for (int i = 0; i < edit->path_count && status == FC_EXIT_OK; i++)
         status = add_file(cli, edit, i, added, &files);
     if (status == FC_EXIT_OK)
         status = compile(cli, &files, draft);
+
     for (int i = 0; i < edit->path_count; i++) {
         fc_buf_finish(&added[i].bytes);
         fc_buf_finish(&added[i].decoded);
@@ -215,10 +224,11 @@ enum fc_exit fc_ruleset_draft_init(struct fc_ruleset_draft *draft, struct fc_cli
                     fault.text);
         return err == FC_E_AGAIN ? FC_EXIT_BUSY : FC_EXIT_FAILED;
     }
+
     enum fc_exit status =
         edit->amend ? load_proposal(cli, client, edit->amend, &amended) : FC_EXIT_OK;
     if (status == FC_EXIT_OK)
-        status = apply(cli, amended || edit->fresh ? amended : draft->in_force, edit, draft);
+        status = apply_edit(cli, amended || edit->fresh ? amended : draft->in_force, edit, draft);
     fc_ruleset_release(amended);
     return status;
 }

@@ -7,28 +7,31 @@
 struct fc_ruleset_edit {
     char *const *paths; /* files to add or replace, each FILE or URL=FILE */
     int path_count;
-    enum fc_ruleset_role role; /* 0: detected from the content */
-    unsigned kinds;            /* 0: those of the replaced file, or else every kind */
-    const char *url;           /* of a single file; may be NULL */
-    const char *const *removals;
+    enum fc_ruleset_role role; /* 0 to detect it from the content */
+    /* Bit set of the entry kinds that the files apply to. If 0, a file inherits the kinds of the
+     * one that it replaces, or else applies to every kind. */
+    unsigned kinds;
+    const char *url;             /* of a single file; may be NULL */
+    const char *const *removals; /* names of the files to remove */
     uint32_t removal_count;
     const char *amend; /* a file with the proposal to start from; NULL: the rule set in force */
     bool fresh;        /* start from nothing */
 };
 
 struct fc_ruleset_draft {
-    struct fc_ruleset *in_force; /* NULL: none */
+    struct fc_ruleset *in_force; /* NULL if there is none */
     struct fc_ruleset *rules;
     struct fc_buf data; /* the encoding of `rules` */
 };
 
-/* Prints what is wrong. Finish the draft in any case. */
+/* Applies the edit and compiles the result. Prints any error. Finish the draft even on failure. */
 enum fc_exit fc_ruleset_draft_init(struct fc_ruleset_draft *draft, struct fc_cli *cli,
                                    struct fc_client *client, const struct fc_ruleset_edit *edit);
 void fc_ruleset_draft_finish(struct fc_ruleset_draft *draft);
 
 /* ruleset_trial.c */
-/* Prints the change, the verdicts by participant and the most frequent violations. */
+/* Validates the whole catalogue against the draft. Prints the change, the verdicts by participant
+ * and the most frequent violations. */
 enum fc_exit fc_ruleset_try(struct fc_cli *cli, struct fc_client *client,
                             const struct fc_ruleset_draft *draft);
 

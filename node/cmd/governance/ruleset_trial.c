@@ -1,4 +1,4 @@
-/* `fedcat rules try`: judges the whole catalogue under a draft. */
+/* `fedcat rules try`: validates the whole catalogue against a draft rule set. */
 #include "node/cmd/governance/ruleset_draft.h"
 
 #include <inttypes.h>
@@ -16,17 +16,18 @@ enum { CAUSES_SHOWN = 10, OUTCOMES = FC_JUDGED_UNCHECKED + 1 };
 struct feed {
     struct fc_hash participant;
     char name[FC_TEXT_BYTES_MAX + 1];
-    uint64_t counts[OUTCOMES]; /* by enum fc_judged; the total at 0 */
+    uint64_t counts[OUTCOMES]; /* entries by outcome, and their TOTAL */
 };
 struct cause { /* a violation, or a reason why entries cannot be checked */
     char *text, *example;
+    /* `last_entry` is the number of the entry counted last, so that each entry counts only once. */
     uint64_t entries, last_entry;
 };
 struct trial {
     struct fc_client *client;
-    struct fc_judge *judge;
+    struct fc_judge *validator;
     struct fc_progress progress;
-    struct feed *feeds, *feed;
+    struct feed *feeds, *feed; /* all feeds, and the one being validated */
     size_t feed_count, cause_count;
     struct cause *causes;
     struct fc_hash_map cause_index; /* by the hash of the text */
@@ -68,21 +69,21 @@ static enum fc_err count_cause(struct trial *trial, const char *text, struct fc_
     return FC_OK;
 }
 
-static enum fc_err count_causes(struct trial *trial, const struct fc_judgement *judgement,
+static enum fc_err count_causes(struct trial *trial, const struct fc_judgement *result,
                                 struct fc_span key)
 {
     char text[1024];
     enum fc_err err = FC_OK;
-    if (judgement->outcome == FC_JUDGED_UNCHECKED) {
-        (void)snprintf(text, sizeof text, "cannot be checked: %s", judgement->detail);
+    if (result->outcome == FC_JUDGED_UNCHECKED) {
+        (void)snprintf(text, sizeof text, "cannot be checked: %s", result->detail);
         return count_cause(trial, text, key);
     }
-    for (uint32_t i = 0; i < judgement->result_count && i < judgement->violations && err == FC_OK;
-         i++) {
-        const struct fc_violation *v = &judgement->results[i];
-        (void)snprintf(text, sizeof text, "%s%s%s: expected %s", v->property ? v->property : "",
-                       v->property && v->focus_class ? " of " : "",
-                       v->focus_class ? v->focus_class : "", v->expected);
+    for (uint32_t i = 0; i < result->result_count && i < result->violations && err == FC_OK; i++) {
+        const struct fc_violation *violation = &result->results[i];
+        (void)snprintf(text, sizeof text, "%s%s%s: expected %s",
+                       violation->property ? violation->property : "",
+                       violation->property && violation->focus_class ? " of " : "",
+                       violation->focus_class ? violation->focus_class : "", violation->expected);
         err = count_cause(trial, text, key);
     }
     return err;
@@ -100,25 +101,28 @@ static bool is_listed(const struct fc_message_entry *entry)
     return !entry->hidden && !fc_part_is(entry->entry.key);
 }
 
-static enum fc_err judge_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
-                               struct fc_span content)
+static enum fc_err validate_entry(void *ctx, const struct fc_message_entry *entry,
+                                  enum fc_err content_err, struct fc_span content)
 {
     struct trial *trial = ctx;
-    struct fc_judgement judgement = {.outcome = FC_JUDGED_UNCHECKED,
-                                     .detail = "the document is not on this node"};
+    struct fc_judgement result = {.outcome = FC_JUDGED_UNCHECKED,
+                                  .detail = "the document is not on this node"};
     const struct fc_judge_input input = {content, entry->entry.key, read_part, trial};
-    enum fc_err err = held == FC_E_MISSING || held == FC_E_WITHHELD ? FC_OK : held;
-    if (held == FC_OK)
-        err = fc_judge_document(trial->judge, &input, &judgement);
+    enum fc_err err =
+        content_err == FC_E_MISSING || content_err == FC_E_WITHHELD ? FC_OK : content_err;
+    if (content_err == FC_OK)
+        err = fc_judge_document(trial->validator, &input, &result);
     if (err != FC_OK)
         return err;
-    trial->counts[judgement.outcome]++;
-    trial->feed->counts[judgement.outcome]++;
+
+    trial->counts[result.outcome]++;
+    trial->feed->counts[result.outcome]++;
     trial->feed->counts[0]++;
     fc_progress_show(&trial->progress, ++trial->counts[0], 0);
-    return count_causes(trial, &judgement, entry->entry.key);
+    return count_causes(trial, &result, entry->entry.key);
 }
 
+/* Orders the most frequent causes first. */
 static int compare_causes(const void *left, const void *right)
 {
     const struct cause *a = left, *b = right;
@@ -133,6 +137,7 @@ static void print_text(const struct trial *trial, const struct fc_ruleset_draft 
            " could not be checked, and no rule would apply to %" PRIu64 "\n",
            counts[FC_JUDGED_VIOLATES], counts[0], fc_cli_entries(counts[0]),
            counts[FC_JUDGED_CONFORMS], counts[FC_JUDGED_UNCHECKED], counts[FC_JUDGED_NO_RULE]);
+
     for (size_t i = 0; i < trial->feed_count; i++) {
         const struct feed *feed = &trial->feeds[i];
         if (feed->counts[FC_JUDGED_VIOLATES] == 0)
@@ -142,6 +147,7 @@ static void print_text(const struct trial *trial, const struct fc_ruleset_draft 
         fc_terminal_put_unwrapped(stdout, fc_span_str(feed->name));
         putchar('\n');
     }
+
     for (size_t i = 0; i < trial->cause_count && i < CAUSES_SHOWN; i++) {
         printf("%s%8" PRIu64 "  ", i == 0 ? "most frequent causes, by entries:\n" : "",
                trial->causes[i].entries);
@@ -190,13 +196,13 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct trial *trial,
     return fc_cli_print_json(cli, json);
 }
 
-static enum fc_err judge_all(struct trial *trial)
+static enum fc_err validate_all(struct trial *trial)
 {
     enum fc_err err = fc_client_participants(trial->client, add_feed, trial);
     for (size_t i = 0; i < trial->feed_count && err == FC_OK; i++) {
         trial->feed = &trial->feeds[i];
         const struct fc_client_documents wanted = {&trial->feed->participant, is_listed, trial,
-                                                   judge_entry};
+                                                   validate_entry};
         err = fc_client_documents(trial->client, &wanted);
         err = err == FC_E_MISSING ? FC_OK : err; /* it has published nothing */
     }
@@ -211,16 +217,18 @@ enum fc_exit fc_ruleset_try(struct fc_cli *cli, struct fc_client *client,
     struct trial trial = {.client = client};
     enum fc_exit status = FC_EXIT_OK;
     fc_progress_start(&trial.progress, cli, "entries checked:");
-    enum fc_err err = fc_judge_create(draft->rules, &trial.judge);
+    enum fc_err err = fc_judge_create(draft->rules, &trial.validator);
     if (err == FC_OK)
-        err = judge_all(&trial);
+        err = validate_all(&trial);
     fc_progress_end(&trial.progress);
+
     if (err != FC_OK)
         status = fc_client_fail(cli, client, err, "cannot check the catalogue");
     else if (cli->json)
         status = print_json(cli, &trial, draft);
     else
         print_text(&trial, draft);
+
     for (size_t i = 0; i < trial.cause_count; i++) {
         free(trial.causes[i].text);
         free(trial.causes[i].example);
@@ -228,6 +236,6 @@ enum fc_exit fc_ruleset_try(struct fc_cli *cli, struct fc_client *client,
     free(trial.causes);
     free(trial.feeds);
     fc_hash_map_finish(&trial.cause_index);
-    fc_judge_destroy(trial.judge);
+    fc_judge_destroy(trial.validator);
     return status;
 }

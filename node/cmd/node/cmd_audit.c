@@ -78,19 +78,21 @@ static void print_event(struct fc_client *client, const struct fc_json_value *ev
     printf("  by %s", text_of(event, "by"));
     if (name[0])
         printf(" %.12s \"%s\"", text_of(event, "user"), name);
+
     const struct fc_json_value *access = fc_json_get(event, "access");
     if (access)
         printf("  for %.12s \"%s\":", text_of(access, "user"), text_of(access, "name"));
     for (size_t i = 0; i < FC_GRANT_ROLES; i++)
         if (fc_json_as_bool(fc_json_get(access, fc_grant_role_names[i])))
             printf(" %s", fc_grant_role_names[i]);
+
     struct fc_hash id;
-    const struct fc_name_suffix whose =
+    const struct fc_name_suffix participant_name =
         fc_client_name(fc_cli_hash(participant, &id) == FC_OK ? client : NULL, &id);
-    printf("%s%s\n", whose.text[0] ? "  participant" : "", whose.text);
+    printf("%s%s\n", participant_name.text[0] ? "  participant" : "", participant_name.text);
 }
 
-static void show(void *ctx, struct fc_span line)
+static void print_line(void *ctx, struct fc_span line)
 {
     struct listing *listing = ctx;
     struct fc_json_value *event = NULL;
@@ -114,7 +116,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
     listing.client = fc_client_try(cli);
-    enum fc_err err = fc_audit_read(&cli->home, show, &listing);
+    enum fc_err err = fc_audit_read(&cli->home, print_line, &listing);
     fc_client_close(listing.client);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/audit", cli->home.path);

@@ -52,27 +52,30 @@ static void print_items(const struct fc_erasure_pass *pass)
  * sync or is the federation's only node. */
 static bool check_caught_up(const struct fc_erasure_pass *pass)
 {
-    struct fc_message_status now;
+    struct fc_message_status status;
     struct fc_ledger *ledger = NULL;
     struct fc_node self;
     char date[FC_DATE_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES];
-    if (fc_client_status(pass->client, &now) != FC_OK)
+    if (fc_client_status(pass->client, &status) != FC_OK)
         return false; /* the pass reports that the node is gone */
-    if (now.running && now.core.in_sync_with > 0 && now.core.loading == 0 && !now.health.restored)
+    if (status.running && status.core.in_sync_with > 0 && status.core.loading == 0 &&
+        !status.health.restored)
         return true;
     bool alone = fc_governance_from(pass->cli, pass->client, &ledger) == FC_EXIT_OK &&
                  fc_ledger_node_count(ledger) ==
-                     (fc_ledger_node(ledger, &now.node_key, &self) == FC_OK ? 1u : 0u);
+                     (fc_ledger_node(ledger, &status.node_key, &self) == FC_OK ? 1u : 0u);
     fc_ledger_destroy(ledger);
-    if (alone || now.newest_ms == 0)
+    if (alone || status.newest_ms == 0)
         return true;
-    fc_cli_warn(pass->cli,
-                "this node is %s, and its newest data is of %s (%s old). Text that was deleted or "
-                "taken down elsewhere in the meantime is not erased. The node must catch up first: "
-                "%swait until fedcat status says \"in sync\", then erase again",
-                now.running ? "not in sync" : "stopped", fc_date_text(now.newest_ms, date),
-                fc_clock_age(pass->now_ms > now.newest_ms ? pass->now_ms - now.newest_ms : 0, age),
-                now.running ? "" : "start it, ");
+
+    fc_cli_warn(
+        pass->cli,
+        "this node is %s, and its newest data is of %s (%s old). Text that was deleted or "
+        "taken down elsewhere in the meantime is not erased. The node must catch up first: "
+        "%swait until fedcat status says \"in sync\", then erase again",
+        status.running ? "not in sync" : "stopped", fc_date_text(status.newest_ms, date),
+        fc_clock_age(pass->now_ms > status.newest_ms ? pass->now_ms - status.newest_ms : 0, age),
+        status.running ? "" : "start it, ");
     return false;
 }
 
@@ -83,6 +86,7 @@ static enum fc_exit report(const struct fc_erasure_pass *pass, bool caught_up)
         complete = complete && pass->items[i].erased;
     if (pass->out_of_memory)
         return fc_cli_fail(pass->cli, FC_E_NOMEM, "erasure is incomplete");
+
     enum fc_exit status = FC_EXIT_OK;
     if (pass->cli->json) {
         struct fc_json *json = fc_json_create();

@@ -29,7 +29,7 @@ static const struct fc_option options[] = {
     {0}};
 
 /* Whether --role names this role, or is not given. */
-static bool selects(const struct input *input, enum fc_grant_role role)
+static bool selects_role(const struct input *input, enum fc_grant_role role)
 {
     return !input->role || strcmp(input->role, fc_grant_role_names[role]) == 0;
 }
@@ -43,14 +43,15 @@ static void check(struct argp_state *state)
         argp_error(state, "add and revoke require a user id or token name; list takes no argument");
     if (strcmp(input->verb, "add") == 0 && !input->participant)
         argp_error(state, "add requires --participant WHO");
-    if (!selects(input, FC_GRANT_PUBLISHER) && !selects(input, FC_GRANT_READER) &&
-        !selects(input, FC_GRANT_ADMIN))
+    if (!selects_role(input, FC_GRANT_PUBLISHER) && !selects_role(input, FC_GRANT_READER) &&
+        !selects_role(input, FC_GRANT_ADMIN))
         argp_error(state, "--role must be publisher, reader or admin");
     if (input->read && strcmp(input->verb, "add") != 0)
         argp_error(state, "--read is only for add; use --role reader");
 }
 
-static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, const struct fc_grant *grant)
+static enum fc_exit print_grant(struct fc_cli *cli, struct fc_client *client,
+                                const struct fc_grant *grant)
 {
     const char *user = fc_hex_of(&grant->user), *participant = fc_hex_of(&grant->participant);
     char created[FC_DATE_TEXT_BYTES];
@@ -62,6 +63,7 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, const str
                fc_client_name(client, &grant->participant).text);
         return FC_EXIT_OK;
     }
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "user", user);
@@ -76,7 +78,8 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, const str
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
 }
 
-/* A whole id needs no node, and may be that of an applicant. False: the error was reported. */
+/* Resolves `who` to an id. A full id needs no node, and may be that of an applicant. On failure,
+ * prints the error and returns false. */
 static bool find_participant(struct fc_cli *cli, const char *who, struct fc_hash *id)
 {
     struct fc_client *client = NULL;
@@ -98,8 +101,10 @@ static bool find_token(const struct fc_cli *cli, const char *name, struct fc_cal
     return found;
 }
 
-/* Administrators' own changes are in the audit log, so it also says who made them one. */
-static enum fc_err audit(const struct fc_cli *cli, const char *method, const struct fc_grant *grant)
+/* Logs a change to an admin grant, and ignores other roles. Administrators' own changes are in the
+ * audit log, so it should also show how they became one. */
+static enum fc_err audit_admin_change(const struct fc_cli *cli, const char *method,
+                                      const struct fc_grant *grant)
 {
     struct fc_audit_event event = {.time_ms = fc_clock_wall_ms(),
                                    .method = method,
@@ -111,12 +116,13 @@ static enum fc_err audit(const struct fc_cli *cli, const char *method, const str
     return grant->role == FC_GRANT_ADMIN ? fc_audit_append(&cli->home, &event) : FC_OK;
 }
 
-static enum fc_exit add(struct fc_cli *cli, const struct input *input,
-                        const struct fc_hash *participant)
+static enum fc_exit add_grant(struct fc_cli *cli, const struct input *input,
+                              const struct fc_hash *participant)
 {
     struct fc_caller user = {.may_apply = true};
     struct fc_grant grant = {.participant = *participant};
-    while (!selects(input, grant.role))
+    /* Find the role that --role names. Without the option this stops at the first, publisher. */
+    while (!selects_role(input, grant.role))
         grant.role++;
     if (fc_cli_hash(input->user, &user.id) != FC_OK && !find_token(cli, input->user, &user)) {
         fc_cli_warn(cli, "give a token's name, or a user id of 64 hexadecimal digits; users see "
@@ -128,6 +134,7 @@ static enum fc_exit add(struct fc_cli *cli, const struct input *input,
                          "other roles, make a new one with fedcat token new");
         return FC_EXIT_USAGE;
     }
+
     const uint64_t now_ms = fc_clock_wall_ms();
     grant.user = user.id;
     memcpy(grant.name, user.name, sizeof grant.name);
@@ -136,7 +143,7 @@ static enum fc_exit add(struct fc_cli *cli, const struct input *input,
     if (err == FC_OK && input->read)
         err = fc_grant_add(&cli->home, &user, participant, FC_GRANT_READER, now_ms);
     if (err == FC_OK)
-        err = audit(cli, "POST", &grant);
+        err = audit_admin_change(cli, "POST", &grant);
     if (err != FC_E_BOUND)
         return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot store the grant");
     fc_cli_warn(cli, "this user has reached the limit of %d grants", FC_CALLER_PARTICIPANTS_MAX);
@@ -153,15 +160,16 @@ static enum fc_exit revoke_grants(struct fc_cli *cli, const struct input *input,
     if (by_token)
         fc_hex(holder.id.b, sizeof holder.id.b, digits);
     const char *user = by_token ? digits : input->user;
+
     size_t revoked = 0, len = strlen(user);
     for (size_t i = 0; len >= SHORT_ID_DIGITS && i < count; i++) {
         if (strncmp(fc_hex_of(&grants[i].user), user, len) != 0 ||
-            !selects(input, grants[i].role) ||
+            !selects_role(input, grants[i].role) ||
             (participant && !fc_hash_eq(participant, &grants[i].participant)))
             continue;
         enum fc_err err = fc_grant_revoke(&cli->home, &grants[i]);
         if (err == FC_OK)
-            err = audit(cli, "DELETE", &grants[i]);
+            err = audit_admin_change(cli, "DELETE", &grants[i]);
         if (err != FC_OK)
             return fc_cli_fail(cli, err, "cannot revoke the grant");
         revoked++;
@@ -182,9 +190,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return status;
     if (input.participant && !find_participant(cli, input.participant, &id))
         return cli->status;
+
     const struct fc_hash *participant = input.participant ? &id : NULL;
     if (strcmp(input.verb, "add") == 0)
-        return add(cli, &input, &id);
+        return add_grant(cli, &input, &id);
     enum fc_err err = fc_grant_list(&cli->home, &grants, &count);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/grants", cli->home.path);
@@ -192,9 +201,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = revoke_grants(cli, &input, participant, grants, count);
     struct fc_client *client = input.user ? NULL : fc_client_try(cli);
     for (size_t i = 0; !input.user && i < count && status == FC_EXIT_OK; i++)
-        if (selects(&input, grants[i].role) &&
+        if (selects_role(&input, grants[i].role) &&
             (!participant || fc_hash_eq(participant, &grants[i].participant)))
-            status = show(cli, client, &grants[i]);
+            status = print_grant(cli, client, &grants[i]);
     fc_client_close(client);
     free(grants);
     return status;

@@ -43,7 +43,7 @@ static const struct fc_option options[] = {
     FC_PUBLISHER_OPTIONS,
     {0}};
 
-struct leaving {
+struct departure {
     struct fc_cli *cli;
     const struct input *input;
     struct fc_publisher publisher;
@@ -51,52 +51,56 @@ struct leaving {
     struct fc_ledger *ledger;
     struct fc_participant member;
     struct fc_key this_node;
-    bool needs_peer; /* others run nodes, and this one is still entitled to reach them */
+    /* A peer must confirm each step: other members run nodes, and this one may still reach them. */
+    bool needs_peer;
     uint64_t paused, deleted, retired;
 };
 
 /* -- before anything changes ------------------------------------------------------------------- */
 
-static bool has_other_nodes(const struct leaving *at)
+static bool has_other_nodes(const struct departure *departure)
 {
-    for (size_t i = 0; i < fc_ledger_node_count(at->ledger); i++) {
+    for (size_t i = 0; i < fc_ledger_node_count(departure->ledger); i++) {
         struct fc_node node;
-        fc_ledger_node_at(at->ledger, i, &node);
-        if (!fc_hash_eq(&node.participant, &at->member.id) && !fc_key_eq(&node.key, &at->this_node))
+        fc_ledger_node_at(departure->ledger, i, &node);
+        if (!fc_hash_eq(&node.participant, &departure->member.id) &&
+            !fc_key_eq(&node.key, &departure->this_node))
             return true;
     }
     return false;
 }
 
-/* A node that was retired cannot reach its peers: then only the removal is left to write. */
-static enum fc_exit check_node(struct leaving *at, uint64_t entries)
+/* Sets `needs_peer`, and fails if a peer is needed but none is connected. A node that an earlier
+ * run has retired needs none, because only the removal is left to write. */
+static enum fc_exit check_peer_reachable(struct departure *departure, uint64_t entries)
 {
     struct fc_participant owner;
-    bool listed = fc_identity_by_node(at->ledger, &at->cli->home, &at->this_node, &owner);
-    bool done = entries == 0 && fc_ledger_participant_node_count(at->ledger, &at->member.id) == 0;
-    at->needs_peer = has_other_nodes(at) && (listed || !done);
-    if (!at->needs_peer)
+    bool listed = fc_identity_by_node(departure->ledger, &departure->cli->home,
+                                      &departure->this_node, &owner);
+    bool done = entries == 0 &&
+                fc_ledger_participant_node_count(departure->ledger, &departure->member.id) == 0;
+    departure->needs_peer = has_other_nodes(departure) && (listed || !done);
+    if (!departure->needs_peer)
         return FC_EXIT_OK;
-    if (listed && fc_client_running(at->wait.client) &&
-        fc_peer_wait_connection(&at->wait, true) == FC_OK)
+    if (listed && fc_client_running(departure->wait.client) &&
+        fc_peer_wait_connection(&departure->wait, true) == FC_OK)
         return FC_EXIT_OK;
-    fc_cli_warn(at->cli,
+    fc_cli_warn(departure->cli,
                 "%s, so no peer would learn of the deletion; nothing was changed. Check fedcat "
                 "status, or ask the governors to run fedcat revoke --remove",
-                !listed                              ? "this node is not a member's node"
-                : fc_client_running(at->wait.client) ? "this node has no peer"
-                                                     : "this node is not running");
+                !listed                                     ? "this node is not a member's node"
+                : fc_client_running(departure->wait.client) ? "this node has no peer"
+                                                            : "this node is not running");
     return FC_EXIT_BUSY;
 }
 
-/* What the federation loses when a participant's nodes are retired. */
-
+/* Warns of each other participant that is hosted on this node. Returns true if there may be any. */
 static bool warn_hosted(struct fc_cli *cli, const struct fc_ledger *ledger,
                         const struct fc_hash *leaver)
 {
     char **names = NULL;
     size_t count = 0;
-    bool any = false;
+    bool found = false;
     if (fc_home_keys(&cli->home, "feed", &names, &count) != FC_OK) {
         fc_cli_warn(cli, "warning: cannot read keys/ to check for hosted participants");
         return true;
@@ -112,10 +116,10 @@ static bool warn_hosted(struct fc_cli *cli, const struct fc_ledger *ledger,
             "warning: \"%.*s\" is hosted on this node and could no longer publish: move it "
             "to another node, or first run fedcat leave --as %s and have its removal signed",
             (int)name.len, (const char *)name.data, names[i]);
-        any = true;
+        found = true;
     }
     fc_home_names_free(names, count);
-    return any;
+    return found;
 }
 
 static void warn_governors(struct fc_cli *cli, const struct fc_ledger *ledger)
@@ -136,6 +140,7 @@ static void warn_governors(struct fc_cli *cli, const struct fc_ledger *ledger)
     fc_home_names_free(names, count);
 }
 
+/* Warns and returns true if the leaver runs all the hubs that other nodes rely on. */
 static bool warn_hubs(struct fc_cli *cli, const struct fc_ledger *ledger,
                       const struct fc_hash *leaver)
 {
@@ -169,21 +174,23 @@ static bool dependants_warn(struct fc_cli *cli, const struct fc_ledger *ledger,
     return warn_hosted(cli, ledger, leaver) || cut_off;
 }
 
-static enum fc_exit confirm(struct leaving *at, uint64_t entries)
+static enum fc_exit confirm(struct departure *departure, uint64_t entries)
 {
-    struct fc_cli *cli = at->cli;
+    struct fc_cli *cli = departure->cli;
     struct fc_ask ask;
-    size_t nodes = fc_ledger_participant_node_count(at->ledger, &at->member.id);
-    if (dependants_warn(cli, at->ledger, &at->member.id, &at->this_node) && !at->input->force) {
+    size_t nodes = fc_ledger_participant_node_count(departure->ledger, &departure->member.id);
+    if (dependants_warn(cli, departure->ledger, &departure->member.id, &departure->this_node) &&
+        !departure->input->force) {
         fc_cli_warn(
             cli, "others depend on this node; nothing was changed. To leave anyway, add --force");
         return FC_EXIT_REFUSED;
     }
-    if (at->input->yes)
+    if (departure->input->yes)
         return FC_EXIT_OK;
-    fprintf(stderr,
-            "This deletes %" PRIu64 " %s of %s on every node, and retires its %zu node%s.\n",
-            entries, fc_cli_entries(entries), at->publisher.name, nodes, nodes == 1 ? "" : "s");
+
+    fprintf(
+        stderr, "This deletes %" PRIu64 " %s of %s on every node, and retires its %zu node%s.\n",
+        entries, fc_cli_entries(entries), departure->publisher.name, nodes, nodes == 1 ? "" : "s");
     fc_ask_begin(&ask, cli);
     bool agreed = fc_ask_yes(&ask, "Leave the federation", false);
     fc_ask_finish(&ask);
@@ -194,9 +201,6 @@ static enum fc_exit confirm(struct leaving *at, uint64_t entries)
 
 /* -- the steps --------------------------------------------------------------------------------- */
 
-/* Withdrawal of a participant's entries and nodes. Each step can be repeated, and prints its
- * errors. */
-
 enum { POLL_MS = 200, DELETES_PER_DELTA = 512 /* with the longest keys, these fit one delta */ };
 
 static bool publishes_to(struct fc_cli *cli, const struct fc_publisher *publisher,
@@ -206,16 +210,16 @@ static bool publishes_to(struct fc_cli *cli, const struct fc_publisher *publishe
     struct fc_keyfile key;
     struct fc_hash id;
     char *path = NULL;
-    bool named =
+    bool has_key_file =
         fc_publisher_key_path(cli, &as, &path) == FC_OK && fc_keyfile_read(path, &key) == FC_OK;
     free(path);
-    if (named)
+    if (has_key_file)
         return fc_key_eq(&key.public_key, &publisher->feed_key);
     return as.as && fc_client_find_participant(cli, publisher->client, as.as, &id) == FC_OK &&
            fc_hash_eq(&id, &publisher->participant);
 }
 
-/* A harvest holds the source's lock while it runs. */
+/* Waits until no harvest holds the source's lock. Returns false on a timeout. */
 static bool wait_until_idle(const struct fc_home *home, const char *name, uint64_t timeout_ms)
 {
     char *path = fc_source_path(home, name, "lock");
@@ -259,7 +263,7 @@ static enum fc_exit withdraw_sources(struct fc_cli *cli, const struct fc_publish
     return status;
 }
 
-struct keys {
+struct key_list {
     struct fc_buf bytes; /* packed strings */
     uint64_t count;
 };
@@ -271,7 +275,7 @@ static bool carries_rules(const struct fc_message_entry *entry)
     return fc_carrier_piece(entry->entry.key, &piece);
 }
 
-static enum fc_err count_one(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err count_entry(void *ctx, const struct fc_message_entry *entry)
 {
     *(uint64_t *)ctx += !carries_rules(entry);
     return FC_OK;
@@ -281,12 +285,12 @@ static enum fc_err count_one(void *ctx, const struct fc_message_entry *entry)
 static enum fc_err withdraw_count(const struct fc_publisher *publisher, uint64_t *count)
 {
     *count = 0;
-    return fc_client_entries_all(publisher->client, &publisher->participant, count_one, count);
+    return fc_client_entries_all(publisher->client, &publisher->participant, count_entry, count);
 }
 
-static enum fc_err collect(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err collect_key(void *ctx, const struct fc_message_entry *entry)
 {
-    struct keys *keys = ctx;
+    struct key_list *keys = ctx;
     if (carries_rules(entry))
         return FC_OK;
     fc_pack_bin(&keys->bytes, entry->entry.key);
@@ -294,7 +298,7 @@ static enum fc_err collect(void *ctx, const struct fc_message_entry *entry)
     return fc_buf_check(&keys->bytes);
 }
 
-static enum fc_err delete_keys(struct fc_publisher *publisher, const struct keys *keys,
+static enum fc_err delete_keys(struct fc_publisher *publisher, const struct key_list *keys,
                                uint64_t *deleted)
 {
     struct fc_op *ops = calloc(DELETES_PER_DELTA, sizeof *ops);
@@ -315,14 +319,15 @@ static enum fc_err delete_keys(struct fc_publisher *publisher, const struct keys
     return err;
 }
 
-/* Deletes these entries, and adds their number to `*deleted`. */
+/* Deletes the feed's entries, except those that carry the federation's rules, and adds their number
+ * to `*deleted`. */
 static enum fc_exit withdraw_entries(struct fc_cli *cli, struct fc_publisher *publisher,
                                      uint64_t *deleted)
 {
-    struct keys keys = {0};
+    struct key_list keys = {0};
     publisher->forces = true;
     enum fc_err err =
-        fc_client_entries_all(publisher->client, &publisher->participant, collect, &keys);
+        fc_client_entries_all(publisher->client, &publisher->participant, collect_key, &keys);
     if (err == FC_OK)
         err = delete_keys(publisher, &keys, deleted);
     fc_buf_finish(&keys.bytes);
@@ -348,206 +353,220 @@ static enum fc_exit withdraw_node(struct fc_cli *cli, const struct fc_publisher 
                         : fc_client_fail(cli, publisher->client, err, "cannot retire a node");
 }
 
-static enum fc_exit wait_for_peer(struct leaving *at)
+/* Waits until a peer has all changes so far, and checks that the feed is still empty. */
+static enum fc_exit wait_for_peer(struct departure *departure)
 {
     uint64_t entries = 0;
-    enum fc_err err = at->needs_peer ? fc_peer_wait_replicated(&at->wait) : FC_OK;
+    enum fc_err err = departure->needs_peer ? fc_peer_wait_replicated(&departure->wait) : FC_OK;
     if (err == FC_OK)
-        err = withdraw_count(&at->publisher, &entries);
+        err = withdraw_count(&departure->publisher, &entries);
     if (err == FC_OK && entries == 0)
         return FC_EXIT_OK;
+
     if (err == FC_OK)
-        fc_cli_warn(at->cli,
+        fc_cli_warn(departure->cli,
                     "entries were published meanwhile: stop whatever publishes for %s, "
                     "and run this command again",
-                    at->publisher.name);
+                    departure->publisher.name);
     else if (err == FC_E_AGAIN)
-        fc_cli_warn(at->cli, "the entries are deleted here, but no peer has confirmed that yet: "
-                             "keep the node running, and run this command again");
+        fc_cli_warn(departure->cli,
+                    "the entries are deleted here, but no peer has confirmed that yet: "
+                    "keep the node running, and run this command again");
     else if (err == FC_E_FORMAT)
-        fc_cli_warn(at->cli,
+        fc_cli_warn(departure->cli,
                     "the node runs an older release: restart it, and run this command again");
     else
-        return fc_client_fail(at->cli, at->wait.client, err, "cannot compare with a peer");
+        return fc_client_fail(departure->cli, departure->wait.client, err,
+                              "cannot compare with a peer");
     return FC_EXIT_PARTLY;
 }
 
 /* The publisher has opened the key already, unless the node signs with it. */
-static enum fc_exit open_feed_key(struct leaving *at, struct fc_keyfile *key)
+static enum fc_exit open_feed_key(struct departure *departure, struct fc_keyfile *key)
 {
     char **names = NULL, *path = NULL;
     size_t count = 0;
-    if (at->publisher.own) {
-        *key = at->publisher.key.key;
+    if (departure->publisher.own) {
+        *key = departure->publisher.key.key;
         return FC_EXIT_OK;
     }
-    const struct fc_home *home = &at->cli->home;
+
+    const struct fc_home *home = &departure->cli->home;
     enum fc_err err = fc_home_keys(home, "feed", &names, &count);
     for (size_t i = 0; i < count && err == FC_OK && !path; i++) {
         struct fc_key public_key = fc_identity_key(home, "feed", names[i]);
-        if (fc_key_eq(&public_key, &at->publisher.feed_key))
+        if (fc_key_eq(&public_key, &departure->publisher.feed_key))
             err = fc_home_key_path(home, "feed", names[i], &path);
     }
     if (err == FC_OK)
         err = path ? fc_keyfile_open(path, fc_span(NULL, 0), key) : FC_E_MISSING;
     fc_home_names_free(names, count);
     free(path);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(at->cli, err, "the feed key");
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(departure->cli, err, "the feed key");
 }
 
 /* Retires either this node or the participant's others. */
-static enum fc_exit retire(struct leaving *at, bool this_node)
+static enum fc_exit retire_selected(struct departure *departure, bool this_node)
 {
     struct fc_keyfile feed = {0};
-    enum fc_exit status = open_feed_key(at, &feed);
-    size_t count = fc_ledger_participant_node_count(at->ledger, &at->member.id);
+    enum fc_exit status = open_feed_key(departure, &feed);
+    size_t count = fc_ledger_participant_node_count(departure->ledger, &departure->member.id);
     for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
         struct fc_node node;
-        fc_ledger_participant_node_at(at->ledger, &at->member.id, i, &node);
-        if (fc_key_eq(&node.key, &at->this_node) != this_node)
+        fc_ledger_participant_node_at(departure->ledger, &departure->member.id, i, &node);
+        if (fc_key_eq(&node.key, &departure->this_node) != this_node)
             continue;
-        status = withdraw_node(at->cli, &at->publisher, &feed, at->ledger,
-                               &at->member.certificate->certificate, &node);
-        at->retired += status == FC_EXIT_OK;
+        status = withdraw_node(departure->cli, &departure->publisher, &feed, departure->ledger,
+                               &departure->member.certificate->certificate, &node);
+        departure->retired += status == FC_EXIT_OK;
     }
     fc_keyfile_wipe(&feed);
     return status;
 }
 
 /* This node goes last, because the peers then refuse it. */
-static enum fc_exit retire_nodes(struct leaving *at)
+static enum fc_exit retire_nodes(struct departure *departure)
 {
-    enum fc_exit status = retire(at, false);
-    uint64_t others = at->retired;
+    enum fc_exit status = retire_selected(departure, false);
+    uint64_t others = departure->retired;
     if (status == FC_EXIT_OK && others > 0)
-        status = wait_for_peer(at);
+        status = wait_for_peer(departure);
     if (status == FC_EXIT_OK)
-        status = retire(at, true);
-    if (status != FC_EXIT_OK || at->retired == others || !at->needs_peer ||
-        fc_peer_wait_connection(&at->wait, false) == FC_OK)
+        status = retire_selected(departure, true);
+    if (status != FC_EXIT_OK || departure->retired == others || !departure->needs_peer ||
+        fc_peer_wait_connection(&departure->wait, false) == FC_OK)
         return status;
-    fc_cli_warn(at->cli, "peers are still connected and may not know that this node is retired: "
-                         "keep it running until the governors have signed the removal");
+    fc_cli_warn(departure->cli,
+                "peers are still connected and may not know that this node is retired: "
+                "keep it running until the governors have signed the removal");
     return FC_EXIT_OK;
 }
 
-static enum fc_exit write_removal(struct leaving *at, const struct fc_held *charter,
+static enum fc_exit write_removal(struct departure *departure, const struct fc_held *charter,
                                   const char *path)
 {
-    const struct fc_revocation removal = {.federation =
-                                              at->member.certificate->certificate.federation,
-                                          .charter = charter->record.hash,
-                                          .participant = at->member.id,
-                                          .g = fc_ledger_last_g(at->ledger, &at->member.id),
-                                          .mode = FC_REVOKE_REMOVE,
-                                          .reason = fc_span_str(at->input->reason)};
+    const struct fc_revocation removal = {
+        .federation = departure->member.certificate->certificate.federation,
+        .charter = charter->record.hash,
+        .participant = departure->member.id,
+        .g = fc_ledger_last_g(departure->ledger, &departure->member.id),
+        .mode = FC_REVOKE_REMOVE,
+        .reason = fc_span_str(departure->input->reason)};
     struct fc_buf body = {0}, record = {0};
     enum fc_err err = fc_revocation_body(&removal, &body);
     if (err == FC_OK)
         err = fc_record_write(FC_RECORD_REVOCATION, fc_buf_span(&body), NULL, 0, &record);
     if (err == FC_OK)
-        err = fc_output_write(at->cli, at->ledger, path, fc_buf_span(&record), 0644);
+        err = fc_output_write(departure->cli, departure->ledger, path, fc_buf_span(&record), 0644);
     fc_buf_finish(&body);
     fc_buf_finish(&record);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(at->cli, err, "%s", path);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(departure->cli, err, "%s", path);
 }
 
 /* -- the command ------------------------------------------------------------------------------- */
 
 /* `path` is NULL if the governors have removed the participant already. */
-static enum fc_exit report(const struct leaving *at, const char *path)
+static enum fc_exit report(const struct departure *departure, const char *path)
 {
-    if (at->cli->json) {
+    if (departure->cli->json) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
-        fc_json_hash(json, "participant", &at->member.id);
-        fc_json_uint(json, "sources_paused", at->paused);
-        fc_json_uint(json, "deleted", at->deleted);
-        fc_json_bool(json, "confirmed_by_peer", at->needs_peer);
-        fc_json_uint(json, "nodes_retired", at->retired);
+        fc_json_hash(json, "participant", &departure->member.id);
+        fc_json_uint(json, "sources_paused", departure->paused);
+        fc_json_uint(json, "deleted", departure->deleted);
+        fc_json_bool(json, "confirmed_by_peer", departure->needs_peer);
+        fc_json_uint(json, "nodes_retired", departure->retired);
         fc_json_text(json, "file", path);
         fc_json_end(json);
-        return fc_cli_print_json(at->cli, json);
+        return fc_cli_print_json(departure->cli, json);
     }
     if (!path) {
-        printf("%s has already been removed by the governors.\n", at->publisher.name);
+        printf("%s has already been removed by the governors.\n", departure->publisher.name);
         return FC_EXIT_OK;
     }
     printf("%s has left.\n  sources paused   %" PRIu64 "\n  entries deleted  %" PRIu64
            "%s\n  nodes retired    %" PRIu64 "\nSend %s to a governor, who signs it with fedcat "
            "review FILE.\n",
-           at->publisher.name, at->paused, at->deleted,
-           at->needs_peer ? ", confirmed by a peer" : "", at->retired, path);
+           departure->publisher.name, departure->paused, departure->deleted,
+           departure->needs_peer ? ", confirmed by a peer" : "", departure->retired, path);
     return FC_EXIT_OK;
 }
 
-static enum fc_exit leave(struct leaving *at, const char *path)
+static enum fc_exit leave(struct departure *departure, const char *path)
 {
     enum fc_exit status = FC_EXIT_OK;
     uint64_t entries = 0;
-    const struct fc_held *charter = fc_governance_charter(at->cli, at->ledger, &status);
+    const struct fc_held *charter =
+        fc_governance_charter(departure->cli, departure->ledger, &status);
     if (!charter)
         return status;
-    enum fc_err err = withdraw_count(&at->publisher, &entries);
+    enum fc_err err = withdraw_count(&departure->publisher, &entries);
     if (err != FC_OK)
-        return fc_client_fail(at->cli, at->wait.client, err, at->publisher.name);
-    status = confirm(at, entries);
+        return fc_client_fail(departure->cli, departure->wait.client, err,
+                              departure->publisher.name);
+
+    status = confirm(departure, entries);
     if (status == FC_EXIT_OK)
-        status = check_node(at, entries);
+        status = check_peer_reachable(departure, entries);
     if (status == FC_EXIT_OK)
-        status = withdraw_sources(at->cli, &at->publisher, at->input->wait_ms, &at->paused);
+        status = withdraw_sources(departure->cli, &departure->publisher, departure->input->wait_ms,
+                                  &departure->paused);
     if (status == FC_EXIT_OK)
-        status = withdraw_entries(at->cli, &at->publisher, &at->deleted);
+        status = withdraw_entries(departure->cli, &departure->publisher, &departure->deleted);
     if (status == FC_EXIT_OK)
-        status = wait_for_peer(at);
+        status = wait_for_peer(departure);
     if (status == FC_EXIT_OK)
-        status = retire_nodes(at);
+        status = retire_nodes(departure);
     if (status == FC_EXIT_OK)
-        status = write_removal(at, charter, path);
-    return status == FC_EXIT_OK ? report(at, path) : status;
+        status = write_removal(departure, charter, path);
+    return status == FC_EXIT_OK ? report(departure, path) : status;
 }
 
-static enum fc_exit leave_if_member(struct leaving *at)
+static enum fc_exit leave_if_member(struct departure *departure)
 {
     char name[32];
-    const struct fc_held *revocation = at->member.revocation;
+    const struct fc_held *revocation = departure->member.revocation;
     if (revocation && revocation->revocation.mode == FC_REVOKE_REMOVE)
-        return report(at, NULL);
+        return report(departure, NULL);
     if (revocation) {
-        fc_cli_warn(at->cli,
+        fc_cli_warn(departure->cli,
                     "the feed of %s is frozen and cannot be changed: ask the governors to "
                     "run fedcat revoke --remove",
-                    at->publisher.name);
+                    departure->publisher.name);
         return FC_EXIT_REFUSED;
     }
-    if (at->input->out)
-        return leave(at, at->input->out);
-    snprintf(name, sizeof name, "removal-%.12s.fcr", fc_hex_of(&at->member.id));
-    char *path = fc_home_path(&at->cli->home, name);
-    enum fc_exit status = path ? leave(at, path) : fc_cli_fail(at->cli, FC_E_NOMEM, "%s", name);
+
+    if (departure->input->out)
+        return leave(departure, departure->input->out);
+    snprintf(name, sizeof name, "removal-%.12s.fcr", fc_hex_of(&departure->member.id));
+    char *path = fc_home_path(&departure->cli->home, name);
+    enum fc_exit status =
+        path ? leave(departure, path) : fc_cli_fail(departure->cli, FC_E_NOMEM, "%s", name);
     free(path);
     return status;
 }
 
-static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
-    struct leaving at = {
+    struct departure departure = {
         .cli = cli, .input = input, .this_node = fc_identity_key(&cli->home, "node", "")};
     enum fc_exit status = fc_governance_text(cli, "--reason", input->reason);
     if (status != FC_EXIT_OK)
         return status;
-    if (fc_publisher_open(cli, client, &input->key, &at.publisher) != FC_OK)
+    if (fc_publisher_open(cli, client, &input->key, &departure.publisher) != FC_OK)
         return cli->status;
-    at.wait = (struct fc_peer_wait){client, at.publisher.participant, input->wait_ms};
-    status = fc_governance_from(cli, client, &at.ledger);
+
+    departure.wait = (struct fc_peer_wait){client, departure.publisher.participant, input->wait_ms};
+    status = fc_governance_from(cli, client, &departure.ledger);
     if (status == FC_EXIT_OK) {
-        enum fc_err err = fc_ledger_participant(at.ledger, &at.publisher.participant, &at.member);
-        status =
-            err == FC_OK ? leave_if_member(&at) : fc_cli_fail(cli, err, "%s", at.publisher.name);
+        enum fc_err err = fc_ledger_participant(departure.ledger, &departure.publisher.participant,
+                                                &departure.member);
+        status = err == FC_OK ? leave_if_member(&departure)
+                              : fc_cli_fail(cli, err, "%s", departure.publisher.name);
     }
-    fc_ledger_destroy(at.ledger);
-    fc_publisher_close(&at.publisher);
+    fc_ledger_destroy(departure.ledger);
+    fc_publisher_close(&departure.publisher);
     return status;
 }
 
@@ -562,6 +581,6 @@ const struct fc_command fc_command_leave = {
     .example = "fedcat leave --as alpha.example",
     .options = options,
     .input = &(struct input){.reason = "left at its own request", .wait_ms = DEFAULT_WAIT_MS},
-    .work = work,
+    .work = run,
     .run = fc_client_run_command,
 };
