@@ -18,7 +18,9 @@ struct added_file {
 static enum fc_exit refuse(struct fc_cli *cli, enum fc_err err, const struct fc_error *fault)
 {
     fc_cli_warn(cli, "%s; nothing was proposed", fault->text);
-    return err == FC_E_AGAIN ? FC_EXIT_BUSY : err == FC_E_NOMEM ? FC_EXIT_FAILED : FC_EXIT_USAGE;
+    if (err == FC_E_AGAIN)
+        return FC_EXIT_BUSY;
+    return err == FC_E_NOMEM ? FC_EXIT_FAILED : FC_EXIT_USAGE;
 }
 
 static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, const char *path,
@@ -64,7 +66,10 @@ static void make_name(const char *path, char name[FC_RULESET_NAME_BYTES_MAX + 1]
 static const char *split_url(const char *argument, struct fc_span *url)
 {
     const char *equals = strrchr(argument, '='), *scheme = strstr(argument, "://");
-    if (!equals || ((!scheme || scheme > equals) && strncmp(argument, "urn:", 4) != 0))
+    if (!equals)
+        return argument;
+    const bool starts_with_url = (scheme && scheme < equals) || strncmp(argument, "urn:", 4) == 0;
+    if (!starts_with_url)
         return argument;
     *url = fc_span(argument, (size_t)(equals - argument));
     return equals + 1;
@@ -88,10 +93,15 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct added
         file->media_type = fc_span_str(fc_ruleset_media_type(syntax));
         return FC_EXIT_OK;
     }
-    fc_cli_warn(cli, "%s: %s", path,
-                !syntax ? "unknown format: expected Turtle (.ttl), RDF/XML (.rdf) or JSON-LD"
-                : file->name.len ? "its URL is too long"
-                                 : "give the file a name with ASCII letters or digits");
+
+    const char *problem;
+    if (!syntax)
+        problem = "unknown format: expected Turtle (.ttl), RDF/XML (.rdf) or JSON-LD";
+    else if (file->name.len > 0)
+        problem = "its URL is too long";
+    else
+        problem = "give the file a name with ASCII letters or digits";
+    fc_cli_warn(cli, "%s: %s", path, problem);
     return FC_EXIT_USAGE;
 }
 
@@ -145,7 +155,9 @@ static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *e
     enum fc_err err = file.role ? FC_OK : fc_ruleset_source_detect_role(&file, &fault);
     if (err != FC_OK)
         return refuse(cli, err, &fault);
-    file.kinds = edit->kinds ? edit->kinds : old ? old->kinds : FC_RULESET_EVERY_KIND;
+    file.kinds = edit->kinds;
+    if (!file.kinds)
+        file.kinds = old ? old->kinds : FC_RULESET_EVERY_KIND;
     if (file.role == FC_RULESET_CONTEXT)
         file.kinds = FC_RULESET_EVERY_KIND;
     if (file.role == FC_RULESET_CONTEXT && file.url.len == 0) {
@@ -225,10 +237,14 @@ enum fc_exit fc_ruleset_draft_init(struct fc_ruleset_draft *draft, struct fc_cli
         return err == FC_E_AGAIN ? FC_EXIT_BUSY : FC_EXIT_FAILED;
     }
 
-    enum fc_exit status =
-        edit->amend ? load_proposal(cli, client, edit->amend, &amended) : FC_EXIT_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    if (edit->amend)
+        status = load_proposal(cli, client, edit->amend, &amended);
+    const struct fc_ruleset *base = amended;
+    if (!base && !edit->fresh)
+        base = draft->in_force;
     if (status == FC_EXIT_OK)
-        status = apply_edit(cli, amended || edit->fresh ? amended : draft->in_force, edit, draft);
+        status = apply_edit(cli, base, edit, draft);
     fc_ruleset_release(amended);
     return status;
 }

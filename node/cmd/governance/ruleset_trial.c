@@ -11,7 +11,11 @@
 #include "store/util/hash_map.h"
 #include "store/util/list.h"
 
-enum { CAUSES_SHOWN = 10, OUTCOMES = FC_JUDGED_UNCHECKED + 1 };
+enum {
+    CAUSES_SHOWN = 10,
+    TOTAL = 0, /* the index in `counts` that no outcome uses */
+    OUTCOMES = FC_JUDGED_UNCHECKED + 1,
+};
 
 struct feed {
     struct fc_hash participant;
@@ -64,8 +68,11 @@ static enum fc_err count_cause(struct trial *trial, const char *text, struct fc_
                             sizeof index) != FC_OK)
             return FC_E_NOMEM;
     }
-    trial->causes[index].entries += trial->causes[index].last_entry != trial->counts[0];
-    trial->causes[index].last_entry = trial->counts[0];
+
+    struct cause *cause = &trial->causes[index];
+    if (cause->last_entry != trial->counts[TOTAL])
+        cause->entries++;
+    cause->last_entry = trial->counts[TOTAL];
     return FC_OK;
 }
 
@@ -117,8 +124,9 @@ static enum fc_err validate_entry(void *ctx, const struct fc_message_entry *entr
 
     trial->counts[result.outcome]++;
     trial->feed->counts[result.outcome]++;
-    trial->feed->counts[0]++;
-    fc_progress_show(&trial->progress, ++trial->counts[0], 0);
+    trial->feed->counts[TOTAL]++;
+    trial->counts[TOTAL]++;
+    fc_progress_show(&trial->progress, trial->counts[TOTAL], 0);
     return count_causes(trial, &result, entry->entry.key);
 }
 
@@ -126,7 +134,9 @@ static enum fc_err validate_entry(void *ctx, const struct fc_message_entry *entr
 static int compare_causes(const void *left, const void *right)
 {
     const struct cause *a = left, *b = right;
-    return a->entries == b->entries ? strcmp(a->text, b->text) : a->entries < b->entries ? 1 : -1;
+    if (a->entries == b->entries)
+        return strcmp(a->text, b->text);
+    return a->entries < b->entries ? 1 : -1;
 }
 
 static void print_text(const struct trial *trial, const struct fc_ruleset_draft *draft)
@@ -135,7 +145,7 @@ static void print_text(const struct trial *trial, const struct fc_ruleset_draft 
     fc_proposal_print_change(draft->in_force, draft->rules, stdout);
     printf("%" PRIu64 " of %" PRIu64 " %s would not conform; %" PRIu64 " would conform, %" PRIu64
            " could not be checked, and no rule would apply to %" PRIu64 "\n",
-           counts[FC_JUDGED_VIOLATES], counts[0], fc_cli_entries(counts[0]),
+           counts[FC_JUDGED_VIOLATES], counts[TOTAL], fc_cli_entries(counts[TOTAL]),
            counts[FC_JUDGED_CONFORMS], counts[FC_JUDGED_UNCHECKED], counts[FC_JUDGED_NO_RULE]);
 
     for (size_t i = 0; i < trial->feed_count; i++) {
@@ -143,7 +153,7 @@ static void print_text(const struct trial *trial, const struct fc_ruleset_draft 
         if (feed->counts[FC_JUDGED_VIOLATES] == 0)
             continue;
         printf("%8" PRIu64 " of %" PRIu64 " from ", feed->counts[FC_JUDGED_VIOLATES],
-               feed->counts[0]);
+               feed->counts[TOTAL]);
         fc_terminal_put_unwrapped(stdout, fc_span_str(feed->name));
         putchar('\n');
     }
@@ -162,7 +172,7 @@ static void print_text(const struct trial *trial, const struct fc_ruleset_draft 
 
 static void counts_json(struct fc_json *json, const uint64_t counts[OUTCOMES])
 {
-    fc_json_uint(json, "entries", counts[0]);
+    fc_json_uint(json, "entries", counts[TOTAL]);
     for (enum fc_judged outcome = FC_JUDGED_CONFORMS; outcome <= FC_JUDGED_UNCHECKED; outcome++)
         fc_json_uint(json, fc_judged_name(outcome), counts[outcome]);
 }

@@ -3,6 +3,8 @@
 #include "node/state/access/audit_log.h"
 #include "store/util/date.h"
 
+enum { ID_DIGITS = 64, SHORT_ID_DIGITS = 12 };
+
 struct input {
     const char *user, *participant, *since;
 };
@@ -41,11 +43,19 @@ static const char *text_of(const struct fc_json_value *event, const char *key)
     return text ? text : "";
 }
 
+/* Matches the user's subject, name, id, or an id prefix of at least SHORT_ID_DIGITS. */
+static bool is_by_user(const struct fc_json_value *event, const char *user)
+{
+    const size_t compared = strlen(user) < SHORT_ID_DIGITS ? ID_DIGITS : strlen(user);
+    return strncmp(text_of(event, "user"), user, compared) == 0 ||
+           strcmp(text_of(event, "subject"), user) == 0 ||
+           strcmp(text_of(event, "name"), user) == 0;
+}
+
 static bool is_selected(const struct input *input, const struct fc_json_value *event)
 {
     const char *user = input->user, *participant = input->participant;
-    if (user && strncmp(text_of(event, "user"), user, strlen(user) < 12 ? 64 : strlen(user)) != 0 &&
-        strcmp(text_of(event, "subject"), user) != 0 && strcmp(text_of(event, "name"), user) != 0)
+    if (user && !is_by_user(event, user))
         return false;
     if (participant &&
         strncmp(text_of(event, "participant"), participant, strlen(participant)) != 0)
@@ -57,9 +67,9 @@ static bool is_selected(const struct input *input, const struct fc_json_value *e
 static void print_path(const char *path)
 {
     while (*path) {
-        size_t length = strcspn(path + 1, "/") + 1;
-        bool is_hash = length == 65 && strspn(path + 1, "0123456789abcdef") == 64;
-        printf("%.*s", is_hash ? 13 : (int)length, path);
+        size_t length = strcspn(path + 1, "/") + 1; /* a segment with its leading slash */
+        bool is_hash = length == 1 + ID_DIGITS && strspn(path + 1, "0123456789abcdef") == ID_DIGITS;
+        printf("%.*s", is_hash ? 1 + SHORT_ID_DIGITS : (int)length, path);
         path += length;
     }
 }
@@ -99,7 +109,8 @@ static void print_line(void *ctx, struct fc_span line)
     uint64_t status = 0;
     bool valid = fc_json_parse(line, &event, NULL) == FC_OK &&
                  fc_json_get_uint(event, "status", &status) == FC_OK;
-    listing->damaged += !valid;
+    if (!valid)
+        listing->damaged++;
     if (valid && is_selected(&listing->input, event)) {
         if (listing->cli->json)
             printf("%.*s\n", (int)line.len, (const char *)line.data);

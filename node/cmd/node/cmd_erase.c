@@ -61,9 +61,12 @@ static bool check_caught_up(const struct fc_erasure_pass *pass)
     if (status.running && status.core.in_sync_with > 0 && status.core.loading == 0 &&
         !status.health.restored)
         return true;
-    bool alone = fc_governance_from(pass->cli, pass->client, &ledger) == FC_EXIT_OK &&
-                 fc_ledger_node_count(ledger) ==
-                     (fc_ledger_node(ledger, &status.node_key, &self) == FC_OK ? 1u : 0u);
+
+    bool alone = false;
+    if (fc_governance_from(pass->cli, pass->client, &ledger) == FC_EXIT_OK) {
+        const bool is_listed = fc_ledger_node(ledger, &status.node_key, &self) == FC_OK;
+        alone = fc_ledger_node_count(ledger) == (is_listed ? 1u : 0u);
+    }
     fc_ledger_destroy(ledger);
     if (alone || status.newest_ms == 0)
         return true;

@@ -39,7 +39,9 @@ static void check(struct argp_state *state)
     const struct input *input = state->input;
     fc_cli_check_subcommand(state, input->verb,
                             (const char *const[]){"list", "add", "revoke", NULL});
-    if ((strcmp(input->verb, "list") == 0) != !input->user)
+    const bool needs_user = strcmp(input->verb, "list") != 0;
+    const bool has_user = input->user != NULL;
+    if (needs_user != has_user)
         argp_error(state, "add and revoke require a user id or token name; list takes no argument");
     if (strcmp(input->verb, "add") == 0 && !input->participant)
         argp_error(state, "add requires --participant WHO");
@@ -179,6 +181,20 @@ static enum fc_exit revoke_grants(struct fc_cli *cli, const struct input *input,
     return revoked > 0 ? FC_EXIT_OK : FC_EXIT_MISSING;
 }
 
+static enum fc_exit list_grants(struct fc_cli *cli, const struct input *input,
+                                const struct fc_hash *participant, const struct fc_grant *grants,
+                                size_t count)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    struct fc_client *client = fc_client_try(cli);
+    for (size_t i = 0; i < count && status == FC_EXIT_OK; i++)
+        if (selects_role(input, grants[i].role) &&
+            (!participant || fc_hash_eq(participant, &grants[i].participant)))
+            status = print_grant(cli, client, &grants[i]);
+    fc_client_close(client);
+    return status;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
@@ -199,12 +215,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return fc_cli_fail(cli, err, "%s/grants", cli->home.path);
     if (input.user)
         status = revoke_grants(cli, &input, participant, grants, count);
-    struct fc_client *client = input.user ? NULL : fc_client_try(cli);
-    for (size_t i = 0; !input.user && i < count && status == FC_EXIT_OK; i++)
-        if (selects_role(&input, grants[i].role) &&
-            (!participant || fc_hash_eq(participant, &grants[i].participant)))
-            status = print_grant(cli, client, &grants[i]);
-    fc_client_close(client);
+    else
+        status = list_grants(cli, &input, participant, grants, count);
     free(grants);
     return status;
 }

@@ -85,12 +85,18 @@ static enum fc_exit check_peer_reachable(struct departure *departure, uint64_t e
     if (listed && fc_client_running(departure->wait.client) &&
         fc_peer_wait_connection(&departure->wait, true) == FC_OK)
         return FC_EXIT_OK;
+
+    const char *problem;
+    if (!listed)
+        problem = "this node is not a member's node";
+    else if (fc_client_running(departure->wait.client))
+        problem = "this node has no peer";
+    else
+        problem = "this node is not running";
     fc_cli_warn(departure->cli,
                 "%s, so no peer would learn of the deletion; nothing was changed. Check fedcat "
                 "status, or ask the governors to run fedcat revoke --remove",
-                !listed                                     ? "this node is not a member's node"
-                : fc_client_running(departure->wait.client) ? "this node has no peer"
-                                                            : "this node is not running");
+                problem);
     return FC_EXIT_BUSY;
 }
 
@@ -149,9 +155,13 @@ static bool warn_hubs(struct fc_cli *cli, const struct fc_ledger *ledger,
         struct fc_node node;
         fc_ledger_node_at(ledger, i, &node);
         bool own = fc_hash_eq(&node.participant, leaver);
-        own_hubs += own && node.endpoint_count > 0;
-        other_hubs += !own && node.endpoint_count > 0;
-        other_nodes += !own;
+        bool is_hub = node.endpoint_count > 0;
+        if (own && is_hub)
+            own_hubs++;
+        if (!own && is_hub)
+            other_hubs++;
+        if (!own)
+            other_nodes++;
     }
     if (own_hubs == 0 || other_hubs > 0 || other_nodes == 0)
         return false;
@@ -248,7 +258,8 @@ static enum fc_exit withdraw_sources(struct fc_cli *cli, const struct fc_publish
         struct fc_source *source = &sources[i];
         if (!publishes_to(cli, publisher, source))
             continue;
-        *paused += !source->paused;
+        if (!source->paused)
+            (*paused)++;
         fc_source_pause(source);
         err = fc_source_write(&cli->home, source, false);
         if (err != FC_OK) {
@@ -277,7 +288,9 @@ static bool carries_rules(const struct fc_message_entry *entry)
 
 static enum fc_err count_entry(void *ctx, const struct fc_message_entry *entry)
 {
-    *(uint64_t *)ctx += !carries_rules(entry);
+    uint64_t *count = ctx;
+    if (!carries_rules(entry))
+        (*count)++;
     return FC_OK;
 }
 
@@ -418,7 +431,8 @@ static enum fc_exit retire_selected(struct departure *departure, bool this_node)
             continue;
         status = withdraw_node(departure->cli, &departure->publisher, &feed, departure->ledger,
                                &departure->member.certificate->certificate, &node);
-        departure->retired += status == FC_EXIT_OK;
+        if (status == FC_EXIT_OK)
+            departure->retired++;
     }
     fc_keyfile_wipe(&feed);
     return status;
@@ -562,8 +576,10 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
     if (status == FC_EXIT_OK) {
         enum fc_err err = fc_ledger_participant(departure.ledger, &departure.publisher.participant,
                                                 &departure.member);
-        status = err == FC_OK ? leave_if_member(&departure)
-                              : fc_cli_fail(cli, err, "%s", departure.publisher.name);
+        if (err == FC_OK)
+            status = leave_if_member(&departure);
+        else
+            status = fc_cli_fail(cli, err, "%s", departure.publisher.name);
     }
     fc_ledger_destroy(departure.ledger);
     fc_publisher_close(&departure.publisher);
