@@ -9,8 +9,9 @@
 struct listing {
     struct fc_replica *replica;
     struct fc_page page; /* without a call, blocked entries are only counted */
-    uint64_t skip, entries;
-    struct fc_span name;
+    /* `skip` is the number of blocks that earlier pages have listed. */
+    uint64_t skip, blocked_entries;
+    struct fc_span name; /* of the current participant */
 };
 
 static void put_block(struct listing *listing, const struct fc_ruling *ruling, struct fc_span key)
@@ -28,32 +29,35 @@ static void put_block(struct listing *listing, const struct fc_ruling *ruling, s
     listing->page.count++;
 }
 
+/* Lists a block, or a lifted block whose document is still absent. FC_E_AGAIN means that the page
+ * is full. */
 static enum fc_err list_block(void *ctx, const struct fc_ruling *ruling)
 {
     struct listing *listing = ctx;
     const struct fc_takedown *takedown = &ruling->held->takedown;
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
-    enum fc_err err =
-        fc_replica_entry(listing->replica, &takedown->participant, &takedown->key, &hold, &entry);
-    bool held = err == FC_OK, blocked = ruling->rule.kind == FC_RULE_BLOCK;
-    bool listed =
-        blocked || (ruling->rule.kind == FC_RULE_LIFT && held && entry.state != FC_CONTENT_PRESENT);
+    enum fc_err err = fc_replica_entry(listing->replica, &takedown->participant, &takedown->key,
+                                       &entry_buf, &entry);
+    bool has_entry = err == FC_OK, blocked = ruling->rule.kind == FC_RULE_BLOCK;
+    bool listed = blocked || (ruling->rule.kind == FC_RULE_LIFT && has_entry &&
+                              entry.state != FC_CONTENT_PRESENT);
     err = err == FC_E_MISSING ? FC_OK : err;
-    listing->entries += blocked && held;
+    listing->blocked_entries += blocked && has_entry;
     if (err == FC_OK && listed && listing->page.call) {
         if (listing->skip > 0)
             listing->skip--;
         else if (fc_page_room(&listing->page))
-            put_block(listing, ruling, held ? entry.key : fc_span_str(""));
+            put_block(listing, ruling, has_entry ? entry.key : fc_span_str(""));
         else
             err = FC_E_AGAIN;
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err;
 }
 
-/* `only`: one participant, or NULL. `home`: only participants whose feed key is there, or NULL. */
+/* Lists the blocks of all participants. If not NULL, `only` selects one participant, and `home`
+ * selects those whose feed key is there. */
 static enum fc_err list_blocks(struct listing *listing, const struct fc_hash *only,
                                const struct fc_home *home)
 {
@@ -62,18 +66,18 @@ static enum fc_err list_blocks(struct listing *listing, const struct fc_hash *on
     size_t key_count = 0;
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
-        if ((only && !fc_hash_eq(only, &one.id)) || !fc_ledger_has_rules(ledger, &one.id))
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        if ((only && !fc_hash_eq(only, &member.id)) || !fc_ledger_has_rules(ledger, &member.id))
             continue;
         if (home && !keys) /* read the files only when needed */
             keys = fc_service_feed_keys(home, &key_count);
         bool wanted = !home;
         for (size_t j = 0; j < key_count && !wanted; j++)
-            wanted = fc_key_eq(&keys[j], &one.certificate->certificate.feed_key);
-        listing->name = one.certificate->certificate.name;
+            wanted = fc_key_eq(&keys[j], &member.certificate->certificate.feed_key);
+        listing->name = member.certificate->certificate.name;
         if (wanted)
-            err = fc_ledger_rulings(ledger, &one.id, list_block, listing);
+            err = fc_ledger_rulings(ledger, &member.id, list_block, listing);
     }
     free(keys);
     return err;
@@ -96,56 +100,59 @@ enum fc_err fc_service_blocks(struct fc_call *call)
 uint64_t fc_blocked_entries(struct fc_replica *replica, const struct fc_home *home)
 {
     struct listing listing = {.replica = replica};
-    return home && list_blocks(&listing, NULL, home) == FC_OK ? listing.entries : 0;
+    return home && list_blocks(&listing, NULL, home) == FC_OK ? listing.blocked_entries : 0;
 }
 
-struct covering {
+struct covered_listing {
     struct fc_page page;
     struct fc_hash participant;
-    const struct fc_hash *whole; /* whose parts are wanted; NULL: all blocked entries */
+    /* the key hash of the entry whose parts are wanted, or NULL for all blocked entries */
+    const struct fc_hash *dataset;
 };
 
-static enum fc_err put_entry(struct covering *covering, const struct fc_entry *entry)
+static enum fc_err put_entry(struct covered_listing *covered_listing, const struct fc_entry *entry)
 {
-    struct fc_message_entry item = {.participant = covering->participant, .entry = *entry};
-    if (!fc_page_room(&covering->page))
+    struct fc_message_entry item = {.participant = covered_listing->participant, .entry = *entry};
+    if (!fc_page_room(&covered_listing->page))
         return FC_E_AGAIN;
-    fc_message_put_entry(&covering->page.items, &item);
-    covering->page.count++;
+    fc_message_put_entry(&covered_listing->page.items, &item);
+    covered_listing->page.count++;
     return FC_OK;
 }
 
 static enum fc_err put_if_covered(void *ctx, const struct fc_entry *entry)
 {
-    struct covering *covering = ctx;
-    const struct fc_ledger *ledger = fc_replica_ledger(covering->page.call->replica);
+    struct covered_listing *covered_listing = ctx;
+    const struct fc_ledger *ledger = fc_replica_ledger(covered_listing->page.call->replica);
     struct fc_hash subject = fc_rule_subject(entry->key, &entry->key_hash);
-    bool covered =
-        covering->whole
-            ? fc_hash_eq(&subject, covering->whole) && !fc_hash_eq(&subject, &entry->key_hash)
-            : fc_ledger_block(ledger, &covering->participant, entry->key, &entry->key_hash) != NULL;
-    return covered ? put_entry(covering, entry) : FC_OK;
+    bool covered = covered_listing->dataset ? fc_hash_eq(&subject, covered_listing->dataset) &&
+                                                  !fc_hash_eq(&subject, &entry->key_hash)
+                                            : fc_ledger_block(ledger, &covered_listing->participant,
+                                                              entry->key, &entry->key_hash) != NULL;
+    return covered ? put_entry(covered_listing, entry) : FC_OK;
 }
 
 enum fc_err fc_service_covered(struct fc_call *call)
 {
-    struct covering covering = {.page = {.call = call, .max = UINT16_MAX}};
+    struct covered_listing covered_listing = {.page = {.call = call, .max = UINT16_MAX}};
     struct fc_hash key_hash, last;
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
-    covering.participant = fc_message_get_hash(&call->in);
-    covering.whole = fc_message_get_hash_or_nil(&call->in, &key_hash) ? &key_hash : NULL;
+    covered_listing.participant = fc_message_get_hash(&call->in);
+    covered_listing.dataset = fc_message_get_hash_or_nil(&call->in, &key_hash) ? &key_hash : NULL;
     bool scan = fc_unpack_uint(&call->in, 1) == 1;
     const struct fc_hash *after = fc_message_get_hash_or_nil(&call->in, &last) ? &last : NULL;
+
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && (scan || !covering.whole)) {
-        err = fc_replica_entries_all(call->replica, &covering.participant, after, put_if_covered,
-                                     &covering);
+    if (err == FC_OK && (scan || !covered_listing.dataset)) {
+        err = fc_replica_entries_all(call->replica, &covered_listing.participant, after,
+                                     put_if_covered, &covered_listing);
     } else if (err == FC_OK) {
-        err = fc_replica_entry(call->replica, &covering.participant, &key_hash, &hold, &entry);
+        err = fc_replica_entry(call->replica, &covered_listing.participant, &key_hash, &entry_buf,
+                               &entry);
         if (err == FC_OK)
-            err = put_entry(&covering, &entry);
+            err = put_entry(&covered_listing, &entry);
     }
-    fc_buf_finish(&hold);
-    return fc_page_end(&covering.page, err == FC_E_MISSING ? FC_OK : err);
+    fc_buf_finish(&entry_buf);
+    return fc_page_end(&covered_listing.page, err == FC_E_MISSING ? FC_OK : err);
 }

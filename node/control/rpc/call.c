@@ -1,3 +1,5 @@
+/* Helpers for request handlers: the end of the arguments, the error message, and paged
+ * responses. */
 #include "node/control/rpc/call.h"
 
 #include <stdarg.h>

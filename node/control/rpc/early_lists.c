@@ -8,12 +8,12 @@ void fc_early_lists_finish(struct fc_early_lists *early)
 
 enum fc_err fc_early_lists_add(struct fc_early_lists *early, struct fc_span list, uint64_t now_ms)
 {
-    struct fc_early_list *place = &early->lists[early->next];
+    struct fc_early_list *slot = &early->lists[early->next];
     early->next = (early->next + 1) % FC_EARLY_LISTS_MAX;
-    fc_buf_finish(&place->bytes);
-    fc_buf_append(&place->bytes, list.data, list.len);
-    place->since_ms = now_ms;
-    return fc_buf_check(&place->bytes);
+    fc_buf_finish(&slot->bytes);
+    fc_buf_append(&slot->bytes, list.data, list.len);
+    slot->since_ms = now_ms;
+    return fc_buf_check(&slot->bytes);
 }
 
 void fc_early_lists_expire(struct fc_early_lists *early, uint64_t now_ms)

@@ -1,6 +1,7 @@
-/* Carry lists that were submitted before their charter, as a file of a rotation has them. Anyone
- * can write a list, so it waits in memory for a minute, and is neither stored nor served meanwhile.
- */
+/* A buffer for carry lists that are submitted before their charter, which is their order in a
+ * rotation's file. A carry list names the decisions that a new charter keeps in force. Anyone can
+ * write one, so it waits in memory for at most a minute, and is neither stored nor served
+ * meanwhile. */
 #ifndef FC_NODE_CONTROL_RPC_EARLY_LISTS_H
 #define FC_NODE_CONTROL_RPC_EARLY_LISTS_H
 
@@ -17,12 +18,12 @@ struct fc_early_lists { /* all zero is empty */
 };
 void fc_early_lists_finish(struct fc_early_lists *early);
 
-/* FC_E_NOMEM. */
+/* Keeps a copy of `list`, replacing the oldest one. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_early_lists_add(struct fc_early_lists *early, struct fc_span list,
                                            uint64_t now_ms);
 void fc_early_lists_expire(struct fc_early_lists *early, uint64_t now_ms);
-/* Stores those that a held charter commits to, in the write transaction. They stay here too, in
- * case it has to be repeated. Errors of the store. */
+/* Stores the lists that a stored charter commits to. Needs the write transaction. The lists also
+ * stay in the buffer, in case the transaction is repeated. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_early_lists_store(const struct fc_early_lists *early,
                                              struct fc_replica *replica);
 

@@ -12,6 +12,7 @@ static uint32_t bit_if(bool condition, enum fc_warning warning)
     return (uint32_t)condition << warning;
 }
 
+/* Returns the bit of the warning with this name, or 0 if there is none. */
 static uint32_t bit_named(const char *name)
 {
     for (unsigned i = 0; name && i < FC_WARNINGS; i++)
@@ -22,9 +23,9 @@ static uint32_t bit_named(const char *name)
 
 uint32_t fc_warnings_of_keys(struct fc_replica *replica, const struct fc_participant *member)
 {
-    struct fc_imposition mark;
+    struct fc_imposition imposition;
     /* The store is read only for a participant with foreign keys, so an error keeps the warning. */
-    if (fc_imposition_latest(replica, &member->id, &mark) == FC_OK && !mark.certificate)
+    if (fc_imposition_latest(replica, &member->id, &imposition) == FC_OK && !imposition.certificate)
         return 0;
     const bool is_current = fc_ledger_imposes_now(fc_replica_ledger(replica),
                                                   member->certificate) != FC_IMPOSED_NOTHING;

@@ -47,18 +47,18 @@ struct fc_warning_definition {
 };
 extern const struct fc_warning_definition fc_warnings[FC_WARNINGS];
 
-/* These return a bit for each enum fc_warning. */
+/* Each fc_warnings_of_* function returns a bit mask, indexed by enum fc_warning. */
 
-/* From the mark "keys set by the governors". */
+/* Warnings about keys that the governors have set for the member. */
 uint32_t fc_warnings_of_keys(struct fc_replica *replica, const struct fc_participant *member);
-/* From the feed and the ledger, including that mark. */
+/* Warnings from the feed and the ledger, including those of fc_warnings_of_keys. */
 uint32_t fc_warnings_of_entry(struct fc_replica *replica, const struct fc_hash *participant,
                               enum fc_status status, enum fc_content_state content, bool hidden);
-/* From what the document says of itself. Each text may be NULL. */
+/* Warnings from the document's own lifecycle and period of validity. Each string may be NULL. */
 uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,
                                  const char *valid_until, uint64_t now_ms);
 uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t now_ms);
-/* From the check of its signature and status lists. */
+/* Warnings from the check of the document's signature and status lists. */
 uint32_t fc_warnings_of_credential(const struct fc_credential *credential);
 
 /* Writes the member "warnings". */

@@ -30,20 +30,20 @@ uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
     size_t key_count = 0;
     uint64_t found = 0;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
-        const struct fc_certificate *certificate = &one.certificate->certificate;
-        if (one.revocation || !fc_expiry_soon(certificate->not_after_ms, now_ms))
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        const struct fc_certificate *certificate = &member.certificate->certificate;
+        if (member.revocation || !fc_expiry_soon(certificate->not_after_ms, now_ms))
             continue;
         if (!keys) /* read the files only when needed */
             keys = fc_service_feed_keys(service->home, &key_count);
-        bool here = false;
-        for (size_t j = 0; j < key_count && !here; j++)
-            here = fc_key_eq(&keys[j], &certificate->feed_key);
-        if (here && found < FC_MESSAGE_ENDINGS_MAX)
+        bool is_hosted = false;
+        for (size_t j = 0; j < key_count && !is_hosted; j++)
+            is_hosted = fc_key_eq(&keys[j], &certificate->feed_key);
+        if (is_hosted && found < FC_MESSAGE_ENDINGS_MAX)
             out[found] =
-                (struct fc_message_ending){one.id, certificate->name, certificate->not_after_ms};
-        found += here;
+                (struct fc_message_ending){member.id, certificate->name, certificate->not_after_ms};
+        found += is_hosted;
     }
     free(keys);
     return found;

@@ -5,12 +5,13 @@
 #include "node/control/rpc/message.h"
 #include "node/control/rpc/service.h"
 
-/* Returns their number and writes the first FC_MESSAGE_ENDINGS_MAX to `out`, whose spans point into
- * the ledger. */
+/* Returns the number of such certificates, and writes the first FC_MESSAGE_ENDINGS_MAX to `out`,
+ * whose spans point into the ledger. */
 uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
                             struct fc_message_ending out[FC_MESSAGE_ENDINGS_MAX]);
 
-/* The public keys of all local feed keys; free the result. NULL: out of memory. */
+/* Returns the public keys of all feed keys in the home, or NULL if memory runs out. The caller
+ * frees the array. */
 struct fc_key *fc_service_feed_keys(const struct fc_home *home, size_t *count);
 
 #endif

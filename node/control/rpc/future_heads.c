@@ -1,6 +1,6 @@
 #include "node/control/rpc/future_heads.h"
 
-struct looking {
+struct scan {
     uint64_t now_ms;
     struct fc_held_back *out;
 };
@@ -10,24 +10,24 @@ uint64_t fc_held_back_until(uint64_t time_ms, uint64_t now_ms)
     return time_ms > now_ms + FC_SKEW_MS ? time_ms - FC_SKEW_MS : 0;
 }
 
-static enum fc_err look(void *ctx, const struct fc_feed *feed)
+static enum fc_err check_feed(void *ctx, const struct fc_feed *feed)
 {
-    const struct looking *looking = ctx;
-    uint64_t until_ms = fc_held_back_until(feed->time_ms, looking->now_ms);
+    const struct scan *scan = ctx;
+    uint64_t until_ms = fc_held_back_until(feed->time_ms, scan->now_ms);
     if (until_ms == 0)
         return FC_OK;
-    looking->out->feeds++;
-    if (until_ms > looking->out->until_ms) {
-        looking->out->until_ms = until_ms;
-        looking->out->participant = feed->participant;
-        looking->out->version = feed->version;
+    scan->out->feeds++;
+    if (until_ms > scan->out->until_ms) {
+        scan->out->until_ms = until_ms;
+        scan->out->participant = feed->participant;
+        scan->out->version = feed->version;
     }
     return FC_OK;
 }
 
 enum fc_err fc_held_back(struct fc_replica *replica, uint64_t now_ms, struct fc_held_back *out)
 {
-    struct looking looking = {now_ms, out};
+    struct scan scan = {now_ms, out};
     *out = (struct fc_held_back){0};
-    return fc_replica_feeds(replica, look, &looking);
+    return fc_replica_feeds(replica, check_feed, &scan);
 }

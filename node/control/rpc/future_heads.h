@@ -6,15 +6,16 @@
 #include "store/core/replica/replica.h"
 
 struct fc_held_back {
-    uint32_t feeds;
+    uint32_t feeds; /* how many are held back */
     /* The feed that is held back longest. */
     uint64_t until_ms;
     struct fc_hash participant;
     fc_version version;
 };
+/* Finds the feeds that are held back. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_held_back(struct fc_replica *replica, uint64_t now_ms,
                                      struct fc_held_back *out);
-/* When other nodes will accept a head dated `time_ms`; 0: immediately. */
+/* Returns the time at which other nodes will accept a head dated `time_ms`, or 0 if they do now. */
 uint64_t fc_held_back_until(uint64_t time_ms, uint64_t now_ms);
 
 #endif

@@ -1,3 +1,5 @@
+/* Each status verb wraps the response of an older one, which is its last element: METRICS contains
+ * HEALTH, which contains BASIC_HEALTH, which contains STATUS. */
 #include "node/control/rpc/health.h"
 
 #include "node/control/rpc/call.h"

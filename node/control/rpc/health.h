@@ -17,22 +17,24 @@ struct fc_health { /* all zero if the daemon is too old to report it */
     enum fc_membership membership;
     bool expects_peers; /* false in a federation of one node */
     bool left;          /* the operator has retired all its nodes */
-    bool restored;      /* and not caught up; only in the response to FC_VERB_HEALTH */
-    uint64_t lapsed;    /* decisions that a charter rotation left out */
+    /* restored from a backup and not caught up yet; only in the response to FC_VERB_HEALTH */
+    bool restored;
+    uint64_t lapsed;                   /* decisions that a charter rotation left out */
     struct fc_verdict_counts verdicts; /* only in the response to FC_VERB_HEALTH */
 };
 
 struct fc_service;
+/* Fills in only `membership` and `expects_peers`. */
 struct fc_health fc_health_of(const struct fc_service *service);
-/* Whether a running node has all the records that it can know of: it is in sync with a peer, apart
- * from feeds that wait for disk space, or has none, and is not catching up after a restore. Only
- * for the event loop. */
+/* Whether a running node has all the records that it can know of. It must be in sync with a peer
+ * (apart from feeds that wait for disk space) or expect no peers, and must not be catching up after
+ * a restore. Call this only on the event loop. */
 bool fc_service_is_in_sync(const struct fc_service *service);
 
-/* Reads the response to FC_VERB_HEALTH: a status with its `health`. Errors stick to `in`. */
 struct fc_message_status;
+/* Reads the response to FC_VERB_HEALTH: a status with its `health`. Errors are recorded in `in`. */
 void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out);
-/* The same for FC_VERB_BASIC_HEALTH, which a node of release 0.4 also answers. */
+/* Reads the response to FC_VERB_BASIC_HEALTH, which a node of release 0.4 also answers. */
 void fc_health_get_basic_status(struct fc_unpack *in, struct fc_message_status *out);
 
 #endif

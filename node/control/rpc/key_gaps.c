@@ -18,8 +18,8 @@ struct search {
     void *ctx;
 };
 
-static void add(struct search *search, enum fc_key_gap gap, const uint8_t id[32],
-                struct fc_span name)
+static void report_gap(struct search *search, enum fc_key_gap gap, const uint8_t id[32],
+                       struct fc_span name)
 {
     search->visit(search->ctx, gap, id, name);
 }
@@ -29,27 +29,30 @@ static bool is_unsaved(const struct search *search, const struct fc_key *key)
     return fc_mark_find(search->home, FC_MARK_EXPORTED, key->b) != FC_OK;
 }
 
-static void examine(struct search *search, const struct fc_certificate *certificate)
+static void check_participant(struct search *search, const struct fc_certificate *certificate)
 {
     const struct fc_hash *id = &certificate->participant;
     struct fc_key key;
-    enum fc_err published = fc_roster_published_key(search->replica, id, &key);
-    char *path = published == FC_OK ? fc_reading_key_path(search->home, id, &key) : NULL;
-    bool is_here = path && access(path, F_OK) == 0;
+    enum fc_err lookup_err = fc_roster_published_key(search->replica, id, &key);
+    char *path = lookup_err == FC_OK ? fc_reading_key_path(search->home, id, &key) : NULL;
+    bool has_reading_key = path && access(path, F_OK) == 0;
     free(path);
+
     if (fc_key_set_find(&search->feed, &certificate->feed_key)) {
-        if (published == FC_OK && !is_here)
-            add(search, FC_GAP_READING_KEY_MISSING, id->b, certificate->name);
-        if (published == FC_E_MISSING && fc_mark_find(search->home, FC_MARK_STOLEN, id->b) == FC_OK)
-            add(search, FC_GAP_READING_KEY_WITHDRAWN, id->b, certificate->name);
+        if (lookup_err == FC_OK && !has_reading_key)
+            report_gap(search, FC_GAP_READING_KEY_MISSING, id->b, certificate->name);
+        if (lookup_err == FC_E_MISSING &&
+            fc_mark_find(search->home, FC_MARK_STOLEN, id->b) == FC_OK)
+            report_gap(search, FC_GAP_READING_KEY_WITHDRAWN, id->b, certificate->name);
         if (fc_mark_find(search->home, FC_MARK_UNCONFIRMED, id->b) == FC_OK)
-            add(search, FC_GAP_GROUPS_UNCONFIRMED, id->b, certificate->name);
+            report_gap(search, FC_GAP_GROUPS_UNCONFIRMED, id->b, certificate->name);
     }
-    if (is_here && is_unsaved(search, &key))
-        add(search, FC_GAP_READING_KEY_UNSAVED, id->b, certificate->name);
+
+    if (has_reading_key && is_unsaved(search, &key))
+        report_gap(search, FC_GAP_READING_KEY_UNSAVED, id->b, certificate->name);
     if (fc_key_set_find(&search->recovery, &certificate->recovery_key) &&
         is_unsaved(search, &certificate->recovery_key))
-        add(search, FC_GAP_RECOVERY_KEY_UNSAVED, id->b, certificate->name);
+        report_gap(search, FC_GAP_RECOVERY_KEY_UNSAVED, id->b, certificate->name);
 }
 
 enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *replica,
@@ -61,18 +64,21 @@ enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *repl
     enum fc_err err = fc_key_set_load(search.home, FC_KEY_FEED, &search.feed);
     err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_RECOVERY, &search.recovery) : err;
     err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_GOVERNOR, &search.governor) : err;
+
     for (size_t i = 0; err == FC_OK && i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
         if (!member.revocation)
-            examine(&search, &member.certificate->certificate);
+            check_participant(&search, &member.certificate->certificate);
     }
+
     for (uint32_t i = 0; err == FC_OK && charter && i < charter->charter.governor_count; i++) {
         const struct fc_governor *governor = &charter->charter.governors[i];
         const struct fc_keyfile *file = fc_key_set_find(&search.governor, &governor->key);
         if (file && !file->has_command && is_unsaved(&search, &governor->key))
-            add(&search, FC_GAP_GOVERNOR_KEY_UNSAVED, governor->key.b, governor->name);
+            report_gap(&search, FC_GAP_GOVERNOR_KEY_UNSAVED, governor->key.b, governor->name);
     }
+
     free(search.feed.list);
     free(search.recovery.list);
     free(search.governor.list);

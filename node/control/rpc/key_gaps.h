@@ -1,5 +1,6 @@
-/* The verb KEY_GAPS: what this home's keys still need from the operator, after a recovery or to
- * survive one. Each item is [gap, participant id or governor's key, name]. */
+/* Key gaps: what the operator must still do about the keys in this home, either after a key
+ * recovery or to be prepared for one. The verb KEY_GAPS lists them, each as [gap, participant id or
+ * governor's key, name]. */
 #ifndef FC_NODE_CONTROL_RPC_KEY_GAPS_H
 #define FC_NODE_CONTROL_RPC_KEY_GAPS_H
 
@@ -8,17 +9,20 @@
 
 /* The numbers are part of the response. */
 enum fc_key_gap {
-    FC_GAP_READING_KEY_MISSING, /* the node signs for it, but lacks its published reading key */
+    /* the node signs for a participant, but lacks its published reading key */
+    FC_GAP_READING_KEY_MISSING,
+    /* its reading key was withdrawn as stolen, and it has no new one */
     FC_GAP_READING_KEY_WITHDRAWN,
-    FC_GAP_GROUPS_UNCONFIRMED,
-    FC_GAP_READING_KEY_UNSAVED, /* these three: it was never exported */
+    FC_GAP_GROUPS_UNCONFIRMED, /* its groups must be checked after a recovery */
+    /* Keys that have never been exported. */
+    FC_GAP_READING_KEY_UNSAVED,
     FC_GAP_RECOVERY_KEY_UNSAVED,
     FC_GAP_GOVERNOR_KEY_UNSAVED,
 };
 
-/* Calls `visit` for each gap. FC_E_IO, FC_E_NOMEM. */
 typedef void fc_key_gap_visitor(void *ctx, enum fc_key_gap gap, const uint8_t id[32],
                                 struct fc_span name);
+/* Calls `visit` for each gap. Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *replica,
                                          fc_key_gap_visitor *visit, void *ctx);
 

@@ -9,9 +9,9 @@ struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span id)
 {
     struct fc_precedence precedence = {.participant = *participant};
-    struct fc_participant about;
-    if (fc_ledger_participant(ledger, participant, &about) == FC_OK && !about.revocation) {
-        const struct fc_certificate *certificate = &about.certificate->certificate;
+    struct fc_participant holder;
+    if (fc_ledger_participant(ledger, participant, &holder) == FC_OK && !holder.revocation) {
+        const struct fc_certificate *certificate = &holder.certificate->certificate;
         precedence.member = true;
         precedence.owner =
             fc_domain_has(certificate->url, id) || (id.len > 0 && fc_span_eq(certificate->url, id));
@@ -41,7 +41,7 @@ static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
     return FC_OK;
 }
 
-static int compare(const void *a, const void *b)
+static int compare_holders(const void *a, const void *b)
 {
     return fc_precedence_compare(a, b);
 }
@@ -51,7 +51,7 @@ enum fc_err fc_holders_add(struct fc_holders *holders, struct fc_replica *replic
 {
     enum fc_err err = fc_replica_holders(replica, key_hash, add_holder, holders);
     if (holders->count > 1)
-        qsort(holders->list, holders->count, sizeof *holders->list, compare);
+        qsort(holders->list, holders->count, sizeof *holders->list, compare_holders);
     return err;
 }
 
@@ -61,17 +61,17 @@ enum fc_err fc_precedence_holders(struct fc_replica *replica, const struct fc_ha
                                   void *ctx)
 {
     struct fc_holders holders = {.ledger = fc_replica_ledger(replica)};
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     enum fc_err err = fc_holders_add(&holders, replica, key_hash);
     for (size_t i = 0; i < holders.count && err == FC_OK; i++) {
         const struct fc_hash *participant = &holders.list[i].participant;
         struct fc_entry entry;
-        fc_buf_clear(&hold);
-        err = fc_replica_entry(replica, participant, key_hash, &hold, &entry);
+        fc_buf_clear(&entry_buf);
+        err = fc_replica_entry(replica, participant, key_hash, &entry_buf, &entry);
         if (err == FC_OK)
             err = each(ctx, participant, &entry);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     free(holders.list);
     return err;
 }

@@ -18,17 +18,19 @@ struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
 /* Negative if `a` comes first; 0 only for the same participant. */
 int fc_precedence_compare(const struct fc_precedence *a, const struct fc_precedence *b);
 
+/* The participants that publish one key. Set `ledger` and zero the rest. */
 struct fc_holders {
     const struct fc_ledger *ledger;
     struct fc_precedence *list; /* in order of precedence; the caller frees it */
     size_t count, cap;
 };
-/* Adds the participants that have this key in `replica`. FC_E_NOMEM, store errors. */
+/* Adds the participants that have this key in `replica`. Returns FC_E_NOMEM or the store's
+ * errors. */
 FC_MUST_USE enum fc_err fc_holders_add(struct fc_holders *holders, struct fc_replica *replica,
                                        const struct fc_hash *key_hash);
 
-/* Like fc_replica_holders, but in order of precedence. FC_E_NOMEM, store errors, and the first
- * error that `each` returns. */
+/* Like fc_replica_holders, but in order of precedence. Returns FC_E_NOMEM, the store's errors, or
+ * the first error of `each`. */
 FC_MUST_USE enum fc_err fc_precedence_holders(
     struct fc_replica *replica, const struct fc_hash *key_hash,
     enum fc_err (*each)(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry),

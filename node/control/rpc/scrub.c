@@ -1,4 +1,6 @@
-/* The request that erases removed content from the store's files. */
+/* The handler for SCRUB, which erases removed content from the store's files. A running node does
+ * that in the background: the response is [ticket, done], and the client polls with the ticket.
+ * Without a running node, the handler does the work itself. */
 
 #include "store/maintenance/scrub.h"
 #include "node/control/rpc/call.h"
@@ -14,6 +16,7 @@ enum fc_err fc_service_scrub(struct fc_call *call)
         err = fc_service_catch_up_offers(service);
     if (err != FC_OK)
         return err;
+
     if (service->scrub)
         err = service->scrub(service->scrub_ctx, &ticket);
     else if (fc_scrub_needed(call->replica))
@@ -26,6 +29,7 @@ enum fc_err fc_service_scrub(struct fc_call *call)
                                         : fc_scrub_error_text(err));
         return err;
     }
+
     fc_pack_array(&call->body, 2);
     fc_pack_uint(&call->body, ticket);
     fc_pack_uint(&call->body, err == FC_OK);

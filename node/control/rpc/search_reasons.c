@@ -27,7 +27,9 @@ uint32_t fc_reasons_unpack(struct fc_unpack *in, struct fc_query_reason reasons[
     return in->err == FC_OK ? count : 0;
 }
 
-/* The releases numbered a suggested filter by its place among all query fields. */
+/* Returns the number that identifies a suggested filter in the protocol. Earlier releases used its
+ * position among all query fields, so the table fixes those numbers, and newer facets continue
+ * after the last of them. */
 static uint64_t filter_number(enum fc_facet facet)
 {
     static const uint8_t released[] = {5,  6,  7,  8,  9,  10, 3,  11, 15, 16,
@@ -36,7 +38,7 @@ static uint64_t filter_number(enum fc_facet facet)
     return number < sizeof released ? released[number] : number + 11;
 }
 
-static enum fc_query_field filter_numbered(uint64_t number)
+static enum fc_query_field field_of_filter_number(uint64_t number)
 {
     for (unsigned facet = 0; facet < FC_FACETS; facet++)
         if (filter_number((enum fc_facet)facet) == number)
@@ -62,7 +64,7 @@ uint32_t fc_filters_unpack(struct fc_unpack *in, struct fc_query_filter filters[
     for (uint32_t i = 0; i < count; i++) {
         fc_unpack_array(in, 4, 4);
         filters[i].typed = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
-        filters[i].field = filter_numbered(fc_unpack_uint(in, UINT8_MAX));
+        filters[i].field = field_of_filter_number(fc_unpack_uint(in, UINT8_MAX));
         filters[i].value = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
         filters[i].count = fc_unpack_uint(in, UINT64_MAX);
     }

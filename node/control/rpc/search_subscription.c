@@ -1,4 +1,7 @@
-/* Search subscription: the new and changed entries that match a query, for `search --follow`. */
+/* The handler for NEWS, which `search --follow` polls for new and changed entries that match a
+ * query. The client sends its position in the replica's arrivals. The entries after it are tested
+ * in batches, by running the query restricted to their keys. The response has the matches and the
+ * new position. */
 #include <stdio.h>
 
 #include "node/control/rpc/call.h"
@@ -10,21 +13,21 @@
 #include "store/search/run/query.h"
 
 enum {
-    AT_ONCE = 24,                /* entries tested per search: their keys must fit in the query */
-    LOOKED_AT = 10 * AT_ONCE,    /* entries per request */
-    CONTENT_WAIT_MS = 60 * 1000, /* wait for a new entry's content, then skip it */
+    BATCH_ENTRIES = 24, /* entries tested per search: their keys must fit in the query */
+    REQUEST_ENTRIES_MAX = 10 * BATCH_ENTRIES, /* entries per request */
+    CONTENT_WAIT_MS = 60 * 1000,              /* wait for a new entry's content, then skip it */
 };
 
-struct news {
+struct subscription {
     struct fc_call *call;
-    struct fc_query query; /* what is searched for */
-    struct fc_news_mark mark;
-    struct fc_offer_changes_position changes;
+    struct fc_query query;                    /* what is searched for */
+    struct fc_news_mark mark;                 /* the position in the arrivals */
+    struct fc_offer_changes_position changes; /* the position in the changes of assembled offers */
     struct {
         struct fc_hash participant, key_hash;
-    } entries[AT_ONCE];
-    uint32_t count, looked_at, found;
-    struct fc_buf matches;
+    } candidates[BATCH_ENTRIES];
+    uint32_t count, examined, match_count;
+    struct fc_buf matches; /* packed [participant, key hash] pairs */
     bool more, has_pending_offers;
 };
 
@@ -41,78 +44,83 @@ static bool is_found(const struct fc_query_result *result, const struct fc_hash 
 }
 
 /* Finds which of the collected entries match the query. */
-static enum fc_err match(struct news *news)
+static enum fc_err match_candidates(struct subscription *subscription)
 {
-    struct fc_query query = news->query;
+    struct fc_query query = subscription->query;
     struct fc_query_result *result = NULL;
-    enum fc_err err = news->count > 0 ? fc_query_clause(&query, false) : FC_OK;
-    for (uint32_t i = 0; i < news->count && err == FC_OK; i++) {
+    enum fc_err err = subscription->count > 0 ? fc_query_clause(&query, false) : FC_OK;
+    for (uint32_t i = 0; i < subscription->count && err == FC_OK; i++) {
         err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL,
-                            fc_span_str(fc_hex_of(&news->entries[i].key_hash)));
+                            fc_span_str(fc_hex_of(&subscription->candidates[i].key_hash)));
     }
-    if (err == FC_OK && news->count > 0)
-        err = fc_query_run(news->call->replica, &query, &result);
-    for (uint32_t i = 0; err == FC_OK && i < news->count; i++) {
-        const struct fc_hash *participant = &news->entries[i].participant;
-        const struct fc_hash *key_hash = &news->entries[i].key_hash;
+    if (err == FC_OK && subscription->count > 0)
+        err = fc_query_run(subscription->call->replica, &query, &result);
+
+    for (uint32_t i = 0; err == FC_OK && i < subscription->count; i++) {
+        const struct fc_hash *participant = &subscription->candidates[i].participant;
+        const struct fc_hash *key_hash = &subscription->candidates[i].key_hash;
         if (is_found(result, participant, key_hash)) {
-            fc_pack_array(&news->matches, 2);
-            fc_pack_bin(&news->matches, fc_span(participant->b, 32));
-            fc_pack_bin(&news->matches, fc_span(key_hash->b, 32));
-            news->found++;
+            fc_pack_array(&subscription->matches, 2);
+            fc_pack_bin(&subscription->matches, fc_span(participant->b, 32));
+            fc_pack_bin(&subscription->matches, fc_span(key_hash->b, 32));
+            subscription->match_count++;
         }
     }
     fc_query_result_destroy(result);
-    news->count = 0;
+    subscription->count = 0;
     return err;
 }
 
-static bool awaits_verdict(const struct news *news, const struct fc_news *one)
+static bool awaits_verdict(const struct subscription *subscription, const struct fc_news *arrival)
 {
     enum fc_verdict verdict;
-    return fc_query_has_field(&news->query, FC_QUERY_CONFORMS) && !fc_part_is(one->entry.key) &&
-           fc_verdict_of(news->call->replica, &one->participant, &one->entry.key_hash, &verdict) ==
-               FC_OK &&
+    return fc_query_has_field(&subscription->query, FC_QUERY_CONFORMS) &&
+           !fc_part_is(arrival->entry.key) &&
+           fc_verdict_of(subscription->call->replica, &arrival->participant,
+                         &arrival->entry.key_hash, &verdict) == FC_OK &&
            verdict == FC_VERDICT_PENDING;
 }
 
-/* Whether a search lists the entry as pending. Entries that no search finds are never judged. */
-static bool will_be_judged(const struct news *news, const struct fc_news *one)
+/* Whether a search lists the entry as pending. Entries that no search finds are never validated. */
+static bool will_be_validated(const struct subscription *subscription,
+                              const struct fc_news *arrival)
 {
     struct fc_query query;
     struct fc_query_fault fault;
     struct fc_query_result *result = NULL;
     char text[192];
     (void)snprintf(text, sizeof text, "conforms:pending key:%s participant:%s",
-                   fc_hex_of(&one->entry.key_hash), fc_hex_of(&one->participant));
+                   fc_hex_of(&arrival->entry.key_hash), fc_hex_of(&arrival->participant));
     fc_query_init(&query);
     query.limit = 1;
     query.snippets = false;
     const bool listed = fc_query_parse(&query, fc_span_str(text), &fault) == FC_OK &&
-                        fc_query_run(news->call->replica, &query, &result) == FC_OK &&
-                        is_found(result, &one->participant, &one->entry.key_hash);
+                        fc_query_run(subscription->call->replica, &query, &result) == FC_OK &&
+                        is_found(result, &arrival->participant, &arrival->entry.key_hash);
     fc_query_result_destroy(result);
     return listed;
 }
 
-static bool awaits_assembly(const struct news *news, const struct fc_news *one)
+static bool awaits_assembly(const struct subscription *subscription, const struct fc_news *arrival)
 {
     bool pending;
-    return news->has_pending_offers &&
-           fc_offer_is_pending(news->call->replica, &one->participant, &one->entry.key_hash,
-                               &pending) == FC_OK &&
+    return subscription->has_pending_offers &&
+           fc_offer_is_pending(subscription->call->replica, &arrival->participant,
+                               &arrival->entry.key_hash, &pending) == FC_OK &&
            pending;
 }
 
-/* Content may never come, but a verdict and the linked entries' facts do, however long a large
- * import delays them. */
-static bool must_wait(const struct news *news, const struct fc_news *one)
+/* Whether it is too early to test the entry. Missing content may never come, so that wait has a
+ * timeout. The verdict and the facts of linked entries always come, however long a large import
+ * delays them. */
+static bool must_wait(const struct subscription *subscription, const struct fc_news *arrival)
 {
-    const bool recent = one->accepted_ms + CONTENT_WAIT_MS > news->call->now_ms;
-    if (one->entry.state == FC_CONTENT_MISSING)
+    const bool recent = arrival->accepted_ms + CONTENT_WAIT_MS > subscription->call->now_ms;
+    if (arrival->entry.state == FC_CONTENT_MISSING)
         return recent;
-    return awaits_assembly(news, one) ||
-           (awaits_verdict(news, one) && (recent || will_be_judged(news, one)));
+    return awaits_assembly(subscription, arrival) ||
+           (awaits_verdict(subscription, arrival) &&
+            (recent || will_be_validated(subscription, arrival)));
 }
 
 static bool asks_for_pending(const struct fc_query *query)
@@ -130,121 +138,127 @@ static bool asks_for_pending(const struct fc_query *query)
     return false;
 }
 
-static enum fc_err add_candidate(struct news *news, const struct fc_hash *participant,
-                                 const struct fc_hash *key_hash)
+static enum fc_err add_candidate(struct subscription *subscription,
+                                 const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
-    for (uint32_t i = 0; i < news->count; i++)
-        if (fc_hash_eq(&news->entries[i].participant, participant) &&
-            fc_hash_eq(&news->entries[i].key_hash, key_hash))
+    for (uint32_t i = 0; i < subscription->count; i++)
+        if (fc_hash_eq(&subscription->candidates[i].participant, participant) &&
+            fc_hash_eq(&subscription->candidates[i].key_hash, key_hash))
             return FC_OK;
-    news->entries[news->count].participant = *participant;
-    news->entries[news->count++].key_hash = *key_hash;
-    return news->count == AT_ONCE ? match(news) : FC_OK;
+    subscription->candidates[subscription->count].participant = *participant;
+    subscription->candidates[subscription->count++].key_hash = *key_hash;
+    return subscription->count == BATCH_ENTRIES ? match_candidates(subscription) : FC_OK;
 }
 
-static enum fc_err look_at(void *ctx, const struct fc_news *one)
+static enum fc_err examine_arrival(void *ctx, const struct fc_news *arrival)
 {
-    struct news *news = ctx;
-    if (!fc_restricted_is(one->entry.key) && must_wait(news, one))
+    struct subscription *subscription = ctx;
+    if (!fc_restricted_is(arrival->entry.key) && must_wait(subscription, arrival))
         return FC_E_CLOSED; /* stop here until it has its content and its verdict */
-    if (news->looked_at++ == LOOKED_AT) {
-        news->more = true;
+    if (subscription->examined++ == REQUEST_ENTRIES_MAX) {
+        subscription->more = true;
         return FC_E_CLOSED;
     }
-    news->mark = (struct fc_news_mark){one->index, one->entry.version, one->entry.key_hash};
-    return add_candidate(news, &one->participant, &one->entry.key_hash);
+    subscription->mark =
+        (struct fc_news_mark){arrival->index, arrival->entry.version, arrival->entry.key_hash};
+    return add_candidate(subscription, &arrival->participant, &arrival->entry.key_hash);
 }
 
 /* An offer also changes when an entry that it links does, or when it is attested. */
-static enum fc_err look_at_changes(struct news *news)
+static enum fc_err examine_changed_offers(struct subscription *subscription)
 {
     struct fc_buf changed = {0};
     bool more = false;
-    enum fc_err err =
-        fc_offer_changes(news->call->replica, &news->changes, LOOKED_AT, &changed, &more);
+    enum fc_err err = fc_offer_changes(subscription->call->replica, &subscription->changes,
+                                       REQUEST_ENTRIES_MAX, &changed, &more);
+    /* The buffer holds pairs of participant and key hash. */
     const struct fc_hash *hashes = (const struct fc_hash *)(const void *)changed.data;
     for (size_t i = 0; err == FC_OK && i < changed.len / sizeof *hashes; i += 2)
-        err = add_candidate(news, &hashes[i], &hashes[i + 1]);
-    news->more = news->more || more;
+        err = add_candidate(subscription, &hashes[i], &hashes[i + 1]);
+    subscription->more = subscription->more || more;
     fc_buf_finish(&changed);
     return err;
 }
 
-static enum fc_err look_at_arrivals(struct news *news)
+static enum fc_err examine_arrivals(struct subscription *subscription)
 {
     struct fc_offers_state offers;
-    enum fc_err err = fc_offers_state(news->call->replica, &offers);
-    news->has_pending_offers = offers.pending > 0;
+    enum fc_err err = fc_offers_state(subscription->call->replica, &offers);
+    subscription->has_pending_offers = offers.pending > 0;
     if (err == FC_OK)
-        err = fc_replica_news(news->call->replica, &news->mark, look_at, news);
+        err = fc_replica_news(subscription->call->replica, &subscription->mark, examine_arrival,
+                              subscription);
     return err == FC_E_CLOSED ? FC_OK : err;
 }
 
-static enum fc_err read_question(struct news *news, uint64_t *epoch)
+static enum fc_err read_request(struct subscription *subscription, uint64_t *epoch)
 {
-    struct fc_call *call = news->call;
+    struct fc_call *call = subscription->call;
     struct fc_query_fault fault;
-    fc_query_init(&news->query);
-    news->query.limit = FC_QUERY_LIMIT_MAX;
-    news->query.now_ms = call->now_ms;
+    fc_query_init(&subscription->query);
+    subscription->query.limit = FC_QUERY_LIMIT_MAX;
+    subscription->query.now_ms = call->now_ms;
+
     struct fc_span text = fc_unpack_str(&call->in, FC_REQUEST_BYTES_MAX);
     *epoch = fc_unpack_uint(&call->in, UINT64_MAX);
-    news->mark.index = fc_unpack_uint(&call->in, UINT64_MAX);
-    news->mark.version = fc_unpack_uint(&call->in, UINT64_MAX);
-    news->mark.key_hash = fc_message_get_hash(&call->in);
+    subscription->mark.index = fc_unpack_uint(&call->in, UINT64_MAX);
+    subscription->mark.version = fc_unpack_uint(&call->in, UINT64_MAX);
+    subscription->mark.key_hash = fc_message_get_hash(&call->in);
     if (call->arguments > 5) {
         fc_unpack_array(&call->in, 3, 3);
-        news->changes.epoch = fc_unpack_uint(&call->in, UINT64_MAX);
-        news->changes.serial = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
-        news->changes.index = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
+        subscription->changes.epoch = fc_unpack_uint(&call->in, UINT64_MAX);
+        subscription->changes.serial = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
+        subscription->changes.index = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
     }
+
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && fc_query_parse(&news->query, text, &fault) != FC_OK) {
+    if (err == FC_OK && fc_query_parse(&subscription->query, text, &fault) != FC_OK) {
         fc_call_say(call, "%s", fault.text);
         err = FC_E_ARG;
     }
-    if (err == FC_OK && asks_for_pending(&news->query)) {
+    if (err == FC_OK && asks_for_pending(&subscription->query)) {
         fc_call_say(call, "--follow waits for each entry's verdict, so it cannot follow "
                           "conforms:pending: search for that without --follow");
         err = FC_E_ARG;
     }
-    news->query.snippets = false;
+    subscription->query.snippets = false;
     return err;
 }
 
 enum fc_err fc_service_news(struct fc_call *call)
 {
-    struct news news = {.call = call};
+    struct subscription subscription = {.call = call};
     struct fc_arrival_mark now = fc_replica_arrival_mark(call->replica);
     uint64_t epoch;
-    enum fc_err err = read_question(&news, &epoch);
+    enum fc_err err = read_request(&subscription, &epoch);
     if (err != FC_OK)
         return err;
+
     const bool with_changes = call->arguments > 5;
     /* While the index is being rebuilt, arrivals wait until they are searchable. */
     if (epoch != now.epoch) /* start from now */
-        news.mark = (struct fc_news_mark){.index = now.index, .version = UINT64_MAX};
+        subscription.mark = (struct fc_news_mark){.index = now.index, .version = UINT64_MAX};
     else if (fc_replica_index_state(call->replica) == FC_INDEX_READY)
-        err = look_at_arrivals(&news);
+        err = examine_arrivals(&subscription);
     if (err == FC_OK && with_changes)
-        err = look_at_changes(&news);
+        err = examine_changed_offers(&subscription);
     if (err == FC_OK)
-        err = match(&news);
+        err = match_candidates(&subscription);
     fc_pack_array(&call->body, 6 + with_changes);
     fc_pack_uint(&call->body, now.epoch);
-    fc_pack_uint(&call->body, news.mark.index);
-    fc_pack_uint(&call->body, news.mark.version);
-    fc_pack_bin(&call->body, fc_span(news.mark.key_hash.b, 32));
-    fc_pack_uint(&call->body, news.more);
-    fc_pack_array(&call->body, news.found);
-    fc_buf_append(&call->body, news.matches.data, news.matches.len);
+    fc_pack_uint(&call->body, subscription.mark.index);
+    fc_pack_uint(&call->body, subscription.mark.version);
+    fc_pack_bin(&call->body, fc_span(subscription.mark.key_hash.b, 32));
+    fc_pack_uint(&call->body, subscription.more);
+    fc_pack_array(&call->body, subscription.match_count);
+    fc_buf_append(&call->body, subscription.matches.data, subscription.matches.len);
     if (with_changes) {
         fc_pack_array(&call->body, 3);
-        fc_pack_uint(&call->body, news.changes.epoch);
-        fc_pack_uint(&call->body, news.changes.serial);
-        fc_pack_uint(&call->body, news.changes.index);
+        fc_pack_uint(&call->body, subscription.changes.epoch);
+        fc_pack_uint(&call->body, subscription.changes.serial);
+        fc_pack_uint(&call->body, subscription.changes.index);
     }
-    err = err == FC_OK ? fc_buf_check(&news.matches) : err;
-    fc_buf_finish(&news.matches);
+    err = err == FC_OK ? fc_buf_check(&subscription.matches) : err;
+    fc_buf_finish(&subscription.matches);
     return err;
 }

@@ -9,6 +9,7 @@
 
 struct fc_query_result;
 
+/* Receives one entry's document. `to` is the callback's context. */
 typedef enum fc_err fc_signature_entry_fn(void *to, const struct fc_hash *participant,
                                           struct fc_span content);
 /* Where DID documents and status lists are looked up: in a replica, or through a node's socket. */
@@ -37,26 +38,28 @@ FC_MUST_USE enum fc_err fc_signature_try_issuers(struct fc_signature_store *stor
 
 struct fc_signature_setup { /* inputs other than the replica */
     uint64_t now_ms;
-    const struct fc_roots *roots;     /* trusted root certificates; NULL: none */
+    const struct fc_roots *roots;     /* trusted root certificates, or NULL */
     struct fc_credential_asked asked; /* what is required of the presenter */
     bool with_issuers;                /* also try the keys of the trusted issuers */
 };
-/* fc_credential_check plus the status list check. A reader's replica is sufficient
- * (store/core/replica/reader.h). Errors: FC_E_NOMEM, the store's. */
+/* Runs fc_credential_check and checks the status lists. A reader's replica is sufficient
+ * (store/core/replica/reader.h). Returns FC_E_NOMEM or the store's errors. */
 FC_MUST_USE enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span content,
                                                 const struct fc_signature_setup *setup,
                                                 struct fc_credential *out);
-/* Only the status list check, without verifying the document's signature. */
+/* Checks only the status lists, without verifying the document's signature. */
 FC_MUST_USE enum fc_err fc_signature_standing(struct fc_replica *replica, struct fc_span content,
                                               uint64_t now_ms, struct fc_credential *out);
+/* The result of checking one search hit. */
 struct fc_hit_check {
-    enum fc_standing_state standing; /* by its status lists */
-    bool has_signature;              /* false also if it was not looked at */
+    enum fc_standing_state standing; /* whether its status lists revoke or suspend it */
+    bool has_signature;              /* also false if the signature was not checked */
     enum fc_credential_state signature;
-    uint32_t warnings; /* node/control/rpc/entry_warnings.h */
+    uint32_t warnings; /* a bit mask; see node/control/rpc/entry_warnings.h */
     uint64_t now_ms;   /* of the check */
 };
-/* Checks each hit of a search. `views` are those of fc_query_run_with; NULL: none. */
+/* Fills in one element of `checks` for each hit of a search. `views` are those given to
+ * fc_query_run_with, or NULL. */
 FC_MUST_USE enum fc_err fc_signature_of_hits(struct fc_replica *replica,
                                              struct fc_replica *const *views,
                                              const struct fc_query_result *result, uint64_t now_ms,
