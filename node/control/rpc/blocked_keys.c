@@ -43,7 +43,9 @@ static enum fc_err list_block(void *ctx, const struct fc_ruling *ruling)
     bool listed = blocked || (ruling->rule.kind == FC_RULE_LIFT && has_entry &&
                               entry.state != FC_CONTENT_PRESENT);
     err = err == FC_E_MISSING ? FC_OK : err;
-    listing->blocked_entries += blocked && has_entry;
+    if (blocked && has_entry)
+        listing->blocked_entries++;
+
     if (err == FC_OK && listed && listing->page.call) {
         if (listing->skip > 0)
             listing->skip--;
@@ -100,7 +102,9 @@ enum fc_err fc_service_blocks(struct fc_call *call)
 uint64_t fc_blocked_entries(struct fc_replica *replica, const struct fc_home *home)
 {
     struct listing listing = {.replica = replica};
-    return home && list_blocks(&listing, NULL, home) == FC_OK ? listing.blocked_entries : 0;
+    if (!home || list_blocks(&listing, NULL, home) != FC_OK)
+        return 0;
+    return listing.blocked_entries;
 }
 
 struct covered_listing {
@@ -125,11 +129,16 @@ static enum fc_err put_if_covered(void *ctx, const struct fc_entry *entry)
     struct covered_listing *covered_listing = ctx;
     const struct fc_ledger *ledger = fc_replica_ledger(covered_listing->page.call->replica);
     struct fc_hash subject = fc_rule_subject(entry->key, &entry->key_hash);
-    bool covered = covered_listing->dataset ? fc_hash_eq(&subject, covered_listing->dataset) &&
-                                                  !fc_hash_eq(&subject, &entry->key_hash)
-                                            : fc_ledger_block(ledger, &covered_listing->participant,
-                                                              entry->key, &entry->key_hash) != NULL;
-    return covered ? put_entry(covered_listing, entry) : FC_OK;
+    bool covered;
+    if (covered_listing->dataset)
+        covered = fc_hash_eq(&subject, covered_listing->dataset) &&
+                  !fc_hash_eq(&subject, &entry->key_hash);
+    else
+        covered = fc_ledger_block(ledger, &covered_listing->participant, entry->key,
+                                  &entry->key_hash) != NULL;
+    if (!covered)
+        return FC_OK;
+    return put_entry(covered_listing, entry);
 }
 
 enum fc_err fc_service_covered(struct fc_call *call)

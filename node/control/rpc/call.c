@@ -20,9 +20,10 @@ void fc_call_say(struct fc_call *call, const char *format, ...)
 
 bool fc_page_room(struct fc_page *page)
 {
-    bool room = page->count < page->max && page->items.len < FC_SERVICE_PAGE_BYTES;
-    page->more = page->more || !room;
-    return room;
+    if (page->count < page->max && page->items.len < FC_SERVICE_PAGE_BYTES)
+        return true;
+    page->more = true;
+    return false;
 }
 
 enum fc_err fc_page_end(struct fc_page *page, enum fc_err err)

@@ -27,7 +27,9 @@ enum fc_err fc_early_lists_store(const struct fc_early_lists *early, struct fc_r
 {
     for (size_t i = 0; i < FC_EARLY_LISTS_MAX; i++) {
         const struct fc_span list = fc_buf_span(&early->lists[i].bytes);
-        const enum fc_err err = list.len > 0 ? fc_replica_add_record(replica, list) : FC_OK;
+        if (list.len == 0)
+            continue;
+        const enum fc_err err = fc_replica_add_record(replica, list);
         if (err != FC_OK && err != FC_E_UNKNOWN && err != FC_E_KNOWN && err != FC_E_EXCLUDED)
             return err;
     }

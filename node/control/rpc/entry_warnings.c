@@ -9,7 +9,7 @@ const struct fc_warning_definition fc_warnings[FC_WARNINGS] = {FC_WARNING_TABLE(
 
 static uint32_t bit_if(bool condition, enum fc_warning warning)
 {
-    return (uint32_t)condition << warning;
+    return condition ? 1U << warning : 0;
 }
 
 /* Returns the bit of the warning with this name, or 0 if there is none. */
@@ -76,7 +76,7 @@ void fc_warnings_json(struct fc_json *json, uint32_t warnings)
 {
     fc_json_array(json, "warnings");
     for (unsigned i = 0; i < FC_WARNINGS; i++)
-        if (warnings >> i & 1)
+        if (warnings & (1U << i))
             fc_json_text(json, NULL, fc_warnings[i].name);
     fc_json_end(json);
 }

@@ -40,10 +40,13 @@ uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
         bool is_hosted = false;
         for (size_t j = 0; j < key_count && !is_hosted; j++)
             is_hosted = fc_key_eq(&keys[j], &certificate->feed_key);
-        if (is_hosted && found < FC_MESSAGE_ENDINGS_MAX)
+        if (!is_hosted)
+            continue;
+
+        if (found < FC_MESSAGE_ENDINGS_MAX)
             out[found] =
                 (struct fc_message_ending){member.id, certificate->name, certificate->not_after_ms};
-        found += is_hosted;
+        found++;
     }
     free(keys);
     return found;

@@ -7,8 +7,9 @@
 
 enum fc_err fc_service_catch_up_offers(const struct fc_service *service)
 {
-    return fc_service_is_offline(service) ? fc_offers_catch_up(service->replica, &fc_issuer_checks)
-                                          : FC_OK;
+    if (!fc_service_is_offline(service))
+        return FC_OK;
+    return fc_offers_catch_up(service->replica, &fc_issuer_checks);
 }
 
 void fc_service_refresh_offers(const struct fc_service *service)

@@ -35,8 +35,10 @@ enum fc_err fc_service_keep_piece(struct fc_call *call)
 {
     struct fc_span piece = fc_unpack_bin(&call->in, FC_SECTION_PIECE_BYTES);
     enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && piece.len == 0)
+        err = FC_E_ARG;
     if (err == FC_OK)
-        err = piece.len > 0 ? fc_piece_keep(call->replica, piece) : FC_E_ARG;
+        err = fc_piece_keep(call->replica, piece);
     if (err == FC_OK)
         fc_pack_array(&call->body, 0);
     return err;

@@ -34,8 +34,9 @@ static uint64_t filter_number(enum fc_facet facet)
 {
     static const uint8_t released[] = {5,  6,  7,  8,  9,  10, 3,  11, 15, 16,
                                        17, 18, 19, 20, 21, 22, 23, 28, 29};
+    enum { NEWER_FACET_OFFSET = 11 };
     const unsigned number = fc_facets[facet].number;
-    return number < sizeof released ? released[number] : number + 11;
+    return number < sizeof released ? released[number] : number + NEWER_FACET_OFFSET;
 }
 
 static enum fc_query_field field_of_filter_number(uint64_t number)

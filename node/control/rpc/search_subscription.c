@@ -16,6 +16,7 @@ enum {
     BATCH_ENTRIES = 24, /* entries tested per search: their keys must fit in the query */
     REQUEST_ENTRIES_MAX = 10 * BATCH_ENTRIES, /* entries per request */
     CONTENT_WAIT_MS = 60 * 1000,              /* wait for a new entry's content, then skip it */
+    BASIC_ARGUMENTS = 5, /* newer clients add their position in the offers' changes */
 };
 
 struct subscription {
@@ -46,14 +47,17 @@ static bool is_found(const struct fc_query_result *result, const struct fc_hash 
 /* Finds which of the collected entries match the query. */
 static enum fc_err match_candidates(struct subscription *subscription)
 {
+    if (subscription->count == 0)
+        return FC_OK;
+
     struct fc_query query = subscription->query;
     struct fc_query_result *result = NULL;
-    enum fc_err err = subscription->count > 0 ? fc_query_clause(&query, false) : FC_OK;
+    enum fc_err err = fc_query_clause(&query, false);
     for (uint32_t i = 0; i < subscription->count && err == FC_OK; i++) {
         err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL,
                             fc_span_str(fc_hex_of(&subscription->candidates[i].key_hash)));
     }
-    if (err == FC_OK && subscription->count > 0)
+    if (err == FC_OK)
         err = fc_query_run(subscription->call->replica, &query, &result);
 
     for (uint32_t i = 0; err == FC_OK && i < subscription->count; i++) {
@@ -74,11 +78,12 @@ static enum fc_err match_candidates(struct subscription *subscription)
 static bool awaits_verdict(const struct subscription *subscription, const struct fc_news *arrival)
 {
     enum fc_verdict verdict;
-    return fc_query_has_field(&subscription->query, FC_QUERY_CONFORMS) &&
-           !fc_part_is(arrival->entry.key) &&
-           fc_verdict_of(subscription->call->replica, &arrival->participant,
-                         &arrival->entry.key_hash, &verdict) == FC_OK &&
-           verdict == FC_VERDICT_PENDING;
+    if (!fc_query_has_field(&subscription->query, FC_QUERY_CONFORMS) ||
+        fc_part_is(arrival->entry.key))
+        return false;
+    const enum fc_err err = fc_verdict_of(subscription->call->replica, &arrival->participant,
+                                          &arrival->entry.key_hash, &verdict);
+    return err == FC_OK && verdict == FC_VERDICT_PENDING;
 }
 
 /* Whether a search lists the entry as pending. Entries that no search finds are never validated. */
@@ -147,7 +152,9 @@ static enum fc_err add_candidate(struct subscription *subscription,
             return FC_OK;
     subscription->candidates[subscription->count].participant = *participant;
     subscription->candidates[subscription->count++].key_hash = *key_hash;
-    return subscription->count == BATCH_ENTRIES ? match_candidates(subscription) : FC_OK;
+    if (subscription->count == BATCH_ENTRIES)
+        return match_candidates(subscription);
+    return FC_OK;
 }
 
 static enum fc_err examine_arrival(void *ctx, const struct fc_news *arrival)
@@ -204,7 +211,7 @@ static enum fc_err read_request(struct subscription *subscription, uint64_t *epo
     subscription->mark.index = fc_unpack_uint(&call->in, UINT64_MAX);
     subscription->mark.version = fc_unpack_uint(&call->in, UINT64_MAX);
     subscription->mark.key_hash = fc_message_get_hash(&call->in);
-    if (call->arguments > 5) {
+    if (call->arguments > BASIC_ARGUMENTS) {
         fc_unpack_array(&call->in, 3, 3);
         subscription->changes.epoch = fc_unpack_uint(&call->in, UINT64_MAX);
         subscription->changes.serial = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
@@ -234,7 +241,7 @@ enum fc_err fc_service_news(struct fc_call *call)
     if (err != FC_OK)
         return err;
 
-    const bool with_changes = call->arguments > 5;
+    const bool with_changes = call->arguments > BASIC_ARGUMENTS;
     /* While the index is being rebuilt, arrivals wait until they are searchable. */
     if (epoch != now.epoch) /* start from now */
         subscription.mark = (struct fc_news_mark){.index = now.index, .version = UINT64_MAX};
@@ -244,7 +251,8 @@ enum fc_err fc_service_news(struct fc_call *call)
         err = examine_changed_offers(&subscription);
     if (err == FC_OK)
         err = match_candidates(&subscription);
-    fc_pack_array(&call->body, 6 + with_changes);
+
+    fc_pack_array(&call->body, with_changes ? 7 : 6);
     fc_pack_uint(&call->body, now.epoch);
     fc_pack_uint(&call->body, subscription.mark.index);
     fc_pack_uint(&call->body, subscription.mark.version);
