@@ -63,8 +63,9 @@ const struct fc_code *fc_oai_license_in(const char *text)
 /* Identifiers are IRIs or arbitrary strings; the latter are unique only within their repository. */
 void fc_oai_key(struct fc_buf *key, const char *url, const char *id)
 {
-    bool own = strncmp(id, "oai:", 4) == 0 && fc_iri_ok(id); /* includes the repository's name */
-    if (own || fc_dsp_upstream_is_key(id)) {
+    bool is_oai_iri =
+        strncmp(id, "oai:", 4) == 0 && fc_iri_ok(id); /* includes the repository's name */
+    if (is_oai_iri || fc_dsp_upstream_is_key(id)) {
         fc_buf_append(key, id, strlen(id));
     } else {
         fc_buf_append(key, url, strcspn(url, "?#"));
@@ -103,18 +104,20 @@ static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const char *text = node->text, *language = fc_xml_text(node, "@lang");
     const struct fc_code *access = fc_code_find(FC_CODES_ACCESS, fc_span_str(text));
     const struct fc_code *license = fc_oai_license_in(text);
-    const bool stated = strcmp(node->name, "license") == 0;
+    const bool is_license_element = strcmp(node->name, "license") == 0;
     if (access) {
         fc_xml_add_iri(map, subject, FC_DCT "accessRights", access->iri);
     } else if (fc_xml_is_url(text) && fc_iri_ok(text)) {
         fc_xml_add_iri(map, subject,
-                       stated || fc_oai_is_license_url(text) ? FC_DCT "license" : rule->property,
+                       is_license_element || fc_oai_is_license_url(text) ? FC_DCT "license"
+                                                                         : rule->property,
                        text);
     } else if (license && license->iri) {
         fc_xml_add_text(map, subject, rule->property, text, language);
         fc_xml_add_iri(map, subject, FC_DCT "license", license->iri);
     } else {
-        fc_xml_add_text(map, subject, stated || license ? FC_DCT "license" : rule->property, text,
+        fc_xml_add_text(map, subject,
+                        is_license_element || license ? FC_DCT "license" : rule->property, text,
                         language);
     }
 }
@@ -129,7 +132,7 @@ static const char *url_of(struct fc_xml_map *map, const char *text)
 }
 
 /* The first identifier that is the URL of a page, or else a DOI; NULL if there is none. */
-static const char *page_of(struct fc_xml_map *map, const struct fc_xml_node *record)
+static const char *landing_page_of(struct fc_xml_map *map, const struct fc_xml_node *record)
 {
     const char *doi = NULL;
     for (const struct fc_xml_node *const *at = fc_xml_select(map, record, "**/identifier"); *at;
@@ -159,7 +162,7 @@ static void add_file(struct fc_xml_map *map, struct fc_xml_subject *subject,
 }
 
 /* The number after a word: "northlimit=54.1;" in a DCMI Box, or "North 54.1,". */
-static const char *side_of(struct fc_xml_map *map, const char *text, const char *word)
+static const char *number_after(struct fc_xml_map *map, const char *text, const char *word)
 {
     const char *at = strcasestr(text, word);
     at = at ? at + strlen(word) : "";
@@ -174,13 +177,15 @@ static bool is_bare_numbers(const struct fc_xml_node *node)
            !node->text[strspn(node->text, "+-.,0123456789 ")];
 }
 
-/* dc:coverage is a place or a period, so only coordinates can be told. */
+/* dc:coverage may be a place or a period, so it becomes a location only if it has coordinates. */
 static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     struct fc_xml_subject place = fc_xml_child(subject, FC_DCT "spatial", FC_DCT "Location");
-    const char *west = side_of(map, node->text, "west"), *south = side_of(map, node->text, "south");
-    const char *east = side_of(map, node->text, "east"), *north = side_of(map, node->text, "north");
+    const char *west = number_after(map, node->text, "west"),
+               *south = number_after(map, node->text, "south");
+    const char *east = number_after(map, node->text, "east"),
+               *north = number_after(map, node->text, "north");
     if (east[0] && north[0])
         fc_xml_add_box(
             map, &place,
@@ -215,19 +220,22 @@ static const struct fc_xml_rule rules[] = {
     CALL("**/identifier", FC_DCAT "distribution", add_file),
     FC_XML_END};
 
-static void describe(struct fc_xml_map *map, const char *key, const struct fc_xml_node *record)
+static void describe_record(struct fc_xml_map *map, const char *key,
+                            const struct fc_xml_node *record)
 {
     struct fc_xml_subject subject = {.iri = key};
     const struct fc_xml_node *const *at = fc_xml_select(map, record, "**/type");
     while (*at && !fc_oai_is_dataset_type((*at)->text))
         at++;
     fc_xml_add_iri(map, &subject, FC_RDF_TYPE, *at ? FC_DCAT "Dataset" : FC_DCAT "Resource");
+
     fc_xml_map(map, &subject, record, rules);
-    fc_xml_add_iri(map, &subject, FC_DCAT "landingPage", page_of(map, record));
+    fc_xml_add_iri(map, &subject, FC_DCAT "landingPage", landing_page_of(map, record));
     for (at = fc_xml_select(map, record, "**/spatial"); *at; at++)
         if (is_bare_numbers(*at) && !fc_xml_has(&subject, FC_DCT "spatial"))
             fc_catalogue_leave_out(map->ctx, "coordinates that do not say which is the latitude");
-    /* DCAT-AP allows only one publisher. */
+
+    /* DCAT-AP allows only one publisher, so the others become contributors. */
     at = fc_xml_select(map, record, "**/publisher");
     for (bool first = true; *at; first = first && !(*at)->text[0], at++) {
         struct fc_xml_subject agent = fc_xml_child(&subject, FC_DCT "contributor", FC_FOAF "Agent");
@@ -237,7 +245,7 @@ static void describe(struct fc_xml_map *map, const char *key, const struct fc_xm
 
 /* -- records ----------------------------------------------------------------------------------- */
 
-struct reading {
+struct reader {
     struct fc_catalogue *catalogue;
     const char *key;       /* of the only record; NULL in a file */
     char repository[1024]; /* its URL; "": unknown */
@@ -257,53 +265,52 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
 
 /* A saved record gets the key that a harvest would give it. Without a header, its page is the key.
  */
-static void add_saved(struct fc_xml_map *map, struct reading *reading,
-                      const struct fc_xml_node *record)
+static void add_saved_record(struct fc_xml_map *map, struct reader *reader,
+                             const struct fc_xml_node *record)
 {
     struct fc_buf key = {0};
     const char *id = fc_xml_text(record, "header/identifier");
     const struct fc_xml_node *content =
         fc_xml_first(record, "header") ? fc_xml_first(record, "metadata") : record;
     if (fc_xml_first(record, "header[status=deleted]")) {
-        fc_catalogue_leave_out(reading->catalogue, "a record that is marked as deleted");
+        fc_catalogue_leave_out(reader->catalogue, "a record that is marked as deleted");
         return;
     }
     if (!fc_xml_text(content, "**/title|identifier|description")[0]) {
         (void)fc_rdf_diagnostics_add(map->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str(id[0] ? id : "a record"),
                                      fc_span_str("the record is skipped: it has no Dublin Core"));
-        reading->catalogue->inventory.unidentified++;
+        reader->catalogue->inventory.unidentified++;
         return;
     }
-    fc_oai_key(&key, reading->repository, id);
+
+    fc_oai_key(&key, reader->repository, id);
     const char *iri = id[0] && !key.failed ? (const char *)key.data : "";
-    iri = fc_iri_ok(iri) ? iri : page_of(map, content);
+    iri = fc_iri_ok(iri) ? iri : landing_page_of(map, content);
     if (key.failed)
         map->err = FC_E_NOMEM;
     else if (iri && fc_xml_is_repeated(map, iri))
-        fc_catalogue_leave_out(reading->catalogue,
-                               "a record with the identifier of an earlier one");
+        fc_catalogue_leave_out(reader->catalogue, "a record with the identifier of an earlier one");
     else
-        describe(map, iri, content);
+        describe_record(map, iri, content);
     fc_buf_finish(&key);
 }
 
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 {
-    struct reading *reading = ctx;
-    struct fc_xml_map map = {.rdf = reading->catalogue->rdf,
-                             .odds = &reading->catalogue->odds,
-                             .ctx = reading->catalogue};
-    if (reading->key) {
-        describe(&map, reading->key, record);
+    struct reader *reader = ctx;
+    struct fc_xml_map map = {
+        .rdf = reader->catalogue->rdf, .odds = &reader->catalogue->odds, .ctx = reader->catalogue};
+    if (reader->key) {
+        describe_record(&map, reader->key, record);
     } else if (strcmp(record->name, "request") == 0) {
-        if (!reading->repository[0] && fc_xml_is_url(record->text))
-            fc_rdf_format(reading->repository, sizeof reading->repository, "%s", record->text);
+        if (!reader->repository[0] && fc_xml_is_url(record->text))
+            fc_rdf_format(reader->repository, sizeof reader->repository, "%s", record->text);
     } else if (strcmp(record->name, "resumptionToken") != 0) {
-        add_saved(&map, reading, record);
+        add_saved_record(&map, reader, record);
     } else if (record->text[0]) {
         fc_catalogue_leave_out(
-            reading->catalogue,
+            reader->catalogue,
             "the list's next page, unless you saved it too. fedcat source add reads all pages");
     }
     return fc_xml_map_finish(&map);
@@ -312,19 +319,19 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 enum fc_err fc_oai_dc_add(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes,
                           struct fc_error *fault)
 {
-    struct reading reading = {.catalogue = catalogue, .key = key};
-    struct fc_xml_records records = {.ctx = &reading, .each = add_record};
+    struct reader reader = {.catalogue = catalogue, .key = key};
+    struct fc_xml_records records = {.ctx = &reader, .each = add_record};
     enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, fault);
     return err == FC_OK && records.skipped > 0 ? FC_E_FORMAT : err;
 }
 
 /* RDF, feeds and web pages have elements of Dublin Core too, but none of its containers. */
-static bool is(struct fc_span text)
+static bool detect(struct fc_span text)
 {
     enum { HEAD_BYTES = 64 * 1024 };
     char name[FC_XML_NAME_BYTES] = "";
     struct fc_span rest = fc_span_head(text, HEAD_BYTES);
-    bool saved = false;
+    bool has_oai_record = false;
     if (!fc_xml_begins(rest) ||
         !(fc_span_contains(rest, "purl.org/dc/") || fc_span_contains(rest, "oai_dc")))
         return false;
@@ -332,21 +339,20 @@ static bool is(struct fc_span text)
     while (fc_xml_next_name(&rest, name) && !is_container(name)) {
         if (strcmp(name, "RDF") == 0 || strcmp(name, "html") == 0)
             return false;
-        saved = saved || (oai && strcmp(name, "record") == 0);
+        has_oai_record = has_oai_record || (oai && strcmp(name, "record") == 0);
     }
-    return saved || is_container(name);
+    return has_oai_record || is_container(name);
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                            struct fc_error *fault)
 {
-    struct reading reading = {.catalogue = catalogue};
-    struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};
-    fc_rdf_format(reading.repository, sizeof reading.repository, "%s",
-                  file->base ? file->base : "");
+    struct reader reader = {.catalogue = catalogue};
+    struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = add_record};
+    fc_rdf_format(reader.repository, sizeof reader.repository, "%s", file->base ? file->base : "");
     enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, fault);
     catalogue->inventory.unidentified += records.skipped;
     return err;
 }
 
-const struct fc_converter fc_oai_dc_converter = {"oai_dc", is, convert};
+const struct fc_converter fc_oai_dc_converter = {"oai_dc", detect, convert};

@@ -1,3 +1,5 @@
+/* The mapping consists of rule tables; json_map/json_map.h explains their syntax. The add_*
+ * functions handle fields that need more than a rule. */
 #include "node/formats/convert/ogc_record.h"
 
 #include "node/formats/convert/json_map/sequence.h"
@@ -112,7 +114,8 @@ static void add_licenses(struct fc_json_map *map, fc_rdf_id subject,
         fc_json_map_add(map, subject, FC_DCT "license", FC_JSON_AS_LICENSE, name);
 }
 
-/* Links with any other relation, or none, lead to the data. NULL: only for navigation. */
+/* The property for each link relation; NULL if such a link is not converted here. Links with any
+ * other relation, or none, lead to the data. */
 static const char *const relations[][2] = {{"self", NULL},
                                            {"alternate", NULL},
                                            {"collection", NULL},
@@ -137,7 +140,7 @@ static const char *const relations[][2] = {{"self", NULL},
 
 struct record {
     const struct fc_json_view *fields;
-    bool service;
+    bool is_service;
 };
 
 static void add_link(struct fc_json_map *map, fc_rdf_id subject, const char *property,
@@ -154,10 +157,11 @@ static void add_link(struct fc_json_map *map, fc_rdf_id subject, const char *pro
             return;
         }
     }
-    if (!href || record->service) {
+    if (!href || record->is_service) {
         fc_json_map_add(map, subject, FC_DCAT "endpointURL", FC_JSON_AS_IRI, href);
         return;
     }
+
     fc_rdf_id node = fc_json_map_node(map, NULL);
     fc_json_map_describe(map, node, &distribution, link);
     if (rel && (strcmp(rel, "enclosure") == 0 || strcmp(rel, "download") == 0))
@@ -211,9 +215,9 @@ static const char *class_of(const char *type)
 static const char *key_of(struct fc_json_map *map, struct fc_span items, const char *id,
                           const char *self)
 {
-    const char *below = self ? strstr(self, "/items/") : NULL;
-    if (items.len == 0 && below)
-        items = fc_span(self, (size_t)(below - self) + strlen("/items"));
+    const char *items_path = self ? strstr(self, "/items/") : NULL;
+    if (items.len == 0 && items_path)
+        items = fc_span(self, (size_t)(items_path - self) + strlen("/items"));
     if (fc_iri_is_absolute(items) && fc_rdf_iri_ok(items)) {
         return fc_json_map_format(map, "%.*s/%s", (int)items.len, (const char *)items.data,
                                   fc_json_map_escape(map, id));
@@ -236,6 +240,7 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
         map->catalogue->inventory.unidentified++;
         return;
     }
+
     const char *key = key_of(map, items, id, self);
     /* No other record links to this IRI, so it shows that the record was added. */
     const char *original = items.len > 0 ? fc_json_map_format(map, "%s?f=json", key) : self;
@@ -243,44 +248,48 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
         (items.len > 0 && fc_rdf_find_iri(map->catalogue->rdf, original) != FC_RDF_NONE)) {
         return;
     }
+
     const struct fc_json_shape shape = {class_of(fc_json_map_text(map, fields, "properties.type")),
                                         rules};
     struct record record = {.fields = fields,
-                            .service = strcmp(shape.type, FC_DCAT "DataService") == 0};
+                            .is_service = strcmp(shape.type, FC_DCAT "DataService") == 0};
     map->record = id;
     map->ctx = &record;
     map->base = fc_ascii_begins(fc_span_str(key), "http") ? key : NULL;
     map->language = fc_json_map_text(map, fields, "properties.language.code");
+
     fc_rdf_id node = fc_json_map_node(map, key);
     fc_json_map_describe(map, node, &shape, fields);
     add_licenses(map, node, fields);
     fc_json_map_add(map, node, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI, original);
     fc_inventory_record(&map->catalogue->inventory, id, key);
+
     map->ctx = NULL;
     map->base = map->language = NULL;
 }
 
 /* -- files ------------------------------------------------------------------------------------- */
 
-static bool has(struct fc_span object, const char *name)
+static bool has_member(struct fc_span object, const char *name)
 {
     return fc_json_skim_member(object, name).len > 0;
 }
 
-/* Tells a record from the features of a map, which may have a title and a type too. */
+/* Distinguishes a record from the features of a map, which may have a title and a type too. */
 static bool is_record(struct fc_span feature)
 {
     const struct fc_span properties = fc_json_skim_member(feature, "properties");
     const struct fc_span conforms = fc_json_skim_member(feature, "conformsTo");
     if (conforms.len > 0 && memmem(conforms.data, conforms.len, "ogcapi-records", 14))
         return properties.len > 0;
-    return has(feature, "id") && has(feature, "links") && has(properties, "title") &&
-           has(properties, "type") &&
-           (has(feature, "time") || has(properties, "keywords") || has(properties, "themes") ||
-            has(properties, "contacts") || has(properties, "externalIds"));
+    return has_member(feature, "id") && has_member(feature, "links") &&
+           has_member(properties, "title") && has_member(properties, "type") &&
+           (has_member(feature, "time") || has_member(properties, "keywords") ||
+            has_member(properties, "themes") || has_member(properties, "contacts") ||
+            has_member(properties, "externalIds"));
 }
 
-static bool is(struct fc_span text)
+static bool detect(struct fc_span text)
 {
     enum { SAMPLE = 20 };
     struct fc_json_skim skim;
@@ -298,16 +307,16 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
 {
     uint64_t total;
     struct fc_json_skim skim;
-    bool list = fc_json_skim_open(&skim, fc_json_skim_member(value, "features"));
+    bool is_list = fc_json_skim_open(&skim, fc_json_skim_member(value, "features"));
     (void)file;
-    for (struct fc_span text = value; !list || fc_json_skim_next(&skim, NULL, &text);) {
+    for (struct fc_span text = value; !is_list || fc_json_skim_next(&skim, NULL, &text);) {
         const struct fc_json_view *record = fc_json_sequence_load(sequence, map, text);
         if (record)
             fc_ogc_record_add(map, fc_span(NULL, 0), record);
-        if (!list)
+        if (!is_list)
             break;
     }
-    sequence->broken = list && skim.broken ? skim.at : NULL;
+    sequence->broken = is_list && skim.broken ? skim.at : NULL;
     if (fc_json_skim_count(fc_json_skim_member(value, "numberMatched"), &total))
         fc_json_sequence_total(map, total);
 }
@@ -318,4 +327,4 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     return fc_json_sequence_convert(catalogue, file, add_value, fault);
 }
 
-const struct fc_converter fc_ogc_records_converter = {"ogc-records", is, convert};
+const struct fc_converter fc_ogc_records_converter = {"ogc-records", detect, convert};

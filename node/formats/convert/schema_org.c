@@ -1,3 +1,6 @@
+/* The conversion copies the graph's statements, noting the meaning of each schema.org property. It
+ * then describes every dataset in DCAT, following the tables below, and finally removes the
+ * original statements that were converted. */
 #include "node/formats/convert/schema_org.h"
 
 #include "node/formats/convert/json_map/coverage.h"
@@ -10,24 +13,26 @@
 #include "store/util/os/spill.h"
 #include "store/util/sorted.h"
 
-enum { LISTED = 32, CITED = 64, CANDIDATE = 128 }; /* marks, after the bits of the shapes */
+/* A term's marks. The lower bits record the shapes that it has been described with. */
+enum { LISTED = 32, CITED = 64, IS_DATASET = 128 };
 enum { CREDIT_BYTES_MAX = 1024 };
 
 /* An original statement. Adding to the graph unsorts it, so these are read from a copy. */
 struct statement {
     struct fc_rdf_triple triple;
-    uint16_t rank;
+    uint16_t rank;   /* of properties with one meaning, the lowest is preferred */
     uint8_t meaning; /* enum fc_property; OTHER if it is not schema.org's */
     bool converted;
 };
-struct converting {
+struct conversion {
     struct fc_json_map map;
     struct fc_rdf *rdf;
-    struct statement *all;
+    struct statement *originals;
     size_t count, filtered;
     uint8_t *marks;   /* for each original term */
     const char *page; /* the landing page of the current dataset; may be NULL */
 };
+/* The original statements about one node. */
 struct run {
     struct statement *at, *end;
 };
@@ -57,16 +62,16 @@ bool fc_schema_org_is_dataset(const struct fc_rdf *rdf, const struct fc_rdf_trip
                        FC_CLASS_DATASET;
 }
 
-static struct run statements_of(const struct converting *c, fc_rdf_id node)
+static struct run statements_of(const struct conversion *conv, fc_rdf_id node)
 {
-    size_t first = fc_lower_bound(i, c->count, c->all[i].triple.s < node), end = first;
-    while (end < c->count && c->all[end].triple.s == node)
+    size_t first = fc_lower_bound(i, conv->count, conv->originals[i].triple.s < node), end = first;
+    while (end < conv->count && conv->originals[end].triple.s == node)
         end++;
-    return (struct run){c->all + first, c->all + end};
+    return (struct run){conv->originals + first, conv->originals + end};
 }
 
-/* The statement of the preferred property with a meaning; NULL: there is none. */
-static struct statement *best(struct run run, enum fc_property meaning)
+/* Returns the statement of the preferred property with this meaning, or NULL if there is none. */
+static struct statement *best_statement(struct run run, enum fc_property meaning)
 {
     struct statement *found = NULL;
     for (struct statement *at = run.at; at < run.end; at++)
@@ -76,44 +81,45 @@ static struct statement *best(struct run run, enum fc_property meaning)
 }
 
 /* The text of that statement's value, unless it is a blank node. */
-static const char *value_of(const struct converting *c, struct run run, enum fc_property meaning)
+static const char *value_of(const struct conversion *conv, struct run run, enum fc_property meaning)
 {
-    const struct statement *found = best(run, meaning);
-    return found && fc_rdf_kind(c->rdf, found->triple.o) != FC_RDF_BLANK
-               ? text_of(c->rdf, found->triple.o)
+    const struct statement *found = best_statement(run, meaning);
+    return found && fc_rdf_kind(conv->rdf, found->triple.o) != FC_RDF_BLANK
+               ? text_of(conv->rdf, found->triple.o)
                : NULL;
 }
 
 /* -- values ------------------------------------------------------------------------------------ */
 
 /* The text that stands for a value, which may be an object such as a DefinedTerm. */
-static const char *simple_text(const struct converting *c, fc_rdf_id value, enum fc_json_form form)
+static const char *simple_text(const struct conversion *conv, fc_rdf_id value,
+                               enum fc_json_form form)
 {
-    enum fc_rdf_kind kind = fc_rdf_kind(c->rdf, value);
+    enum fc_rdf_kind kind = fc_rdf_kind(conv->rdf, value);
     if (kind == FC_RDF_LITERAL || (kind == FC_RDF_IRI && form != FC_JSON_AS_TEXT))
-        return text_of(c->rdf, value);
-    const struct run run = statements_of(c, value);
-    const char *text =
-        form == FC_JSON_AS_TEXT ? value_of(c, run, FC_PROP_TITLE) : value_of(c, run, FC_PROP_URL);
-    text = text ? text : value_of(c, run, FC_PROP_VALUE);
-    text = text ? text : value_of(c, run, FC_PROP_TITLE);
-    return text || kind == FC_RDF_BLANK ? text : text_of(c->rdf, value);
+        return text_of(conv->rdf, value);
+    const struct run run = statements_of(conv, value);
+    const char *text = form == FC_JSON_AS_TEXT ? value_of(conv, run, FC_PROP_TITLE)
+                                               : value_of(conv, run, FC_PROP_URL);
+    text = text ? text : value_of(conv, run, FC_PROP_VALUE);
+    text = text ? text : value_of(conv, run, FC_PROP_TITLE);
+    return text || kind == FC_RDF_BLANK ? text : text_of(conv->rdf, value);
 }
 
 /* schema.org writes the latitude first, also in the pair of a point. */
-static bool add_geometry(struct converting *c, fc_rdf_id location, fc_rdf_id value)
+static bool add_geometry(struct conversion *conv, fc_rdf_id location, fc_rdf_id value)
 {
     struct fc_bbox box;
-    const struct run run = statements_of(c, value);
-    const char *latitude = value_of(c, run, FC_PROP_LATITUDE);
-    const char *longitude = value_of(c, run, FC_PROP_LONGITUDE);
+    const struct run run = statements_of(conv, value);
+    const char *latitude = value_of(conv, run, FC_PROP_LATITUDE);
+    const char *longitude = value_of(conv, run, FC_PROP_LONGITUDE);
     const char *text =
-        run.at < run.end ? value_of(c, run, FC_PROP_GEOMETRY) : text_of(c->rdf, value);
+        run.at < run.end ? value_of(conv, run, FC_PROP_GEOMETRY) : text_of(conv->rdf, value);
     if (latitude && longitude)
-        text = fc_json_map_format(&c->map, "POINT(%s %s)", longitude, latitude);
+        text = fc_json_map_format(&conv->map, "POINT(%s %s)", longitude, latitude);
     if (!text || !fc_bbox_parse(fc_span_str(text), &box))
         return false;
-    fc_coverage_box(&c->map, location, &box);
+    fc_coverage_box(&conv->map, location, &box);
     return true;
 }
 
@@ -127,54 +133,54 @@ static void add_keywords(struct fc_json_map *map, fc_rdf_id subject, const char 
     }
 }
 
-/* The DCAT property for each meaning (store/model/vocabulary/terms.h) of a schema.org property. */
-
-struct fc_schema_shape;
-struct fc_schema_row {
+struct shape;
+/* The DCAT property for one meaning (store/model/vocabulary/terms.h) of schema.org properties. */
+struct row {
     enum fc_property meaning;
     const char *property;   /* NULL ends a table */
     enum fc_json_form form; /* CUSTOM: a period, a geometry or a size, by its meaning */
     /* Only the best value, and none if the previous row gave this property one. */
-    bool one;
-    const struct fc_schema_shape *shape; /* of a NODE */
+    bool only_best;
+    const struct shape *shape; /* of a NODE */
 };
-struct fc_schema_shape {
+/* How one kind of node is converted. */
+struct shape {
     uint8_t bit; /* distinct for each shape */
     const char *type;
-    const struct fc_schema_row *rows; /* the first is for a value that is only text */
+    const struct row *rows; /* the first is for a value that is only text */
 };
 
 #define ALL(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, false, NULL}
 #define ONE(meaning, property, form) {FC_PROP_##meaning, property, FC_JSON_AS_##form, true, NULL}
-#define NODE(meaning, property, one, shape)                                                        \
-    {FC_PROP_##meaning, property, FC_JSON_AS_NODE, one, shape}
+#define NODE(meaning, property, only_best, shape)                                                  \
+    {FC_PROP_##meaning, property, FC_JSON_AS_NODE, only_best, shape}
 
-static const struct fc_schema_row agent_rows[] = {
+static const struct row agent_rows[] = {
     ALL(TITLE, FC_FOAF "name", TEXT),
     ONE(LEGAL_NAME, FC_FOAF "name", TEXT),
     ALL(URL, FC_FOAF "homepage", IRI),
     ALL(EMAIL, FC_FOAF "mbox", MAILTO),
     {0},
 };
-static const struct fc_schema_shape agent = {1, FC_FOAF "Agent", agent_rows};
+static const struct shape agent = {1, FC_FOAF "Agent", agent_rows};
 
-static const struct fc_schema_row contact_rows[] = {
+static const struct row contact_rows[] = {
     ALL(TITLE, FC_VCARD "fn", TEXT),
     ONE(CONTACT_NAME, FC_VCARD "fn", TEXT),
     ALL(EMAIL, FC_VCARD "hasEmail", MAILTO),
     ALL(URL, FC_VCARD "hasURL", IRI),
     {0},
 };
-static const struct fc_schema_shape contact = {2, FC_VCARD "Kind", contact_rows};
+static const struct shape contact = {2, FC_VCARD "Kind", contact_rows};
 
-static const struct fc_schema_row location_rows[] = {
+static const struct row location_rows[] = {
     ALL(TITLE, "http://www.w3.org/2004/02/skos/core#prefLabel", TEXT),
     ONE(GEOMETRY, FC_DCAT "bbox", CUSTOM),
     {0},
 };
-static const struct fc_schema_shape schema_location = {4, FC_DCT "Location", location_rows};
+static const struct shape schema_location = {4, FC_DCT "Location", location_rows};
 
-static const struct fc_schema_row distribution_rows[] = {
+static const struct row distribution_rows[] = {
     ALL(URL, FC_DCAT "accessURL", IRI),
     ALL(DOWNLOAD_URL, FC_DCAT "downloadURL", IRI),
     ALL(TITLE, FC_DCT "title", TEXT),
@@ -187,10 +193,9 @@ static const struct fc_schema_row distribution_rows[] = {
     ONE(MODIFIED, FC_DCT "modified", DATE),
     {0},
 };
-static const struct fc_schema_shape schema_distribution = {8, FC_DCAT "Distribution",
-                                                           distribution_rows};
+static const struct shape schema_distribution = {8, FC_DCAT "Distribution", distribution_rows};
 
-static const struct fc_schema_row dataset_rows[] = {
+static const struct row dataset_rows[] = {
     ALL(TITLE, FC_DCT "title", TEXT),
     ALL(ALTERNATIVE_TITLE, FC_DCT "alternative", TEXT),
     ALL(DESCRIPTION, FC_DCT "description", TEXT),
@@ -220,13 +225,13 @@ static const struct fc_schema_row dataset_rows[] = {
     ONE(MODIFIED, FC_DCT "modified", DATE),
     {0},
 };
-static const struct fc_schema_shape schema_dataset = {16, FC_DCAT "Dataset", dataset_rows};
+static const struct shape schema_dataset = {16, FC_DCAT "Dataset", dataset_rows};
 
-/* False: the text does not fit the property. */
-static bool add_text(struct converting *c, fc_rdf_id subject, const struct fc_schema_row *row,
+/* Returns false if the text does not fit the property. */
+static bool add_text(struct conversion *conv, fc_rdf_id subject, const struct row *row,
                      const char *text)
 {
-    struct fc_json_map *map = &c->map;
+    struct fc_json_map *map = &conv->map;
     if (row->meaning == FC_PROP_PERIOD) {
         fc_coverage_period(map, subject, text);
     } else if (row->meaning == FC_PROP_KEYWORD_LIST) {
@@ -247,69 +252,70 @@ static bool add_text(struct converting *c, fc_rdf_id subject, const struct fc_sc
 
 /* -- nodes ------------------------------------------------------------------------------------- */
 
-static void describe(struct converting *c, fc_rdf_id node, const struct fc_schema_shape *shape);
+static void describe_node(struct conversion *conv, fc_rdf_id node, const struct shape *shape);
 
-static void add_node(struct converting *c, fc_rdf_id subject, const struct fc_schema_row *row,
+/* Adds a value that DCAT wants as a node, and that may be given as a URL, a text or a node. */
+static void add_node(struct conversion *conv, fc_rdf_id subject, const struct row *row,
                      fc_rdf_id value)
 {
-    struct fc_json_map *map = &c->map;
-    const struct fc_schema_row *first = row->shape->rows;
-    const char *text = text_of(c->rdf, value);
-    const struct run run = statements_of(c, value);
-    bool literal = fc_rdf_kind(c->rdf, value) == FC_RDF_LITERAL;
-    bool url =
+    struct fc_json_map *map = &conv->map;
+    const struct row *first = row->shape->rows;
+    const char *text = text_of(conv->rdf, value);
+    const struct run run = statements_of(conv, value);
+    bool literal = fc_rdf_kind(conv->rdf, value) == FC_RDF_LITERAL;
+    bool is_bare_url =
         run.at == run.end && fc_ascii_begins(fc_span_str(text), "http") && !strchr(text, ' ');
-    if (url && first->form != FC_JSON_AS_IRI) {
+    if (is_bare_url && first->form != FC_JSON_AS_IRI) {
         fc_json_map_add(map, subject, row->property, FC_JSON_AS_IRI, text);
-    } else if (literal || url) {
+    } else if (literal || is_bare_url) {
         fc_rdf_id node = fc_json_map_node(map, NULL);
         fc_json_map_link(map, subject, row->property, node);
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, row->shape->type);
         fc_json_map_add(map, node, first->property, first->form, text);
-        if (row->meaning == FC_PROP_DOWNLOAD_URL && url)
+        if (row->meaning == FC_PROP_DOWNLOAD_URL && is_bare_url)
             fc_json_map_add(map, node, FC_DCAT "downloadURL", FC_JSON_AS_IRI, text);
     } else {
         fc_json_map_link(map, subject, row->property, value);
-        describe(c, value, row->shape);
+        describe_node(conv, value, row->shape);
     }
 }
 
 /* Returns whether the value was converted. */
-static bool add_value(struct converting *c, const struct fc_schema_row *row,
-                      struct statement *statement)
+static bool add_value(struct conversion *conv, const struct row *row, struct statement *statement)
 {
     const struct fc_rdf_triple triple = statement->triple;
-    const struct fc_span language = fc_rdf_term(c->rdf, triple.o).language;
+    const struct fc_span language = fc_rdf_term(conv->rdf, triple.o).language;
     bool done = true;
-    c->map.language = language.len > 0 ? (const char *)language.data : NULL;
+    conv->map.language = language.len > 0 ? (const char *)language.data : NULL;
     if (row->shape) {
-        add_node(c, triple.s, row, triple.o);
+        add_node(conv, triple.s, row, triple.o);
     } else if (row->meaning == FC_PROP_GEOMETRY) {
-        return add_geometry(c, triple.s, triple.o); /* the exact shape stays too */
+        return add_geometry(conv, triple.s, triple.o); /* the exact shape stays too */
     } else {
-        const char *text = simple_text(c, triple.o, row->form);
-        done = text && add_text(c, triple.s, row, text);
+        const char *text = simple_text(conv, triple.o, row->form);
+        done = text && add_text(conv, triple.s, row, text);
     }
     statement->converted = statement->converted || done;
     return done;
 }
 
 /* DCAT-AP requires an access URL. */
-static void add_access_url(struct converting *c, fc_rdf_id node, struct run run)
+static void add_access_url(struct conversion *conv, fc_rdf_id node, struct run run)
 {
-    const struct statement *url = best(run, FC_PROP_URL), *file = best(run, FC_PROP_DOWNLOAD_URL);
+    const struct statement *url = best_statement(run, FC_PROP_URL),
+                           *file = best_statement(run, FC_PROP_DOWNLOAD_URL);
     if (!url || !url->converted) {
-        fc_json_map_add(&c->map, node, FC_DCAT "accessURL", FC_JSON_AS_IRI,
-                        file && file->converted ? simple_text(c, file->triple.o, FC_JSON_AS_IRI)
-                                                : c->page);
+        fc_json_map_add(&conv->map, node, FC_DCAT "accessURL", FC_JSON_AS_IRI,
+                        file && file->converted ? simple_text(conv, file->triple.o, FC_JSON_AS_IRI)
+                                                : conv->page);
     }
 }
 
 /* Keeps the order of the authors. Terms are numbered as they are read, so it is known unless the
  * file has mentioned one of them before the dataset. */
-static void add_credit(struct converting *c, fc_rdf_id node, struct run run)
+static void add_credit(struct conversion *conv, fc_rdf_id node, struct run run)
 {
-    const struct statement *first = best(run, FC_PROP_CREATOR);
+    const struct statement *first = best_statement(run, FC_PROP_CREATOR);
     const char *text = "";
     for (fc_rdf_id done = FC_RDF_NONE, next; first && strlen(text) < CREDIT_BYTES_MAX;
          done = next) {
@@ -320,39 +326,41 @@ static void add_credit(struct converting *c, fc_rdf_id node, struct run run)
                 next = at->triple.o;
         if (next == done)
             break;
-        const char *name = simple_text(c, next, FC_JSON_AS_TEXT);
-        if (!name || !name[0] || next < node || c->map.err != FC_OK)
+        const char *name = simple_text(conv, next, FC_JSON_AS_TEXT);
+        if (!name || !name[0] || next < node || conv->map.err != FC_OK)
             return;
-        text = fc_json_map_format(&c->map, "%s%s%s", text, text[0] ? "; " : "", name);
+        text = fc_json_map_format(&conv->map, "%s%s%s", text, text[0] ? "; " : "", name);
     }
     if (strchr(text, ';'))
-        fc_json_map_add(&c->map, node, "http://schema.org/creditText", FC_JSON_AS_PLAIN, text);
+        fc_json_map_add(&conv->map, node, "http://schema.org/creditText", FC_JSON_AS_PLAIN, text);
 }
 
-static void describe(struct converting *c, fc_rdf_id node, const struct fc_schema_shape *shape)
+static void describe_node(struct conversion *conv, fc_rdf_id node, const struct shape *shape)
 {
-    if (c->marks[node] & shape->bit)
+    if (conv->marks[node] & shape->bit)
         return;
-    const struct run run = statements_of(c, node);
-    const char *given = NULL; /* the last property that got a value */
-    c->marks[node] |= shape->bit;
-    fc_json_map_add(&c->map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, shape->type);
-    for (const struct fc_schema_row *row = shape->rows; row->property; row++) {
-        const struct statement *first = best(run, row->meaning);
-        if (!first || (row->one && given && strcmp(given, row->property) == 0))
+    const struct run run = statements_of(conv, node);
+    const char *last_property = NULL; /* the last property that got a value */
+    conv->marks[node] |= shape->bit;
+    fc_json_map_add(&conv->map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, shape->type);
+
+    for (const struct row *row = shape->rows; row->property; row++) {
+        const struct statement *first = best_statement(run, row->meaning);
+        if (!first ||
+            (row->only_best && last_property && strcmp(last_property, row->property) == 0))
             continue;
         /* A second title or description, such as a headline, would compete with the first. */
         bool preferred = row->meaning == FC_PROP_TITLE || row->meaning == FC_PROP_DESCRIPTION;
         for (struct statement *at = run.at; at < run.end; at++) {
-            bool wanted =
-                row->one ? at == first
-                         : at->meaning == row->meaning && (!preferred || at->rank == first->rank);
+            bool wanted = row->only_best ? at == first
+                                         : at->meaning == row->meaning &&
+                                               (!preferred || at->rank == first->rank);
             wanted = wanted && !(row->meaning == FC_PROP_PROVIDER && at->converted);
-            given = wanted && add_value(c, row, at) ? row->property : given;
+            last_property = wanted && add_value(conv, row, at) ? row->property : last_property;
         }
     }
     if (shape == &schema_distribution)
-        add_access_url(c, node, run);
+        add_access_url(conv, node, run);
 }
 
 /* -- the graph --------------------------------------------------------------------------------- */
@@ -365,53 +373,56 @@ static bool is_listing(const struct fc_rdf *rdf, fc_rdf_id property)
            fc_rdf_is(rdf, property, FC_DCAT "dataset");
 }
 
-static void read_statements(struct converting *c)
+static void read_statements(struct conversion *conv)
 {
-    const struct fc_rdf_triple *all = fc_rdf_all(c->rdf, &c->count);
-    for (size_t i = 0; i < c->count; i++) {
-        const char *name = schema_name(c->rdf, all[i].p);
+    const struct fc_rdf_triple *triples = fc_rdf_all(conv->rdf, &conv->count);
+    for (size_t i = 0; i < conv->count; i++) {
+        const char *name = schema_name(conv->rdf, triples[i].p);
         struct fc_property_meaning meaning = {.property = FC_PROP_OTHER};
         if (name) {
-            meaning =
-                fc_vocabulary_property(&(struct fc_stmt_name){text_of(c->rdf, all[i].p), name});
+            meaning = fc_vocabulary_property(
+                &(struct fc_stmt_name){text_of(conv->rdf, triples[i].p), name});
         }
-        c->all[i] = (struct statement){all[i], meaning.rank, (uint8_t)meaning.property, false};
-        c->marks[all[i].s] |= fc_schema_org_is_dataset(c->rdf, &all[i]) ? CANDIDATE : 0;
-        if (all[i].o != all[i].s)
-            c->marks[all[i].o] |= is_listing(c->rdf, all[i].p) ? LISTED : CITED;
+        conv->originals[i] =
+            (struct statement){triples[i], meaning.rank, (uint8_t)meaning.property, false};
+        conv->marks[triples[i].s] |=
+            fc_schema_org_is_dataset(conv->rdf, &triples[i]) ? IS_DATASET : 0;
+        if (triples[i].o != triples[i].s)
+            conv->marks[triples[i].o] |= is_listing(conv->rdf, triples[i].p) ? LISTED : CITED;
     }
 }
 
 /* A dataset that is only mentioned, as in isBasedOn or a citation, is not an entry. */
-static bool is_entry(const struct converting *c, fc_rdf_id node, struct run run)
+static bool is_entry(const struct conversion *conv, fc_rdf_id node, struct run run)
 {
     for (const struct statement *at = run.at; at < run.end; at++) {
-        if (fc_rdf_is(c->rdf, at->triple.p, FC_RDF_TYPE) &&
-            fc_span_begins(fc_rdf_term(c->rdf, at->triple.o).text, fc_span_str(FC_DCAT))) {
+        if (fc_rdf_is(conv->rdf, at->triple.p, FC_RDF_TYPE) &&
+            fc_span_begins(fc_rdf_term(conv->rdf, at->triple.o).text, fc_span_str(FC_DCAT))) {
             return false;
         }
     }
-    bool described = best(run, FC_PROP_DESCRIPTION) || best(run, FC_PROP_DISTRIBUTION);
-    if (c->marks[node] & LISTED || !(c->marks[node] & CITED))
-        return described || best(run, FC_PROP_TITLE);
-    return described && fc_rdf_kind(c->rdf, node) == FC_RDF_IRI;
+    bool described =
+        best_statement(run, FC_PROP_DESCRIPTION) || best_statement(run, FC_PROP_DISTRIBUTION);
+    if (conv->marks[node] & LISTED || !(conv->marks[node] & CITED))
+        return described || best_statement(run, FC_PROP_TITLE);
+    return described && fc_rdf_kind(conv->rdf, node) == FC_RDF_IRI;
 }
 
 /* The list of a DataCatalog becomes that of a dcat:Catalog. A blank node in any other list is
  * taken out of it, because only a node that belongs to no other gets a key. */
-static void convert_listing(struct converting *c, struct statement *at)
+static void convert_listing(struct conversion *conv, struct statement *at)
 {
     const struct fc_rdf_triple triple = at->triple;
-    const char *name = schema_name(c->rdf, triple.p);
-    bool entry = c->marks[triple.o] & schema_dataset.bit;
-    bool blank = fc_rdf_kind(c->rdf, triple.o) == FC_RDF_BLANK;
+    const char *name = schema_name(conv->rdf, triple.p);
+    bool entry = conv->marks[triple.o] & schema_dataset.bit;
+    bool blank = fc_rdf_kind(conv->rdf, triple.o) == FC_RDF_BLANK;
     if (name && strcmp(name, "dataset") == 0 && (entry || !blank)) {
-        fc_json_map_add(&c->map, triple.s, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCAT "Catalog");
-        if (fc_rdf_kind(c->rdf, triple.o) == FC_RDF_LITERAL) {
-            fc_json_map_add(&c->map, triple.s, FC_DCAT "dataset", FC_JSON_AS_IRI,
-                            text_of(c->rdf, triple.o));
+        fc_json_map_add(&conv->map, triple.s, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCAT "Catalog");
+        if (fc_rdf_kind(conv->rdf, triple.o) == FC_RDF_LITERAL) {
+            fc_json_map_add(&conv->map, triple.s, FC_DCAT "dataset", FC_JSON_AS_IRI,
+                            text_of(conv->rdf, triple.o));
         } else {
-            fc_json_map_link(&c->map, triple.s, FC_DCAT "dataset", triple.o);
+            fc_json_map_link(&conv->map, triple.s, FC_DCAT "dataset", triple.o);
         }
         at->converted = true;
     } else if (name && entry && blank) {
@@ -419,45 +430,47 @@ static void convert_listing(struct converting *c, struct statement *at)
     }
 }
 
+/* Relies on fc_rdf_filter visiting the statements in order, the original ones first. */
 static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
-    struct converting *c = ctx;
-    size_t index = c->filtered++;
+    struct conversion *conv = ctx;
+    size_t index = conv->filtered++;
     (void)triple;
-    return index >= c->count || !c->all[index].converted;
+    return index >= conv->count || !conv->originals[index].converted;
 }
 
-static void convert_all(struct converting *c)
+static void convert_all(struct conversion *conv)
 {
-    bool listed = false;
-    read_statements(c);
-    for (size_t i = 0; i < c->count && c->map.err == FC_OK; i++) {
-        fc_rdf_id node = c->all[i].triple.s;
-        if ((i > 0 && node == c->all[i - 1].triple.s) || !(c->marks[node] & CANDIDATE))
+    bool convert_lists = false;
+    read_statements(conv);
+    for (size_t i = 0; i < conv->count && conv->map.err == FC_OK; i++) {
+        fc_rdf_id node = conv->originals[i].triple.s;
+        if ((i > 0 && node == conv->originals[i - 1].triple.s) || !(conv->marks[node] & IS_DATASET))
             continue;
-        const struct run run = statements_of(c, node);
-        if (is_entry(c, node, run)) {
-            const char *title = value_of(c, run, FC_PROP_TITLE),
-                       *url = value_of(c, run, FC_PROP_URL);
-            fc_arena_clear(&c->map.arena);
-            c->map.record = title;
-            c->page = url && fc_iri_is_absolute(fc_span_str(url)) ? url : NULL;
-            describe(c, node, &schema_dataset);
-            add_credit(c, node, run);
-            listed = true;
+        const struct run run = statements_of(conv, node);
+        if (is_entry(conv, node, run)) {
+            const char *title = value_of(conv, run, FC_PROP_TITLE),
+                       *url = value_of(conv, run, FC_PROP_URL);
+            fc_arena_clear(&conv->map.arena);
+            conv->map.record = title;
+            conv->page = url && fc_iri_is_absolute(fc_span_str(url)) ? url : NULL;
+            describe_node(conv, node, &schema_dataset);
+            add_credit(conv, node, run);
+            convert_lists = true;
         }
     }
+
     /* A DCAT catalogue that also has a schema.org list stays as it is. */
-    listed = listed || fc_rdf_find_iri(c->rdf, FC_DCAT "Dataset") == FC_RDF_NONE;
-    c->map.record = "the catalogue";
-    for (size_t i = 0; i < c->count && listed; i++)
-        if (is_listing(c->rdf, c->all[i].triple.p))
-            convert_listing(c, &c->all[i]);
-    fc_rdf_filter(c->rdf, is_kept, c);
-    fc_rdf_sort(c->rdf);
+    convert_lists = convert_lists || fc_rdf_find_iri(conv->rdf, FC_DCAT "Dataset") == FC_RDF_NONE;
+    conv->map.record = "the catalogue";
+    for (size_t i = 0; i < conv->count && convert_lists; i++)
+        if (is_listing(conv->rdf, conv->originals[i].triple.p))
+            convert_listing(conv, &conv->originals[i]);
+    fc_rdf_filter(conv->rdf, is_kept, conv);
+    fc_rdf_sort(conv->rdf);
 }
 
-static bool has_any(const struct fc_rdf *rdf)
+static bool has_schema_datasets(const struct fc_rdf *rdf)
 {
     static const char *const names[] = {"Dataset", "DataFeed", "dataset"};
     char iri[FC_RDF_NAME_BYTES];
@@ -486,24 +499,26 @@ static bool has_dcat_entries(const struct fc_rdf *rdf)
 
 enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue)
 {
-    struct converting c = {.map = {.catalogue = catalogue}, .rdf = catalogue->rdf};
-    if (!c.rdf || !has_any(c.rdf))
+    struct conversion conv = {.map = {.catalogue = catalogue}, .rdf = catalogue->rdf};
+    if (!conv.rdf || !has_schema_datasets(conv.rdf))
         return FC_OK;
-    catalogue->converted = catalogue->converted || !has_dcat_entries(c.rdf);
-    enum fc_err err = fc_rdf_join_graphs(c.rdf);
+    catalogue->converted = catalogue->converted || !has_dcat_entries(conv.rdf);
+    enum fc_err err = fc_rdf_join_graphs(conv.rdf);
     if (err != FC_OK)
         return err;
-    fc_rdf_sort(c.rdf);
-    (void)fc_rdf_all(c.rdf, &c.count);
-    size_t all_bytes = (c.count + 1) * sizeof *c.all, terms = fc_rdf_term_count(c.rdf);
-    c.all = fc_spill_alloc(all_bytes);
-    c.marks = fc_spill_alloc(terms);
+    fc_rdf_sort(conv.rdf);
+
+    (void)fc_rdf_all(conv.rdf, &conv.count);
+    size_t originals_bytes = (conv.count + 1) * sizeof *conv.originals,
+           terms = fc_rdf_term_count(conv.rdf);
+    conv.originals = fc_spill_alloc(originals_bytes);
+    conv.marks = fc_spill_alloc(terms);
     catalogue->odds.file = NULL; /* the statements no longer know theirs */
-    if (c.all && c.marks)
-        convert_all(&c);
+    if (conv.originals && conv.marks)
+        convert_all(&conv);
     else
-        c.map.err = FC_E_NOMEM;
-    fc_spill_free(c.all, all_bytes);
-    fc_spill_free(c.marks, terms);
-    return fc_json_map_finish(&c.map);
+        conv.map.err = FC_E_NOMEM;
+    fc_spill_free(conv.originals, originals_bytes);
+    fc_spill_free(conv.marks, terms);
+    return fc_json_map_finish(&conv.map);
 }

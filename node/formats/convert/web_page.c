@@ -1,3 +1,4 @@
+/* Converter for web pages: extracts the JSON-LD scripts that describe schema.org datasets. */
 #include "node/formats/convert/json_map/json_map.h"
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/convert/schema_org_documents.h"
@@ -8,6 +9,7 @@
 /* The text from the first occurrence of a word, in any case; empty if there is none. */
 static struct fc_span from_word(struct fc_span text, const char *word)
 {
+    /* Comparing the first bytes, with bit 0x20 set to ignore case, is a quick pre-check. */
     while (text.len > 0 &&
            ((text.data[0] | 0x20) != (word[0] | 0x20) || !fc_ascii_begins(text, word))) {
         text = fc_span(text.data + 1, text.len - 1);
@@ -46,7 +48,7 @@ static bool has_datasets(struct fc_span script)
            (fc_span_contains(script, "DataCatalog\"") && fc_span_contains(script, "\"dataset\""));
 }
 
-static bool is(struct fc_span text)
+static bool detect(struct fc_span text)
 {
     enum { HEAD_BYTES = 4096 };
     struct fc_span head = fc_ascii_strip(fc_span_head(text, HEAD_BYTES)), script;
@@ -62,26 +64,28 @@ static bool is(struct fc_span text)
 
 /* Appends the JSON without a comment or CDATA section around it. Templates leave line breaks and
  * tabs in strings, which search engines accept; they are escaped. */
-static void repair(struct fc_span script, struct fc_buf *out)
+static void extract_json(struct fc_span script, struct fc_buf *out)
 {
     struct fc_span cdata = from_word(until_word(script, "{"), "<![CDATA[");
     size_t at = cdata.len > 0 ? (size_t)(cdata.data - script.data) + strlen("<![CDATA[") : 0;
     size_t depth = 0;
-    bool string = false;
+    bool in_string = false;
     while (at < script.len && script.data[at] != '{' && script.data[at] != '[')
         at++;
+
+    /* Copy up to the bracket that closes the first one. */
     for (; at < script.len && (depth > 0 || out->len == 0) && !out->failed; at++) {
         uint8_t c = script.data[at];
-        size_t len = string && c == '\\' && at + 1 < script.len ? 2 : 1;
-        if (string && c < ' ') {
+        size_t len = in_string && c == '\\' && at + 1 < script.len ? 2 : 1;
+        if (in_string && c < ' ') {
             fc_buf_text(out, c == '\n' ? "\\n" : c == '\r' ? "" : " ");
             continue;
         }
         fc_buf_append(out, script.data + at, len);
         at += len - 1;
-        string = string != (c == '"');
-        depth += !string && (c == '{' || c == '[');
-        depth -= !string && (c == '}' || c == ']');
+        in_string = in_string != (c == '"');
+        depth += !in_string && (c == '{' || c == '[');
+        depth -= !in_string && (c == '}' || c == ']');
     }
 }
 
@@ -91,7 +95,7 @@ static enum fc_err add_script(struct fc_catalogue *catalogue, const struct fc_ca
 {
     struct fc_catalogue trial = {.contexts = catalogue->contexts};
     struct fc_buf json = {0};
-    repair(script, &json);
+    extract_json(script, &json);
     enum fc_err err = fc_buf_check(&json);
     if (err == FC_OK && json.len > 0) {
         err = fc_catalogue_add(&trial, file->name, FC_RDF_JSON_LD, fc_buf_span(&json), file->base,
@@ -110,10 +114,10 @@ static enum fc_err add_script(struct fc_catalogue *catalogue, const struct fc_ca
 static enum fc_err link_to_page(struct fc_catalogue *catalogue, size_t first, const char *url)
 {
     struct fc_json_map map = {.catalogue = catalogue};
-    size_t count, now;
+    size_t count, current_count;
     (void)fc_rdf_all(catalogue->rdf, &count);
     for (size_t i = first; i < count && url; i++) {
-        const struct fc_rdf_triple triple = fc_rdf_all(catalogue->rdf, &now)[i];
+        const struct fc_rdf_triple triple = fc_rdf_all(catalogue->rdf, &current_count)[i];
         if (fc_schema_org_is_dataset(catalogue->rdf, &triple)) {
             fc_json_map_add(&map, triple.s, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI,
                             fc_json_map_format(&map, "%.*s", (int)strcspn(url, "#"), url));
@@ -126,31 +130,31 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
                            struct fc_error *fault)
 {
     struct fc_span rest = file->bytes, script;
-    struct fc_error found;
-    size_t first, good = 0;
+    struct fc_error script_error;
+    size_t first, valid_scripts = 0;
     char place[48];
     (void)fc_rdf_all(catalogue->rdf, &first);
     for (unsigned number = 1; next_script(&rest, &script); number++) {
         /* Other scripts may describe a dataset's publisher. */
         bool wanted = has_datasets(script);
         enum fc_err err = wanted || fc_span_contains(script, "schema.org")
-                              ? add_script(catalogue, file, script, &found)
+                              ? add_script(catalogue, file, script, &script_error)
                               : FC_OK;
         if (err != FC_OK && err != FC_E_FORMAT)
             return err;
-        good += wanted && err == FC_OK;
+        valid_scripts += wanted && err == FC_OK;
         if (wanted && err != FC_OK) {
             fc_rdf_format(place, sizeof place, "JSON-LD script %u is skipped", number);
-            fc_rdf_say(fault, 0, 0, "JSON-LD script %u is invalid: %s", number, found.text);
+            fc_rdf_say(fault, 0, 0, "JSON-LD script %u is invalid: %s", number, script_error.text);
             (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
-                                         fc_span_str(place), fc_span_str(found.text));
+                                         fc_span_str(place), fc_span_str(script_error.text));
         }
     }
-    if (good == 0) {
+    if (valid_scripts == 0) {
         fc_rdf_say(fault, 0, 0, "the web page has no JSON-LD script with a schema.org Dataset");
         return FC_E_FORMAT;
     }
     return link_to_page(catalogue, first, file->base);
 }
 
-const struct fc_converter fc_web_page_converter = {"html", is, convert};
+const struct fc_converter fc_web_page_converter = {"html", detect, convert};
