@@ -125,7 +125,9 @@ static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
 /* The URL of an identifier, which may be a DOI; else NULL. */
 static const char *url_of(struct fc_xml_map *map, const char *text)
 {
-    const char *doi = text + (fc_ascii_begins(fc_span_str(text), "doi:") ? strlen("doi:") : 0);
+    const char *doi = text;
+    if (fc_ascii_begins(fc_span_str(text), "doi:"))
+        doi += strlen("doi:");
     if (strncmp(doi, "10.", 3) == 0 && strchr(doi, '/'))
         text = fc_xml_format(map, "https://doi.org/%s", doi);
     return fc_xml_is_url(text) && fc_iri_ok(text) ? text : NULL;
@@ -138,9 +140,11 @@ static const char *landing_page_of(struct fc_xml_map *map, const struct fc_xml_n
     for (const struct fc_xml_node *const *at = fc_xml_select(map, record, "**/identifier"); *at;
          at++) {
         const char *url = url_of(map, (*at)->text);
-        if (url == (*at)->text && (!fc_xml_file_format(url) || strstr(url, "doi.org/")))
+        const bool is_written_as_url = url == (*at)->text;
+        if (is_written_as_url && (!fc_xml_file_format(url) || strstr(url, "doi.org/")))
             return url;
-        doi = doi || url == (*at)->text ? doi : url;
+        if (!doi && !is_written_as_url)
+            doi = url;
     }
     return doi;
 }
@@ -166,7 +170,8 @@ static const char *number_after(struct fc_xml_map *map, const char *text, const 
 {
     const char *at = strcasestr(text, word);
     at = at ? at + strlen(word) : "";
-    at += fc_ascii_begins(fc_span_str(at), "limit") ? strlen("limit") : 0;
+    if (fc_ascii_begins(fc_span_str(at), "limit"))
+        at += strlen("limit");
     at += strspn(at, " =:");
     return fc_xml_format(map, "%.*s", (int)strspn(at, "+-.0123456789"), at);
 }
@@ -236,10 +241,13 @@ static void describe_record(struct fc_xml_map *map, const char *key,
             fc_catalogue_leave_out(map->ctx, "coordinates that do not say which is the latitude");
 
     /* DCAT-AP allows only one publisher, so the others become contributors. */
-    at = fc_xml_select(map, record, "**/publisher");
-    for (bool first = true; *at; first = first && !(*at)->text[0], at++) {
+    bool has_publisher = false;
+    for (at = fc_xml_select(map, record, "**/publisher"); *at; at++) {
         struct fc_xml_subject agent = fc_xml_child(&subject, FC_DCT "contributor", FC_FOAF "Agent");
-        fc_xml_add_text(map, &agent, FC_FOAF "name", first ? "" : (*at)->text, NULL);
+        if (has_publisher)
+            fc_xml_add_text(map, &agent, FC_FOAF "name", (*at)->text, NULL);
+        else if ((*at)->text[0])
+            has_publisher = true;
     }
 }
 

@@ -152,12 +152,14 @@ static void add_link(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     const char *protocol = fc_json_map_text(map, link, "protocol");
     for (size_t i = 0; rel && i < sizeof relations / sizeof relations[0]; i++) {
         if (strcmp(rel, relations[i][0]) == 0) {
-            fc_json_map_add(map, subject, relations[i][1], FC_JSON_AS_IRI,
-                            relations[i][1] ? href : NULL);
+            if (relations[i][1])
+                fc_json_map_add(map, subject, relations[i][1], FC_JSON_AS_IRI, href);
             return;
         }
     }
-    if (!href || record->is_service) {
+    if (!href)
+        return;
+    if (record->is_service) {
         fc_json_map_add(map, subject, FC_DCAT "endpointURL", FC_JSON_AS_IRI, href);
         return;
     }
@@ -282,11 +284,12 @@ static bool is_record(struct fc_span feature)
     const struct fc_span conforms = fc_json_skim_member(feature, "conformsTo");
     if (conforms.len > 0 && memmem(conforms.data, conforms.len, "ogcapi-records", 14))
         return properties.len > 0;
-    return has_member(feature, "id") && has_member(feature, "links") &&
-           has_member(properties, "title") && has_member(properties, "type") &&
-           (has_member(feature, "time") || has_member(properties, "keywords") ||
-            has_member(properties, "themes") || has_member(properties, "contacts") ||
-            has_member(properties, "externalIds"));
+    if (!has_member(feature, "id") || !has_member(feature, "links") ||
+        !has_member(properties, "title") || !has_member(properties, "type"))
+        return false;
+    return has_member(feature, "time") || has_member(properties, "keywords") ||
+           has_member(properties, "themes") || has_member(properties, "contacts") ||
+           has_member(properties, "externalIds");
 }
 
 static bool detect(struct fc_span text)
@@ -302,6 +305,14 @@ static bool detect(struct fc_span text)
     return false;
 }
 
+static void add_feature(struct fc_json_map *map, struct fc_json_sequence *sequence,
+                        struct fc_span text)
+{
+    const struct fc_json_view *record = fc_json_sequence_load(sequence, map, text);
+    if (record)
+        fc_ogc_record_add(map, fc_span(NULL, 0), record);
+}
+
 static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *file,
                       struct fc_json_sequence *sequence, struct fc_span value)
 {
@@ -309,13 +320,14 @@ static void add_value(struct fc_json_map *map, const struct fc_catalogue_file *f
     struct fc_json_skim skim;
     bool is_list = fc_json_skim_open(&skim, fc_json_skim_member(value, "features"));
     (void)file;
-    for (struct fc_span text = value; !is_list || fc_json_skim_next(&skim, NULL, &text);) {
-        const struct fc_json_view *record = fc_json_sequence_load(sequence, map, text);
-        if (record)
-            fc_ogc_record_add(map, fc_span(NULL, 0), record);
-        if (!is_list)
-            break;
+    if (is_list) {
+        struct fc_span feature;
+        while (fc_json_skim_next(&skim, NULL, &feature))
+            add_feature(map, sequence, feature);
+    } else {
+        add_feature(map, sequence, value);
     }
+
     sequence->broken = is_list && skim.broken ? skim.at : NULL;
     if (fc_json_skim_count(fc_json_skim_member(value, "numberMatched"), &total))
         fc_json_sequence_total(map, total);

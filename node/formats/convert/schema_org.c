@@ -14,7 +14,11 @@
 #include "store/util/sorted.h"
 
 /* A term's marks. The lower bits record the shapes that it has been described with. */
-enum { LISTED = 32, CITED = 64, IS_DATASET = 128 };
+enum {
+    LISTED = 32,      /* the value of a listing property, such as schema:dataset */
+    CITED = 64,       /* the value of any other property */
+    IS_DATASET = 128, /* its class is a schema.org dataset */
+};
 enum { CREDIT_BYTES_MAX = 1024 };
 
 /* An original statement. Adding to the graph unsorts it, so these are read from a copy. */
@@ -28,7 +32,8 @@ struct conversion {
     struct fc_json_map map;
     struct fc_rdf *rdf;
     struct statement *originals;
-    size_t count, filtered;
+    size_t count;
+    size_t filtered;  /* how many statements is_kept has seen */
     uint8_t *marks;   /* for each original term */
     const char *page; /* the landing page of the current dataset; may be NULL */
 };
@@ -103,7 +108,9 @@ static const char *simple_text(const struct conversion *conv, fc_rdf_id value,
                                                : value_of(conv, run, FC_PROP_URL);
     text = text ? text : value_of(conv, run, FC_PROP_VALUE);
     text = text ? text : value_of(conv, run, FC_PROP_TITLE);
-    return text || kind == FC_RDF_BLANK ? text : text_of(conv->rdf, value);
+    if (!text && kind != FC_RDF_BLANK)
+        return text_of(conv->rdf, value);
+    return text;
 }
 
 /* schema.org writes the latitude first, also in the pair of a point. */
@@ -126,10 +133,13 @@ static bool add_geometry(struct conversion *conv, fc_rdf_id location, fc_rdf_id 
 static void add_keywords(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                          const char *list)
 {
-    for (size_t len; *list; list += len + (list[len] != 0)) {
-        len = strcspn(list, ",");
+    while (*list) {
+        size_t len = strcspn(list, ",");
         fc_json_map_add(map, subject, property, FC_JSON_AS_TEXT,
                         fc_json_map_format(map, "%.*s", (int)len, list));
+        list += len;
+        if (*list == ',')
+            list++;
     }
 }
 
@@ -311,28 +321,53 @@ static void add_access_url(struct conversion *conv, fc_rdf_id node, struct run r
     }
 }
 
+/* Returns a property's value with the lowest term id above `previous`, or FC_RDF_NONE after the
+ * last. Start with FC_RDF_NONE. */
+static fc_rdf_id next_value(struct run run, fc_rdf_id property, fc_rdf_id previous)
+{
+    fc_rdf_id next = FC_RDF_NONE;
+    for (const struct statement *at = run.at; at < run.end; at++) {
+        const bool is_later = previous == FC_RDF_NONE || at->triple.o > previous;
+        if (at->triple.p == property && is_later && (next == FC_RDF_NONE || at->triple.o < next))
+            next = at->triple.o;
+    }
+    return next;
+}
+
 /* Keeps the order of the authors. Terms are numbered as they are read, so it is known unless the
  * file has mentioned one of them before the dataset. */
 static void add_credit(struct conversion *conv, fc_rdf_id node, struct run run)
 {
     const struct statement *first = best_statement(run, FC_PROP_CREATOR);
     const char *text = "";
-    for (fc_rdf_id done = FC_RDF_NONE, next; first && strlen(text) < CREDIT_BYTES_MAX;
-         done = next) {
-        next = done;
-        for (const struct statement *at = run.at; at < run.end; at++)
-            if (at->triple.p == first->triple.p && (!text[0] || at->triple.o > done) &&
-                (next == done || at->triple.o < next))
-                next = at->triple.o;
-        if (next == done)
+    fc_rdf_id author = FC_RDF_NONE;
+    while (first && strlen(text) < CREDIT_BYTES_MAX) {
+        author = next_value(run, first->triple.p, author);
+        if (author == FC_RDF_NONE)
             break;
-        const char *name = simple_text(conv, next, FC_JSON_AS_TEXT);
-        if (!name || !name[0] || next < node || conv->map.err != FC_OK)
+        const char *name = simple_text(conv, author, FC_JSON_AS_TEXT);
+        if (!name || !name[0] || author < node || conv->map.err != FC_OK)
             return;
         text = fc_json_map_format(&conv->map, "%s%s%s", text, text[0] ? "; " : "", name);
     }
     if (strchr(text, ';'))
         fc_json_map_add(&conv->map, node, "http://schema.org/creditText", FC_JSON_AS_PLAIN, text);
+}
+
+/* Whether a row converts this statement. `best` is the preferred one with the row's meaning. */
+static bool row_applies(const struct row *row, const struct statement *statement,
+                        const struct statement *best)
+{
+    if (row->meaning == FC_PROP_PROVIDER && statement->converted) /* it became the publisher */
+        return false;
+    if (row->only_best)
+        return statement == best;
+    if (statement->meaning != row->meaning)
+        return false;
+    /* A second title or description, such as a headline, would compete with the first. */
+    if (row->meaning == FC_PROP_TITLE || row->meaning == FC_PROP_DESCRIPTION)
+        return statement->rank == best->rank;
+    return true;
 }
 
 static void describe_node(struct conversion *conv, fc_rdf_id node, const struct shape *shape)
@@ -349,15 +384,9 @@ static void describe_node(struct conversion *conv, fc_rdf_id node, const struct 
         if (!first ||
             (row->only_best && last_property && strcmp(last_property, row->property) == 0))
             continue;
-        /* A second title or description, such as a headline, would compete with the first. */
-        bool preferred = row->meaning == FC_PROP_TITLE || row->meaning == FC_PROP_DESCRIPTION;
-        for (struct statement *at = run.at; at < run.end; at++) {
-            bool wanted = row->only_best ? at == first
-                                         : at->meaning == row->meaning &&
-                                               (!preferred || at->rank == first->rank);
-            wanted = wanted && !(row->meaning == FC_PROP_PROVIDER && at->converted);
-            last_property = wanted && add_value(conv, row, at) ? row->property : last_property;
-        }
+        for (struct statement *at = run.at; at < run.end; at++)
+            if (row_applies(row, at, first) && add_value(conv, row, at))
+                last_property = row->property;
     }
     if (shape == &schema_distribution)
         add_access_url(conv, node, run);
@@ -385,8 +414,8 @@ static void read_statements(struct conversion *conv)
         }
         conv->originals[i] =
             (struct statement){triples[i], meaning.rank, (uint8_t)meaning.property, false};
-        conv->marks[triples[i].s] |=
-            fc_schema_org_is_dataset(conv->rdf, &triples[i]) ? IS_DATASET : 0;
+        if (fc_schema_org_is_dataset(conv->rdf, &triples[i]))
+            conv->marks[triples[i].s] |= IS_DATASET;
         if (triples[i].o != triples[i].s)
             conv->marks[triples[i].o] |= is_listing(conv->rdf, triples[i].p) ? LISTED : CITED;
     }

@@ -25,7 +25,7 @@ static struct fc_span until_word(struct fc_span text, const char *word)
 /* Finds the next JSON-LD script, and moves `rest` behind it. */
 static bool next_script(struct fc_span *rest, struct fc_span *script)
 {
-    while ((*rest = from_word(*rest, "<")).len > 0) {
+    for (*rest = from_word(*rest, "<"); rest->len > 0; *rest = from_word(*rest, "<")) {
         if (fc_ascii_begins(*rest, "<!--")) {
             *rest = from_word(*rest, "-->");
         } else if (!fc_ascii_begins(*rest, "<script")) {
@@ -48,15 +48,21 @@ static bool has_datasets(struct fc_span script)
            (fc_span_contains(script, "DataCatalog\"") && fc_span_contains(script, "\"dataset\""));
 }
 
+static bool is_html(struct fc_span head)
+{
+    if (fc_ascii_begins(head, "<!--") || fc_ascii_begins(head, "<?xml"))
+        return from_word(head, "<html").len > 0 && !fc_span_contains(head, ":RDF");
+    return fc_ascii_begins(head, "<!doctype html") || fc_ascii_begins(head, "<html") ||
+           fc_ascii_begins(head, "<head>") || fc_ascii_begins(head, "<script");
+}
+
 static bool detect(struct fc_span text)
 {
     enum { HEAD_BYTES = 4096 };
     struct fc_span head = fc_ascii_strip(fc_span_head(text, HEAD_BYTES)), script;
-    bool html = fc_ascii_begins(head, "<!doctype html") || fc_ascii_begins(head, "<html") ||
-                fc_ascii_begins(head, "<head>") || fc_ascii_begins(head, "<script") ||
-                ((fc_ascii_begins(head, "<!--") || fc_ascii_begins(head, "<?xml")) &&
-                 from_word(head, "<html").len > 0 && !fc_span_contains(head, ":RDF"));
-    while (html && next_script(&text, &script))
+    if (!is_html(head))
+        return false;
+    while (next_script(&text, &script))
         if (has_datasets(script))
             return true;
     return false;
@@ -78,14 +84,20 @@ static void extract_json(struct fc_span script, struct fc_buf *out)
         uint8_t c = script.data[at];
         size_t len = in_string && c == '\\' && at + 1 < script.len ? 2 : 1;
         if (in_string && c < ' ') {
-            fc_buf_text(out, c == '\n' ? "\\n" : c == '\r' ? "" : " ");
+            if (c == '\n')
+                fc_buf_text(out, "\\n");
+            else if (c != '\r')
+                fc_buf_text(out, " ");
             continue;
         }
         fc_buf_append(out, script.data + at, len);
         at += len - 1;
-        in_string = in_string != (c == '"');
-        depth += !in_string && (c == '{' || c == '[');
-        depth -= !in_string && (c == '}' || c == ']');
+        if (c == '"')
+            in_string = !in_string;
+        else if (!in_string && (c == '{' || c == '['))
+            depth++;
+        else if (!in_string && (c == '}' || c == ']'))
+            depth--;
     }
 }
 
@@ -137,12 +149,13 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     for (unsigned number = 1; next_script(&rest, &script); number++) {
         /* Other scripts may describe a dataset's publisher. */
         bool wanted = has_datasets(script);
-        enum fc_err err = wanted || fc_span_contains(script, "schema.org")
-                              ? add_script(catalogue, file, script, &script_error)
-                              : FC_OK;
+        if (!wanted && !fc_span_contains(script, "schema.org"))
+            continue;
+        enum fc_err err = add_script(catalogue, file, script, &script_error);
         if (err != FC_OK && err != FC_E_FORMAT)
             return err;
-        valid_scripts += wanted && err == FC_OK;
+        if (wanted && err == FC_OK)
+            valid_scripts++;
         if (wanted && err != FC_OK) {
             fc_rdf_format(place, sizeof place, "JSON-LD script %u is skipped", number);
             fc_rdf_say(fault, 0, 0, "JSON-LD script %u is invalid: %s", number, script_error.text);
