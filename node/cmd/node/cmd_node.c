@@ -15,7 +15,7 @@
 #include "store/core/ledger/feed_restart.h"
 
 struct input {
-    const char *verb, *which, *as, *region;
+    const char *verb, *node_key, *as, *region;
     const char *endpoints[FC_ENDPOINTS_MAX];
     uint32_t endpoint_count;
 };
@@ -27,18 +27,18 @@ static const struct fc_option options[] = {
     {"region", 0, "TEXT", "The added node's location, such as DE or eu-central", FC_TEXT(region)},
     {"as", 0, "NAME", "Sign with keys/feed-NAME.key (default: the node's operator)", FC_TEXT(as)},
     FC_ARGUMENT(verb, NULL),
-    FC_ARGUMENT(which, NULL),
+    FC_ARGUMENT(node_key, NULL),
     {0}};
 
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     input->verb = input->verb ? input->verb : "list";
-    bool lists = strcmp(input->verb, "list") == 0, adds = strcmp(input->verb, "add") == 0;
+    bool is_list = strcmp(input->verb, "list") == 0, is_add = strcmp(input->verb, "add") == 0;
     fc_cli_check_subcommand(state, input->verb, (const char *const[]){"list", "add", "drop", NULL});
-    if (lists != !input->which)
+    if (is_list != !input->node_key)
         argp_error(state, "add and drop require a NODE-KEY; list takes no argument");
-    if (!adds && (input->endpoint_count > 0 || input->region))
+    if (!is_add && (input->endpoint_count > 0 || input->region))
         argp_error(state, "--endpoint and --region are only valid with add");
     if (input->endpoint_count == 1 && fc_address_is_none(input->endpoints[0]))
         input->endpoint_count = 0;
@@ -69,25 +69,28 @@ static enum fc_exit find_operator(struct fc_cli *cli, const struct fc_ledger *le
     return FC_EXIT_REFUSED;
 }
 
-/* Listing needs no working key: the node may be a standby, or its key may have been replaced. */
-static bool find_listed(const struct fc_cli *cli, const struct fc_ledger *ledger, const char *as,
-                        const char *feed_path, struct fc_participant *out)
+/* Finds the operator by this node's key, or by a feed key that was replaced. Listing needs no
+ * working feed key, so that it also works on a standby. */
+static bool find_operator_for_listing(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                                      const char *as, const char *feed_path,
+                                      struct fc_participant *out)
 {
     struct fc_keyfile key;
-    const struct fc_certificate *standing = NULL;
+    const struct fc_certificate *current_certificate = NULL;
     bool found = !as && fc_home_key_read(&cli->home, "node", "", &key) == FC_OK &&
                  fc_node_operator(&cli->home, ledger, &key.public_key, out) && !out->revocation;
     if (!found && fc_keyfile_read(feed_path, &key) == FC_OK)
-        standing = fc_ledger_replaced_key(ledger, &key.public_key);
+        current_certificate = fc_ledger_replaced_key(ledger, &key.public_key);
     return found ||
-           (standing && fc_ledger_participant(ledger, &standing->participant, out) == FC_OK);
+           (current_certificate &&
+            fc_ledger_participant(ledger, &current_certificate->participant, out) == FC_OK);
 }
 
 /* -- listing ----------------------------------------------------------------------------------- */
 
 struct listing {
     const struct fc_ledger *ledger;
-    struct fc_json *json; /* NULL: text */
+    struct fc_json *json; /* NULL to print text */
 };
 
 static void list_node(void *ctx, const struct fc_node *node)
@@ -103,6 +106,7 @@ static void list_node(void *ctx, const struct fc_node *node)
         fc_claimants_print(listing->ledger, node);
         return;
     }
+
     fc_json_object(json, NULL);
     fc_json_text(json, "key", fc_hex_of(&node->key));
     fc_json_array(json, "endpoints");
@@ -114,9 +118,9 @@ static void list_node(void *ctx, const struct fc_node *node)
     fc_json_end(json);
 }
 
-/* Also lists the nodes that another member's claim has won. */
-static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
-                         const struct fc_participant *owner)
+/* Lists every node that the operator claims, even where another member's claim to it has won. */
+static enum fc_exit list_nodes(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               const struct fc_participant *owner)
 {
     struct fc_json *json = cli->json ? fc_json_create() : NULL;
     fc_json_object(json, NULL);
@@ -137,9 +141,10 @@ static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
 
 /* -- adding and dropping ----------------------------------------------------------------------- */
 
-static enum fc_exit sign(struct fc_cli *cli, struct fc_client *client, const char *path,
-                         const struct fc_ledger *ledger, const struct fc_participant *owner,
-                         const struct fc_descriptor *descriptor)
+static enum fc_exit submit_descriptor(struct fc_cli *cli, struct fc_client *client,
+                                      const char *path, const struct fc_ledger *ledger,
+                                      const struct fc_participant *owner,
+                                      const struct fc_descriptor *descriptor)
 {
     struct fc_keyfile key = {0};
     struct fc_buf record = {0};
@@ -159,22 +164,22 @@ static enum fc_exit sign(struct fc_cli *cli, struct fc_client *client, const cha
 }
 
 /* A node beyond the certificate's quota would displace another. */
-static enum fc_exit check_room(struct fc_cli *cli, const struct fc_ledger *ledger,
-                               const struct fc_participant *owner)
+static enum fc_exit check_node_quota(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                     const struct fc_participant *owner)
 {
-    uint32_t most = owner->certificate->certificate.quota_nodes;
-    if (fc_ledger_participant_node_count(ledger, &owner->id) < most)
+    uint32_t nodes_max = owner->certificate->certificate.quota_nodes;
+    if (fc_ledger_participant_node_count(ledger, &owner->id) < nodes_max)
         return FC_EXIT_OK;
     fc_cli_warn(cli,
                 "the certificate's limit of %u nodes is reached: drop one, or ask the governors "
                 "for more (fedcat review --quota-nodes)",
-                most);
+                nodes_max);
     return FC_EXIT_REFUSED;
 }
 
-/* Peers refuse an unknown node before it can show them its descriptor. */
-static enum fc_exit check_other(struct fc_cli *cli, const struct fc_ledger *ledger,
-                                const struct fc_key *key)
+/* A node cannot add itself, because peers refuse it before it can show them its descriptor. */
+static enum fc_exit warn_if_own_node(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                     const struct fc_key *key)
 {
     struct fc_keyfile own;
     bool self =
@@ -186,9 +191,9 @@ static enum fc_exit check_other(struct fc_cli *cli, const struct fc_ledger *ledg
     return FC_EXIT_PARTLY;
 }
 
-static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const struct input *input,
-                           const struct fc_ledger *ledger, const struct fc_participant *owner,
-                           const char *path)
+static enum fc_exit add_or_drop_node(struct fc_cli *cli, struct fc_client *client,
+                                     const struct input *input, const struct fc_ledger *ledger,
+                                     const struct fc_participant *owner, const char *path)
 {
     struct fc_node node = {0};
     struct fc_descriptor descriptor = {
@@ -196,15 +201,16 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
         .retired = strcmp(input->verb, "drop") == 0,
         .endpoint_count = input->endpoint_count,
     };
-    if (fc_cli_key(input->which, &descriptor.node_key) != FC_OK) {
+    if (fc_cli_key(input->node_key, &descriptor.node_key) != FC_OK) {
         fc_cli_warn(cli,
                     "\"%.80s\" is not a node key: expected the 64 digits that fedcat key list "
                     "shows on that node",
-                    input->which);
+                    input->node_key);
         return FC_EXIT_USAGE;
     }
     for (uint32_t i = 0; i < input->endpoint_count; i++)
         descriptor.endpoints[i] = fc_span_str(input->endpoints[i]);
+
     bool known = fc_ledger_own_node(ledger, &descriptor.node_key, &owner->id, &node) == FC_OK;
     if (known && !fc_hash_eq(&node.participant, &owner->id)) {
         fc_cli_warn(cli, "another participant runs that node; if it is hosted here, name its key "
@@ -213,17 +219,19 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
     }
     if (!known && descriptor.retired) {
         fc_cli_warn(cli, "%.16s... is not one of this operator's nodes (see fedcat node)",
-                    input->which);
+                    input->node_key);
         return FC_EXIT_MISSING;
     }
-    enum fc_exit status = known ? FC_EXIT_OK : check_room(cli, ledger, owner);
+
+    enum fc_exit status = known ? FC_EXIT_OK : check_node_quota(cli, ledger, owner);
     if (status == FC_EXIT_OK)
-        status = sign(cli, client, path, ledger, owner, &descriptor);
+        status = submit_descriptor(cli, client, path, ledger, owner, &descriptor);
     if (status == FC_EXIT_OK && !known)
-        status = check_other(cli, ledger, &descriptor.node_key);
-    struct fc_message_status now;
-    if (status == FC_EXIT_OK && fc_client_status(client, &now) == FC_OK &&
-        (now.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&now)))
+        status = warn_if_own_node(cli, ledger, &descriptor.node_key);
+
+    struct fc_message_status node_status;
+    if (status == FC_EXIT_OK && fc_client_status(client, &node_status) == FC_OK &&
+        (node_status.health.membership != FC_MEMBERSHIP_MEMBER || fc_show_refused(&node_status)))
         fc_cli_warn(cli, "the change is stored, but peers refuse this node, so it does not reach "
                          "them: see fedcat status");
     else if (status == FC_EXIT_OK)
@@ -231,12 +239,12 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
                     descriptor.retired
                         ? "%.16s... is no longer a node of %.*s"
                         : "%.16s... is now a node of %.*s: the federation's nodes will accept it",
-                    input->which, (int)owner->certificate->certificate.name.len,
+                    input->node_key, (int)owner->certificate->certificate.name.len,
                     (const char *)owner->certificate->certificate.name.data);
     return status;
 }
 
-static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
     struct fc_ledger *ledger = NULL;
@@ -245,12 +253,13 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     if (fc_publisher_key_path(cli, &(struct fc_publisher_options){.as = input->as}, &path) != FC_OK)
         return cli->status;
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
-    bool lists = strcmp(input->verb, "list") == 0;
-    if (status == FC_EXIT_OK && !(lists && find_listed(cli, ledger, input->as, path, &owner)))
+    bool is_list = strcmp(input->verb, "list") == 0;
+    if (status == FC_EXIT_OK &&
+        !(is_list && find_operator_for_listing(cli, ledger, input->as, path, &owner)))
         status = find_operator(cli, ledger, path, &owner);
     if (status == FC_EXIT_OK && owner.certificate)
-        status =
-            lists ? show(cli, ledger, &owner) : change(cli, client, input, ledger, &owner, path);
+        status = is_list ? list_nodes(cli, ledger, &owner)
+                         : add_or_drop_node(cli, client, input, ledger, &owner, path);
     fc_ledger_destroy(ledger);
     free(path);
     return status;
@@ -266,6 +275,6 @@ const struct fc_command fc_command_node = {
     .options = options,
     .check = check,
     .input = &(struct input){0},
-    .work = work,
+    .work = run,
     .run = fc_client_run_command,
 };

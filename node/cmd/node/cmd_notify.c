@@ -13,7 +13,7 @@ struct input {
 static const struct fc_option options[] = {
     FC_ARGUMENT(verb, NULL), FC_ARGUMENT(name, NULL), FC_ARGUMENT(file, NULL), {0}};
 
-static bool is(const struct input *input, const char *verb)
+static bool is_verb(const struct input *input, const char *verb)
 {
     return strcmp(input->verb, verb) == 0;
 }
@@ -23,10 +23,10 @@ static void check(struct argp_state *state)
     const struct input *input = state->input;
     fc_cli_check_subcommand(state, input->verb,
                             (const char *const[]){"key", "new", "allow", "list", "remove", NULL});
-    if ((is(input, "key") || is(input, "list")) != !input->name ||
-        is(input, "allow") == !input->file)
+    if ((is_verb(input, "key") || is_verb(input, "list")) != !input->name ||
+        is_verb(input, "allow") == !input->file)
         argp_error(state, "expected key, new FILE, allow NAME FILE, list or remove NAME");
-    if ((is(input, "allow") || is(input, "remove")) && !fc_home_name_fits(input->name))
+    if ((is_verb(input, "allow") || is_verb(input, "remove")) && !fc_home_name_fits(input->name))
         argp_error(state, "a subscriber's name has up to %d letters, digits, '-', '_' and '.'",
                    FC_HOME_NAME_BYTES_MAX);
 }
@@ -81,12 +81,13 @@ static enum fc_exit run_new(struct fc_cli *cli, const char *path)
     if (has_secret)
         err = fc_curve_write(path, &pair.public_key, NULL);
     fc_wipe(&pair.secret_key, sizeof pair.secret_key);
-    const char *failed = has_secret ? path : secret_path;
+
+    const char *failed_path = has_secret ? path : secret_path;
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_E_KNOWN)
-        status = refuse(cli, FC_EXIT_USAGE, "the file exists; choose another name", failed);
+        status = refuse(cli, FC_EXIT_USAGE, "the file exists; choose another name", failed_path);
     else if (err != FC_OK)
-        status = fc_cli_fail(cli, err, "%s", failed);
+        status = fc_cli_fail(cli, err, "%s", failed_path);
     else if (cli->json)
         status = print_json(cli, NULL, &pair.public_key);
     else
@@ -129,6 +130,7 @@ static enum fc_exit run_allow(struct fc_cli *cli, const struct input *input)
     const enum fc_exit status = check_key_is_new(cli, &pair.public_key);
     if (status != FC_EXIT_OK)
         return status;
+
     err = fc_curve_allow(&cli->home, input->name, &pair.public_key);
     if (err == FC_E_KNOWN)
         return refuse(cli, FC_EXIT_USAGE, "the name is in use; remove that subscriber first",
@@ -173,16 +175,16 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     const enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
-    if (is(&input, "new"))
+    if (is_verb(&input, "new"))
         return run_new(cli, input.name);
     if (!fc_home_exists(&cli->home))
         return refuse(cli, FC_EXIT_MISSING, "there is no node here; specify --home",
                       cli->home.path);
-    if (is(&input, "key"))
+    if (is_verb(&input, "key"))
         return run_key(cli);
-    if (is(&input, "allow"))
+    if (is_verb(&input, "allow"))
         return run_allow(cli, &input);
-    return is(&input, "list") ? run_list(cli) : run_remove(cli, input.name);
+    return is_verb(&input, "list") ? run_list(cli) : run_remove(cli, input.name);
 }
 
 const struct fc_command fc_command_notify = {

@@ -20,8 +20,10 @@ static const struct fc_option options[] = {
     FC_ARGUMENT(url, NULL),
     {0}};
 
-static enum fc_err follow_member(const struct fc_cli *cli, const struct fc_record_file *file,
-                                 const struct fc_hash *charter, struct fc_ledger *ledger)
+/* If there are rival charters, chooses `charter`, the one that the member's node follows. */
+static enum fc_err follow_members_charter(const struct fc_cli *cli,
+                                          const struct fc_record_file *file,
+                                          const struct fc_hash *charter, struct fc_ledger *ledger)
 {
     bool disputed = false;
     fc_ledger_charter(ledger, &disputed);
@@ -52,7 +54,7 @@ static enum fc_exit download(struct fc_cli *cli, const struct input *input,
         if (err == FC_OK)
             err = fc_governance_load(&file, ledger);
         if (err == FC_OK)
-            err = follow_member(cli, &file, &charter, *ledger);
+            err = follow_members_charter(cli, &file, &charter, *ledger);
         if (err != FC_OK)
             status = fc_cli_fail(cli, err, "%s: invalid records", url);
     }
@@ -77,29 +79,37 @@ static enum fc_exit check_replaced(struct fc_cli *cli, const char *path,
                                    const struct fc_ledger *ledger)
 {
     struct fc_record_file file;
-    struct fc_ledger *before = NULL;
+    struct fc_ledger *old_ledger = NULL;
     const char *problem = NULL;
     if (strcmp(path, "-") == 0 || !fc_governance_is_file(path) || strncmp(path, "/dev/", 5) == 0 ||
         fc_record_file_read(path, &file) != FC_OK)
         return FC_EXIT_OK;
-    const struct fc_held *old =
-        fc_governance_load(&file, &before) == FC_OK ? fc_ledger_charter(before, NULL) : NULL;
-    if (old && !fc_ledger_find(ledger, &fc_ledger_charter_version(before, 1)->record.hash))
+
+    const struct fc_held *old_charter = fc_governance_load(&file, &old_ledger) == FC_OK
+                                            ? fc_ledger_charter(old_ledger, NULL)
+                                            : NULL;
+    if (old_charter &&
+        !fc_ledger_find(ledger, &fc_ledger_charter_version(old_ledger, 1)->record.hash))
         problem = "is of another federation";
-    else if (old && !fc_ledger_find(ledger, &old->record.hash))
+    else if (old_charter && !fc_ledger_find(ledger, &old_charter->record.hash))
         problem = "has a charter that this node lacks";
-    for (size_t i = 0; old && !problem && i < fc_ledger_participant_count(before); i++) {
-        struct fc_participant then, now;
-        fc_ledger_participant_at(before, i, &then);
-        if (!fc_hash_eq(&old->record.hash, &fc_ledger_charter(ledger, NULL)->record.hash))
+
+    for (size_t i = 0; old_charter && !problem && i < fc_ledger_participant_count(old_ledger);
+         i++) {
+        struct fc_participant old_member, new_member;
+        fc_ledger_participant_at(old_ledger, i, &old_member);
+        if (!fc_hash_eq(&old_charter->record.hash, &fc_ledger_charter(ledger, NULL)->record.hash))
             break; /* a new charter may have dropped records */
-        uint64_t g = then.certificate->certificate.g;
-        if (fc_ledger_participant(ledger, &then.id, &now) != FC_OK ||
-            now.certificate->certificate.g < g ||
-            (now.certificate->certificate.g == g && then.revocation && !now.revocation))
+        /* `g` numbers the governors' decisions about a participant. */
+        uint64_t g = old_member.certificate->certificate.g;
+        if (fc_ledger_participant(ledger, &old_member.id, &new_member) != FC_OK ||
+            new_member.certificate->certificate.g < g ||
+            (new_member.certificate->certificate.g == g && old_member.revocation &&
+             !new_member.revocation))
             problem = "has decisions that this node lacks";
     }
-    fc_ledger_destroy(before);
+
+    fc_ledger_destroy(old_ledger);
     fc_record_file_finish(&file);
     if (problem)
         fc_cli_warn(cli, "%s %s and was not replaced: use another node or another --out", path,
@@ -108,19 +118,20 @@ static enum fc_exit check_replaced(struct fc_cli *cli, const char *path,
 }
 
 /* A record comes after those that it depends on, so that the file can also be submitted. */
-static int by_dependency(const void *a, const void *b)
+static int compare_by_dependency(const void *a, const void *b)
 {
-    const struct fc_held *one = *(const struct fc_held *const *)a;
-    const struct fc_held *other = *(const struct fc_held *const *)b;
-    if (one->record.type != other->record.type)
-        return one->record.type < other->record.type ? -1 : 1;
-    if (one->record.type == FC_RECORD_CHARTER && one->charter.version != other->charter.version)
-        return one->charter.version < other->charter.version ? -1 : 1;
-    if (one->record.type == FC_RECORD_CERTIFICATE && one->certificate.r != other->certificate.r)
-        return one->certificate.r < other->certificate.r ? -1 : 1;
-    if (one->record.type == FC_RECORD_CERTIFICATE && one->certificate.g != other->certificate.g)
-        return one->certificate.g < other->certificate.g ? -1 : 1;
-    return fc_hash_cmp(&one->record.hash, &other->record.hash);
+    const struct fc_held *left = *(const struct fc_held *const *)a;
+    const struct fc_held *right = *(const struct fc_held *const *)b;
+    if (left->record.type != right->record.type)
+        return left->record.type < right->record.type ? -1 : 1;
+    if (left->record.type == FC_RECORD_CHARTER && left->charter.version != right->charter.version)
+        return left->charter.version < right->charter.version ? -1 : 1;
+    /* `r` counts a participant's recoveries, and `g` the governors' decisions about it. */
+    if (left->record.type == FC_RECORD_CERTIFICATE && left->certificate.r != right->certificate.r)
+        return left->certificate.r < right->certificate.r ? -1 : 1;
+    if (left->record.type == FC_RECORD_CERTIFICATE && left->certificate.g != right->certificate.g)
+        return left->certificate.g < right->certificate.g ? -1 : 1;
+    return fc_hash_cmp(&left->record.hash, &right->record.hash);
 }
 
 static bool is_evidence_of_charters(const struct fc_held *held)
@@ -131,8 +142,8 @@ static bool is_evidence_of_charters(const struct fc_held *held)
            first.type == FC_RECORD_CHARTER;
 }
 
-/* A file cannot hold a pin, so a charter that lost a settled dispute is left out, and the evidence
- * of that dispute. */
+/* Whether the record belongs in the file. A file cannot say which charter the node has pinned, so
+ * once a dispute is settled, the losing charter and the evidence are left out. */
 static bool is_needed(const struct fc_ledger *ledger, const struct fc_held *held, bool disputed)
 {
     if (held->record.type == FC_RECORD_CHARTER)
@@ -151,13 +162,15 @@ static enum fc_err write_records(const struct fc_cli *cli, const struct fc_ledge
     bool disputed = false;
     if (!list)
         return FC_E_NOMEM;
+
     fc_ledger_charter(ledger, &disputed);
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++)
         if (is_needed(ledger, fc_ledger_record_at(ledger, i), disputed))
             list[(*count)++] = fc_ledger_record_at(ledger, i);
     if (checkpoint)
         list[(*count)++] = checkpoint;
-    qsort(list, *count, sizeof(void *), by_dependency);
+    qsort(list, *count, sizeof(void *), compare_by_dependency);
+
     for (size_t i = 0; i < *count; i++)
         fc_buf_append(&bytes, list[i]->record.bytes.data, list[i]->record.bytes.len);
     enum fc_err err = fc_buf_check(&bytes);

@@ -27,28 +27,31 @@
 #include "store/rdf/contexts/operator_folder.h"
 #include "store/util/append.h"
 
-enum { SOCKETS = FC_ENDPOINTS_MAX + 2, ADDRESS_BYTES = FC_HOST_BYTES_MAX + 16 };
+/* One socket for each peer endpoint, plus those for notifications and HTTP. */
+enum { SOCKETS_MAX = FC_ENDPOINTS_MAX + 2, ADDRESS_BYTES = FC_HOST_BYTES_MAX + 16 };
 
 struct check {
     struct fc_cli *cli;
     const struct fc_config *config;
     enum fc_exit status;
     bool are_ports_unknown; /* a node runs, but does not tell which ports it has */
-    struct fc_buf ports;    /* of the running node; zeroed once a setting has claimed them */
-    int sockets[SOCKETS];   /* kept open, so that two settings with one port collide */
+    /* The running node's ports, two bytes each in network order. claim_port zeroes those it
+     * matches. */
+    struct fc_buf ports;
+    int sockets[SOCKETS_MAX]; /* kept open, so that two settings with one port collide */
     size_t socket_count;
 };
 
-static void refuse(struct check *check, enum fc_err err, const char *text)
+static void report_problem(struct check *check, enum fc_err err, const char *text)
 {
     const enum fc_exit status = fc_cli_config_fail(check->cli, err, text);
     if (check->status == FC_EXIT_OK)
         check->status = status;
 }
 
-static void refuse_problem(void *ctx, const char *text)
+static void on_setting_problem(void *ctx, const char *text)
 {
-    refuse(ctx, FC_E_FORMAT, text);
+    report_problem(ctx, FC_E_FORMAT, text);
 }
 
 /* -- files ------------------------------------------------------------------------------------- */
@@ -141,7 +144,7 @@ static void check_files(struct check *check)
         struct fc_error fault = {0};
         const enum fc_err err = checks[i](check, &fault);
         if (err != FC_OK)
-            refuse(check, err, fault.text);
+            report_problem(check, err, fault.text);
     }
 }
 
@@ -182,6 +185,8 @@ static void check_as_owner(const struct check *check)
         (void)waitpid(child, NULL, 0);
     if (child != 0)
         return;
+
+    /* From here on this is the child process, which drops to the owner's privileges. */
     const char *const names[] = {config->http.tls_certificate,
                                  config->http.tls_key,
                                  config->http.dsp_default_policy,
@@ -203,7 +208,7 @@ static void check_as_owner(const struct check *check)
 
 /* -- addresses --------------------------------------------------------------------------------- */
 
-static void ask_for_ports(struct check *check)
+static void fetch_node_ports(struct check *check)
 {
     if (!fc_client_node_runs(check->cli))
         return;
@@ -217,7 +222,8 @@ static void ask_for_ports(struct check *check)
     fc_client_close(client);
 }
 
-/* Whether it is the running node that has this port, and no earlier setting needs that socket. */
+/* Returns whether a port that is in use belongs to the running node, and so is no problem. Each of
+ * the node's ports can be claimed by one setting only. */
 static bool claim_port(struct check *check, const char *address)
 {
     const char *colon = strrchr(address, ':');
@@ -240,7 +246,7 @@ static void check_address(struct check *check, const char *setting, const char *
         check->sockets[check->socket_count++] = fd;
     } else if (err != FC_E_LOCKED || !claim_port(check, address)) {
         fc_error_set(&fault, err, "%s: %s", setting, fault.text);
-        refuse(check, FC_E_FORMAT, fault.text);
+        report_problem(check, FC_E_FORMAT, fault.text);
     }
 }
 
@@ -265,7 +271,7 @@ static void check_endpoint(struct check *check, const char *setting, const char 
 static void check_addresses(struct check *check)
 {
     const struct fc_config *config = check->config;
-    ask_for_ports(check);
+    fetch_node_ports(check);
     for (uint32_t i = 0; i < config->listen_count; i++)
         check_endpoint(check, "listen", config->listen[i]);
     check_endpoint(check, "notify.listen", config->notify.listen);
@@ -286,11 +292,13 @@ enum fc_exit fc_config_check(struct fc_cli *cli, const struct fc_config *config)
                     cli->home.path);
         return FC_EXIT_MISSING;
     }
+
     const char *warnings = (const char *)config->path_warnings.data;
     for (size_t at = 0; at < config->path_warnings.len; at += strlen(warnings + at) + 1)
         fc_cli_warn(cli, "%s", warnings + at);
+
     check_files(&check);
-    fc_setting_problems_each(&cli->home, config, refuse_problem, &check);
+    fc_setting_problems_each(&cli->home, config, on_setting_problem, &check);
     check_bootstrap_file(&check);
     check_addresses(&check);
     if (check.status != FC_EXIT_OK)

@@ -1,4 +1,4 @@
-/* `run --check`: whether a node would start with its configuration, and every setting work. */
+/* `fedcat run --check`: tests whether the node would start and every setting would work. */
 #ifndef FC_NODE_CMD_NODE_CONFIG_CHECK_H
 #define FC_NODE_CMD_NODE_CONFIG_CHECK_H
 

@@ -4,9 +4,9 @@
 
 #include "store/core/ledger/ledger.h"
 
-/* Appends the descriptor, signed with `key`, the feed key of `certificate`. It gets the federation
- * and the operator and, unless it has them, the time and the key's next sequence number for the
- * node. */
+/* Appends the descriptor to `records`, signed with `key`, the feed key of `certificate`. The
+ * federation and operator come from the certificate. A time of 0 becomes the current time, and a
+ * sequence number of 0 the key's next one for the node. */
 FC_MUST_USE enum fc_err fc_descriptor_sign(const struct fc_ledger *ledger,
                                            const struct fc_certificate *certificate,
                                            const struct fc_descriptor *descriptor,

@@ -7,7 +7,7 @@
 enum { POLL_US = 200 * 1000 };
 
 /* Pauses before the next attempt; returns false if the time is up. */
-static bool pause_within(const struct fc_peer_wait *wait, uint64_t start_us)
+static bool sleep_unless_expired(const struct fc_peer_wait *wait, uint64_t start_us)
 {
     if ((fc_clock_mono_us() - start_us) / 1000 >= wait->timeout_ms)
         return false;
@@ -43,12 +43,13 @@ enum fc_err fc_peer_wait_connection(const struct fc_peer_wait *wait, bool connec
         enum fc_err err = select_peer(wait, 0, &count, &key);
         if (err != FC_OK || (count > 0) == connected)
             return err;
-    } while (pause_within(wait, start_us));
+    } while (sleep_unless_expired(wait, start_us));
     return FC_E_AGAIN;
 }
 
-/* A peer that has just gone is no error. */
-static enum fc_err compare_with(const struct fc_peer_wait *wait, const struct fc_key *key)
+/* Asks the node to compare its replica with the peer's. A peer that has disconnected is not an
+ * error. */
+static enum fc_err start_comparison(const struct fc_peer_wait *wait, const struct fc_key *key)
 {
     struct fc_buf arguments = {0};
     fc_pack_array(&arguments, 1);
@@ -57,31 +58,33 @@ static enum fc_err compare_with(const struct fc_peer_wait *wait, const struct fc
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* A peer's first result may be of a comparison that was already running, so two are needed. */
+/* Compares with each peer in turn until one lacks nothing (`ahead` is 0). A peer's first result may
+ * come from a comparison that was already running, so only its second counts. */
 enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait)
 {
     enum { POLLS_PER_PEER = 25 };
     struct fc_message_status status;
     uint64_t start_us = fc_clock_mono_us();
-    struct fc_key key = {{0}}, last = {{0}};
+    struct fc_key key = {{0}}, last_compared = {{0}};
     enum fc_err err = fc_client_status(wait->client, &status);
-    uint64_t seen = err == FC_OK ? status.core.audit.count : 0;
+    uint64_t audits_seen = err == FC_OK ? status.core.audit.count : 0;
     for (uint32_t poll = 0; err == FC_OK; poll++) {
         uint32_t count;
         err = select_peer(wait, poll / POLLS_PER_PEER, &count, &key);
         if (err == FC_OK && count > 0)
-            err = compare_with(wait, &key);
-        if (err == FC_OK && !pause_within(wait, start_us))
+            err = start_comparison(wait, &key);
+        if (err == FC_OK && !sleep_unless_expired(wait, start_us))
             err = FC_E_AGAIN;
         if (err == FC_OK)
             err = fc_client_status(wait->client, &status);
+
         const struct fc_core_audit *audit = &status.core.audit;
-        if (err != FC_OK || audit->count == seen || !fc_key_eq(&audit->peer, &key))
+        if (err != FC_OK || audit->count == audits_seen || !fc_key_eq(&audit->peer, &key))
             continue;
-        if (audit->ahead == 0 && fc_key_eq(&last, &key))
+        if (audit->ahead == 0 && fc_key_eq(&last_compared, &key))
             return FC_OK;
-        seen = audit->count;
-        last = key;
+        audits_seen = audit->count;
+        last_compared = key;
     }
     return err;
 }

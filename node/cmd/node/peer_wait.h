@@ -1,4 +1,5 @@
-/* Replication checks: whether a peer of the running node holds what this node holds. */
+/* Waits for the running node's peers to connect, disconnect or catch up. The functions return
+ * FC_E_AGAIN on a timeout, or the client's error. */
 #ifndef FC_NODE_CMD_NODE_PEER_WAIT_H
 #define FC_NODE_CMD_NODE_PEER_WAIT_H
 
@@ -9,7 +10,6 @@ struct fc_peer_wait {
     struct fc_hash except; /* this participant's nodes do not count as peers */
     uint64_t timeout_ms;
 };
-/* All return FC_E_AGAIN on a timeout, or the client's error. */
 
 /* Waits until some peer is `connected`, or until none is, as happens when the peers learn that
  * this node is retired. */

@@ -90,7 +90,7 @@ static const char *text_of(const struct fc_json_value *object, const char *key)
     return text ? text : "";
 }
 
-/* An endpoint that several sources list is shown with the first. */
+/* Prints each endpoint once, with the first source that lists it. */
 static void print_endpoints(const struct fc_json_value *endpoints)
 {
     for (size_t i = 0; i < fc_json_count(endpoints); i++) {
@@ -118,14 +118,14 @@ static void print_peers(const struct fc_json_value *peers)
 
 bool fc_status_bootstrap_print(struct fc_span report)
 {
-    struct fc_json_value *top = NULL;
-    if (report.len == 0 || fc_json_parse(report, &top, NULL) != FC_OK)
+    struct fc_json_value *root = NULL;
+    if (report.len == 0 || fc_json_parse(report, &root, NULL) != FC_OK)
         return false;
-    const char *problem = text_of(top, "problem");
-    const struct fc_json_value *seeds = fc_json_get(top, "seeds");
+    const char *problem = text_of(root, "problem");
+    const struct fc_json_value *seeds = fc_json_get(root, "seeds");
     if (problem[0]) {
-        printf("bootstrap   %s\n", text_of(top, "message"));
-        print_peers(fc_json_get(top, "peers"));
+        printf("bootstrap   %s\n", text_of(root, "message"));
+        print_peers(fc_json_get(root, "peers"));
     }
     for (size_t i = 0; i < fc_json_count(seeds); i++) {
         const struct fc_json_value *seed = fc_json_at(seeds, i);
@@ -134,8 +134,8 @@ bool fc_status_bootstrap_print(struct fc_span report)
                    text_of(seed, "reason"));
     }
     if (problem[0])
-        printf("remedy      %s\n", text_of(top, "remedy"));
+        printf("remedy      %s\n", text_of(root, "remedy"));
     bool unreachable = strcmp(problem, "unreachable") == 0;
-    fc_json_free(top);
+    fc_json_free(root);
     return unreachable;
 }

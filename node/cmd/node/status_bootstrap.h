@@ -1,4 +1,5 @@
-/* The part of `status` on why a node has no peers: a revocation, bootstrap peers and DNS seeds. */
+/* The part of `fedcat status` that explains why a node has no peers: a revocation, unreachable
+ * bootstrap peers or failed DNS seeds. */
 #ifndef FC_NODE_CMD_NODE_STATUS_BOOTSTRAP_H
 #define FC_NODE_CMD_NODE_STATUS_BOOTSTRAP_H
 
@@ -7,11 +8,12 @@
 struct fc_status_bootstrap {
     struct fc_buf report;            /* JSON; empty if the node is stopped */
     enum fc_revocation_mode revoked; /* of this node's operator; 0: not revoked */
-    struct fc_hash participant;
+    struct fc_hash participant;      /* the revoked operator */
     struct fc_buf reason;
-    bool retired; /* with its operator's feed key */
+    bool retired; /* the node was retired with its operator's feed key */
 };
-/* The result is empty if the node runs a release without this report. */
+/* Asks the node for its report, which is empty if the node's release has none. Release it with
+ * fc_status_bootstrap_finish. */
 void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_status_bootstrap *out);
 void fc_status_bootstrap_finish(struct fc_status_bootstrap *bootstrap);
 /* Prints the revocation or retirement, if any. */
