@@ -36,7 +36,8 @@ static void check(struct argp_state *state)
     input->verb = input->verb ? input->verb : "list";
     bool is_list = strcmp(input->verb, "list") == 0, is_add = strcmp(input->verb, "add") == 0;
     fc_cli_check_subcommand(state, input->verb, (const char *const[]){"list", "add", "drop", NULL});
-    if (is_list != !input->node_key)
+    const bool has_node_key = input->node_key != NULL;
+    if ((is_list && has_node_key) || (!is_list && !has_node_key))
         argp_error(state, "add and drop require a NODE-KEY; list takes no argument");
     if (!is_add && (input->endpoint_count > 0 || input->region))
         argp_error(state, "--endpoint and --region are only valid with add");
@@ -127,10 +128,10 @@ static enum fc_exit list_nodes(struct fc_cli *cli, const struct fc_ledger *ledge
     fc_json_hash(json, "operator", &owner->id);
     fc_json_uint(json, "nodes_max", owner->certificate->certificate.quota_nodes);
     fc_json_array(json, "nodes");
-    const enum fc_err err = owner->unsettled || owner->revocation
-                                ? FC_OK
-                                : fc_ledger_claimed_nodes(ledger, &owner->id, list_node,
-                                                          &(struct listing){ledger, json});
+    struct listing listing = {ledger, json};
+    enum fc_err err = FC_OK;
+    if (!owner->unsettled && !owner->revocation)
+        err = fc_ledger_claimed_nodes(ledger, &owner->id, list_node, &listing);
     fc_json_end(json);
     fc_json_end(json);
     if (err == FC_OK)
@@ -257,9 +258,12 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
     if (status == FC_EXIT_OK &&
         !(is_list && find_operator_for_listing(cli, ledger, input->as, path, &owner)))
         status = find_operator(cli, ledger, path, &owner);
-    if (status == FC_EXIT_OK && owner.certificate)
-        status = is_list ? list_nodes(cli, ledger, &owner)
-                         : add_or_drop_node(cli, client, input, ledger, &owner, path);
+    if (status == FC_EXIT_OK && owner.certificate) {
+        if (is_list)
+            status = list_nodes(cli, ledger, &owner);
+        else
+            status = add_or_drop_node(cli, client, input, ledger, &owner, path);
+    }
     fc_ledger_destroy(ledger);
     free(path);
     return status;

@@ -23,8 +23,9 @@ static void check(struct argp_state *state)
     const struct input *input = state->input;
     fc_cli_check_subcommand(state, input->verb,
                             (const char *const[]){"key", "new", "allow", "list", "remove", NULL});
-    if ((is_verb(input, "key") || is_verb(input, "list")) != !input->name ||
-        is_verb(input, "allow") == !input->file)
+    const bool needs_name = !is_verb(input, "key") && !is_verb(input, "list");
+    const bool needs_file = is_verb(input, "allow");
+    if (needs_name != (input->name != NULL) || needs_file != (input->file != NULL))
         argp_error(state, "expected key, new FILE, allow NAME FILE, list or remove NAME");
     if ((is_verb(input, "allow") || is_verb(input, "remove")) && !fc_home_name_fits(input->name))
         argp_error(state, "a subscriber's name has up to %d letters, digits, '-', '_' and '.'",

@@ -231,9 +231,13 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct input input = {.out = "records.fcr"};
     struct fc_ledger *ledger = NULL;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status == FC_EXIT_OK)
-        status =
-            input.url ? download(cli, &input, &ledger) : fc_governance_open(cli, NULL, &ledger);
+    if (status != FC_EXIT_OK)
+        return status;
+
+    if (input.url)
+        status = download(cli, &input, &ledger);
+    else
+        status = fc_governance_open(cli, NULL, &ledger);
     if (status == FC_EXIT_OK)
         status = save(cli, &input, ledger);
     fc_ledger_destroy(ledger);

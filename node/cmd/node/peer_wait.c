@@ -28,7 +28,9 @@ static enum fc_err select_peer(const struct fc_peer_wait *wait, uint32_t turn, u
         fc_message_get_peer(&in, &peer);
         if (peer.info.state != FC_PEER_OPEN || fc_hash_eq(&peer.info.participant, &wait->except))
             continue;
-        if (++*count == 1 || i <= turn % listed)
+        (*count)++;
+        /* Take the last eligible peer up to this turn's index, or else the first one. */
+        if (*count == 1 || i <= turn % listed)
             *key = peer.info.key;
     }
     return err == FC_OK ? in.err : err;
