@@ -8,7 +8,7 @@
 #include "store/core/replica/reader.h"
 
 struct fc_sparql_mirror;
-/* The arguments are borrowed. FC_E_NOMEM. */
+/* The arguments are borrowed. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_mirror_create(const struct fc_home *home,
                                                 const struct fc_log *log,
                                                 struct fc_readers *readers,
@@ -18,7 +18,8 @@ void fc_sparql_mirror_destroy(struct fc_sparql_mirror *mirror); /* NULL is fine 
 void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_config *config,
                           const struct fc_privacy_state *privacy);
 
-/* Whether the files with the store's password or token can be used. FC_E_IO, FC_E_NOMEM. */
+/* Checks that the file with the store's password or token can be used. Returns FC_E_IO if it
+ * cannot, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_check_credentials(const struct fc_config_sparql *config,
                                                     const struct fc_home *home,
                                                     struct fc_error *fault);

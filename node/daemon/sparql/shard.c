@@ -15,6 +15,7 @@ enum { ITEMS_PER_LITERAL = 64, ID_BYTES = offsetof(struct fc_sparql_item, stamp)
 enum { ITEM_DIGITS = 2 * sizeof(struct fc_sparql_item) };
 static const char marker[] = "entry=";
 
+/* A graph that the replica wants, that the store's manifest lists, or both. */
 struct row {
     struct fc_sparql_item item; /* with the wanted stamp */
     bool wanted, current;       /* current: the store is known to have what is wanted */
@@ -42,18 +43,18 @@ static void manifest_name(const struct fc_sparql_shard_job *job, char name[FC_SP
 static enum fc_err read_manifest(const struct fc_sparql_shard_job *job, struct fc_buf *items)
 {
     char name[FC_SPARQL_NAME_BYTES], digits[ITEM_DIGITS + 1] = "";
-    const size_t skip = sizeof marker - 1;
+    const size_t marker_len = sizeof marker - 1;
     struct fc_span text;
     manifest_name(job, name);
     enum fc_err err = fc_sparql_read(job->endpoint, name, &text);
-    for (size_t at = 0; err == FC_OK && at + skip + ITEM_DIGITS <= text.len; at++) {
+    for (size_t at = 0; err == FC_OK && at + marker_len + ITEM_DIGITS <= text.len; at++) {
         struct fc_sparql_item item;
-        if (memcmp(text.data + at, marker, skip) != 0)
+        if (memcmp(text.data + at, marker, marker_len) != 0)
             continue;
-        memcpy(digits, text.data + at + skip, ITEM_DIGITS);
+        memcpy(digits, text.data + at + marker_len, ITEM_DIGITS);
         if (fc_unhex(digits, (uint8_t *)&item, sizeof item) == FC_OK) {
             fc_buf_append(items, &item, sizeof item);
-            at += skip + ITEM_DIGITS - 1;
+            at += marker_len + ITEM_DIGITS - 1;
         }
     }
     if (items->len > 0)
@@ -91,20 +92,22 @@ static enum fc_err write_manifest(const struct fc_sparql_shard_job *job, const s
 }
 
 /* Merges both sorted lists into `rows`, and returns their number. */
-static size_t merge(struct fc_span wanted, struct fc_span held, struct row *rows)
+static size_t merge_items(struct fc_span wanted, struct fc_span stored, struct row *rows)
 {
     const size_t size = sizeof(struct fc_sparql_item);
-    size_t count = 0, w = 0, h = 0;
-    while (w < wanted.len || h < held.len) {
-        int order = w == wanted.len ? 1
-                    : h == held.len ? -1
-                                    : compare_ids(wanted.data + w, held.data + h);
+    size_t count = 0, wanted_at = 0, stored_at = 0;
+    while (wanted_at < wanted.len || stored_at < stored.len) {
+        int order = wanted_at == wanted.len ? 1
+                    : stored_at == stored.len
+                        ? -1
+                        : compare_ids(wanted.data + wanted_at, stored.data + stored_at);
         struct row *row = &rows[count];
-        memcpy(&row->item, order <= 0 ? wanted.data + w : held.data + h, size);
+        memcpy(&row->item, order <= 0 ? wanted.data + wanted_at : stored.data + stored_at, size);
         row->wanted = order <= 0;
-        row->current = order == 0 && memcmp(wanted.data + w, held.data + h, size) == 0;
-        w += order <= 0 ? size : 0;
-        h += order >= 0 ? size : 0;
+        row->current =
+            order == 0 && memcmp(wanted.data + wanted_at, stored.data + stored_at, size) == 0;
+        wanted_at += order <= 0 ? size : 0;
+        stored_at += order >= 0 ? size : 0;
         if (count > 0 && compare_ids(&row->item, &rows[count - 1].item) == 0)
             rows[count - 1].current = false; /* listed twice, so neither stamp can be trusted */
         else
@@ -113,20 +116,20 @@ static size_t merge(struct fc_span wanted, struct fc_span held, struct row *rows
     return count;
 }
 
-static void note_written(struct fc_sparql_shard_job *job, struct batch *batch, size_t i)
+static void mark_written(struct fc_sparql_shard_job *job, struct batch *batch, size_t i)
 {
     batch->rows[i]->current = !batch->rendered[i].provisional;
     job->written++;
 }
 
 /* A refused entry's older version must not stay. If even that fails, the store is at fault. */
-static enum fc_err send_alone(struct fc_sparql_shard_job *job, struct batch *batch, size_t i)
+static enum fc_err send_one_graph(struct fc_sparql_shard_job *job, struct batch *batch, size_t i)
 {
     const struct fc_sparql_graph drop = {.name = batch->names[i]};
     char reason[FC_SPARQL_TEXT_BYTES];
     enum fc_err err = fc_sparql_write(job->endpoint, &batch->graphs[i], 1);
     if (err == FC_OK)
-        note_written(job, batch, i);
+        mark_written(job, batch, i);
     if (err != FC_E_FORMAT || batch->graphs[i].triples.len == 0)
         return err;
     fc_error_copy_text(&job->endpoint->fault, reason, sizeof reason);
@@ -136,7 +139,7 @@ static enum fc_err send_alone(struct fc_sparql_shard_job *job, struct batch *bat
     return err;
 }
 
-static void clear(struct batch *batch)
+static void clear_batch(struct batch *batch)
 {
     for (size_t i = 0; i < batch->count; i++) {
         fc_buf_finish(&batch->rendered[i].key);
@@ -145,21 +148,23 @@ static void clear(struct batch *batch)
     batch->count = batch->triples = batch->bytes = 0;
 }
 
-static enum fc_err flush(struct fc_sparql_shard_job *job, struct batch *batch)
+/* Sends the batch. If the store refuses it, sends each graph separately to find the culprit. */
+static enum fc_err flush_batch(struct fc_sparql_shard_job *job, struct batch *batch)
 {
     enum fc_err err = fc_sparql_write(job->endpoint, batch->graphs, batch->count);
     bool refused = err == FC_E_FORMAT;
     err = refused ? FC_OK : err;
     for (size_t i = 0; i < batch->count && err == FC_OK; i++)
         if (refused)
-            err = send_alone(job, batch, i);
+            err = send_one_graph(job, batch, i);
         else
-            note_written(job, batch, i);
-    clear(batch);
+            mark_written(job, batch, i);
+    clear_batch(batch);
     return err;
 }
 
-static enum fc_err add(struct fc_sparql_shard_job *job, struct batch *batch, struct row *row)
+static enum fc_err add_to_batch(struct fc_sparql_shard_job *job, struct batch *batch,
+                                struct row *row)
 {
     size_t i = batch->count++;
     struct fc_sparql_rendered *rendered = &batch->rendered[i];
@@ -172,7 +177,7 @@ static enum fc_err add(struct fc_sparql_shard_job *job, struct batch *batch, str
     batch->bytes += rendered->triples.len;
     bool full = batch->count == BATCH_GRAPHS || batch->triples >= BATCH_TRIPLES ||
                 batch->bytes >= BATCH_BYTES;
-    return err == FC_OK && full ? flush(job, batch) : err;
+    return err == FC_OK && full ? flush_batch(job, batch) : err;
 }
 
 static enum fc_err send_changes(struct fc_sparql_shard_job *job, struct row *rows, size_t count)
@@ -182,32 +187,34 @@ static enum fc_err send_changes(struct fc_sparql_shard_job *job, struct row *row
         return FC_E_NOMEM;
     enum fc_err err = write_manifest(job, rows, count);
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        err = rows[i].current ? FC_OK : add(job, batch, &rows[i]);
+        err = rows[i].current ? FC_OK : add_to_batch(job, batch, &rows[i]);
     if (err == FC_OK)
-        err = flush(job, batch);
-    clear(batch);
+        err = flush_batch(job, batch);
+    clear_batch(batch);
     free(batch);
     return err == FC_OK ? write_manifest(job, rows, count) : err;
 }
 
 enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job)
 {
-    struct fc_buf held = {0};
-    enum fc_err err = read_manifest(job, &held);
+    struct fc_buf stored = {0};
+    enum fc_err err = read_manifest(job, &stored);
     struct row *rows =
-        calloc((job->wanted.len + held.len) / sizeof(struct fc_sparql_item) + 1, sizeof *rows);
+        calloc((job->wanted.len + stored.len) / sizeof(struct fc_sparql_item) + 1, sizeof *rows);
     err = rows ? err : FC_E_NOMEM;
-    size_t count = err == FC_OK ? merge(job->wanted, fc_buf_span(&held), rows) : 0;
+    size_t count = err == FC_OK ? merge_items(job->wanted, fc_buf_span(&stored), rows) : 0;
+
     bool differs = false;
     for (size_t i = 0; i < count; i++)
         differs = differs || !rows[i].current;
     if (differs)
         err = send_changes(job, rows, count);
+
     for (size_t i = 0; i < count; i++) {
         job->graphs += rows[i].wanted && rows[i].current;
         job->unfinished = job->unfinished || !rows[i].current;
     }
     free(rows);
-    fc_buf_finish(&held);
+    fc_buf_finish(&stored);
     return err;
 }

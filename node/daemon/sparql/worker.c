@@ -1,5 +1,9 @@
-/* The thread that keeps a triple store in step: finds the shards that changed, notices when the
- * store was emptied or restored, retries after errors, and reports its progress. */
+/* The thread that keeps a triple store in step with the replica. It works in short slices of time.
+ *
+ * It finds changed shards in two ways: hints from the arrival log make that fast, and periodic
+ * scans of all shards make it complete. It notices that the store was emptied or restored by
+ * reading back a marker, the position, that it writes after its changes. It retries after errors,
+ * and saves its progress for `fedcat status`. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -9,23 +13,24 @@
 #include "store/core/rules/privacy.h"
 
 enum {
-    POLL_MS = 50,     /* between looks at the replica */
-    SLICE_MS = 500,   /* of work, between checks of the store's position and reports */
-    PROBE_MS = 2000,  /* between checks of an idle store's position */
-    SCAN_REST = 20,   /* pause between scans, in scan times */
-    BACKOFF_MS = 250, /* after the first error; it doubles */
-    BACKOFF_END_MS = 4000,
+    POLL_MS = 50,           /* between polls of the replica */
+    SLICE_MS = 500,         /* of work, between checks of the store's position and reports */
+    PROBE_MS = 2000,        /* between checks of an idle store's position */
+    SCAN_PAUSE_FACTOR = 20, /* pause between scans, in scan times */
+    BACKOFF_MS = 250,       /* after the first error; it doubles */
+    BACKOFF_MAX_MS = 4000,
     RETRY_MS = 2000, /* before refused entries are sent again; it doubles */
-    RETRY_END_MS = 3600 * 1000,
-    HINTS = 256, /* arrivals; after more of them, a scan is cheaper */
+    RETRY_MAX_MS = 3600 * 1000,
+    HINT_ARRIVALS_MAX = 256, /* arrivals; after more of them, a scan is cheaper */
 };
 
 struct shard {
-    struct fc_hash digest; /* of the list that the store has; zero: ask the store */
+    struct fc_hash digest; /* of the items that the store has; zero if unknown */
     uint64_t graphs, refused;
     uint64_t takedowns; /* the sum of their stamps */
-    bool unfinished;
-    bool hinted, queued; /* it has probably changed; it is to be scanned */
+    bool unfinished;    /* some graphs were refused or provisional */
+    /* `hinted`: it has probably changed. `queued`: a scan has yet to check it. */
+    bool hinted, queued;
 };
 
 struct worker {
@@ -34,11 +39,11 @@ struct worker {
     struct fc_sparql_endpoint endpoint;
     char prefix[FC_CONFIG_GRAPH_PREFIX_BYTES + 1];
     struct shard shards[FC_SPARQL_SHARDS];
-    unsigned at; /* the shard in hand */
+    unsigned current; /* the shard being processed */
     /* Written to the store after each slice of changes. Any other value there means that the store
      * was emptied or restored, or has another writer. Empty: none was written yet. */
     char position[64];
-    uint64_t positions;
+    uint64_t positions; /* how many were written */
     /* Stored with it: '1' for each shard that may have a manifest. The others need no request. */
     char used[FC_SPARQL_SHARDS + 1];
     bool checked, changed; /* in this slice: the position was checked; graphs were written */
@@ -51,7 +56,7 @@ struct worker {
     uint64_t scan_ms, probe_ms, retry_ms, resume_ms, report_ms; /* when each is next due */
     uint64_t retry_wait_ms, backoff_ms;
     struct fc_sparql_status status, reported;
-    struct fc_sparql_status before; /* when the shard in hand was begun */
+    struct fc_sparql_status before; /* the status when work on the current shard began */
 };
 
 static uint64_t now_ms(void)
@@ -59,90 +64,95 @@ static uint64_t now_ms(void)
     return fc_clock_mono_us() / 1000;
 }
 
-static uint64_t doubled(uint64_t wait_ms, uint64_t first_ms, uint64_t end_ms)
+static uint64_t next_backoff(uint64_t wait_ms, uint64_t first_ms, uint64_t max_ms)
 {
-    return wait_ms == 0 ? first_ms : 2 * wait_ms < end_ms ? 2 * wait_ms : end_ms;
+    return wait_ms == 0 ? first_ms : 2 * wait_ms < max_ms ? 2 * wait_ms : max_ms;
 }
 
-static void queue_all(struct worker *w)
+static void queue_all(struct worker *worker)
 {
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++)
-        w->shards[i].queued = true;
+        worker->shards[i].queued = true;
 }
 
-static void forget_store(struct worker *w)
+static void forget_store(struct worker *worker)
 {
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++)
-        w->shards[i].digest = (struct fc_hash){0};
-    queue_all(w);
+        worker->shards[i].digest = (struct fc_hash){0};
+    queue_all(worker);
 }
 
 /* Local takedowns have no arrival, and a part is not in its main entry's shard. So the shards whose
  * takedowns have changed are hinted here. */
-static enum fc_err read_takedowns(struct worker *w, struct fc_replica *replica)
+static enum fc_err read_takedowns(struct worker *worker, struct fc_replica *replica)
 {
     const uint64_t commit = fc_replica_commit_number(replica);
     uint64_t sums[FC_SPARQL_SHARDS] = {0};
     struct fc_sparql_item item;
-    if (commit == w->takedowns_commit)
+    if (commit == worker->takedowns_commit)
         return FC_OK;
-    fc_buf_finish(&w->takedowns);
-    enum fc_err err = fc_sparql_takedowns(replica, &w->takedowns);
+    fc_buf_finish(&worker->takedowns);
+    enum fc_err err = fc_sparql_takedowns(replica, &worker->takedowns);
     if (err != FC_OK)
         return err;
-    for (size_t at = 0; at < w->takedowns.len; at += sizeof item) {
-        memcpy(&item, w->takedowns.data + at, sizeof item);
+    for (size_t at = 0; at < worker->takedowns.len; at += sizeof item) {
+        memcpy(&item, worker->takedowns.data + at, sizeof item);
         sums[item.key_hash.b[0]] += fc_get_be64(item.stamp);
     }
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++) {
-        w->shards[i].hinted = w->shards[i].hinted || w->shards[i].takedowns != sums[i];
-        w->shards[i].takedowns = sums[i];
+        worker->shards[i].hinted =
+            worker->shards[i].hinted || worker->shards[i].takedowns != sums[i];
+        worker->shards[i].takedowns = sums[i];
     }
-    w->takedowns_commit = commit;
+    worker->takedowns_commit = commit;
     return FC_OK;
 }
 
 /* Begins a snapshot. Its own ledger decides about privacy: an entry may have arrived in the same
  * commit as the rule, which the event loop reports only afterwards. */
-static enum fc_err begin_read(struct worker *w, struct fc_replica **replica)
+static enum fc_err begin_read(struct worker *worker, struct fc_replica **replica)
 {
-    enum fc_err err = fc_reader_begin(w->reader, replica);
+    enum fc_err err = fc_reader_begin(worker->reader, replica);
     if (err != FC_OK)
         return err;
-    err = read_takedowns(w, *replica);
+    err = read_takedowns(worker, *replica);
     if (err != FC_OK) {
-        fc_reader_end(w->reader);
+        fc_reader_end(worker->reader);
         return err;
     }
-    pthread_mutex_lock(&w->setup->mutex);
-    struct fc_privacy_state state = w->setup->privacy;
-    pthread_mutex_unlock(&w->setup->mutex);
+
+    pthread_mutex_lock(&worker->setup->mutex);
+    struct fc_privacy_state state = worker->setup->privacy;
+    pthread_mutex_unlock(&worker->setup->mutex);
     const struct fc_hash federation = fc_replica_federation(*replica);
     const struct fc_ledger *ledger = fc_replica_ledger(*replica);
     const struct fc_privacy_memory memory = fc_privacy_state_memory(&state, ledger);
     state.rule_on = fc_privacy_rule(ledger, &federation, &memory).on;
-    const char *refusal = fc_privacy_state_push_refusal(&state, w->setup->config.allow_private);
-    if (refusal != w->refusal) {
-        fc_log_say(w->setup->log, refusal ? FC_LOG_WARNING : FC_LOG_INFO, "sparql: %s%s",
+
+    const char *refusal =
+        fc_privacy_state_push_refusal(&state, worker->setup->config.allow_private);
+    if (refusal != worker->refusal) {
+        fc_log_say(worker->setup->log, refusal ? FC_LOG_WARNING : FC_LOG_INFO, "sparql: %s%s",
                    refusal ? "withholding all entries without sparql.allow_private: "
                            : "sending entries",
                    refusal ? refusal : "");
-        queue_all(w);
+        queue_all(worker);
     }
-    w->refusal = refusal;
-    w->undecided = refusal && state.setting == FC_PRIVACY_BY_RULE && !state.rule_on;
-    if (!w->prefix[0]) {
+    worker->refusal = refusal;
+    worker->undecided = refusal && state.setting == FC_PRIVACY_BY_RULE && !state.rule_on;
+
+    if (!worker->prefix[0]) {
         char id[17];
         fc_hex(federation.b, 8, id);
-        snprintf(w->prefix, sizeof w->prefix, "urn:fedcat:graph:%s:", id);
+        snprintf(worker->prefix, sizeof worker->prefix, "urn:fedcat:graph:%s:", id);
     }
     return FC_OK;
 }
 
-/* Finding changes. Hints from the arrival log only make it fast; scans make it complete. */
+/* -- finding changes --------------------------------------------------------------------------- */
 
 struct hinting {
-    struct worker *w;
+    struct worker *worker;
     struct fc_replica *replica;
     uint64_t index, heads; /* of the previous arrival; heads left to read */
 };
@@ -155,7 +165,7 @@ static enum fc_err hint_ops(void *ctx, struct fc_span head, struct fc_span packe
     (void)head;
     if (fc_ops_init(&ops, packed) == FC_OK)
         while (fc_ops_next(&ops, &op))
-            hinting->w->shards[op.key_hash.b[0]].hinted = true;
+            hinting->worker->shards[op.key_hash.b[0]].hinted = true;
     return --hinting->heads > 0 ? FC_OK : FC_E_AGAIN;
 }
 
@@ -169,287 +179,303 @@ static enum fc_err hint_arrival(void *ctx, const struct fc_arrival *arrival)
         return err == FC_E_NOMEM ? err : FC_OK;
     }
     if (arrival->type != FC_RECORD_CHECKPOINT && arrival->type != FC_RECORD_DESCRIPTOR)
-        hinting->w->scan_ms = 0;
+        hinting->worker->scan_ms = 0;
     return FC_OK;
 }
 
-static enum fc_err find_changes(struct worker *w)
+static enum fc_err find_changes(struct worker *worker)
 {
-    struct hinting hinting = {.w = w, .index = w->arrivals.index};
-    enum fc_err err = begin_read(w, &hinting.replica);
+    struct hinting hinting = {.worker = worker, .index = worker->arrivals.index};
+    enum fc_err err = begin_read(worker, &hinting.replica);
     if (err != FC_OK)
         return err;
     const struct fc_arrival_mark mark = fc_replica_arrival_mark(hinting.replica);
     const uint64_t commit = fc_replica_commit_number(hinting.replica);
-    if (mark.epoch != w->arrivals.epoch || mark.index - w->arrivals.index > HINTS)
-        w->scan_ms = 0;
-    else if (mark.index != w->arrivals.index)
-        err = fc_replica_arrivals(hinting.replica, w->arrivals.index, hint_arrival, &hinting);
-    fc_reader_end(w->reader);
-    w->arrivals = mark;
-    if (commit != w->scanned_commit && now_ms() >= w->scan_ms) {
-        queue_all(w);
-        w->scanned_commit = commit;
-        w->scan_ms = now_ms() + SLICE_MS + SCAN_REST * w->scan_cost_us / 1000;
-        w->scan_cost_us = 0;
+    if (mark.epoch != worker->arrivals.epoch ||
+        mark.index - worker->arrivals.index > HINT_ARRIVALS_MAX)
+        worker->scan_ms = 0;
+    else if (mark.index != worker->arrivals.index)
+        err = fc_replica_arrivals(hinting.replica, worker->arrivals.index, hint_arrival, &hinting);
+    fc_reader_end(worker->reader);
+    worker->arrivals = mark;
+
+    if (commit != worker->scanned_commit && now_ms() >= worker->scan_ms) {
+        queue_all(worker);
+        worker->scanned_commit = commit;
+        worker->scan_ms = now_ms() + SLICE_MS + SCAN_PAUSE_FACTOR * worker->scan_cost_us / 1000;
+        worker->scan_cost_us = 0;
     }
     return err;
 }
 
-/* The position. */
+/* -- the position ------------------------------------------------------------------------------ */
 
-static void read_used(struct worker *w, struct fc_span text)
+static void parse_used_shards(struct worker *worker, struct fc_span text)
 {
     static const char marker[] = "shards=";
     const uint8_t *at =
         text.len > 0 ? memmem(text.data, text.len, marker, sizeof marker - 1) : NULL;
     const size_t from = at ? (size_t)(at - text.data) + sizeof marker - 1 : text.len;
     for (size_t i = 0; i < FC_SPARQL_SHARDS; i++)
-        w->used[i] = from + i < text.len && text.data[from + i] == '1' ? '1' : '0';
+        worker->used[i] = from + i < text.len && text.data[from + i] == '1' ? '1' : '0';
 }
 
-static enum fc_err has_position(struct worker *w, bool *has)
+/* Reads the store's position and used shards. `*matches` says whether the position is the one last
+ * written. */
+static enum fc_err probe_position(struct worker *worker, bool *matches)
 {
     char name[FC_SPARQL_NAME_BYTES];
     struct fc_span text;
-    snprintf(name, sizeof name, "%ssync", w->prefix);
-    enum fc_err err = fc_sparql_read(&w->endpoint, name, &text);
+    snprintf(name, sizeof name, "%ssync", worker->prefix);
+    enum fc_err err = fc_sparql_read(&worker->endpoint, name, &text);
     if (err == FC_OK)
-        read_used(w, text);
-    *has = err == FC_OK && text.len > 0 && w->position[0] &&
-           memmem(text.data, text.len, w->position, strlen(w->position));
-    w->probe_ms = now_ms() + PROBE_MS;
+        parse_used_shards(worker, text);
+    *matches = err == FC_OK && text.len > 0 && worker->position[0] &&
+               memmem(text.data, text.len, worker->position, strlen(worker->position));
+    worker->probe_ms = now_ms() + PROBE_MS;
     return err;
 }
 
-static enum fc_err write_position(struct worker *w)
+static enum fc_err write_position(struct worker *worker)
 {
     char name[FC_SPARQL_NAME_BYTES], triple[FC_SPARQL_NAME_BYTES + FC_SPARQL_SHARDS + 128];
-    snprintf(name, sizeof name, "%ssync", w->prefix);
-    snprintf(w->position, sizeof w->position, "position=%" PRIu64 ".%" PRIu64 ".",
-             fc_clock_wall_ms(), ++w->positions);
+    snprintf(name, sizeof name, "%ssync", worker->prefix);
+    snprintf(worker->position, sizeof worker->position, "position=%" PRIu64 ".%" PRIu64 ".",
+             fc_clock_wall_ms(), ++worker->positions);
     snprintf(triple, sizeof triple, "<%s> <urn:fedcat:sync> \"%s shards=%s\" .\n", name,
-             w->position, w->used);
+             worker->position, worker->used);
     const struct fc_sparql_graph graph = {name, fc_span_str(triple)};
-    return fc_sparql_write(&w->endpoint, &graph, 1);
+    return fc_sparql_write(&worker->endpoint, &graph, 1);
 }
 
-static enum fc_err check_position(struct worker *w)
+/* If the store does not have our position, queues all shards for comparison and writes a new
+ * one. */
+static enum fc_err check_position(struct worker *worker)
 {
-    bool has = false;
-    enum fc_err err = has_position(w, &has);
-    w->checked = true;
-    if (err != FC_OK || has)
+    bool matches = false;
+    enum fc_err err = probe_position(worker, &matches);
+    worker->checked = true;
+    if (err != FC_OK || matches)
         return err;
-    if (w->position[0])
-        fc_log_say(w->setup->log, FC_LOG_WARNING,
+
+    if (worker->position[0])
+        fc_log_say(worker->setup->log, FC_LOG_WARNING,
                    "sparql: the store was emptied or restored, or another node writes the same "
                    "graphs; comparing all of them");
-    forget_store(w);
-    err = write_position(w);
+    forget_store(worker);
+    err = write_position(worker);
     if (err == FC_OK)
-        err = has_position(w, &has);
-    if (err != FC_OK || has)
+        err = probe_position(worker, &matches);
+    if (err != FC_OK || matches)
         return err;
     return fc_error_set(
-        &w->endpoint.fault, FC_E_IO,
+        &worker->endpoint.fault, FC_E_IO,
         "the store does not return what was written to it; check the URLs under sparql in "
         "fedcat.yaml");
 }
 
-/* One shard. */
+/* -- one shard --------------------------------------------------------------------------------- */
 
 static enum fc_err render(void *ctx, const struct fc_sparql_item *item,
                           struct fc_sparql_rendered *out)
 {
-    struct worker *w = ctx;
+    struct worker *worker = ctx;
     struct fc_replica *replica;
-    enum fc_err err = w->setup->stop ? FC_E_CLOSED : begin_read(w, &replica);
+    enum fc_err err = worker->setup->stop ? FC_E_CLOSED : begin_read(worker, &replica);
     if (err != FC_OK)
         return err;
-    if (w->refusal)
+    if (worker->refusal)
         out->provisional = true;
     else
-        err = fc_sparql_render(replica, fc_buf_span(&w->takedowns), w->prefix, w->setup->contexts,
-                               item, out);
-    fc_reader_end(w->reader);
+        err = fc_sparql_render(replica, fc_buf_span(&worker->takedowns), worker->prefix,
+                               worker->setup->contexts, item, out);
+    fc_reader_end(worker->reader);
     return err;
 }
 
-static void note_refusal(void *ctx, const char *graph, const char *key, const char *reason)
+static void record_refusal(void *ctx, const char *graph, const char *key, const char *reason)
 {
-    struct worker *w = ctx;
-    struct fc_sparql_refusal refusal = {.shard = w->at};
+    struct worker *worker = ctx;
+    struct fc_sparql_refusal refusal = {.shard = worker->current};
     bool known = false;
     snprintf(refusal.key, sizeof refusal.key, "%s", key);
     snprintf(refusal.reason, sizeof refusal.reason, "%s", reason);
-    for (unsigned i = 0; i < w->before.listed; i++)
-        known = known || strcmp(w->before.refusals[i].key, refusal.key) == 0;
+    for (unsigned i = 0; i < worker->before.listed; i++)
+        known = known || strcmp(worker->before.refusals[i].key, refusal.key) == 0;
     if (!known)
-        fc_log_say(w->setup->log, FC_LOG_WARNING, "sparql: graph %s was refused: %s", graph,
+        fc_log_say(worker->setup->log, FC_LOG_WARNING, "sparql: graph %s was refused: %s", graph,
                    reason);
-    if (w->status.listed < FC_SPARQL_REFUSALS_LISTED)
-        w->status.refusals[w->status.listed++] = refusal;
-    w->shards[w->at].refused++;
+    if (worker->status.listed < FC_SPARQL_REFUSALS_LISTED)
+        worker->status.refusals[worker->status.listed++] = refusal;
+    worker->shards[worker->current].refused++;
 }
 
-static enum fc_err reconcile(struct worker *w, struct fc_span wanted)
+static enum fc_err reconcile(struct worker *worker, struct fc_span wanted)
 {
-    struct shard *shard = &w->shards[w->at];
-    struct fc_sparql_shard_job job = {.endpoint = &w->endpoint,
-                                      .prefix = w->prefix,
-                                      .shard = w->at,
+    struct shard *shard = &worker->shards[worker->current];
+    struct fc_sparql_shard_job job = {.endpoint = &worker->endpoint,
+                                      .prefix = worker->prefix,
+                                      .shard = worker->current,
                                       .wanted = wanted,
-                                      .ctx = w,
+                                      .ctx = worker,
                                       .render = render,
-                                      .refused = note_refusal};
-    w->before = w->status;
-    w->status.listed = 0;
-    for (unsigned i = 0; i < w->before.listed; i++)
-        if (w->before.refusals[i].shard != w->at)
-            w->status.refusals[w->status.listed++] = w->before.refusals[i];
+                                      .refused = record_refusal};
+
+    worker->before = worker->status;
+    worker->status.listed = 0;
+    for (unsigned i = 0; i < worker->before.listed; i++)
+        if (worker->before.refusals[i].shard != worker->current)
+            worker->status.refusals[worker->status.listed++] = worker->before.refusals[i];
     shard->refused = 0;
+
     enum fc_err err = fc_sparql_reconcile(&job);
-    w->changed = w->changed || job.written > 0 || job.unfinished;
-    w->status.written += job.written;
+    worker->changed = worker->changed || job.written > 0 || job.unfinished;
+    worker->status.written += job.written;
     if (job.unfinished && !shard->unfinished) {
-        w->retry_wait_ms = RETRY_MS;
-        w->retry_ms = now_ms() + RETRY_MS;
+        worker->retry_wait_ms = RETRY_MS;
+        worker->retry_ms = now_ms() + RETRY_MS;
     }
     shard->graphs = job.graphs;
     shard->unfinished = job.unfinished;
     return err;
 }
 
-static enum fc_err bring_in_step(struct worker *w, struct fc_span wanted)
+static enum fc_err sync_shard(struct worker *worker, struct fc_span wanted)
 {
-    const struct shard *shard = &w->shards[w->at];
-    enum fc_err err = w->checked ? FC_OK : check_position(w);
-    if (err == FC_OK && w->used[w->at] != '1') {
+    const struct shard *shard = &worker->shards[worker->current];
+    enum fc_err err = worker->checked ? FC_OK : check_position(worker);
+    if (err == FC_OK && worker->used[worker->current] != '1') {
         if (wanted.len == 0 && shard->graphs == 0 && !shard->unfinished)
             return FC_OK;
-        err = check_position(w); /* or writing it could hide a restore */
-        w->used[w->at] = '1';
-        err = err == FC_OK ? write_position(w) : err;
+        err = check_position(worker); /* or writing it could hide a restore */
+        worker->used[worker->current] = '1';
+        err = err == FC_OK ? write_position(worker) : err;
     }
-    return err == FC_OK ? reconcile(w, wanted) : err;
+    return err == FC_OK ? reconcile(worker, wanted) : err;
 }
 
-static enum fc_err visit(struct worker *w)
+/* Lists the current shard's graphs, and updates the store if the list has changed. */
+static enum fc_err check_shard(struct worker *worker)
 {
-    struct shard *shard = &w->shards[w->at];
+    struct shard *shard = &worker->shards[worker->current];
     struct fc_replica *replica;
     struct fc_buf wanted = {0};
     const uint64_t start_us = fc_clock_mono_us();
-    enum fc_err err = begin_read(w, &replica);
+    enum fc_err err = begin_read(worker, &replica);
     if (err != FC_OK)
         return err;
-    if (!w->refusal)
-        err = fc_sparql_list(replica, fc_buf_span(&w->takedowns), w->at, &wanted);
-    fc_reader_end(w->reader);
+    if (!worker->refusal)
+        err = fc_sparql_list(replica, fc_buf_span(&worker->takedowns), worker->current, &wanted);
+    fc_reader_end(worker->reader);
+
     const struct fc_hash digest = fc_hash("fedcat.sparql.1", fc_buf_span(&wanted));
-    w->scan_cost_us += shard->queued ? fc_clock_mono_us() - start_us : 0;
+    worker->scan_cost_us += shard->queued ? fc_clock_mono_us() - start_us : 0;
     shard->hinted = shard->queued = false;
-    if (err == FC_OK && !w->undecided && !fc_hash_eq(&digest, &shard->digest)) {
-        err = bring_in_step(w, fc_buf_span(&wanted));
+    if (err == FC_OK && !worker->undecided && !fc_hash_eq(&digest, &shard->digest)) {
+        err = sync_shard(worker, fc_buf_span(&wanted));
         shard->digest = digest;
     }
     fc_buf_finish(&wanted);
     return err;
 }
 
-/* Moves on to the next shard that needs a visit, in rotation, hinted ones first. */
-static bool choose(struct worker *w)
+/* Moves on to the next shard that needs a check, in rotation, hinted ones first. Returns false if
+ * there is none. */
+static bool select_next_shard(struct worker *worker)
 {
     for (unsigned i = 1; i <= 2 * FC_SPARQL_SHARDS; i++) {
-        const unsigned at = (w->at + i) % FC_SPARQL_SHARDS;
-        if (i <= FC_SPARQL_SHARDS ? w->shards[at].hinted : w->shards[at].queued) {
-            w->at = at;
+        const unsigned current = (worker->current + i) % FC_SPARQL_SHARDS;
+        if (i <= FC_SPARQL_SHARDS ? worker->shards[current].hinted
+                                  : worker->shards[current].queued) {
+            worker->current = current;
             return true;
         }
     }
     return false;
 }
 
-/* The loop. */
+/* -- the loop ---------------------------------------------------------------------------------- */
 
-static void retry_unfinished(struct worker *w)
+static void retry_unfinished(struct worker *worker)
 {
-    w->retry_wait_ms = doubled(w->retry_wait_ms, RETRY_MS, RETRY_END_MS);
-    w->retry_ms = now_ms() + w->retry_wait_ms;
+    worker->retry_wait_ms = next_backoff(worker->retry_wait_ms, RETRY_MS, RETRY_MAX_MS);
+    worker->retry_ms = now_ms() + worker->retry_wait_ms;
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++) {
-        if (w->shards[i].unfinished) {
-            w->shards[i].digest = (struct fc_hash){0};
-            w->shards[i].queued = true;
+        if (worker->shards[i].unfinished) {
+            worker->shards[i].digest = (struct fc_hash){0};
+            worker->shards[i].queued = true;
         }
     }
 }
 
-/* `*more`: the time ended before the work did. */
-static enum fc_err work_slice(struct worker *w, bool *more)
+/* Sets `*more` if the slice's time ran out. */
+static enum fc_err run_slice(struct worker *worker, bool *more)
 {
-    const struct fc_sparql_setup *setup = w->setup;
+    const struct fc_sparql_setup *setup = worker->setup;
     const uint64_t until_ms = now_ms() + SLICE_MS;
-    w->checked = w->changed = false;
-    fc_error_clear(&w->endpoint.fault);
-    enum fc_err err = w->reader ? FC_OK : fc_reader_open(setup->readers, &w->reader);
+    worker->checked = worker->changed = false;
+    fc_error_clear(&worker->endpoint.fault);
+    enum fc_err err = worker->reader ? FC_OK : fc_reader_open(setup->readers, &worker->reader);
     if (err == FC_OK)
-        err = find_changes(w);
-    if (err != FC_OK || w->undecided)
+        err = find_changes(worker);
+    if (err != FC_OK || worker->undecided)
         return err;
-    if (!w->endpoint.fetch)
-        err = fc_sparql_open(&w->endpoint, &setup->config, setup->home, &setup->stop);
-    if (err == FC_OK && (!w->position[0] || now_ms() >= w->probe_ms))
-        err = check_position(w);
-    if (now_ms() >= w->retry_ms)
-        retry_unfinished(w);
-    while (err == FC_OK && !*more && !setup->stop && choose(w)) {
-        err = visit(w);
+
+    if (!worker->endpoint.fetch)
+        err = fc_sparql_open(&worker->endpoint, &setup->config, setup->home, &setup->stop);
+    if (err == FC_OK && (!worker->position[0] || now_ms() >= worker->probe_ms))
+        err = check_position(worker);
+    if (now_ms() >= worker->retry_ms)
+        retry_unfinished(worker);
+
+    while (err == FC_OK && !*more && !setup->stop && select_next_shard(worker)) {
+        err = check_shard(worker);
         *more = now_ms() >= until_ms;
     }
-    if (err == FC_OK && w->changed)
-        err = check_position(w);
-    return err == FC_OK && w->changed ? write_position(w) : err;
+
+    if (err == FC_OK && worker->changed)
+        err = check_position(worker);
+    return err == FC_OK && worker->changed ? write_position(worker) : err;
 }
 
 /* Nothing is assumed about a store that has failed, and its credentials are read again. */
-static void note_failure(struct worker *w, enum fc_err err)
+static void handle_failure(struct worker *worker, enum fc_err err)
 {
-    char *error = w->status.error;
+    char *error = worker->status.error;
     const bool first = !error[0];
-    if (!w->endpoint.fault.text[0])
-        fc_error_set(&w->endpoint.fault, err, "%s", fc_err_text(err));
-    fc_error_copy_text(&w->endpoint.fault, error, sizeof w->status.error);
+    if (!worker->endpoint.fault.text[0])
+        fc_error_set(&worker->endpoint.fault, err, "%s", fc_err_text(err));
+    fc_error_copy_text(&worker->endpoint.fault, error, sizeof worker->status.error);
     if (first)
-        fc_log_say(w->setup->log, FC_LOG_WARNING, "sparql: %s; will retry", error);
-    w->status.failures++;
-    w->position[0] = 0;
-    forget_store(w);
-    fc_sparql_close(&w->endpoint);
-    w->backoff_ms = doubled(w->backoff_ms, BACKOFF_MS, BACKOFF_END_MS);
-    w->resume_ms = now_ms() + w->backoff_ms;
+        fc_log_say(worker->setup->log, FC_LOG_WARNING, "sparql: %s; will retry", error);
+    worker->status.failures++;
+    worker->position[0] = 0;
+    forget_store(worker);
+    fc_sparql_close(&worker->endpoint);
+    worker->backoff_ms = next_backoff(worker->backoff_ms, BACKOFF_MS, BACKOFF_MAX_MS);
+    worker->resume_ms = now_ms() + worker->backoff_ms;
 }
 
-static void note_result(struct worker *w, enum fc_err err)
+static void handle_result(struct worker *worker, enum fc_err err)
 {
     if (err != FC_OK) {
-        if (!w->setup->stop)
-            note_failure(w, err);
+        if (!worker->setup->stop)
+            handle_failure(worker, err);
         return;
     }
-    if (w->status.error[0])
-        fc_log_say(w->setup->log, FC_LOG_INFO, "sparql: the store works again");
-    w->status.error[0] = 0;
-    w->backoff_ms = 0;
+    if (worker->status.error[0])
+        fc_log_say(worker->setup->log, FC_LOG_INFO, "sparql: the store works again");
+    worker->status.error[0] = 0;
+    worker->backoff_ms = 0;
 }
 
-static void report(struct worker *w)
+static void save_status(struct worker *worker)
 {
-    struct fc_sparql_status *status = &w->status;
+    struct fc_sparql_status *status = &worker->status;
     bool queued = false;
     status->graphs = status->refused = status->percent = 0;
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++) {
-        const struct shard *shard = &w->shards[i];
+        const struct shard *shard = &worker->shards[i];
         queued = queued || shard->queued;
         status->graphs += shard->graphs;
         status->refused += shard->refused;
@@ -457,36 +483,38 @@ static void report(struct worker *w)
             !shard->hinted && (shard->unfinished || !fc_hash_is_zero(&shard->digest));
     }
     status->percent = status->percent * 100 / FC_SPARQL_SHARDS;
-    if (w->changed && queued && status->percent == 100)
+    if (worker->changed && queued && status->percent == 100)
         status->percent = 99; /* a scan is finding changes */
-    snprintf(status->withheld, sizeof status->withheld, "%s", w->refusal ? w->refusal : "");
-    memcpy(status->prefix, w->prefix, sizeof status->prefix);
-    if (now_ms() < w->report_ms || fc_sparql_status_same(status, &w->reported))
+    snprintf(status->withheld, sizeof status->withheld, "%s",
+             worker->refusal ? worker->refusal : "");
+    memcpy(status->prefix, worker->prefix, sizeof status->prefix);
+
+    if (now_ms() < worker->report_ms || fc_sparql_status_same(status, &worker->reported))
         return;
-    w->report_ms = now_ms() + SLICE_MS;
-    if (fc_sparql_status_save(w->setup->home, status) == FC_OK)
-        w->reported = *status;
+    worker->report_ms = now_ms() + SLICE_MS;
+    if (fc_sparql_status_save(worker->setup->home, status) == FC_OK)
+        worker->reported = *status;
 }
 
 void fc_sparql_work(void *arg)
 {
     struct fc_sparql_setup *setup = arg;
-    struct worker *w = calloc(1, sizeof *w);
-    if (!w)
+    struct worker *worker = calloc(1, sizeof *worker);
+    if (!worker)
         return;
-    w->setup = setup;
+    worker->setup = setup;
     if (setup->config.graph_prefix)
-        (void)fc_config_sparql_prefix(setup->config.graph_prefix, w->prefix);
+        (void)fc_config_sparql_prefix(setup->config.graph_prefix, worker->prefix);
     while (!setup->stop) {
         bool more = false;
-        if (now_ms() >= w->resume_ms)
-            note_result(w, work_slice(w, &more));
-        report(w);
+        if (now_ms() >= worker->resume_ms)
+            handle_result(worker, run_slice(worker, &more));
+        save_status(worker);
         if (!more)
             usleep(POLL_MS * 1000);
     }
-    fc_sparql_close(&w->endpoint);
-    fc_reader_close(w->reader);
-    fc_buf_finish(&w->takedowns);
-    free(w);
+    fc_sparql_close(&worker->endpoint);
+    fc_reader_close(worker->reader);
+    fc_buf_finish(&worker->takedowns);
+    free(worker);
 }

@@ -13,7 +13,7 @@
 #include "store/util/os/file.h"
 #include "store/util/sorted_set.h"
 
-enum { RUN_US = 1000 * 1000, BEHIND_AGAIN_US = 60 * RUN_US, ROOM_BYTES = 1024 * 1024 };
+enum { RUN_US = 1000 * 1000, BEHIND_RECHECK_US = 60 * RUN_US, FREED_BYTES_MIN = 1024 * 1024 };
 
 /* Disk space available to the node; 0 if unknown. */
 static uint64_t free_bytes(const struct fc_alerts *alerts)
@@ -41,7 +41,7 @@ void fc_alerts_store_over(struct fc_alerts *alerts)
     alerts->service->store_fault = FC_OK;
 }
 
-static void look_at_names(struct fc_alerts *alerts)
+static void check_name_servers(struct fc_alerts *alerts)
 {
     char host[FC_TRANSPORT_HOST_BYTES] = "";
     uint32_t count = fc_transport_unanswered(alerts->service->transport, host);
@@ -83,7 +83,7 @@ static void check_own_feeds(struct fc_alerts *alerts, uint64_t now_us)
     if (err == FC_OK && was_behind && !alerts->behind)
         fc_log_say(alerts->log, FC_LOG_INFO, "all feeds of this node can be signed again");
     alerts->behind_next_us =
-        err == FC_OK && !alerts->behind ? UINT64_MAX : now_us + BEHIND_AGAIN_US;
+        err == FC_OK && !alerts->behind ? UINT64_MAX : now_us + BEHIND_RECHECK_US;
 }
 
 static bool is_revoked_hub(const struct fc_service *service, size_t index, struct fc_named_hub *hub)
@@ -146,6 +146,8 @@ static bool was_member(const struct fc_alerts *alerts, const struct fc_key *key)
     return fc_sorted_set_has(&alerts->nodes, key, sizeof *key);
 }
 
+/* Warns of a new node if it belongs to the operator or to a participant whose feed key is here.
+ * Loads `feed_keys` on first use. */
 static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
                         struct fc_key_set *feed_keys)
 {
@@ -159,6 +161,7 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
     if (!fc_hash_eq(&owner.id, &service->operator_id) &&
         !fc_key_set_find(feed_keys, &certificate->feed_key))
         return;
+
     service->new_nodes++;
     struct fc_error detail;
     fc_error_set(&detail, FC_OK, "node %s of %.*s", fc_hex_of(&node->key),
@@ -170,7 +173,8 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
                fc_hex_of(&node->key));
 }
 
-static void check_all_nodes(struct fc_alerts *alerts, bool reports, struct fc_key_set *feed_keys)
+static void check_all_nodes(struct fc_alerts *alerts, bool should_report,
+                            struct fc_key_set *feed_keys)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
     struct fc_buf now = {0};
@@ -178,7 +182,7 @@ static void check_all_nodes(struct fc_alerts *alerts, bool reports, struct fc_ke
         struct fc_node node;
         fc_ledger_node_at(ledger, i, &node);
         fc_buf_append(&now, &node.key, sizeof node.key);
-        if (reports && !was_member(alerts, &node.key))
+        if (should_report && !was_member(alerts, &node.key))
             report_node(alerts, &node, feed_keys);
     }
     fc_buf_finish(&alerts->nodes);
@@ -186,13 +190,13 @@ static void check_all_nodes(struct fc_alerts *alerts, bool reports, struct fc_ke
 }
 
 static void check_nodes_of(struct fc_alerts *alerts, const struct fc_hash *participant,
-                           bool reports, struct fc_key_set *feed_keys)
+                           bool should_report, struct fc_key_set *feed_keys)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
     for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, participant); i++) {
         struct fc_node node;
         fc_ledger_participant_node_at(ledger, participant, i, &node);
-        if (fc_sorted_set_add(&alerts->nodes, &node.key, sizeof node.key) && reports)
+        if (fc_sorted_set_add(&alerts->nodes, &node.key, sizeof node.key) && should_report)
             report_node(alerts, &node, feed_keys);
     }
 }
@@ -201,15 +205,15 @@ static void check_nodes_of(struct fc_alerts *alerts, const struct fc_hash *parti
 static void check_new_nodes(struct fc_alerts *alerts)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
-    const bool reports = was_member(alerts, &alerts->service->node_key);
+    const bool should_report = was_member(alerts, &alerts->service->node_key);
     struct fc_key_set feed_keys = {0};
     struct fc_ledger_updates updates;
     const bool is_listed = fc_ledger_updates_since(ledger, &alerts->seen, &updates);
     for (size_t i = 0; i < updates.count; i++)
-        check_nodes_of(alerts, &updates.list[i].participant, reports, &feed_keys);
+        check_nodes_of(alerts, &updates.list[i].participant, should_report, &feed_keys);
     /* The counts differ if a node has left. */
     if (!is_listed || alerts->nodes.len != fc_ledger_node_count(ledger) * sizeof(struct fc_key))
-        check_all_nodes(alerts, reports, &feed_keys);
+        check_all_nodes(alerts, should_report, &feed_keys);
     free(feed_keys.list);
     if (alerts->nodes.failed)
         fc_buf_finish(&alerts->nodes);
@@ -240,8 +244,8 @@ bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us)
     check_lapsed(alerts);
     check_new_nodes(alerts);
     check_rollbacks(alerts);
-    look_at_names(alerts);
+    check_name_servers(alerts);
     check_own_feeds(alerts, now_us);
     return alerts->service->store_fault == FC_E_FULL &&
-           free_bytes(alerts) >= alerts->free_bytes + ROOM_BYTES;
+           free_bytes(alerts) >= alerts->free_bytes + FREED_BYTES_MIN;
 }

@@ -14,10 +14,12 @@ struct fc_alerts {
     uint64_t free_bytes; /* on the store's disk, when it was full */
     uint64_t next_us, behind_next_us;
     uint64_t lapsed;          /* as last logged */
-    struct fc_buf nodes;      /* the keys of all members' nodes at the last look, ascending */
-    struct fc_ledger_id seen; /* the ledger then */
+    struct fc_buf nodes;      /* the keys of all members' nodes at the last check, sorted */
+    struct fc_ledger_id seen; /* the ledger at that check */
     uint64_t rollbacks;       /* as last seen */
-    uint32_t revoked_hubs;
+    uint32_t revoked_hubs;    /* one bit for each named hub */
+    /* Which alerts are active: no name server responds, a feed is behind its key, the operator is
+     * revoked. */
     bool nameless, behind, revoked;
 };
 void fc_alerts_finish(struct fc_alerts *alerts);

@@ -24,11 +24,12 @@ struct fc_batch_thread { /* set the first four members, and zero the others */
     enum fc_err result;
     uint64_t budget_us, until_us;
 };
-/* Starts a batch, and the thread if necessary. FC_E_IO, FC_E_NOMEM. */
+/* Starts a batch, and the thread if necessary. May fail with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_batch_thread_begin(struct fc_batch_thread *thread, uint64_t budget_us);
 /* For `compute`: whether to end the batch. `thread` is a struct fc_batch_thread. */
 bool fc_batch_thread_has_enough(void *thread);
-/* Readable when the batch is computed; -1: none is under way. */
+/* Returns a descriptor that becomes readable when the batch is computed, or -1 if none is under
+ * way. */
 int fc_batch_thread_fd(const struct fc_batch_thread *thread);
 /* True, with what `compute` returned, if the batch has been computed. */
 bool fc_batch_thread_collect(struct fc_batch_thread *thread, enum fc_err *result);

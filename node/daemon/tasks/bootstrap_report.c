@@ -5,7 +5,7 @@
 #include "node/state/home/revocation.h"
 
 enum {
-    PATIENCE_US = 10 * 1000 * 1000, /* for peers not tried yet, once others have failed */
+    UNTRIED_TIMEOUT_US = 10 * 1000 * 1000, /* for peers not tried yet, once others have failed */
     LOG_INTERVAL_US = 60 * 1000 * 1000,
 };
 
@@ -51,7 +51,7 @@ static const char *reason_of(const struct fc_bootstrap_info *peer)
     return peer->reason[0] ? peer->reason : peer_states[peer->state].reason;
 }
 
-/* NULL: the node has peers, is still trying, or is a founder that waits for others. */
+/* Returns NULL if the node has peers, is still trying, or is a founder that waits for others. */
 static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64_t now_us)
 {
     const struct fc_core *core = boot->service->core;
@@ -66,6 +66,7 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
         return NULL;
     if (fc_bootstrapper_is_empty(boot))
         return admitted ? NULL : &no_addresses;
+
     for (size_t i = 0; i < fc_core_bootstrap_count(core); i++) {
         struct fc_bootstrap_info peer;
         fc_core_bootstrap_at(core, i, &peer);
@@ -78,7 +79,8 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
         failed = failed || boot->seeds[i].state == FC_SEED_FAILED;
         pending = pending || boot->seeds[i].state == FC_SEED_PENDING;
     }
-    return failed && (!pending || now_us >= boot->isolated_us + PATIENCE_US) ? &unreachable : NULL;
+    return failed && (!pending || now_us >= boot->isolated_us + UNTRIED_TIMEOUT_US) ? &unreachable
+                                                                                    : NULL;
 }
 
 /* Lists each endpoint of a peer, with its source. */
@@ -145,7 +147,7 @@ void fc_bootstrap_report_json(const void *ctx, struct fc_json *json)
 }
 
 /* A checksum of the peers and their states, to notice changes. */
-static uint64_t states_of(const struct fc_core *core)
+static uint64_t states_checksum(const struct fc_core *core)
 {
     uint64_t sum = 0;
     for (size_t i = 0; i < fc_core_bootstrap_count(core); i++) {
@@ -165,16 +167,17 @@ void fc_bootstrap_report_log(struct fc_bootstrapper *boot, uint64_t now_us)
         boot->logged_us = 0;
         return;
     }
-    if (boot->logged_us &&
-        (now_us < boot->logged_us + LOG_INTERVAL_US || states_of(core) == boot->logged_states))
+    if (boot->logged_us && (now_us < boot->logged_us + LOG_INTERVAL_US ||
+                            states_checksum(core) == boot->logged_states))
         return;
     const struct problem *problem = diagnose(boot, now_us);
     if (!problem || problem == &operator_revoked) /* the alerts log a revocation */
         return;
+
     enum fc_log_level level =
         problem == &not_admitted || problem == &no_addresses ? FC_LOG_INFO : FC_LOG_WARNING;
     boot->logged_us = now_us;
-    boot->logged_states = states_of(core);
+    boot->logged_states = states_checksum(core);
     fc_log_say(boot->log, level, "%s: %s", problem->text, problem->remedy);
     for (size_t i = 0; i < fc_core_bootstrap_count(core); i++) {
         struct fc_bootstrap_info peer;

@@ -7,8 +7,6 @@
 
 enum { INTERVAL_US = 200 * 1000 };
 
-/* -- seed poller ------------------------------------------------------------------------------- */
-
 enum {
     RETRY_DOUBLINGS = 6, /* from one second */
     REFRESH_SHORTEST_SECONDS = 60,
@@ -48,8 +46,8 @@ static bool record_outcome(struct fc_seed_poller *seed, const struct fc_dns_answ
     return true;
 }
 
-/* `isolated`: the node has no peers, so the seed is asked again sooner. Returns whether `peers` was
- * replaced. */
+/* Starts a lookup if one is due, or collects its answer. An `isolated` node has no peers, and asks
+ * again sooner. Returns whether `peers` was replaced. */
 static bool seed_poller_run(struct fc_seed_poller *seed, const struct fc_hash *federation,
                             bool isolated, const struct fc_log *log, uint64_t now_us)
 {
@@ -65,6 +63,7 @@ static bool seed_poller_run(struct fc_seed_poller *seed, const struct fc_hash *f
         }
         return replaced;
     }
+
     if (!isolated && seed->state == FC_SEED_RESOLVED)
         seed->retries = 0;
     if (seed->started_us && elapsed_us < interval_seconds(seed, isolated) * second_us)
@@ -168,7 +167,7 @@ static enum fc_err update_seeds(struct fc_bootstrapper *boot)
 }
 
 /* Whatever fails for lack of memory stays stale, and is tried again. */
-static void update(struct fc_bootstrapper *boot)
+static void refresh_stale_lists(struct fc_bootstrapper *boot)
 {
     if (boot->seeds_stale) {
         boot->seeds_stale = update_seeds(boot) != FC_OK;
@@ -219,7 +218,7 @@ enum fc_err fc_bootstrapper_start(struct fc_bootstrapper *boot, const struct fc_
         err = fc_bootfile_from_config(config, &boot->configured);
     boot->seeds_stale = true;
     if (err == FC_OK)
-        update(boot);
+        refresh_stale_lists(boot);
     return err;
 }
 
@@ -250,13 +249,14 @@ void fc_bootstrapper_run(struct fc_bootstrapper *boot, uint64_t now_us)
         boot->isolated_us = 0;
     else if (boot->isolated_us == 0)
         boot->isolated_us = now_us;
+
     if (file_changed(boot))
         reread_file(boot);
-    update(boot);
+    refresh_stale_lists(boot);
     for (uint32_t i = 0; i < boot->seed_count; i++)
         if (seed_poller_run(&boot->seeds[i], &federation, status.open == 0, boot->log, now_us))
             boot->list_stale = true;
-    update(boot);
+    refresh_stale_lists(boot);
 }
 
 bool fc_bootstrapper_is_empty(const struct fc_bootstrapper *boot)

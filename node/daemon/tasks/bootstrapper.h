@@ -9,9 +9,8 @@
 #include "node/state/config/log.h"
 #include "node/state/config/seed_record.h"
 
-/* Keeps one DNS seed's list of peers up to date, without blocking the event loop. */
-
-struct fc_seed_poller { /* all zero except `address`: the first lookup is due */
+/* Set `address` and zero the rest; the first lookup is then due at once. */
+struct fc_seed_poller {
     struct fc_seed_address address;
     struct fc_bootfile peers; /* of the last answer; kept while the DNS server fails */
     enum fc_seed_state { FC_SEED_PENDING, FC_SEED_RESOLVED, FC_SEED_FAILED } state;
