@@ -86,7 +86,9 @@ static enum fc_err write_manifest(const struct fc_sparql_shard_job *job, const s
     }
     fc_buf_text(&text, listed > 0 ? "\" .\n" : "");
     const struct fc_sparql_graph graph = {name, fc_buf_span(&text)};
-    enum fc_err err = text.failed ? FC_E_NOMEM : fc_sparql_write(job->endpoint, &graph, 1);
+    enum fc_err err = FC_E_NOMEM;
+    if (!text.failed)
+        err = fc_sparql_write(job->endpoint, &graph, 1);
     fc_buf_finish(&text);
     return err;
 }
@@ -97,17 +99,23 @@ static size_t merge_items(struct fc_span wanted, struct fc_span stored, struct r
     const size_t size = sizeof(struct fc_sparql_item);
     size_t count = 0, wanted_at = 0, stored_at = 0;
     while (wanted_at < wanted.len || stored_at < stored.len) {
-        int order = wanted_at == wanted.len ? 1
-                    : stored_at == stored.len
-                        ? -1
-                        : compare_ids(wanted.data + wanted_at, stored.data + stored_at);
+        int order;
+        if (wanted_at == wanted.len)
+            order = 1;
+        else if (stored_at == stored.len)
+            order = -1;
+        else
+            order = compare_ids(wanted.data + wanted_at, stored.data + stored_at);
+
         struct row *row = &rows[count];
         memcpy(&row->item, order <= 0 ? wanted.data + wanted_at : stored.data + stored_at, size);
         row->wanted = order <= 0;
         row->current =
             order == 0 && memcmp(wanted.data + wanted_at, stored.data + stored_at, size) == 0;
-        wanted_at += order <= 0 ? size : 0;
-        stored_at += order >= 0 ? size : 0;
+        if (order <= 0)
+            wanted_at += size;
+        if (order >= 0)
+            stored_at += size;
         if (count > 0 && compare_ids(&row->item, &rows[count - 1].item) == 0)
             rows[count - 1].current = false; /* listed twice, so neither stamp can be trusted */
         else
@@ -169,7 +177,9 @@ static enum fc_err add_to_batch(struct fc_sparql_shard_job *job, struct batch *b
     size_t i = batch->count++;
     struct fc_sparql_rendered *rendered = &batch->rendered[i];
     *rendered = (struct fc_sparql_rendered){0};
-    enum fc_err err = row->wanted ? job->render(job->ctx, &row->item, rendered) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (row->wanted)
+        err = job->render(job->ctx, &row->item, rendered);
     fc_sparql_name(job->prefix, &row->item, batch->names[i]);
     batch->rows[i] = row;
     batch->graphs[i] = (struct fc_sparql_graph){batch->names[i], fc_buf_span(&rendered->triples)};
@@ -177,7 +187,9 @@ static enum fc_err add_to_batch(struct fc_sparql_shard_job *job, struct batch *b
     batch->bytes += rendered->triples.len;
     bool full = batch->count == BATCH_GRAPHS || batch->triples >= BATCH_TRIPLES ||
                 batch->bytes >= BATCH_BYTES;
-    return err == FC_OK && full ? flush_batch(job, batch) : err;
+    if (err == FC_OK && full)
+        err = flush_batch(job, batch);
+    return err;
 }
 
 static enum fc_err send_changes(struct fc_sparql_shard_job *job, struct row *rows, size_t count)
@@ -187,7 +199,8 @@ static enum fc_err send_changes(struct fc_sparql_shard_job *job, struct row *row
         return FC_E_NOMEM;
     enum fc_err err = write_manifest(job, rows, count);
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        err = rows[i].current ? FC_OK : add_to_batch(job, batch, &rows[i]);
+        if (!rows[i].current)
+            err = add_to_batch(job, batch, &rows[i]);
     if (err == FC_OK)
         err = flush_batch(job, batch);
     clear_batch(batch);
@@ -211,7 +224,8 @@ enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job)
         err = send_changes(job, rows, count);
 
     for (size_t i = 0; i < count; i++) {
-        job->graphs += rows[i].wanted && rows[i].current;
+        if (rows[i].wanted && rows[i].current)
+            job->graphs++;
         job->unfinished = job->unfinished || !rows[i].current;
     }
     free(rows);

@@ -66,7 +66,9 @@ static uint64_t now_ms(void)
 
 static uint64_t next_backoff(uint64_t wait_ms, uint64_t first_ms, uint64_t max_ms)
 {
-    return wait_ms == 0 ? first_ms : 2 * wait_ms < max_ms ? 2 * wait_ms : max_ms;
+    if (wait_ms == 0)
+        return first_ms;
+    return 2 * wait_ms < max_ms ? 2 * wait_ms : max_ms;
 }
 
 static void queue_all(struct worker *worker)
@@ -281,7 +283,9 @@ static enum fc_err render(void *ctx, const struct fc_sparql_item *item,
 {
     struct worker *worker = ctx;
     struct fc_replica *replica;
-    enum fc_err err = worker->setup->stop ? FC_E_CLOSED : begin_read(worker, &replica);
+    if (worker->setup->stop)
+        return FC_E_CLOSED;
+    enum fc_err err = begin_read(worker, &replica);
     if (err != FC_OK)
         return err;
     if (worker->refusal)
@@ -343,7 +347,9 @@ static enum fc_err reconcile(struct worker *worker, struct fc_span wanted)
 static enum fc_err sync_shard(struct worker *worker, struct fc_span wanted)
 {
     const struct shard *shard = &worker->shards[worker->current];
-    enum fc_err err = worker->checked ? FC_OK : check_position(worker);
+    enum fc_err err = FC_OK;
+    if (!worker->checked)
+        err = check_position(worker);
     if (err == FC_OK && worker->used[worker->current] != '1') {
         if (wanted.len == 0 && shard->graphs == 0 && !shard->unfinished)
             return FC_OK;
@@ -369,7 +375,8 @@ static enum fc_err check_shard(struct worker *worker)
     fc_reader_end(worker->reader);
 
     const struct fc_hash digest = fc_hash("fedcat.sparql.1", fc_buf_span(&wanted));
-    worker->scan_cost_us += shard->queued ? fc_clock_mono_us() - start_us : 0;
+    if (shard->queued)
+        worker->scan_cost_us += fc_clock_mono_us() - start_us;
     shard->hinted = shard->queued = false;
     if (err == FC_OK && !worker->undecided && !fc_hash_eq(&digest, &shard->digest)) {
         err = sync_shard(worker, fc_buf_span(&wanted));
@@ -384,10 +391,10 @@ static enum fc_err check_shard(struct worker *worker)
 static bool select_next_shard(struct worker *worker)
 {
     for (unsigned i = 1; i <= 2 * FC_SPARQL_SHARDS; i++) {
-        const unsigned current = (worker->current + i) % FC_SPARQL_SHARDS;
-        if (i <= FC_SPARQL_SHARDS ? worker->shards[current].hinted
-                                  : worker->shards[current].queued) {
-            worker->current = current;
+        const unsigned next = (worker->current + i) % FC_SPARQL_SHARDS;
+        const bool is_first_lap = i <= FC_SPARQL_SHARDS;
+        if (is_first_lap ? worker->shards[next].hinted : worker->shards[next].queued) {
+            worker->current = next;
             return true;
         }
     }
@@ -415,7 +422,9 @@ static enum fc_err run_slice(struct worker *worker, bool *more)
     const uint64_t until_ms = now_ms() + SLICE_MS;
     worker->checked = worker->changed = false;
     fc_error_clear(&worker->endpoint.fault);
-    enum fc_err err = worker->reader ? FC_OK : fc_reader_open(setup->readers, &worker->reader);
+    enum fc_err err = FC_OK;
+    if (!worker->reader)
+        err = fc_reader_open(setup->readers, &worker->reader);
     if (err == FC_OK)
         err = find_changes(worker);
     if (err != FC_OK || worker->undecided)
@@ -435,7 +444,9 @@ static enum fc_err run_slice(struct worker *worker, bool *more)
 
     if (err == FC_OK && worker->changed)
         err = check_position(worker);
-    return err == FC_OK && worker->changed ? write_position(worker) : err;
+    if (err == FC_OK && worker->changed)
+        err = write_position(worker);
+    return err;
 }
 
 /* Nothing is assumed about a store that has failed, and its credentials are read again. */
@@ -473,16 +484,17 @@ static void save_status(struct worker *worker)
 {
     struct fc_sparql_status *status = &worker->status;
     bool queued = false;
-    status->graphs = status->refused = status->percent = 0;
+    unsigned shards_done = 0;
+    status->graphs = status->refused = 0;
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++) {
         const struct shard *shard = &worker->shards[i];
         queued = queued || shard->queued;
         status->graphs += shard->graphs;
         status->refused += shard->refused;
-        status->percent +=
-            !shard->hinted && (shard->unfinished || !fc_hash_is_zero(&shard->digest));
+        if (!shard->hinted && (shard->unfinished || !fc_hash_is_zero(&shard->digest)))
+            shards_done++;
     }
-    status->percent = status->percent * 100 / FC_SPARQL_SHARDS;
+    status->percent = shards_done * 100 / FC_SPARQL_SHARDS;
     if (worker->changed && queued && status->percent == 100)
         status->percent = 99; /* a scan is finding changes */
     snprintf(status->withheld, sizeof status->withheld, "%s",

@@ -99,8 +99,10 @@ static void check_named_hubs(struct fc_alerts *alerts)
     uint32_t revoked = 0;
     for (size_t i = 0; i < fc_core_hub_count(alerts->service->core); i++) {
         struct fc_named_hub hub;
-        revoked |= (uint32_t)is_revoked_hub(alerts->service, i, &hub) << i;
-        if ((revoked & ~alerts->revoked_hubs) >> i) {
+        if (!is_revoked_hub(alerts->service, i, &hub))
+            continue;
+        revoked |= 1u << i;
+        if (!(alerts->revoked_hubs & (1u << i))) {
             fc_log_say(alerts->log, FC_LOG_WARNING,
                        "hubs: \"%s\": revoked by the governors; remove it from hubs in fedcat.yaml",
                        hub.name);
@@ -153,9 +155,10 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
 {
     struct fc_service *service = alerts->service;
     struct fc_participant owner;
-    if ((!feed_keys->list && fc_key_set_load(service->home, FC_KEY_FEED, feed_keys) != FC_OK) ||
-        fc_ledger_participant(fc_replica_ledger(service->replica), &node->participant, &owner) !=
-            FC_OK)
+    if (!feed_keys->list && fc_key_set_load(service->home, FC_KEY_FEED, feed_keys) != FC_OK)
+        return;
+    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
+    if (fc_ledger_participant(ledger, &node->participant, &owner) != FC_OK)
         return;
     const struct fc_certificate *certificate = &owner.certificate->certificate;
     if (!fc_hash_eq(&owner.id, &service->operator_id) &&

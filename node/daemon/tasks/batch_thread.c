@@ -22,10 +22,11 @@ static void *run_batches(void *arg)
 
 static enum fc_err start(struct fc_batch_thread *thread)
 {
-    const enum fc_err err =
-        thread->reader ? FC_OK : fc_reader_open(thread->readers, &thread->reader);
-    if (err != FC_OK)
-        return err;
+    if (!thread->reader) {
+        const enum fc_err err = fc_reader_open(thread->readers, &thread->reader);
+        if (err != FC_OK)
+            return err;
+    }
     thread->stop = false;
     thread->done = false;
     thread->done_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
@@ -41,9 +42,11 @@ static enum fc_err start(struct fc_batch_thread *thread)
 
 enum fc_err fc_batch_thread_begin(struct fc_batch_thread *thread, uint64_t budget_us)
 {
-    const enum fc_err err = thread->thread.started ? FC_OK : start(thread);
-    if (err != FC_OK)
-        return err;
+    if (!thread->thread.started) {
+        const enum fc_err err = start(thread);
+        if (err != FC_OK)
+            return err;
+    }
     thread->budget_us = budget_us;
     thread->busy = true;
     sem_post(&thread->go);

@@ -79,8 +79,8 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
         failed = failed || boot->seeds[i].state == FC_SEED_FAILED;
         pending = pending || boot->seeds[i].state == FC_SEED_PENDING;
     }
-    return failed && (!pending || now_us >= boot->isolated_us + UNTRIED_TIMEOUT_US) ? &unreachable
-                                                                                    : NULL;
+    const bool is_still_trying = pending && now_us < boot->isolated_us + UNTRIED_TIMEOUT_US;
+    return failed && !is_still_trying ? &unreachable : NULL;
 }
 
 /* Lists each endpoint of a peer, with its source. */

@@ -69,9 +69,12 @@ static bool seed_poller_run(struct fc_seed_poller *seed, const struct fc_hash *f
     if (seed->started_us && elapsed_us < interval_seconds(seed, isolated) * second_us)
         return false;
     seed->started_us = now_us;
-    seed->retries += seed->retries <= RETRY_DOUBLINGS;
+    if (seed->retries <= RETRY_DOUBLINGS)
+        seed->retries++;
     seed->lookup = fc_dns_start(&seed->address.query);
-    return !seed->lookup && record_outcome(seed, NULL, federation, log);
+    if (!seed->lookup)
+        return record_outcome(seed, NULL, federation, log);
+    return false;
 }
 
 /* Abandons any lookup in progress, and makes the next one due at once. */
@@ -212,8 +215,9 @@ static void reread_file(struct fc_bootstrapper *boot)
 
 enum fc_err fc_bootstrapper_start(struct fc_bootstrapper *boot, const struct fc_config *config)
 {
-    enum fc_err err =
-        file_changed(boot) ? fc_bootfile_load(boot->service->home, &boot->file) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (file_changed(boot))
+        err = fc_bootfile_load(boot->service->home, &boot->file);
     if (err == FC_OK)
         err = fc_bootfile_from_config(config, &boot->configured);
     boot->seeds_stale = true;
