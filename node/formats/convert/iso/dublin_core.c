@@ -39,18 +39,18 @@ static void add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    char a[2][40], b[2][40];
+    char lower[2][40], upper[2][40];
     (void)rule;
-    if (sscanf(fc_xml_text(node, "LowerCorner"), "%39s %39s", a[0], a[1]) != 2 ||
-        sscanf(fc_xml_text(node, "UpperCorner"), "%39s %39s", b[0], b[1]) != 2) {
+    if (sscanf(fc_xml_text(node, "LowerCorner"), "%39s %39s", lower[0], lower[1]) != 2 ||
+        sscanf(fc_xml_text(node, "UpperCorner"), "%39s %39s", upper[0], upper[1]) != 2) {
         return;
     }
     if (!strstr(fc_xml_text(node, "@crs"), "4326"))
-        fc_iso_add_box(map, subject, (const char *[]){a[0], a[1], b[0], b[1]});
-    else if (strtod(a[0], NULL) > strtod(b[0], NULL))
-        fc_iso_add_box(map, subject, (const char *[]){b[0], a[1], a[0], b[1]});
+        fc_iso_add_box(map, subject, (const char *[]){lower[0], lower[1], upper[0], upper[1]});
+    else if (strtod(lower[0], NULL) > strtod(upper[0], NULL))
+        fc_iso_add_box(map, subject, (const char *[]){upper[0], lower[1], lower[0], upper[1]});
     else
-        fc_iso_add_box(map, subject, (const char *[]){a[1], a[0], b[1], b[0]});
+        fc_iso_add_box(map, subject, (const char *[]){lower[1], lower[0], upper[1], upper[0]});
 }
 
 const struct fc_xml_rule fc_iso_dublin_core_rules[] = {

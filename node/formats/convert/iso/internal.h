@@ -13,22 +13,27 @@
 #define FC_ISO_LABEL   "http://www.w3.org/2000/01/rdf-schema#label"
 #define FC_ISO_SKOS    "http://www.w3.org/2004/02/skos/core#"
 
+/* A rule that passes each match of the path `from` to a callback, to add the property `to`. */
 #define FC_ISO_CALL(from, to, ...) FC_XML_RULE(from, to, FC_XML_CALL, .call = __VA_ARGS__)
 
-struct fc_iso_record { /* the map's context */
+/* The record that is being converted; the mapper's `ctx`. */
+struct fc_iso_record {
     const struct fc_xml_node *root;
     const struct fc_xml_node *resource; /* its identification section */
     const struct fc_iso_origin *origin;
-    const struct fc_xml_node *const *locales;
+    const struct fc_xml_node *const *locales; /* the declared locales, ending with NULL */
     bool is_service;
     const char *license; /* an IRI, or NULL */
 };
 
-/* values.c. These take a property element, which may be NULL; absent values are "". */
+/* Return the text or code of a property element, which may be NULL, or of the first one at a path.
+ * An absent value is "". The results point into the tree. */
 const char *fc_iso_value(const struct fc_xml_node *property);
 const char *fc_iso_value_at(const struct fc_xml_node *node, const char *path);
-const char *fc_iso_href(const struct fc_xml_node *property); /* of its anchor */
-const struct fc_code *fc_iso_language(const char *text);     /* NULL: unknown */
+/* Returns the link of a property element or of its anchor, or "". */
+const char *fc_iso_href(const struct fc_xml_node *property);
+/* Looks up a language. Returns NULL if it is unknown. */
+const struct fc_code *fc_iso_language(const char *text);
 /* Adds the text in each of its languages. */
 void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                       const struct fc_xml_node *node);
@@ -39,23 +44,27 @@ bool fc_iso_add_code(struct fc_xml_map *map, struct fc_xml_subject *subject, con
 const char *fc_iso_parameter(struct fc_xml_map *map, const char *url, const char *name);
 /* The key of the record with this identifier; NULL if that is empty. */
 const char *fc_iso_key(struct fc_xml_map *map, const char *id);
+/* Rule callbacks for simple values, described in values.c. */
 fc_xml_call fc_iso_texts, fc_iso_plain, fc_iso_code_iri, fc_iso_language_iri, fc_iso_reference;
 
-/* extents.c: west, south, east and north, as written. */
+/* Adds a location with a bounding box: west, south, east and north, as the record writes them. */
 void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const char *const sides[4]);
-/* rights.c: the IRI of the licence that a text names or links to, or NULL. */
+/* Returns the IRI of the licence that a text names or links to, or NULL. */
 const char *fc_iso_license_in(const char *text);
-/* resources.c */
+/* An online resource of a record. Absent strings are "". */
 struct fc_iso_link {
     const char *url, *protocol, *function;
     const char *format;                            /* if neither protocol nor URL shows it */
     const struct fc_xml_node *title, *description; /* may be NULL */
 };
+/* Adds a link as a distribution, a web page or a service's endpoint, whichever it appears to be. */
 void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_iso_link *link);
 
+/* Rule callbacks for constraints (rights.c) and online resources (resources.c). */
 fc_xml_call fc_iso_rights, fc_iso_online, fc_iso_format, fc_iso_operation, fc_iso_coupled;
+/* The rule tables for an ISO record, for its extents, and for a Dublin Core record. */
 extern const struct fc_xml_rule fc_iso_rules[], fc_iso_extent_rules[], fc_iso_dublin_core_rules[];
 
 #endif

@@ -10,15 +10,16 @@ static void add_date(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     int order = strcmp(rule->property, FC_DCT "modified") == 0 ? 1 : -1;
-    const char *best = "";
+    const char *best_so_far = "";
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "date/*"); *at; at++) {
         const char *date = fc_iso_value_at(*at, "date");
         if (date[0] && strcasecmp(fc_iso_value_at(*at, "dateType"), rule->type) == 0 &&
-            (!best[0] || (order > 0 ? strcmp(date, best) > 0 : strcmp(date, best) < 0))) {
-            best = date;
+            (!best_so_far[0] ||
+             (order > 0 ? strcmp(date, best_so_far) > 0 : strcmp(date, best_so_far) < 0))) {
+            best_so_far = date;
         }
     }
-    fc_xml_add_date(map, subject, rule->property, best);
+    fc_xml_add_date(map, subject, rule->property, best_so_far);
 }
 
 static void add_identifier(struct fc_xml_map *map, struct fc_xml_subject *subject,
@@ -57,8 +58,8 @@ static void add_status(struct fc_xml_map *map, struct fc_xml_subject *subject,
 }
 
 /* A coordinate reference system: a URL, "EPSG:4326", "4326" in the code space EPSG, or a name. */
-static void add_system(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+static void add_reference_system(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                                 const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     struct fc_xml_subject named = fc_xml_child(subject, rule->property, FC_DCT "Standard");
     const char *code = fc_iso_value_at(node, "code"),
@@ -105,8 +106,6 @@ static const struct fc_xml_rule citation[] = {
     FC_ISO_CALL("edition", FC_DCAT "version", fc_iso_plain, .once = true),
     FC_ISO_CALL("identifier/*", FC_DCT "identifier", add_identifier),
     FC_XML_END};
-
-/* Keywords of ISO records, and the themes that follow from them. */
 
 #define DATA_THEME "http://publications.europa.eu/resource/authority/data-theme/"
 #define DCAT_AP    "http://data.europa.eu/r5r/"
@@ -160,6 +159,7 @@ static const char *property_of(const char *concept)
     return theme ? FC_DCAT "theme" : FC_DCT "subject";
 }
 
+/* Adds a group of keywords, and the themes that follow from them. */
 static void iso_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -172,11 +172,14 @@ static void iso_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
             fc_iso_add_texts(map, subject, FC_DCAT "keyword", *at);
         if (fc_xml_is_url(concept))
             fc_xml_add_iri(map, subject, property_of(concept), concept);
+
         const char *in_gemet = strstr(concept, "/inspire-theme/");
         if (in_gemet && strlen(in_gemet) == strlen("/inspire-theme/xx")) {
             fc_xml_add_iri(map, subject, FC_DCAT "theme",
                            fc_xml_format(map, FC_ISO_INSPIRE "theme%s", strrchr(concept, '/')));
         }
+
+        /* Without a link to INSPIRE, recognise a theme by its name in any language. */
         const struct fc_xml_node *const *name = fc_xml_select(map, *at, "*,*/textGroup/*");
         for (; inspire && *name && !strstr(concept, "inspire.ec.europa.eu/"); name++) {
             const char *theme = theme_named((*name)->text);
@@ -188,6 +191,7 @@ static void iso_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
 }
 
+/* Adds a topic category with its EU data theme; an unknown category becomes a keyword. */
 static void iso_topic(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -245,9 +249,8 @@ static void add_identification(struct fc_xml_map *map, struct fc_xml_subject *su
     fc_xml_map(map, subject, ((const struct fc_iso_record *)map->ctx)->resource, rule->rules);
 }
 
-/* Responsible parties of ISO records, by role. */
-
-/* In the order in which they stand in for a missing publisher. */
+/* The property for each role, in the order in which the roles stand in for a missing publisher.
+ * Publishers and points of contact get special treatment. The last row is for any other role. */
 static const struct role {
     const char *code, *property;
 } roles[] = {{"publisher", NULL},
@@ -274,7 +277,8 @@ static const struct role *role_of(const struct fc_xml_node *party)
     return role;
 }
 
-static bool keep_named(void *ctx, const struct fc_xml_node *name)
+/* Stores the first name that is not empty in `ctx`, and ends the iteration there. */
+static bool stop_at_name(void *ctx, const struct fc_xml_node *name)
 {
     bool named = fc_iso_value(name)[0];
     *(const struct fc_xml_node **)ctx = named ? name : NULL;
@@ -288,7 +292,7 @@ static const struct fc_xml_node *name_of(const struct fc_xml_node *party)
     (void)fc_xml_each(party,
                       "organisationName,party/*/name,individualName,party/*/individual/*/name,"
                       "positionName,party/**/positionName",
-                      keep_named, (void *)&name);
+                      stop_at_name, (void *)&name);
     return name;
 }
 
@@ -333,6 +337,7 @@ static void add_contact(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_map(map, &node, party, contact);
 }
 
+/* Adds the record's parties by their roles, and chooses its publisher and contact point. */
 static void iso_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -341,14 +346,14 @@ static void iso_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       "identificationInfo/*/pointOfContact/*,identificationInfo/*/citation/*/"
                       "citedResponsibleParty/*,"
                       "distributionInfo/*/distributor/*/distributorContact/*");
-    const struct fc_xml_node *publisher = NULL, *reachable = NULL;
-    const struct role *best = NULL;
+    const struct fc_xml_node *publisher = NULL, *first_with_email = NULL;
+    const struct role *best_so_far = NULL;
     (void)rule;
     for (; *parties; parties++) {
         const struct role *role = role_of(*parties);
-        if (name_of(*parties) && (!best || role < best)) {
+        if (name_of(*parties) && (!best_so_far || role < best_so_far)) {
             publisher = *parties;
-            best = role;
+            best_so_far = role;
         } else if (role == roles) { /* DCAT-AP allows only one publisher */
             add_agent(map, subject, FC_DCT "contributor", *parties);
         }
@@ -356,14 +361,15 @@ static void iso_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
             add_agent(map, subject, role->property, *parties);
         else if (role != roles)
             add_contact(map, subject, *parties);
-        if (!reachable && fc_xml_text(*parties, "**/electronicMailAddress/*")[0])
-            reachable = *parties;
+        if (!first_with_email && fc_xml_text(*parties, "**/electronicMailAddress/*")[0])
+            first_with_email = *parties;
     }
+
     /* The contact for the record itself is the last resort. */
-    const struct fc_xml_node *keeper = fc_xml_first(node, "contact/*");
-    add_agent(map, subject, FC_DCT "publisher", publisher ? publisher : keeper);
+    const struct fc_xml_node *record_contact = fc_xml_first(node, "contact/*");
+    add_agent(map, subject, FC_DCT "publisher", publisher ? publisher : record_contact);
     if (!fc_xml_has(subject, FC_DCAT "contactPoint"))
-        add_contact(map, subject, reachable ? reachable : keeper);
+        add_contact(map, subject, first_with_email ? first_with_email : record_contact);
 }
 
 const struct fc_xml_rule fc_iso_rules[] = {
@@ -374,7 +380,7 @@ const struct fc_xml_rule fc_iso_rules[] = {
     FC_ISO_CALL("parentIdentifier,parentMetadata/@uuidref,parentMetadata/*/identifier/*/code",
                 FC_DCAT "inSeries", fc_iso_reference, .once = true),
     FC_ISO_CALL("referenceSystemInfo/*/referenceSystemIdentifier/*",
-                FC_ISO_GEODCAT "referenceSystem", add_system),
+                FC_ISO_GEODCAT "referenceSystem", add_reference_system),
     FC_ISO_CALL("distributionInfo/**/distributionFormat|distributorFormat/*", FC_DCT "format",
                 fc_iso_format),
     FC_ISO_CALL(".", NULL, fc_iso_online),

@@ -59,7 +59,8 @@ static void add_original(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_iri(map, &original, FC_DCT "source", origin->file);
 }
 
-static void describe(struct fc_xml_map *map, const char *key, const char *id, bool dublin_core)
+static void describe_record(struct fc_xml_map *map, const char *key, const char *id,
+                            bool dublin_core)
 {
     struct fc_iso_record *record = map->ctx;
     struct fc_xml_subject subject = {.iri = key, .type = class_of(record, dublin_core)};
@@ -89,6 +90,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
     bool dublin_core = is_dublin_core(record->name);
     const char *id = fc_iso_identifier(record), *problem = NULL;
     const char *key = origin->key ? origin->key : fc_iso_key(&map, id);
+
     if (!dublin_core && !is_iso_record(record->name))
         problem = "skipped: it is neither an ISO 19115 record nor a Dublin Core record";
     else if (!dublin_core && !context.resource)
@@ -96,13 +98,15 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
     else if (key && !origin->key && (strlen(key) > KEY_BYTES || !fc_rdf_iri_ok(fc_span_str(key))))
         problem = "skipped: the record's identifier is too long or not valid";
     else if (!key || !fc_xml_is_repeated(&map, key))
-        describe(&map, key, id, dublin_core);
+        describe_record(&map, key, id, dublin_core);
     else if (!origin->service) /* pages of a service may overlap */
         problem = "skipped: an earlier record has the same identifier";
+
     if (problem) {
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str(id[0] ? id : record->name), fc_span_str(problem));
     }
+
     if (origin->service && id[0])
         fc_inventory_record(&catalogue->inventory, id, problem ? NULL : key);
     else if (problem && !origin->key)
@@ -110,7 +114,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
     return fc_xml_map_finish(&map);
 }
 
-struct reading {
+struct reader {
     struct fc_catalogue *catalogue;
     struct fc_iso_origin origin;
     unsigned results_depth; /* of the records in a CSW response; 0: outside one */
@@ -118,26 +122,26 @@ struct reading {
 
 static bool is_record(void *ctx, const char *name, const char **attributes, unsigned depth)
 {
-    struct reading *reading = ctx;
+    struct reader *reader = ctx;
     (void)attributes;
-    if (depth < reading->results_depth)
-        reading->results_depth = 0;
+    if (depth < reader->results_depth)
+        reader->results_depth = 0;
     if (strcmp(name, "SearchResults") == 0)
-        reading->results_depth = depth + 1;
-    return (depth > 0 && depth == reading->results_depth) || is_iso_record(name) ||
+        reader->results_depth = depth + 1;
+    return (depth > 0 && depth == reader->results_depth) || is_iso_record(name) ||
            is_dublin_core(name);
 }
 
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 {
-    struct reading *reading = ctx;
-    return fc_iso_add(reading->catalogue, record, &reading->origin);
+    struct reader *reader = ctx;
+    return fc_iso_add(reader->catalogue, record, &reader->origin);
 }
 
 enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes)
 {
-    struct reading reading = {.catalogue = catalogue, .origin = {.key = key}};
-    struct fc_xml_records records = {.ctx = &reading, .each = add_record};
+    struct reader reader = {.catalogue = catalogue, .origin = {.key = key}};
+    struct fc_xml_records records = {.ctx = &reader, .each = add_record};
     struct fc_error fault = {0};
     enum fc_err err = fc_xml_records_read(bytes, &records, &catalogue->odds, &fault);
     if (err == FC_E_FORMAT) {
@@ -171,9 +175,9 @@ bool fc_iso_is_file(struct fc_span text)
 enum fc_err fc_iso_add_file(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                             struct fc_error *fault)
 {
-    struct reading reading = {.catalogue = catalogue};
-    struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = add_record};
-    reading.origin.file = file->base && fc_xml_is_url(file->base) ? file->base : NULL;
+    struct reader reader = {.catalogue = catalogue};
+    struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = add_record};
+    reader.origin.file = file->base && fc_xml_is_url(file->base) ? file->base : NULL;
     catalogue->odds.file = file->name;
     enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, fault);
     catalogue->inventory.unidentified += records.skipped;

@@ -70,10 +70,11 @@ void fc_iso_operation(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_page(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *url,
                      bool is_file)
 {
-    bool lands = !is_file && !fc_xml_has(subject, FC_DCAT "landingPage");
-    fc_xml_add_iri(map, subject, lands ? FC_DCAT "landingPage" : FC_FOAF "page", url);
+    bool is_landing_page = !is_file && !fc_xml_has(subject, FC_DCAT "landingPage");
+    fc_xml_add_iri(map, subject, is_landing_page ? FC_DCAT "landingPage" : FC_FOAF "page", url);
 }
 
+/* Whether `word` is in a list that has a space before and after each word. */
 static bool is_word_of(const char *words, const char *word)
 {
     size_t len = strlen(word);
@@ -91,7 +92,7 @@ static bool is_link(const char *url)
 
 /* The format of a file that the URL's path, the last value of its query or the link's name shows.
  */
-static const char *file_of(struct fc_xml_map *map, const char *url, const char *name)
+static const char *file_format_of(struct fc_xml_map *map, const char *url, const char *name)
 {
     const char *format = fc_xml_file_format(url), *value = strrchr(url, '=');
     if (!format && value && !strstr(value, "://") && !strchr(url, '#'))
@@ -102,7 +103,7 @@ static const char *file_of(struct fc_xml_map *map, const char *url, const char *
 }
 
 /* Editors offer "link" as the default protocol, so many downloads are marked as nothing more. */
-static bool is_download(const struct fc_iso_link *link, const char *file, const char *name)
+static bool is_download(const struct fc_iso_link *link, const char *file_format, const char *name)
 {
     static const char documents[] = " PDF DOC DOCX ODT RTF PPT PPTX ODP EPUB TXT XML SCHEMA_XML "
                                     "XSLT JPEG PNG GIF BMP SVG MPEG4 WMV AVI MOV WEBM JS CSS ";
@@ -115,14 +116,15 @@ static bool is_download(const struct fc_iso_link *link, const char *file, const 
     }
     if (is_word_of(" browseGraphic completeMetadata ", link->function))
         return false;
-    if (file && !is_word_of(documents, file))
+    if (file_format && !is_word_of(documents, file_format))
         return true;
     if (is_word_of(" information search browsing ", link->function))
         return false;
-    bool named = strcasestr(link->url, "/download/") || strcasestr(link->url, "/download?");
-    for (size_t i = 0; i < sizeof words / sizeof words[0] && !named; i++)
-        named = strcasestr(name, words[i]) != NULL;
-    return file ? !strcasestr(link->protocol, "WWW:LINK") : named;
+    bool mentions_download =
+        strcasestr(link->url, "/download/") || strcasestr(link->url, "/download?");
+    for (size_t i = 0; i < sizeof words / sizeof words[0] && !mentions_download; i++)
+        mentions_download = strcasestr(name, words[i]) != NULL;
+    return file_format ? !strcasestr(link->protocol, "WWW:LINK") : mentions_download;
 }
 
 void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
@@ -139,11 +141,13 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
         }
         return;
     }
+
     const char *name = fc_iso_value(fc_iso_value(link->title)[0] ? link->title : link->description);
-    const char *service = service_format(link->protocol), *file = file_of(map, url, name);
+    const char *service = service_format(link->protocol),
+               *file_format = file_format_of(map, url, name);
     service = service ? service : service_format(fc_iso_parameter(map, url, "service"));
     const struct fc_span path = fc_url_split(fc_span_str(url)).path;
-    if (!service && !file && fc_span_contains(path, "/rest/services/") &&
+    if (!service && !file_format && fc_span_contains(path, "/rest/services/") &&
         fc_span_contains(path, "Server"))
         service = "REST"; /* ArcGIS */
     if (!service && path.len > 0 && fc_iso_parameter(map, url, "request")[0])
@@ -153,23 +157,24 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const char *output = fc_iso_parameter(map, url, "outputFormat");
     const struct fc_code *code = fc_code_find(FC_CODES_FORMAT, fc_span_str(output));
     if (code && !record->is_service && strcasestr(url, "request=GetFeature")) {
-        file = code->code; /* a complete WFS query gives a file */
+        file_format = code->code; /* a complete WFS query gives a file */
         service = NULL;
     }
+
     if (record->is_service && service) {
         if (!fc_xml_has(subject, FC_DCAT "endpointURL"))
             add_endpoint(map, subject, url);
         add_format(map, subject, service);
-    } else if (record->is_service || !(service || code || is_download(link, file, name))) {
-        add_page(map, subject, url, file);
+    } else if (record->is_service || !(service || code || is_download(link, file_format, name))) {
+        add_page(map, subject, url, file_format);
     } else {
         struct fc_xml_subject node =
             fc_xml_child(subject, FC_DCAT "distribution", FC_DCAT "Distribution");
         fc_xml_add_iri(map, &node, FC_DCAT "accessURL", url);
-        fc_xml_add_iri(map, &node, FC_DCAT "downloadURL", file && !service ? url : NULL);
+        fc_xml_add_iri(map, &node, FC_DCAT "downloadURL", file_format && !service ? url : NULL);
         fc_iso_add_texts(map, &node, FC_DCT "title", link->title);
         fc_iso_add_texts(map, &node, FC_DCT "description", link->description);
-        const char *format = service ? service : file;
+        const char *format = service ? service : file_format;
         add_format(map, &node, format ? format : link->format);
         fc_xml_add_iri(map, &node, FC_DCT "license", record->license);
     }
@@ -196,12 +201,13 @@ void fc_iso_online(struct fc_xml_map *map, struct fc_xml_subject *subject,
             .description = fc_xml_first(*at, "description")};
         fc_iso_add_link(map, subject, &link);
     }
+
     /* INSPIRE gives a service's endpoint as its resource locator, often without a protocol. */
     for (; record->is_service && *links && !fc_xml_has(subject, FC_DCAT "endpointURL"); links++)
         add_endpoint(map, subject, fc_iso_value_at(*links, "linkage"));
 }
 
-/* A dataset that a service operates on: the key of its record where that can be told. */
+/* Adds a dataset that a service operates on, by the key of its record if that can be determined. */
 void fc_iso_coupled(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {

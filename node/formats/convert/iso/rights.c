@@ -8,7 +8,7 @@
 
 /* The one licence that a distribution can have: a closed one if there is any, and no open one that
  * the text restricts. The others remain in the statements of rights. */
-static const char *strictest(const struct fc_license_mentions *found)
+static const char *strictest_license(const struct fc_license_mentions *found)
 {
     const char *open = NULL;
     bool closed = found->restriction != NULL;
@@ -26,13 +26,13 @@ const char *fc_iso_license_in(const char *text)
 {
     struct fc_license_mentions found = {0};
     fc_licenses_in(fc_span_str(text), &found);
-    return strictest(&found);
+    return strictest_license(&found);
 }
 
-/* The link of a condition for use that is no known licence. Beside one that is, it counts only if
- * its text calls it a licence. */
+/* Returns the link of a condition of use that is not a known licence, or NULL. If the record has a
+ * known licence too, the link counts only if its text calls it a licence. */
 static const char *find_other_license(struct fc_xml_map *map, const struct fc_xml_node *resource,
-                                      bool beside)
+                                      bool has_known_license)
 {
     const struct fc_xml_node *const *at = fc_xml_select(
         map, resource,
@@ -46,7 +46,8 @@ static const char *find_other_license(struct fc_xml_map *map, const struct fc_xm
         fc_licenses_in(fc_span_str(href), &found);
         fc_licenses_in(fc_span_str(text), &found);
         if (found.count == 0 && fc_xml_is_url(url) && !strstr(url, "inspire.ec.europa.eu/") &&
-            (!beside || (href[0] && (strcasestr(text, "licen") || strcasestr(text, "lizenz")))))
+            (!has_known_license ||
+             (href[0] && (strcasestr(text, "licen") || strcasestr(text, "lizenz")))))
             return url;
     }
     return NULL;
@@ -64,14 +65,14 @@ static void add_licenses(struct fc_xml_map *map, struct fc_xml_subject *subject,
             fc_licenses_in(fc_span_str((*at)->text), &found);
     }
     const char *other = find_other_license(map, resource, found.count > 0);
-    record->license = other ? other : strictest(&found);
+    record->license = other ? other : strictest_license(&found);
     fc_xml_add_iri(map, subject, FC_DCT "license", other);
     for (unsigned i = 0; i < found.count; i++)
         if (record->license || !found.codes[i]->open)
             fc_xml_add_iri(map, subject, FC_DCT "license", found.codes[i]->iri);
 }
 
-/* The strictest statement wins. */
+/* Returns the code of the access level, or "". The strictest statement wins. */
 static const char *find_access(struct fc_xml_map *map, const struct fc_xml_node *resource)
 {
     const char *access = "";

@@ -50,8 +50,8 @@ void fc_iso_add_texts(struct fc_xml_map *map, struct fc_xml_subject *subject, co
     const struct fc_xml_node *const *at = fc_xml_select(map, node, "PT_FreeText/textGroup/*");
     for (; *at; at++) {
         const char *language = language_of(map, *at);
-        bool own = language && map->language && strcmp(language, map->language) == 0;
-        translated = translated || (own && (*at)->text[0]);
+        bool is_record_language = language && map->language && strcmp(language, map->language) == 0;
+        translated = translated || (is_record_language && (*at)->text[0]);
         fc_xml_add_text(map, subject, property, (*at)->text, language);
     }
     if (!translated)
@@ -101,7 +101,7 @@ const char *fc_iso_key(struct fc_xml_map *map, const char *id)
                    : fc_xml_format(map, FC_ISO_KEY_PREFIX "%s", id);
 }
 
-/* With `type`, the texts are the labels of a node of that class. */
+/* Adds a text in all its languages. If the rule has a `type`, they label a node of that class. */
 void fc_iso_texts(struct fc_xml_map *map, struct fc_xml_subject *subject,
                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -112,13 +112,14 @@ void fc_iso_texts(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_iso_add_texts(map, subject, rule->property, node);
 }
 
+/* Adds a value without a language. The rule's `type` is its datatype, if any. */
 void fc_iso_plain(struct fc_xml_map *map, struct fc_xml_subject *subject,
                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     fc_xml_add_typed(map, subject, rule->property, fc_iso_value(node), rule->type);
 }
 
-/* A value of the code list whose IRIs begin with `type`. */
+/* Adds a code as an IRI that begins with the rule's `type`. */
 void fc_iso_code_iri(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -139,7 +140,7 @@ void fc_iso_language_iri(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_add_text(map, subject, rule->property, fc_iso_value(node), NULL);
 }
 
-/* The identifier of another record. */
+/* Links to another record, given by its identifier. */
 void fc_iso_reference(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
