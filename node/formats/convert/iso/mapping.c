@@ -9,15 +9,16 @@
 static void add_date(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    int order = strcmp(rule->property, FC_DCT "modified") == 0 ? 1 : -1;
+    const bool want_latest = strcmp(rule->property, FC_DCT "modified") == 0;
     const char *best_so_far = "";
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "date/*"); *at; at++) {
         const char *date = fc_iso_value_at(*at, "date");
-        if (date[0] && strcasecmp(fc_iso_value_at(*at, "dateType"), rule->type) == 0 &&
-            (!best_so_far[0] ||
-             (order > 0 ? strcmp(date, best_so_far) > 0 : strcmp(date, best_so_far) < 0))) {
+        if (!date[0] || strcasecmp(fc_iso_value_at(*at, "dateType"), rule->type) != 0)
+            continue;
+        const int order = strcmp(date, best_so_far);
+        const bool is_better = want_latest ? order > 0 : order < 0;
+        if (!best_so_far[0] || is_better)
             best_so_far = date;
-        }
     }
     fc_xml_add_date(map, subject, rule->property, best_so_far);
 }
@@ -301,13 +302,16 @@ static void add_mail(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     const char *text = fc_iso_value(node);
     while (*text) { /* it may be a list */
-        text += fc_ascii_begins(fc_span_str(text), "mailto:") ? strlen("mailto:") : 0;
+        if (fc_ascii_begins(fc_span_str(text), "mailto:"))
+            text += strlen("mailto:");
         size_t len = strcspn(text, " \t\r\n,;<>");
         if (memchr(text, '@', len)) {
             fc_xml_add_iri(map, subject, rule->property,
                            fc_xml_format(map, "mailto:%.*s", (int)len, text));
         }
-        text += len + (text[len] != 0);
+        text += len;
+        if (*text) /* the separator */
+            text++;
     }
 }
 
@@ -351,15 +355,16 @@ static void iso_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
     (void)rule;
     for (; *parties; parties++) {
         const struct role *role = role_of(*parties);
+        const bool is_publisher = role == &roles[0];
         if (name_of(*parties) && (!best_so_far || role < best_so_far)) {
             publisher = *parties;
             best_so_far = role;
-        } else if (role == roles) { /* DCAT-AP allows only one publisher */
+        } else if (is_publisher) { /* DCAT-AP allows only one */
             add_agent(map, subject, FC_DCT "contributor", *parties);
         }
         if (role->property)
             add_agent(map, subject, role->property, *parties);
-        else if (role != roles)
+        else if (!is_publisher)
             add_contact(map, subject, *parties);
         if (!first_with_email && fc_xml_text(*parties, "**/electronicMailAddress/*")[0])
             first_with_email = *parties;

@@ -11,8 +11,8 @@ static bool is_dublin_core(const char *name)
            strcmp(name, "BriefRecord") == 0;
 }
 
-/* Profiles add a prefix, as in CHE_MD_Metadata. */
-/* Whether an element is the root of an ISO record; `name` has no prefix. */
+/* Whether an element is the root of an ISO record. `name` has no namespace prefix, but profiles
+ * extend it, as in CHE_MD_Metadata. */
 static bool is_iso_record(const char *name)
 {
     const struct fc_span text = fc_span_str(name);

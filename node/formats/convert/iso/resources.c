@@ -127,6 +127,27 @@ static bool is_download(const struct fc_iso_link *link, const char *file_format,
     return file_format ? !strcasestr(link->protocol, "WWW:LINK") : mentions_download;
 }
 
+/* Returns the format of the service that a link leads to, or NULL if it is not a service. */
+static const char *detect_service(struct fc_xml_map *map, const char *protocol, const char *url,
+                                  bool is_file)
+{
+    const char *service = service_format(protocol);
+    if (!service)
+        service = service_format(fc_iso_parameter(map, url, "service"));
+    if (service)
+        return service;
+
+    const struct fc_span path = fc_url_split(fc_span_str(url)).path;
+    if (!is_file && fc_span_contains(path, "/rest/services/") && fc_span_contains(path, "Server"))
+        return "REST"; /* ArcGIS */
+    if (path.len > 0 && fc_iso_parameter(map, url, "request")[0])
+        service =
+            service_format(fc_xml_format(map, "%.*s", (int)path.len, (const char *)path.data));
+    if (!service && fc_span_contains(path, "/thredds/catalog"))
+        return "THREDDS";
+    return service;
+}
+
 void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_iso_link *link)
 {
@@ -143,17 +164,8 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
 
     const char *name = fc_iso_value(fc_iso_value(link->title)[0] ? link->title : link->description);
-    const char *service = service_format(link->protocol),
-               *file_format = file_format_of(map, url, name);
-    service = service ? service : service_format(fc_iso_parameter(map, url, "service"));
-    const struct fc_span path = fc_url_split(fc_span_str(url)).path;
-    if (!service && !file_format && fc_span_contains(path, "/rest/services/") &&
-        fc_span_contains(path, "Server"))
-        service = "REST"; /* ArcGIS */
-    if (!service && path.len > 0 && fc_iso_parameter(map, url, "request")[0])
-        service =
-            service_format(fc_xml_format(map, "%.*s", (int)path.len, (const char *)path.data));
-    service = !service && fc_span_contains(path, "/thredds/catalog") ? "THREDDS" : service;
+    const char *file_format = file_format_of(map, url, name);
+    const char *service = detect_service(map, link->protocol, url, file_format != NULL);
     const char *output = fc_iso_parameter(map, url, "outputFormat");
     const struct fc_code *code = fc_code_find(FC_CODES_FORMAT, fc_span_str(output));
     if (code && !record->is_service && strcasestr(url, "request=GetFeature")) {

@@ -45,9 +45,11 @@ static const char *find_other_license(struct fc_xml_map *map, const struct fc_xm
         const char *url = href[0] ? href : text;
         fc_licenses_in(fc_span_str(href), &found);
         fc_licenses_in(fc_span_str(text), &found);
-        if (found.count == 0 && fc_xml_is_url(url) && !strstr(url, "inspire.ec.europa.eu/") &&
-            (!has_known_license ||
-             (href[0] && (strcasestr(text, "licen") || strcasestr(text, "lizenz")))))
+        if (found.count > 0 || !fc_xml_is_url(url) || strstr(url, "inspire.ec.europa.eu/"))
+            continue;
+        const bool is_called_license =
+            href[0] && (strcasestr(text, "licen") || strcasestr(text, "lizenz"));
+        if (!has_known_license || is_called_license)
             return url;
     }
     return NULL;

@@ -33,12 +33,15 @@ static const char *language_of(const struct fc_xml_map *map, const struct fc_xml
     const struct fc_iso_record *record = map->ctx;
     const char *id = fc_xml_text(translation, "@locale");
     const struct fc_code *code = NULL;
-    id += id[0] == '#';
+    if (id[0] == '#')
+        id++;
     for (size_t i = 0; i < LOCALES_SEARCHED && record->locales[i] && !code; i++)
         if (strcmp(fc_xml_text(record->locales[i], "@id"), id) == 0)
             code = fc_iso_language(fc_iso_value_at(record->locales[i], "languageCode|language"));
+    if (fc_ascii_begins(fc_span_str(id), "locale-"))
+        id += strlen("locale-");
     if (!code)
-        code = fc_iso_language(fc_ascii_begins(fc_span_str(id), "locale-") ? id + 7 : id);
+        code = fc_iso_language(id);
     return code ? code->code : NULL;
 }
 
