@@ -8,13 +8,13 @@
 
 static bool is_date(const char *text)
 {
-    char room[FC_DCAT_ROOM_BYTES];
+    char buffer[FC_DCAT_ROOM_BYTES];
     const struct fc_rdf_term given = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
     struct fc_rdf_term fitted;
-    return text[0] && fc_dcat_value_fit(FC_DCAT_DATE, &given, &fitted, room) != FC_DCAT_UNFIT;
+    return text[0] && fc_dcat_value_fit(FC_DCAT_DATE, &given, &fitted, buffer) != FC_DCAT_UNFIT;
 }
 
-static bool is_open(const char *text)
+static bool is_open_end(const char *text)
 {
     return !text[strspn(text, ". ")];
 }
@@ -22,21 +22,22 @@ static bool is_open(const char *text)
 void fc_coverage_period(struct fc_json_map *map, fc_rdf_id dataset, const char *text)
 {
     const char *slash = strchr(text, '/'), *from = text;
-    if (text[0] == 'R' && slash) {
+    if (text[0] == 'R' && slash) { /* a repeating interval */
         from = slash + 1;
         slash = strchr(from, '/');
     }
     const char *start = slash ? fc_json_map_format(map, "%.*s", (int)(slash - from), from) : from;
     const char *end = slash ? slash + 1 : from;
-    bool starts = is_date(start), ends = is_date(end);
-    if (is_open(start) && is_open(end))
+    bool has_start = is_date(start), has_end = is_date(end);
+    if (is_open_end(start) && is_open_end(end))
         return;
+
     fc_rdf_id period = fc_json_map_node(map, NULL);
     fc_json_map_link(map, dataset, FC_DCT "temporal", period);
     fc_json_map_add(map, period, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "PeriodOfTime");
-    fc_json_map_add(map, period, FC_DCAT "startDate", FC_JSON_AS_DATE, starts ? start : NULL);
-    fc_json_map_add(map, period, FC_DCAT "endDate", FC_JSON_AS_DATE, ends ? end : NULL);
-    if ((!starts && !is_open(start)) || (!ends && !is_open(end))) {
+    fc_json_map_add(map, period, FC_DCAT "startDate", FC_JSON_AS_DATE, has_start ? start : NULL);
+    fc_json_map_add(map, period, FC_DCAT "endDate", FC_JSON_AS_DATE, has_end ? end : NULL);
+    if ((!has_start && !is_open_end(start)) || (!has_end && !is_open_end(end))) {
         fc_json_map_add(map, period, "http://www.w3.org/2000/01/rdf-schema#label", FC_JSON_AS_PLAIN,
                         text);
     }
@@ -44,10 +45,11 @@ void fc_coverage_period(struct fc_json_map *map, fc_rdf_id dataset, const char *
 
 void fc_coverage_box(struct fc_json_map *map, fc_rdf_id location, const struct fc_bbox *box)
 {
-    const double w = box->west, s = box->south, e = box->east, n = box->north;
-    if (w >= e && w <= e && s >= n) {
+    const double west = box->west, south = box->south, east = box->east, north = box->north;
+    /* A point. The two comparisons test for equality without using == on doubles. */
+    if (west >= east && west <= east && south >= north) {
         fc_json_map_add(map, location, FC_DCAT "centroid", FC_JSON_AS_GEOMETRY,
-                        fc_json_map_format(map, "POINT(%.10g %.10g)", w, s));
+                        fc_json_map_format(map, "POINT(%.10g %.10g)", west, south));
         return;
     }
     const struct fc_bbox_wkt wkt = fc_bbox_wkt(box);
@@ -60,21 +62,23 @@ bool fc_coverage_sides(struct fc_json_map *map, fc_rdf_id dataset, const char *p
 {
     static const char separators[] = ", []\t\r\n";
     struct fc_bbox box;
-    double n[4];
+    double numbers[4];
     size_t count = 0;
     text += strspn(text, separators);
     for (char *end; count < 4 && *text; text = end + strspn(end, separators)) {
-        n[count++] = strtod(text, &end);
+        numbers[count++] = strtod(text, &end);
         if (end == text)
             return false;
     }
     if (*text || (count != 2 && count != 4))
         return false;
-    const size_t x = fabs(n[1]) > 91 || fabs(n[count - 1]) > 91; /* the latitude is first */
-    text = fc_json_map_format(map, "BOX(%.10g %.10g,%.10g %.10g)", n[x], n[1 - x], n[count - 2 + x],
-                              n[count - 1 - x]);
+    const size_t x =
+        fabs(numbers[1]) > 91 || fabs(numbers[count - 1]) > 91; /* the latitude is first */
+    text = fc_json_map_format(map, "BOX(%.10g %.10g,%.10g %.10g)", numbers[x], numbers[1 - x],
+                              numbers[count - 2 + x], numbers[count - 1 - x]);
     if (!fc_bbox_parse(fc_span_str(text), &box))
         return false;
+
     fc_rdf_id location = fc_json_map_node(map, NULL);
     fc_json_map_link(map, dataset, property, location);
     fc_json_map_add(map, location, FC_RDF_TYPE, FC_JSON_AS_IRI, FC_DCT "Location");

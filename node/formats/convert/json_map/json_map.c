@@ -35,7 +35,8 @@ static const char *scalar_text(struct fc_json_map *map, const struct fc_json_vie
     return fc_json_view_text(value);
 }
 
-static const struct fc_json_view *member(const struct fc_json_view *object, struct fc_span name)
+static const struct fc_json_view *find_member(const struct fc_json_view *object,
+                                              struct fc_span name)
 {
     const struct fc_json_view *item = fc_json_view_is_object(object) ? object->first : NULL;
     while (item && !fc_span_eq(item->name, name))
@@ -44,13 +45,13 @@ static const struct fc_json_view *member(const struct fc_json_view *object, stru
 }
 
 /* `filter` is "name=text", or empty. */
-static bool passes(const struct fc_json_view *value, struct fc_span filter)
+static bool passes_filter(const struct fc_json_view *value, struct fc_span filter)
 {
     const uint8_t *equals = filter.len ? memchr(filter.data, '=', filter.len) : NULL;
     if (!equals)
         return true;
     size_t len = (size_t)(equals - filter.data);
-    value = member(value, fc_span(filter.data, len));
+    value = find_member(value, fc_span(filter.data, len));
     return fc_json_view_text(value) &&
            fc_span_eq(value->text, fc_span(equals + 1, filter.len - len - 1));
 }
@@ -94,6 +95,7 @@ static const char *language_tag(struct fc_json_map *map, struct fc_span name)
     return fc_rdf_language_ok(fc_span_str(text)) ? text : NULL;
 }
 
+/* Adds the texts of {"de": ..., "fr": ...}. Returns false if the object is not such a map. */
 static bool add_language_map(const struct walk *walk, const struct fc_json_view *object)
 {
     struct fc_json_map *map = walk->map;
@@ -146,7 +148,8 @@ static void add_value(const struct walk *walk, const struct fc_json_view *value)
 }
 
 /* The array or object that a string holds, or else the value itself. */
-static const struct fc_json_view *decoded(struct fc_json_map *map, const struct fc_json_view *value)
+static const struct fc_json_view *decode_embedded_json(struct fc_json_map *map,
+                                                       const struct fc_json_view *value)
 {
     const char *text = fc_json_view_text(value);
     const struct fc_json_view *inner = NULL;
@@ -159,31 +162,32 @@ static const struct fc_json_view *decoded(struct fc_json_map *map, const struct 
 }
 
 /* Follows the rest of one alternative from a value that must pass the filter. */
-static void follow(struct walk *walk, const struct fc_json_view *value, struct fc_span filter,
-                   const char *path)
+static void follow_path(struct walk *walk, const struct fc_json_view *value, struct fc_span filter,
+                        const char *path)
 {
     const struct fc_json_rule *rule = walk->rule;
     if (walk->map->err != FC_OK || (walk->first && (!rule || rule->flags & FC_JSON_RULE_ONE)))
         return;
-    value = rule && rule->flags & FC_JSON_RULE_ENCODED ? decoded(walk->map, value) : value;
+    value =
+        rule && rule->flags & FC_JSON_RULE_ENCODED ? decode_embedded_json(walk->map, value) : value;
     if (value && fc_json_view_is_array(value)) {
         for (const struct fc_json_view *item = value->first; item; item = item->next)
-            follow(walk, item, filter, path);
-    } else if (is_blank(value) || !passes(value, filter)) {
+            follow_path(walk, item, filter, path);
+    } else if (is_blank(value) || !passes_filter(value, filter)) {
         return;
-    } else if (!*path || *path == '|') {
+    } else if (!*path || *path == '|') { /* the end of this alternative */
         walk->first = walk->first ? walk->first : value;
         if (rule)
             add_value(walk, value);
     } else {
         const struct fc_span name = fc_span(path, strcspn(path, ".[|"));
-        const struct fc_json_view *next = member(value, name);
+        const struct fc_json_view *next = find_member(value, name);
         if (is_blank(next) && walk->map->fallback && fc_json_view_is_object(value))
             next = walk->map->fallback(value, name);
         path += name.len;
         filter = *path == '[' ? fc_span(path + 1, strcspn(path + 1, "]")) : fc_span(NULL, 0);
         path += *path == '[' ? filter.len + 2 : 0;
-        follow(walk, next, filter, path + (*path == '.'));
+        follow_path(walk, next, filter, path + (*path == '.'));
     }
 }
 
@@ -191,7 +195,7 @@ static void follow_alternatives(struct walk *walk, const struct fc_json_view *fr
                                 const char *path)
 {
     while (path && !walk->first) {
-        follow(walk, from, fc_span(NULL, 0), path);
+        follow_path(walk, from, fc_span(NULL, 0), path);
         path = strchr(path, '|');
         path = path ? path + 1 : NULL;
     }

@@ -9,6 +9,7 @@
 #include "node/formats/dcat_import/catalogue.h"
 #include "store/util/json/view_load.h"
 
+/* How a JSON value is converted to an RDF term. */
 enum fc_json_form {
     FC_JSON_AS_TEXT,  /* an object is a language map: {"de": "...", "fr": ["..."]} */
     FC_JSON_AS_PLAIN, /* text that never has a language, such as an identifier */
@@ -44,6 +45,7 @@ enum fc_json_rule_flag {
 
 struct fc_json_map;
 struct fc_json_shape;
+/* Maps the values at a path to statements with one property. */
 struct fc_json_rule {
     const char *path;     /* NULL ends a table */
     const char *property; /* a full IRI */
@@ -70,6 +72,7 @@ struct fc_json_rule {
      .convert = (convert_)}
 #define FC_JSON_END {.path = NULL}
 
+/* The class of a node, and the rules that describe it. */
 struct fc_json_shape {
     const char *type; /* a full IRI; may be NULL */
     const struct fc_json_rule *rules;
@@ -93,14 +96,14 @@ struct fc_json_map {
 
     const char *record;    /* names the record in reports */
     struct fc_arena arena; /* the current record */
-    uint64_t statements;
+    uint64_t statements;   /* how many have been added; shows whether a call added any */
     enum fc_err err;
 };
 /* Frees the memory and returns the first error: FC_E_NOMEM, FC_E_BOUND (the graph is full). */
 FC_MUST_USE enum fc_err fc_json_map_finish(struct fc_json_map *map);
 
-/* Parses the next record and frees the previous one. NULL: it is invalid, which is reported under
- * the name `place`. */
+/* Parses the next record and frees the previous one. Returns NULL if it is invalid, which is
+ * reported under the name `place`. */
 const struct fc_json_view *fc_json_map_load(struct fc_json_map *map, struct fc_span text,
                                             const char *place);
 /* The node of an IRI, or a new blank node if `iri` is NULL or not an absolute IRI. */
@@ -109,9 +112,9 @@ fc_rdf_id fc_json_map_node(struct fc_json_map *map, const char *iri);
 void fc_json_map_describe(struct fc_json_map *map, fc_rdf_id subject,
                           const struct fc_json_shape *shape, const struct fc_json_view *value);
 
-/* For `convert` functions, and for what a table cannot express. */
-
-/* The first value at a path, and its text if it is a string or a number; else NULL. */
+/* Return the first value at a path, or its text if it is a string or a number; otherwise NULL.
+ * These and the following functions serve `convert` callbacks, and whatever a table cannot
+ * express. */
 const struct fc_json_view *fc_json_map_find(struct fc_json_map *map,
                                             const struct fc_json_view *from, const char *path);
 const char *fc_json_map_text(struct fc_json_map *map, const struct fc_json_view *from,
@@ -124,8 +127,11 @@ const char *fc_json_map_escape(struct fc_json_map *map, const char *text);
 /* Adds a text in any form but NODE and CUSTOM; NULL adds nothing. */
 void fc_json_map_add(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                      enum fc_json_form form, const char *text);
+/* Adds a statement with a ready-made term. One that is invalid or too long is reported and
+ * skipped. */
 void fc_json_map_term(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                       const struct fc_rdf_term *value);
+/* Adds a statement between two nodes. */
 void fc_json_map_link(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                       fc_rdf_id object);
 /* Adds a nested node for a value, which may be NULL, as a row of the form NODE does. */

@@ -28,7 +28,7 @@ void fc_json_sequence_total(struct fc_json_map *map, uint64_t total)
                     fc_json_map_format(map, "%" PRIu64, total));
 }
 
-/* The length of the array or object at the start of the text; 0: it is broken. */
+/* Returns the length of the array or object at the start of the text, or 0 if it is malformed. */
 static size_t value_len(struct fc_span text)
 {
     struct fc_json_skim skim;
@@ -52,28 +52,29 @@ enum fc_err fc_json_sequence_convert(
 {
     struct fc_json_map map = {.catalogue = catalogue};
     struct fc_json_sequence sequence = {0};
-    const struct fc_span all = file->bytes;
-    const bool lines = fc_json_skim_is_whole(first_line(all));
-    for (size_t at = 0, len; at < all.len && map.err == FC_OK; at += len) {
-        struct fc_span rest = fc_span(all.data + at, all.len - at);
+    const struct fc_span input = file->bytes;
+    const bool is_json_lines = fc_json_skim_is_whole(first_line(input));
+    for (size_t at = 0, len; at < input.len && map.err == FC_OK; at += len) {
+        struct fc_span rest = fc_span(input.data + at, input.len - at);
         len = 1;
         if (fc_ascii_space(rest.data[0]))
             continue;
-        rest = lines ? first_line(rest) : rest;
+        rest = is_json_lines ? first_line(rest) : rest;
         len = value_len(rest);
         if (len > 0) {
             add(&map, file, &sequence, fc_span(rest.data, len));
             if (sequence.broken && map.err == FC_OK) {
-                fc_json_view_place(all, sequence.broken, &fault->line, &fault->column);
+                fc_json_view_place(input, sequence.broken, &fault->line, &fault->column);
                 map.err =
                     fc_error_set(fault, FC_E_FORMAT,
                                  "the list of records is malformed here: save the file again");
             }
-        } else if (lines && at + rest.len < all.len) { /* a cut-off file has no final line end */
+        } else if (is_json_lines &&
+                   at + rest.len < input.len) { /* a cut-off file has no final line end */
             len = rest.len;
             (void)fc_json_sequence_load(&sequence, &map, rest);
         } else {
-            fc_json_view_place(all, rest.data, &fault->line, &fault->column);
+            fc_json_view_place(input, rest.data, &fault->line, &fault->column);
             map.err = fc_error_set(
                 fault, FC_E_FORMAT,
                 "the JSON that starts here is cut off or malformed: save the file again");

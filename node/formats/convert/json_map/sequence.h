@@ -7,7 +7,7 @@
 #include "node/formats/dcat_import/source_file.h"
 
 struct fc_json_sequence {
-    uint64_t records;
+    uint64_t records;      /* how many have been loaded */
     const uint8_t *broken; /* set by `add`: where a list is malformed, so that its rest is lost */
 };
 

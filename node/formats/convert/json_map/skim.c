@@ -4,6 +4,7 @@
 #include "store/util/json/parser.h"
 #include "store/util/pack.h"
 
+/* Skips white space, and returns the next byte without consuming it, or 0 at the end. */
 static uint8_t peek(struct fc_json_skim *skim)
 {
     while (skim->at < skim->end && fc_ascii_space(*skim->at))

@@ -6,6 +6,7 @@
 
 #include "store/util/bytes.h"
 
+/* A cursor over one array or object. It, and every span that is returned, points into the text. */
 struct fc_json_skim {
     const uint8_t *at, *end;
     bool object;
@@ -22,7 +23,7 @@ bool fc_json_skim_next(struct fc_json_skim *skim, struct fc_span *name, struct f
 struct fc_span fc_json_skim_member(struct fc_span object, const char *name);
 /* Whether the text is one array or object that is not cut off. */
 bool fc_json_skim_is_whole(struct fc_span text);
-/* Decodes a string; writes "" if the value is none, is not UTF-8 or does not fit. */
+/* Decodes a string; writes "" if the value is not a string, is not UTF-8 or does not fit. */
 void fc_json_skim_text(struct fc_span value, char *out, size_t size);
 /* Reads a number, with or without quotes, that is a whole number of at most 18 digits. */
 bool fc_json_skim_count(struct fc_span value, uint64_t *count);

@@ -6,7 +6,8 @@
 #include "store/rdf/graph/iri.h"
 #include "store/util/url.h"
 
-static bool is_ready(struct fc_json_map *map)
+/* Creates the catalogue's graph if need be. Returns false after any error. */
+static bool ensure_graph(struct fc_json_map *map)
 {
     if (map->err == FC_OK && !map->catalogue->rdf)
         map->err = fc_rdf_create(&map->catalogue->rdf);
@@ -15,7 +16,7 @@ static bool is_ready(struct fc_json_map *map)
 
 enum fc_err fc_json_map_finish(struct fc_json_map *map)
 {
-    (void)is_ready(map); /* a page without records still has a graph */
+    (void)ensure_graph(map); /* a page without records still has a graph */
     fc_arena_finish(&map->arena);
     map->record = NULL;
     return map->err;
@@ -64,7 +65,7 @@ const struct fc_json_view *fc_json_map_load(struct fc_json_map *map, struct fc_s
     struct fc_error fault;
     fc_arena_clear(&map->arena);
     map->record = fc_json_map_format(map, "%s", place);
-    if (!is_ready(map))
+    if (!ensure_graph(map))
         return NULL;
     enum fc_err err = fc_json_view_load(&map->arena, text, false, &record, &fault);
     if (err == FC_E_NOMEM)
@@ -82,7 +83,7 @@ fc_rdf_id fc_json_map_node(struct fc_json_map *map, const char *iri)
 {
     char label[24];
     fc_rdf_id node = FC_RDF_NONE;
-    if (!is_ready(map))
+    if (!ensure_graph(map))
         return node;
     struct fc_rdf *rdf = map->catalogue->rdf;
     const struct fc_span text = fc_span_str(iri ? iri : "");
@@ -98,7 +99,7 @@ void fc_json_map_link(struct fc_json_map *map, fc_rdf_id subject, const char *pr
                       fc_rdf_id object)
 {
     fc_rdf_id predicate = FC_RDF_NONE;
-    if (is_ready(map))
+    if (ensure_graph(map))
         map->err = fc_rdf_intern_iri(map->catalogue->rdf, property, &predicate);
     if (map->err == FC_OK) {
         map->err = fc_rdf_add_ids(map->catalogue->rdf, subject, predicate, object);
@@ -110,7 +111,7 @@ void fc_json_map_term(struct fc_json_map *map, fc_rdf_id subject, const char *pr
                       const struct fc_rdf_term *value)
 {
     fc_rdf_id object = FC_RDF_NONE;
-    if (!is_ready(map))
+    if (!ensure_graph(map))
         return;
     bool fits = value->text.len + value->datatype.len + value->language.len < FC_RDF_TERM_BYTES_MAX;
     enum fc_err err = fits ? fc_rdf_intern(map->catalogue->rdf, value, &object) : FC_E_FORMAT;

@@ -13,6 +13,7 @@
 #define GEOSPARQL "http://www.opengis.net/ont/geosparql#"
 #define THEMES    "http://publications.europa.eu/resource/authority/data-theme/"
 
+/* The subject and property of a statement whose value is being converted. */
 struct slot {
     struct fc_json_map *map;
     fc_rdf_id subject;
@@ -29,7 +30,7 @@ static void add_literal(const struct slot *slot, const char *text, const char *d
     fc_json_map_term(slot->map, slot->subject, slot->property, &term);
 }
 
-static void complain(const struct slot *slot, const char *text, const char *problem)
+static void report_value(const struct slot *slot, const char *text, const char *problem)
 {
     const char *name = slot->property + strlen(slot->property);
     while (name > slot->property && name[-1] != '/' && name[-1] != '#')
@@ -41,23 +42,23 @@ static void complain(const struct slot *slot, const char *text, const char *prob
 
 static void add_iri(const struct slot *slot, const char *text)
 {
-    struct fc_buf whole = {0}, iri = {0};
+    struct fc_buf absolute = {0}, iri = {0};
     const struct fc_span given = fc_span_str(text);
     const char *base = slot->map->base;
     if (fc_iri_is_absolute(given))
-        fc_buf_append(&whole, given.data, given.len);
-    else if (!fc_iri_typed(given, &whole) && base && strchr("/.?", text[0]))
-        fc_iri_resolve(fc_span_str(base), given, &whole);
-    if (whole.len > 0)
-        fc_iri_mend(fc_buf_span(&whole), &iri);
+        fc_buf_append(&absolute, given.data, given.len);
+    else if (!fc_iri_typed(given, &absolute) && base && strchr("/.?", text[0]))
+        fc_iri_resolve(fc_span_str(base), given, &absolute);
+    if (absolute.len > 0)
+        fc_iri_mend(fc_buf_span(&absolute), &iri);
     const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = fc_buf_span(&iri)};
-    if (whole.failed || iri.failed)
+    if (absolute.failed || iri.failed)
         slot->map->err = FC_E_NOMEM;
     else if (iri.len > 0 && fc_rdf_iri_ok(term.text))
         fc_json_map_term(slot->map, slot->subject, slot->property, &term);
     else
-        complain(slot, text, "is not a URL: skipped");
-    fc_buf_finish(&whole);
+        report_value(slot, text, "is not a URL: skipped");
+    fc_buf_finish(&absolute);
     fc_buf_finish(&iri);
 }
 
@@ -71,7 +72,7 @@ static void add_mailto(const struct slot *slot, const char *text)
         if (strchr(iri, '@') && !strchr(iri, ' '))
             add_iri(slot, iri);
         else
-            complain(slot, text, "is not an email address: skipped");
+            report_value(slot, text, "is not an email address: skipped");
         text += len;
     }
 }
@@ -79,10 +80,10 @@ static void add_mailto(const struct slot *slot, const char *text)
 /* Adds the value as DCAT-AP wants it; false if it has no such form. */
 static bool add_fitted(const struct slot *slot, enum fc_dcat_value kind, const char *text)
 {
-    char room[FC_DCAT_ROOM_BYTES];
+    char buffer[FC_DCAT_ROOM_BYTES];
     const struct fc_rdf_term given = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
     struct fc_rdf_term fitted = given;
-    if (fc_dcat_value_fit(kind, &given, &fitted, room) == FC_DCAT_UNFIT)
+    if (fc_dcat_value_fit(kind, &given, &fitted, buffer) == FC_DCAT_UNFIT)
         return false;
     fc_json_map_term(slot->map, slot->subject, slot->property, &fitted);
     return true;
@@ -92,7 +93,7 @@ static void add_typed(const struct slot *slot, enum fc_dcat_value kind, const ch
                       const char *problem)
 {
     if (!add_fitted(slot, kind, text)) {
-        complain(slot, text, problem);
+        report_value(slot, text, problem);
         add_literal(slot, text, "", NULL);
     }
 }

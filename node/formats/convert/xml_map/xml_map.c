@@ -62,11 +62,13 @@ struct selection {
     size_t count;
 };
 
-static bool collect(void *ctx, const struct fc_xml_node *node)
+static bool append_match(void *ctx, const struct fc_xml_node *node)
 {
     struct selection *selection = ctx;
     const size_t count = selection->count;
-    if ((count & (count + 1)) == 0) { /* full, with the NULL at its end */
+    /* The capacity is a power of two and includes the final NULL, so the array is full when count +
+     * 1 is a power of two. */
+    if ((count & (count + 1)) == 0) {
         void *larger = allocate(selection->map, 2 * (count + 1) * sizeof(void *));
         if (!larger)
             return false;
@@ -82,7 +84,7 @@ const struct fc_xml_node *const *fc_xml_select(struct fc_xml_map *map,
 {
     static const struct fc_xml_node *none[] = {NULL};
     struct selection selection = {map, none, 0};
-    return fc_xml_each(node, path, collect, &selection) ? selection.nodes : none;
+    return fc_xml_each(node, path, append_match, &selection) ? selection.nodes : none;
 }
 
 bool fc_xml_has(const struct fc_xml_subject *subject, const char *property)
@@ -110,8 +112,8 @@ static bool intern(struct fc_xml_map *map, const struct fc_rdf_term *term, fc_rd
     return err == FC_OK;
 }
 
-static void add_id(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
-                   fc_rdf_id object);
+static void add_statement(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                          const char *property, fc_rdf_id object);
 
 static bool add_subject(struct fc_xml_map *map, struct fc_xml_subject *subject)
 {
@@ -122,12 +124,12 @@ static bool add_subject(struct fc_xml_map *map, struct fc_xml_subject *subject)
     if (subject->added)
         fc_xml_add_iri(map, subject, FC_RDF_TYPE, subject->type);
     if (subject->added && subject->parent)
-        add_id(map, subject->parent, subject->property, subject->id);
+        add_statement(map, subject->parent, subject->property, subject->id);
     return subject->added;
 }
 
-static void add_id(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
-                   fc_rdf_id object)
+static void add_statement(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                          const char *property, fc_rdf_id object)
 {
     fc_rdf_id predicate;
     if ((!subject->added && !add_subject(map, subject)) || map->err != FC_OK)
@@ -147,7 +149,7 @@ static void add_term(struct fc_xml_map *map, struct fc_xml_subject *subject, con
 {
     fc_rdf_id object;
     if (term->text.len > 0 && intern(map, term, &object))
-        add_id(map, subject, property, object);
+        add_statement(map, subject, property, object);
 }
 
 void fc_xml_add_text(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
@@ -284,8 +286,8 @@ void fc_xml_credit(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_text(map, subject, "http://schema.org/creditText", text, NULL);
 }
 
-static void apply(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                  const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+static void apply_rule(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     struct fc_xml_subject inner = {.parent = subject, .property = rule->property};
     const char *text = node->text, *language = fc_xml_text(node, "@lang");
@@ -327,7 +329,7 @@ void fc_xml_map(struct fc_xml_map *map, struct fc_xml_subject *subject,
     for (const struct fc_xml_rule *rule = rules; rule->path; rule++) {
         const struct fc_xml_node *const *match = fc_xml_select(map, node, rule->path);
         for (; *match && !(rule->once && fc_xml_has(subject, rule->property)); match++)
-            apply(map, subject, *match, rule);
+            apply_rule(map, subject, *match, rule);
     }
 }
 

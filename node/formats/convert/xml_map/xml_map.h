@@ -28,6 +28,7 @@ static inline struct fc_xml_subject fc_xml_child(struct fc_xml_subject *parent,
 
 struct fc_xml_map;
 struct fc_xml_rule;
+/* The callback of an FC_XML_CALL rule. It gets each node that the rule's path matches. */
 typedef void fc_xml_call(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule);
 
@@ -41,12 +42,14 @@ enum fc_xml_form {
     FC_XML_NODE,  /* a blank node of class `type` with `rules`; no property: the same subject */
     FC_XML_CALL,  /* whatever `call` adds */
 };
-struct fc_xml_rule { /* a table ends with a NULL path */
+/* Maps the matches of a path (xml_tree.h has the syntax) to a property. A table of rules ends with
+ * a NULL path. */
+struct fc_xml_rule {
     const char *path;
     const char *property;
     enum fc_xml_form form;
-    bool once; /* only while the subject lacks the property: earlier rules and matches win */
-    const char *type;
+    bool once;        /* only while the subject lacks the property: earlier rules and matches win */
+    const char *type; /* a class or datatype, or an argument for `call` */
     const struct fc_xml_rule *rules;
     fc_xml_call *call;
 };
@@ -58,36 +61,40 @@ struct fc_xml_map { /* for one record; set the first four members, the rest is z
     struct fc_rdf *rdf;
     struct fc_rdf_diagnostics *odds; /* for values that the graph refuses */
     const char *language;            /* may be NULL */
-    void *ctx;                       /* for calls */
+    void *ctx;                       /* for callbacks */
     struct fc_arena arena;
     enum fc_err err;
 };
+/* Applies a table of rules to `node`, adding statements about `subject`. */
 void fc_xml_map(struct fc_xml_map *map, struct fc_xml_subject *subject,
                 const struct fc_xml_node *node, const struct fc_xml_rule *rules);
 /* Frees the map's memory and returns its first error: FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_map_finish(struct fc_xml_map *map);
 
-/* For calls. `language` and `datatype` may be NULL; an invalid language tag is left out. */
+/* These add one statement each, from callbacks. `language` and `datatype` may be NULL; an invalid
+ * language tag is left out. */
 void fc_xml_add_text(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                      const char *text, const char *language);
 void fc_xml_add_typed(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                       const char *text, const char *datatype);
 void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                      const char *text);
-/* Spaces and the like are percent-encoded. `iri` may be NULL; what is no IRI is skipped. */
+/* Spaces and the like are percent-encoded. `iri` is skipped if it is NULL or not an IRI. */
 void fc_xml_add_iri(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                     const char *iri);
+/* Whether the subject has been given a value for this property. */
 bool fc_xml_has(const struct fc_xml_subject *subject, const char *property);
 bool fc_xml_is_url(const char *text); /* http, https, ftp, ftps or sftp */
 /* Adds a box, or a point, to a location: west, south, east and north. Other texts are reported. */
 void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
                     const char *const sides[4]);
-/* A call for the titles at the path `rule->type`. The first is the main one. A later one is its
+/* A callback for the titles at the path `rule->type`. The first is the main one. A later one is its
  * translation if it is the first in another language, and otherwise an alternative title. */
 fc_xml_call fc_xml_titles;
-/* A call for the authors' names at that path. It keeps their order, as schema:creditText "A; B". */
+/* A callback for the authors' names at the path `rule->type`. It keeps their order, as
+ * schema:creditText "A; B". */
 fc_xml_call fc_xml_credit;
-/* Whether it was called before with this key and graph. */
+/* Marks a key as described in this graph, and returns whether it was marked before. */
 bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key);
 /* The code of a format, by the extension of a URL's path; NULL for web pages. */
 const char *fc_xml_file_format(const char *url);
