@@ -72,10 +72,14 @@ bool fc_coverage_sides(struct fc_json_map *map, fc_rdf_id dataset, const char *p
     }
     if (*text || (count != 2 && count != 4))
         return false;
-    const size_t x =
-        fabs(numbers[1]) > 91 || fabs(numbers[count - 1]) > 91; /* the latitude is first */
-    text = fc_json_map_format(map, "BOX(%.10g %.10g,%.10g %.10g)", numbers[x], numbers[1 - x],
-                              numbers[count - 2 + x], numbers[count - 1 - x]);
+
+    /* If a second number is too large for a latitude, the latitude must come first. */
+    const double *first = numbers, *last = numbers + count - 2;
+    const bool swapped = fabs(first[1]) > 91 || fabs(last[1]) > 91;
+    const size_t lon = swapped ? 1 : 0;
+    const size_t lat = 1 - lon;
+    text = fc_json_map_format(map, "BOX(%.10g %.10g,%.10g %.10g)", first[lon], first[lat],
+                              last[lon], last[lat]);
     if (!fc_bbox_parse(fc_span_str(text), &box))
         return false;
 

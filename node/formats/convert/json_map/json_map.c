@@ -76,10 +76,11 @@ static void add_node(const struct walk *walk, const struct fc_json_view *value)
 static void add_text(const struct walk *walk, const char *text)
 {
     const struct fc_json_rule *rule = walk->rule;
-    for (size_t len; rule->flags & FC_JSON_RULE_COMMAS && text[len = strcspn(text, ",")];
-         text += len + 1) {
+    while ((rule->flags & FC_JSON_RULE_COMMAS) && strchr(text, ',')) {
+        size_t len = strcspn(text, ",");
         fc_json_map_add(walk->map, walk->subject, rule->property, rule->form,
                         fc_json_map_format(walk->map, "%.*s", (int)len, text));
+        text += len + 1;
     }
     fc_json_map_add(walk->map, walk->subject, rule->property, rule->form, text);
 }
@@ -166,7 +167,8 @@ static void follow_path(struct walk *walk, const struct fc_json_view *value, str
                         const char *path)
 {
     const struct fc_json_rule *rule = walk->rule;
-    if (walk->map->err != FC_OK || (walk->first && (!rule || rule->flags & FC_JSON_RULE_ONE)))
+    const bool wants_one = !rule || (rule->flags & FC_JSON_RULE_ONE);
+    if (walk->map->err != FC_OK || (walk->first && wants_one))
         return;
     value =
         rule && rule->flags & FC_JSON_RULE_ENCODED ? decode_embedded_json(walk->map, value) : value;
@@ -185,9 +187,14 @@ static void follow_path(struct walk *walk, const struct fc_json_view *value, str
         if (is_blank(next) && walk->map->fallback && fc_json_view_is_object(value))
             next = walk->map->fallback(value, name);
         path += name.len;
-        filter = *path == '[' ? fc_span(path + 1, strcspn(path + 1, "]")) : fc_span(NULL, 0);
-        path += *path == '[' ? filter.len + 2 : 0;
-        follow_path(walk, next, filter, path + (*path == '.'));
+        filter = fc_span(NULL, 0);
+        if (*path == '[') {
+            filter = fc_span(path + 1, strcspn(path + 1, "]"));
+            path += filter.len + strlen("[]");
+        }
+        if (*path == '.')
+            path++;
+        follow_path(walk, next, filter, path);
     }
 }
 

@@ -17,7 +17,8 @@ const struct fc_json_view *fc_json_sequence_load(struct fc_json_sequence *sequen
         char id[256];
         fc_json_skim_text(fc_json_skim_member(text, "id"), id, sizeof id);
         fc_inventory_record(&map->catalogue->inventory, id[0] ? id : place, NULL);
-        map->catalogue->inventory.unidentified += !id[0];
+        if (!id[0])
+            map->catalogue->inventory.unidentified++;
     }
     return record;
 }

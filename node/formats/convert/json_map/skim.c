@@ -20,10 +20,15 @@ static struct fc_span skip_value(struct fc_json_skim *skim)
         bool closes = *at == '}' || *at == ']';
         if (depth == 0 && (closes || *at == ',' || *at == ':' || fc_ascii_space(*at)))
             break;
-        if (*at == '"' && (at = fc_json_closing_quote(at, skim->end)) == skim->end)
-            break;
-        depth += *at == '{' || *at == '[';
-        depth -= closes;
+        if (*at == '"') {
+            at = fc_json_closing_quote(at, skim->end);
+            if (at == skim->end)
+                break;
+        } else if (*at == '{' || *at == '[') {
+            depth++;
+        } else if (closes) {
+            depth--;
+        }
     }
     skim->broken = at == skim->end || at == start;
     skim->at = at;
@@ -40,8 +45,10 @@ bool fc_json_skim_open(struct fc_json_skim *skim, struct fc_span text)
     uint8_t first = peek(skim);
     skim->object = first == '{';
     skim->broken = first != '{' && first != '[';
-    skim->at += !skim->broken;
-    return !skim->broken;
+    if (skim->broken)
+        return false;
+    skim->at++;
+    return true;
 }
 
 bool fc_json_skim_next(struct fc_json_skim *skim, struct fc_span *name, struct fc_span *value)

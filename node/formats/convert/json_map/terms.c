@@ -64,7 +64,8 @@ static void add_iri(const struct slot *slot, const char *text)
 
 static void add_mailto(const struct slot *slot, const char *text)
 {
-    text += fc_ascii_begins(fc_span_str(text), "mailto:") ? strlen("mailto:") : 0;
+    if (fc_ascii_begins(fc_span_str(text), "mailto:"))
+        text += strlen("mailto:");
     for (text += strspn(text, " ,;"); *text; text += strspn(text, " ,;")) {
         size_t len = strcspn(text, ",;");
         const struct fc_span address = fc_ascii_trim(fc_span(text, len));
@@ -220,6 +221,9 @@ void fc_json_map_add(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     const struct fc_span stripped = fc_ascii_strip(fc_span_str(text));
     const size_t len = stripped.len;
     text = (const char *)stripped.data;
-    if (len > 0)
-        add_form(&slot, form, text[len] ? fc_json_map_format(map, "%.*s", (int)len, text) : text);
+    if (len == 0)
+        return;
+    if (text[len] != '\0') /* copy it without its trailing white space */
+        text = fc_json_map_format(map, "%.*s", (int)len, text);
+    add_form(&slot, form, text);
 }

@@ -45,8 +45,11 @@ const char *fc_xml_escape(struct fc_xml_map *map, const char *text, bool all)
         return "";
     for (; *text; text++) {
         uint8_t c = (uint8_t)*text;
-        bool plain = all ? fc_ascii_letter(c) || fc_ascii_digit(c) || strchr("-._~", c)
-                         : c > ' ' && c != 0x7f && !strchr("<>\"{}|\\^`", c);
+        bool plain;
+        if (all)
+            plain = fc_ascii_letter(c) || fc_ascii_digit(c) || strchr("-._~", c);
+        else
+            plain = c > ' ' && c != 0x7f && !strchr("<>\"{}|\\^`", c);
         if (plain)
             *at++ = *text;
         else
