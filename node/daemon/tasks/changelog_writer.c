@@ -4,91 +4,96 @@
 #include "node/os/clock.h"
 
 enum {
-    PART_US = 10 * 1000,          /* target time per batch, excluding its commit */
-    PART_BESIDE_US = 3000,        /* including the commit, when a writer may be waiting */
+    BATCH_US = 10 * 1000,         /* target time per batch, excluding its commit */
+    SHORT_BATCH_US = 3000,        /* including the commit, when a writer may be waiting */
     BEHIND_US = 60 * 1000 * 1000, /* a backlog this old ends the use of short batches */
     BULK_US = 10 * 1000 * 1000,   /* pause between batches during bulk writes */
-    REST = 9,                     /* pause, in batch times: uses at most 10% of a core */
-    NEWS_US = 1000 * 1000,        /* between checks, to batch single changes */
-    LOOK_US = 10 * 1000 * 1000,
+    PAUSE_FACTOR = 9,             /* pause, in batch times: uses at most 10% of a core */
+    COALESCE_US = 1000 * 1000,    /* between checks, to batch single changes */
+    RECHECK_US = 10 * 1000 * 1000,
     WAIT_US = 500 * 1000,
-    ROOM_BYTES = 16 * 1024 * 1024,
-    ENTRIES_LEAST = 16,
+    RESERVE_BYTES = 16 * 1024 * 1024,
+    ENTRIES_MIN = 16,
     ENTRIES_FIRST = 64,
-    ENTRIES_MOST = 4096,
+    ENTRIES_MAX = 4096,
 };
 
-static bool is_news(const struct fc_changelog_writer *telling)
+static bool has_work(const struct fc_changelog_writer *writer)
 {
-    struct fc_arrival_mark mark = fc_replica_arrival_mark(telling->replica);
-    return telling->more || mark.epoch != telling->seen.epoch || mark.index != telling->seen.index;
+    struct fc_arrival_mark mark = fc_replica_arrival_mark(writer->replica);
+    return writer->more || mark.epoch != writer->seen.epoch || mark.index != writer->seen.index;
 }
 
-uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *telling)
+uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *writer)
 {
-    return is_news(telling) ? telling->next_us : telling->look_us;
+    return has_work(writer) ? writer->next_us : writer->look_us;
 }
 
 /* *took_us excludes the commit, whose cost hardly depends on the batch size. */
-static enum fc_err tell(struct fc_changelog_writer *telling, uint32_t entries, uint64_t *took_us)
+static enum fc_err write_batch(struct fc_changelog_writer *writer, uint32_t entries,
+                               uint64_t *took_us)
 {
-    struct fc_replica *replica = telling->replica;
-    enum fc_err err = fc_service_begin(replica, ROOM_BYTES);
+    struct fc_replica *replica = writer->replica;
+    enum fc_err err = fc_service_begin(replica, RESERVE_BYTES);
     if (err != FC_OK)
         return err;
     uint64_t start_us = fc_clock_mono_us();
-    err = fc_activity_follow(replica, &telling->place, fc_clock_wall_ms() * 1000, entries,
-                             &telling->more);
+    err = fc_activity_follow(replica, &writer->place, fc_clock_wall_ms() * 1000, entries,
+                             &writer->more);
     *took_us = fc_clock_mono_us() - start_us;
     return fc_service_end(replica, err);
 }
 
-/* The batch size that would have taken `part_us` at the last batch's rate. */
-static uint32_t fit(uint32_t entries, uint64_t part_us, uint64_t took_us)
+/* The batch size that would have taken `target_us` at the last batch's rate, but at most twice the
+ * last size. */
+static uint32_t next_batch_size(uint32_t entries, uint64_t target_us, uint64_t took_us)
 {
-    uint64_t fits = (uint64_t)entries * part_us / (took_us + 1);
-    fits = fits > 2 * (uint64_t)entries ? 2 * (uint64_t)entries : fits;
-    fits = fits < ENTRIES_MOST ? fits : ENTRIES_MOST;
-    return fits > ENTRIES_LEAST ? (uint32_t)fits : ENTRIES_LEAST;
+    uint64_t size = (uint64_t)entries * target_us / (took_us + 1);
+    size = size > 2 * (uint64_t)entries ? 2 * (uint64_t)entries : size;
+    size = size < ENTRIES_MAX ? size : ENTRIES_MAX;
+    return size > ENTRIES_MIN ? (uint32_t)size : ENTRIES_MIN;
 }
 
-enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_us,
-                                    enum fc_changelog_writer_beside beside)
+enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t now_us,
+                                    enum fc_changelog_writer_beside load)
 {
-    if (now_us < fc_changelog_writer_due_us(telling))
+    if (now_us < fc_changelog_writer_due_us(writer))
         return FC_OK;
-    if (beside == FC_CHANGELOG_WRITER_BESIDE_READ ||
-        (beside == FC_CHANGELOG_WRITER_BESIDE_BULK && now_us < telling->ended_us + BULK_US)) {
-        telling->next_us = telling->look_us = now_us + WAIT_US;
+    if (load == FC_CHANGELOG_WRITER_BESIDE_READ ||
+        (load == FC_CHANGELOG_WRITER_BESIDE_BULK && now_us < writer->ended_us + BULK_US)) {
+        writer->next_us = writer->look_us = now_us + WAIT_US;
         return FC_OK;
     }
-    struct fc_arrival_mark mark = fc_replica_arrival_mark(telling->replica);
-    telling->behind_us = telling->more ? telling->behind_us : now_us;
-    bool brief =
-        beside == FC_CHANGELOG_WRITER_BESIDE_NEWS && now_us < telling->behind_us + BEHIND_US;
-    uint32_t *entries = brief ? &telling->entries_beside : &telling->entries;
+
+    struct fc_arrival_mark mark = fc_replica_arrival_mark(writer->replica);
+    writer->behind_us = writer->more ? writer->behind_us : now_us;
+    bool is_short =
+        load == FC_CHANGELOG_WRITER_BESIDE_NEWS && now_us < writer->behind_us + BEHIND_US;
+    uint32_t *entries = is_short ? &writer->entries_beside : &writer->entries;
     *entries = *entries ? *entries : ENTRIES_FIRST;
+
     uint64_t took_us = 0;
-    if (telling->interop)
-        fc_interop_set_log_busy_until(telling->interop, UINT64_MAX);
-    enum fc_err err = tell(telling, *entries, &took_us);
-    if (telling->interop)
-        fc_interop_set_log_busy_until(telling->interop, fc_clock_wall_ms());
+    if (writer->interop)
+        fc_interop_set_log_busy_until(writer->interop, UINT64_MAX);
+    enum fc_err err = write_batch(writer, *entries, &took_us);
+    if (writer->interop)
+        fc_interop_set_log_busy_until(writer->interop, fc_clock_wall_ms());
+
     uint64_t end_us = fc_clock_mono_us();
-    telling->ended_us = end_us;
-    telling->look_us = end_us + LOOK_US;
+    writer->ended_us = end_us;
+    writer->look_us = end_us + RECHECK_US;
     if (err != FC_OK) {
-        telling->place = (struct fc_activity_place){0}; /* it may be ahead of the store */
-        telling->more = true;
+        writer->place = (struct fc_activity_place){0}; /* it may be ahead of the store */
+        writer->more = true;
         return err;
     }
-    if (telling->more) {
-        *entries = brief ? fit(*entries, PART_BESIDE_US, end_us - now_us)
-                         : fit(*entries, PART_US, took_us);
-        telling->next_us = end_us + REST * (end_us - now_us);
+    if (writer->more) {
+        *entries = is_short ? next_batch_size(*entries, SHORT_BATCH_US, end_us - now_us)
+                            : next_batch_size(*entries, BATCH_US, took_us);
+        writer->next_us = end_us + PAUSE_FACTOR * (end_us - now_us);
     } else {
-        telling->seen = mark;
-        telling->next_us = end_us + NEWS_US;
+        writer->seen = mark;
+        writer->next_us = end_us + COALESCE_US;
     }
     return FC_OK;
 }

@@ -17,21 +17,22 @@ struct fc_changelog_writer {
     uint64_t behind_us;          /* since when there has been a backlog */
     uint32_t entries;            /* size of the next batch on an idle node */
     uint32_t entries_beside;     /* the same, while others are writing */
-    bool more;
+    bool more;                   /* a backlog remains */
 };
 /* When the next batch is due. */
-uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *telling);
-/* The node's other activity. */
+uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *writer);
+/* What else the node is doing. */
 enum fc_changelog_writer_beside {
     FC_CHANGELOG_WRITER_ALONE,
-    FC_CHANGELOG_WRITER_BESIDE_NEWS, /* single writes, each of which would wait for the batch */
-    FC_CHANGELOG_WRITER_BESIDE_BULK, /* bulk writes: they have priority, the log catches up later */
-    FC_CHANGELOG_WRITER_BESIDE_READ, /* a whole-store read, which pins every changed page: the
-                                        writer pauses */
+    /* Single writes, each of which would wait for the batch. */
+    FC_CHANGELOG_WRITER_BESIDE_NEWS,
+    /* Bulk writes. They have priority, and the log catches up later. */
+    FC_CHANGELOG_WRITER_BESIDE_BULK,
+    /* A read of the whole store, which pins every changed page. The writer pauses. */
+    FC_CHANGELOG_WRITER_BESIDE_READ,
 };
 /* Runs a batch if one is due, in its own transaction. */
-FC_MUST_USE enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *telling,
-                                                uint64_t now_us,
-                                                enum fc_changelog_writer_beside beside);
+FC_MUST_USE enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t now_us,
+                                                enum fc_changelog_writer_beside load);
 
 #endif

@@ -13,8 +13,10 @@ enum {
     RETRY_SHARE = 8, /* the longest pause between retries is 1/N of erase_within */
 };
 
-static void note_failure(struct fc_erasure_schedule *schedule, const char *problem,
-                         uint64_t within_ms, uint64_t now_us)
+/* Backs off and logs the failure. `problem` is used unless the pass has saved its own
+ * explanation. */
+static void schedule_retry(struct fc_erasure_schedule *schedule, const char *problem,
+                           uint64_t within_ms, uint64_t now_us)
 {
     struct fc_erasure erasure;
     fc_erasure_read(schedule->home, &erasure);
@@ -40,8 +42,8 @@ static void reap(struct fc_erasure_schedule *schedule, uint64_t within_ms, uint6
         schedule->backoff_ms = 0;
         fc_log_say(schedule->log, FC_LOG_INFO, "erased deleted and withheld text from the disk");
     } else {
-        note_failure(schedule, "the pass ended early; run fedcat erase to see why", within_ms,
-                     now_us);
+        schedule_retry(schedule, "the pass ended early; run fedcat erase to see why", within_ms,
+                       now_us);
     }
 }
 
@@ -88,7 +90,7 @@ void fc_erasure_schedule_run(struct fc_erasure_schedule *schedule, uint64_t with
     schedule->started_ms = fc_clock_wall_ms();
     schedule->child = fc_spawn_self(arguments);
     if (schedule->child == 0)
-        note_failure(schedule, "cannot start a process", within_ms, now_us);
+        schedule_retry(schedule, "cannot start a process", within_ms, now_us);
 }
 
 void fc_erasure_schedule_finish(struct fc_erasure_schedule *schedule)

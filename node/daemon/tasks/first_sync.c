@@ -28,16 +28,16 @@ static void defer_index(struct fc_first_sync *sync, uint64_t now_us, uint64_t en
 }
 
 /* A node is established once it has been in sync, or holds entries from before this sync. */
-static void decide(struct fc_first_sync *sync, uint64_t now_us)
+static void decide_whether_to_defer(struct fc_first_sync *sync, uint64_t now_us)
 {
     struct fc_core_status status;
-    struct fc_digest held;
-    if (fc_replica_digest(sync->replica, &held) != FC_OK)
+    struct fc_digest stored;
+    if (fc_replica_digest(sync->replica, &stored) != FC_OK)
         return;
     fc_core_get_status(sync->core, &status);
     uint64_t announced = fc_core_entries_announced(sync->core);
-    bool arriving = sync->begun && announced > 0 && held.entries < FC_FIRST_SYNC_LARGE;
-    if (status.synced_ms != 0 || (held.entries > 0 && !arriving))
+    bool arriving = sync->begun && announced > 0 && stored.entries < FC_FIRST_SYNC_LARGE;
+    if (status.synced_ms != 0 || (stored.entries > 0 && !arriving))
         sync->decided = true;
     else if (announced >= FC_FIRST_SYNC_LARGE)
         defer_index(sync, now_us, announced);
@@ -58,7 +58,7 @@ static void renew_wait(struct fc_first_sync *sync, uint64_t now_us)
 void fc_first_sync_run(struct fc_first_sync *sync, uint64_t now_us)
 {
     if (!sync->decided)
-        decide(sync, now_us);
+        decide_whether_to_defer(sync, now_us);
     else if (sync->until_us != 0)
         renew_wait(sync, now_us);
 }

@@ -16,7 +16,7 @@ struct fc_first_sync {
     const struct fc_transport *transport;
     const struct fc_log *log;
     bool begun;        /* peers have announced entries to the empty node */
-    bool decided;      /* the index was given up, or will not be */
+    bool decided;      /* whether to defer the index has been decided */
     uint64_t until_us; /* the index waits until then; 0: it does not */
     uint64_t bytes_in; /* received from peers when that was set */
 };

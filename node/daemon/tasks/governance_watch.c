@@ -45,8 +45,8 @@ static enum fc_err settle_charters(const struct fc_governance_watch *watch, uint
     return err;
 }
 
-/* After conflicting recoveries, the owner applies with a new key. Its heads are not foreign here.
- */
+/* Marks an imposed feed key as adopted if this home has it. After conflicting recoveries the owner
+ * applies with a new key, whose heads must not count as foreign here. */
 static enum fc_err adopt_own_key(void *ctx, const struct fc_imposition *mark)
 {
     const struct fc_home *home = ctx;
@@ -118,16 +118,17 @@ static enum fc_err record_changes(struct fc_governance_watch *watch, uint64_t no
     const struct fc_service *service = watch->service;
     struct fc_ledger_id seen = watch->remembered;
     const bool changed = fc_members_changed(fc_replica_ledger(service->replica), &seen);
-    const bool settles = service->clock.view == FC_CLOCK_GOOD &&
-                         fc_settling_is_due(service->replica, now_ms, service->settle_after_ms);
-    if ((!changed && !settles) || !fc_service_is_in_sync(service))
+    const bool settling_due =
+        service->clock.view == FC_CLOCK_GOOD &&
+        fc_settling_is_due(service->replica, now_ms, service->settle_after_ms);
+    if ((!changed && !settling_due) || !fc_service_is_in_sync(service))
         return FC_OK;
     enum fc_err err = changed ? remember_impositions(watch, now_ms) : FC_OK;
     if (err != FC_OK)
         return err;
     watch->remembered = seen;
     remember_operator(watch);
-    return settles ? settle_charters(watch, now_ms) : FC_OK;
+    return settling_due ? settle_charters(watch, now_ms) : FC_OK;
 }
 
 enum fc_err fc_governance_watch_run(struct fc_governance_watch *watch, uint64_t now_us)

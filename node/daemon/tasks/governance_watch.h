@@ -10,12 +10,13 @@
 struct fc_governance_watch { /* set the first two members; the rest starts as zero */
     struct fc_service *service;
     const struct fc_log *log;
-    struct fc_ledger_id remembered, reported; /* the ledger when each was last done */
+    /* The ledger when its changes were last recorded, and when its findings were last logged. */
+    struct fc_ledger_id remembered, reported;
     uint64_t next_us, report_us;
     struct fc_buf logged; /* hashes of the findings' texts, ascending */
 };
 void fc_governance_watch_finish(struct fc_governance_watch *watch);
-/* Errors of the store. */
+/* Call it in every turn of the loop. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_governance_watch_run(struct fc_governance_watch *watch, uint64_t now_us);
 
 #endif

@@ -10,7 +10,7 @@
 #include "node/state/access/grant.h"
 
 enum {
-    QUIET_MS = 5 * 1000, /* certificates expire, and documents come, without an arrival */
+    RECHECK_MS = 5 * 1000, /* certificates expire, and documents come, without an arrival */
     RETRY_MS = 60 * 1000,
     DELTAS_PER_RUN = 16,
 };
@@ -50,8 +50,10 @@ static bool holds_reading_key(const struct fc_service *service, const struct fc_
     return holds;
 }
 
-static enum fc_err keep_provider(struct fc_group_keeper *keeper, struct fc_group_check *check,
-                                 uint64_t now_ms, unsigned *deltas)
+/* Refreshes one provider's groups, unless they were checked, or the refresh was refused, with this
+ * roster. Increments `*deltas` if a delta was signed. */
+static enum fc_err refresh_provider(struct fc_group_keeper *keeper, struct fc_group_check *check,
+                                    uint64_t now_ms, unsigned *deltas)
 {
     static const struct fc_audience refresh = {.action = FC_GROUP_REFRESH};
     struct fc_replica *replica = keeper->service->replica;
@@ -61,6 +63,7 @@ static enum fc_err keep_provider(struct fc_group_keeper *keeper, struct fc_group
         fc_group_checks_has(&keeper->refused, &attempt)) {
         return FC_OK;
     }
+
     enum fc_err code = FC_OK,
                 err = send_request(keeper, &check->participant, &refresh, now_ms, &code);
     const char *id = fc_hex_of(&check->participant);
@@ -81,22 +84,26 @@ static enum fc_err keep_provider(struct fc_group_keeper *keeper, struct fc_group
     return err;
 }
 
+/* Whether the participant is a member in good standing, has never had a reading key here, has
+ * published none, and has its feed key here. */
 static bool needs_reading_key(const struct fc_service *service, const struct fc_hash *participant,
                               uint64_t now_ms)
 {
     struct fc_participant member;
-    struct fc_reading_keys held;
+    struct fc_reading_keys local_keys;
     struct fc_author_key feed_key;
     struct fc_key key;
     if (fc_roster_published_key(service->replica, participant, &key) != FC_E_MISSING ||
         fc_ledger_participant(fc_replica_ledger(service->replica), participant, &member) != FC_OK ||
         member.revocation || member.contested ||
         member.certificate->certificate.not_after_ms < now_ms ||
-        fc_reading_keys_load(service->home, participant, &held) != FC_OK) {
+        fc_reading_keys_load(service->home, participant, &local_keys) != FC_OK) {
         return false;
     }
-    bool had_one = held.count + held.unusable > 0; /* and withdrew it, as `leave` does */
-    fc_reading_keys_finish(&held);
+
+    bool had_one =
+        local_keys.count + local_keys.unusable > 0; /* and withdrew it, as `leave` does */
+    fc_reading_keys_finish(&local_keys);
     if (had_one ||
         fc_author_key_find(service->home, service->key_places,
                            &member.certificate->certificate.feed_key, NULL, &feed_key) != FC_OK) {
@@ -135,12 +142,12 @@ static bool has_passed(uint64_t since_ms, uint64_t wait_ms, uint64_t now_ms)
     return now_ms - since_ms >= wait_ms;
 }
 
-static enum fc_err equip_readers(struct fc_group_keeper *keeper, uint64_t now_ms)
+static enum fc_err make_missing_reading_keys(struct fc_group_keeper *keeper, uint64_t now_ms)
 {
     struct fc_grant *grants = NULL;
     size_t count = 0;
     enum fc_err err = FC_OK;
-    if (!keeper->has_providers || !has_passed(keeper->granted_ms, QUIET_MS, now_ms))
+    if (!keeper->has_providers || !has_passed(keeper->granted_ms, RECHECK_MS, now_ms))
         return FC_OK;
     keeper->granted_ms = now_ms;
     if (fc_grant_list(keeper->service->home, &grants, &count) != FC_OK)
@@ -157,7 +164,8 @@ static enum fc_err equip_readers(struct fc_group_keeper *keeper, uint64_t now_ms
 }
 
 /* The roster takes a scan of all feeds, so it is read only on a node that signs for a provider. */
-static enum fc_err keep_providers(struct fc_group_keeper *keeper, uint64_t now_ms, unsigned *deltas)
+static enum fc_err refresh_providers(struct fc_group_keeper *keeper, uint64_t now_ms,
+                                     unsigned *deltas)
 {
     const struct fc_service *service = keeper->service;
     const struct fc_buf *providers = &keeper->providers.participants;
@@ -171,7 +179,7 @@ static enum fc_err keep_providers(struct fc_group_keeper *keeper, uint64_t now_m
         if (fc_hash_is_zero(&check.roster))
             err = fc_roster_fingerprint(service->replica, service->home, now_ms, &check.roster);
         if (err == FC_OK)
-            err = keep_provider(keeper, &check, now_ms, deltas);
+            err = refresh_provider(keeper, &check, now_ms, deltas);
     }
     return err;
 }
@@ -180,11 +188,12 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes
                                 uint64_t now_ms)
 {
     struct fc_replica *replica = keeper->service->replica;
-    const uint64_t quiet_ms = keeper->waits || pause_ms < QUIET_MS ? QUIET_MS : pause_ms;
+    const uint64_t interval_ms = keeper->waits || pause_ms < RECHECK_MS ? RECHECK_MS : pause_ms;
     if (changes == keeper->changes &&
-        (!keeper->has_providers || !has_passed(keeper->looked_ms, quiet_ms, now_ms))) {
-        return equip_readers(keeper, now_ms);
+        (!keeper->has_providers || !has_passed(keeper->looked_ms, interval_ms, now_ms))) {
+        return make_missing_reading_keys(keeper, now_ms);
     }
+
     keeper->changes = changes;
     keeper->waits = false;
     keeper->looked_ms = now_ms;
@@ -192,15 +201,16 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes
         fc_group_checks_finish(&keeper->refused);
         keeper->cleared_ms = now_ms;
     }
+
     const struct fc_restricted_id index = fc_group_index_id();
     const struct fc_hash index_hash = fc_key_hash(fc_span_str(index.text));
     unsigned deltas = 0;
     enum fc_err err = fc_holder_list_update(&keeper->providers, replica, &index_hash);
     keeper->has_providers = keeper->providers.participants.len > 0;
     if (err == FC_OK)
-        err = equip_readers(keeper, now_ms);
+        err = make_missing_reading_keys(keeper, now_ms);
     if (err == FC_OK)
-        err = keep_providers(keeper, now_ms, &deltas);
+        err = refresh_providers(keeper, now_ms, &deltas);
     if (deltas > 0) /* the next run continues where this one stops */
         keeper->changes = 0;
     return err;

@@ -16,9 +16,11 @@ struct fc_group_keeper {
     struct fc_group_checks checks;   /* the service's */
     struct fc_group_checks refused;  /* attempts that failed; cleared now and then */
     struct fc_holder_list providers; /* the feeds that have groups */
+    /* The caller's change count at the last check, and when the groups were last checked, `refused`
+     * was cleared, and the grants were read. */
     uint64_t changes, looked_ms, cleared_ms, granted_ms;
-    bool has_providers; /* some feed had groups at the last look */
-    bool waits;         /* for a document, at the last look */
+    bool has_providers; /* some feed had groups at the last check */
+    bool waits;         /* the last check had to wait for a document */
 };
 void fc_group_keeper_finish(struct fc_group_keeper *keeper);
 /* Call it about once a second. It checks the groups when `changes` has grown, and while any feed

@@ -17,11 +17,11 @@
 #include "store/util/url.h"
 
 enum {
-    LOOK_MS = 2000,           /* between checks for due sources */
+    POLL_MS = 2000,           /* between checks for due sources */
     BUSY_MS = 200,            /* the same, while due sources wait for their turn */
     LISTING_SHARE = 50,       /* listing all sources takes at most 1/N of the time */
     LISTING_PAUSE_MS = 30000, /* but the pause is no longer than this */
-    PATIENCE_MS = 5000,
+    TERM_TIMEOUT_MS = 5000,   /* between SIGTERM and SIGKILL */
 };
 
 struct running {
@@ -61,7 +61,7 @@ static void warn_of_access(const struct fc_harvests *harvests, const struct fc_s
 }
 
 /* Called at startup, because a source's next harvest may be days away. */
-static void warn_of_all(const struct fc_harvests *harvests)
+static void warn_of_unconfirmed_sources(const struct fc_harvests *harvests)
 {
     struct fc_source *list;
     size_t count;
@@ -74,7 +74,7 @@ static void warn_of_all(const struct fc_harvests *harvests)
 }
 
 /* Logs the outcome of a harvest in one line. */
-static void tell(const struct fc_harvests *harvests, const char *name, int status)
+static void log_outcome(const struct fc_harvests *harvests, const char *name, int status)
 {
     struct fc_source source;
     if (WIFSIGNALED(status)) {
@@ -109,7 +109,7 @@ static unsigned reap(struct fc_harvests *harvests)
             left++;
             continue;
         }
-        tell(harvests, running->name, status);
+        log_outcome(harvests, running->name, status);
         running->pid = 0;
     }
     return left;
@@ -134,7 +134,7 @@ static bool must_wait(const struct fc_harvests *harvests, const struct due *sour
     return !fc_harvest_may_start(turns, count, source->host);
 }
 
-static void run(struct fc_harvests *harvests, const struct due *source)
+static void start_harvest(struct fc_harvests *harvests, const struct due *source)
 {
     const char *const arguments[] = {"fedcat",     "source",      "run",
                                      source->name, "--home",      harvests->home->path,
@@ -162,7 +162,7 @@ static bool is_due(const struct fc_source *source)
            (source->next_ms <= now_ms || source->ended_ms > now_ms);
 }
 
-static int by_wait(const void *a, const void *b)
+static int compare_due_times(const void *a, const void *b)
 {
     const struct due *x = a, *y = b;
     return x->next_ms != y->next_ms ? (x->next_ms < y->next_ms ? -1 : 1) : strcmp(x->name, y->name);
@@ -176,6 +176,7 @@ static void list_due(struct fc_harvests *harvests)
     uint64_t began_us = fc_clock_mono_us();
     if (began_us < harvests->list_at_us || fc_source_list(harvests->home, &list, &count) != FC_OK)
         return;
+
     free(harvests->due);
     harvests->due = calloc(count + 1, sizeof *harvests->due);
     harvests->due_count = 0;
@@ -189,10 +190,11 @@ static void list_due(struct fc_harvests *harvests)
     }
     free(list);
     if (harvests->due)
-        qsort(harvests->due, harvests->due_count, sizeof *harvests->due, by_wait);
+        qsort(harvests->due, harvests->due_count, sizeof *harvests->due, compare_due_times);
+
     uint64_t pause_us = (fc_clock_mono_us() - began_us) * LISTING_SHARE;
     pause_us = pause_us < LISTING_PAUSE_MS * 1000ULL ? pause_us : LISTING_PAUSE_MS * 1000ULL;
-    harvests->list_at_us = began_us + (pause_us > LOOK_MS * 1000ULL ? pause_us : LOOK_MS * 1000ULL);
+    harvests->list_at_us = began_us + (pause_us > POLL_MS * 1000ULL ? pause_us : POLL_MS * 1000ULL);
 }
 
 /* Returns whether due sources are still waiting. */
@@ -213,7 +215,7 @@ static bool run_due(struct fc_harvests *harvests)
         }
         /* It may have been harvested, paused or removed since the listing. */
         if (fc_source_find(harvests->home, due->name, &source) == FC_OK && is_due(&source))
-            run(harvests, due);
+            start_harvest(harvests, due);
         due->name[0] = 0;
     }
     return waiting;
@@ -221,9 +223,9 @@ static bool run_due(struct fc_harvests *harvests)
 
 /* -- the thread -------------------------------------------------------------------------------- */
 
-static void end_all(struct fc_harvests *harvests)
+static void stop_all_harvests(struct fc_harvests *harvests)
 {
-    uint64_t until_us = fc_clock_mono_us() + PATIENCE_MS * 1000ull;
+    uint64_t until_us = fc_clock_mono_us() + TERM_TIMEOUT_MS * 1000ull;
     for (size_t i = 0; i < FC_HARVESTS_MAX; i++)
         if (harvests->running[i].pid > 0)
             (void)kill(harvests->running[i].pid, SIGTERM);
@@ -236,16 +238,16 @@ static void end_all(struct fc_harvests *harvests)
         }
 }
 
-static void *work(void *arg)
+static void *scheduler_main(void *arg)
 {
     struct fc_harvests *harvests = arg;
-    warn_of_all(harvests);
+    warn_of_unconfirmed_sources(harvests);
     pthread_mutex_lock(&harvests->mutex);
     while (!harvests->stop) {
         struct timespec until;
         pthread_mutex_unlock(&harvests->mutex);
         (void)reap(harvests);
-        long wait_ms = run_due(harvests) ? BUSY_MS : LOOK_MS;
+        long wait_ms = run_due(harvests) ? BUSY_MS : POLL_MS;
         clock_gettime(CLOCK_MONOTONIC, &until);
         wait_ms += until.tv_nsec / 1000000 + 1;
         until = (struct timespec){until.tv_sec + wait_ms / 1000, wait_ms % 1000 * 1000000};
@@ -254,7 +256,7 @@ static void *work(void *arg)
             (void)pthread_cond_timedwait(&harvests->wake, &harvests->mutex, &until);
     }
     pthread_mutex_unlock(&harvests->mutex);
-    end_all(harvests);
+    stop_all_harvests(harvests);
     return NULL;
 }
 
@@ -274,7 +276,8 @@ enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *
     pthread_mutex_init(&harvests->mutex, NULL);
     pthread_cond_init(&harvests->wake, &monotonic);
     pthread_condattr_destroy(&monotonic);
-    if (!fc_thread_start(&harvests->thread, "harvests", FC_THREAD_BLOCKING, work, harvests)) {
+    if (!fc_thread_start(&harvests->thread, "harvests", FC_THREAD_BLOCKING, scheduler_main,
+                         harvests)) {
         pthread_cond_destroy(&harvests->wake);
         pthread_mutex_destroy(&harvests->mutex);
         free(harvests);
@@ -303,16 +306,16 @@ void fc_harvests_destroy(struct fc_harvests *harvests)
 
 bool fc_harvest_may_start(const struct fc_harvest_turn *running, size_t count, uint32_t host)
 {
-    size_t quick = 0, same = 0;
+    size_t quick = 0, same_host = 0;
     uint64_t youngest_ms = UINT64_MAX;
     for (size_t i = 0; i < count; i++) {
         quick += running[i].age_ms < FC_HARVEST_SLOW_MS;
-        same += running[i].host == host;
+        same_host += running[i].host == host;
         if (running[i].host == host && running[i].age_ms < youngest_ms)
             youngest_ms = running[i].age_ms;
     }
     if (count >= FC_HARVESTS_MAX || quick >= FC_HARVESTS_QUICK_MAX)
         return false;
     /* The host itself may be what is slow, so each further harvest waits four times as long. */
-    return same == 0 || youngest_ms >= (uint64_t)FC_HARVEST_SLOW_MS << (2 * (same - 1));
+    return same_host == 0 || youngest_ms >= (uint64_t)FC_HARVEST_SLOW_MS << (2 * (same_host - 1));
 }

@@ -3,26 +3,27 @@
 #include "node/control/rpc/write_request.h"
 #include "node/state/home/keyfile.h"
 
-static void end_round(struct fc_heartbeats *beating)
+static void end_round(struct fc_heartbeats *heartbeats)
 {
-    fc_home_names_free(beating->names, beating->count);
-    beating->names = NULL;
-    beating->count = beating->next = 0;
+    fc_home_names_free(heartbeats->names, heartbeats->count);
+    heartbeats->names = NULL;
+    heartbeats->count = heartbeats->next = 0;
 }
 
-void fc_heartbeats_finish(struct fc_heartbeats *beating)
+void fc_heartbeats_finish(struct fc_heartbeats *heartbeats)
 {
-    end_round(beating);
-    fc_feed_owners_finish(&beating->owners);
+    end_round(heartbeats);
+    fc_feed_owners_finish(&heartbeats->owners);
 }
 
-static enum fc_err beat(const struct fc_heartbeats *beating, const struct fc_hash *participant,
-                        const char *name, uint64_t now_ms)
+static enum fc_err sign_heartbeat(const struct fc_heartbeats *heartbeats,
+                                  const struct fc_hash *participant, const char *name,
+                                  uint64_t now_ms)
 {
     const struct fc_write write = {.asker = FC_ASKER_OWNER, .participant = *participant};
-    enum fc_err code, err = fc_write_run(beating->service, &write, now_ms, &code);
+    enum fc_err code, err = fc_write_run(heartbeats->service, &write, now_ms, &code);
     if (err == FC_OK && code != FC_OK) {
-        fc_log_say(beating->log, code == FC_E_COUNTER ? FC_LOG_WARNING : FC_LOG_DEBUG,
+        fc_log_say(heartbeats->log, code == FC_E_COUNTER ? FC_LOG_WARNING : FC_LOG_DEBUG,
                    "no heartbeat for the feed of key %s: %s", name, fc_err_text(code));
     }
     return err;
@@ -53,37 +54,39 @@ static bool is_due(struct fc_replica *replica, const struct fc_participant *owne
                              now_ms >= feed.time_ms + heartbeat_ms));
 }
 
-/* Skips a key that needs a passphrase. */
-static enum fc_err check_key(struct fc_heartbeats *beating, const char *name, uint64_t now_ms)
+/* Signs the heartbeats that are due for each participant with this feed key. Skips a key that needs
+ * a passphrase. */
+static enum fc_err check_key(struct fc_heartbeats *heartbeats, const char *name, uint64_t now_ms)
 {
-    struct fc_replica *replica = beating->service->replica;
+    struct fc_replica *replica = heartbeats->service->replica;
     struct fc_participant owner;
     struct fc_keyfile key;
-    if (fc_home_key_read(beating->service->home, "feed", name, &key) != FC_OK || key.sealed)
+    if (fc_home_key_read(heartbeats->service->home, "feed", name, &key) != FC_OK || key.sealed)
         return FC_OK;
     for (size_t skip = 0;; skip++) {
-        enum fc_err err = fc_feed_owners_find(&beating->owners, fc_replica_ledger(replica),
+        enum fc_err err = fc_feed_owners_find(&heartbeats->owners, fc_replica_ledger(replica),
                                               &key.public_key, skip, &owner);
         if (err == FC_OK && is_due(replica, &owner, now_ms))
-            err = beat(beating, &owner.id, name, now_ms);
+            err = sign_heartbeat(heartbeats, &owner.id, name, now_ms);
         if (err != FC_OK)
             return err == FC_E_MISSING ? FC_OK : err;
     }
 }
 
-enum fc_err fc_heartbeats_run(struct fc_heartbeats *beating, uint64_t now_ms)
+enum fc_err fc_heartbeats_run(struct fc_heartbeats *heartbeats, uint64_t now_ms)
 {
     enum fc_err err = FC_OK;
-    if (beating->next == beating->count) {
-        end_round(beating);
-        err = fc_home_keys(beating->service->home, "feed", &beating->names, &beating->count);
+    if (heartbeats->next == heartbeats->count) {
+        end_round(heartbeats);
+        err =
+            fc_home_keys(heartbeats->service->home, "feed", &heartbeats->names, &heartbeats->count);
     }
     if (err != FC_OK) {
-        end_round(beating);
+        end_round(heartbeats);
         return err == FC_E_NOMEM ? err : FC_OK;
     }
-    for (size_t i = 0; i < FC_HEARTBEATS_KEYS && beating->next < beating->count && err == FC_OK;
-         i++)
-        err = check_key(beating, beating->names[beating->next++], now_ms);
+    for (size_t i = 0;
+         i < FC_HEARTBEATS_KEYS && heartbeats->next < heartbeats->count && err == FC_OK; i++)
+        err = check_key(heartbeats, heartbeats->names[heartbeats->next++], now_ms);
     return err;
 }

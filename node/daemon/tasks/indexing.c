@@ -10,7 +10,7 @@ enum {
     PAUSE_US = 2 * 1000,
     QUIET_US = 300 * 1000, /* without arrivals */
     SORT_POLL_US = 1000,
-    TELL_US = 10 * 1000 * 1000,
+    LOG_INTERVAL_US = 10 * 1000 * 1000,
     WAIT_US = 500 * 1000,
 };
 
@@ -22,54 +22,58 @@ static uint64_t batch_us(bool searches_wait, bool quiet)
     return ms * 1000;
 }
 
-static bool is_asked(const struct fc_indexing *indexing)
+static bool is_searchable(const struct fc_indexing *indexing)
 {
     return fc_replica_index_state(indexing->replica) == FC_INDEX_READY;
 }
 
-static bool is_made(const struct fc_indexing *indexing)
+static bool is_building(const struct fc_indexing *indexing)
 {
-    return !is_asked(indexing) || fc_replica_index_renewal(indexing->replica) == FC_RENEWAL_FILLING;
+    return !is_searchable(indexing) ||
+           fc_replica_index_renewal(indexing->replica) == FC_RENEWAL_FILLING;
 }
 
 uint64_t fc_indexing_due_us(const struct fc_indexing *indexing)
 {
-    return is_asked(indexing) && fc_replica_index_renewal(indexing->replica) == FC_RENEWAL_NONE
+    return is_searchable(indexing) && fc_replica_index_renewal(indexing->replica) == FC_RENEWAL_NONE
                ? UINT64_MAX
                : indexing->next_us;
 }
 
-static void tell(struct fc_indexing *indexing, uint64_t now_us, const char *before)
+static void log_progress(struct fc_indexing *indexing, uint64_t now_us, const char *prefix)
 {
-    struct fc_index_progress at;
+    struct fc_index_progress progress;
     indexing->told_us = now_us;
-    if (fc_replica_renewal_progress(indexing->replica, &at) == FC_OK) {
+    if (fc_replica_renewal_progress(indexing->replica, &progress) == FC_OK) {
         fc_log_say(indexing->log, FC_LOG_INFO, "%ssearch index: %" PRIu64 " of %" PRIu64 " entries",
-                   before, at.done, at.total);
+                   prefix, progress.done, progress.total);
     }
 }
 
 /* Logs once per rebuild, and again if searches start to wait for it. */
-static void tell_begin(struct fc_indexing *indexing, uint64_t now_us)
+static void log_start(struct fc_indexing *indexing, uint64_t now_us)
 {
-    if (!is_made(indexing) || (indexing->told_us > 0 && indexing->waited != is_asked(indexing)))
+    if (!is_building(indexing) ||
+        (indexing->told_us > 0 && indexing->waited != is_searchable(indexing)))
         return;
-    indexing->waited = !is_asked(indexing);
-    tell(indexing, now_us,
-         !indexing->waited ? "building a new search index while the old one serves searches; "
-         : fc_replica_index_state(indexing->replica) == FC_INDEX_STALE
-             ? "rebuilding the search index, searches are refused meanwhile; "
-             : "resuming the search index rebuild, searches are refused meanwhile; ");
+    indexing->waited = !is_searchable(indexing);
+    log_progress(indexing, now_us,
+                 !indexing->waited
+                     ? "building a new search index while the old one serves searches; "
+                 : fc_replica_index_state(indexing->replica) == FC_INDEX_STALE
+                     ? "rebuilding the search index, searches are refused meanwhile; "
+                     : "resuming the search index rebuild, searches are refused meanwhile; ");
 }
 
-static void tell_part(struct fc_indexing *indexing, uint64_t now_us)
+static void log_after_batch(struct fc_indexing *indexing, uint64_t now_us)
 {
-    if (indexing->told_us > 0 && !is_made(indexing)) {
-        tell(indexing, now_us,
-             indexing->waited ? "searches are available again; " : "switched to the new index; ");
+    if (indexing->told_us > 0 && !is_building(indexing)) {
+        log_progress(indexing, now_us,
+                     indexing->waited ? "searches are available again; "
+                                      : "switched to the new index; ");
         indexing->told_us = 0;
-    } else if (indexing->told_us > 0 && now_us - indexing->told_us >= TELL_US) {
-        tell(indexing, now_us, "");
+    } else if (indexing->told_us > 0 && now_us - indexing->told_us >= LOG_INTERVAL_US) {
+        log_progress(indexing, now_us, "");
     }
 }
 
@@ -89,7 +93,7 @@ static bool is_quiet(struct fc_indexing *indexing, uint64_t now_us)
     return now_us - indexing->news_us >= QUIET_US;
 }
 
-enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
+enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool long_reader)
 {
     /* Every change takes a document number, and searches fail once they have run out. */
     if (fc_indexing_due_us(indexing) == UINT64_MAX &&
@@ -97,7 +101,7 @@ enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool 
         return fc_replica_index_renew(indexing->replica);
     if (now_us < fc_indexing_due_us(indexing))
         return FC_OK;
-    if (waits) {
+    if (long_reader) {
         indexing->next_us = now_us + WAIT_US;
         return FC_OK;
     }
@@ -105,14 +109,15 @@ enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool 
         indexing->next_us = now_us + SORT_POLL_US;
         return FC_OK;
     }
-    tell_begin(indexing, now_us);
-    uint64_t until_us = now_us + batch_us(!is_asked(indexing), is_quiet(indexing, now_us));
+
+    log_start(indexing, now_us);
+    uint64_t until_us = now_us + batch_us(!is_searchable(indexing), is_quiet(indexing, now_us));
     enum fc_err err = fc_replica_index_build_while(indexing->replica, has_time, &until_us);
     uint64_t end_us = fc_clock_mono_us();
     if (err != FC_OK)
         return err;
     /* Pause, because a command sends several requests in a row. */
     indexing->next_us = end_us + PAUSE_US;
-    tell_part(indexing, end_us);
+    log_after_batch(indexing, end_us);
     return FC_OK;
 }
