@@ -123,12 +123,16 @@ static enum fc_err record_changes(struct fc_governance_watch *watch, uint64_t no
         fc_settling_is_due(service->replica, now_ms, service->settle_after_ms);
     if ((!changed && !settling_due) || !fc_service_is_in_sync(service))
         return FC_OK;
-    enum fc_err err = changed ? remember_impositions(watch, now_ms) : FC_OK;
-    if (err != FC_OK)
-        return err;
+    if (changed) {
+        const enum fc_err err = remember_impositions(watch, now_ms);
+        if (err != FC_OK)
+            return err;
+    }
     watch->remembered = seen;
     remember_operator(watch);
-    return settling_due ? settle_charters(watch, now_ms) : FC_OK;
+    if (settling_due)
+        return settle_charters(watch, now_ms);
+    return FC_OK;
 }
 
 enum fc_err fc_governance_watch_run(struct fc_governance_watch *watch, uint64_t now_us)

@@ -42,9 +42,9 @@ static fc_version version_of(struct fc_replica *replica, const struct fc_hash *p
 static bool holds_reading_key(const struct fc_service *service, const struct fc_hash *participant)
 {
     struct fc_key key;
-    char *path = fc_roster_published_key(service->replica, participant, &key) == FC_OK
-                     ? fc_reading_key_path(service->home, participant, &key)
-                     : NULL;
+    if (fc_roster_published_key(service->replica, participant, &key) != FC_OK)
+        return false;
+    char *path = fc_reading_key_path(service->home, participant, &key);
     bool holds = path && access(path, F_OK) == 0;
     free(path);
     return holds;
@@ -120,8 +120,9 @@ static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
     struct fc_audience audience = {.action = FC_GROUP_READING_KEY};
     enum fc_err code = fc_reading_key_create(home, participant, &audience.reading_key);
     bool is_saved = code == FC_OK;
-    enum fc_err err =
-        is_saved ? send_request(keeper, participant, &audience, now_ms, &code) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (is_saved)
+        err = send_request(keeper, participant, &audience, now_ms, &code);
     const char *id = fc_hex_of(participant);
     if (err == FC_OK && code == FC_OK) {
         const struct fc_ledger *ledger = fc_replica_ledger(keeper->service->replica);

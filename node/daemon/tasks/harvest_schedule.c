@@ -164,8 +164,10 @@ static bool is_due(const struct fc_source *source)
 
 static int compare_due_times(const void *a, const void *b)
 {
-    const struct due *x = a, *y = b;
-    return x->next_ms != y->next_ms ? (x->next_ms < y->next_ms ? -1 : 1) : strcmp(x->name, y->name);
+    const struct due *left = a, *right = b;
+    if (left->next_ms != right->next_ms)
+        return left->next_ms < right->next_ms ? -1 : 1;
+    return strcmp(left->name, right->name);
 }
 
 /* Reads the files of every source, so with thousands of them it is done less often. */
@@ -238,19 +240,25 @@ static void stop_all_harvests(struct fc_harvests *harvests)
         }
 }
 
+/* The monotonic time in `wait_ms`, rounded up to a millisecond. */
+static struct timespec deadline_after(long wait_ms)
+{
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    const long total_ms = wait_ms + now.tv_nsec / 1000000 + 1;
+    return (struct timespec){now.tv_sec + total_ms / 1000, total_ms % 1000 * 1000000};
+}
+
 static void *scheduler_main(void *arg)
 {
     struct fc_harvests *harvests = arg;
     warn_of_unconfirmed_sources(harvests);
     pthread_mutex_lock(&harvests->mutex);
     while (!harvests->stop) {
-        struct timespec until;
         pthread_mutex_unlock(&harvests->mutex);
         (void)reap(harvests);
-        long wait_ms = run_due(harvests) ? BUSY_MS : POLL_MS;
-        clock_gettime(CLOCK_MONOTONIC, &until);
-        wait_ms += until.tv_nsec / 1000000 + 1;
-        until = (struct timespec){until.tv_sec + wait_ms / 1000, wait_ms % 1000 * 1000000};
+        const bool sources_wait = run_due(harvests);
+        const struct timespec until = deadline_after(sources_wait ? BUSY_MS : POLL_MS);
         pthread_mutex_lock(&harvests->mutex);
         if (!harvests->stop)
             (void)pthread_cond_timedwait(&harvests->wake, &harvests->mutex, &until);
@@ -309,9 +317,12 @@ bool fc_harvest_may_start(const struct fc_harvest_turn *running, size_t count, u
     size_t quick = 0, same_host = 0;
     uint64_t youngest_ms = UINT64_MAX;
     for (size_t i = 0; i < count; i++) {
-        quick += running[i].age_ms < FC_HARVEST_SLOW_MS;
-        same_host += running[i].host == host;
-        if (running[i].host == host && running[i].age_ms < youngest_ms)
+        if (running[i].age_ms < FC_HARVEST_SLOW_MS)
+            quick++;
+        if (running[i].host != host)
+            continue;
+        same_host++;
+        if (running[i].age_ms < youngest_ms)
             youngest_ms = running[i].age_ms;
     }
     if (count >= FC_HARVESTS_MAX || quick >= FC_HARVESTS_QUICK_MAX)

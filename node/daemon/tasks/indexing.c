@@ -18,8 +18,9 @@ enum {
  * are used while searches wait for the index, and while nobody writes. */
 static uint64_t batch_us(bool searches_wait, bool quiet)
 {
-    uint64_t ms = searches_wait ? (quiet ? 150 : 30) : (quiet ? 24 : 12);
-    return ms * 1000;
+    if (searches_wait)
+        return quiet ? 150 * 1000 : 30 * 1000;
+    return quiet ? 24 * 1000 : 12 * 1000;
 }
 
 static bool is_searchable(const struct fc_indexing *indexing)
@@ -53,16 +54,21 @@ static void log_progress(struct fc_indexing *indexing, uint64_t now_us, const ch
 /* Logs once per rebuild, and again if searches start to wait for it. */
 static void log_start(struct fc_indexing *indexing, uint64_t now_us)
 {
-    if (!is_building(indexing) ||
-        (indexing->told_us > 0 && indexing->waited != is_searchable(indexing)))
+    if (!is_building(indexing))
         return;
-    indexing->waited = !is_searchable(indexing);
-    log_progress(indexing, now_us,
-                 !indexing->waited
-                     ? "building a new search index while the old one serves searches; "
-                 : fc_replica_index_state(indexing->replica) == FC_INDEX_STALE
-                     ? "rebuilding the search index, searches are refused meanwhile; "
-                     : "resuming the search index rebuild, searches are refused meanwhile; ");
+    const bool searches_wait = !is_searchable(indexing);
+    if (indexing->told_us > 0 && indexing->waited == searches_wait)
+        return;
+    indexing->waited = searches_wait;
+
+    const char *prefix;
+    if (!searches_wait)
+        prefix = "building a new search index while the old one serves searches; ";
+    else if (fc_replica_index_state(indexing->replica) == FC_INDEX_STALE)
+        prefix = "rebuilding the search index, searches are refused meanwhile; ";
+    else
+        prefix = "resuming the search index rebuild, searches are refused meanwhile; ";
+    log_progress(indexing, now_us, prefix);
 }
 
 static void log_after_batch(struct fc_indexing *indexing, uint64_t now_us)
