@@ -1,4 +1,4 @@
-/* Message dispatcher. */
+/* Decodes a peer's messages, applies its rate limits, and passes each message to its handler. */
 #include "net/core/internal.h"
 
 #include "net/core/ping.h"
@@ -11,7 +11,7 @@
 
 /* Requests are small and responses are not. All responses of one batch of steps stay in memory
  * until the batch is committed, so their size is limited. */
-static bool may_ask(struct fc_core *core, struct fc_session *session)
+static bool check_response_budget(struct fc_core *core, struct fc_session *session)
 {
     if (session->answered_in != core->batch) {
         session->answered_in = core->batch;
@@ -23,18 +23,19 @@ static bool may_ask(struct fc_core *core, struct fc_session *session)
     return false;
 }
 
-static void dispatch_question(struct fc_core *core, struct fc_session *session,
-                              const struct fc_wire *message)
+static void dispatch_request(struct fc_core *core, struct fc_session *session,
+                             const struct fc_wire *message)
 {
     uint64_t before = session->bytes_out;
-    bool looks_at_all = message->kind == FC_WIRE_FETCH || message->kind == FC_WIRE_COMPARE;
-    if (!may_ask(core, session))
+    bool scans_all_records = message->kind == FC_WIRE_FETCH || message->kind == FC_WIRE_COMPARE;
+    if (!check_response_budget(core, session))
         return;
-    if (looks_at_all && !fc_bucket_take(&session->questions, 1, core->now_us)) {
+    if (scans_all_records && !fc_bucket_take(&session->questions, 1, core->now_us)) {
         fc_core_limit(core, "request-rate-limit", FC_QUESTIONS_PER_S);
         fc_session_close(core, session, FC_GOODBYE_BUSY, "asks too often");
         return;
     }
+
     if (message->kind == FC_WIRE_SYNC)
         fc_serve_sync(core, session, &message->sync);
     else if (message->kind == FC_WIRE_FETCH)
@@ -63,7 +64,7 @@ static void dispatch_open(struct fc_core *core, struct fc_session *session,
     case FC_WIRE_WALK:
     case FC_WIRE_WANT:
     case FC_WIRE_COMPARE:
-        dispatch_question(core, session, message);
+        dispatch_request(core, session, message);
         break;
     case FC_WIRE_PAGE:
         fc_sync_page(core, session, &message->page);
@@ -135,7 +136,7 @@ static void dispatch(struct fc_core *core, struct fc_session *session,
 
 /* Messages above a peer's rate limit are dropped: its marks will reveal the gap, and anti-entropy
  * (net/exchange/sync.h) closes it. A peer that persists loses its link. */
-static bool within_rate(struct fc_core *core, struct fc_session *session, size_t len)
+static bool check_rate_limits(struct fc_core *core, struct fc_session *session, size_t len)
 {
     if (!fc_bucket_take(&session->messages, 1, core->now_us))
         fc_core_limit(core, "message-rate-limit", FC_MESSAGES_PER_S);
@@ -143,6 +144,7 @@ static bool within_rate(struct fc_core *core, struct fc_session *session, size_t
         fc_core_limit(core, "byte-rate-limit", FC_BYTES_PER_S);
     else
         return true;
+
     if (fc_bucket_full(&session->dropped, core->now_us))
         fc_effects_log(core->effects, FC_LOG_WARNING, "peer %s exceeds its rate limit",
                        fc_short_key(&session->key).text);
@@ -156,8 +158,8 @@ static bool within_rate(struct fc_core *core, struct fc_session *session, size_t
 
 /* Pushes are dropped if a peer sends faster than this node can apply them: the newest is then
  * fetched by anti-entropy, in one piece. */
-static bool is_let_go(struct fc_session *session, const struct fc_event *event,
-                      const struct fc_wire *message)
+static bool drop_push_if_overloaded(struct fc_session *session, const struct fc_event *event,
+                                    const struct fc_wire *message)
 {
     bool push = message->kind == FC_WIRE_DELTA || message->kind == FC_WIRE_RECORD;
     if (!push || !event->crowded || session->state != FC_SESSION_OPEN)
@@ -166,9 +168,9 @@ static bool is_let_go(struct fc_session *session, const struct fc_event *event,
     return true;
 }
 
-/* A peer requests more when it has processed the previous data, or for small feeds the next feed.
- */
-static bool tells_of_the_line(const struct fc_session *session, const struct fc_wire *message)
+/* Whether the message shows that the peer has processed the previous blocks: it asks for more, or
+ * for small feeds the next feed. */
+static bool acknowledges_blocks(const struct fc_session *session, const struct fc_wire *message)
 {
     return message->kind == FC_WIRE_MORE ||
            (message->kind == FC_WIRE_FEED && session->bytes_out >= FC_BLOCK_BYTES);
@@ -176,7 +178,7 @@ static bool tells_of_the_line(const struct fc_session *session, const struct fc_
 
 /* What an unproven peer sends is either data, which is checked as usual, or a request. A new kind
  * of message counts as a request. */
-static bool is_withheld(const struct fc_session *session, enum fc_wire_kind kind)
+static bool is_denied_to_unproven(const struct fc_session *session, enum fc_wire_kind kind)
 {
     static const enum fc_wire_kind harmless[] = {
         FC_WIRE_HELLO, FC_WIRE_GOODBYE, FC_WIRE_CHARTERS, FC_WIRE_PING,    FC_WIRE_PONG,
@@ -205,7 +207,7 @@ void fc_dispatch_postponed(struct fc_core *core, struct fc_session *session)
     struct fc_wire message;
     if (session->postponed.len != 0 &&
         fc_wire_decode(fc_buf_span(&session->postponed), &message) == FC_OK)
-        dispatch_question(core, session, &message);
+        dispatch_request(core, session, &message);
     fc_buf_finish(&session->postponed);
 }
 
@@ -217,16 +219,19 @@ void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
         fc_effects_close(core->effects, event->link);
         return;
     }
+
     session->messages_in++;
     session->bytes_in += event->bytes.len;
-    if (!within_rate(core, session, event->bytes.len))
+    if (!check_rate_limits(core, session, event->bytes.len))
         return;
+
     enum fc_err err = fc_wire_decode(event->bytes, &message);
-    if (err == FC_OK && is_let_go(session, event, &message))
+    if (err == FC_OK && drop_push_if_overloaded(session, event, &message))
         return;
-    if (err == FC_OK && tells_of_the_line(session, &message))
+    /* The link is fast (`wide`) if it has sent everything (`clear`) by then. */
+    if (err == FC_OK && acknowledges_blocks(session, &message))
         session->wide = event->clear;
-    if (err == FC_OK && is_withheld(session, message.kind))
+    if (err == FC_OK && is_denied_to_unproven(session, message.kind))
         postpone(core, session, message.kind, event->bytes);
     else if (err == FC_OK)
         dispatch(core, session, &message);

@@ -23,7 +23,7 @@ void fc_greet_goodbye(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_goodbye *goodbye);
 
 bool fc_greet_is_member(const struct fc_core *core, const struct fc_key *key);
-/* Whether a peer that is not a member may be read from: see net/core/core.c. */
+/* Whether a peer that is not known to be a member may be read from (see unproven.c). */
 bool fc_greet_may_prove(const struct fc_core *core, const struct fc_session *session);
 /* Hands an open session with a member to the view. */
 void fc_greet_member(struct fc_core *core, struct fc_session *session);
@@ -50,17 +50,17 @@ void fc_named_hubs_destroy(struct fc_named_hubs *hubs); /* NULL is fine */
 
 enum { FC_EFFECTS_BYTES_MAX = 32 * 1024 * 1024 }; /* limit on the pushes of one step */
 
-/* The spread host's `push`. False: not sent, because the link is closed or blocked, or the record
- * is not held. */
+/* The spread host's `push`. Returns false if the record was not sent, because the link is closed or
+ * blocked, or the record is not stored. */
 bool fc_push_one(void *ctx, const struct fc_key *key, const struct fc_arrival *arrival,
                  uint32_t tag);
-/* Sends out of order, on a peer's request: the mark does not move. */
+/* Sends a record out of order, at a peer's request, without advancing the peer's sync cursor. */
 bool fc_push_again(struct fc_core *core, struct fc_session *session,
                    const struct fc_arrival *arrival, uint32_t tag);
 
 /* -- refusals.c -------------------------------------------------------------------------------- */
 
-/* Ignores a key that is no member's node. */
+/* Records that this peer has refused this node. Ignores a key that is no member's node. */
 void fc_refusals_add(struct fc_core *core, const struct fc_key *key);
 
 /* -- unproven.c -------------------------------------------------------------------------------- */

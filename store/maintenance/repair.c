@@ -7,6 +7,7 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
+/* Reports a finding. `whole` means that a repair restores everything, with nothing to fetch. */
 void fc_verify_report(struct fc_verify *verify, const char *text, const struct fc_hash *participant,
                       const struct fc_hash *key_hash, bool whole)
 {
@@ -45,15 +46,18 @@ enum fc_err fc_verify_fix(struct fc_verify *verify, enum fc_fix_kind kind, enum 
     return fc_buf_check(&verify->fixes);
 }
 
-static enum fc_err lose(struct fc_verify *verify, const struct fc_replica_row *row,
-                        struct fc_span key, bool write)
+/* Lists an entry's content as missing, so that it is fetched again. `key` is the generation (4
+ * bytes) and H(key). With `rewrite_entry`, the entry's own state is changed too. */
+static enum fc_err mark_content_missing(struct fc_verify *verify, const struct fc_replica_row *row,
+                                        struct fc_span key, bool rewrite_entry)
 {
-    struct fc_buf hold = {0}, out = {0};
+    struct fc_buf entry_buf = {0}, out = {0};
     struct fc_entry entry;
     struct fc_hash key_hash;
     memcpy(key_hash.b, key.data + 4, sizeof key_hash.b);
-    enum fc_err err = fc_entry_get(verify->txn, row->feed.generation, &key_hash, &hold, &entry);
-    if (err == FC_OK && write) {
+    enum fc_err err =
+        fc_entry_get(verify->txn, row->feed.generation, &key_hash, &entry_buf, &entry);
+    if (err == FC_OK && rewrite_entry) {
         entry.state = FC_CONTENT_MISSING;
         memset(entry.salt, 0, sizeof entry.salt);
         err = fc_entry_write(&entry, &out);
@@ -62,7 +66,7 @@ static enum fc_err lose(struct fc_verify *verify, const struct fc_replica_row *r
     }
     if (err == FC_OK)
         err = fc_missing_put(verify->txn, row, &entry);
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     fc_buf_finish(&out);
     return err;
 }
@@ -81,9 +85,9 @@ static enum fc_err apply_fix(struct fc_verify *verify, const struct fc_replica_r
     case FC_FIX_PUT:
         return fc_kv_put(verify->txn, table, key, fc_span("", 0));
     case FC_FIX_LOSE:
-        return lose(verify, row, key, true);
+        return mark_content_missing(verify, row, key, true);
     case FC_FIX_MISS:
-        return lose(verify, row, key, false);
+        return mark_content_missing(verify, row, key, false);
     }
     return FC_OK;
 }
@@ -103,14 +107,14 @@ enum fc_err fc_verify_apply_fixes(struct fc_verify *verify, const struct fc_repl
 /* -- generations ------------------------------------------------------------------------------- */
 
 /* Lower bound: the first one that is not smaller. */
-static size_t generation_place(const struct fc_verify *verify, uint32_t generation)
+static size_t generation_position(const struct fc_verify *verify, uint32_t generation)
 {
     return fc_lower_bound(i, verify->generation_count, verify->generations[i] < generation);
 }
 
 size_t fc_verify_generation_count(const struct fc_verify *verify, uint32_t generation)
 {
-    size_t first = generation_place(verify, generation), at = first;
+    size_t first = generation_position(verify, generation), at = first;
     while (at < verify->generation_count && verify->generations[at] == generation)
         at++;
     return at - first;
@@ -120,18 +124,18 @@ enum fc_err fc_verify_generation_add(struct fc_verify *verify, uint32_t generati
 {
     if (!fc_list_room(verify->generations, verify->generation_count, verify->generation_cap))
         return FC_E_NOMEM;
-    uint32_t *place = verify->generations + generation_place(verify, generation);
-    size_t above = verify->generation_count - (size_t)(place - verify->generations);
-    memmove(place + 1, place, above * sizeof *place);
-    *place = generation;
+    uint32_t *slot = verify->generations + generation_position(verify, generation);
+    size_t above = verify->generation_count - (size_t)(slot - verify->generations);
+    memmove(slot + 1, slot, above * sizeof *slot);
+    *slot = generation;
     verify->generation_count++;
     return FC_OK;
 }
 
 void fc_verify_generation_remove(struct fc_verify *verify, uint32_t generation)
 {
-    uint32_t *place = verify->generations + generation_place(verify, generation);
+    uint32_t *slot = verify->generations + generation_position(verify, generation);
     verify->generation_count--;
-    size_t above = verify->generation_count - (size_t)(place - verify->generations);
-    memmove(place, place + 1, above * sizeof *place);
+    size_t above = verify->generation_count - (size_t)(slot - verify->generations);
+    memmove(slot, slot + 1, above * sizeof *slot);
 }

@@ -9,21 +9,23 @@
 #include "store/kv/lmdb/rewrite.h"
 
 enum {
-    WHOLE_STEP_BYTES = 32 * 1024 * 1024, /* when nobody else waits for the store */
-    BYTES_PER_ENTRY = 4096,              /* that are copied while one is purged or indexed, about */
-    RELEASE_FACTOR = 16,                 /* freeing a file is so much faster than writing it */
-    ROOM_BYTES = 64 * 1024 * 1024,       /* that a transaction may need */
+    OFFLINE_STEP_BYTES = 32 * 1024 * 1024, /* when nobody else waits for the store */
+    BYTES_PER_ENTRY = 4096, /* purging or indexing an entry costs about as much as copying these */
+    RELEASE_FACTOR = 16,    /* freeing a file is this many times faster than writing it */
+    RESERVE_BYTES = 64 * 1024 * 1024, /* map space reserved for a transaction */
 };
 
+/* A pass purges dropped rows, refreshes the index's word prefixes, copies the store to a new file,
+ * and frees the old file. */
 enum stage { STAGE_PURGE, STAGE_PREFIXES, STAGE_COPY, STAGE_RELEASE, STAGE_DONE };
 
 struct fc_scrub {
     struct fc_replica *replica;
     enum stage stage;
     uint64_t covered; /* removals that had left all tables at the end of the purge */
-    uint32_t entries; /* of this step */
-    uint32_t chunk;   /* whose prefixes come next */
-    bool more;        /* the last transaction left work of its kind */
+    uint32_t entries; /* how many entries this step may process */
+    uint32_t chunk;   /* the next chunk of documents whose prefixes are refreshed */
+    bool more;        /* rows remain to be purged */
     struct fc_rewrite *rewrite;
 };
 
@@ -49,12 +51,13 @@ void fc_scrub_destroy(struct fc_scrub *scrub)
     free(scrub);
 }
 
-static enum fc_err transact(struct fc_scrub *scrub, enum fc_err (*work)(struct fc_scrub *scrub))
+static enum fc_err run_transaction(struct fc_scrub *scrub,
+                                   enum fc_err (*work)(struct fc_scrub *scrub))
 {
     struct fc_replica *replica = scrub->replica;
     enum fc_err err = FC_E_MAP_FULL;
-    while (err == FC_E_MAP_FULL) { /* then it has been grown */
-        err = fc_kv_reserve(replica->kv, ROOM_BYTES);
+    while (err == FC_E_MAP_FULL) { /* the map has been grown, so retry */
+        err = fc_kv_reserve(replica->kv, RESERVE_BYTES);
         if (err == FC_OK)
             err = fc_replica_begin(replica);
         if (err != FC_OK)
@@ -87,7 +90,7 @@ static enum fc_err purge(struct fc_scrub *scrub)
 {
     if (index_is_unfinished(scrub->replica))
         return fc_replica_index_build(scrub->replica, scrub->entries);
-    enum fc_err err = transact(scrub, purge_rows);
+    enum fc_err err = run_transaction(scrub, purge_rows);
     if (err == FC_OK && !scrub->more) {
         scrub->covered = scrub->replica->removals.count;
         scrub->chunk = 0;
@@ -109,7 +112,7 @@ static enum fc_err purge_prefixes(struct fc_scrub *scrub)
         return FC_OK;
     }
     if (index && scrub->chunk <= index->next_doc >> FC_DOCS_CHUNK_BITS) {
-        enum fc_err err = transact(scrub, purge_chunk);
+        enum fc_err err = run_transaction(scrub, purge_chunk);
         scrub->chunk++;
         return err;
     }
@@ -129,14 +132,15 @@ static enum fc_err record_pass(struct fc_scrub *scrub)
     if (removals->count != scrub->covered)
         return FC_OK;
     removals->marked = false; /* or this commit could take the row for an outdated one */
-    enum fc_err err = transact(scrub, write_mark);
+    enum fc_err err = run_transaction(scrub, write_mark);
     removals->marked = true; /* after an error it may exist, and is then deleted */
     if (err == FC_OK)
         removals->scrubbed = scrub->covered;
     return err;
 }
 
-static enum fc_err copy(struct fc_scrub *scrub, size_t bytes, bool long_reader, bool *waiting)
+static enum fc_err copy_and_switch(struct fc_scrub *scrub, size_t bytes, bool long_reader,
+                                   bool *waiting)
 {
     bool more = true;
     enum fc_err err = fc_rewrite_copy(scrub->rewrite, bytes, &more);
@@ -168,7 +172,7 @@ enum fc_err fc_scrub_step(struct fc_scrub *scrub, size_t bytes, bool long_reader
         err = purge_prefixes(scrub);
         break;
     case STAGE_COPY:
-        err = copy(scrub, bytes, long_reader, &waiting);
+        err = copy_and_switch(scrub, bytes, long_reader, &waiting);
         break;
     case STAGE_RELEASE:
         if (!fc_rewrite_release(scrub->rewrite, bytes * RELEASE_FACTOR))
@@ -192,7 +196,7 @@ enum fc_err fc_scrub_run(struct fc_replica *replica)
     if (err == FC_OK)
         err = fc_scrub_create(replica, &scrub);
     while (err == FC_OK && state != FC_SCRUB_DONE)
-        err = fc_scrub_step(scrub, WHOLE_STEP_BYTES, false, &state);
+        err = fc_scrub_step(scrub, OFFLINE_STEP_BYTES, false, &state);
     fc_scrub_destroy(scrub);
     return err;
 }

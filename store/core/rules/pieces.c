@@ -5,6 +5,7 @@
 #include "store/core/ledger/rules.h"
 #include "store/core/replica/priv.h"
 
+/* The key of the replica's copy in table LOCAL. */
 static struct fc_local_key piece_key(const struct fc_hash *hash)
 {
     struct fc_local_key key = {.b = {'R'}, .len = 1 + sizeof hash->b};
@@ -12,7 +13,7 @@ static struct fc_local_key piece_key(const struct fc_hash *hash)
     return key;
 }
 
-static bool matches(struct fc_span piece, const struct fc_hash *hash)
+static bool has_hash(struct fc_span piece, const struct fc_hash *hash)
 {
     struct fc_hash actual = fc_piece_hash(piece);
     return fc_hash_eq(&actual, hash);
@@ -36,7 +37,7 @@ enum fc_err fc_piece_kept(struct fc_replica *replica, const struct fc_hash *hash
     if (err != FC_OK)
         return err;
     err = fc_kv_get(read.txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), &piece);
-    if (err == FC_OK && !matches(piece, hash))
+    if (err == FC_OK && !has_hash(piece, hash))
         err = FC_E_MISSING; /* a damaged copy is replaced from a feed */
     if (err == FC_OK)
         fc_buf_append(out, piece.data, piece.len);
@@ -44,8 +45,8 @@ enum fc_err fc_piece_kept(struct fc_replica *replica, const struct fc_hash *hash
     return err == FC_OK ? fc_buf_check(out) : err;
 }
 
-static enum fc_err note_holder(void *ctx, const struct fc_hash *participant,
-                               const struct fc_entry *entry)
+static enum fc_err collect_holder(void *ctx, const struct fc_hash *participant,
+                                  const struct fc_entry *entry)
 {
     if (entry->state == FC_CONTENT_PRESENT && entry->size > 0 &&
         entry->size <= FC_SECTION_PIECE_BYTES)
@@ -60,13 +61,13 @@ enum fc_err fc_piece_carried(struct fc_replica *replica, const struct fc_hash *h
     struct fc_hash key_hash = fc_key_hash(fc_carrier_key(hash, key)), holder;
     struct fc_buf holders = {0}, piece = {0};
     bool found = false;
-    enum fc_err err = fc_replica_holders(replica, &key_hash, note_holder, &holders);
+    enum fc_err err = fc_replica_holders(replica, &key_hash, collect_holder, &holders);
     for (size_t at = 0; at < holders.len && err == FC_OK && !found; at += sizeof holder.b) {
         memcpy(holder.b, holders.data + at, sizeof holder.b);
         fc_buf_clear(&piece);
         /* Anyone can publish other bytes under the key. */
         found = fc_replica_content(replica, &holder, &key_hash, &piece) == FC_OK &&
-                matches(fc_buf_span(&piece), hash);
+                has_hash(fc_buf_span(&piece), hash);
     }
     if (found)
         fc_buf_append(out, piece.data, piece.len);

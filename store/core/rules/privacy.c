@@ -8,8 +8,8 @@ struct fc_span fc_privacy_data(bool on)
     return fc_span_str(on ? "on\n" : "off\n");
 }
 
-/* The manifest of the four bytes is [1, 4, their hash]. It is written out so that nothing can fail.
- */
+/* Returns the hash of the manifest of "off". That is the MessagePack array [format 1, size 4, hash
+ * of the data], spelled out so that nothing can fail. */
 static struct fc_hash off_commitment(void)
 {
     enum { PREFIX_BYTES = 5 };
@@ -31,12 +31,13 @@ bool fc_privacy_rule_is(const struct fc_takedown *takedown, bool *on)
            fc_rule_read(takedown->reason, &rule) && rule.kind == FC_RULE_SECTION;
 }
 
-struct survey {
+/* The state of a pass over all stored privacy rules. */
+struct scan {
     const struct fc_ledger *ledger;
     const struct fc_privacy_memory *memory;
     struct fc_hash off_commitment;
     uint64_t off_version, off_serial; /* of the rule in force if it says "off"; else 0 */
-    bool holds_remembered, counting_on;
+    bool found_remembered, has_on_in_force;
     struct fc_privacy_rule result;
 };
 
@@ -45,35 +46,39 @@ static bool is_later(const struct fc_privacy_on *a, const struct fc_privacy_on *
     return a->version != b->version ? a->version > b->version : a->serial > b->serial;
 }
 
-/* Retired governors can sign the highest serial, but only under their own charter. */
-static bool is_outranked(const struct survey *survey, const struct fc_privacy_on *on, bool counts)
+/* Whether the "off" rule in force overrides this "on" rule: by a higher serial or, if the "on" rule
+ * is not in force, by a later charter. Retired governors can sign the highest serial, but only
+ * under their own charter. */
+static bool is_outranked(const struct scan *scan, const struct fc_privacy_on *on, bool in_force)
 {
-    return survey->off_serial > on->serial ||
-           (!counts && on->version > 0 && survey->off_version > on->version);
+    return scan->off_serial > on->serial ||
+           (!in_force && on->version > 0 && scan->off_version > on->version);
 }
 
-static enum fc_err consider(void *ctx, const struct fc_held *held, uint64_t serial)
+static enum fc_err visit_rule(void *ctx, const struct fc_held *held, uint64_t serial)
 {
-    struct survey *survey = ctx;
-    const struct fc_privacy_on *remembered = &survey->memory->on;
-    if (fc_hash_eq(&held->takedown.commitment, &survey->off_commitment))
+    struct scan *scan = ctx;
+    const struct fc_privacy_on *remembered = &scan->memory->on;
+    if (fc_hash_eq(&held->takedown.commitment, &scan->off_commitment))
         return FC_OK;
+
     const struct fc_privacy_on on = {
-        held->record.hash, fc_ledger_chain_version(survey->ledger, &held->takedown.charter),
-        serial};
-    const bool counts = fc_ledger_in_force(survey->ledger, &on.record);
-    const bool ignored = !counts && on.version < survey->memory->public_version;
-    survey->holds_remembered |= fc_hash_is_zero(&remembered->record)
-                                    ? serial >= remembered->serial
-                                    : fc_hash_eq(&remembered->record, &on.record);
-    if (!ignored && is_later(&on, &survey->result.last))
-        survey->result.last = on;
-    if (is_outranked(survey, &on, counts))
+        held->record.hash, fc_ledger_chain_version(scan->ledger, &held->takedown.charter), serial};
+    const bool in_force = fc_ledger_in_force(scan->ledger, &on.record);
+    const bool ignored = !in_force && on.version < scan->memory->public_version;
+
+    scan->found_remembered |= fc_hash_is_zero(&remembered->record)
+                                  ? serial >= remembered->serial
+                                  : fc_hash_eq(&remembered->record, &on.record);
+    if (!ignored && is_later(&on, &scan->result.last))
+        scan->result.last = on;
+
+    if (is_outranked(scan, &on, in_force))
         return FC_OK;
-    survey->result.on |= !ignored;
-    survey->counting_on |= counts;
-    if (!counts && (!ignored || !survey->result.doubtful))
-        survey->result.doubtful = held;
+    scan->result.on |= !ignored;
+    scan->has_on_in_force |= in_force;
+    if (!in_force && (!ignored || !scan->result.doubtful))
+        scan->result.doubtful = held;
     return FC_OK;
 }
 
@@ -83,23 +88,27 @@ struct fc_privacy_rule fc_privacy_rule(const struct fc_ledger *ledger,
 {
     if (memory->on.serial == 0 && !fc_ledger_has_rules(ledger, federation))
         return (struct fc_privacy_rule){0};
+
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_PRIVACY_SECTION));
     const struct fc_ruling ruling = fc_ledger_ruling(ledger, federation, &name);
-    struct survey survey = {.ledger = ledger, .memory = memory, .off_commitment = off_commitment()};
-    struct fc_privacy_rule *result = &survey.result;
+    struct scan scan = {.ledger = ledger, .memory = memory, .off_commitment = off_commitment()};
+    struct fc_privacy_rule *result = &scan.result;
     if (ruling.rule.kind == FC_RULE_SECTION &&
-        fc_hash_eq(&ruling.held->takedown.commitment, &survey.off_commitment)) {
-        survey.off_version = fc_ledger_chain_version(ledger, &ruling.held->takedown.charter);
-        survey.off_serial = ruling.rule.serial;
+        fc_hash_eq(&ruling.held->takedown.commitment, &scan.off_commitment)) {
+        scan.off_version = fc_ledger_chain_version(ledger, &ruling.held->takedown.charter);
+        scan.off_serial = ruling.rule.serial;
     }
-    (void)!fc_ledger_sections(ledger, federation, &name, 0, consider, &survey);
-    if (memory->on.serial > 0 && !survey.holds_remembered) {
-        result->by_memory = !is_outranked(&survey, &memory->on, false);
+
+    (void)!fc_ledger_sections(ledger, federation, &name, 0, visit_rule, &scan);
+
+    /* The ledger has lost the rule that this node obeyed last. */
+    if (memory->on.serial > 0 && !scan.found_remembered) {
+        result->by_memory = !is_outranked(&scan, &memory->on, false);
         result->on |= result->by_memory;
         if (result->by_memory || is_later(&memory->on, &result->last))
             result->last = memory->on;
     }
-    if (survey.counting_on)
+    if (scan.has_on_in_force)
         result->doubtful = NULL;
     return *result;
 }

@@ -92,14 +92,14 @@ static enum fc_err fetch_checked(const struct fc_hash *hash, fc_piece_fetch *fet
 enum fc_err fc_section_join(const struct fc_hash *manifest, fc_piece_fetch *fetch, void *ctx,
                             struct fc_buf *out)
 {
-    struct fc_buf listing = {0}, piece = {0};
-    struct fc_manifest list = {0};
-    enum fc_err err = fetch_checked(manifest, fetch, ctx, &listing);
+    struct fc_buf manifest_bytes = {0}, piece = {0};
+    struct fc_manifest parsed = {0};
+    enum fc_err err = fetch_checked(manifest, fetch, ctx, &manifest_bytes);
     if (err == FC_OK)
-        err = fc_manifest_parse(fc_buf_span(&listing), &list);
-    for (uint32_t i = 0; err == FC_OK && i < list.count; i++) {
-        struct fc_hash hash = fc_manifest_piece(&list, i);
-        uint64_t left = list.size - (uint64_t)i * FC_SECTION_PIECE_BYTES;
+        err = fc_manifest_parse(fc_buf_span(&manifest_bytes), &parsed);
+    for (uint32_t i = 0; err == FC_OK && i < parsed.count; i++) {
+        struct fc_hash hash = fc_manifest_piece(&parsed, i);
+        uint64_t left = parsed.size - (uint64_t)i * FC_SECTION_PIECE_BYTES;
         err = fetch_checked(&hash, fetch, ctx, &piece);
         if (err == FC_OK &&
             piece.len != (left < FC_SECTION_PIECE_BYTES ? left : FC_SECTION_PIECE_BYTES))
@@ -107,7 +107,7 @@ enum fc_err fc_section_join(const struct fc_hash *manifest, fc_piece_fetch *fetc
         if (err == FC_OK)
             fc_buf_append(out, piece.data, piece.len);
     }
-    fc_buf_finish(&listing);
+    fc_buf_finish(&manifest_bytes);
     fc_buf_finish(&piece);
     return err == FC_OK ? fc_buf_check(out) : err;
 }
