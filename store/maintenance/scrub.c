@@ -181,9 +181,10 @@ enum fc_err fc_scrub_step(struct fc_scrub *scrub, size_t bytes, bool long_reader
     case STAGE_DONE:
         break;
     }
-    *state = scrub->stage == STAGE_DONE ? FC_SCRUB_DONE
-             : waiting                  ? FC_SCRUB_WAITING
-                                        : FC_SCRUB_WORKING;
+    if (scrub->stage == STAGE_DONE)
+        *state = FC_SCRUB_DONE;
+    else
+        *state = waiting ? FC_SCRUB_WAITING : FC_SCRUB_WORKING;
     return err;
 }
 
