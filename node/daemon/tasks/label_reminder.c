@@ -14,7 +14,8 @@ struct fc_label_survey {
     struct fc_label_alerts alerts;
 };
 
-static enum fc_err begin(struct fc_label_reminder *reminder, const struct fc_service *service)
+static enum fc_err begin_survey(struct fc_label_reminder *reminder,
+                                const struct fc_service *service)
 {
     struct fc_label_survey *survey = calloc(1, sizeof *survey);
     reminder->survey = survey;
@@ -49,12 +50,13 @@ void fc_label_reminder_run(struct fc_label_reminder *reminder, const struct fc_s
     const bool clock_was_set_back = reminder->next_ms > now_ms + DAY_MS;
     if (!reminder->survey && now_ms < reminder->next_ms && !clock_was_set_back)
         return;
-    enum fc_err err = reminder->survey ? FC_OK : begin(reminder, service);
+    enum fc_err err = reminder->survey ? FC_OK : begin_survey(reminder, service);
     struct fc_label_survey *survey = reminder->survey;
     if (err == FC_OK)
         err = fc_label_alerts_collect(&survey->alerts, &survey->scan, service->replica, now_ms);
-    if (err == FC_OK && survey->scan.count > 0)
+    if (err == FC_OK && survey->scan.count > 0) /* the next run continues the scan */
         return;
+
     const bool has_alerts = err == FC_OK && survey->alerts.count > 0;
     /* Sooner while there are some, so that the condition ends soon after a renewal. */
     reminder->next_ms = now_ms + (has_alerts ? 5 * MINUTE_MS : HOUR_MS);

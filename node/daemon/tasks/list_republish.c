@@ -34,6 +34,8 @@ enum fc_err fc_list_republisher_run(struct fc_list_republisher *republisher,
     enum fc_err refusal;
     if (list.len == 0 || now_us < republisher->check_us)
         return FC_OK;
+    /* A gap since the last check means that a feed carried the list meanwhile, so the wait starts
+     * again. */
     const bool was_uncarried = now_us < republisher->check_us + (2 * SECOND_US);
     const struct fc_hash hash = fc_sha256(list);
     republisher->check_us = now_us + (SECOND_US / 2);

@@ -7,11 +7,13 @@
 #include "node/state/config/log.h"
 
 struct fc_list_republisher { /* all zero: no list waits */
-    struct fc_hash list;     /* that waits for this node's turn, or was last published */
-    uint64_t due_us;         /* when to publish it */
-    uint64_t check_us;       /* when to look at it again */
+    /* hash of the list that waits for this node's turn, or was last published */
+    struct fc_hash list;
+    uint64_t due_us;   /* when to publish it */
+    uint64_t check_us; /* when to look at it again */
 };
-/* `list` is the one that is not carried now, or empty. Store errors. */
+/* Publishes `list` when this node's turn has come. `list` is a status list that no feed carries
+ * now, or empty. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_list_republisher_run(struct fc_list_republisher *republisher,
                                                 struct fc_service *service,
                                                 const struct fc_log *log, struct fc_span list,

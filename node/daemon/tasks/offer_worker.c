@@ -13,8 +13,8 @@ enum {
     QUIET_PAUSE_US = 200 * 1000, /* the same while the changes concern no link or evidence */
     HEAD_START_US = 5 * 1000,    /* for a new change to reach peers, before a batch takes a core */
     WRITING_US = 1000 * 1000,    /* after an arrival, others are expected */
-    LOOK_US = 10 * 1000 * 1000,  /* some changes, such as a pinned charter, leave no mark */
-    START_US = 500 * 1000,       /* for a node that has just started to catch up first */
+    RECHECK_US = 10 * 1000 * 1000, /* some changes, such as a pinned charter, leave no mark */
+    START_US = 500 * 1000,         /* for a node that has just started to catch up first */
     RETRY_US = 1000 * 1000,
     SETTLE_US = 60 * 1000 * 1000,
 };
@@ -25,14 +25,17 @@ struct fc_offer_worker {
     struct fc_batch_thread thread;
     struct fc_offer_batch batch; /* the thread's while it is busy */
     struct fc_offer_mark mark;   /* when the last batch began */
-    bool has_index, has_news;
+    bool has_index, has_changes;
     uint64_t next_us;              /* earliest time of the next batch */
-    uint64_t look_us;              /* when to run one even without news */
+    uint64_t recheck_us;           /* when to run one even without changes */
     uint64_t arrivals, arrival_us; /* the last arrival, and when it was noticed */
     enum fc_err failure;           /* the last that was logged */
     struct fc_buf uncarried_list;
-    uint64_t begun, settled; /* numbers of batches: the last, and the last that left nothing due */
-    uint64_t request, awaited, settle_us; /* see fc_offer_worker_settle; 0: nobody waits */
+    /* Batches are numbered from 1. `settled` is the last one that left no work due. */
+    uint64_t batches_begun, settled;
+    /* For fc_offer_worker_settle: the current request, the batch that must settle, and when to stop
+     * waiting for it (0 if nobody waits). */
+    uint64_t request, awaited_batch, settle_deadline_us;
 };
 
 static enum fc_err compute_batch(void *ctx)
@@ -57,7 +60,7 @@ enum fc_err fc_offer_worker_create(struct fc_replica *replica, struct fc_readers
         return FC_E_NOMEM;
     worker->replica = replica;
     worker->log = log;
-    worker->next_us = worker->look_us = fc_clock_mono_us() + START_US;
+    worker->next_us = worker->recheck_us = fc_clock_mono_us() + START_US;
     worker->thread = (struct fc_batch_thread){
         .name = "offers", .readers = readers, .compute = compute_batch, .ctx = worker};
     return FC_OK;
@@ -82,12 +85,12 @@ uint64_t fc_offer_worker_due_us(const struct fc_offer_worker *worker)
 {
     if (!worker->has_index || worker->thread.busy)
         return UINT64_MAX;
-    return worker->has_news ? worker->next_us : worker->look_us;
+    return worker->has_changes ? worker->next_us : worker->recheck_us;
 }
 
-static void note_failure(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)
+static void handle_failure(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)
 {
-    worker->has_news = true;
+    worker->has_changes = true;
     worker->next_us = now_us + (err == FC_E_MAP_FULL ? 0 : RETRY_US); /* the map has grown */
     if (err == FC_E_AGAIN || err == FC_E_MAP_FULL || err == worker->failure)
         return;
@@ -97,13 +100,13 @@ static void note_failure(struct fc_offer_worker *worker, enum fc_err err, uint64
                      fc_err_text(err));
 }
 
-/* Most offers have a link that leads nowhere. Finding that out makes way for writers, unless a
- * command waits for it. */
+/* Most offers have a link that leads nowhere. After a batch that found only such links, the worker
+ * yields to writers, unless a command is waiting for it. */
 static uint64_t pause_after_batch(const struct fc_offer_worker *worker, uint64_t now_us)
 {
     const struct fc_offer_batch *batch = &worker->batch;
     if (batch->fruitless && now_us < worker->arrival_us + WRITING_US &&
-        worker->settled >= worker->awaited)
+        worker->settled >= worker->awaited_batch)
         return QUIET_PAUSE_US;
     if (!batch->settled)
         return 0;
@@ -116,17 +119,17 @@ static void store_batch(struct fc_offer_worker *worker, enum fc_err err, uint64_
     if (err == FC_OK)
         err = fc_offer_batch_store(batch, worker->replica);
     if (err != FC_OK) {
-        note_failure(worker, err, now_us);
+        handle_failure(worker, err, now_us);
         return;
     }
     if (worker->failure != FC_OK)
         fc_board_withdraw(worker->log->board, FC_CONDITION_TASK_FAILING, "offers");
     worker->failure = FC_OK;
-    worker->has_news |= batch->more;
+    worker->has_changes |= batch->more;
     worker->next_us = now_us + pause_after_batch(worker, now_us);
     if (batch->settled)
-        worker->settled = worker->begun;
-    worker->look_us = now_us + LOOK_US;
+        worker->settled = worker->batches_begun;
+    worker->recheck_us = now_us + RECHECK_US;
     fc_buf_clear(&worker->uncarried_list);
     fc_buf_append(&worker->uncarried_list, batch->uncarried_list.data, batch->uncarried_list.len);
 }
@@ -139,22 +142,24 @@ void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us)
         store_batch(worker, err, now_us);
     if (worker->thread.busy)
         return;
+
     worker->has_index = fc_offer_mark(worker->replica, &mark);
     if (mark.arrivals != worker->arrivals) {
         worker->arrivals = mark.arrivals;
         worker->arrival_us = now_us;
-        if (!worker->has_news && worker->next_us < now_us + HEAD_START_US)
+        if (!worker->has_changes && worker->next_us < now_us + HEAD_START_US)
             worker->next_us = now_us + HEAD_START_US;
     }
-    worker->has_news |= !fc_offer_mark_eq(&mark, &worker->mark);
+    worker->has_changes |= !fc_offer_mark_eq(&mark, &worker->mark);
     if (now_us < fc_offer_worker_due_us(worker))
         return;
+
     worker->mark = mark;
-    worker->has_news = false;
-    worker->begun++;
+    worker->has_changes = false;
+    worker->batches_begun++;
     err = fc_batch_thread_begin(&worker->thread, BATCH_US);
     if (err != FC_OK)
-        note_failure(worker, err, now_us);
+        handle_failure(worker, err, now_us);
 }
 
 enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)
@@ -163,20 +168,22 @@ enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)
     const uint64_t now_us = fc_clock_mono_us();
     if (request != self->request) {
         self->request = request;
-        self->awaited = self->begun + 1;
+        self->awaited_batch = self->batches_begun + 1;
         self->next_us = now_us;
-        self->has_news = true;
+        self->has_changes = true;
     }
-    if (self->settle_us == 0)
-        self->settle_us = now_us + SETTLE_US;
-    const bool is_done = self->settled >= self->awaited || !self->has_index;
-    if (!is_done && now_us < self->settle_us && self->failure == FC_OK)
+    if (self->settle_deadline_us == 0)
+        self->settle_deadline_us = now_us + SETTLE_US;
+
+    const bool is_done = self->settled >= self->awaited_batch || !self->has_index;
+    if (!is_done && now_us < self->settle_deadline_us && self->failure == FC_OK)
         return FC_E_AGAIN;
-    self->settle_us = 0;
-    if (self->settled >= self->awaited)
+    self->settle_deadline_us = 0;
+    if (self->settled >= self->awaited_batch)
         return FC_OK;
+
     fc_batch_thread_stop(&self->thread);
-    self->has_news = true;
+    self->has_changes = true;
     return fc_offers_catch_up(self->replica, &fc_issuer_checks);
 }
 

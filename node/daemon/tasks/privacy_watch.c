@@ -42,6 +42,7 @@ void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_servi
     fc_privacy_watch_run(watch, setting, 0);
 }
 
+/* Whether the node has caught up far enough to know the governors' privacy rule. */
 static bool has_the_rules(const struct fc_service *service)
 {
     struct fc_core_status status;
@@ -52,8 +53,10 @@ static bool has_the_rules(const struct fc_service *service)
     return status.open == 0 && fc_restored_accepted(service->home) && has_feeds(service);
 }
 
-/* From here on, retired governors cannot make this node private. */
-static void note_public_charter(const struct fc_service *service, struct fc_privacy_state *state)
+/* Remembers the settled charter under which the federation is public, so that governors whom it has
+ * retired cannot make this node private. */
+static void remember_public_charter(const struct fc_service *service,
+                                    struct fc_privacy_state *state)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
     const uint64_t version = fc_ledger_settled_version(ledger);
@@ -93,18 +96,21 @@ void fc_privacy_watch_run(struct fc_privacy_watch *watch, enum fc_config_privacy
     const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
     const struct fc_privacy_memory memory = fc_privacy_state_memory(&before, ledger);
     const struct fc_privacy_rule rule = fc_privacy_rule(ledger, &federation, &memory);
+
     struct fc_privacy_state *state = &watch->state;
     state->last_on = rule.last;
     state->rule_on = rule.on;
     state->waiting = before.waiting && !has_the_rules(service);
     state->setting = setting;
-    note_public_charter(service, state);
+    remember_public_charter(service, state);
+
     watch->shared.on_by_memory = rule.by_memory;
     watch->shared.public_version = fc_privacy_state_memory(state, ledger).public_version;
     watch->shared.waiting = state->waiting;
     watch->unsaved = watch->unsaved || differs(state, &before);
-    if (now_us > 0) /* not before the line that the node is running */
+    if (now_us > 0) /* 0 comes from init, which precedes the node's first log line */
         log_change(watch);
+
     if (!watch->unsaved || now_us < watch->retry_us)
         return;
     enum fc_err err = fc_privacy_state_save(service->home, state);

@@ -12,9 +12,9 @@ struct fc_privacy_watch {
     const struct fc_log *log;
     struct fc_privacy_shared shared;
     struct fc_privacy_state state;
-    const char *logged; /* fc_privacy_state_text */
+    const char *logged; /* the last fc_privacy_state_text that was logged */
     bool unsaved;
-    uint64_t retry_us; /* of saving */
+    uint64_t retry_us; /* when to try saving again */
 };
 
 /* Call it before the HTTP server starts, with service->expects_peers set. */

@@ -15,7 +15,7 @@
 enum {
     CHECK_US = 100 * 1000,
     KEYS_US = 1000 * 1000,
-    SOME_PEERS_US = 30 * 1000 * 1000, /* nodes that never answer must not block this one */
+    MAJORITY_TIMEOUT_US = 30 * 1000 * 1000, /* nodes that never answer must not block this one */
 };
 
 void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_service *service,
@@ -29,7 +29,9 @@ void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_servi
     fc_log_say(log, FC_LOG_WARNING, "this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
 }
 
-/* Serving can be undone, unlike a new feed key, so in the end one current peer is enough. */
+/* Resumes serving once the node has caught up with a majority, or the operator has accepted the
+ * restore. Serving can be undone, unlike a new feed key, so after a timeout one current peer is
+ * enough. */
 static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
 {
     const struct fc_service *service = watch->service;
@@ -39,7 +41,7 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
     enum fc_survey_result result =
         fc_survey_result(nodes, fc_core_survey(service->core, false, nodes));
     if (result == FC_SURVEY_NOTHING || status.loading > 0 || status.feeds_waiting > 0)
-        watch->serve_at_us = now_us + SOME_PEERS_US;
+        watch->serve_at_us = now_us + MAJORITY_TIMEOUT_US;
     bool is_current =
         now_us >= watch->serve_at_us ||
         (result >= FC_SURVEY_MAJORITY && status.loading == 0 && status.in_sync_with == status.open);
@@ -52,33 +54,34 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
                                                    : "caught up after the restore");
 }
 
-static void check_key(const struct fc_restore_watch *watch, const char *name)
+static void warn_if_key_replaced(const struct fc_restore_watch *watch, const char *name)
 {
-    const struct fc_certificate *standing = NULL;
+    const struct fc_certificate *replacement = NULL;
     struct fc_keyfile key;
     if (fc_home_key_read(watch->service->home, "feed", name, &key) == FC_OK)
-        standing =
+        replacement =
             fc_ledger_replaced_key(fc_replica_ledger(watch->service->replica), &key.public_key);
-    if (standing && fc_ledger_imposes(fc_replica_ledger(watch->service->replica), standing))
+    if (replacement && fc_ledger_imposes(fc_replica_ledger(watch->service->replica), replacement))
         fc_log_say(watch->log, FC_LOG_WARNING,
                    "stopped signing with keys/feed-%s.key: the governors gave the feed of %.*s to "
                    "another key; " FC_FOREIGN_HEADS_REMEDY,
-                   name, (int)standing->name.len, (const char *)standing->name.data);
-    else if (standing)
+                   name, (int)replacement->name.len, (const char *)replacement->name.data);
+    else if (replacement)
         fc_log_say(watch->log, FC_LOG_WARNING,
                    "stopped signing with keys/feed-%s.key: %.*s replaced it with the recovery key "
                    "(incarnation %u), and versions that it signed after number %" PRIu64
                    " are dropped. Publish on the node that took over, or run fedcat takeover here",
-                   name, (int)standing->name.len, (const char *)standing->name.data,
-                   standing->incarnation, standing->floor);
+                   name, (int)replacement->name.len, (const char *)replacement->name.data,
+                   replacement->incarnation, replacement->floor);
 }
 
 uint64_t fc_restore_watch_recoveries(const struct fc_ledger *ledger)
 {
     uint64_t count = 0;
-    struct fc_participant one;
-    for (size_t cursor = 0; fc_ledger_next_with_trait(ledger, FC_TRAIT_RECOVERED, &cursor, &one);)
-        count += one.certificate->certificate.incarnation - 1u;
+    struct fc_participant participant;
+    for (size_t cursor = 0;
+         fc_ledger_next_with_trait(ledger, FC_TRAIT_RECOVERED, &cursor, &participant);)
+        count += participant.certificate->certificate.incarnation - 1u;
     return count;
 }
 
@@ -96,14 +99,15 @@ static void check_keys(struct fc_restore_watch *watch)
         fc_home_keys(watch->service->home, "feed", &names, &count) == FC_OK) {
         watch->incarnations = incarnations;
         for (size_t i = 0; i < count; i++)
-            check_key(watch, names[i]);
+            warn_if_key_replaced(watch, names[i]);
     }
     if (incarnations == watch->incarnations)
         watch->seen = seen;
     fc_home_names_free(names, count);
 }
 
-/* A failure is harmless: it is tried again. */
+/* Clears the operator's acceptance of a restore once a peer is in sync. If that fails, the next run
+ * tries again. */
 static void forget_acceptance(const struct fc_restore_watch *watch)
 {
     struct fc_core_status status;

@@ -10,9 +10,9 @@
 struct fc_restore_watch {
     const struct fc_service *service;
     const struct fc_log *log;
-    bool pending;
+    bool pending; /* the node was restored and has not caught up yet */
     uint64_t next_us;
-    uint64_t serve_at_us; /* even if most nodes stay silent */
+    uint64_t serve_at_us; /* when to serve even if most nodes stay silent */
     uint64_t keys_next_us;
     uint64_t incarnations; /* the sum over all participants when the keys were last checked */
     struct fc_ledger_id seen;

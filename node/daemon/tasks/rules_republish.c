@@ -15,7 +15,7 @@ struct run {
 };
 
 /* Returns a store error. */
-static enum fc_err keep(const struct run *run, struct fc_span piece)
+static enum fc_err store_piece(const struct run *run, struct fc_span piece)
 {
     struct fc_buf arguments = {0};
     fc_pack_array(&arguments, 1);
@@ -39,24 +39,25 @@ static enum fc_err publish(const struct run *run, const struct fc_hash *hash, st
     return err;
 }
 
-/* FC_E_AGAIN: check the same piece in the next run. */
+/* Stores a piece that only a feed has, or publishes one that only this node has. Returns FC_E_AGAIN
+ * while the node waits for its turn, so that the next run checks the same piece. */
 static enum fc_err check_piece(const struct run *run, const struct fc_hash *hash)
 {
     struct fc_rules_carrier *carrier = run->carrier;
-    struct fc_buf kept = {0}, carried = {0};
-    bool has = fc_piece_kept(run->service->replica, hash, &kept) == FC_OK;
+    struct fc_buf stored = {0}, carried = {0};
+    bool is_stored = fc_piece_kept(run->service->replica, hash, &stored) == FC_OK;
     bool is_carried = fc_piece_carried(run->service->replica, hash, &carried) == FC_OK;
     enum fc_err err = FC_OK;
-    carrier->unsettled = carrier->unsettled || !has || !is_carried;
-    if (!has && is_carried)
-        err = keep(run, fc_buf_span(&carried));
-    else if (has && !is_carried && run->may_publish)
+    carrier->unsettled = carrier->unsettled || !is_stored || !is_carried;
+    if (!is_stored && is_carried)
+        err = store_piece(run, fc_buf_span(&carried));
+    else if (is_stored && !is_carried && run->may_publish)
         err = !carrier->carrying && carrier->waited++ < fc_republish_delay_seconds(run->service)
                   ? FC_E_AGAIN
-                  : publish(run, hash, fc_buf_span(&kept));
+                  : publish(run, hash, fc_buf_span(&stored));
     if (err != FC_E_AGAIN)
         carrier->waited = 0;
-    fc_buf_finish(&kept);
+    fc_buf_finish(&stored);
     fc_buf_finish(&carried);
     return err;
 }

@@ -16,8 +16,8 @@ struct fc_rules_carrier {
     bool warned;
 };
 
-/* Call about once a second. `may_publish`: the node has caught up. A new round starts when
- * `changes` has grown. Errors: the store's. */
+/* Call it about once a second, with `may_publish` set once the node has caught up. A new round
+ * starts when `changes` has grown. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier,
                                              struct fc_service *service, const struct fc_log *log,
                                              bool may_publish, uint64_t changes, uint64_t now_ms);

@@ -7,7 +7,7 @@ enum {
     PAUSE_US = 4 * 1000,          /* a command sends several requests in a row */
     CHECK_POLL_US = 10 * 1000,
     WAIT_US = 200 * 1000,
-    CHECK_ROOM_BYTES = 512 * 1024 * 1024, /* the map cannot grow during the check */
+    CHECK_RESERVE_BYTES = 512 * 1024 * 1024, /* the map cannot grow during the check */
 };
 
 /* The library trusts the pages it reads, so damage must be found before the pass meets it. */
@@ -56,7 +56,7 @@ static void end_pass(struct fc_scrubbing *scrubbing, enum fc_err err)
 
 static enum fc_err start_pass(struct fc_scrubbing *scrubbing)
 {
-    enum fc_err err = fc_kv_reserve(fc_replica_kv(scrubbing->replica), CHECK_ROOM_BYTES);
+    enum fc_err err = fc_kv_reserve(fc_replica_kv(scrubbing->replica), CHECK_RESERVE_BYTES);
     if (err == FC_OK)
         err = fc_scrub_create(scrubbing->replica, &scrubbing->pass);
     if (err != FC_OK)
@@ -67,7 +67,7 @@ static enum fc_err start_pass(struct fc_scrubbing *scrubbing)
     return FC_OK;
 }
 
-static enum fc_err step(struct fc_scrubbing *scrubbing, bool long_reader, uint64_t *pause_us)
+static enum fc_err step_pass(struct fc_scrubbing *scrubbing, bool long_reader, uint64_t *pause_us)
 {
     enum fc_scrub_state state;
     if (!fc_call_is_done(&scrubbing->check)) {
@@ -128,11 +128,11 @@ void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long
     if (!scrubbing->pass && scrubbing->drop_copies)
         err = scrubbing->drop_copies(scrubbing->ctx, scrubbing->requests);
     if (err == FC_E_AGAIN) {
-        err = FC_OK;
+        err = FC_OK; /* wait for the copies to go */
     } else if (err != FC_OK) {
-        scrubbing->started++;
+        scrubbing->started++; /* counts as a failed pass */
     } else if (scrubbing->pass) {
-        err = step(scrubbing, long_reader, &pause_us);
+        err = step_pass(scrubbing, long_reader, &pause_us);
     } else if (!fc_scrub_needed(scrubbing->replica)) {
         scrubbing->started++;
         end_pass(scrubbing, FC_OK);

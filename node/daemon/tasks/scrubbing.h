@@ -11,26 +11,30 @@ struct fc_scrubbing { /* set the first two members, and zero the others */
     struct fc_replica *replica;
     const struct fc_log *log;
     const char *name; /* for the log; NULL: "the store" */
-    /* May be NULL. FC_E_AGAIN: copies of what was removed before this request remain. */
+    /* Optional. Called before a pass to drop derived copies of what was removed before this
+     * request. Returns FC_E_AGAIN while some remain. */
     enum fc_err (*drop_copies)(void *ctx, uint64_t request);
     void *ctx;
-    uint64_t requests;
-    uint64_t wanted, started, finished; /* numbers of passes */
-    uint64_t succeeded;                 /* the last that did */
-    enum fc_err failure;                /* of the last that did not */
-    struct fc_scrub *pass;              /* NULL: none is running */
+    uint64_t requests; /* how many were made */
+    /* Passes are numbered from 1, and a ticket is the number of a pass. These are the last that was
+     * requested, started and finished. */
+    uint64_t wanted, started, finished;
+    uint64_t succeeded;    /* the last pass that succeeded */
+    enum fc_err failure;   /* the error of the last pass that failed */
+    struct fc_scrub *pass; /* NULL: none is running */
     uint64_t started_us, next_us;
     bool checking; /* `check_result` has not been read yet */
     struct fc_background_call check;
     enum fc_err check_result;
 };
-void fc_scrubbing_finish(struct fc_scrubbing *scrubbing); /* gives a running pass up */
+void fc_scrubbing_finish(struct fc_scrubbing *scrubbing); /* abandons a running pass */
 
 /* Asks for everything that has been removed so far to be erased, and returns a ticket (never 0).
  * Costs nothing if nothing was removed. */
 uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing);
-/* FC_E_AGAIN: not done yet. FC_OK: erased. Otherwise the pass failed, which was logged, and is not
- * repeated without a new request (fc_scrub_error_text). FC_E_MISSING: no such ticket. */
+/* Returns FC_OK once the content is erased, FC_E_AGAIN until then, and FC_E_MISSING for an unknown
+ * ticket. Any other error (see fc_scrub_error_text) means that the pass failed; that was logged,
+ * and it is not repeated without a new request. */
 FC_MUST_USE enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket);
 /* The store refused a write: fails all open requests, and frees the disk space of their copy. */
 void fc_scrubbing_fail(struct fc_scrubbing *scrubbing, enum fc_err err);

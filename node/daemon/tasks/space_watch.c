@@ -12,7 +12,7 @@
 enum {
     SECOND_US = 1000 * 1000,
     KEYS_US = 10 * SECOND_US,
-    SHORT_BYTES = 256 * 1024 * 1024, /* more than can arrive between two measurements */
+    LOW_SPACE_BYTES = 256 * 1024 * 1024, /* more than can arrive between two measurements */
     INDEX_BYTES_PER_ENTRY = 600,
 };
 
@@ -58,16 +58,16 @@ static bool has_feed_key(void *ctx, const struct fc_hash *participant)
 }
 
 /* What the entries that are stored but not indexed yet will take. */
-static uint64_t index_debt(struct fc_replica *replica)
+static uint64_t pending_index_bytes(struct fc_replica *replica)
 {
     struct fc_index_progress progress = {0};
-    struct fc_digest held = {0};
+    struct fc_digest stored = {0};
     if (fc_replica_index_state(replica) == FC_INDEX_READY ||
-        fc_replica_digest(replica, &held) != FC_OK)
+        fc_replica_digest(replica, &stored) != FC_OK)
         return 0;
-    if (fc_replica_index_progress(replica, &progress) != FC_OK || progress.done > held.entries)
+    if (fc_replica_index_progress(replica, &progress) != FC_OK || progress.done > stored.entries)
         progress.done = 0;
-    return (held.entries - progress.done) * INDEX_BYTES_PER_ENTRY;
+    return (stored.entries - progress.done) * INDEX_BYTES_PER_ENTRY;
 }
 
 /* The store's free pages count as space, but a quarter of the reserve must be free on the disk
@@ -86,14 +86,14 @@ static uint64_t usable_bytes(const struct fc_service *service)
         return 0;
     if (fc_kv_stat(fc_replica_kv(service->replica), &store) == FC_OK)
         free_bytes += store.reusable_bytes;
-    const uint64_t taken = reserve + index_debt(service->replica);
+    const uint64_t taken = reserve + pending_index_bytes(service->replica);
     return free_bytes > taken ? free_bytes - taken : 0;
 }
 
 void fc_space_watch_measure(struct fc_space_watch *watch, uint64_t now_us)
 {
     struct fc_core *core = watch->service->core;
-    if (now_us < watch->next_us && fc_space_state(core)->disk.free_bytes >= SHORT_BYTES)
+    if (now_us < watch->next_us && fc_space_state(core)->disk.free_bytes >= LOW_SPACE_BYTES)
         return;
     watch->next_us = now_us + SECOND_US;
     fc_space_set(core, &(struct fc_disk_space){usable_bytes(watch->service), has_feed_key, watch});

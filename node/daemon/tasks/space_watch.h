@@ -8,7 +8,8 @@
 #include "node/state/home/key_problems.h"
 
 enum { FC_DISK_RESERVE_BYTES_MAX = 64 * 1024 * 1024 };
-/* That, or a third of a smaller disk. */
+/* The disk space to keep in reserve: FC_DISK_RESERVE_BYTES_MAX, or a third of the disk if that is
+ * less. */
 uint64_t fc_disk_reserve_bytes(uint64_t disk_bytes);
 
 struct fc_space_watch {

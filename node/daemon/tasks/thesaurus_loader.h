@@ -8,14 +8,15 @@
 #include "node/state/config/thesaurus_files.h"
 #include "store/search/thesaurus/slot.h"
 
-struct fc_thesaurus_loader { /* all zero can be finished */
+/* It is safe to finish a zeroed loader. */
+struct fc_thesaurus_loader {
     struct fc_thesaurus_slot *slot;
     struct fc_hash stamp;           /* of the files in use */
     struct fc_thesaurus_files next; /* those that are being loaded */
     enum fc_err err;                /* of loading them */
     struct fc_background_call loading;
 };
-/* Call it before any reader of the replica is opened. FC_E_NOMEM. */
+/* Call it before any reader of the replica is opened. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_thesaurus_loader_init(struct fc_thesaurus_loader *loader,
                                                  struct fc_replica *replica);
 void fc_thesaurus_loader_finish(struct fc_thesaurus_loader *loader);

@@ -3,7 +3,7 @@
 #include "node/os/clock.h"
 #include "node/state/home/certificate_expiry.h"
 
-enum { LOOK_US = 2 * 1000 * 1000, ENDS_SOON_DAYS = 14 };
+enum { POLL_US = 2 * 1000 * 1000, ENDS_SOON_DAYS = 14 };
 
 static void post_expiry(const struct fc_tls_watch *watch, const struct fc_config_http *config,
                         const struct fc_tls_files *served)
@@ -18,15 +18,16 @@ static void post_expiry(const struct fc_tls_watch *watch, const struct fc_config
     fc_board_post(watch->log->board, FC_CONDITION_TLS_CERTIFICATE_ENDING, "", detail.text);
 }
 
-/* A renewal writes two files, perhaps piece by piece, so a change counts only once two looks in a
- * row have found the same. */
+/* A renewal writes two files, perhaps piece by piece, so a change counts only once two polls in a
+ * row have found the same content. */
 bool fc_tls_watch_run(struct fc_tls_watch *watch, const struct fc_config_http *config,
                       const struct fc_tls_files *served, uint64_t now_us)
 {
     if (!served->certificate || now_us < watch->next_us)
         return false;
-    watch->next_us = now_us + LOOK_US;
+    watch->next_us = now_us + POLL_US;
     post_expiry(watch, config, served);
+
     struct fc_tls_files files;
     struct fc_error fault = {0};
     enum fc_err err = fc_tls_files_read(config, &files, &fault);
@@ -37,6 +38,7 @@ bool fc_tls_watch_run(struct fc_tls_watch *watch, const struct fc_config_http *c
     if (err == FC_OK && is_steady && !is_served)
         err = fc_tls_files_check(&files, config, &fault);
     fc_tls_files_finish(&files);
+
     if (is_served)
         fc_board_withdraw(watch->log->board, FC_CONDITION_TLS_FILES_UNUSABLE, NULL);
     else if (is_steady && err != FC_OK)

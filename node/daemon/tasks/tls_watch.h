@@ -8,7 +8,7 @@
 struct fc_tls_watch { /* set `log`, and zero the rest */
     const struct fc_log *log;
     uint64_t next_us;
-    struct fc_hash last_seen; /* the files' hash at the last look; zero if they were unreadable */
+    struct fc_hash last_seen; /* the files' hash at the last poll; zero if they were unreadable */
     bool has_warned;          /* of files with that hash */
 };
 

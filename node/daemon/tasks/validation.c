@@ -7,9 +7,9 @@
 #include "store/derived/rules/batch.h"
 
 enum {
-    BATCH_US = 250 * 1000,      /* of judging, between two commits */
-    PAUSE_US = 100 * 1000,      /* when all is judged, so that single changes share a commit */
-    LOOK_US = 10 * 1000 * 1000, /* some changes, such as a pinned charter, leave no mark */
+    BATCH_US = 250 * 1000,         /* of validation, between two commits */
+    PAUSE_US = 100 * 1000,         /* when all is done, so that single changes share a commit */
+    RECHECK_US = 10 * 1000 * 1000, /* some changes, such as a pinned charter, leave no mark */
     RETRY_US = 1000 * 1000,
     RETRY_FAILED_US = 30 * 1000 * 1000,
 };
@@ -18,141 +18,143 @@ struct fc_judging {
     struct fc_replica *replica;
     const struct fc_log *log;
     bool has_rules;
-    bool news;           /* there may be entries to judge */
-    bool announces;      /* the log is told when all entries are judged */
+    bool has_changes;    /* there may be entries to validate */
+    bool summary_due;    /* log the totals once all entries are validated */
     enum fc_err failure; /* the last that was logged */
     uint64_t next_us;    /* earliest time of the next batch */
-    uint64_t look_us;    /* when to check again even without news */
+    uint64_t recheck_us; /* when to check again even without changes */
     struct fc_batch_thread thread;
-    /* The thread's while it is busy: */
+    /* These belong to the thread while it is busy. */
     struct fc_assessor assessor;
     struct fc_verdict_batch batch;
     struct fc_error fault;
 };
 
-static enum fc_err judge_batch(void *ctx)
+static enum fc_err validate_batch(void *ctx)
 {
-    struct fc_judging *judging = ctx;
-    judging->assessor.reader = judging->thread.reader;
-    judging->fault.text[0] = '\0';
-    return fc_verdict_batch_judge(&judging->batch, &judging->assessor, fc_batch_thread_has_enough,
-                                  &judging->thread, &judging->fault);
+    struct fc_judging *validator = ctx;
+    validator->assessor.reader = validator->thread.reader;
+    validator->fault.text[0] = '\0';
+    return fc_verdict_batch_judge(&validator->batch, &validator->assessor,
+                                  fc_batch_thread_has_enough, &validator->thread,
+                                  &validator->fault);
 }
 
-static void stop_thread(struct fc_judging *judging)
+static void stop_thread(struct fc_judging *validator)
 {
-    if (!judging->thread.reader)
+    if (!validator->thread.reader)
         return;
-    fc_batch_thread_stop(&judging->thread);
-    fc_assessor_finish(&judging->assessor);
-    fc_verdict_batch_finish(&judging->batch);
-    fc_batch_thread_finish(&judging->thread);
+    fc_batch_thread_stop(&validator->thread);
+    fc_assessor_finish(&validator->assessor);
+    fc_verdict_batch_finish(&validator->batch);
+    fc_batch_thread_finish(&validator->thread);
 }
 
 enum fc_err fc_judging_create(struct fc_replica *replica, struct fc_readers *readers,
                               const struct fc_log *log, struct fc_judging **out)
 {
-    struct fc_judging *judging = calloc(1, sizeof *judging);
-    *out = judging;
-    if (!judging)
+    struct fc_judging *validator = calloc(1, sizeof *validator);
+    *out = validator;
+    if (!validator)
         return FC_E_NOMEM;
-    judging->replica = replica;
-    judging->log = log;
-    judging->thread = (struct fc_batch_thread){
-        .name = "validation", .readers = readers, .compute = judge_batch, .ctx = judging};
+    validator->replica = replica;
+    validator->log = log;
+    validator->thread = (struct fc_batch_thread){
+        .name = "validation", .readers = readers, .compute = validate_batch, .ctx = validator};
     return FC_OK;
 }
 
-void fc_judging_destroy(struct fc_judging *judging)
+void fc_judging_destroy(struct fc_judging *validator)
 {
-    if (!judging)
+    if (!validator)
         return;
-    stop_thread(judging);
-    free(judging);
+    stop_thread(validator);
+    free(validator);
 }
 
-int fc_judging_fd(const struct fc_judging *judging)
+int fc_judging_fd(const struct fc_judging *validator)
 {
-    return fc_batch_thread_fd(&judging->thread);
+    return fc_batch_thread_fd(&validator->thread);
 }
 
-uint64_t fc_judging_due_us(const struct fc_judging *judging)
+uint64_t fc_judging_due_us(const struct fc_judging *validator)
 {
-    if (!judging->has_rules || judging->thread.busy)
+    if (!validator->has_rules || validator->thread.busy)
         return UINT64_MAX;
-    return judging->news ? judging->next_us : judging->look_us;
+    return validator->has_changes ? validator->next_us : validator->recheck_us;
 }
 
 /* FC_E_AGAIN: the rules are still arriving. FC_E_MISSING: they were withdrawn meanwhile. */
-static void note_failure(struct fc_judging *judging, enum fc_err err, uint64_t now_us)
+static void handle_failure(struct fc_judging *validator, enum fc_err err, uint64_t now_us)
 {
-    bool passing = err == FC_E_AGAIN || err == FC_E_MISSING || err == FC_E_MAP_FULL;
-    judging->news = passing;
-    judging->next_us = now_us + RETRY_US;
-    judging->look_us = now_us + RETRY_FAILED_US;
-    if (passing || err == judging->failure)
+    bool is_transient = err == FC_E_AGAIN || err == FC_E_MISSING || err == FC_E_MAP_FULL;
+    validator->has_changes = is_transient;
+    validator->next_us = now_us + RETRY_US;
+    validator->recheck_us = now_us + RETRY_FAILED_US;
+    if (is_transient || err == validator->failure)
         return;
-    judging->failure = err;
-    fc_log_condition(judging->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, "validation",
+    validator->failure = err;
+    fc_log_condition(validator->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, "validation",
                      "cannot check entries against the federation's rules: %s; they stay pending",
-                     judging->fault.text[0] ? judging->fault.text : fc_err_text(err));
+                     validator->fault.text[0] ? validator->fault.text : fc_err_text(err));
 }
 
-static void end_failure(struct fc_judging *judging)
+static void clear_failure(struct fc_judging *validator)
 {
-    if (judging->failure != FC_OK)
-        fc_board_withdraw(judging->log->board, FC_CONDITION_TASK_FAILING, "validation");
-    judging->failure = FC_OK;
+    if (validator->failure != FC_OK)
+        fc_board_withdraw(validator->log->board, FC_CONDITION_TASK_FAILING, "validation");
+    validator->failure = FC_OK;
 }
 
-static void announce(struct fc_judging *judging)
+static void log_summary(struct fc_judging *validator)
 {
     struct fc_verdict_counts counts;
-    judging->announces = false;
-    if (fc_verdict_count(judging->replica, &counts) == FC_OK)
-        fc_log_say(judging->log, FC_LOG_INFO,
+    validator->summary_due = false;
+    if (fc_verdict_count(validator->replica, &counts) == FC_OK)
+        fc_log_say(validator->log, FC_LOG_INFO,
                    "applied the federation's rules: %" PRIu64 " entries conform, %" PRIu64
                    " do not",
                    counts.entries[FC_VERDICT_YES], counts.entries[FC_VERDICT_NO]);
 }
 
-static void collect(struct fc_judging *judging, enum fc_err err, uint64_t now_us)
+static void store_batch(struct fc_judging *validator, enum fc_err err, uint64_t now_us)
 {
-    struct fc_verdict_batch *batch = &judging->batch;
+    struct fc_verdict_batch *batch = &validator->batch;
     if (err == FC_OK)
-        err = fc_verdict_batch_store(batch, judging->replica);
+        err = fc_verdict_batch_store(batch, validator->replica);
     if (err != FC_OK) {
-        note_failure(judging, err, now_us);
+        handle_failure(validator, err, now_us);
         return;
     }
-    end_failure(judging);
-    judging->news = batch->more;
-    judging->next_us = batch->more ? now_us : now_us + PAUSE_US;
-    judging->look_us = now_us + LOOK_US;
-    judging->announces = judging->announces || batch->outdated;
-    if (judging->announces && !batch->more)
-        announce(judging);
+    clear_failure(validator);
+    validator->has_changes = batch->more;
+    validator->next_us = batch->more ? now_us : now_us + PAUSE_US;
+    validator->recheck_us = now_us + RECHECK_US;
+    validator->summary_due = validator->summary_due || batch->outdated;
+    if (validator->summary_due && !batch->more)
+        log_summary(validator);
 }
 
-void fc_judging_run(struct fc_judging *judging, uint64_t now_us)
+void fc_judging_run(struct fc_judging *validator, uint64_t now_us)
 {
     struct fc_verdict_mark mark;
     enum fc_err err;
-    if (fc_batch_thread_collect(&judging->thread, &err))
-        collect(judging, err, now_us);
-    if (judging->thread.busy)
+    if (fc_batch_thread_collect(&validator->thread, &err))
+        store_batch(validator, err, now_us);
+    if (validator->thread.busy)
         return;
-    judging->has_rules = fc_verdict_mark(judging->replica, &mark);
-    if (!judging->has_rules) {
-        stop_thread(judging);
-        end_failure(judging);
+    validator->has_rules = fc_verdict_mark(validator->replica, &mark);
+    if (!validator->has_rules) {
+        stop_thread(validator);
+        clear_failure(validator);
         return;
     }
-    judging->news = judging->news || !fc_verdict_mark_eq(&mark, &judging->batch.mark);
-    if (now_us < fc_judging_due_us(judging))
+    validator->has_changes =
+        validator->has_changes || !fc_verdict_mark_eq(&mark, &validator->batch.mark);
+    if (now_us < fc_judging_due_us(validator))
         return;
-    judging->batch.mark = mark;
-    err = fc_batch_thread_begin(&judging->thread, BATCH_US);
+    validator->batch.mark = mark;
+    err = fc_batch_thread_begin(&validator->thread, BATCH_US);
     if (err != FC_OK)
-        note_failure(judging, err, now_us);
+        handle_failure(validator, err, now_us);
 }
