@@ -50,7 +50,9 @@ void fc_label_reminder_run(struct fc_label_reminder *reminder, const struct fc_s
     const bool clock_was_set_back = reminder->next_ms > now_ms + DAY_MS;
     if (!reminder->survey && now_ms < reminder->next_ms && !clock_was_set_back)
         return;
-    enum fc_err err = reminder->survey ? FC_OK : begin_survey(reminder, service);
+    enum fc_err err = FC_OK;
+    if (!reminder->survey)
+        err = begin_survey(reminder, service);
     struct fc_label_survey *survey = reminder->survey;
     if (err == FC_OK)
         err = fc_label_alerts_collect(&survey->alerts, &survey->scan, service->replica, now_ms);

@@ -14,7 +14,9 @@ uint32_t fc_republish_delay_seconds(const struct fc_service *service)
         if (fc_key_eq(&node.key, &service->node_key))
             break;
     }
-    return (turn < TURNS ? turn : TURNS + (4U * service->node_key.b[0])) * SECONDS_PER_TURN;
+    if (turn == TURNS) /* the remaining nodes spread out by their keys */
+        turn += 4U * service->node_key.b[0];
+    return turn * SECONDS_PER_TURN;
 }
 
 enum fc_err fc_republish(struct fc_service *service, struct fc_span key, const char *media_type,

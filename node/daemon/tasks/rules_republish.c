@@ -79,7 +79,8 @@ enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier, struct fc_ser
     for (int i = 0; i < PIECES_PER_RUN && carrier->next < count && err == FC_OK; i++) {
         memcpy(hash.b, hashes.data + carrier->next * sizeof hash.b, sizeof hash.b);
         err = check_piece(&run, &hash);
-        carrier->next += err == FC_OK;
+        if (err == FC_OK)
+            carrier->next++;
     }
     if (err == FC_OK && carrier->next >= count)
         *carrier = (struct fc_rules_carrier){

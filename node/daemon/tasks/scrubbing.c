@@ -101,9 +101,11 @@ enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t t
 {
     if (ticket > scrubbing->wanted) /* from before a restart */
         return FC_E_MISSING;
-    return ticket <= scrubbing->succeeded  ? FC_OK
-           : ticket <= scrubbing->finished ? scrubbing->failure
-                                           : FC_E_AGAIN;
+    if (ticket <= scrubbing->succeeded)
+        return FC_OK;
+    if (ticket <= scrubbing->finished)
+        return scrubbing->failure;
+    return FC_E_AGAIN;
 }
 
 void fc_scrubbing_fail(struct fc_scrubbing *scrubbing, enum fc_err err)
