@@ -1,3 +1,5 @@
+/* The callbacks through which a membership module (net/view/view.h) reads the ledger and manages
+ * links. In all of them, `ctx` is the core. */
 #include "net/core/internal.h"
 
 #include <inttypes.h>
@@ -51,6 +53,7 @@ static void host_dial(void *ctx, const struct fc_key *key)
         return;
     peer->wanted = true;
     core->peers_changed = true;
+    /* Dial as soon as any ban ends, unless a backoff after failed attempts is running. */
     bool idle = peer->dial_at_us == FC_NEVER || peer->dial_at_us <= core->now_us;
     if (!peer->session && !peer->dialling && (idle || peer->attempts == 0))
         peer->dial_at_us =

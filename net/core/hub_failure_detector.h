@@ -7,17 +7,18 @@
 #include "net/session/session.h"
 
 enum {
-    FC_PROBE_QUIET_US = 3 * FC_SECOND_US, /* without a message, before the ping */
-    FC_PROBE_WAIT_US = FC_SECOND_US,      /* for the answer, plus a round trip, */
-    FC_PROBE_WAITS = 3,                   /* this many times */
-    FC_PROBE_DOUBLINGS = 4,               /* of the waits; beyond that, regular pings decide */
-    FC_PROBE_MEMORY_US = 600 * FC_SECOND_US,
+    FC_PROBE_QUIET_US = 3 * FC_SECOND_US, /* silence before the ping is sent */
+    FC_PROBE_WAIT_US = FC_SECOND_US,      /* one wait for the answer, plus a round trip */
+    FC_PROBE_WAITS = 3,                   /* waits before the link is closed */
+    FC_PROBE_DOUBLINGS = 4,               /* most doublings of a wait; then regular pings decide */
+    FC_PROBE_MEMORY_US = 600 * FC_SECOND_US, /* how long a timeout lengthens later waits */
 };
 
 /* Whether the ledger lists the node without an endpoint. */
 bool fc_probe_dials_only(const struct fc_core *core, const struct fc_key *key);
-/* A message has arrived on the link. */
+/* Restarts the timer. Call it for every message that arrives on the link. */
 void fc_probe_heard(struct fc_core *core, struct fc_session *session);
+/* Sends the ping or closes the link, if that is due. */
 void fc_probe_run(struct fc_core *core, struct fc_session *session);
 
 #endif

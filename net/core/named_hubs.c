@@ -10,7 +10,7 @@
 #include "store/core/ledger/recent.h"
 #include "store/core/ledger/traits.h"
 
-enum { PREFIX_DIGITS = 8 }; /* of a key or id, at least */
+enum { PREFIX_DIGITS_MIN = 8 }; /* to abbreviate a key or id */
 
 struct fc_named_hubs {
     char *names[FC_VIEW_NAMED_MAX];
@@ -77,16 +77,17 @@ enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names, uin
     return FC_OK;
 }
 
-static bool is_prefix(const char *name, const uint8_t id[32])
+static bool is_hex_prefix(const char *name, const uint8_t id[32])
 {
     char hex[65];
     size_t len = strlen(name);
-    if (len < PREFIX_DIGITS || strspn(name, "0123456789abcdefABCDEF") != len)
+    if (len < PREFIX_DIGITS_MIN || strspn(name, "0123456789abcdefABCDEF") != len)
         return false;
     fc_hex(id, 32, hex);
     return strncasecmp(hex, name, len) == 0;
 }
 
+/* Adds the node unless it is listed already. Returns false if the list is full. */
 static bool add_node(struct fc_core *core, const char *name, const struct fc_key *key)
 {
     struct fc_named_hubs *hubs = core->named_hubs;
@@ -128,24 +129,27 @@ static enum fc_named_hub_state add_name(struct fc_core *core, const char *name)
     struct fc_node found = {0};
     struct fc_hash id = {{0}};
     size_t nodes = 0, members = 0;
+
     for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
         struct fc_node node;
         fc_ledger_node_at(ledger, i, &node);
-        if (is_prefix(name, node.key.b)) {
+        if (is_hex_prefix(name, node.key.b)) {
             found = node;
             nodes++;
         }
     }
+
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
-        if (is_prefix(name, member.id.b) ||
+        if (is_hex_prefix(name, member.id.b) ||
             (!member.revocation &&
              fc_span_eq(member.certificate->certificate.name, fc_span_str(name)))) {
             id = member.id;
             members++;
         }
     }
+
     if (nodes + members != 1)
         return nodes + members == 0 ? FC_NAMED_HUB_UNKNOWN : FC_NAMED_HUB_AMBIGUOUS;
     if (members == 1)
@@ -164,13 +168,13 @@ static bool may_be_named(const struct fc_named_hubs *hubs, const struct fc_ledge
         return true;
     for (uint32_t i = 0; i < hubs->name_count; i++) {
         const char *name = hubs->names[i];
-        if (is_prefix(name, id->b) ||
+        if (is_hex_prefix(name, id->b) ||
             fc_span_eq(member.certificate->certificate.name, fc_span_str(name)))
             return true;
         for (size_t k = 0; k < fc_ledger_participant_node_count(ledger, id); k++) {
             struct fc_node node;
             fc_ledger_participant_node_at(ledger, id, k, &node);
-            if (is_prefix(name, node.key.b))
+            if (is_hex_prefix(name, node.key.b))
                 return true;
         }
     }
@@ -184,6 +188,7 @@ static bool needs_resolving(struct fc_named_hubs *hubs, const struct fc_ledger *
     struct fc_node node;
     bool needed =
         !fc_ledger_updates_since(ledger, &hubs->resolved_with, &updates) || hubs->row_count == 0;
+    /* The states above FC_NAMED_HUB_SELF are the problems. */
     for (uint32_t i = 0; i < hubs->row_count && !needed; i++)
         needed = hubs->rows[i].state > FC_NAMED_HUB_SELF ||
                  fc_ledger_node(ledger, &hubs->rows[i].key, &node) != FC_OK;

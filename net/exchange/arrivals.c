@@ -9,13 +9,14 @@
 #include "store/core/record/rule.h"
 #include "store/util/list.h"
 
+/* A slot of the direct-mapped table of relay rates. It is unused if the bucket's burst is 0. */
 struct fc_relayed {
     struct fc_hash participant;
     struct fc_bucket bucket;
 };
 
 /* Doubles the table. A full token bucket equals a new one, and is dropped. */
-static bool relayed_grow(struct fc_core *core)
+static bool grow_relay_table(struct fc_core *core)
 {
     uint32_t cap = core->relayed_cap ? 2 * core->relayed_cap : FC_RELAYED_LEAST;
     struct fc_relayed *table = calloc(cap, sizeof *table);
@@ -36,23 +37,23 @@ static bool relayed_grow(struct fc_core *core)
  * anti-entropy. */
 static bool may_relay(struct fc_core *core, const struct fc_hash *participant)
 {
-    struct fc_relayed *place;
+    struct fc_relayed *slot;
     for (;;) {
-        if (core->relayed_cap == 0 && !relayed_grow(core)) {
+        if (core->relayed_cap == 0 && !grow_relay_table(core)) {
             core->err = FC_E_NOMEM;
             return false;
         }
-        place = &core->relayed[fc_get_be32(participant->b) % core->relayed_cap];
-        if (fc_hash_eq(&place->participant, participant))
-            return fc_bucket_take(&place->bucket, 1, core->now_us);
-        if (place->bucket.burst == 0 || fc_bucket_full(&place->bucket, core->now_us))
+        slot = &core->relayed[fc_get_be32(participant->b) % core->relayed_cap];
+        if (fc_hash_eq(&slot->participant, participant))
+            return fc_bucket_take(&slot->bucket, 1, core->now_us);
+        if (slot->bucket.burst == 0 || fc_bucket_full(&slot->bucket, core->now_us))
             break;
-        if (core->relayed_cap >= FC_RELAYED_KEPT || !relayed_grow(core))
-            return fc_bucket_take(&place->bucket, 1, core->now_us); /* two share a bucket */
+        if (core->relayed_cap >= FC_RELAYED_KEPT || !grow_relay_table(core))
+            return fc_bucket_take(&slot->bucket, 1, core->now_us); /* two share a bucket */
     }
-    place->participant = *participant;
-    fc_bucket_init(&place->bucket, FC_RELAYED_PER_S, FC_RELAYED_BURST, core->now_us);
-    return fc_bucket_take(&place->bucket, 1, core->now_us);
+    slot->participant = *participant;
+    fc_bucket_init(&slot->bucket, FC_RELAYED_PER_S, FC_RELAYED_BURST, core->now_us);
+    return fc_bucket_take(&slot->bucket, 1, core->now_us);
 }
 
 struct arrivals {
@@ -60,7 +61,7 @@ struct arrivals {
     uint32_t count, cap;
 };
 
-static enum fc_err gather(void *ctx, const struct fc_arrival *arrival)
+static enum fc_err collect_arrival(void *ctx, const struct fc_arrival *arrival)
 {
     struct arrivals *all = ctx;
     if (!fc_list_room(all->list, all->count, all->cap))
@@ -80,14 +81,16 @@ static bool is_lift(const struct fc_core *core, const struct fc_arrival *arrival
     return held && fc_rule_read(held->takedown.reason, &rule) && rule.kind == FC_RULE_LIFT;
 }
 
-/* `is_theirs`: it is the record from that peer, not another that arrived meanwhile. */
-static void tell(struct fc_core *core, const struct fc_pending_source *from,
-                 const struct fc_arrival *arrival, bool is_theirs)
+/* `is_from_peer` is set for the record that `from` sent, and not for others that arrived
+ * meanwhile. */
+static void report_arrival(struct fc_core *core, const struct fc_pending_source *from,
+                           const struct fc_arrival *arrival, bool is_from_peer)
 {
     const struct fc_core_observer *observer = &core->config.observer;
-    const struct fc_session *giver = is_theirs ? from->session : NULL;
-    const struct fc_key *key = giver ? &giver->key : NULL;
-    bool pushed = is_theirs && from->pushed;
+    const struct fc_session *sender = is_from_peer ? from->session : NULL;
+    const struct fc_key *key = sender ? &sender->key : NULL;
+    bool pushed = is_from_peer && from->pushed;
+
     if (arrival->type == FC_RECORD_CHECKPOINT)
         fc_witness_take(core, &arrival->hash);
     else if (arrival->type != FC_RECORD_HEAD)
@@ -101,26 +104,31 @@ static void tell(struct fc_core *core, const struct fc_pending_source *from,
         fc_declined_forget(core, arrival->type != FC_RECORD_CERTIFICATE);
     if (is_lift(core, arrival))
         core->want_due = true; /* a peer may still have the content */
+
     bool relayed = !from || arrival->type != FC_RECORD_HEAD || may_relay(core, &arrival->subject);
     if (!relayed)
         fc_core_limit(core, "relay-rate-limit", FC_RELAYED_PER_S);
     if (relayed && core->view_ops->on_news)
         core->view_ops->on_news(core->view, core->now_us);
+
     struct fc_spread_item item = fc_spread_item_of(arrival);
     /* Feeds that were fetched together arrive at once; this node is the source of none of them. */
-    bool own = !is_theirs && (!from || arrival->type != FC_RECORD_HEAD);
+    bool own = !is_from_peer && (!from || arrival->type != FC_RECORD_HEAD);
     enum fc_spread_way way = own ? FC_SPREAD_OWN : pushed ? FC_SPREAD_PUSHED : FC_SPREAD_FETCHED;
     core->telling = arrival->index;
     if (relayed)
         core->spread_ops->on_accepted(core->spread, arrival, way, key, pushed ? from->tag : 0,
                                       core->now_us);
+
     /* A spread module takes a peer with a higher version to be up to date: use the cursor too. */
     bool by_cursor = fc_best_head_may_replace_newer(core, arrival);
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_session *session = core->sessions[i];
         fc_pending_drop_news(core, session, &item);
-        if ((session->pushed >= arrival->index && !by_cursor) || session == giver)
+        if ((session->pushed >= arrival->index && !by_cursor) || session == sender)
             continue;
+        /* The peer was not sent this record. The next ping shows it the gap (`hole`), so that it
+         * asks. */
         session->told = arrival->index;
         session->hole = session->state == FC_SESSION_OPEN && session->active;
         if (session->hole)
@@ -141,12 +149,14 @@ void fc_arrivals_tell(struct fc_core *core, const struct fc_pending_source *from
         fc_cursor_restart_all(core); /* a repair may have dropped data that cursors count as held */
         fc_history_finish(&core->history);
     }
+
     core->digest_known = false;
-    enum fc_err err = fc_replica_arrivals(core->config.replica, core->seen_index, gather, &all);
+    enum fc_err err =
+        fc_replica_arrivals(core->config.replica, core->seen_index, collect_arrival, &all);
     if (!fc_core_store_failed(core, err)) {
         core->seen_index = mark.index;
         for (uint32_t i = 0; i < all.count && core->err == FC_OK; i++)
-            tell(core, from, &all.list[i], hash && fc_hash_eq(hash, &all.list[i].hash));
+            report_arrival(core, from, &all.list[i], hash && fc_hash_eq(hash, &all.list[i].hash));
     }
     free(all.list);
 }

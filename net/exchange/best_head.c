@@ -5,7 +5,7 @@
 #include "store/core/ledger/frozen.h"
 
 /* Whether the held head, or the lack of one, may lose to a head that is no newer. */
-static bool is_open_to_older(struct fc_core *core, const struct fc_hash *participant)
+static bool may_lose_to_older(struct fc_core *core, const struct fc_hash *participant)
 {
     struct fc_freeze freeze;
     struct fc_feed feed;
@@ -23,6 +23,7 @@ static bool is_open_to_older(struct fc_core *core, const struct fc_hash *partici
  * refused. An ordinary renewal does not. */
 static bool may_readmit(const struct fc_ledger *ledger, const struct fc_certificate *certificate)
 {
+    /* Only the governors' later certificates can: not the first (g = 1), nor a recovery (r > 0). */
     if (certificate->g == 1 || certificate->r != 0)
         return false;
     size_t count = fc_ledger_record_count(ledger);
@@ -46,11 +47,12 @@ void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival)
     if (!held)
         return;
     bool changed = arrival->type == FC_RECORD_REVOCATION
-                       ? is_open_to_older(core, &held->revocation.participant)
-                       : is_open_to_older(core, &held->certificate.participant) ||
+                       ? may_lose_to_older(core, &held->revocation.participant)
+                       : may_lose_to_older(core, &held->certificate.participant) ||
                              may_readmit(ledger, &held->certificate);
     if (!changed)
         return;
+
     /* Having once been in a peer's state no longer proves that this node has all that it has. */
     fc_history_finish(&core->history);
     core->freezes++;
@@ -62,13 +64,13 @@ void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival)
 
 bool fc_best_head_may_replace_newer(const struct fc_core *core, const struct fc_arrival *arrival)
 {
-    struct fc_participant who;
+    struct fc_participant member;
     if (arrival->type != FC_RECORD_HEAD ||
-        fc_ledger_participant(fc_replica_ledger(core->config.replica), &arrival->subject, &who) !=
-            FC_OK)
+        fc_ledger_participant(fc_replica_ledger(core->config.replica), &arrival->subject,
+                              &member) != FC_OK)
         return false;
-    return who.revocation ||
-           fc_version_incarnation(arrival->version) < who.certificate->certificate.incarnation;
+    return member.revocation ||
+           fc_version_incarnation(arrival->version) < member.certificate->certificate.incarnation;
 }
 
 bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participant *participant,
@@ -78,9 +80,12 @@ bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participan
     const struct fc_held *revocation = participant->revocation;
     struct fc_freeze freeze;
     struct fc_feed feed;
+
+    /* A removed feed takes no heads, and one under its first certificate was never rolled back. */
     if (revocation ? revocation->revocation.mode == FC_REVOKE_REMOVE
                    : certificate->g == 1 && certificate->incarnation == 1)
         return false;
+
     enum fc_err err = fc_replica_feed(core->config.replica, &participant->id, &feed);
     if (fc_core_store_failed(core, err))
         return false;
@@ -98,8 +103,9 @@ bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participan
 
 /* The last version up to `before` that `after` is based on: a later incarnation keeps those up to
  * its floor. */
-static fc_version last_kept(const struct fc_ledger *ledger, const struct fc_hash *participant,
-                            fc_version before, fc_version after)
+static fc_version last_surviving_version(const struct fc_ledger *ledger,
+                                         const struct fc_hash *participant, fc_version before,
+                                         fc_version after)
 {
     const uint16_t from = fc_version_incarnation(before), to = fc_version_incarnation(after);
     fc_version kept = after < before ? after : before;
@@ -119,11 +125,11 @@ void fc_best_head_moved(struct fc_core *core, const struct fc_hash *participant,
                         fc_version after)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
-    const fc_version kept = last_kept(ledger, participant, before, after);
-    struct fc_participant who;
-    if (kept == before || fc_ledger_participant(ledger, participant, &who) != FC_OK)
+    const fc_version kept = last_surviving_version(ledger, participant, before, after);
+    struct fc_participant member;
+    if (kept == before || fc_ledger_participant(ledger, participant, &member) != FC_OK)
         return;
-    const struct fc_span name = who.certificate->certificate.name;
+    const struct fc_span name = member.certificate->certificate.name;
     core->rollbacks++;
     fc_effects_log(core->effects, FC_LOG_WARNING,
                    "feed %s (%.*s) rolled back from version %u.%" PRIu64 " to %u.%" PRIu64
@@ -131,5 +137,5 @@ void fc_best_head_moved(struct fc_core *core, const struct fc_hash *participant,
                    fc_short_hash(participant).text, (int)name.len, (const char *)name.data,
                    fc_version_incarnation(before), fc_version_seq(before),
                    fc_version_incarnation(kept), fc_version_seq(kept),
-                   who.revocation ? "a freeze" : "a key replacement");
+                   member.revocation ? "a freeze" : "a key replacement");
 }

@@ -16,7 +16,7 @@ bool fc_best_head_may_replace_newer(const struct fc_core *core, const struct fc_
 bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participant *participant,
                                 fc_version version);
 
-/* Logs and counts it if moving the feed from `before` to `after` gave up versions. */
+/* Logs and counts a rollback if moving the feed from `before` to `after` discarded versions. */
 void fc_best_head_moved(struct fc_core *core, const struct fc_hash *participant, fc_version before,
                         fc_version after);
 

@@ -1,4 +1,7 @@
-/* Catch-up: brings whole feeds up to date, a few at a time, each from one peer. */
+/* Catch-up: brings feeds up to date, a few at a time, each from one peer. It asks for the changes
+ * first. If they do not lead to the signed root, it compares the state trees (a "walk"), and as a
+ * last resort fetches the whole feed. The peer sends one block for each unit of credit that it is
+ * granted. */
 #ifndef FC_NET_CATCHUP_H
 #define FC_NET_CATCHUP_H
 
@@ -8,25 +11,31 @@ enum {
     FC_LOADS_MAX = 8,       /* feeds being caught up at once */
     FC_CREDIT = 4,          /* blocks in flight for each */
     FC_CREDIT_BATCHES = 16, /* for one feed per peer, when many are applied in one transaction */
-    FC_WINDOW_BLOCKS = 64,  /* that one feed's window can grow to on a fast link, */
-    FC_WINDOW_BYTES = 8 * 1024 * 1024, /* within this size */
+    FC_WINDOW_BLOCKS = 64,  /* the most blocks in flight on a fast link */
+    FC_WINDOW_BYTES = 8 * 1024 * 1024, /* the most bytes in flight on a fast link */
     FC_BLOCK_US = 15 * FC_SECOND_US,   /* timeout for a peer's next block */
-    FC_LOADS_LOST_MAX = 3,
-    FC_THROUGH_MAX = 24, /* When events are batched, completed feeds wait to be applied together: up
-                            to this many feeds, bytes, or time */
+    FC_LOADS_LOST_MAX = 3,             /* consecutive timeouts before the session is closed */
+
+    /* When events are batched, fully received feeds wait to be applied together, up to this many
+     * feeds, bytes or microseconds. */
+    FC_THROUGH_MAX = 24,
     FC_THROUGH_BYTES = 8 * 1024 * 1024,
     FC_THROUGH_US = FC_SECOND_US / 4,
     FC_THROUGH_CHANGES_US = FC_SECOND_US / 10, /* the time, for changes to a held feed */
-    FC_SLOW_US =
-        60 * FC_SECOND_US, /* after that a transfer must reach this many bytes per second */
+
+    /* After this time, a transfer must average FC_SLOW_BYTES_PER_S. */
+    FC_SLOW_US = 60 * FC_SECOND_US,
     FC_SLOW_BYTES_PER_S = 32 * 1024,
     FC_YIELD_US = 5 * FC_SECOND_US, /* the same, while a bootstrap peer waits for its first sync */
     FC_SUSPECT_US = 600 * FC_SECOND_US, /* after a failed transfer, other peers are asked first */
-    FC_PAUSED_BYTES_MIN = 1024 * 1024,  /* an interrupted full sync with less than this restarts */
-    FC_PAUSED_S = 3600,                 /* how long a larger one is kept */
-    FC_PAUSED_WAIT_S = 10,              /* for a peer that can send its rest */
-    FC_SMALL_CHANGES_BYTES = 1024 * 1024, /* of new contents: these may use the disk's reserve, if
-                                             they do not make the feed larger */
+
+    FC_PAUSED_BYTES_MIN = 1024 * 1024, /* an interrupted full sync with less than this restarts */
+    FC_PAUSED_S = 3600,                /* how long a larger one is kept */
+    FC_PAUSED_WAIT_S = 10,             /* for a peer that can send its rest */
+    /* Changes with at most this much new content may use the disk's reserve, if they do not make
+     * the feed larger. */
+    FC_SMALL_CHANGES_BYTES = 1024 * 1024,
+
     FC_WALK_QUEUE_MAX = 65536,
     FC_BACKOFFS_MAX = 256,
     FC_BACKOFF_US = FC_SECOND_US,
@@ -34,35 +43,36 @@ enum {
 };
 
 enum fc_load_stage {
-    FC_STAGE_ASKED,
-    FC_STAGE_BLOCKS,
-    FC_STAGE_FOLLOW,
-    FC_STAGE_WALK,
+    FC_STAGE_ASKED,   /* waiting for the first block */
+    FC_STAGE_BLOCKS,  /* receiving blocks */
+    FC_STAGE_FOLLOW,  /* receiving what changed during a full sync */
+    FC_STAGE_WALK,    /* comparing the state trees */
     FC_STAGE_THROUGH, /* fully received: it is applied at the next TICK */
 };
 struct fc_catchup { /* one feed being brought up to date from one peer */
     bool used;
     struct fc_hash participant;
     struct fc_session *session;
-    uint64_t id;
+    uint64_t id; /* matches responses to the current request */
     enum fc_load_stage stage;
-    struct fc_load *load;
-    struct fc_buf head; /* the signed head that the peer is serving */
+    struct fc_load *load; /* the replica's side of the transfer; owned */
+    struct fc_buf head;   /* the signed head that the peer is serving */
     struct fc_hash head_hash;
     bool whole;  /* requested the whole feed, regardless of what is held */
     bool walked; /* the tree was walked once */
     bool wide;   /* has FC_CREDIT_BATCHES */
     bool rest;   /* resumes an earlier transfer, perhaps from another peer */
     bool sound;  /* the first pass of a full sync is in progress, with nothing rejected so far */
-    fc_version since; /* of the head that the pass started under */
-    uint32_t restarts;
+    fc_version since;  /* of the head that the pass started under */
+    uint32_t restarts; /* of the walk, because the peer's head changed */
     uint32_t blocks_in;
     uint32_t extra_credit; /* granted beyond FC_CREDIT_BATCHES */
+    /* Decompressed bytes received, and their limits by the feed's quota. */
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
     uint64_t deadline_us;
     uint64_t begun_us, bytes_in;
     uint64_t needed_bytes;   /* of disk space, as estimated when it began */
-    struct fc_prefix *queue; /* of a walk */
+    struct fc_prefix *queue; /* the subtrees that a walk has yet to fetch */
     uint32_t queue_count, queue_cap;
     uint32_t asked; /* this many at the front of the queue were requested */
 };
@@ -70,22 +80,26 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
 /* Catches up to a head of this version, which the peer announced. */
 void fc_catchup_begin(struct fc_core *core, struct fc_catchup *load, struct fc_session *session,
                       const struct fc_hash *participant, fc_version version);
+/* Handle the BLOCK and NODES messages. */
 void fc_catchup_block(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_block *block);
 void fc_catchup_nodes(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_nodes *nodes);
 void fc_catchup_settle(struct fc_core *core); /* applies completed transfers when due */
+/* Logs the failure, ends the transfer, and backs off from its feed. */
 void fc_catchup_failed(struct fc_core *core, struct fc_catchup *load, const char *why);
+/* Ends the transfers from this session. */
 void fc_catchup_closed(struct fc_core *core, const struct fc_session *session);
+/* Ends all transfers, including paused ones. */
 void fc_catchup_reset(struct fc_core *core);
 /* Whether the transfer has run for this long and is below FC_SLOW_BYTES_PER_S. */
 bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load,
                         uint64_t after_us);
 
-/* catchup_schedule.c: which feed next, and from whom */
+/* Times out stalled transfers and starts new ones (catchup_schedule.c). */
 void fc_catchup_schedule(struct fc_core *core);
 
-/* catchup_paused.c: interrupted full syncs wait for a peer to send the rest */
+/* An interrupted full sync that waits for a peer to send the rest (catchup_paused.c). */
 struct fc_paused {
     struct fc_hash participant;
     struct fc_load *load;
@@ -98,23 +112,26 @@ bool fc_paused_is_worthwhile(const struct fc_catchup *load);
 void fc_paused_restore(struct fc_core *core);
 /* Takes over `load->load` if it is worth keeping; the oldest paused sync is evicted. */
 void fc_paused_keep(struct fc_core *core, struct fc_catchup *load);
-/* From when this peer may be asked for a head: later if that would discard a paused sync. */
+/* Returns the earliest time to ask this peer for a head: 0, or later if the peer cannot resume the
+ * feed's paused sync. */
 uint64_t fc_paused_ask_at_us(const struct fc_core *core, const struct fc_session *session,
                              const struct fc_pending *pending);
 /* Hands over the paused sync of its feed, if any. */
 void fc_paused_take(struct fc_core *core, struct fc_catchup *load);
-void fc_paused_expire(struct fc_core *core, uint64_t now_us); /* FC_NEVER: all */
+/* Drops the paused syncs that have expired by `now_us`; FC_NEVER drops all. */
+void fc_paused_expire(struct fc_core *core, uint64_t now_us);
 uint64_t fc_paused_deadline_us(const struct fc_core *core);
 
-/* walk.c: descends the peer's state tree where it differs from ours */
+/* Starts to descend the peer's state tree where it differs from ours (walk.c). */
 enum fc_err fc_walk_begin(struct fc_core *core, struct fc_catchup *load);
+/* Requests the next subtrees in the queue. */
 void fc_walk_ask(struct fc_core *core, struct fc_catchup *load);
-/* FC_E_BOUND: too much differs, the whole feed is cheaper. FC_E_FORMAT and the errors of
- * fc_load_walk: no honest peer sends this. */
+/* Processes the received subtrees. Returns FC_E_BOUND if so much differs that a full sync is
+ * cheaper. FC_E_FORMAT and the errors of fc_load_walk mean that the peer is dishonest. */
 enum fc_err fc_walk_take(struct fc_core *core, struct fc_catchup *load,
                          const struct fc_wire_list *places);
 
-/* catchup_backoff.c: backoff for feeds whose catch-up failed */
+/* Exponential backoff for a feed whose catch-up failed (catchup_backoff.c). */
 struct fc_backoff {
     struct fc_hash participant;
     uint32_t attempts;

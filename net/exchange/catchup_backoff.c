@@ -1,10 +1,12 @@
+/* Exponential backoff for feeds whose catch-up has failed. */
 #include "net/exchange/catchup.h"
 
 #include <stdlib.h>
 
 #include "store/util/list.h"
 
-static struct fc_backoff *find(const struct fc_core *core, const struct fc_hash *participant)
+static struct fc_backoff *find_backoff(const struct fc_core *core,
+                                       const struct fc_hash *participant)
 {
     for (uint32_t i = 0; i < core->backoff_count; i++)
         if (fc_hash_eq(&core->backoffs[i].participant, participant))
@@ -14,19 +16,20 @@ static struct fc_backoff *find(const struct fc_core *core, const struct fc_hash 
 
 uint64_t fc_backoff_until_us(const struct fc_core *core, const struct fc_hash *participant)
 {
-    const struct fc_backoff *backoff = find(core, participant);
+    const struct fc_backoff *backoff = find_backoff(core, participant);
     return backoff ? backoff->until_us : 0;
 }
 
 uint32_t fc_backoff_doublings(const struct fc_core *core, const struct fc_hash *participant)
 {
-    const struct fc_backoff *backoff = find(core, participant);
+    const struct fc_backoff *backoff = find_backoff(core, participant);
     uint32_t attempts = backoff ? backoff->attempts : 0;
     return attempts < FC_BACKOFF_DOUBLINGS_MAX ? attempts : FC_BACKOFF_DOUBLINGS_MAX;
 }
 
-/* When the list is full, the entry that expires first is evicted. NULL: core->err is set. */
-static struct fc_backoff *make_room(struct fc_core *core)
+/* When the list is full, reuses the entry that expires first. Sets core->err and returns NULL if
+ * out of memory. */
+static struct fc_backoff *allocate_backoff(struct fc_core *core)
 {
     uint32_t at = 0;
     if (core->backoff_count == FC_BACKOFFS_MAX) {
@@ -44,9 +47,9 @@ static struct fc_backoff *make_room(struct fc_core *core)
 
 void fc_backoff_add(struct fc_core *core, const struct fc_hash *participant)
 {
-    struct fc_backoff *backoff = find(core, participant);
+    struct fc_backoff *backoff = find_backoff(core, participant);
     if (!backoff) {
-        backoff = make_room(core);
+        backoff = allocate_backoff(core);
         if (!backoff)
             return;
         *backoff = (struct fc_backoff){.participant = *participant};
@@ -58,7 +61,7 @@ void fc_backoff_add(struct fc_core *core, const struct fc_hash *participant)
 
 void fc_backoff_forget(struct fc_core *core, const struct fc_hash *participant)
 {
-    struct fc_backoff *backoff = find(core, participant);
+    struct fc_backoff *backoff = find_backoff(core, participant);
     if (backoff)
         *backoff = core->backoffs[--core->backoff_count];
 }

@@ -1,3 +1,5 @@
+/* Interrupted full syncs. They are kept for a while, oldest first, so that any peer can send the
+ * rest. */
 #include "net/exchange/catchup.h"
 
 #include <stdlib.h>
@@ -6,21 +8,21 @@
 #include "store/core/replica/load_saved.h"
 
 /* Keeps them in arrival order. */
-static void take_out(struct fc_core *core, uint32_t place)
+static void remove_at(struct fc_core *core, uint32_t index)
 {
     core->paused_count--;
-    memmove(core->paused + place, core->paused + place + 1,
-            (core->paused_count - place) * sizeof *core->paused);
+    memmove(core->paused + index, core->paused + index + 1,
+            (core->paused_count - index) * sizeof *core->paused);
 }
 
-static void drop_first(struct fc_core *core)
+static void drop_oldest(struct fc_core *core)
 {
     fc_load_abort(core->paused->load);
-    take_out(core, 0);
+    remove_at(core, 0);
     core->tidy_due = true;
 }
 
-static bool has_list(struct fc_core *core)
+static bool ensure_list(struct fc_core *core)
 {
     if (!core->paused)
         core->paused = calloc(FC_LOADS_MAX, sizeof *core->paused);
@@ -45,10 +47,10 @@ bool fc_paused_is_worthwhile(const struct fc_catchup *load)
 
 void fc_paused_keep(struct fc_core *core, struct fc_catchup *load)
 {
-    if (!load->sound || !fc_paused_is_worthwhile(load) || !has_list(core))
+    if (!load->sound || !fc_paused_is_worthwhile(load) || !ensure_list(core))
         return; /* it will be fetched again */
     if (core->paused_count == FC_LOADS_MAX)
-        drop_first(core);
+        drop_oldest(core);
     fc_load_pause(load->load);
     append(core, &load->participant, load->load, load->since);
     load->load = NULL;
@@ -59,7 +61,7 @@ void fc_paused_restore(struct fc_core *core)
     struct fc_restored_load restored;
     enum fc_err err = fc_load_take_restored(core->config.replica, &restored);
     for (; err == FC_OK; err = fc_load_take_restored(core->config.replica, &restored)) {
-        if (core->paused_count < FC_LOADS_MAX && has_list(core)) {
+        if (core->paused_count < FC_LOADS_MAX && ensure_list(core)) {
             append(core, &restored.participant, restored.load, restored.since);
         } else {
             fc_load_abort(restored.load);
@@ -87,7 +89,7 @@ void fc_paused_take(struct fc_core *core, struct fc_catchup *load)
         if (fc_hash_eq(&core->paused[i].participant, &load->participant)) {
             load->load = core->paused[i].load;
             load->since = core->paused[i].since;
-            take_out(core, i);
+            remove_at(core, i);
             return;
         }
 }
@@ -95,7 +97,7 @@ void fc_paused_take(struct fc_core *core, struct fc_catchup *load)
 void fc_paused_expire(struct fc_core *core, uint64_t now_us)
 {
     while (core->paused_count > 0 && core->paused->until_us <= now_us)
-        drop_first(core);
+        drop_oldest(core);
 }
 
 uint64_t fc_paused_deadline_us(const struct fc_core *core)

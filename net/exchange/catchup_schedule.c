@@ -1,3 +1,5 @@
+/* The catch-up scheduler: chooses which pending head to fetch next and from which peer, and ends
+ * transfers that stall. */
 #include "net/exchange/catchup.h"
 
 #include <stdlib.h>
@@ -14,7 +16,7 @@ static bool is_loading(const struct fc_core *core, const struct fc_hash *partici
     return false;
 }
 
-/* Completed transfers need nothing more from a peer. `session` NULL: from any. */
+/* Counts the transfers that are still receiving from `session`, or from any peer if it is NULL. */
 static uint32_t count_loading(const struct fc_core *core, const struct fc_session *session)
 {
     uint32_t count = 0;
@@ -52,14 +54,15 @@ static bool is_suspect(const struct fc_core *core, const struct fc_session *sess
 }
 
 /* Whether a pending head may be fetched now; records when to check again. */
-static bool is_ripe(struct fc_core *core, const struct fc_session *session,
-                    const struct fc_pending *pending)
+static bool is_ready(struct fc_core *core, const struct fc_session *session,
+                     const struct fc_pending *pending)
 {
     if (pending->wait != FC_WAIT_LOAD || is_loading(core, &pending->participant))
         return false;
     if (core->space.waiting_count > 0 &&
         fc_space_is_lacking(core, &pending->participant, pending->version, promised_bytes(core)))
         return false;
+
     uint64_t at_us = has_priority(session) ? 0 : fc_backoff_until_us(core, &pending->participant);
     if (at_us < pending->due_us)
         at_us = pending->due_us;
@@ -73,13 +76,14 @@ static bool is_ripe(struct fc_core *core, const struct fc_session *session,
 
 /* A session's next head that is worth fetching. Each is validated again first; one that no longer
  * needs a catch-up is dropped, or waits for something else, such as disk space. */
-static struct fc_pending *candidate(struct fc_core *core, struct fc_session *session,
-                                    uint64_t *needed_bytes)
+static struct fc_pending *find_candidate(struct fc_core *core, struct fc_session *session,
+                                         uint64_t *needed_bytes)
 {
     for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
         struct fc_record record;
         struct fc_head head;
-        if (i >= session->pending_count || !is_ripe(core, session, &session->pending[i]))
+        /* A retry may have shortened the list. */
+        if (i >= session->pending_count || !is_ready(core, session, &session->pending[i]))
             continue;
         enum fc_err err = fc_accept_judge(core, session->pending[i].bytes, &record, &head);
         if (fc_core_store_failed(core, err))
@@ -107,11 +111,11 @@ static bool blocks_priority(const struct fc_core *core, const struct fc_catchup 
         const struct fc_session *session = core->sessions[i];
         if (session == load->session || session->state != FC_SESSION_OPEN || !has_priority(session))
             continue;
-        bool shut_out = full && count_loading(core, session) == 0;
+        bool has_no_slot = full && count_loading(core, session) == 0;
         for (uint32_t j = 0; j < session->pending_count; j++) {
             const struct fc_pending *pending = &session->pending[j];
             if (wants_transfer(core, pending) &&
-                (shut_out || fc_hash_eq(&pending->participant, &load->participant)))
+                (has_no_slot || fc_hash_eq(&pending->participant, &load->participant)))
                 return true;
         }
     }
@@ -120,12 +124,12 @@ static bool blocks_priority(const struct fc_core *core, const struct fc_catchup 
 
 /* A very slow peer must not block catch-up from others. Each new attempt gets twice the time, so
  * that a slow but honest link eventually succeeds. */
-static bool gives_way(struct fc_core *core, const struct fc_catchup *load)
+static bool should_yield(struct fc_core *core, const struct fc_catchup *load)
 {
-    uint64_t patience_us = (uint64_t)FC_SLOW_US << fc_backoff_doublings(core, &load->participant);
+    uint64_t timeout_us = (uint64_t)FC_SLOW_US << fc_backoff_doublings(core, &load->participant);
     if (fc_catchup_is_slow(core, load, FC_YIELD_US) && blocks_priority(core, load))
         return true;
-    if (!fc_catchup_is_slow(core, load, patience_us))
+    if (!fc_catchup_is_slow(core, load, timeout_us))
         return false;
     for (uint32_t i = 0; i < core->session_count; i++) {
         const struct fc_session *session = core->sessions[i];
@@ -136,13 +140,13 @@ static bool gives_way(struct fc_core *core, const struct fc_catchup *load)
     return false;
 }
 
-static void time_out(struct fc_core *core)
+static void end_stalled_transfers(struct fc_core *core)
 {
     for (uint32_t i = 0; i < core->load_count; i++) {
         struct fc_catchup *load = &core->loads[i];
         if (load->stage == FC_STAGE_THROUGH)
             continue;
-        if (load->used && gives_way(core, load))
+        if (load->used && should_yield(core, load))
             fc_catchup_failed(core, load, "too slow");
         if (!load->used || load->deadline_us > core->now_us)
             continue;
@@ -165,27 +169,28 @@ static struct fc_pending *next_candidate(struct fc_core *core, bool suspect,
         if (session->state != FC_SESSION_OPEN || session->blocked ||
             is_suspect(core, session) != suspect)
             continue;
-        pending = candidate(core, session, needed_bytes);
+        pending = find_candidate(core, session, needed_bytes);
         *from = session;
     }
     return pending;
 }
 
-static bool loads_room(struct fc_core *core)
+static bool ensure_slots(struct fc_core *core)
 {
     if (core->loads)
         return true;
-    uint32_t places = FC_LOADS_MAX + (core->config.batches ? FC_THROUGH_MAX : 0);
-    core->loads = calloc(places, sizeof *core->loads);
+    uint32_t slots = FC_LOADS_MAX + (core->config.batches ? FC_THROUGH_MAX : 0);
+    core->loads = calloc(slots, sizeof *core->loads);
     if (core->loads)
-        core->load_count = places;
+        core->load_count = slots;
     else
         core->err = FC_E_NOMEM;
     return core->loads != NULL;
 }
 
-/* NULL: completed transfers, which keep their slots until the batch ends, have taken the rest. */
-static struct fc_catchup *free_slot(struct fc_core *core)
+/* Returns NULL if completed transfers, which keep their slots until the batch ends, have taken all
+ * the rest. */
+static struct fc_catchup *find_free_slot(struct fc_core *core)
 {
     for (uint32_t i = 0; i < core->load_count; i++)
         if (!core->loads[i].used)
@@ -196,10 +201,11 @@ static struct fc_catchup *free_slot(struct fc_core *core)
 void fc_catchup_schedule(struct fc_core *core)
 {
     fc_paused_restore(core);
-    time_out(core);
+    end_stalled_transfers(core);
     fc_paused_expire(core, core->now_us);
     if (!core->catchup_due && core->now_us < core->catchup_at_us)
         return;
+
     core->catchup_due = false;
     core->catchup_at_us = FC_NEVER;
     for (uint32_t loading = count_loading(core, NULL); loading < FC_LOADS_MAX; loading++) {
@@ -208,9 +214,9 @@ void fc_catchup_schedule(struct fc_core *core)
         struct fc_pending *pending = next_candidate(core, false, &session, &needed_bytes);
         if (!pending)
             pending = next_candidate(core, true, &session, &needed_bytes);
-        if (!pending || !loads_room(core))
+        if (!pending || !ensure_slots(core))
             return;
-        struct fc_catchup *load = free_slot(core);
+        struct fc_catchup *load = find_free_slot(core);
         if (!load)
             return; /* the next transfer that ends makes this due again */
         load->needed_bytes = needed_bytes;
