@@ -1,4 +1,6 @@
-/* Set reconciliation: compares all held records with a peer's and fetches the missing ones. */
+/* Set reconciliation: compares all stored records with a peer's and fetches the missing ones. The
+ * peer sends coded symbols (net/wire/riblt.h) or a list of all its items. An audit is a comparison
+ * that is made although the sync cursor shows nothing missing. */
 #ifndef FC_NET_COMPARE_H
 #define FC_NET_COMPARE_H
 
@@ -13,14 +15,20 @@ enum {
     FC_COMPARE_LISTS_MAX = 64,
 };
 
+/* Starts a comparison by sending COMPARE. */
 void fc_compare_ask(struct fc_core *core, struct fc_session *session);
+/* Handles the peer's SKETCH, the answer to COMPARE. */
 void fc_compare_sketch(struct fc_core *core, struct fc_session *session,
                        const struct fc_wire_sketch *sketch);
+/* Handles the peer's RECORDS, the answer to FETCH. */
 void fc_compare_records(struct fc_core *core, struct fc_session *session,
                         const struct fc_wire_records *records);
+/* Continues a comparison that is waiting for missing records to arrive on their own. */
 void fc_compare_waited(struct fc_core *core, struct fc_session *session);
+/* Frees the session's comparison, if any. */
 void fc_compare_drop(struct fc_session *session);
-/* A comparison has ended: `lacking` are missing here, `ahead` are missing at the peer. */
+/* Records the result of a comparison: `lacking` records are missing here, and `ahead` at the
+ * peer. */
 void fc_compare_note(struct fc_core *core, struct fc_session *session, uint32_t lacking,
                      uint32_t ahead);
 

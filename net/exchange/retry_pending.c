@@ -24,11 +24,11 @@ static bool retry_session(struct fc_core *core, struct fc_session *session)
         struct fc_hash hash = session->pending[i].hash;
         if (!fc_retry_one(core, session, i))
             return progress;
-        bool back = false;
-        for (uint32_t j = 0; j < session->pending_count && !back; j++)
-            back = session->pending[j].wait == FC_WAIT_RECORD &&
-                   fc_hash_eq(&session->pending[j].hash, &hash);
-        progress = progress || !back;
+        bool still_waits = false;
+        for (uint32_t j = 0; j < session->pending_count && !still_waits; j++)
+            still_waits = session->pending[j].wait == FC_WAIT_RECORD &&
+                          fc_hash_eq(&session->pending[j].hash, &hash);
+        progress = progress || !still_waits;
     }
     if (progress && session->state == FC_SESSION_OPEN)
         fc_cursor_note_synced(core, session);
@@ -68,14 +68,14 @@ void fc_retry_drop_orphans(struct fc_core *core, struct fc_session *session)
 }
 
 /* An announced record never arrived: request it from the peer's arrival log. */
-static void overdue(struct fc_session *session, uint32_t at)
+static void request_overdue(struct fc_session *session, uint32_t at)
 {
     struct fc_pending taken = fc_pending_take(session, at);
     fc_pending_finish(&taken);
     fc_cursor_back(session, taken.index);
 }
 
-static void run_session(struct fc_core *core, struct fc_session *session)
+static void retry_due_in_session(struct fc_core *core, struct fc_session *session)
 {
     for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
         if (session->state == FC_SESSION_CLOSED)
@@ -88,7 +88,7 @@ static void run_session(struct fc_core *core, struct fc_session *session)
         if (pending->due_us > core->now_us)
             core->pending_at_us = fc_earlier(core->pending_at_us, pending->due_us);
         else if (pending->wait == FC_WAIT_NEWS)
-            overdue(session, i);
+            request_overdue(session, i);
         else
             fc_retry_one(core, session, i);
     }
@@ -100,5 +100,5 @@ void fc_retry_due(struct fc_core *core)
         return;
     core->pending_at_us = FC_NEVER;
     for (uint32_t i = 0; i < core->session_count && core->err == FC_OK; i++)
-        run_session(core, core->sessions[i]);
+        retry_due_in_session(core, core->sessions[i]);
 }

@@ -1,13 +1,16 @@
-/* Retries pending records. */
+/* Retries the received records that could not be accepted yet (net/session/pending.h). */
 #ifndef FC_NET_EXCHANGE_RETRY_PENDING_H
 #define FC_NET_EXCHANGE_RETRY_PENDING_H
 
 #include "net/session/session.h"
 
-/* Retries the pending record at this position; it is put back if it must still wait. False: the
- * peer lost its link. */
+/* Retries the pending record at this position; it is put back if it must still wait. Returns false
+ * if the session was closed. */
 bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at);
-void fc_retry_unknown(struct fc_core *core); /* those that referred to a missing record */
+/* Retries the records that referred to an unknown record, until none makes progress. */
+void fc_retry_unknown(struct fc_core *core);
+/* Retries future-dated heads whose time has come, and requests announced records that are
+ * overdue. */
 void fc_retry_due(struct fc_core *core);
 /* Drops the session's orphans (net/session/pending.h) once their time is up. It needs no timer,
  * because pings wake every session. */

@@ -1,4 +1,5 @@
-/* Serves peers' requests. */
+/* Serves peers' requests. A function that takes a struct fc_wire_NAME handles that message
+ * (net/wire/wire.h). */
 #ifndef FC_NET_SERVE_H
 #define FC_NET_SERVE_H
 
@@ -9,16 +10,16 @@ enum {
     FC_SERVED_STEP_BYTES = 2 * FC_BLOCK_BYTES,
 };
 
-struct fc_served { /* a feed being sent to the peer, as credit allows */
-    bool used, first;
-    bool checked; /* its contents are decompressed first, to leave out damaged ones */
-    uint64_t id;
+struct fc_served {    /* a feed being sent to the peer, as credit allows */
+    bool used, first; /* the slot is in use; the next block is the first */
+    bool checked;     /* its contents are decompressed first, to leave out damaged ones */
+    uint64_t id;      /* the peer's request id */
     struct fc_hash participant;
     fc_version since; /* this pass sends the changes after it */
     fc_version start; /* where the next pass starts; 0: not known yet */
     enum fc_wire_mode mode;
     struct fc_resume at;
-    uint32_t credit;
+    uint32_t credit; /* blocks that may still be sent */
 };
 
 /* Sends a page of the arrivals after that position. */
@@ -35,7 +36,9 @@ void fc_serve_walk(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_walk *walk);
 void fc_serve_want(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_want *want);
-void fc_serve_run(struct fc_core *core); /* blocks, as credit allows, a few per step */
+/* Sends a few blocks of the feeds being served, as their credit allows. */
+void fc_serve_run(struct fc_core *core);
+/* Stops serving feeds to this session. */
 void fc_serve_closed(struct fc_core *core, const struct fc_session *session);
 
 /* serve_compare.c */

@@ -1,3 +1,5 @@
+/* The responder's side of set reconciliation (compare.h). It answers COMPARE with coded symbols or
+ * a list of items, and FETCH with the records that items stand for (net/session/holding.h). */
 #include "net/exchange/serve.h"
 
 #include <stdlib.h>
@@ -16,21 +18,25 @@ static uint64_t symbols_for(uint64_t differing)
 }
 
 static void send_symbols(struct fc_core *core, struct fc_session *session,
-                         const struct fc_wire_compare *asked, const struct fc_holding *own,
+                         const struct fc_wire_compare *request, const struct fc_holding *own,
                          uint64_t symbols)
 {
     struct fc_arrival_mark mark = fc_replica_arrival_mark(core->config.replica);
     struct fc_wire message = {.kind = FC_WIRE_SKETCH,
                               .sketch = {.epoch = mark.epoch, .index = mark.index}};
     struct fc_buf coded = {0};
-    uint64_t from = asked->index == mark.index ? asked->from : 0;
-    uint64_t least = from / 2 > 8 ? from / 2 : 8;
-    uint64_t to = symbols > from + least ? symbols : from + least;
+
+    /* Continue the stream of symbols if nothing has arrived since the last request. Each round
+     * extends it by at least half. */
+    uint64_t from = request->index == mark.index ? request->from : 0;
+    uint64_t batch_min = from / 2 > 8 ? from / 2 : 8;
+    uint64_t to = symbols > from + batch_min ? symbols : from + batch_min;
     if (to - from > FC_SKETCH_SYMBOLS)
         to = from + FC_SKETCH_SYMBOLS;
+
     message.sketch.count = own->count;
     message.sketch.from = from;
-    fc_riblt_encode(&asked->key, own->items, own->count, (uint32_t)from, (uint32_t)to, &coded);
+    fc_riblt_encode(&request->key, own->items, own->count, (uint32_t)from, (uint32_t)to, &coded);
     if (coded.failed)
         core->err = FC_E_NOMEM;
     message.sketch.symbols = fc_buf_span(&coded);
@@ -39,7 +45,7 @@ static void send_symbols(struct fc_core *core, struct fc_session *session,
 }
 
 static void send_items(struct fc_core *core, struct fc_session *session,
-                       const struct fc_wire_compare *asked, struct fc_holding *own)
+                       const struct fc_wire_compare *request, struct fc_holding *own)
 {
     struct fc_arrival_mark mark = fc_replica_arrival_mark(core->config.replica);
     struct fc_wire message = {
@@ -48,8 +54,8 @@ static void send_items(struct fc_core *core, struct fc_session *session,
     uint32_t start = 0, count;
     if (own->count != 0)
         qsort(own->items, own->count, sizeof *own->items, fc_holding_compare);
-    while (asked->after.len != 0 && start < own->count &&
-           memcmp(own->items[start].b, asked->after.data, asked->after.len) <= 0)
+    while (request->after.len != 0 && start < own->count &&
+           memcmp(own->items[start].b, request->after.data, request->after.len) <= 0)
         start++;
     count = own->count - start < FC_SKETCH_ITEMS ? own->count - start : FC_SKETCH_ITEMS;
     message.sketch.more = count < own->count - start;
@@ -59,35 +65,38 @@ static void send_items(struct fc_core *core, struct fc_session *session,
 }
 
 /* Sends symbols, unless the expected difference is so large that listing all items is shorter. */
-static void answer(struct fc_core *core, struct fc_session *session,
-                   const struct fc_wire_compare *asked, struct fc_holding *own)
+static void send_sketch(struct fc_core *core, struct fc_session *session,
+                        const struct fc_wire_compare *request, struct fc_holding *own)
 {
-    uint64_t symbols = asked->want;
-    if (asked->tallied) {
+    uint64_t symbols = request->want;
+    if (request->tallied) {
         struct fc_riblt_tally tally;
-        fc_riblt_count(&asked->key, own->items, own->count, &tally);
-        symbols = symbols_for(fc_riblt_estimate(&asked->tally, &tally));
+        fc_riblt_count(&request->key, own->items, own->count, &tally);
+        symbols = symbols_for(fc_riblt_estimate(&request->tally, &tally));
     }
-    bool dear = symbols * FC_RIBLT_SYMBOL_BYTES > (uint64_t)own->count * FC_RIBLT_ITEM_BYTES;
-    if (asked->after.len != 0 || own->count == 0 || (asked->tallied && dear))
-        send_items(core, session, asked, own);
+    bool list_is_shorter =
+        symbols * FC_RIBLT_SYMBOL_BYTES > (uint64_t)own->count * FC_RIBLT_ITEM_BYTES;
+    if (request->after.len != 0 || own->count == 0 || (request->tallied && list_is_shorter))
+        send_items(core, session, request, own);
     else
-        send_symbols(core, session, asked, own, symbols);
+        send_symbols(core, session, request, own, symbols);
 }
 
 void fc_serve_compare(struct fc_core *core, struct fc_session *session,
-                      const struct fc_wire_compare *asked)
+                      const struct fc_wire_compare *request)
 {
     struct fc_holding own;
     uint64_t since;
-    if (asked->from == 0 && asked->after.len == 0 &&
-        fc_state_of(core, &asked->heads, &asked->records, &since) != FC_STATE_UNKNOWN) {
+    /* If this node is or was in the peer's state, the arrivals since then are the difference. */
+    if (request->from == 0 && request->after.len == 0 &&
+        fc_state_of(core, &request->heads, &request->records, &since) != FC_STATE_UNKNOWN) {
         fc_serve_page(core, session, since);
         return;
     }
-    enum fc_err err = fc_holding_make(core->config.replica, &asked->key, &own);
+
+    enum fc_err err = fc_holding_make(core->config.replica, &request->key, &own);
     if (!fc_core_store_failed(core, err) && err == FC_OK)
-        answer(core, session, asked, &own);
+        send_sketch(core, session, request, &own);
     fc_holding_finish(&own);
     /* The peer may have records that we lack, which only our own comparison reveals. */
     if (core->now_us - session->sync.compared_us > FC_AUDIT_REST_US)
@@ -96,15 +105,15 @@ void fc_serve_compare(struct fc_core *core, struct fc_session *session,
 
 struct wanted {
     struct fc_riblt_item item;
-    uint32_t place;
+    uint32_t position; /* in the request */
 };
-struct finding {
+struct lookup {
     struct wanted *wanted; /* ascending by item */
     uint32_t count;
     struct found {
-        bool head;
-        struct fc_hash hash; /* a head's participant */
-    } *found;                /* by place */
+        bool is_head;
+        struct fc_hash hash; /* the record's hash, or for a head its participant */
+    } *found;                /* in the order of the request */
     bool *is_found;
 };
 
@@ -116,28 +125,27 @@ static int compare_wanted(const void *a, const void *b)
 /* For a requested head, the current one is sent instead if it is newer. */
 static enum fc_err find_wanted(void *ctx, const struct fc_held_item *held)
 {
-    struct finding *finding = ctx;
+    struct lookup *lookup = ctx;
     uint32_t low = (uint32_t)fc_lower_bound(
-        i, finding->count,
-        memcmp(finding->wanted[i].item.b, held->item.b, FC_HOLDING_TAG_BYTES) < 0);
-    for (; low < finding->count; low++) {
-        const struct wanted *wanted = &finding->wanted[low];
+        i, lookup->count, memcmp(lookup->wanted[i].item.b, held->item.b, FC_HOLDING_TAG_BYTES) < 0);
+    for (; low < lookup->count; low++) {
+        const struct wanted *wanted = &lookup->wanted[low];
         bool same = fc_holding_compare(&wanted->item, &held->item) == 0;
         if (memcmp(wanted->item.b, held->item.b, FC_HOLDING_TAG_BYTES) != 0)
             break;
         if (!same && !(held->feed && fc_holding_covers(&held->item, &wanted->item)))
             continue;
-        finding->is_found[wanted->place] = true;
-        finding->found[wanted->place] = (struct found){
+        lookup->is_found[wanted->position] = true;
+        lookup->found[wanted->position] = (struct found){
             held->feed != NULL, held->feed ? held->feed->participant : held->record->record.hash};
     }
     return FC_OK;
 }
 
-static void put_found(struct fc_core *core, const struct found *found, struct fc_buf *records,
-                      uint32_t *count)
+static void append_found(struct fc_core *core, const struct found *found, struct fc_buf *records,
+                         uint32_t *count)
 {
-    if (!found->head) {
+    if (!found->is_head) {
         const struct fc_held *held =
             fc_ledger_find(fc_replica_ledger(core->config.replica), &found->hash);
         if (held) {
@@ -157,17 +165,18 @@ static void put_found(struct fc_core *core, const struct found *found, struct fc
 }
 
 static void send_found(struct fc_core *core, struct fc_session *session,
-                       const struct finding *finding)
+                       const struct lookup *lookup)
 {
     struct fc_wire message = {.kind = FC_WIRE_RECORDS};
     struct fc_buf records = {0};
-    uint32_t count = 0, place = 0;
-    for (; place < finding->count && records.len < FC_PAGE_BYTES && core->err == FC_OK; place++)
-        if (finding->is_found[place])
-            put_found(core, &finding->found[place], &records, &count);
+    uint32_t count = 0, position = 0;
+    for (; position < lookup->count && records.len < FC_PAGE_BYTES && core->err == FC_OK;
+         position++)
+        if (lookup->is_found[position])
+            append_found(core, &lookup->found[position], &records, &count);
     if (records.failed)
         core->err = FC_E_NOMEM;
-    message.records.looked = place;
+    message.records.looked = position;
     message.records.records = (struct fc_wire_list){count, fc_buf_span(&records)};
     fc_session_send(core, session, &message);
     fc_buf_finish(&records);
@@ -179,15 +188,15 @@ void fc_serve_fetch(struct fc_core *core, struct fc_session *session,
     struct wanted wanted[FC_FETCH_MAX];
     struct found found[FC_FETCH_MAX];
     bool is_found[FC_FETCH_MAX] = {false};
-    struct finding finding = {wanted, (uint32_t)(fetch->items.len / FC_RIBLT_ITEM_BYTES), found,
-                              is_found};
-    for (uint32_t i = 0; i < finding.count; i++) {
+    struct lookup lookup = {wanted, (uint32_t)(fetch->items.len / FC_RIBLT_ITEM_BYTES), found,
+                            is_found};
+    for (uint32_t i = 0; i < lookup.count; i++) {
         memcpy(wanted[i].item.b, fetch->items.data + (size_t)i * FC_RIBLT_ITEM_BYTES,
                FC_RIBLT_ITEM_BYTES);
-        wanted[i].place = i;
+        wanted[i].position = i;
     }
-    qsort(wanted, finding.count, sizeof *wanted, compare_wanted);
-    enum fc_err err = fc_holding_each(core->config.replica, &fetch->key, find_wanted, &finding);
+    qsort(wanted, lookup.count, sizeof *wanted, compare_wanted);
+    enum fc_err err = fc_holding_each(core->config.replica, &fetch->key, find_wanted, &lookup);
     if (!fc_core_store_failed(core, err) && err == FC_OK)
-        send_found(core, session, &finding);
+        send_found(core, session, &lookup);
 }

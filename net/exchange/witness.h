@@ -14,13 +14,15 @@ enum {
 /* One node's checkpoints that matched no state of this node, and one that may still match. */
 struct fc_doubt {
     struct fc_core_witness about;
-    uint32_t misses;
-    bool waiting;
+    uint32_t misses; /* consecutive checkpoints that did not match */
+    bool waiting;    /* this node may still reach `digest` by `due_ms` */
     uint64_t due_ms; /* wall clock */
     struct fc_hash digest;
 };
 
+/* Compares a newly stored checkpoint, given by its hash, with this node's states. */
 void fc_witness_take(struct fc_core *core, const struct fc_hash *record);
+/* Compares again the checkpoints whose waiting time is over. */
 void fc_witness_run(struct fc_core *core);
 uint64_t fc_witness_deadline_us(const struct fc_core *core);
 

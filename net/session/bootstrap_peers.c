@@ -4,7 +4,7 @@
 
 #include "store/util/list.h"
 
-static struct fc_listed *find(struct fc_listed *list, uint32_t count, const struct fc_key *key)
+static struct fc_listed *find_peer(struct fc_listed *list, uint32_t count, const struct fc_key *key)
 {
     for (uint32_t i = 0; i < count; i++)
         if (fc_key_eq(&list[i].info.key, key))
@@ -14,7 +14,7 @@ static struct fc_listed *find(struct fc_listed *list, uint32_t count, const stru
 
 struct fc_listed *fc_listed_find(const struct fc_core *core, const struct fc_key *key)
 {
-    return find(core->listed, core->config.bootstrap_count, key);
+    return find_peer(core->listed, core->config.bootstrap_count, key);
 }
 
 static void free_list(struct fc_listed *list, uint32_t count)
@@ -33,7 +33,7 @@ void fc_listed_finish(struct fc_core *core)
     free(core->bootstrap);
 }
 
-/* False: out of memory. */
+/* Adds a copy of the endpoint unless it is empty or known. Returns false if out of memory. */
 static bool add_endpoint(struct fc_listed *peer, struct fc_span endpoint)
 {
     if (endpoint.len == 0)
@@ -77,6 +77,7 @@ void fc_listed_review(struct fc_core *core)
         all_members =
             all_members && fc_ledger_node(ledger, &core->listed[i].info.key, &node) == FC_OK;
     }
+
     for (size_t i = 0; !all_members && i < fc_ledger_record_count(ledger); i++) {
         const struct fc_key *key = former_node(ledger, fc_ledger_record_at(ledger, i));
         struct fc_listed *peer = key ? fc_listed_find(core, key) : NULL;
@@ -92,9 +93,10 @@ enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *e
     struct fc_bootstrap *for_view = calloc((size_t)count + 1, sizeof *for_view);
     uint32_t peers = 0;
     bool ok = list && for_view;
+
     for (uint32_t i = 0; ok && i < count; i++) {
         const struct fc_key *key = &entries[i].key;
-        struct fc_listed *peer = find(list, peers, key);
+        struct fc_listed *peer = find_peer(list, peers, key);
         if (fc_key_eq(key, &core->config.node_key))
             continue;
         if (!peer) {
@@ -110,10 +112,12 @@ enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *e
         free(for_view);
         return FC_E_NOMEM;
     }
+
     for (uint32_t i = 0; i < peers; i++) {
         list[i].info.endpoint = list[i].endpoint_count ? list[i].endpoints[0] : (struct fc_span){0};
         for_view[i] = (struct fc_bootstrap){list[i].info.key, list[i].info.endpoint};
     }
+
     fc_listed_finish(core);
     core->listed = list;
     core->config.bootstrap = core->bootstrap = for_view;
@@ -122,8 +126,8 @@ enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *e
     return FC_OK;
 }
 
-static void note(struct fc_core *core, const struct fc_key *key, enum fc_bootstrap_state state,
-                 const char *reason)
+static void record_outcome(struct fc_core *core, const struct fc_key *key,
+                           enum fc_bootstrap_state state, const char *reason)
 {
     struct fc_listed *peer = fc_listed_find(core, key);
     if (!peer)
@@ -140,42 +144,43 @@ static void note(struct fc_core *core, const struct fc_key *key, enum fc_bootstr
 
 void fc_listed_note(struct fc_core *core, const struct fc_key *key, enum fc_bootstrap_state state)
 {
-    note(core, key, state, "");
+    record_outcome(core, key, state, "");
 }
 
 void fc_listed_we_closed(struct fc_core *core, const struct fc_key *key, enum fc_goodbye code)
 {
     if (code == FC_GOODBYE_FEDERATION)
-        note(core, key, FC_BOOTSTRAP_OTHER_FEDERATION, "");
+        record_outcome(core, key, FC_BOOTSTRAP_OTHER_FEDERATION, "");
     else if (code == FC_GOODBYE_MEMBER)
-        note(core, key, FC_BOOTSTRAP_NOT_MEMBER, "");
+        record_outcome(core, key, FC_BOOTSTRAP_NOT_MEMBER, "");
     else if (code == FC_GOODBYE_SILENT)
-        note(core, key, FC_BOOTSTRAP_FAULTY, "it did not answer in time");
+        record_outcome(core, key, FC_BOOTSTRAP_FAULTY, "it did not answer in time");
     else if (code == FC_GOODBYE_PROTOCOL || code == FC_GOODBYE_KEY)
-        note(core, key, FC_BOOTSTRAP_FAULTY, "it does not follow this version of the protocol");
+        record_outcome(core, key, FC_BOOTSTRAP_FAULTY,
+                       "it does not follow this version of the protocol");
     else if (code == FC_GOODBYE_INVALID)
-        note(core, key, FC_BOOTSTRAP_FAULTY, "it sent invalid data");
+        record_outcome(core, key, FC_BOOTSTRAP_FAULTY, "it sent invalid data");
 }
 
 void fc_listed_peer_closed(struct fc_core *core, const struct fc_key *key, enum fc_goodbye code)
 {
     if (code == FC_GOODBYE_FEDERATION)
-        note(core, key, FC_BOOTSTRAP_OTHER_FEDERATION, "");
+        record_outcome(core, key, FC_BOOTSTRAP_OTHER_FEDERATION, "");
     else if (code == FC_GOODBYE_MEMBER)
-        note(core, key, FC_BOOTSTRAP_NOT_ADMITTED, "");
+        record_outcome(core, key, FC_BOOTSTRAP_NOT_ADMITTED, "");
     else if (code == FC_GOODBYE_BUSY)
-        note(core, key, FC_BOOTSTRAP_REFUSED, "it is busy");
+        record_outcome(core, key, FC_BOOTSTRAP_REFUSED, "it is busy");
     else if (code == FC_GOODBYE_PROTOCOL || code == FC_GOODBYE_KEY)
-        note(core, key, FC_BOOTSTRAP_REFUSED, "it reported a protocol error");
+        record_outcome(core, key, FC_BOOTSTRAP_REFUSED, "it reported a protocol error");
     else if (code == FC_GOODBYE_INVALID || code == FC_GOODBYE_AVOIDED)
-        note(core, key, FC_BOOTSTRAP_REFUSED, "it reported invalid data from this node");
+        record_outcome(core, key, FC_BOOTSTRAP_REFUSED, "it reported invalid data from this node");
 }
 
 void fc_listed_ended(struct fc_core *core, const struct fc_key *key)
 {
     const struct fc_listed *peer = fc_listed_find(core, key);
     if (peer && peer->info.state == FC_BOOTSTRAP_CONNECTED)
-        note(core, key, FC_BOOTSTRAP_REACHED, "");
+        record_outcome(core, key, FC_BOOTSTRAP_REACHED, "");
     else if (peer && peer->info.state == FC_BOOTSTRAP_UNTRIED)
-        note(core, key, FC_BOOTSTRAP_UNREACHABLE, "");
+        record_outcome(core, key, FC_BOOTSTRAP_UNREACHABLE, "");
 }

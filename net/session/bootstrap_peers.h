@@ -12,8 +12,8 @@ struct fc_listed {
     bool removed;    /* the ledger shows that it was a member's node and no longer is */
 };
 
-/* Replaces the list. Entries with one key become one peer, and peers that stay keep their state.
- * FC_E_NOMEM: the list is unchanged. */
+/* Replaces the list with a copy of `entries`. Entries with one key become one peer, and peers that
+ * stay keep their state. After FC_E_NOMEM the list is unchanged. */
 FC_MUST_USE enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *entries,
                                           uint32_t count);
 void fc_listed_finish(struct fc_core *core);

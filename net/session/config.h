@@ -33,8 +33,9 @@ struct fc_core_config {
     uint32_t peers_active_max;          /* 0: the membership view's default */
     uint32_t dial_only_max;             /* 0: FC_REGISTRY_DIAL_ONLY */
     uint32_t links_max;                 /* 0: FC_LINKS_MAX */
-    bool batches; /* each transaction covers many events and ends with a TICK: completed feeds wait
-                     for it and are applied together; the search index is not compacted */
+    /* Set if each transaction covers many events and ends with a TICK. Completed feeds then wait
+     * for it and are applied together, and the core does not compact the search index. */
+    bool batches;
     struct fc_core_observer observer;
 };
 

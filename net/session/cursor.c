@@ -6,17 +6,19 @@
 
 enum { ROWS_READ_AGAIN_MAX = 32 }; /* above that, a comparison is cheaper than paging */
 
-/* Apart from orphans (pending.h), and checkpoints, which are not part of the state that nodes
- * share. A record that was pushed ahead of the cursor may depend on one that is yet to be
- * announced. With `excusing`, also apart from the feeds for which that core has no disk space. */
-static bool lacks_nothing(const struct fc_session *session, const struct fc_core *excusing)
+/* Whether no pending record keeps the session from being in sync. Orphans (pending.h) do not, nor
+ * do checkpoints, which are not part of the shared state. A record pushed ahead of the cursor is no
+ * orphan, as it may depend on one that is yet to be announced. If `space_core` is not NULL, the
+ * feeds for which it has no disk space are ignored too. */
+static bool has_no_relevant_pending(const struct fc_session *session,
+                                    const struct fc_core *space_core)
 {
     for (uint32_t i = 0; i < session->pending_count; i++) {
         const struct fc_pending *pending = &session->pending[i];
         const bool is_orphan =
             pending->wait == FC_WAIT_RECORD && pending->index <= session->sync.reached;
-        const bool waits_for_space = excusing && pending->wait == FC_WAIT_LOAD &&
-                                     fc_space_waiting(excusing, &pending->participant);
+        const bool waits_for_space = space_core && pending->wait == FC_WAIT_LOAD &&
+                                     fc_space_waiting(space_core, &pending->participant);
         if (!is_orphan && !waits_for_space && pending->type != FC_RECORD_CHECKPOINT)
             return false;
     }
@@ -32,12 +34,12 @@ static bool has_read_all(const struct fc_session *session)
 
 bool fc_cursor_is_synced(const struct fc_session *session)
 {
-    return has_read_all(session) && lacks_nothing(session, NULL);
+    return has_read_all(session) && has_no_relevant_pending(session, NULL);
 }
 
 bool fc_cursor_has_all_that_fits(const struct fc_core *core, const struct fc_session *session)
 {
-    return has_read_all(session) && lacks_nothing(session, core);
+    return has_read_all(session) && has_no_relevant_pending(session, core);
 }
 
 void fc_cursor_note_synced(struct fc_core *core, struct fc_session *session)
@@ -62,9 +64,11 @@ void fc_cursor_mark(struct fc_core *core, struct fc_session *session,
         sync->needed = true;
         return;
     }
+
     if (mark->index > sync->index)
         sync->index = mark->index;
     if (mark->prev > sync->reached) {
+        /* There is a gap. Remember the range beyond it, to be skipped once the gap is filled. */
         sync->needed = true;
         if (mark->prev > sync->ahead_index)
             sync->ahead_prev = mark->prev;

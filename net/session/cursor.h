@@ -1,14 +1,18 @@
-/* Sync cursor: how far a peer's arrival log has been processed. */
+/* Sync cursor: how far a peer's arrival log has been processed. In struct fc_sync, `reached` is the
+ * cursor and `index` is the end of that log as far as it is known. */
 #ifndef FC_NET_CURSOR_H
 #define FC_NET_CURSOR_H
 
 #include "net/session/session.h"
 
+/* Whether this node has everything that the peer is known to have. */
 bool fc_cursor_is_synced(const struct fc_session *session);
 /* The same, apart from the feeds that wait for disk space. */
 bool fc_cursor_has_all_that_fits(const struct fc_core *core, const struct fc_session *session);
 /* Call after anything that may have brought this node in sync with the peer. */
 void fc_cursor_note_synced(struct fc_core *core, struct fc_session *session);
+/* Processes the mark in a peer's message, which covers the log positions above `prev` up to
+ * `index`. It advances the cursor or, if that would leave a gap, schedules a sync. */
 void fc_cursor_mark(struct fc_core *core, struct fc_session *session,
                     const struct fc_wire_mark *mark);
 /* Rewinds: records at `index` or above in the peer's log may be missing after all. */

@@ -3,8 +3,8 @@
 #include <assert.h>
 #include <stdlib.h>
 
-/* Recomputes an inner node from its children. False: it was right already. */
-static bool merge(struct fc_agenda_entry *tree, size_t at)
+/* Recomputes an inner node from its children. Returns whether it changed. */
+static bool update_node(struct fc_agenda_entry *tree, size_t at)
 {
     const struct fc_agenda_entry *left = &tree[2 * at], *right = left + 1;
     struct fc_agenda_entry old = tree[at];
@@ -27,7 +27,7 @@ bool fc_agenda_reserve(struct fc_agenda *agenda, uint32_t count)
     for (uint32_t i = 0; i < places; i++)
         tree[places + i] = i < agenda->places ? fc_agenda_get(agenda, i) : FC_AGENDA_UNUSED;
     for (uint32_t at = places - 1; at > 0; at--)
-        merge(tree, at);
+        update_node(tree, at);
     free(agenda->tree);
     *agenda = (struct fc_agenda){.tree = tree, .places = places};
     return true;
@@ -51,7 +51,7 @@ void fc_agenda_set(struct fc_agenda *agenda, uint32_t place, struct fc_agenda_en
     uint32_t at = agenda->places + place;
     agenda->tree[at] = entry;
     for (at /= 2; at > 0; at /= 2)
-        if (!merge(agenda->tree, at))
+        if (!update_node(agenda->tree, at))
             return;
 }
 
@@ -72,6 +72,7 @@ uint32_t fc_agenda_next(const struct fc_agenda *agenda, uint32_t from, uint64_t 
             return UINT32_MAX;
         at++;
     }
+    /* Descend to the leftmost leaf that is due. */
     while (at < agenda->places)
         at = is_due(&agenda->tree[2 * (size_t)at], now_us) ? 2 * at : 2 * at + 1;
     return at - agenda->places;

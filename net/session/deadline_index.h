@@ -1,6 +1,7 @@
-/* Priority index over the session table, so that a step visits only the sessions that need it: a
- * segment tree with one leaf per session. Sessions are found in table order, which keeps runs
- * independent of how many are skipped. All zero is an empty agenda. */
+/* The agenda: a priority index over the session table, so that a step visits only the sessions that
+ * need it. It is a segment tree with one leaf for each position ("place") in the table. Sessions
+ * are found in table order, which keeps runs independent of how many are skipped. All zero is an
+ * empty agenda. */
 #ifndef FC_NET_SESSION_DEADLINE_INDEX_H
 #define FC_NET_SESSION_DEADLINE_INDEX_H
 
@@ -17,7 +18,8 @@ struct fc_agenda {
 };
 #define FC_AGENDA_UNUSED ((struct fc_agenda_entry){.deadline_us = UINT64_MAX})
 
-/* Makes room for places below `count`. False: out of memory, and nothing has changed. */
+/* Grows the tree to at least `count` leaves. Returns false, and changes nothing, if out of
+ * memory. */
 bool fc_agenda_reserve(struct fc_agenda *agenda, uint32_t count);
 void fc_agenda_finish(struct fc_agenda *agenda);
 

@@ -6,7 +6,7 @@
 
 /* Typical of offers: documents are compressed, and each entry has rows in the feed and the index.
  */
-enum { COMPRESSION = 3, BYTES_PER_ENTRY = 1200 };
+enum { COMPRESSION_RATIO = 3, BYTES_PER_ENTRY = 1200 };
 /* Keeps the products below from overflowing, whatever a head states. */
 static const uint64_t stated_max = (uint64_t)1 << 44, permille_max = (uint64_t)1 << 19;
 
@@ -17,7 +17,7 @@ static uint64_t at_most(uint64_t value, uint64_t limit)
     return value < limit ? value : limit;
 }
 
-static uint64_t excess(uint64_t value, uint64_t base)
+static uint64_t saturating_sub(uint64_t value, uint64_t base)
 {
     return value > base ? value - base : 0;
 }
@@ -81,7 +81,7 @@ static bool is_offered(const struct fc_core *core, const struct fc_hash *partici
 }
 
 /* A revoked member's feed may never reach the version that was announced. */
-static bool is_over(const struct fc_core *core, const struct fc_waiting_feed *waiting)
+static bool has_stopped_waiting(const struct fc_core *core, const struct fc_waiting_feed *waiting)
 {
     struct fc_replica *replica = core->config.replica;
     struct fc_participant member;
@@ -101,7 +101,7 @@ void fc_space_set(struct fc_core *core, const struct fc_disk_space *disk)
     space->is_limited = true;
     space->disk = *disk;
     for (size_t i = space->waiting_count; i-- > 0;)
-        if (is_over(core, &space->waiting[i]))
+        if (has_stopped_waiting(core, &space->waiting[i]))
             remove_at(space, i);
     if (space->waiting_count > 0 && disk->free_bytes > before) {
         core->catchup_due = true;
@@ -128,8 +128,8 @@ static uint64_t estimate_growth(const struct fc_core *core, const struct fc_head
         held = (struct fc_feed){0};
     const uint64_t entries = at_most(head->entries, stated_max);
     const uint64_t bytes = at_most(head->bytes, stated_max);
-    return excess((bytes / COMPRESSION) + (entries * BYTES_PER_ENTRY),
-                  (held.bytes / COMPRESSION) + (held.entries * BYTES_PER_ENTRY));
+    return saturating_sub((bytes / COMPRESSION_RATIO) + (entries * BYTES_PER_ENTRY),
+                          (held.bytes / COMPRESSION_RATIO) + (held.entries * BYTES_PER_ENTRY));
 }
 
 static void start_waiting(struct fc_core *core, const struct fc_head *head, uint64_t needed_bytes,
@@ -150,6 +150,7 @@ bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t pr
     *needed_bytes = 0;
     if (!core->space.is_limited)
         return true;
+
     const struct fc_waiting_feed *known = fc_space_waiting(core, &head->participant);
     const uint64_t estimated = estimate_growth(core, head);
     /* A new version that is no larger than the one held may have undone what did not fit. */
@@ -157,7 +158,8 @@ bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t pr
     const uint64_t permille = is_measured ? at_most(known->measured_permille, permille_max) : 0;
     const uint64_t measured = at_most(head->bytes, stated_max) * permille / 1000;
     *needed_bytes = measured > estimated ? measured : estimated;
-    if (*needed_bytes <= excess(core->space.disk.free_bytes, promised_bytes) ||
+
+    if (*needed_bytes <= saturating_sub(core->space.disk.free_bytes, promised_bytes) ||
         is_own(core, &head->participant))
         return true;
     start_waiting(core, head, *needed_bytes, permille);
@@ -169,7 +171,7 @@ bool fc_space_is_lacking(const struct fc_core *core, const struct fc_hash *parti
 {
     const struct fc_waiting_feed *feed = fc_space_waiting(core, participant);
     return core->space.is_limited && feed && version <= feed->version &&
-           feed->needed_bytes > excess(core->space.disk.free_bytes, promised_bytes) &&
+           feed->needed_bytes > saturating_sub(core->space.disk.free_bytes, promised_bytes) &&
            !is_own(core, participant);
 }
 
@@ -185,7 +187,7 @@ void fc_space_spend(struct fc_core *core, uint64_t bytes)
 {
     uint64_t *free_bytes = &core->space.disk.free_bytes;
     if (*free_bytes > 0)
-        *free_bytes = excess(*free_bytes - 1, bytes) + 1;
+        *free_bytes = saturating_sub(*free_bytes - 1, bytes) + 1;
 }
 
 void fc_space_give_up(struct fc_core *core, const struct fc_head *head, uint64_t needed_bytes)

@@ -22,8 +22,8 @@ struct fc_waiting_feed {
     struct fc_hash participant; /* first, for fc_compare_hashes */
     fc_version version;         /* of the newest head that did not fit */
     uint64_t needed_bytes;      /* an estimate */
-    /* What a transfer takes for every 1,000 bytes that the head states. 0 unless one was given up.
-     */
+    /* Disk bytes needed per 1,000 bytes that the head states, as measured by an abandoned transfer;
+     * otherwise 0. */
     uint64_t measured_permille;
 };
 struct fc_space_state { /* all zero: there is no limit */
@@ -31,15 +31,15 @@ struct fc_space_state { /* all zero: there is no limit */
     struct fc_disk_space disk;       /* less what has probably been written since */
     struct fc_waiting_feed *waiting; /* sorted by participant */
     size_t waiting_count, waiting_cap;
-    uint64_t changes; /* counts those of the list */
+    uint64_t changes; /* incremented whenever `waiting` changes */
 };
 
 /* -- for the driver, between steps ------------------------------------------------------------- */
 
-/* Also forgets the feeds that no longer wait. */
+/* Sets the available space, and forgets the feeds that no longer wait. */
 void fc_space_set(struct fc_core *core, const struct fc_disk_space *disk);
 const struct fc_space_state *fc_space_state(const struct fc_core *core);
-/* Adds a feed that waited before a restart. FC_E_NOMEM. */
+/* Adds or updates a waiting feed, such as one from before a restart. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_space_restore(struct fc_core *core, const struct fc_waiting_feed *feed);
 
 /* -- for the core ------------------------------------------------------------------------------ */
@@ -51,13 +51,14 @@ const struct fc_waiting_feed *fc_space_waiting(const struct fc_core *core,
  * `promised_bytes`. If not, the feed waits from now on. `*needed_bytes` gets the estimate. */
 bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t promised_bytes,
                    uint64_t *needed_bytes);
-/* Whether that is already known to fail for a head of this version. */
+/* Whether fc_space_fits is already known to fail for a head of this version. */
 bool fc_space_is_lacking(const struct fc_core *core, const struct fc_hash *participant,
                          fc_version version, uint64_t promised_bytes);
 /* Whether this feed would have no space left after writing that much. NULL stands for any other
  * member's feed. */
 bool fc_space_is_used_up(const struct fc_core *core, const struct fc_hash *participant,
                          uint64_t unwritten_bytes);
+/* Subtracts an estimate of what was written from the free space. */
 void fc_space_spend(struct fc_core *core, uint64_t bytes);
 /* Makes the feed wait after a transfer has used the space up. It needs `needed_bytes`. */
 void fc_space_give_up(struct fc_core *core, const struct fc_head *head, uint64_t needed_bytes);

@@ -1,3 +1,4 @@
+/* The helpers that core_state.h declares: short ids for logs, and the handling of store errors. */
 #include "net/session/core_state.h"
 
 struct fc_short fc_short_key(const struct fc_key *key)
