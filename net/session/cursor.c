@@ -128,12 +128,13 @@ void fc_cursor_answered(struct fc_core *core, struct fc_session *session)
     struct fc_sync *sync = &session->sync;
     sync->state = FC_SYNC_IDLE;
     sync->auditing = false;
-    if (!sync->again && sync->page_next > sync->reached)
-        sync->reached = sync->page_next;
-    if (!sync->again && sync->ahead_prev <= sync->reached && sync->ahead_index > sync->reached)
-        sync->reached = sync->ahead_index;
-    if (!sync->again)
+    if (!sync->again) {
+        if (sync->page_next > sync->reached)
+            sync->reached = sync->page_next;
+        if (sync->ahead_prev <= sync->reached && sync->ahead_index > sync->reached)
+            sync->reached = sync->ahead_index;
         sync->compare_first = false;
+    }
     sync->needed = sync->again || sync->reached < sync->index;
     if (session->evicted && !sync->needed)
         refetch_evicted(core, session);

@@ -47,7 +47,8 @@ enum fc_err fc_space_restore(struct fc_core *core, const struct fc_waiting_feed 
             return FC_E_NOMEM;
         /* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): it has a capacity */
         memmove(space->waiting + at + 1, space->waiting + at,
-                (space->waiting_count++ - at) * sizeof *space->waiting);
+                (space->waiting_count - at) * sizeof *space->waiting);
+        space->waiting_count++;
     } else if (memcmp(&space->waiting[at], feed, sizeof *feed) == 0) {
         return FC_OK;
     }
@@ -58,8 +59,9 @@ enum fc_err fc_space_restore(struct fc_core *core, const struct fc_waiting_feed 
 
 static void remove_at(struct fc_space_state *space, size_t at)
 {
+    space->waiting_count--;
     memmove(space->waiting + at, space->waiting + at + 1,
-            (--space->waiting_count - at) * sizeof *space->waiting);
+            (space->waiting_count - at) * sizeof *space->waiting);
     space->changes++;
 }
 
