@@ -22,7 +22,7 @@
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
-struct finding {
+struct scan {
     const struct fc_unowned *search;
     struct fc_harvest_keys hosts;     /* hashes of the hosts of the source's keys */
     struct fc_harvest_keys undecided; /* what other restored sources had at the backup */
@@ -41,12 +41,12 @@ static enum fc_err hash_host(struct fc_span key, struct fc_hash *out)
     return FC_OK;
 }
 
-static enum fc_err note_host(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err collect_host(void *ctx, const struct fc_message_entry *entry)
 {
-    struct finding *finding = ctx;
-    struct fc_harvest_keys *hosts = &finding->hosts;
+    struct scan *scan = ctx;
+    struct fc_harvest_keys *hosts = &scan->hosts;
     struct fc_hash host;
-    if (!fc_harvest_keys_have(finding->search->own, &entry->entry.key_hash))
+    if (!fc_harvest_keys_have(scan->search->own, &entry->entry.key_hash))
         return FC_OK;
     enum fc_err err = hash_host(entry->entry.key, &host);
     if (err != FC_OK || (hosts->count > 0 && fc_hash_eq(&hosts->list[hosts->count - 1], &host)))
@@ -54,10 +54,10 @@ static enum fc_err note_host(void *ctx, const struct fc_message_entry *entry)
     return fc_harvest_keys_add(hosts, &host);
 }
 
-static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *entry)
 {
-    struct finding *finding = ctx;
-    const struct fc_unowned *search = finding->search;
+    struct scan *scan = ctx;
+    const struct fc_unowned *search = scan->search;
     const struct fc_hash *key_hash = &entry->entry.key_hash;
     struct fc_buf content = {0}, key = {0};
     struct fc_hash host;
@@ -65,21 +65,23 @@ static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
         fc_harvest_keys_have(search->others, key_hash) || fc_part_is(entry->entry.key) ||
         fc_own_row_is(entry))
         return FC_OK;
+
     enum fc_err err = hash_host(entry->entry.key, &host);
-    if (err != FC_OK || !fc_harvest_keys_have(&finding->hosts, &host))
+    if (err != FC_OK || !fc_harvest_keys_have(&scan->hosts, &host))
         return err;
-    if (fc_harvest_keys_have(&finding->undecided, key_hash)) {
-        finding->has_undecided = true;
+    if (fc_harvest_keys_have(&scan->undecided, key_hash)) {
+        scan->has_undecided = true;
         return FC_OK;
     }
+
     fc_buf_put(&key, entry->entry.key); /* the next call invalidates it */
     err = fc_buf_check(&key);
     if (err == FC_OK)
         err = fc_held_content_anywhere(search->publisher, key_hash, &content);
     if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content)) != search->documents) {
-        fc_buf_put(&finding->lines, fc_buf_span(&key));
-        fc_buf_text(&finding->lines, "\n");
-        finding->count++;
+        fc_buf_put(&scan->lines, fc_buf_span(&key));
+        fc_buf_text(&scan->lines, "\n");
+        scan->count++;
     }
     fc_buf_finish(&content);
     fc_buf_finish(&key);
@@ -87,22 +89,22 @@ static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
 }
 
 /* Calls back for the public entries, and for those of the source's group. */
-static enum fc_err visit_entries(struct finding *finding,
+static enum fc_err visit_entries(struct scan *scan,
                                  enum fc_err (*each)(void *ctx,
                                                      const struct fc_message_entry *entry))
 {
-    struct fc_publisher in_group = *finding->search->publisher;
-    in_group.audience.group = fc_source_group(finding->search->source);
-    enum fc_err err = fc_held_entries(finding->search->publisher, each, finding);
+    struct fc_publisher in_group = *scan->search->publisher;
+    in_group.audience.group = fc_source_group(scan->search->source);
+    enum fc_err err = fc_held_entries(scan->search->publisher, each, scan);
     if (err == FC_OK && in_group.audience.group)
-        err = fc_held_entries(&in_group, each, finding);
+        err = fc_held_entries(&in_group, each, scan);
     return err == FC_E_MISSING || err == FC_E_DENIED ? FC_OK : err;
 }
 
-static enum fc_err read_undecided(struct finding *finding)
+static enum fc_err read_undecided(struct scan *scan)
 {
-    const struct fc_home *home = finding->search->publisher->home;
-    const struct fc_source *source = finding->search->source;
+    const struct fc_home *home = scan->search->publisher->home;
+    const struct fc_source *source = scan->search->source;
     struct fc_source *sources = NULL;
     size_t count = 0;
     enum fc_err err = fc_source_list(home, &sources, &count);
@@ -110,42 +112,46 @@ static enum fc_err read_undecided(struct finding *finding)
         const struct fc_source *other = &sources[i];
         if (other->restored.needs_check && strcmp(other->name, source->name) != 0 &&
             strcmp(other->as, source->as) == 0)
-            err = fc_harvested_add(home, other->name, FC_SOURCE_BACKUP_KEYS, &finding->undecided);
+            err = fc_harvested_add(home, other->name, FC_SOURCE_BACKUP_KEYS, &scan->undecided);
     }
-    fc_harvest_keys_sort(&finding->undecided);
+    fc_harvest_keys_sort(&scan->undecided);
     free(sources);
     return err;
 }
 
-static enum fc_err find(struct finding *finding)
+static enum fc_err find_unowned(struct scan *scan)
 {
-    enum fc_err err = read_undecided(finding);
+    enum fc_err err = read_undecided(scan);
     if (err == FC_OK)
-        err = visit_entries(finding, note_host);
-    fc_harvest_keys_sort(&finding->hosts);
+        err = visit_entries(scan, collect_host);
+    fc_harvest_keys_sort(&scan->hosts);
     if (err == FC_OK)
-        err = visit_entries(finding, note_unowned);
-    return err == FC_OK ? fc_buf_check(&finding->lines) : err;
+        err = visit_entries(scan, collect_unowned);
+    return err == FC_OK ? fc_buf_check(&scan->lines) : err;
 }
 
 enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count)
 {
-    struct finding finding = {.search = search};
+    struct scan scan = {.search = search};
     char *path = fc_source_path(search->publisher->home, search->source->name, "unowned");
     *count = 0;
     if (!path)
         return FC_E_NOMEM;
+
+    /* A first harvest searches if the feed already had entries, and a later one while the file
+     * exists. */
     bool due = search->first ? search->publisher->held_bytes > 0 : access(path, F_OK) == 0;
     /* A partial harvest cannot tell: it leaves an empty list for the next one to fill. */
-    enum fc_err err = due && !search->part ? find(&finding) : FC_OK;
-    if (err == FC_OK && due && (finding.count > 0 || finding.has_undecided || search->part))
-        err = fc_file_write(path, fc_buf_span(&finding.lines), 0600, false);
+    enum fc_err err = due && !search->part ? find_unowned(&scan) : FC_OK;
+    if (err == FC_OK && due && (scan.count > 0 || scan.has_undecided || search->part))
+        err = fc_file_write(path, fc_buf_span(&scan.lines), 0600, false);
     else if (err == FC_OK && due && unlink(path) != 0 && errno != ENOENT)
         err = fc_file_error(errno);
-    *count = finding.count;
-    fc_buf_finish(&finding.lines);
-    free(finding.hosts.list);
-    free(finding.undecided.list);
+
+    *count = scan.count;
+    fc_buf_finish(&scan.lines);
+    free(scan.hosts.list);
+    free(scan.undecided.list);
     free(path);
     return err;
 }

@@ -18,9 +18,11 @@ struct fc_harvest_work {
     struct fc_crawl_credential *credential; /* NULL: none */
     struct fc_publisher publisher;
     struct fc_import_report report;
+    /* The source's public keys before and after this harvest, the keys that it no longer lists, and
+     * the keys of the feed's other sources. */
     struct fc_harvest_keys mine, now, absent, other_sources;
-    struct fc_harvest_keys others;         /* that the public pass leaves alone */
-    struct fc_harvest_keys not_restricted; /* that the restricted pass leaves alone */
+    struct fc_harvest_keys others;         /* keys that the public pass leaves alone */
+    struct fc_harvest_keys not_restricted; /* keys that the restricted pass leaves alone */
     struct fc_harvest_state state;
     struct fc_coverage coverage;
     struct fc_deletion_result deletion;
@@ -57,10 +59,11 @@ static inline bool fc_work_is_incomplete(const struct fc_harvest_work *work)
 
 /* Downloads the source, also with its credential if that shows more. Errors come with `fault`. */
 FC_MUST_USE enum fc_err fc_work_crawl(struct fc_harvest_work *work);
-/* The `confirm` of struct fc_download: the pages are those of the last complete harvest, but does
- * the feed still hold what that harvest published? */
+/* Callback for struct fc_download, when the pages are those of the last complete harvest. Sets
+ * `*repeated` to whether the feed still holds what that harvest published. */
 FC_MUST_USE enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated);
-/* The `keep_keys` of struct fc_download. */
+/* The `keep_keys` callback of struct fc_download: gives DKAN records the keys that they already
+ * have. */
 FC_MUST_USE enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue);
 
 /* -- work_publish.c ---------------------------------------------------------------------------- */

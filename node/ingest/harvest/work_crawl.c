@@ -28,32 +28,35 @@ static enum fc_err explain_refusal(struct fc_harvest_work *work)
                         "so in the next harvest too, the source's entries stop being public");
 }
 
-static enum fc_err remember_refusal(struct fc_harvest_work *work, enum fc_err crawled)
+static enum fc_err remember_refusal(struct fc_harvest_work *work, enum fc_err crawl_err)
 {
     const bool refused =
-        crawled == FC_E_DENIED && work->gather.visit.refusal == FC_REFUSAL_FORBIDDEN;
+        crawl_err == FC_E_DENIED && work->gather.visit.refusal == FC_REFUSAL_FORBIDDEN;
     if (refused == work->state.refused || work->order->dry_run)
         return FC_OK;
     work->state.refused = refused;
     return fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, &work->state);
 }
 
-/* Finds out what the anonymous crawl, which ended with `crawled`, did not get. A source that
+/* Finds out what the anonymous crawl, which ended with `crawl_err`, did not get. A source that
  * refuses it (401, 403, 404, a login page) but answers the credential has nothing public. */
-static enum fc_err compare(struct fc_harvest_work *work, enum fc_err crawled)
+static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_err crawl_err)
 {
-    struct fc_download *gather = &work->gather;
-    bool refused = crawled == FC_E_DENIED || crawled == FC_E_MISSING || crawled == FC_E_FORMAT;
-    const bool is_closed = crawled == FC_E_DENIED && is_refusal_certain(work);
-    enum fc_err err = remember_refusal(work, crawled);
+    struct fc_download *download = &work->gather;
+    bool refused =
+        crawl_err == FC_E_DENIED || crawl_err == FC_E_MISSING || crawl_err == FC_E_FORMAT;
+    const bool is_closed = crawl_err == FC_E_DENIED && is_refusal_certain(work);
+    enum fc_err err = remember_refusal(work, crawl_err);
     if (err != FC_OK)
         return err;
-    if (crawled == FC_E_DENIED && !is_closed && work->mine.count > 0)
+
+    if (crawl_err == FC_E_DENIED && !is_closed && work->mine.count > 0)
         return explain_refusal(work);
-    if (!refused && (crawled != FC_OK || gather->visit.unchanged))
-        return crawled;
+    if (!refused && (crawl_err != FC_OK || download->visit.unchanged))
+        return crawl_err;
+
     struct fc_error fault = {0};
-    err = fc_private_entries_find(gather, !refused, work->credential, &work->restricted.crawl,
+    err = fc_private_entries_find(download, !refused, work->credential, &work->restricted.crawl,
                                   &work->held_back, &fault);
     if (work->restricted.crawl.download.visit.retry_ms > work->retry_ms)
         work->retry_ms = work->restricted.crawl.download.visit.retry_ms;
@@ -63,17 +66,19 @@ static enum fc_err compare(struct fc_harvest_work *work, enum fc_err crawled)
         fc_restricted_pass_conceal(&work->restricted, &work->order->reporter, err, &fault);
     else
         work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != NULL;
+
     if (err != FC_OK) {
         fc_private_entries_finish(&work->held_back);
         fc_error_set(refused ? &work->fault : &work->uncompared, err, "%s",
                      fault.text[0] ? fault.text : fc_err_text(err));
         return refused ? err : FC_OK;
     }
+
     work->nothing_public =
         refused || (work->held_back.public_entries == 0 && work->held_back.entries > 0);
-    work->complete = refused
-                         ? is_closed
-                         : !fc_work_is_partial(work) && !fc_catalogue_has_gaps(&gather->catalogue);
+    work->complete =
+        refused ? is_closed
+                : !fc_work_is_partial(work) && !fc_catalogue_has_gaps(&download->catalogue);
     return FC_OK;
 }
 
@@ -107,7 +112,7 @@ enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue)
 
 /* Identifies what the entries depend on besides the pages and the mapping. 0: the pages must always
  * be converted, as when a second crawl is compared with them. */
-static uint64_t seed_of(const struct fc_harvest_work *work)
+static uint64_t digest_seed_of(const struct fc_harvest_work *work)
 {
     const struct fc_source *source = work->source;
     if (source->access == FC_SOURCE_FILTERED || work->gather.kind->recall ||
@@ -150,18 +155,21 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
         err = fc_private_entries_check_cache(work->gather.folder, filtered);
     if (err != FC_OK)
         return err;
+
     work->gather.kind = fc_harvester(source->kind);
     if (source->access == FC_SOURCE_RESTRICTED) { /* as if it refused anonymous requests */
         work->gather.visit.folder = work->gather.folder;
-        return compare(work, FC_E_DENIED);
+        return find_private_entries(work, FC_E_DENIED);
     }
+
     /* Restricted records may change while the public pages do not. */
     work->gather.anew =
         work->gather.anew || fc_source_group(source) || work->restricted.mine.count > 0;
     err = check_entries(work);
     if (err != FC_OK)
         return err;
-    work->gather.seed = seed_of(work);
+
+    work->gather.seed = digest_seed_of(work);
     work->gather.credential = filtered ? NULL : work->credential;
     work->gather.catalogue.audience_stated =
         source->publishes_marked_rows || source->access == FC_SOURCE_PUBLIC;
@@ -170,5 +178,5 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
     work->retry_ms = work->gather.visit.retry_ms;
     if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
         fc_error_set(&work->fault, err, "cannot remove the cached pages from its folder");
-    return filtered ? compare(work, err) : err;
+    return filtered ? find_private_entries(work, err) : err;
 }

@@ -13,11 +13,11 @@
 #include "node/ingest/import/unnamed_keys.h"
 #include "store/core/record/part.h"
 
-static void keep_fault(void *ctx, const char *place, const char *text)
+static void record_entry_error(void *ctx, const char *place, const char *text)
 {
     struct fc_harvest_work *work = ctx;
-    struct fc_faults *faults = &work->report.faults;
-    if (faults->count < FC_FAULTS_REPORTED && !fc_faults_add(faults, place, text))
+    struct fc_faults *errors = &work->report.faults;
+    if (errors->count < FC_FAULTS_REPORTED && !fc_faults_add(errors, place, text))
         fc_report_warning(&work->order->reporter, "%s: %s", place, text);
 }
 
@@ -36,11 +36,11 @@ static enum fc_err delete_gone(struct fc_harvest_work *work, const struct fc_har
 
 static enum fc_err harvest(struct fc_harvest_work *work)
 {
-    const struct fc_harvester *kind = work->gather.kind;
-    enum fc_err (*const bring)(const struct fc_harvest *, const struct fc_rdf *,
-                               struct fc_harvest_counts *) =
-        kind->documents ? fc_signed_run : fc_harvest_run;
-    const struct fc_harvest_order *order = work->order;
+    const struct fc_harvester *harvester = work->gather.kind;
+    enum fc_err (*const import_entries)(const struct fc_harvest *, const struct fc_rdf *,
+                                        struct fc_harvest_counts *) =
+        harvester->documents ? fc_signed_run : fc_harvest_run;
+    const struct fc_harvest_order *options = work->order;
     struct fc_harvest harvest = {
         .publisher = &work->publisher,
         .mine = &work->mine,
@@ -49,19 +49,20 @@ static enum fc_err harvest(struct fc_harvest_work *work)
         .absent = &work->absent,
         .keep = true, /* only the deletion rule deletes */
         .part = fc_work_is_partial(work) || work->coverage.changes,
-        .dry_run = order->dry_run,
-        .limited = order->limited,
-        .percent = order->percent,
-        .deletes_max = order->deletes_max,
+        .dry_run = options->dry_run,
+        .limited = options->limited,
+        .percent = options->percent,
+        .deletes_max = options->deletes_max,
         .ctx = work,
-        .fault = keep_fault,
+        .fault = record_entry_error,
     };
-    fc_report_begin(&order->reporter, "entries:");
+
+    fc_report_begin(&options->reporter, "entries:");
     enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->gather.catalogue,
                                            !harvest.part && !work->coverage.doubt[0]);
     if (err == FC_OK)
-        err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
-    fc_report_end(&order->reporter);
+        err = import_entries(&harvest, work->gather.catalogue.rdf, &work->report.counts);
+    fc_report_end(&options->reporter);
     if (err == FC_OK)
         err = delete_gone(work, &harvest);
     return err;
@@ -92,7 +93,7 @@ static enum fc_err list_unowned(struct fc_harvest_work *work)
 }
 
 /* Drops the entries that originated in this federation. */
-static enum fc_err settle_origins(struct fc_harvest_work *work)
+static enum fc_err drop_own_origins(struct fc_harvest_work *work)
 {
     struct fc_message_status status;
     enum fc_err err = fc_client_status(work->publisher.client, &status);
@@ -111,7 +112,7 @@ static enum fc_err settle_origins(struct fc_harvest_work *work)
 
 /* Deletes the entries that this source published and now shows only to the credential. The limit on
  * deletions does not apply: it guards against a broken catalogue, and this one was just read. */
-static enum fc_err withdraw(struct fc_harvest_work *work)
+static enum fc_err withdraw_private(struct fc_harvest_work *work)
 {
     const struct fc_harvest_names *hidden = &work->held_back.hidden;
     /* A shifted list can hide a public entry from the anonymous crawl, but hardly twice. */
@@ -128,12 +129,15 @@ static enum fc_err withdraw(struct fc_harvest_work *work)
             err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
         }
     }
+
     if (fc_source_group(work->source)) /* they move there */
         err = err == FC_OK ? fc_harvest_keys_merge(&work->restricted.closed, &keys) : err;
     else if (work->order->dry_run)
         work->withdrawn = names.count;
     else if (err == FC_OK && names.count > 0)
         err = fc_harvest_delete(&work->publisher, &names, &work->withdrawn);
+
+    /* The source no longer owns them as public entries. */
     size_t kept = 0;
     fc_harvest_keys_sort(&keys);
     for (size_t i = 0; i < work->mine.count; i++)
@@ -190,7 +194,7 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
         .takes_over = work->order->takes_over,
         .own_public = &work->mine,
         .own_restricted = &pass->mine};
-    enum fc_err err = settle_origins(work);
+    enum fc_err err = drop_own_origins(work);
     if (err == FC_OK)
         err = fc_ownership_decide(&request, &work->ownership);
     if (err == FC_OK && work->source->restored.needs_check)
@@ -201,7 +205,7 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
 }
 
 /* Connects to the node, and finds the keys that each pass must leave alone. */
-static enum fc_err prepare(struct fc_harvest_work *work)
+static enum fc_err prepare_passes(struct fc_harvest_work *work)
 {
     enum fc_err err = fc_work_open_publisher(work);
     if (err == FC_OK && !work->gather.repeated)
@@ -224,7 +228,8 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
         fc_cause_no_entries(&work->gather.catalogue, work->fault.text, sizeof work->fault.text);
         return FC_E_FORMAT;
     }
-    enum fc_err err = prepare(work);
+
+    enum fc_err err = prepare_passes(work);
     if (err == FC_OK && work->source->access == FC_SOURCE_RESTRICTED) {
         err = fc_harvest_keys_merge(&work->restricted.closed, &work->mine);
         work->mine.count = 0;
@@ -234,7 +239,8 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
                                     work->gather.visit.keeps);
     if (err != FC_OK)
         return err;
-    err = work->complete ? withdraw(work) : FC_OK;
+
+    err = work->complete ? withdraw_private(work) : FC_OK;
     if (err == FC_OK && work->gather.repeated) {
         work->report.counts.unchanged = work->mine.count;
         err = fc_harvest_keys_merge(&work->now, &work->mine);
@@ -243,6 +249,7 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
     }
     if (err == FC_OK && !fc_source_group(work->source))
         err = list_unowned(work);
+
     work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
         fc_error_set(&work->fault, err, "%s%s",
@@ -253,8 +260,8 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
 
 enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
 {
-    const struct fc_harvest_counts *from = &work->restricted.counts;
-    struct fc_harvest_counts *to = &work->report.counts;
+    const struct fc_harvest_counts *restricted = &work->restricted.counts;
+    struct fc_harvest_counts *total = &work->report.counts;
     const struct fc_harvest plan = {.publisher = &work->publisher,
                                     .others = &work->not_restricted,
                                     .part = fc_work_is_partial(work) || work->coverage.changes,
@@ -262,6 +269,7 @@ enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
                                     .limited = work->order->limited,
                                     .percent = work->order->percent,
                                     .deletes_max = work->order->deletes_max};
+
     enum fc_err err = fc_harvest_keys_merge(&work->not_restricted, &work->held_back.shown);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&work->not_restricted,
@@ -270,12 +278,14 @@ enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
         err = fc_restricted_pass_run(&work->restricted, &plan);
     if (err == FC_OK && fc_source_group(work->source))
         err = list_unowned(work);
-    to->fresh += from->fresh;
-    to->changed += from->changed;
-    to->unchanged += from->unchanged;
-    to->deleted += from->deleted;
-    to->gone += from->deleted;
-    to->failed += from->failed;
+
+    total->fresh += restricted->fresh;
+    total->changed += restricted->changed;
+    total->unchanged += restricted->unchanged;
+    total->deleted += restricted->deleted;
+    total->gone += restricted->deleted;
+    total->failed += restricted->failed;
+
     if (err != FC_OK) {
         fc_report_note(&work->order->reporter, "%s: %s", work->source->name,
                        fc_client_explain(work->publisher.client, err));

@@ -8,7 +8,7 @@
 #include "node/formats/input/diagnostics.h"
 #include "node/os/clock.h"
 
-static void count(struct fc_harvest_work *work)
+static void set_counts(struct fc_harvest_work *work)
 {
     struct fc_source_counts *to = &work->source->counts;
     const struct fc_harvest_counts *from = &work->report.counts;
@@ -30,8 +30,9 @@ static void count(struct fc_harvest_work *work)
         .reduced = work->held_back.reduced.count};
 }
 
-/* The last counts stand. If the result stays "partly", only they can say that nothing changed. */
-static void count_again(struct fc_source *source, struct fc_source_counts counts)
+/* An unchanged source keeps its last counts. If its result stays "partly", the counts are the only
+ * way to show that nothing changed, so they are adjusted. */
+static void reuse_counts(struct fc_source *source, struct fc_source_counts counts)
 {
     if (source->end == FC_SOURCE_PARTLY) {
         counts.unchanged += counts.fresh + counts.changed;
@@ -51,15 +52,15 @@ static void count_held(struct fc_harvest_work *work, enum fc_err err)
 static void explain_unowned(struct fc_harvest_work *work)
 {
     const struct fc_source *source = work->source;
-    bool as = source->as[0] != 0;
+    bool has_participant = source->as[0] != 0;
     fc_error_set(
         &work->fault, FC_OK,
         "%" PRIu64
         " imported %s of the feed may have left this source, but no source owns them. Once all "
         "your sources are harvested, check the list, then delete them: xargs -rd '\\n' fedcat "
         "delete%s%s%s < %s/sources/%s/unowned",
-        work->unowned, work->unowned == 1 ? "entry" : "entries", as ? " --as \"" : "", source->as,
-        as ? "\"" : "", work->home->path, source->name);
+        work->unowned, work->unowned == 1 ? "entry" : "entries", has_participant ? " --as \"" : "",
+        source->as, has_participant ? "\"" : "", work->home->path, source->name);
 }
 
 static void explain_by_hand(struct fc_harvest_work *work)
@@ -78,7 +79,7 @@ static void explain_by_hand(struct fc_harvest_work *work)
 }
 
 /* Reports the most important problem that the operator may need to fix. */
-static void explain(struct fc_harvest_work *work)
+static void explain_problem(struct fc_harvest_work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
     if (work->restricted.unusable)
@@ -120,14 +121,14 @@ static void explain(struct fc_harvest_work *work)
         fc_error_clear(&work->fault);
 }
 
-static void conclude(struct fc_harvest_work *work, enum fc_err err)
+static void set_result(struct fc_harvest_work *work, enum fc_err err)
 {
     struct fc_source *source = work->source;
-    bool whole = source->counts.failed + source->counts.values + source->counts.kept == 0;
+    bool is_clean = source->counts.failed + source->counts.values + source->counts.kept == 0;
     source->ended_ms = fc_clock_wall_ms();
     if (err == FC_OK && !work->gather.visit.unchanged) {
-        explain(work);
-        source->end = whole && !work->fault.text[0] ? FC_SOURCE_GOOD : FC_SOURCE_PARTLY;
+        explain_problem(work);
+        source->end = is_clean && !work->fault.text[0] ? FC_SOURCE_GOOD : FC_SOURCE_PARTLY;
     } else if (err == FC_OK) {
         source->end = source->end == FC_SOURCE_PARTLY ? FC_SOURCE_PARTLY : FC_SOURCE_UNCHANGED;
     } else {
@@ -137,6 +138,7 @@ static void conclude(struct fc_harvest_work *work, enum fc_err err)
                          err == FC_E_CLOSED ? "the node stopped during the harvest"
                                             : fc_err_text(err));
     }
+
     source->failures = err == FC_OK ? 0 : source->failures + 1;
     if (err == FC_OK)
         source->good_ms = source->ended_ms;
@@ -149,9 +151,9 @@ static void conclude(struct fc_harvest_work *work, enum fc_err err)
 static void put_addresses(struct fc_json *json, const struct fc_harvest_work *work)
 {
     char url[FC_SOURCE_URL_BYTES_MAX + 1];
-    const struct fc_crawl *visit = &work->gather.visit;
+    const struct fc_crawl *crawl = &work->gather.visit;
     fc_json_text(json, "catalogue", fc_source_url(work->source->catalogue, url));
-    const char *target = visit->count > 0 ? visit->pages[0].from : NULL;
+    const char *target = crawl->count > 0 ? crawl->pages[0].from : NULL;
     size_t len = strcspn(url, "?#");
     char reached[FC_SOURCE_URL_BYTES_MAX + 1];
     reached[strcspn(fc_source_url(target ? target : "", reached), "?#")] = 0;
@@ -200,17 +202,19 @@ enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts
 {
     struct fc_source *source = work->source;
     const bool dry_run = work->order->dry_run;
+    /* Repeated pages were not converted, so their warnings are only in the last report: keep it. */
     work->gather.visit.unchanged |= err == FC_OK && work->gather.repeated && work->state.warned;
     if (!work->gather.visit.unchanged)
-        count(work);
+        set_counts(work);
     else
-        count_again(source, before);
-    conclude(work, err);
-    enum fc_err saved = FC_OK;
+        reuse_counts(source, before);
+    set_result(work, err);
+
+    enum fc_err save_err = FC_OK;
     if (!dry_run && (err != FC_OK || !work->gather.visit.unchanged))
-        saved = write_report(work);
+        save_err = write_report(work);
     count_held(work, err);
-    if (saved == FC_OK && !dry_run)
-        saved = fc_source_write_state(work->home, source);
-    return saved;
+    if (save_err == FC_OK && !dry_run)
+        save_err = fc_source_write_state(work->home, source);
+    return save_err;
 }

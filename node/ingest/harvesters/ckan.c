@@ -30,11 +30,13 @@ struct request {
         SIZE, /* the number of packages, after a list of changes */
     } role;
     char filter[FC_FETCH_URL_BYTES]; /* the operator's */
-    char since[FC_DATE_TEXT_BYTES], after[ID_BYTES];
+    char since[FC_DATE_TEXT_BYTES], after_id[ID_BYTES];
     bool by_offset;
     uint64_t offset;
 };
 
+/* Copies the text between `start` and the next of the characters in `end`, or "" if `start` is
+ * absent. */
 static void copy_clause(const char *clauses, const char *start, const char *end, char *out,
                         size_t size)
 {
@@ -48,12 +50,13 @@ static void request_read(const char *url, struct request *request)
     char value[FC_FETCH_URL_BYTES];
     *request = (struct request){.role = START};
     (void)fc_url_query_get(url, "fq", request->filter);
-    char *ours = strstr(request->filter, DATASETS);
-    if (!ours || !fc_url_query_get(url, "sort", value) || strcmp(value, ORDER) != 0)
+    char *our_clauses = strstr(request->filter, DATASETS);
+    if (!our_clauses || !fc_url_query_get(url, "sort", value) || strcmp(value, ORDER) != 0)
         return;
-    copy_clause(ours, SINCE, " ", request->since, sizeof request->since);
-    copy_clause(ours, AFTER, "\"", request->after, sizeof request->after);
-    ours[ours > request->filter ? -1 : 0] = 0;
+
+    copy_clause(our_clauses, SINCE, " ", request->since, sizeof request->since);
+    copy_clause(our_clauses, AFTER, "\"", request->after_id, sizeof request->after_id);
+    our_clauses[our_clauses > request->filter ? -1 : 0] = 0;
     request->role = fc_url_query_get(url, "rows", value) && strcmp(value, "0") == 0 ? SIZE : LIST;
     request->by_offset = fc_url_query_get(url, "start", value);
     request->offset = strtoull(value, NULL, 10);
@@ -70,10 +73,12 @@ static bool request_write(const char *url, const struct request *request,
     char kept[FC_FETCH_URL_BYTES], filter[2 * FC_FETCH_URL_BYTES], offset[24];
     const struct fc_span site = fc_ckan_site(url);
     fc_url_query_without(url, replaced, kept);
+
+    /* For example: FILTER -dataset_type:... +metadata_modified:[TIME TO *] +id:{"ID" TO *} */
     (void)snprintf(filter, sizeof filter, "%s%s" DATASETS "%s%s%s%s%s%s", request->filter,
                    request->filter[0] ? " " : "", request->since[0] ? SINCE : "", request->since,
-                   request->since[0] ? " TO *]" : "", request->after[0] ? AFTER : "",
-                   request->after, request->after[0] ? "\" TO *}" : "");
+                   request->since[0] ? " TO *]" : "", request->after_id[0] ? AFTER : "",
+                   request->after_id, request->after_id[0] ? "\" TO *}" : "");
     (void)snprintf(offset, sizeof offset, "%" PRIu64, request->offset);
     return site.len > 0 &&
            snprintf(out, FC_FETCH_URL_BYTES, "%.*s/api/3/action/package_search%s", (int)site.len,
@@ -83,11 +88,13 @@ static bool request_write(const char *url, const struct request *request,
            (!request->by_offset || fc_url_query_add(out, "start", offset));
 }
 
+/* Summary of one page of results. */
 struct listing {
     struct fc_span packages;
+    /* The number of packages that match the request, and the number on this page. */
     uint64_t matches, count;
-    char last[ID_BYTES];
-    bool ascending; /* from the request's `after` on, in ids that a filter can quote */
+    char last_id[ID_BYTES];
+    bool ascending; /* the ids rise from the request's `after_id`, and can be quoted in a filter */
 };
 
 static bool listing_read(struct fc_span body, const struct request *request,
@@ -97,7 +104,7 @@ static bool listing_read(struct fc_span body, const struct request *request,
     struct fc_span package;
     const struct fc_span result = fc_json_skim_member(body, "result");
     *listing = (struct listing){fc_json_skim_member(result, "results"), .ascending = true};
-    memcpy(listing->last, request->after, ID_BYTES);
+    memcpy(listing->last_id, request->after_id, ID_BYTES);
     if (!fc_json_skim_count(fc_json_skim_member(result, "count"), &listing->matches) ||
         !fc_json_skim_open(&skim, listing->packages) || skim.object) {
         return false;
@@ -106,14 +113,14 @@ static bool listing_read(struct fc_span body, const struct request *request,
         char id[ID_BYTES];
         fc_json_skim_text(fc_json_skim_member(package, "id"), id, sizeof id);
         if (id[0]) {
-            listing->ascending &= strcmp(id, listing->last) > 0 && !strpbrk(id, "\"\\");
-            memcpy(listing->last, id, ID_BYTES);
+            listing->ascending &= strcmp(id, listing->last_id) > 0 && !strpbrk(id, "\"\\");
+            memcpy(listing->last_id, id, ID_BYTES);
         }
     }
     return true;
 }
 
-static bool is(const struct fc_source_page *page)
+static bool recognises(const struct fc_source_page *page)
 {
     const struct fc_span result = fc_json_skim_member(page->body, "result");
     return fc_ckan_site(page->url).len > 0 &&
@@ -170,20 +177,24 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
 /* Turns a request for a list into the one that follows; false if there is none. */
 static bool advance(struct request *request, const struct listing *listing)
 {
-    bool ignored = request->after[0] && !listing->ascending;
-    if (!ignored && (listing->count == 0 || request->offset + listing->count >= listing->matches)) {
-        bool changes = request->since[0] != 0;
+    bool filter_ignored = request->after_id[0] && !listing->ascending;
+    /* At its end, a list of changes is followed by a request for the size. */
+    if (!filter_ignored &&
+        (listing->count == 0 || request->offset + listing->count >= listing->matches)) {
+        bool was_changes = request->since[0] != 0;
         request->role = SIZE;
         request->by_offset = false;
-        request->since[0] = request->after[0] = 0;
-        return changes;
+        request->since[0] = request->after_id[0] = 0;
+        return was_changes;
     }
-    if (!request->by_offset && listing->ascending && strcmp(listing->last, request->after) != 0) {
-        memcpy(request->after, listing->last, ID_BYTES);
+
+    if (!request->by_offset && listing->ascending &&
+        strcmp(listing->last_id, request->after_id) != 0) {
+        memcpy(request->after_id, listing->last_id, ID_BYTES);
     } else {
-        request->offset = request->after[0] ? 0 : request->offset + listing->count;
+        request->offset = request->after_id[0] ? 0 : request->offset + listing->count;
         request->by_offset = true;
-        request->after[0] = 0;
+        request->after_id[0] = 0;
     }
     return true;
 }
@@ -207,7 +218,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     struct listing listing = {.count = 0};
     request_read(page->url, &request);
     if (!fc_json_skim_is_whole(page->body) ||
-        !(request.role == START ? is(page) : listing_read(page->body, &request, &listing))) {
+        !(request.role == START ? recognises(page)
+                                : listing_read(page->body, &request, &listing))) {
         return fc_error_set(fault, FC_E_FORMAT,
                             "it is not a complete result of CKAN's package_search");
     }
@@ -216,10 +228,12 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
                             "the portal counts %" PRIu64 " datasets but lists none",
                             listing.matches - request.offset);
     }
+
     if (request.role == SIZE)
         fc_inventory_size(&catalogue->inventory, listing.matches);
-    else if (request.role == LIST && !request.after[0]) /* later pages count only the rest */
+    else if (request.role == LIST && !request.after_id[0]) /* later pages count only the rest */
         fc_inventory_total(&catalogue->inventory, listing.matches);
+
     const struct fc_span packages = request.role == LIST ? listing.packages : fc_span(NULL, 0);
     enum fc_err err = add_packages(catalogue, page, &request, packages, fault);
     if (err == FC_OK && page->leads)
@@ -227,7 +241,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     return err;
 }
 
-static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
+static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
 {
     struct request request;
     request_read(url, &request);
@@ -236,7 +250,7 @@ static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BY
     return request_write(url, &request, out);
 }
 
-static bool address(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
+static bool record_url(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
 {
     static const char dataset[] = "/dataset/";
     const struct fc_span site = fc_ckan_site(url);
@@ -270,13 +284,13 @@ static bool is_filtered(const char *url)
     return request.filter[0] || strchr(rest + strcspn(rest, "?"), '=');
 }
 
-static const char *const places[] = {"api/3/action/package_search?rows=0", NULL};
+static const char *const conventional_paths[] = {"api/3/action/package_search?rows=0", NULL};
 
 const struct fc_harvester fc_ckan_harvester = {.name = "ckan",
-                                               .places = places,
-                                               .is = is,
+                                               .places = conventional_paths,
+                                               .is = recognises,
                                                .read = read_page,
-                                               .changes = changes,
-                                               .address = address,
+                                               .changes = changes_url,
+                                               .address = record_url,
                                                .is_live = is_live,
                                                .is_filtered = is_filtered};

@@ -8,36 +8,38 @@
 #include "store/util/url.h"
 
 #define CAPABILITIES "?service=CSW&version=2.0.2&request=GetCapabilities"
-static const char *const places[] = {"csw" CAPABILITIES, /* pycsw; GeoNetwork's search page */
-                                     "srv/eng/csw" CAPABILITIES,
-                                     "geonetwork/srv/eng/csw" CAPABILITIES, CAPABILITIES, NULL};
+static const char *const conventional_paths[] = {
+    "csw" CAPABILITIES, /* pycsw; GeoNetwork's search page */
+    "srv/eng/csw" CAPABILITIES, "geonetwork/srv/eng/csw" CAPABILITIES, CAPABILITIES, NULL};
 
 /* Other OGC services send the same exception reports, and a saved response is only a file. */
-static bool is(const struct fc_source_page *page)
+static bool recognises(const struct fc_source_page *page)
 {
     char request[32];
-    bool asked = fc_csw_parameter(page->url, "request", request, sizeof request);
-    bool lists = strcasecmp(request, "GetRecords") == 0;
+    bool has_request = fc_csw_parameter(page->url, "request", request, sizeof request);
+    bool is_get_records = strcasecmp(request, "GetRecords") == 0;
     enum fc_csw_response_kind kind = fc_csw_response_kind(page->body);
     if (kind == FC_CSW_IS_RECORDS_BY_ID) /* as a source, it stands for that record alone */
         return strstr(page->url, FC_CSW_RECORD_MARK) != NULL;
     if (kind == FC_CSW_IS_EXCEPTION)
-        return lists || (!asked && strcasestr(page->url, "csw"));
-    return kind == FC_CSW_IS_CAPABILITIES || (kind == FC_CSW_IS_RECORDS && lists);
+        return is_get_records || (!has_request && strcasestr(page->url, "csw"));
+    return kind == FC_CSW_IS_CAPABILITIES || (kind == FC_CSW_IS_RECORDS && is_get_records);
 }
 
-static enum fc_err ask(const char *url, struct fc_buf *body)
+/* Having this callback makes the crawl keep the fragments of URLs, which hold the harvest's
+ * state. */
+static enum fc_err request_body(const char *url, struct fc_buf *body)
 {
     (void)url, (void)body; /* every request is a GET */
     return FC_OK;
 }
 
-static enum fc_source_lack without(const char *url)
+static enum fc_source_lack impact_of_loss(const char *url)
 {
     return fc_csw_request_of(url).start > 1 ? FC_SOURCE_LACKS_PART : FC_SOURCE_LACKS_ALL;
 }
 
-struct reading {
+struct reader {
     struct fc_catalogue *catalogue;
     struct fc_iso_origin origin;
     bool fallback; /* Dublin Core in place of ISO; records that came as ISO are ignored */
@@ -46,13 +48,13 @@ struct reading {
 
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 {
-    struct reading *reading = ctx;
-    struct fc_catalogue *catalogue = reading->catalogue;
+    struct reader *reader = ctx;
+    struct fc_catalogue *catalogue = reader->catalogue;
     size_t before, after;
     (void)fc_rdf_all(catalogue->rdf, &before);
-    enum fc_err err = fc_iso_add(catalogue, record, &reading->origin);
+    enum fc_err err = fc_iso_add(catalogue, record, &reader->origin);
     (void)fc_rdf_all(catalogue->rdf, &after);
-    if (reading->fallback && after > before) {
+    if (reader->fallback && after > before) {
         (void)fc_rdf_diagnostics_add(
             &catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
             fc_span_str(fc_xml_text(record, "identifier")),
@@ -66,12 +68,12 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 static enum fc_err list_record(void *ctx, const struct fc_xml_node *record)
 {
     enum { LISTED = 4 };
-    const struct reading *reading = ctx;
+    const struct reader *reader = ctx;
     const char *id = fc_iso_identifier(record);
     if (id[0])
-        fc_inventory_record(&reading->catalogue->inventory, id, NULL);
-    if (reading->catalogue->inventory.records.count == LISTED)
-        reading->response->record = NULL;
+        fc_inventory_record(&reader->catalogue->inventory, id, NULL);
+    if (reader->catalogue->inventory.records.count == LISTED)
+        reader->response->record = NULL;
     return FC_OK;
 }
 
@@ -81,23 +83,23 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
     const struct fc_csw_request request = fc_csw_request_of(page->url);
     unsigned schema = request.step == FC_CSW_FALLBACK ? FC_CSW_DUBLIN_CORE : request.schema;
     char service[FC_FETCH_URL_BYTES];
-    struct reading reading = {catalogue,
-                              {.service = service, .schema = fc_csw_schema_iri(schema)},
-                              request.step == FC_CSW_FALLBACK,
-                              response};
+    struct reader reader = {catalogue,
+                            {.service = service, .schema = fc_csw_schema_iri(schema)},
+                            request.step == FC_CSW_FALLBACK,
+                            response};
     bool listed = request.step >= FC_CSW_PAGE;
     fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
     if (listed && schema != FC_CSW_DCAT)
         response->record = page->leads ? list_record : add_record;
-    response->ctx = &reading;
+    response->ctx = &reader;
     catalogue->odds.file = "GetRecords"; /* the URLs are long, and diagnostics name the record */
     enum fc_err err = fc_csw_response_read(page->body, response, listed ? &catalogue->odds : NULL);
     response->ctx = NULL;
     return err;
 }
 
-static void take_counts(struct fc_inventory *inventory, const struct fc_csw_request *request,
-                        const struct fc_csw_response *response)
+static void record_counts(struct fc_inventory *inventory, const struct fc_csw_request *request,
+                          const struct fc_csw_response *response)
 {
     if (response->has_total && request->step == FC_CSW_SIZE)
         fc_inventory_size(inventory, response->total);
@@ -111,23 +113,21 @@ static void take_counts(struct fc_inventory *inventory, const struct fc_csw_requ
 static enum fc_err add_dcat(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                             struct fc_error *fault)
 {
-    struct fc_error found = {0};
+    struct fc_error parse_error = {0};
     enum fc_err err =
-        fc_catalogue_add(catalogue, page->url, FC_RDF_XML, page->body, page->from, &found);
+        fc_catalogue_add(catalogue, page->url, FC_RDF_XML, page->body, page->from, &parse_error);
     if (err != FC_OK)
-        fc_error_set(fault, err, "line %u: %s", found.line, found.text);
+        fc_error_set(fault, err, "line %u: %s", parse_error.line, parse_error.text);
     return err;
 }
 
-/* Decides the next request of a CSW harvest from the last one and its response. */
-
-struct fc_csw_move {
-    enum { FC_CSW_GO_ON, FC_CSW_DONE, FC_CSW_GIVE_UP } outcome;
+struct fc_csw_transition {
+    enum { FC_CSW_CONTINUE, FC_CSW_DONE, FC_CSW_GIVE_UP } outcome;
     bool skips; /* the record at the last request's start cannot be read */
     struct fc_csw_request next;
 };
 
-enum { FAILURES_IN_A_ROW = 5 }; /* then the server is failing, not its records */
+enum { CONSECUTIVE_FAILURES_MAX = 5 }; /* then the server is failing, not its records */
 
 static bool has_failed(const struct fc_csw_response *response)
 {
@@ -154,9 +154,10 @@ static void after_source(const char *url, struct fc_csw_request *next)
 }
 
 /* Gives up the order first, then the filter for changes, then the schema. */
-static void after_trial(const struct fc_csw_response *response, struct fc_csw_move *move)
+static void after_trial(const struct fc_csw_response *response,
+                        struct fc_csw_transition *transition)
 {
-    struct fc_csw_request *next = &move->next;
+    struct fc_csw_request *next = &transition->next;
     if (!has_failed(response)) {
         next->step = FC_CSW_PAGE;
         next->start = 1;
@@ -170,7 +171,7 @@ static void after_trial(const struct fc_csw_response *response, struct fc_csw_mo
         next->sort = 0;
         next->schema = FC_CSW_DUBLIN_CORE;
     } else {
-        move->outcome = FC_CSW_GIVE_UP;
+        transition->outcome = FC_CSW_GIVE_UP;
     }
 }
 
@@ -180,65 +181,70 @@ static bool can_fall_back(const struct fc_csw_request *request)
     return request->step == FC_CSW_PAGE && request->schema < FC_CSW_DCAT;
 }
 
-static void advance(struct fc_csw_move *move, unsigned records)
+/* Moves past `records` records, and doubles a page size that failures have reduced. */
+static void advance(struct fc_csw_transition *transition, unsigned records)
 {
-    struct fc_csw_request *next = &move->next;
+    struct fc_csw_request *next = &transition->next;
     next->step = FC_CSW_PAGE;
     next->start += records;
     next->size = next->size < FC_CSW_PAGE_RECORDS / 2 ? 2 * next->size : FC_CSW_PAGE_RECORDS;
     next->received = 0;
     if (next->total > 0 && next->start > next->total)
-        move->outcome = FC_CSW_DONE;
+        transition->outcome = FC_CSW_DONE;
 }
 
 /* One record can fail a whole page, so the page is halved until that record is alone. */
-static void after_failure(struct fc_csw_move *move)
+static void after_failure(struct fc_csw_transition *transition)
 {
-    struct fc_csw_request *next = &move->next;
+    struct fc_csw_request *next = &transition->next;
     if (next->received > 0) {
-        advance(move, next->received);
+        advance(transition, next->received);
     } else if (next->size > 1) {
         next->step = FC_CSW_PAGE;
         next->size /= 2;
     } else if (can_fall_back(next)) {
         next->step = FC_CSW_FALLBACK;
-    } else if (++next->failures > FAILURES_IN_A_ROW) {
-        move->outcome = FC_CSW_GIVE_UP;
+    } else if (++next->failures > CONSECUTIVE_FAILURES_MAX) {
+        transition->outcome = FC_CSW_GIVE_UP;
     } else {
-        move->skips = true;
-        advance(move, 1);
+        transition->skips = true;
+        advance(transition, 1);
     }
 }
 
 /* The position moves by the records that arrived. Servers cap maxRecords, and some compute
  * nextRecord from the request or always say 0, so it only hints that records were left out. */
-static void after_page(const struct fc_csw_response *response, struct fc_csw_move *move)
+static void after_page(const struct fc_csw_response *response, struct fc_csw_transition *transition)
 {
-    struct fc_csw_request *next = &move->next;
+    struct fc_csw_request *next = &transition->next;
     unsigned count = response->count;
     if (next->schema == FC_CSW_DCAT && count > 0 && response->returned > 0)
         count = response->returned; /* one rdf:RDF may hold them all */
     next->total = response->total;
+
     unsigned end = next->start + count;
     bool more = response->has_total ? end <= next->total : response->next > next->start;
     bool left_out = more && (count == 0 || (count < next->size && response->next != end));
     if (!more) {
-        move->outcome = FC_CSW_DONE;
+        transition->outcome = FC_CSW_DONE;
     } else if (left_out && can_fall_back(next)) {
         next->step = FC_CSW_FALLBACK;
         next->received = count;
     } else if (count == 0) {
-        after_failure(move);
+        after_failure(transition);
     } else {
         next->failures = 0;
-        advance(move, count);
+        advance(transition, count);
     }
 }
 
-static struct fc_csw_move csw_move_after(const char *url, const struct fc_csw_response *response)
+/* Returns what follows the request for `url`, given its response. */
+static struct fc_csw_transition csw_move_after(const char *url,
+                                               const struct fc_csw_response *response)
 {
-    struct fc_csw_move move = {.outcome = FC_CSW_GO_ON, .next = fc_csw_request_of(url)};
-    struct fc_csw_request *next = &move.next;
+    struct fc_csw_transition transition = {.outcome = FC_CSW_CONTINUE,
+                                           .next = fc_csw_request_of(url)};
+    struct fc_csw_request *next = &transition.next;
     if (next->step == FC_CSW_SOURCE) {
         after_source(url, next);
     } else if (next->step == FC_CSW_CAPABILITIES) {
@@ -247,13 +253,13 @@ static struct fc_csw_move csw_move_after(const char *url, const struct fc_csw_re
     } else if (next->step == FC_CSW_SIZE) {
         next->step = FC_CSW_TRIAL;
     } else if (next->step == FC_CSW_TRIAL) {
-        after_trial(response, &move);
+        after_trial(response, &transition);
     } else if (has_failed(response)) {
-        after_failure(&move);
+        after_failure(&transition);
     } else {
-        after_page(response, &move);
+        after_page(response, &transition);
     }
-    return move;
+    return transition;
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -267,22 +273,26 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         err = read_records(catalogue, page, &response);
     if (err != FC_OK)
         return err;
-    const struct fc_csw_move move = csw_move_after(page->url, &response);
+
+    const struct fc_csw_transition transition = csw_move_after(page->url, &response);
     const char *problem = response.problem[0] ? response.problem : "the server returns no records";
-    if (response.kind == FC_CSW_IS_OTHER || move.outcome == FC_CSW_GIVE_UP)
+    if (response.kind == FC_CSW_IS_OTHER || transition.outcome == FC_CSW_GIVE_UP)
         return fc_error_set(fault, FC_E_FORMAT, "%s", problem);
-    if (move.outcome == FC_CSW_GO_ON && !fc_csw_request_url(page->url, &move.next, text)) {
+    if (transition.outcome == FC_CSW_CONTINUE &&
+        !fc_csw_request_url(page->url, &transition.next, text)) {
         return fc_error_set(fault, FC_E_FORMAT,
                             "the URL is too long for a request: shorten its constraint");
     }
-    if (move.outcome == FC_CSW_GO_ON && page->leads)
+    if (transition.outcome == FC_CSW_CONTINUE && page->leads)
         page->leads->add(page->leads->ctx, text);
-    if (move.skips) {
+
+    if (transition.skips) {
         fc_rdf_format(text, sizeof text, "record %u of the list", request.start);
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(text),
                                      fc_span_str(problem));
     }
-    take_counts(&catalogue->inventory, &request, &response);
+
+    record_counts(&catalogue->inventory, &request, &response);
     bool dcat = request.step == FC_CSW_PAGE && request.schema == FC_CSW_DCAT;
     return dcat && response.count > 0 && !response.problem[0] ? add_dcat(catalogue, page, fault)
                                                               : FC_OK;
@@ -290,7 +300,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 
 /* A request has only one constraint, and the operator's is not rewritten. The day before is
  * included because records are stamped in unknown time zones. */
-static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
+static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
 {
     char text[100];
     unsigned day = (unsigned)(since_ms / 1000 / 60 / 60 / 24);
@@ -308,7 +318,7 @@ static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BY
 
 /* Reverses the key of node/formats/convert/iso/record.h. A UUID may be listed with or without
  * "urn:uuid:", so both are requested. Keys in a server's own DCAT need not be identifiers. */
-static bool address(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
+static bool record_url(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
 {
     static const char uuid[] = "urn:uuid:";
     char schema[100];
@@ -327,9 +337,9 @@ static bool address(const char *url, const char *key, char out[FC_FETCH_URL_BYTE
         fc_percent_encode(fc_span_str(key), &ids);
     }
     fc_buf_append(&ids, "", 1);
-    bool has = !ids.failed && fc_csw_record_url(url, (const char *)ids.data, out);
+    bool has_url = !ids.failed && fc_csw_record_url(url, (const char *)ids.data, out);
     fc_buf_finish(&ids);
-    return has;
+    return has_url;
 }
 
 /* For an unknown identifier, GetRecordById answers 200 with no record. */
@@ -354,16 +364,16 @@ static bool is_filtered(const char *url)
 }
 
 const struct fc_harvester fc_csw_harvester = {.name = "csw",
-                                              .places = places,
-                                              .is = is,
+                                              .places = conventional_paths,
+                                              .is = recognises,
                                               .read = read_page,
-                                              .ask = ask,
+                                              .ask = request_body,
                                               .reads_errors = true,
                                               .may_cap_total = true,
                                               .stamp = "SearchStatus timestamp=\"",
-                                              .without = without,
-                                              .changes = changes,
-                                              .address = address,
+                                              .without = impact_of_loss,
+                                              .changes = changes_url,
+                                              .address = record_url,
                                               .is_gone = is_gone,
                                               .is_live = is_live,
                                               .is_filtered = is_filtered};
