@@ -34,7 +34,7 @@ static enum fc_err delete_gone(struct fc_harvest_work *work, const struct fc_har
     return err;
 }
 
-static enum fc_err harvest(struct fc_harvest_work *work)
+static enum fc_err publish_records(struct fc_harvest_work *work)
 {
     const struct fc_harvester *harvester = work->gather.kind;
     enum fc_err (*const import_entries)(const struct fc_harvest *, const struct fc_rdf *,
@@ -245,7 +245,7 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
         work->report.counts.unchanged = work->mine.count;
         err = fc_harvest_keys_merge(&work->now, &work->mine);
     } else if (err == FC_OK && !work->nothing_public) {
-        err = harvest(work);
+        err = publish_records(work);
     }
     if (err == FC_OK && !fc_source_group(work->source))
         err = list_unowned(work);

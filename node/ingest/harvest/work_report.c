@@ -153,11 +153,12 @@ static void put_addresses(struct fc_json *json, const struct fc_harvest_work *wo
     char url[FC_SOURCE_URL_BYTES_MAX + 1];
     const struct fc_crawl *crawl = &work->gather.visit;
     fc_json_text(json, "catalogue", fc_source_url(work->source->catalogue, url));
+
     const char *target = crawl->count > 0 ? crawl->pages[0].from : NULL;
-    size_t len = strcspn(url, "?#");
     char reached[FC_SOURCE_URL_BYTES_MAX + 1];
-    reached[strcspn(fc_source_url(target ? target : "", reached), "?#")] = 0;
-    url[len] = 0;
+    (void)fc_source_url(target ? target : "", reached);
+    reached[strcspn(reached, "?#")] = 0;
+    url[strcspn(url, "?#")] = 0;
     fc_json_text(json, "redirected_to", target && strcmp(url, reached) != 0 ? reached : NULL);
 }
 
@@ -203,7 +204,8 @@ enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts
     struct fc_source *source = work->source;
     const bool dry_run = work->order->dry_run;
     /* Repeated pages were not converted, so their warnings are only in the last report: keep it. */
-    work->gather.visit.unchanged |= err == FC_OK && work->gather.repeated && work->state.warned;
+    if (err == FC_OK && work->gather.repeated && work->state.warned)
+        work->gather.visit.unchanged = true;
     if (!work->gather.visit.unchanged)
         set_counts(work);
     else

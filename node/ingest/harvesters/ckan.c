@@ -56,7 +56,11 @@ static void request_read(const char *url, struct request *request)
 
     copy_clause(our_clauses, SINCE, " ", request->since, sizeof request->since);
     copy_clause(our_clauses, AFTER, "\"", request->after_id, sizeof request->after_id);
-    our_clauses[our_clauses > request->filter ? -1 : 0] = 0;
+    /* Cut off our clauses, and the space before them. */
+    if (our_clauses > request->filter)
+        our_clauses--;
+    *our_clauses = 0;
+
     request->role = fc_url_query_get(url, "rows", value) && strcmp(value, "0") == 0 ? SIZE : LIST;
     request->by_offset = fc_url_query_get(url, "start", value);
     request->offset = strtoull(value, NULL, 10);
@@ -80,10 +84,14 @@ static bool request_write(const char *url, const struct request *request,
                    request->since[0] ? " TO *]" : "", request->after_id[0] ? AFTER : "",
                    request->after_id, request->after_id[0] ? "\" TO *}" : "");
     (void)snprintf(offset, sizeof offset, "%" PRIu64, request->offset);
-    return site.len > 0 &&
-           snprintf(out, FC_FETCH_URL_BYTES, "%.*s/api/3/action/package_search%s", (int)site.len,
-                    url, kept + strcspn(kept, "?")) < FC_FETCH_URL_BYTES &&
-           fc_url_query_add(out, "fq", filter) && fc_url_query_add(out, "sort", ORDER) &&
+
+    if (site.len == 0)
+        return false;
+    int len = snprintf(out, FC_FETCH_URL_BYTES, "%.*s/api/3/action/package_search%s", (int)site.len,
+                       url, kept + strcspn(kept, "?"));
+    if (len >= FC_FETCH_URL_BYTES)
+        return false;
+    return fc_url_query_add(out, "fq", filter) && fc_url_query_add(out, "sort", ORDER) &&
            fc_url_query_add(out, "rows", request->role == SIZE ? "0" : ROWS) &&
            (!request->by_offset || fc_url_query_add(out, "start", offset));
 }
@@ -123,11 +131,12 @@ static bool listing_read(struct fc_span body, const struct request *request,
 static bool recognises(const struct fc_source_page *page)
 {
     const struct fc_span result = fc_json_skim_member(page->body, "result");
-    return fc_ckan_site(page->url).len > 0 &&
-           (strstr(page->url, "/action/current_package_list_with_resources")
-                ? result.len > 0 && !fc_ckan_is_dkan(page->body)
-                : strstr(page->url, "/action/package_search") &&
-                      fc_json_skim_member(result, "count").len > 0);
+    if (fc_ckan_site(page->url).len == 0)
+        return false;
+    if (strstr(page->url, "/action/current_package_list_with_resources"))
+        return result.len > 0 && !fc_ckan_is_dkan(page->body);
+    return strstr(page->url, "/action/package_search") &&
+           fc_json_skim_member(result, "count").len > 0;
 }
 
 /* Whether a source for one organisation got another's package, from a server without filters. */
@@ -135,10 +144,11 @@ static bool is_foreign(struct fc_json_map *map, const struct request *request,
                        const struct fc_json_view *package)
 {
     const char *name = fc_json_map_text(map, package, "organization.name");
-    const char *quote = strchr(request->filter, '"');
-    return fc_span_begins(fc_span_str(request->filter), fc_span_str("organization:\"")) &&
-           strchr(quote + 1, '"') == request->filter + strlen(request->filter) - 1 && name &&
-           strcmp(quote, fc_json_map_format(map, "\"%s\"", name)) != 0;
+    if (!name || !fc_span_begins(fc_span_str(request->filter), fc_span_str("organization:\"")))
+        return false;
+    const char *quoted = strchr(request->filter, '"');
+    bool is_only_clause = strchr(quoted + 1, '"') == request->filter + strlen(request->filter) - 1;
+    return is_only_clause && strcmp(quoted, fc_json_map_format(map, "\"%s\"", name)) != 0;
 }
 
 static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -217,9 +227,12 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     struct request request;
     struct listing listing = {.count = 0};
     request_read(page->url, &request);
-    if (!fc_json_skim_is_whole(page->body) ||
-        !(request.role == START ? recognises(page)
-                                : listing_read(page->body, &request, &listing))) {
+    bool valid = fc_json_skim_is_whole(page->body);
+    if (valid && request.role == START)
+        valid = recognises(page);
+    else if (valid)
+        valid = listing_read(page->body, &request, &listing);
+    if (!valid) {
         return fc_error_set(fault, FC_E_FORMAT,
                             "it is not a complete result of CKAN's package_search");
     }

@@ -204,9 +204,12 @@ static void after_failure(struct fc_csw_transition *transition)
         next->size /= 2;
     } else if (can_fall_back(next)) {
         next->step = FC_CSW_FALLBACK;
-    } else if (++next->failures > CONSECUTIVE_FAILURES_MAX) {
-        transition->outcome = FC_CSW_GIVE_UP;
     } else {
+        next->failures++;
+        if (next->failures > CONSECUTIVE_FAILURES_MAX) {
+            transition->outcome = FC_CSW_GIVE_UP;
+            return;
+        }
         transition->skips = true;
         advance(transition, 1);
     }
@@ -294,8 +297,9 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 
     record_counts(&catalogue->inventory, &request, &response);
     bool dcat = request.step == FC_CSW_PAGE && request.schema == FC_CSW_DCAT;
-    return dcat && response.count > 0 && !response.problem[0] ? add_dcat(catalogue, page, fault)
-                                                              : FC_OK;
+    if (dcat && response.count > 0 && !response.problem[0])
+        return add_dcat(catalogue, page, fault);
+    return FC_OK;
 }
 
 /* A request has only one constraint, and the operator's is not rewritten. The day before is
