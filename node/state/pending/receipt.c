@@ -13,10 +13,10 @@ bool fc_receipt_read(const struct fc_home *home, const struct fc_hash *applicati
                      struct fc_receipt *out)
 {
     struct fc_json_value *value = fc_hash_folder_read_json(home, &fc_folder_receipts, application);
-    bool read = value && fc_json_get_uint(value, "received_ms", &out->received_ms) == FC_OK &&
-                fc_json_get_uint(value, "generation", &out->generation) == FC_OK;
+    bool found = value && fc_json_get_uint(value, "received_ms", &out->received_ms) == FC_OK &&
+                 fc_json_get_uint(value, "generation", &out->generation) == FC_OK;
     fc_json_free(value);
-    return read;
+    return found;
 }
 
 static struct fc_span encode(const struct fc_receipt *receipt, char text[TEXT_BYTES])
@@ -56,15 +56,15 @@ uint64_t fc_receipt_generation(const struct fc_ledger *ledger, const struct fc_r
 }
 
 bool fc_receipt_answered(const struct fc_home *home, const struct fc_ledger *ledger,
-                         const struct fc_record *application, uint64_t came_ms)
+                         const struct fc_record *application, uint64_t arrived_ms)
 {
     struct fc_hash applicant = fc_receipt_applicant(application);
     struct fc_receipt receipt;
-    struct fc_participant known;
+    struct fc_participant member;
     if (fc_receipt_read(home, &application->hash, &receipt))
         return fc_ledger_last_g_in_force(ledger, &applicant) > receipt.generation;
-    return fc_ledger_participant(ledger, &applicant, &known) == FC_OK &&
-           known.certificate->certificate.not_before_ms >= came_ms;
+    return fc_ledger_participant(ledger, &applicant, &member) == FC_OK &&
+           member.certificate->certificate.not_before_ms >= arrived_ms;
 }
 
 uint64_t fc_receipt_valid_from(const struct fc_home *home, const struct fc_ledger *ledger,

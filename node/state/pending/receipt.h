@@ -1,6 +1,8 @@
-/* Receipts: when an application first reached the federation, and in which state it found its
- * participant. A receipt travels with a forwarded application, so that governors on different nodes
- * derive the same certificate from it, and all nodes agree on when it has been answered. */
+/* A receipt records when an application first reached the federation, and its participant's
+ * generation at that time. (The generation, `g` in a certificate, rises with each certificate that
+ * the governors issue to the participant.) A receipt travels with a forwarded application, so that
+ * governors on different nodes derive the same certificate from it, and all nodes agree on when it
+ * has been answered. */
 #ifndef FC_NODE_STATE_PENDING_RECEIPT_H
 #define FC_NODE_STATE_PENDING_RECEIPT_H
 
@@ -9,7 +11,7 @@
 
 struct fc_receipt {
     uint64_t received_ms;
-    uint64_t generation; /* the participant's highest g at that time; 0 for a newcomer */
+    uint64_t generation; /* 0 for a newcomer */
 };
 
 /* Returns false if the application has no readable receipt. */
@@ -23,12 +25,12 @@ struct fc_hash fc_receipt_hash(const struct fc_hash *application, const struct f
 
 /* The applicant's id; zero if the record is not a valid application. */
 struct fc_hash fc_receipt_applicant(const struct fc_record *application);
-/* The highest g that the ledger has for the applicant. */
+/* The highest generation that the ledger has for the applicant. */
 uint64_t fc_receipt_generation(const struct fc_ledger *ledger, const struct fc_record *application);
-/* Whether governors have decided on the applicant since the application arrived. `came_ms` stands
- * in for a missing receipt. */
+/* Whether governors have decided on the applicant since the application arrived. `arrived_ms` is
+ * used if there is no receipt. */
 bool fc_receipt_answered(const struct fc_home *home, const struct fc_ledger *ledger,
-                         const struct fc_record *application, uint64_t came_ms);
+                         const struct fc_record *application, uint64_t arrived_ms);
 /* When a certificate for this application becomes valid; 0 if there is no current receipt. */
 uint64_t fc_receipt_valid_from(const struct fc_home *home, const struct fc_ledger *ledger,
                                const struct fc_record *application);

@@ -22,18 +22,18 @@ uint64_t fc_renewal_due_ms(const struct fc_certificate *certificate)
 bool fc_renewals_have_governor(const struct fc_home *home, const struct fc_ledger *ledger)
 {
     const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
-    struct fc_key_set files = {0};
-    bool is_here = false;
-    if (charter && fc_key_set_load(home, FC_KEY_GOVERNOR, &files) != FC_OK)
-        files.count = 0;
-    for (uint32_t i = 0; charter && i < charter->charter.governor_count && !is_here; i++) {
+    struct fc_key_set keys = {0};
+    bool found = false;
+    if (charter && fc_key_set_load(home, FC_KEY_GOVERNOR, &keys) != FC_OK)
+        keys.count = 0;
+    for (uint32_t i = 0; charter && i < charter->charter.governor_count && !found; i++) {
         const struct fc_key *key = &charter->charter.governors[i].key;
-        is_here = fc_key_set_find(&files, key) ||
-                  fc_mark_find(home, FC_MARK_EXPORTED, key->b) == FC_OK ||
-                  fc_mark_find(home, FC_MARK_GOVERNS, key->b) == FC_OK;
+        found = fc_key_set_find(&keys, key) ||
+                fc_mark_find(home, FC_MARK_EXPORTED, key->b) == FC_OK ||
+                fc_mark_find(home, FC_MARK_GOVERNS, key->b) == FC_OK;
     }
-    free(files.list);
-    return is_here;
+    free(keys.list);
+    return found;
 }
 
 bool fc_renewals_are_configured(const struct fc_config *config)

@@ -7,7 +7,7 @@
 #include "store/core/ledger/ledger.h"
 
 bool fc_renewal_is_due(const struct fc_participant *member, uint64_t now_ms);
-/* Since when it has been due. */
+/* Returns the time from which the certificate's renewal is due. */
 uint64_t fc_renewal_due_ms(const struct fc_certificate *certificate);
 
 /* Whether a current governor's key is in the home, or was exported from it or used with it. */

@@ -13,16 +13,17 @@ static const char summary_file[] = "forwarding/summary.json";
 
 static void read_destinations(const struct fc_json_value *list, struct fc_pending_summary *out)
 {
-    const size_t room = sizeof out->destinations / sizeof out->destinations[0];
-    for (size_t i = 0; i < fc_json_count(list) && out->destination_count < room; i++) {
-        struct fc_pending_destination *one = &out->destinations[out->destination_count];
+    const size_t capacity = sizeof out->destinations / sizeof out->destinations[0];
+    for (size_t i = 0; i < fc_json_count(list) && out->destination_count < capacity; i++) {
+        struct fc_pending_destination *destination = &out->destinations[out->destination_count];
         const struct fc_json_value *value = fc_json_at(list, i);
         const char *name = fc_json_get_text(value, "name");
         const char *error = fc_json_get_text(value, "error");
-        if (!name || !error || fc_json_get_uint(value, "undelivered", &one->undelivered) != FC_OK)
+        if (!name || !error ||
+            fc_json_get_uint(value, "undelivered", &destination->undelivered) != FC_OK)
             continue;
-        snprintf(one->name, sizeof one->name, "%s", name);
-        snprintf(one->error, sizeof one->error, "%s", error);
+        snprintf(destination->name, sizeof destination->name, "%s", name);
+        snprintf(destination->error, sizeof destination->error, "%s", error);
         out->destination_count++;
     }
 }
@@ -58,6 +59,7 @@ enum fc_err fc_pending_summary_write(const struct fc_home *home,
     }
     fc_json_end(json);
     fc_json_end(json);
+
     enum fc_err err = fc_json_write(json, &bytes);
     fc_json_destroy(json);
     if (err == FC_OK)

@@ -10,13 +10,15 @@
 enum { FC_PENDING_ERROR_BYTES = 256 };
 
 struct fc_pending_summary {
-    uint64_t decisions, oldest_ms; /* oldest_ms is 0 if there are none */
-    uint64_t renewals;             /* of the decisions, those that nobody has applied for */
+    /* How many decisions are pending, and since when the oldest has been (0 if there is none). */
+    uint64_t decisions, oldest_ms;
+    /* How many of the decisions are renewals that nobody has applied for. */
+    uint64_t renewals;
     struct fc_pending_destination {
         char name[FC_OUTBOX_URL_BYTES]; /* a node's URL, or "webhook", whose URL may be secret */
         uint64_t undelivered;
         char error[FC_PENDING_ERROR_BYTES]; /* empty unless it fails or refuses something */
-    } destinations[FC_FORWARD_TO_MAX + 2];
+    } destinations[FC_FORWARD_TO_MAX + 2];  /* plus the sponsor (outbox.h) and the webhook */
     uint32_t destination_count;
 };
 
@@ -24,6 +26,7 @@ struct fc_pending_summary {
 void fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out);
 FC_MUST_USE enum fc_err fc_pending_summary_write(const struct fc_home *home,
                                                  const struct fc_pending_summary *summary);
+/* Counts the destinations that have an error. */
 uint32_t fc_pending_summary_failing(const struct fc_pending_summary *summary);
 /* Appends the metrics in the Prometheus text format. */
 void fc_pending_summary_metrics(const struct fc_home *home, struct fc_buf *out);

@@ -37,7 +37,10 @@ struct fc_hash fc_work_stable_id(const struct fc_record *record)
     struct fc_certificate granted;
     if (record->type != FC_RECORD_CERTIFICATE || fc_certificate_parse(record, &granted) != FC_OK)
         return record->hash;
-    struct fc_hash first = fc_participant_id(&granted.feed_key, &granted.recovery_key);
+
+    /* Rebuild the application that asks for this certificate. A participant's id derives from its
+     * first keys, so with any others it has applied to replace them. */
+    struct fc_hash id_from_keys = fc_participant_id(&granted.feed_key, &granted.recovery_key);
     struct fc_application application = {
         .wanted = {.federation = granted.federation,
                    .participant = granted.participant,
@@ -46,10 +49,11 @@ struct fc_hash fc_work_stable_id(const struct fc_record *record)
                    .url = granted.url,
                    .feed_key = granted.feed_key,
                    .recovery_key = granted.recovery_key,
-                   .incarnation = fc_hash_eq(&first, &granted.participant) ? 1 : 2,
+                   .incarnation = fc_hash_eq(&id_from_keys, &granted.participant) ? 1 : 2,
                    .node_key = granted.node_key,
                    .endpoint_count = granted.endpoint_count}};
     memcpy(application.wanted.endpoints, granted.endpoints, sizeof granted.endpoints);
+
     struct fc_buf body = {0};
     struct fc_hash id = fc_application_body(&application, &body) == FC_OK
                             ? fc_record_hash(FC_RECORD_APPLICATION, fc_buf_span(&body))
@@ -58,32 +62,35 @@ struct fc_hash fc_work_stable_id(const struct fc_record *record)
     return id;
 }
 
-static void note(struct scan *scan, enum fc_err err)
+static void record_error(struct scan *scan, enum fc_err err)
 {
     scan->err = scan->err == FC_OK ? err : scan->err;
 }
 
-/* Returns NULL on failure. */
-static struct fc_work_item *add(struct scan *scan, enum fc_work_kind kind, struct fc_span before,
-                                const struct fc_record *record, uint64_t written_ms)
+/* Adds a copy of the record, preceded by `carry`, which is a charter's carry list or empty. Returns
+ * NULL on failure. */
+static struct fc_work_item *add_item(struct scan *scan, enum fc_work_kind kind,
+                                     struct fc_span carry, const struct fc_record *record,
+                                     uint64_t written_ms)
 {
     struct fc_work *work = scan->work;
     struct fc_work_item item = {.kind = kind, .since_ms = written_ms, .changed_ms = written_ms};
-    fc_buf_put(&item.bytes, before);
+    fc_buf_put(&item.bytes, carry);
     fc_buf_put(&item.bytes, record->bytes);
     if (fc_buf_check(&item.bytes) != FC_OK || !fc_list_room_of(work->items, work->count) ||
-        fc_record_parse(fc_span(item.bytes.data + before.len, record->bytes.len), &item.record) !=
+        fc_record_parse(fc_span(item.bytes.data + carry.len, record->bytes.len), &item.record) !=
             FC_OK) {
         fc_buf_finish(&item.bytes);
-        note(scan, FC_E_NOMEM);
+        record_error(scan, FC_E_NOMEM);
         return NULL;
     }
+
     item.version = kind == FC_WORK_FINISHED ? record->hash : fc_sha256(record->bytes);
     work->items[work->count] = item;
     return &work->items[work->count++];
 }
 
-static struct fc_work_item *find(const struct scan *scan, const struct fc_hash *hash)
+static struct fc_work_item *find_item(const struct scan *scan, const struct fc_hash *hash)
 {
     for (size_t i = 0; i < scan->work->count; i++)
         if (fc_hash_eq(&scan->work->items[i].record.hash, hash))
@@ -91,49 +98,51 @@ static struct fc_work_item *find(const struct scan *scan, const struct fc_hash *
     return NULL;
 }
 
-static void merge(struct scan *scan, struct fc_work_item *item, const struct fc_record *record,
-                  uint64_t written_ms)
+static void merge_into_item(struct scan *scan, struct fc_work_item *item,
+                            const struct fc_record *record, uint64_t written_ms)
 {
-    struct fc_buf both = {0};
+    struct fc_buf merged = {0};
     struct fc_record parsed;
-    if (fc_cosigned_merge(&item->record, record, &both) != FC_OK ||
-        fc_record_parse(fc_buf_span(&both), &parsed) != FC_OK) {
-        fc_buf_finish(&both);
-        note(scan, FC_E_NOMEM);
+    if (fc_cosigned_merge(&item->record, record, &merged) != FC_OK ||
+        fc_record_parse(fc_buf_span(&merged), &parsed) != FC_OK) {
+        fc_buf_finish(&merged);
+        record_error(scan, FC_E_NOMEM);
         return;
     }
+
     fc_buf_finish(&item->bytes);
-    item->bytes = both;
+    item->bytes = merged;
     item->record = parsed;
     item->version = fc_sha256(parsed.bytes);
     item->since_ms = written_ms < item->since_ms ? written_ms : item->since_ms;
     item->changed_ms = written_ms > item->changed_ms ? written_ms : item->changed_ms;
 }
 
-/* The take_ functions return false if the record needs nothing more. */
+/* The collect_ functions add a record to the work if it is pending. They return false if it has
+ * been dealt with, so that its file can be deleted. */
 
-static bool take_governed(struct scan *scan, const struct fc_record *record, uint64_t written_ms)
+static bool collect_governed(struct scan *scan, const struct fc_record *record, uint64_t written_ms)
 {
     if (fc_cosigned_over(scan->ledger, record))
         return false;
-    /* One that a new charter has made obsolete stays for `review` to report. */
+    /* A record that a new charter has made obsolete is kept for `review` to report. */
     if (!fc_cosigned_is_current(scan->ledger, record))
         return true;
-    struct fc_work_item *copy = find(scan, &record->hash);
+    struct fc_work_item *copy = find_item(scan, &record->hash);
     if (copy)
-        merge(scan, copy, record, written_ms);
+        merge_into_item(scan, copy, record, written_ms);
     else
-        add(scan, FC_WORK_PARTLY_SIGNED, fc_span_str(""), record, written_ms);
+        add_item(scan, FC_WORK_PARTLY_SIGNED, fc_span_str(""), record, written_ms);
     return true;
 }
 
-static bool take_charter(struct scan *scan, struct fc_span carry, const struct fc_record *record,
-                         uint64_t written_ms)
+static bool collect_charter(struct scan *scan, struct fc_span carry, const struct fc_record *record,
+                            uint64_t written_ms)
 {
     if (!fc_drafts_is_open(scan->ledger, record))
         return false;
-    bool repeated = find(scan, &record->hash) != NULL;
-    struct fc_work_item *item = add(scan, FC_WORK_CHARTER, carry, record, written_ms);
+    bool repeated = find_item(scan, &record->hash) != NULL;
+    struct fc_work_item *item = add_item(scan, FC_WORK_CHARTER, carry, record, written_ms);
     if (item)
         item->repeated = repeated;
     return true;
@@ -152,20 +161,22 @@ static bool is_being_certified(const struct scan *scan, const struct fc_hash *ap
     return false;
 }
 
-static bool take_application(struct scan *scan, const struct fc_record *record, uint64_t written_ms)
+static bool collect_application(struct scan *scan, const struct fc_record *record,
+                                uint64_t written_ms)
 {
     struct fc_hash applicant = fc_receipt_applicant(record);
     struct fc_receipt receipt;
     if (fc_receipt_answered(scan->home, scan->ledger, record, written_ms / 1000 * 1000))
         return false;
-    if (is_being_certified(scan, &applicant) || find(scan, &record->hash))
+    if (is_being_certified(scan, &applicant) || find_item(scan, &record->hash))
         return true;
+
     if (!fc_receipt_read(scan->home, &record->hash, &receipt)) { /* stored by an older release */
         receipt = (struct fc_receipt){written_ms, fc_receipt_generation(scan->ledger, record)};
-        note(scan, fc_receipt_write(scan->home, &record->hash, &receipt));
+        record_error(scan, fc_receipt_write(scan->home, &record->hash, &receipt));
     }
     struct fc_work_item *item =
-        add(scan, FC_WORK_APPLICATION, fc_span_str(""), record, receipt.received_ms);
+        add_item(scan, FC_WORK_APPLICATION, fc_span_str(""), record, receipt.received_ms);
     if (item) {
         item->receipt = receipt;
         item->version = fc_receipt_hash(&record->hash, &receipt);
@@ -173,22 +184,24 @@ static bool take_application(struct scan *scan, const struct fc_record *record, 
     return true;
 }
 
-static bool take_signed(struct scan *scan, const struct fc_record_file *file, uint64_t written_ms)
+/* Collects the signed records of a file. Applications are left for visit_application. */
+static bool collect_signed(struct scan *scan, const struct fc_record_file *file,
+                           uint64_t written_ms)
 {
     struct fc_span carry = fc_span_str("");
-    bool open = false;
+    bool is_pending = false;
     for (size_t i = 0; i < file->count; i++) {
         const struct fc_record *record = &file->records[i];
         if (record->type == FC_RECORD_APPLICATION)
-            open = true;
+            is_pending = true;
         else if (record->signature_count > 0 &&
                  !fc_hash_folder_has(scan->home, &fc_folder_dropped, &record->hash))
-            open |= fc_record_is_governed(record->type)
-                        ? take_governed(scan, record, written_ms)
-                        : take_charter(scan, carry, record, written_ms);
+            is_pending |= fc_record_is_governed(record->type)
+                              ? collect_governed(scan, record, written_ms)
+                              : collect_charter(scan, carry, record, written_ms);
         carry = record->type == FC_RECORD_CARRY ? record->bytes : fc_span_str("");
     }
-    return open;
+    return is_pending;
 }
 
 /* The visit_ functions return false if the file is to be deleted. */
@@ -207,7 +220,7 @@ static bool visit_signed(struct scan *scan, const struct fc_hash_folder *folder,
 {
     struct fc_record_file file = {0};
     bool keep =
-        !read_records(scan, folder, entry, &file) || take_signed(scan, &file, entry->written_ms);
+        !read_records(scan, folder, entry, &file) || collect_signed(scan, &file, entry->written_ms);
     fc_record_file_finish(&file);
     return keep;
 }
@@ -218,7 +231,7 @@ static bool visit_application(struct scan *scan, const struct fc_hash_folder *fo
     struct fc_record_file file = {0};
     bool keep = !read_records(scan, folder, entry, &file) ||
                 file.records[0].type != FC_RECORD_APPLICATION ||
-                take_application(scan, &file.records[0], entry->written_ms);
+                collect_application(scan, &file.records[0], entry->written_ms);
     fc_record_file_finish(&file);
     return keep;
 }
@@ -230,15 +243,18 @@ static bool visit_finished(struct scan *scan, const struct fc_hash_folder *folde
     (void)folder;
     if (!held) /* superseded, or submitted after this snapshot of the ledger was taken */
         return entry->written_ms + hour_ms > scan->now_ms;
-    add(scan, FC_WORK_FINISHED, fc_span_str(""), &held->record, entry->written_ms);
+
+    add_item(scan, FC_WORK_FINISHED, fc_span_str(""), &held->record, entry->written_ms);
     const struct fc_held *carry = held->record.type == FC_RECORD_CHARTER
                                       ? fc_ledger_carry(scan->ledger, held->charter.version)
                                       : NULL;
     if (carry)
-        add(scan, FC_WORK_FINISHED, fc_span_str(""), &carry->record, entry->written_ms);
+        add_item(scan, FC_WORK_FINISHED, fc_span_str(""), &carry->record, entry->written_ms);
     return true;
 }
 
+/* A receipt is written before its application, so one without an application is kept for an
+ * hour. */
 static bool visit_receipt(struct scan *scan, const struct fc_hash_folder *folder,
                           const struct fc_hash_file *entry)
 {
@@ -247,11 +263,13 @@ static bool visit_receipt(struct scan *scan, const struct fc_hash_folder *folder
            fc_hash_folder_has(scan->home, &fc_folder_applications, &entry->name);
 }
 
-/* `visit` may be NULL, to delete only what has expired. */
-static void walk(struct scan *scan, const struct fc_hash_folder *folder, visit_function *visit)
+/* Visits a folder's files, and deletes those that have expired or that `visit` rejects. `visit` may
+ * be NULL. */
+static void scan_folder(struct scan *scan, const struct fc_hash_folder *folder,
+                        visit_function *visit)
 {
     struct fc_hash_files list;
-    note(scan, fc_hash_folder_list(scan->home, folder, &list));
+    record_error(scan, fc_hash_folder_list(scan->home, folder, &list));
     for (size_t i = 0; i < list.count && scan->err == FC_OK; i++) {
         const struct fc_hash_file *entry = &list.files[i];
         if (entry->written_ms + lifetime_ms < scan->now_ms ||
@@ -270,13 +288,13 @@ static void read_to_sign(struct scan *scan)
     if (path && stat(path, &status) == 0 && fc_record_file_read(path, &file) == FC_OK) {
         uint64_t written_ms = (uint64_t)status.st_mtim.tv_sec * 1000;
         if (written_ms + lifetime_ms >= scan->now_ms)
-            take_signed(scan, &file, written_ms);
+            collect_signed(scan, &file, written_ms);
         fc_record_file_finish(&file);
     }
     free(path);
 }
 
-static int by_urgency(const void *a, const void *b)
+static int compare_urgency(const void *a, const void *b)
 {
     const struct fc_work_item *x = a, *y = b;
     if (x->kind != y->kind)
@@ -293,18 +311,23 @@ enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *
 {
     struct scan scan = {home, ledger, now_ms, out, FC_OK};
     *out = (struct fc_work){0};
-    walk(&scan, &fc_folder_applications, visit_signed);
-    walk(&scan, &fc_folder_drafts, visit_signed);
+
+    /* Signed records come first: an application is left out if its certificate is being signed. */
+    scan_folder(&scan, &fc_folder_applications, visit_signed);
+    scan_folder(&scan, &fc_folder_drafts, visit_signed);
     read_to_sign(&scan);
-    walk(&scan, &fc_folder_applications, visit_application);
-    walk(&scan, &fc_folder_outbox, visit_finished);
-    walk(&scan, &fc_folder_receipts, visit_receipt);
-    walk(&scan, &fc_folder_dropped, NULL);
-    walk(&scan, &fc_folder_declines, NULL);
-    walk(&scan, &fc_folder_contacts, NULL);
+    scan_folder(&scan, &fc_folder_applications, visit_application);
+    scan_folder(&scan, &fc_folder_outbox, visit_finished);
+
+    /* The remaining folders are only cleaned up. */
+    scan_folder(&scan, &fc_folder_receipts, visit_receipt);
+    scan_folder(&scan, &fc_folder_dropped, NULL);
+    scan_folder(&scan, &fc_folder_declines, NULL);
+    scan_folder(&scan, &fc_folder_contacts, NULL);
     fc_contacts_prune(home, ledger);
+
     if (out->count > 1)
-        qsort(out->items, out->count, sizeof *out->items, by_urgency);
+        qsort(out->items, out->count, sizeof *out->items, compare_urgency);
     return scan.err;
 }
 

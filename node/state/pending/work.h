@@ -5,17 +5,19 @@
 
 #include "node/state/pending/receipt.h"
 
-enum fc_work_kind { /* in the order in which they are sent */
-                    FC_WORK_FINISHED,
-                    FC_WORK_PARTLY_SIGNED,
-                    FC_WORK_CHARTER,
-                    FC_WORK_APPLICATION,
+/* The kinds of work, in the order in which they are sent. */
+enum fc_work_kind {
+    FC_WORK_FINISHED,
+    FC_WORK_PARTLY_SIGNED,
+    FC_WORK_CHARTER,
+    FC_WORK_APPLICATION,
 };
 struct fc_work_item {
     enum fc_work_kind kind;
     struct fc_buf bytes;     /* the record; a charter draft follows its carry list */
     struct fc_record record; /* points into `bytes` */
     struct fc_hash version;  /* changes whenever there is something new to forward */
+    /* When the first and the latest copy were stored. */
     uint64_t since_ms, changed_ms;
     struct fc_receipt receipt; /* of an application */
     bool repeated;             /* another copy of a charter draft that is listed earlier */
@@ -26,8 +28,8 @@ struct fc_work {
 };
 
 /* Collects the work, merging the signatures of governed records, and deletes the queue files of
- * what is done or has expired. Errors: FC_E_IO, FC_E_NOMEM. The caller finishes `out` either way.
- */
+ * what is done or has expired. The caller finishes `out`, even on failure. Fails with FC_E_IO or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *ledger,
                                         uint64_t now_ms, struct fc_work *out);
 void fc_pending_work_finish(struct fc_work *work);

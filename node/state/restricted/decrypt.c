@@ -1,3 +1,10 @@
+/* Each encrypted ("outer") entry has a link, a note in the view that records the result of the last
+ * attempt to decrypt it. An update loads the old link, works out the new one, and stores it if it
+ * differs.
+ *
+ * A decrypted offer is shown under the real key inside it. Several entries may claim one real key,
+ * and only the first claim is shown (links.h). When that entry goes, the key is vacated and the
+ * next claim takes its place. */
 #include "node/state/restricted/decrypt.h"
 
 #include <string.h>
@@ -8,7 +15,7 @@
 #include "store/derived/views/derived.h"
 #include "store/derived/views/source.h"
 
-enum { DAMAGED_LOGGED = 10 }; /* per view; status counts them all */
+enum { DAMAGED_LOGGED_MAX = 10 }; /* per view; status counts them all */
 
 enum fc_err fc_opened_totals_get(struct fc_replica *view, struct fc_opened_totals *out)
 {
@@ -38,7 +45,7 @@ enum fc_err fc_opened_totals_put(struct fc_replica *view, const struct fc_opened
     return err;
 }
 
-static void forget_keys(struct fc_opener *opener)
+static void wipe_keys(struct fc_opener *opener)
 {
     if (opener->keys.data)
         fc_wipe(opener->keys.data, opener->keys.len);
@@ -48,63 +55,66 @@ static void forget_keys(struct fc_opener *opener)
 
 void fc_opener_finish(struct fc_opener *opener)
 {
-    forget_keys(opener);
+    wipe_keys(opener);
     fc_buf_finish(&opener->keys);
     fc_buf_finish(&opener->document);
 }
 
 void fc_opener_select(struct fc_opener *opener, const struct fc_hash *participant)
 {
-    forget_keys(opener);
+    wipe_keys(opener);
     opener->participant = *participant;
     opener->gained_keys = false;
 }
 
 /* -- one encrypted entry ----------------------------------------------------------------------- */
 
+/* An encrypted entry that is being updated. */
 struct item {
     struct fc_hash key_hash;
-    struct fc_note_key key; /* of its link */
+    struct fc_note_key key; /* the key of its link */
     struct fc_entry outer;
-    bool exists; /* `outer` is set */
-    struct fc_opened_link old, link;
-    struct fc_buf outer_hold, link_hold;
+    bool exists;                          /* `outer` is set */
+    struct fc_opened_link old_link, link; /* the stored link, and the new one */
+    struct fc_buf outer_buf, link_buf;
 };
 
 static void item_finish(struct item *item)
 {
-    fc_buf_finish(&item->outer_hold);
-    fc_buf_finish(&item->link_hold);
+    fc_buf_finish(&item->outer_buf);
+    fc_buf_finish(&item->link_buf);
 }
 
 static enum fc_err get_link(struct fc_opener *opener, enum fc_opened_note kind, struct item *item)
 {
     item->key = fc_note_key((char)kind, &opener->participant, &item->key_hash);
-    return fc_opened_link_get(opener->view, &item->key, &item->link_hold, &item->old);
+    return fc_opened_link_get(opener->view, &item->key, &item->link_buf, &item->old_link);
 }
 
 static enum fc_err item_load(struct fc_opener *opener, struct item *item)
 {
     enum fc_err err = fc_derived_source_entry(opener->source, &opener->participant, &item->key_hash,
-                                              &item->outer_hold, &item->outer);
+                                              &item->outer_buf, &item->outer);
     item->exists = err == FC_OK;
     if (item->exists) {
-        bool group = fc_restricted_kind(item->outer.key) == FC_RESTRICTED_GROUP;
+        bool is_group = fc_restricted_kind(item->outer.key) == FC_RESTRICTED_GROUP;
         item->link.version = item->outer.version;
         item->link.commitment = item->outer.commitment;
-        return get_link(opener, group ? FC_OPENED_GROUP : FC_OPENED_OFFER, item);
+        return get_link(opener, is_group ? FC_OPENED_GROUP : FC_OPENED_OFFER, item);
     }
+
+    /* The entry is gone, so its link may be of either kind. */
     if (err == FC_E_MISSING)
         err = get_link(opener, FC_OPENED_OFFER, item);
-    if (err == FC_OK && item->old.state == FC_OPENED_NONE)
+    if (err == FC_OK && item->old_link.state == FC_OPENED_NONE)
         err = get_link(opener, FC_OPENED_GROUP, item);
     return err;
 }
 
 static bool has_same_content(const struct item *item)
 {
-    return item->exists && item->old.state != FC_OPENED_NONE &&
-           fc_hash_eq(&item->old.commitment, &item->outer.commitment);
+    return item->exists && item->old_link.state != FC_OPENED_NONE &&
+           fc_hash_eq(&item->old_link.commitment, &item->outer.commitment);
 }
 
 /* Reads the encrypted document. Without one, it sets the link's state and returns FC_E_MISSING. */
@@ -122,8 +132,8 @@ static enum fc_err read_document(struct fc_opener *opener, struct item *item)
 }
 
 /* Turns the result of opening into the link's state. */
-static enum fc_err note_result(struct fc_opener *opener, struct item *item, enum fc_err result,
-                               const struct fc_error *fault)
+static enum fc_err set_link_state(struct fc_opener *opener, struct item *item, enum fc_err result,
+                                  const struct fc_error *fault)
 {
     if (result == FC_E_NOMEM)
         return result;
@@ -132,7 +142,7 @@ static enum fc_err note_result(struct fc_opener *opener, struct item *item, enum
         return FC_OK;
     }
     item->link.state = FC_OPENED_DAMAGED;
-    if (opener->log && opener->totals.damaged < DAMAGED_LOGGED)
+    if (opener->log && opener->totals.damaged < DAMAGED_LOGGED_MAX)
         fc_log_say(opener->log, FC_LOG_WARNING, "cannot open %.*s of feed %.8s: %s",
                    (int)item->outer.key.len, (const char *)item->outer.key.data,
                    fc_hex_of(&opener->participant),
@@ -140,42 +150,47 @@ static enum fc_err note_result(struct fc_opener *opener, struct item *item, enum
     return FC_OK;
 }
 
+/* Stores the new link, and updates the totals and the notes of entries that wait for content. */
 static enum fc_err store_link(struct fc_opener *opener, const struct item *item)
 {
     static const struct fc_buf empty;
     const struct fc_note_key key =
         fc_note_key(FC_OPENED_WAITING, &opener->participant, &item->key_hash);
-    bool waited = item->old.state == FC_OPENED_PENDING;
-    bool waits = item->link.state == FC_OPENED_PENDING;
+    bool was_pending = item->old_link.state == FC_OPENED_PENDING;
+    bool is_pending = item->link.state == FC_OPENED_PENDING;
     enum fc_err err = fc_opened_link_put(opener->view, &item->key, &item->link);
-    if (err == FC_OK && waits != waited)
-        err = waits ? fc_note_put(opener->view, &key, &empty) : fc_note_delete(opener->view, &key);
-    opener->totals.waiting += (uint64_t)waits - waited;
+    if (err == FC_OK && is_pending != was_pending)
+        err = is_pending ? fc_note_put(opener->view, &key, &empty)
+                         : fc_note_delete(opener->view, &key);
+    opener->totals.waiting += (uint64_t)is_pending - was_pending;
     opener->totals.damaged += item->link.state == FC_OPENED_DAMAGED;
-    opener->totals.damaged -= item->old.state == FC_OPENED_DAMAGED;
+    opener->totals.damaged -= item->old_link.state == FC_OPENED_DAMAGED;
     opener->changed = true;
     return err;
 }
 
 static bool is_unchanged(const struct item *item)
 {
-    return item->link.state == item->old.state && item->link.version == item->old.version &&
-           fc_hash_eq(&item->link.commitment, &item->old.commitment);
+    return item->link.state == item->old_link.state &&
+           item->link.version == item->old_link.version &&
+           fc_hash_eq(&item->link.commitment, &item->old_link.commitment);
 }
 
-/* Whether the result of the last attempt to open the entry still holds. */
-static bool was_tried(const struct item *item)
+/* Whether the result of the last attempt to open the entry (locked, damaged or read) still
+ * holds. */
+static bool is_link_current(const struct item *item)
 {
     return has_same_content(item) && item->outer.state == FC_CONTENT_PRESENT &&
-           item->old.state >= FC_OPENED_LOCKED;
+           item->old_link.state >= FC_OPENED_LOCKED;
 }
 
 /* -- groups ------------------------------------------------------------------------------------ */
 
 static enum fc_err update_group(struct fc_opener *opener, struct item *item)
 {
-    if (was_tried(item))
+    if (is_link_current(item))
         return FC_OK;
+
     struct fc_restricted_group group = {0};
     struct fc_error fault = {0};
     const struct fc_restricted_place place = {opener->participant, item->outer.key};
@@ -183,36 +198,39 @@ static enum fc_err update_group(struct fc_opener *opener, struct item *item)
     if (err == FC_OK) {
         err = fc_restricted_group_open(fc_buf_span(&opener->document), &place, opener->secret,
                                        &group, &fault);
-        err = note_result(opener, item, err, &fault);
+        err = set_link_state(opener, item, err, &fault);
     }
     err = err == FC_E_MISSING ? FC_OK : err;
+
     item->link.group_keys = fc_span(group.keys, group.key_count * sizeof *group.keys);
-    if (group.key_count > 0 && !fc_span_eq(item->link.group_keys, item->old.group_keys))
+    if (group.key_count > 0 && !fc_span_eq(item->link.group_keys, item->old_link.group_keys))
         opener->gained_keys = true;
     if (err == FC_OK && !is_unchanged(item)) {
-        forget_keys(opener);
+        wipe_keys(opener);
         err = store_link(opener, item);
     }
     fc_restricted_group_finish(&group);
     return err;
 }
 
+/* Loads the keys of all of the participant's groups that the view could open. */
 static enum fc_err load_keys(struct fc_opener *opener)
 {
     struct fc_note_key key = fc_note_key(FC_OPENED_GROUP, &opener->participant, NULL);
-    const size_t shared = key.len;
-    struct fc_buf hold = {0};
+    const size_t prefix_len = key.len;
+    struct fc_buf buf = {0};
     struct fc_opened_link link;
     enum fc_err err = FC_OK;
     while (err == FC_OK && opener->keys.len / sizeof(struct fc_group_key) < FC_OPENER_KEYS_MAX) {
-        err = fc_note_next(opener->view, shared, &key);
+        err = fc_note_next(opener->view, prefix_len, &key);
         if (err == FC_OK)
-            err = fc_opened_link_get(opener->view, &key, &hold, &link);
+            err = fc_opened_link_get(opener->view, &key, &buf, &link);
         if (err == FC_OK)
             fc_buf_append(&opener->keys, link.group_keys.data, link.group_keys.len);
     }
-    fc_buf_finish(&hold);
-    if (err == FC_OK && opener->log)
+    fc_buf_finish(&buf);
+
+    if (err == FC_OK && opener->log) /* the loop stopped at the limit */
         fc_log_say(opener->log, FC_LOG_WARNING,
                    "a provider has more than %d group keys: some of its offers stay unreadable",
                    FC_OPENER_KEYS_MAX);
@@ -222,7 +240,8 @@ static enum fc_err load_keys(struct fc_opener *opener)
 
 /* -- offers ------------------------------------------------------------------------------------ */
 
-/* Blocks and local takedowns that name the real key hold too. */
+/* Marks a decrypted offer as read, or as withheld if a block or local takedown names its real
+ * key. */
 static enum fc_err apply_blocks(struct fc_opener *opener, struct item *item,
                                 struct fc_span real_key)
 {
@@ -235,7 +254,7 @@ static enum fc_err apply_blocks(struct fc_opener *opener, struct item *item,
     return err;
 }
 
-/* Sets the link, and `opened` if the offer was read. */
+/* Tries to decrypt an offer. Sets the new link, and on success `opened`. */
 static enum fc_err open_offer(struct fc_opener *opener, struct item *item,
                               struct fc_restricted_opened *opened)
 {
@@ -243,36 +262,39 @@ static enum fc_err open_offer(struct fc_opener *opener, struct item *item,
     const struct fc_restricted_place place = {opener->participant, item->outer.key};
     enum fc_err err = opener->keys_loaded || !item->exists ? FC_OK : load_keys(opener);
     size_t key_count = opener->keys.len / sizeof(struct fc_group_key);
+
+    /* Without any group key the offer is locked, and its document need not be read. */
     if (err == FC_OK && key_count == 0 && item->exists && item->outer.state == FC_CONTENT_PRESENT)
-        return note_result(opener, item, FC_E_DENIED, &fault);
+        return set_link_state(opener, item, FC_E_DENIED, &fault);
     if (err == FC_OK)
         err = read_document(opener, item);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
+
     err = fc_restricted_offer_open(fc_buf_span(&opener->document), &place,
                                    (const void *)opener->keys.data, key_count, opened, &fault);
-    err = note_result(opener, item, err, &fault);
+    err = set_link_state(opener, item, err, &fault);
     if (err == FC_OK && item->link.state == FC_OPENED_READ)
         err = apply_blocks(opener, item, opened->offer.key);
     return err;
 }
 
-/* Takes an offer from the view itself, since its group may no longer open. FC_E_MISSING: another
- * entry has the first claim to its key. */
-static enum fc_err recall_offer(struct fc_opener *opener, struct item *item,
-                                struct fc_restricted_opened *opened, struct fc_buf *hold)
+/* Takes an offer from the view itself, since its group may no longer open. Returns FC_E_MISSING if
+ * another entry has the first claim to its key. */
+static enum fc_err load_offer_from_view(struct fc_opener *opener, struct item *item,
+                                        struct fc_restricted_opened *opened, struct fc_buf *buf)
 {
     const struct fc_hash *participant = &opener->participant;
-    struct fc_hash real;
+    struct fc_hash real_key_hash;
     struct fc_entry entry;
-    enum fc_err err = fc_opened_inner(opener->view, participant, &item->key_hash, &real);
+    enum fc_err err = fc_opened_inner(opener->view, participant, &item->key_hash, &real_key_hash);
     if (err == FC_OK)
-        err = fc_derived_source_entry(opener->view, participant, &real, hold, &entry);
+        err = fc_derived_source_entry(opener->view, participant, &real_key_hash, buf, &entry);
     if (err == FC_OK)
         err = apply_blocks(opener, item, entry.key);
     if (err != FC_OK || is_unchanged(item))
         return err;
-    err = fc_replica_content(opener->view, participant, &real, &opened->plain);
+    err = fc_replica_content(opener->view, participant, &real_key_hash, &opened->plain);
     opened->offer = (struct fc_restricted_offer){entry.key, entry.media_type, entry.status,
                                                  fc_buf_span(&opened->plain)};
     return err;
@@ -289,82 +311,90 @@ static enum fc_err show_offer(struct fc_opener *opener, const struct item *item,
     return fc_derived_put(opener->view, &opener->participant, &entry, offer->document);
 }
 
-/* Replaces the entry's claim and its text. Sets `*orphan` to the real key that it showed and no
- * longer does, else to zero. */
+/* Replaces the entry's claim and its text. If the entry is no longer shown under the real key that
+ * it had, sets `*vacated_key` to that key's hash, and otherwise to zero. */
 static enum fc_err store_offer(struct fc_opener *opener, const struct item *item,
-                               const struct fc_restricted_offer *offer, struct fc_hash *orphan)
+                               const struct fc_restricted_offer *offer, struct fc_hash *vacated_key)
 {
     static const struct fc_buf empty;
     const struct fc_hash *participant = &opener->participant;
-    struct fc_note_key key = fc_opened_claim_key(participant, &item->old, &item->key_hash);
-    struct fc_hash real;
-    enum fc_err err = fc_opened_inner(opener->view, participant, &item->key_hash, &real);
-    *orphan = err == FC_OK ? real : (struct fc_hash){{0}};
+    struct fc_note_key key = fc_opened_claim_key(participant, &item->old_link, &item->key_hash);
+    struct fc_hash real_key_hash;
+
+    /* Withdraw the old claim. */
+    enum fc_err err = fc_opened_inner(opener->view, participant, &item->key_hash, &real_key_hash);
+    *vacated_key = err == FC_OK ? real_key_hash : (struct fc_hash){{0}};
     if (err == FC_OK || err == FC_E_MISSING)
-        err = item->old.state == FC_OPENED_READ ? fc_note_delete(opener->view, &key) : FC_OK;
+        err = item->old_link.state == FC_OPENED_READ ? fc_note_delete(opener->view, &key) : FC_OK;
     if (err == FC_OK)
         err = store_link(opener, item);
     if (err != FC_OK || item->link.state != FC_OPENED_READ)
         return err;
+
+    /* Add the new claim, and show the offer if that is the first claim. */
     key = fc_opened_claim_key(participant, &item->link, &item->key_hash);
     err = fc_note_put(opener->view, &key, &empty);
     if (err == FC_OK)
-        err = fc_opened_inner(opener->view, participant, &item->key_hash, &real);
+        err = fc_opened_inner(opener->view, participant, &item->key_hash, &real_key_hash);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
-    if (fc_hash_eq(&real, orphan))
-        *orphan = (struct fc_hash){{0}};
+    if (fc_hash_eq(&real_key_hash, vacated_key))
+        *vacated_key = (struct fc_hash){{0}};
     return show_offer(opener, item, offer);
 }
 
-/* Shows the entry that has the next claim to a real key. Its text was not kept, so it is opened
- * again; if that fails it loses its claim. FC_E_MISSING: none is left. */
-static enum fc_err promote_claim(struct fc_opener *opener, const struct fc_hash *real, bool *shown)
+/* Shows the entry that has the next claim to a real key. Its text was not kept, so it is decrypted
+ * again; if that fails it loses its claim. Returns FC_E_MISSING if no claim is left. */
+static enum fc_err promote_claim(struct fc_opener *opener, const struct fc_hash *real_key_hash,
+                                 bool *shown)
 {
     struct item item = {0};
     struct fc_restricted_opened opened = {0};
-    struct fc_hash orphan = {{0}};
+    struct fc_hash vacated_key = {{0}};
     enum fc_err err =
-        fc_opened_first_claim(opener->view, &opener->participant, real, &item.key_hash);
+        fc_opened_first_claim(opener->view, &opener->participant, real_key_hash, &item.key_hash);
     if (err == FC_OK)
         err = item_load(opener, &item);
-    if (err == FC_OK && item.old.state != FC_OPENED_READ)
+    if (err == FC_OK && item.old_link.state != FC_OPENED_READ)
         err = FC_E_CORRUPT;
+    /* An entry whose content has changed is decrypted by its own update, which is still to come. */
     if (err == FC_OK && has_same_content(&item))
-        err = open_offer(opener, &item, &opened); /* else its own update is still to come */
+        err = open_offer(opener, &item, &opened);
     if (err == FC_OK)
-        err = store_offer(opener, &item, &opened.offer, &orphan);
-    *shown = fc_hash_is_zero(&orphan);
+        err = store_offer(opener, &item, &opened.offer, &vacated_key);
+    *shown = fc_hash_is_zero(&vacated_key);
     fc_restricted_opened_finish(&opened);
     item_finish(&item);
     return err;
 }
 
-static enum fc_err replace_orphan(struct fc_opener *opener, const struct fc_hash *real)
+static enum fc_err refill_vacated_key(struct fc_opener *opener, const struct fc_hash *real_key_hash)
 {
     bool shown = false;
-    enum fc_err err = fc_derived_delete(opener->view, &opener->participant, real);
+    enum fc_err err = fc_derived_delete(opener->view, &opener->participant, real_key_hash);
     while (err == FC_OK && !shown)
-        err = promote_claim(opener, real, &shown);
+        err = promote_claim(opener, real_key_hash, &shown);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
 static enum fc_err update_offer(struct fc_opener *opener, struct item *item, bool retry)
 {
-    bool tried = was_tried(item), read = tried && item->old.state == FC_OPENED_READ;
-    if (tried && !read && !(retry && item->old.state == FC_OPENED_LOCKED))
+    bool tried = is_link_current(item), read = tried && item->old_link.state == FC_OPENED_READ;
+    if (tried && !read && !(retry && item->old_link.state == FC_OPENED_LOCKED))
         return FC_OK;
+
     struct fc_restricted_opened opened = {0};
-    struct fc_buf hold = {0};
-    struct fc_hash orphan = {{0}};
-    enum fc_err err = read ? recall_offer(opener, item, &opened, &hold) : FC_E_MISSING;
+    struct fc_buf buf = {0};
+    struct fc_hash vacated_key = {{0}};
+    enum fc_err err = read ? load_offer_from_view(opener, item, &opened, &buf) : FC_E_MISSING;
     if (err == FC_E_MISSING)
         err = open_offer(opener, item, &opened);
     if (err == FC_OK && !is_unchanged(item))
-        err = store_offer(opener, item, &opened.offer, &orphan);
+        err = store_offer(opener, item, &opened.offer, &vacated_key);
     fc_restricted_opened_finish(&opened);
-    fc_buf_finish(&hold);
-    return err == FC_OK && !fc_hash_is_zero(&orphan) ? replace_orphan(opener, &orphan) : err;
+    fc_buf_finish(&buf);
+    return err == FC_OK && !fc_hash_is_zero(&vacated_key) ? refill_vacated_key(opener, &vacated_key)
+                                                          : err;
 }
 
 enum fc_err fc_opener_update(struct fc_opener *opener, const struct fc_hash *outer_key_hash,
@@ -375,7 +405,7 @@ enum fc_err fc_opener_update(struct fc_opener *opener, const struct fc_hash *out
     enum fc_restricted_kind kind =
         item.exists ? fc_restricted_kind(item.outer.key) : FC_RESTRICTED_NONE;
     bool encrypted = kind == FC_RESTRICTED_OFFER || kind == FC_RESTRICTED_GROUP;
-    if (err == FC_OK && (encrypted || item.old.state != FC_OPENED_NONE))
+    if (err == FC_OK && (encrypted || item.old_link.state != FC_OPENED_NONE))
         err = item.key.b[0] == FC_OPENED_GROUP ? update_group(opener, &item)
                                                : update_offer(opener, &item, retry);
     item_finish(&item);

@@ -21,7 +21,7 @@ static void make_name(const struct fc_hash *participant, const struct fc_key *pu
     fc_hex(public_key->b, KEY_DIGITS / 2, name + ID_DIGITS + 1);
 }
 
-static char *path_of(const struct fc_home *home, const char *name)
+static char *key_file_path(const struct fc_home *home, const char *name)
 {
     char *path = NULL;
     return asprintf(&path, "%s/keys/" PREFIX "%s" SUFFIX, home->path, name) < 0 ? NULL : path;
@@ -32,7 +32,7 @@ char *fc_reading_key_path(const struct fc_home *home, const struct fc_hash *part
 {
     char name[FC_READING_KEY_NAME_BYTES];
     make_name(participant, public_key, name);
-    return path_of(home, name);
+    return key_file_path(home, name);
 }
 
 /* Fills in the rest of a key whose participant and name are set. */
@@ -40,7 +40,7 @@ static enum fc_err open_named(const struct fc_home *home, struct fc_reading_key 
 {
     struct fc_keyfile file = {0};
     char name[FC_READING_KEY_NAME_BYTES];
-    char *path = path_of(home, key->name);
+    char *path = key_file_path(home, key->name);
     enum fc_err err = path ? fc_keyfile_open(path, fc_span(NULL, 0), &file) : FC_E_NOMEM;
     if (err == FC_OK) {
         make_name(&key->participant, &file.public_key, name);
@@ -70,14 +70,14 @@ enum fc_err fc_reading_key_load(const struct fc_home *home, const struct fc_hash
 
 static bool parse_file_name(const char *file, struct fc_reading_key *key)
 {
-    enum { START = sizeof PREFIX - 1, END = START + FC_READING_KEY_NAME_BYTES - 1 };
-    if (strlen(file) != END + sizeof SUFFIX - 1 || strncmp(file, PREFIX, START) != 0 ||
-        strcmp(file + END, SUFFIX) != 0) {
+    enum { NAME_START = sizeof PREFIX - 1, NAME_END = NAME_START + FC_READING_KEY_NAME_BYTES - 1 };
+    if (strlen(file) != NAME_END + sizeof SUFFIX - 1 || strncmp(file, PREFIX, NAME_START) != 0 ||
+        strcmp(file + NAME_END, SUFFIX) != 0) {
         return false;
     }
     *key = (struct fc_reading_key){0};
-    memcpy(key->name, file + START, END - START);
-    return fc_span_unhex(fc_span(file + START, ID_DIGITS), key->participant.b,
+    memcpy(key->name, file + NAME_START, NAME_END - NAME_START);
+    return fc_span_unhex(fc_span(file + NAME_START, ID_DIGITS), key->participant.b,
                          sizeof key->participant.b);
 }
 
@@ -105,13 +105,15 @@ enum fc_err fc_reading_keys_load(const struct fc_home *home, const struct fc_has
     struct fc_buf names = {0};
     enum fc_err err = list_names(home, participant, &names);
     size_t count = names.len / sizeof *out->list;
+
+    /* `out` takes over the buffer. The keys that can be opened are moved to its front. */
     *out = (struct fc_reading_keys){.list = (void *)names.data};
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         out->list[out->count] = out->list[i];
-        enum fc_err opened = open_named(home, &out->list[out->count]);
-        out->count += opened == FC_OK;
-        out->unusable += opened != FC_OK && opened != FC_E_MISSING;
-        err = opened == FC_E_NOMEM || opened == FC_E_IO ? opened : FC_OK;
+        enum fc_err open_err = open_named(home, &out->list[out->count]);
+        out->count += open_err == FC_OK;
+        out->unusable += open_err != FC_OK && open_err != FC_E_MISSING;
+        err = open_err == FC_E_NOMEM || open_err == FC_E_IO ? open_err : FC_OK;
     }
     if (err != FC_OK)
         fc_reading_keys_finish(out);
@@ -128,12 +130,11 @@ void fc_reading_keys_finish(struct fc_reading_keys *keys)
 
 uint64_t fc_reading_keys_stamp(const struct fc_home *home)
 {
-    struct stat about;
+    struct stat info;
     char *path = fc_home_path(home, "keys");
-    bool known = path && stat(path, &about) == 0;
+    bool known = path && stat(path, &info) == 0;
     free(path);
-    return known ? (uint64_t)about.st_mtim.tv_sec * 1000000000 + (uint64_t)about.st_mtim.tv_nsec
-                 : 0;
+    return known ? (uint64_t)info.st_mtim.tv_sec * 1000000000 + (uint64_t)info.st_mtim.tv_nsec : 0;
 }
 
 enum fc_err fc_reading_key_remove(const struct fc_home *home, const struct fc_hash *participant,

@@ -10,7 +10,7 @@
 #include "node/state/home/home.h"
 #include "store/util/crypto.h"
 
-enum { FC_READING_KEY_NAME_BYTES = 64 + 1 + 16 + 1 };
+enum { FC_READING_KEY_NAME_BYTES = 64 + 1 + 16 + 1 }; /* PARTICIPANT-KEY and a NUL */
 
 struct fc_reading_key {
     struct fc_hash participant;
@@ -24,7 +24,8 @@ struct fc_reading_keys {
     size_t unusable; /* files that are damaged, sealed or readable by others */
 };
 
-/* Loads the keys of one participant, or of all (NULL). FC_E_IO, FC_E_NOMEM. */
+/* Loads the keys of one participant, or of all if `participant` is NULL. Finish `out` after use.
+ * Fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_reading_keys_load(const struct fc_home *home,
                                              const struct fc_hash *participant,
                                              struct fc_reading_keys *out);
@@ -33,19 +34,19 @@ void fc_reading_keys_finish(struct fc_reading_keys *keys); /* wipes the secrets 
  * change within one tick of the file system's clock. */
 uint64_t fc_reading_keys_stamp(const struct fc_home *home);
 
-/* The path of a key's file, on the heap; NULL when out of memory. */
+/* Returns the path of a key's file, which the caller frees, or NULL when out of memory. */
 char *fc_reading_key_path(const struct fc_home *home, const struct fc_hash *participant,
                           const struct fc_key *public_key);
-/* Loads one key. Wipe it after use. Errors of fc_keyfile_open. */
+/* Loads one key. Wipe it after use. Returns the errors of fc_keyfile_open. */
 FC_MUST_USE enum fc_err fc_reading_key_load(const struct fc_home *home,
                                             const struct fc_hash *participant,
                                             const struct fc_key *public_key,
                                             struct fc_reading_key *out);
-/* Errors of fc_file_remove. */
+/* Deletes a key's file. Returns the errors of fc_file_remove. */
 FC_MUST_USE enum fc_err fc_reading_key_remove(const struct fc_home *home,
                                               const struct fc_hash *participant,
                                               const struct fc_key *public_key);
-/* Generates a key and saves it. Errors of fc_keyfile_create. */
+/* Generates a key and saves it. Returns the errors of fc_keyfile_create. */
 FC_MUST_USE enum fc_err fc_reading_key_create(const struct fc_home *home,
                                               const struct fc_hash *participant,
                                               struct fc_key *public_key);
