@@ -72,7 +72,8 @@ uint32_t fc_pending_summary_failing(const struct fc_pending_summary *summary)
 {
     uint32_t failing = 0;
     for (uint32_t i = 0; i < summary->destination_count; i++)
-        failing += summary->destinations[i].error[0] != 0;
+        if (summary->destinations[i].error[0] != 0)
+            failing++;
     return failing;
 }
 

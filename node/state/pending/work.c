@@ -55,9 +55,9 @@ struct fc_hash fc_work_stable_id(const struct fc_record *record)
     memcpy(application.wanted.endpoints, granted.endpoints, sizeof granted.endpoints);
 
     struct fc_buf body = {0};
-    struct fc_hash id = fc_application_body(&application, &body) == FC_OK
-                            ? fc_record_hash(FC_RECORD_APPLICATION, fc_buf_span(&body))
-                            : record->hash;
+    struct fc_hash id = record->hash;
+    if (fc_application_body(&application, &body) == FC_OK)
+        id = fc_record_hash(FC_RECORD_APPLICATION, fc_buf_span(&body));
     fc_buf_finish(&body);
     return id;
 }
@@ -166,7 +166,8 @@ static bool collect_application(struct scan *scan, const struct fc_record *recor
 {
     struct fc_hash applicant = fc_receipt_applicant(record);
     struct fc_receipt receipt;
-    if (fc_receipt_answered(scan->home, scan->ledger, record, written_ms / 1000 * 1000))
+    const uint64_t arrived_ms = written_ms / 1000 * 1000; /* whole seconds */
+    if (fc_receipt_answered(scan->home, scan->ledger, record, arrived_ms))
         return false;
     if (is_being_certified(scan, &applicant) || find_item(scan, &record->hash))
         return true;
@@ -192,13 +193,15 @@ static bool collect_signed(struct scan *scan, const struct fc_record_file *file,
     bool is_pending = false;
     for (size_t i = 0; i < file->count; i++) {
         const struct fc_record *record = &file->records[i];
-        if (record->type == FC_RECORD_APPLICATION)
+        if (record->type == FC_RECORD_APPLICATION) {
             is_pending = true;
-        else if (record->signature_count > 0 &&
-                 !fc_hash_folder_has(scan->home, &fc_folder_dropped, &record->hash))
-            is_pending |= fc_record_is_governed(record->type)
-                              ? collect_governed(scan, record, written_ms)
-                              : collect_charter(scan, carry, record, written_ms);
+        } else if (record->signature_count > 0 &&
+                   !fc_hash_folder_has(scan->home, &fc_folder_dropped, &record->hash)) {
+            if (fc_record_is_governed(record->type))
+                is_pending |= collect_governed(scan, record, written_ms);
+            else
+                is_pending |= collect_charter(scan, carry, record, written_ms);
+        }
         carry = record->type == FC_RECORD_CARRY ? record->bytes : fc_span_str("");
     }
     return is_pending;
@@ -219,8 +222,9 @@ static bool visit_signed(struct scan *scan, const struct fc_hash_folder *folder,
                          const struct fc_hash_file *entry)
 {
     struct fc_record_file file = {0};
-    bool keep =
-        !read_records(scan, folder, entry, &file) || collect_signed(scan, &file, entry->written_ms);
+    bool keep = true;
+    if (read_records(scan, folder, entry, &file))
+        keep = collect_signed(scan, &file, entry->written_ms);
     fc_record_file_finish(&file);
     return keep;
 }
@@ -229,9 +233,9 @@ static bool visit_application(struct scan *scan, const struct fc_hash_folder *fo
                               const struct fc_hash_file *entry)
 {
     struct fc_record_file file = {0};
-    bool keep = !read_records(scan, folder, entry, &file) ||
-                file.records[0].type != FC_RECORD_APPLICATION ||
-                collect_application(scan, &file.records[0], entry->written_ms);
+    bool keep = true;
+    if (read_records(scan, folder, entry, &file) && file.records[0].type == FC_RECORD_APPLICATION)
+        keep = collect_application(scan, &file.records[0], entry->written_ms);
     fc_record_file_finish(&file);
     return keep;
 }

@@ -159,12 +159,19 @@ static enum fc_err store_link(struct fc_opener *opener, const struct item *item)
     bool was_pending = item->old_link.state == FC_OPENED_PENDING;
     bool is_pending = item->link.state == FC_OPENED_PENDING;
     enum fc_err err = fc_opened_link_put(opener->view, &item->key, &item->link);
-    if (err == FC_OK && is_pending != was_pending)
-        err = is_pending ? fc_note_put(opener->view, &key, &empty)
-                         : fc_note_delete(opener->view, &key);
-    opener->totals.waiting += (uint64_t)is_pending - was_pending;
-    opener->totals.damaged += item->link.state == FC_OPENED_DAMAGED;
-    opener->totals.damaged -= item->old_link.state == FC_OPENED_DAMAGED;
+    if (err == FC_OK && is_pending && !was_pending)
+        err = fc_note_put(opener->view, &key, &empty);
+    if (err == FC_OK && was_pending && !is_pending)
+        err = fc_note_delete(opener->view, &key);
+
+    if (is_pending)
+        opener->totals.waiting++;
+    if (was_pending)
+        opener->totals.waiting--;
+    if (item->link.state == FC_OPENED_DAMAGED)
+        opener->totals.damaged++;
+    if (item->old_link.state == FC_OPENED_DAMAGED)
+        opener->totals.damaged--;
     opener->changed = true;
     return err;
 }
@@ -324,8 +331,10 @@ static enum fc_err store_offer(struct fc_opener *opener, const struct item *item
     /* Withdraw the old claim. */
     enum fc_err err = fc_opened_inner(opener->view, participant, &item->key_hash, &real_key_hash);
     *vacated_key = err == FC_OK ? real_key_hash : (struct fc_hash){{0}};
-    if (err == FC_OK || err == FC_E_MISSING)
-        err = item->old_link.state == FC_OPENED_READ ? fc_note_delete(opener->view, &key) : FC_OK;
+    if (err == FC_E_MISSING)
+        err = FC_OK;
+    if (err == FC_OK && item->old_link.state == FC_OPENED_READ)
+        err = fc_note_delete(opener->view, &key);
     if (err == FC_OK)
         err = store_link(opener, item);
     if (err != FC_OK || item->link.state != FC_OPENED_READ)
@@ -379,22 +388,27 @@ static enum fc_err refill_vacated_key(struct fc_opener *opener, const struct fc_
 
 static enum fc_err update_offer(struct fc_opener *opener, struct item *item, bool retry)
 {
-    bool tried = is_link_current(item), read = tried && item->old_link.state == FC_OPENED_READ;
-    if (tried && !read && !(retry && item->old_link.state == FC_OPENED_LOCKED))
+    const bool is_current = is_link_current(item);
+    const bool was_read = is_current && item->old_link.state == FC_OPENED_READ;
+    const bool should_retry = retry && item->old_link.state == FC_OPENED_LOCKED;
+    if (is_current && !was_read && !should_retry)
         return FC_OK;
 
     struct fc_restricted_opened opened = {0};
     struct fc_buf buf = {0};
     struct fc_hash vacated_key = {{0}};
-    enum fc_err err = read ? load_offer_from_view(opener, item, &opened, &buf) : FC_E_MISSING;
+    enum fc_err err = FC_E_MISSING;
+    if (was_read)
+        err = load_offer_from_view(opener, item, &opened, &buf);
     if (err == FC_E_MISSING)
         err = open_offer(opener, item, &opened);
     if (err == FC_OK && !is_unchanged(item))
         err = store_offer(opener, item, &opened.offer, &vacated_key);
     fc_restricted_opened_finish(&opened);
     fc_buf_finish(&buf);
-    return err == FC_OK && !fc_hash_is_zero(&vacated_key) ? refill_vacated_key(opener, &vacated_key)
-                                                          : err;
+    if (err == FC_OK && !fc_hash_is_zero(&vacated_key))
+        err = refill_vacated_key(opener, &vacated_key);
+    return err;
 }
 
 enum fc_err fc_opener_update(struct fc_opener *opener, const struct fc_hash *outer_key_hash,
@@ -405,9 +419,12 @@ enum fc_err fc_opener_update(struct fc_opener *opener, const struct fc_hash *out
     enum fc_restricted_kind kind =
         item.exists ? fc_restricted_kind(item.outer.key) : FC_RESTRICTED_NONE;
     bool encrypted = kind == FC_RESTRICTED_OFFER || kind == FC_RESTRICTED_GROUP;
-    if (err == FC_OK && (encrypted || item.old_link.state != FC_OPENED_NONE))
-        err = item.key.b[0] == FC_OPENED_GROUP ? update_group(opener, &item)
-                                               : update_offer(opener, &item, retry);
+    if (err == FC_OK && (encrypted || item.old_link.state != FC_OPENED_NONE)) {
+        if (item.key.b[0] == FC_OPENED_GROUP) /* a note's key begins with its kind */
+            err = update_group(opener, &item);
+        else
+            err = update_offer(opener, &item, retry);
+    }
     item_finish(&item);
     return err;
 }

@@ -111,9 +111,12 @@ enum fc_err fc_reading_keys_load(const struct fc_home *home, const struct fc_has
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         out->list[out->count] = out->list[i];
         enum fc_err open_err = open_named(home, &out->list[out->count]);
-        out->count += open_err == FC_OK;
-        out->unusable += open_err != FC_OK && open_err != FC_E_MISSING;
-        err = open_err == FC_E_NOMEM || open_err == FC_E_IO ? open_err : FC_OK;
+        if (open_err == FC_OK)
+            out->count++;
+        else if (open_err != FC_E_MISSING)
+            out->unusable++;
+        if (open_err == FC_E_NOMEM || open_err == FC_E_IO)
+            err = open_err;
     }
     if (err != FC_OK)
         fc_reading_keys_finish(out);
