@@ -16,14 +16,6 @@
 
 static const uint64_t hour_ms = 3600000, lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600000;
 
-struct scan {
-    const struct fc_home *home;
-    const struct fc_ledger *ledger;
-    uint64_t now_ms;
-    struct fc_work *work;
-    enum fc_err err; /* the first failure */
-};
-
 void fc_pending_work_finish(struct fc_work *work)
 {
     for (size_t i = 0; i < work->count; i++)
@@ -61,6 +53,34 @@ struct fc_hash fc_work_stable_id(const struct fc_record *record)
     fc_buf_finish(&body);
     return id;
 }
+
+bool fc_work_is_decision(const struct fc_work_item *item)
+{
+    return item->kind != FC_WORK_FINISHED && !item->repeated;
+}
+
+bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_item *item)
+{
+    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    uint32_t valid = 0;
+    if (item->kind != FC_WORK_PARTLY_SIGNED || !held ||
+        item->record.signature_count < held->charter.admit)
+        return false;
+    /* Signatures on a readmission may date from before the revocation: a governor must look. */
+    if (fc_ledger_effect(ledger, &item->record) != FC_DECISION_NORMAL)
+        return false;
+    for (uint32_t i = 0; i < held->charter.governor_count; i++)
+        valid += fc_record_signed_by(&item->record, &held->charter.governors[i].key);
+    return valid >= held->charter.admit;
+}
+
+struct scan {
+    const struct fc_home *home;
+    const struct fc_ledger *ledger;
+    uint64_t now_ms;
+    struct fc_work *work;
+    enum fc_err err; /* the first failure */
+};
 
 static void record_error(struct scan *scan, enum fc_err err)
 {
@@ -333,24 +353,4 @@ enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *
     if (out->count > 1)
         qsort(out->items, out->count, sizeof *out->items, compare_urgency);
     return scan.err;
-}
-
-bool fc_work_is_decision(const struct fc_work_item *item)
-{
-    return item->kind != FC_WORK_FINISHED && !item->repeated;
-}
-
-bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_item *item)
-{
-    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
-    uint32_t valid = 0;
-    if (item->kind != FC_WORK_PARTLY_SIGNED || !held ||
-        item->record.signature_count < held->charter.admit)
-        return false;
-    /* Signatures on a readmission may date from before the revocation: a governor must look. */
-    if (fc_ledger_effect(ledger, &item->record) != FC_DECISION_NORMAL)
-        return false;
-    for (uint32_t i = 0; i < held->charter.governor_count; i++)
-        valid += fc_record_signed_by(&item->record, &held->charter.governors[i].key);
-    return valid >= held->charter.admit;
 }
