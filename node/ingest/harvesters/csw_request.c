@@ -13,7 +13,7 @@
 
 static const char *const schemas[FC_CSW_SCHEMAS] = {
     GMD_NS, "http://standards.iso.org/iso/19115/-3/mdb/2.0", "http://www.w3.org/ns/dcat#", CSW_NS};
-static const char mark[] = "#csw";
+static const char fragment_prefix[] = "#csw";
 
 const char *fc_csw_schema_iri(unsigned schema)
 {
@@ -30,21 +30,23 @@ unsigned fc_csw_schema_of(const char *iri)
 
 struct fc_csw_request fc_csw_request_of(const char *url)
 {
-    struct fc_csw_request r = {0};
-    unsigned *const fields[] = {&r.step, &r.schema, &r.sort,     &r.since,   &r.start,
-                                &r.size, &r.total,  &r.received, &r.failures};
-    const char *at = strstr(url, mark);
-    at = at ? at + strlen(mark) : "";
+    struct fc_csw_request request = {0};
+    unsigned *const fields[] = {&request.step,  &request.schema,   &request.sort,
+                                &request.since, &request.start,    &request.size,
+                                &request.total, &request.received, &request.failures};
+    const char *at = strstr(url, fragment_prefix);
+    at = at ? at + strlen(fragment_prefix) : "";
     for (size_t i = 0; i < sizeof fields / sizeof fields[0] && *at == ','; i++) {
         char *end;
         *fields[i] = (unsigned)strtoul(at + 1, &end, 10);
         at = end;
     }
-    bool valid = r.step < FC_CSW_STEPS && r.schema < FC_CSW_SCHEMAS && r.sort <= FC_CSW_UNSORTED;
-    return valid ? r : (struct fc_csw_request){0};
+    bool valid = request.step < FC_CSW_STEPS && request.schema < FC_CSW_SCHEMAS &&
+                 request.sort <= FC_CSW_UNSORTED;
+    return valid ? request : (struct fc_csw_request){0};
 }
 
-/* Frees the buffer. */
+/* Copies `text` to a string, and frees it. Returns false, leaving "", if it does not fit. */
 static bool copy_out(struct fc_buf *text, char *out, size_t size)
 {
     bool fits = !text->failed && text->len < size;
@@ -59,12 +61,12 @@ static bool copy_out(struct fc_buf *text, char *out, size_t size)
 
 bool fc_csw_parameter(const char *url, const char *name, char *out, size_t size)
 {
-    struct fc_url_parameter it;
+    struct fc_url_parameter parameter;
     out[0] = 0;
-    for (struct fc_span query = fc_url_query(url); fc_url_next_parameter(&query, &it);) {
-        if (it.value.data && fc_ascii_eq(it.name, name)) {
+    for (struct fc_span query = fc_url_query(url); fc_url_next_parameter(&query, &parameter);) {
+        if (parameter.value.data && fc_ascii_eq(parameter.name, name)) {
             struct fc_buf value = {0};
-            if (fc_percent_decode(it.value, true, &value) != FC_OK)
+            if (fc_percent_decode(parameter.value, true, &value) != FC_OK)
                 value.len = 0;
             (void)copy_out(&value, out, size);
             return true;
@@ -84,15 +86,16 @@ static bool is_replaced(struct fc_span name, bool constraint_too)
            (constraint_too && fc_ascii_begins(name, "constraint"));
 }
 
-static void begin(struct fc_buf *out, const char *url, const char *operation, bool unconstrained)
+static void begin_url(struct fc_buf *out, const char *url, const char *operation,
+                      bool unconstrained)
 {
     struct fc_span query = fc_url_query(url);
-    struct fc_url_parameter it;
+    struct fc_url_parameter parameter;
     fc_buf_append(out, url, (size_t)((const char *)query.data - url));
     fc_buf_text(out, "?");
-    while (fc_url_next_parameter(&query, &it)) {
-        if (!is_replaced(it.name, unconstrained)) {
-            fc_buf_append(out, it.whole.data, it.whole.len);
+    while (fc_url_next_parameter(&query, &parameter)) {
+        if (!is_replaced(parameter.name, unconstrained)) {
+            fc_buf_append(out, parameter.whole.data, parameter.whole.len);
             fc_buf_text(out, "&");
         }
     }
@@ -100,13 +103,13 @@ static void begin(struct fc_buf *out, const char *url, const char *operation, bo
     fc_buf_text(out, operation);
 }
 
-static void add(struct fc_buf *url, const char *name, const char *value)
+static void add_parameter(struct fc_buf *url, const char *name, const char *value)
 {
     fc_buf_format(url, "&%s=", name);
     fc_percent_encode(fc_span_str(value), url);
 }
 
-/* By the day, since many records are stamped without a time. */
+/* Selects the changed records. It compares days, since many records are stamped without a time. */
 static void add_filter(struct fc_buf *url, const struct fc_csw_request *request)
 {
     char day[FC_DATE_TEXT_BYTES], filter[400];
@@ -121,7 +124,7 @@ static void add_filter(struct fc_buf *url, const struct fc_csw_request *request)
             : "dct=\"http://purl.org/dc/terms/\"",
         iso ? "apiso:Modified" : "dct:modified", day);
     fc_buf_text(url, "&constraintLanguage=FILTER&constraint_language_version=1.1.0");
-    add(url, "constraint", filter);
+    add_parameter(url, "constraint", filter);
 }
 
 static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_request *request)
@@ -130,16 +133,16 @@ static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_r
     char text[100];
     unsigned schema = request->step == FC_CSW_FALLBACK ? FC_CSW_DUBLIN_CORE : request->schema;
     if (!fc_csw_parameter(url, "namespace", text, sizeof text)) {
-        add(out, "namespace",
-            "xmlns(csw=" CSW_NS "),xmlns(gmd=" GMD_NS
-            "),xmlns(dc=http://purl.org/dc/elements/1.1/)");
+        add_parameter(out, "namespace",
+                      "xmlns(csw=" CSW_NS "),xmlns(gmd=" GMD_NS
+                      "),xmlns(dc=http://purl.org/dc/elements/1.1/)");
     }
     fc_buf_text(out,
                 schema == FC_CSW_ISO19139 ? "&typeNames=gmd:MD_Metadata" : "&typeNames=csw:Record");
     fc_buf_text(out, "&elementSetName=full");
-    add(out, "outputSchema", schemas[schema]);
+    add_parameter(out, "outputSchema", schemas[schema]);
     if (request->step != FC_CSW_SIZE && request->sort < FC_CSW_UNSORTED)
-        add(out, "sortBy", sorts[request->sort]);
+        add_parameter(out, "sortBy", sorts[request->sort]);
     if (request->step != FC_CSW_SIZE && request->since > 0)
         add_filter(out, request);
     if (request->step < FC_CSW_PAGE) {
@@ -156,21 +159,21 @@ bool fc_csw_request_url(const char *url, const struct fc_csw_request *request,
     struct fc_buf text = {0};
     bool capabilities = request->step == FC_CSW_CAPABILITIES;
     const struct fc_csw_request before = fc_csw_request_of(url);
-    begin(&text, url, capabilities ? "GetCapabilities" : "GetRecords", before.since > 0);
+    begin_url(&text, url, capabilities ? "GetCapabilities" : "GetRecords", before.since > 0);
     if (capabilities)
         fc_buf_text(&text, "&acceptVersions=2.0.2");
     else
         add_query(&text, url, request);
-    fc_buf_format(&text, "%s,%u,%u,%u,%u,%u,%u,%u,%u,%u", mark, request->step, request->schema,
-                  request->sort, request->since, request->start, request->size, request->total,
-                  request->received, request->failures);
+    fc_buf_format(&text, "%s,%u,%u,%u,%u,%u,%u,%u,%u,%u", fragment_prefix, request->step,
+                  request->schema, request->sort, request->since, request->start, request->size,
+                  request->total, request->received, request->failures);
     return copy_out(&text, out, FC_FETCH_URL_BYTES);
 }
 
 bool fc_csw_record_url(const char *url, const char *ids, char out[FC_FETCH_URL_BYTES])
 {
     struct fc_buf text = {0};
-    begin(&text, url, "GetRecordById&elementSetName=brief&id=", true);
+    begin_url(&text, url, "GetRecordById&elementSetName=brief&id=", true);
     fc_buf_text(&text, ids);
     fc_buf_text(&text, FC_CSW_RECORD_MARK);
     return copy_out(&text, out, FC_FETCH_URL_BYTES);

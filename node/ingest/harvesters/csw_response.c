@@ -9,57 +9,63 @@
 
 enum fc_csw_response_kind fc_csw_response_kind(struct fc_span bytes)
 {
-    static const char space[] = "opengis.net/cat/csw";
+    static const char csw_namespace[] = "opengis.net/cat/csw";
     char root[FC_XML_NAME_BYTES];
     struct fc_span head = fc_span(bytes.data, bytes.len < 16384 ? bytes.len : 16384), rest = head;
     if (!fc_xml_begins(head) || !fc_xml_next_name(&rest, root))
         return FC_CSW_IS_OTHER;
     if (strcmp(root, "ExceptionReport") == 0 || strcmp(root, "ServiceExceptionReport") == 0)
         return FC_CSW_IS_EXCEPTION;
-    if (strcmp(root, "Capabilities") == 0 && memmem(head.data, head.len, space, sizeof space - 1))
+    if (strcmp(root, "Capabilities") == 0 &&
+        memmem(head.data, head.len, csw_namespace, sizeof csw_namespace - 1))
         return FC_CSW_IS_CAPABILITIES;
     if (strcmp(root, "GetRecordByIdResponse") == 0)
         return FC_CSW_IS_RECORDS_BY_ID;
     return strcmp(root, "GetRecordsResponse") == 0 ? FC_CSW_IS_RECORDS : FC_CSW_IS_OTHER;
 }
 
-struct reading {
+struct reader {
     struct fc_csw_response *response;
     bool in_results;
 };
 
-static unsigned number(const char *text)
+static unsigned parse_count(const char *text)
 {
     enum { LARGEST = 1000000000 }; /* sums of two fit */
     unsigned long long value = fc_ascii_digit((uint8_t)text[0]) ? strtoull(text, NULL, 10) : 0;
     return value < LARGEST ? (unsigned)value : LARGEST;
 }
 
+/* Sees each start tag: reads the announced counts, and returns whether on_record needs the element.
+ * Capabilities and exception reports are passed on whole. */
 static bool is_record(void *ctx, const char *name, const char **attributes, unsigned depth)
 {
-    struct reading *reading = ctx;
-    struct fc_csw_response *response = reading->response;
+    struct reader *reader = ctx;
+    struct fc_csw_response *response = reader->response;
     bool by_id = response->kind == FC_CSW_IS_RECORDS_BY_ID;
     if (response->kind == FC_CSW_IS_CAPABILITIES || response->kind == FC_CSW_IS_EXCEPTION)
         return true;
+
     if (depth == 1)
-        reading->in_results = strcmp(name, "SearchResults") == 0;
-    if (depth == 1 && reading->in_results) {
+        reader->in_results = strcmp(name, "SearchResults") == 0;
+    if (depth == 1 && reader->in_results) {
         const char *total = fc_xml_attribute_of(attributes, "numberOfRecordsMatched", "");
         response->has_results = true;
         response->has_total = fc_ascii_digit((uint8_t)total[0]);
-        response->total = number(total);
-        response->returned = number(fc_xml_attribute_of(attributes, "numberOfRecordsReturned", ""));
-        response->next = number(fc_xml_attribute_of(attributes, "nextRecord", ""));
+        response->total = parse_count(total);
+        response->returned =
+            parse_count(fc_xml_attribute_of(attributes, "numberOfRecordsReturned", ""));
+        response->next = parse_count(fc_xml_attribute_of(attributes, "nextRecord", ""));
     } else if (depth == 1 && strcmp(name, "SearchStatus") == 0) {
         (void)fc_time_read(fc_xml_attribute_of(attributes, "timestamp", ""), &response->time_ms);
     }
-    bool record = by_id ? depth == 1 : depth == 2 && reading->in_results;
+
+    bool record = by_id ? depth == 1 : depth == 2 && reader->in_results;
     response->count += record;
     return record && response->record;
 }
 
-static bool note_schema(void *ctx, const struct fc_xml_node *value)
+static bool add_offered_schema(void *ctx, const struct fc_xml_node *value)
 {
     struct fc_csw_response *response = ctx;
     response->offered |= 1U << fc_csw_schema_of(value->text);
@@ -68,12 +74,12 @@ static bool note_schema(void *ctx, const struct fc_xml_node *value)
 
 static enum fc_err on_record(void *ctx, const struct fc_xml_node *node)
 {
-    struct fc_csw_response *response = ((struct reading *)ctx)->response;
+    struct fc_csw_response *response = ((struct reader *)ctx)->response;
     if (response->kind == FC_CSW_IS_CAPABILITIES) {
         (void)fc_xml_each(
             node,
             "OperationsMetadata/Operation[name=GetRecords]/Parameter[name=outputSchema]/**/Value",
-            note_schema, response);
+            add_offered_schema, response);
     } else if (response->kind == FC_CSW_IS_EXCEPTION) {
         const char *text = fc_xml_text(node, "*/ExceptionText,*,*/@exceptionCode");
         fc_rdf_format(response->problem, sizeof response->problem, "the server reports \"%.*s\"",
@@ -85,10 +91,10 @@ static enum fc_err on_record(void *ctx, const struct fc_xml_node *node)
 }
 
 enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *response,
-                                 struct fc_rdf_diagnostics *odds)
+                                 struct fc_rdf_diagnostics *diagnostics)
 {
-    struct reading reading = {.response = response};
-    struct fc_xml_records records = {.ctx = &reading, .is_record = is_record, .each = on_record};
+    struct reader reader = {.response = response};
+    struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = on_record};
     struct fc_rdf_diagnostics ignored = {0};
     struct fc_error fault = {0};
     response->kind = fc_csw_response_kind(bytes);
@@ -96,7 +102,8 @@ enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *r
         fc_rdf_format(response->problem, sizeof response->problem, "it is not a CSW response");
         return FC_OK;
     }
-    enum fc_err err = fc_xml_records_read(bytes, &records, odds ? odds : &ignored, &fault);
+    enum fc_err err =
+        fc_xml_records_read(bytes, &records, diagnostics ? diagnostics : &ignored, &fault);
     fc_rdf_diagnostics_finish(&ignored);
     if (err == FC_E_FORMAT) {
         fc_rdf_format(response->problem, sizeof response->problem, "line %u: %s", fault.line,

@@ -22,12 +22,12 @@
 #include "store/util/url.h"
 
 enum {
-    PAGE = 50,
-    DEPTH_MAX = 3,      /* nesting of remote sub-catalogues */
-    ELSEWHERE_MAX = 50, /* remote sub-catalogues followed per page, to limit fan-out */
-    MARK_DIGITS = 16,
+    PAGE_DATASETS = 50,
+    DEPTH_MAX = 3,   /* nesting of remote sub-catalogues */
+    REMOTE_MAX = 50, /* remote sub-catalogues followed per page, to limit fan-out */
+    HASH_DIGITS = 16,
 };
-static const char *const places[] = {".well-known/dspace-version", NULL};
+static const char *const conventional_paths[] = {".well-known/dspace-version", NULL};
 static const char well_known[] = "/.well-known/dspace-version";
 
 /* Supported versions, newest first. */
@@ -42,77 +42,79 @@ enum { VERSIONS = sizeof versions / sizeof versions[0] };
 
 /* -- pages ------------------------------------------------------------------------------------- */
 
-struct place {
+/* The state in a page's URL: URL#VERSION,DEPTH,OFFSET,HASH. */
+struct position {
     const struct version *version; /* NULL: the page is a version document */
     uint64_t offset;
-    char last[MARK_DIGITS + 1]; /* hash of the last preceding dataset */
+    char last_hash[HASH_DIGITS + 1]; /* hash of the last preceding dataset */
     unsigned depth;
     size_t address; /* length of the page's URL without the fragment */
 };
 
-static struct place place_of(const char *url)
+static struct position position_of(const char *url)
 {
-    const char *mark = strchr(url, '#');
-    struct place place = {.address = mark ? (size_t)(mark - url) : strlen(url)};
-    for (size_t i = 0; mark && i < VERSIONS; i++) {
+    const char *fragment = strchr(url, '#');
+    struct position position = {.address = fragment ? (size_t)(fragment - url) : strlen(url)};
+    for (size_t i = 0; fragment && i < VERSIONS; i++) {
         size_t len = strlen(versions[i].name);
-        if (strncmp(mark + 1, versions[i].name, len) != 0 || mark[1 + len] != ',')
+        if (strncmp(fragment + 1, versions[i].name, len) != 0 || fragment[1 + len] != ',')
             continue;
         char *end;
-        place.version = &versions[i];
-        place.depth = (unsigned)strtoul(mark + len + 2, &end, 10);
-        place.offset = end[0] ? strtoull(end + 1, &end, 10) : 0;
-        snprintf(place.last, sizeof place.last, "%s", end[0] ? end + 1 : "");
+        position.version = &versions[i];
+        position.depth = (unsigned)strtoul(fragment + len + 2, &end, 10);
+        position.offset = end[0] ? strtoull(end + 1, &end, 10) : 0;
+        snprintf(position.last_hash, sizeof position.last_hash, "%s", end[0] ? end + 1 : "");
     }
-    return place;
+    return position;
 }
 
-static void lead_to(const struct fc_source_leads *leads, const char *address, size_t len,
-                    const struct place *place)
+static void add_link(const struct fc_source_leads *leads, const char *address, size_t len,
+                     const struct position *position)
 {
     char url[FC_FETCH_URL_BYTES];
-    int size = snprintf(url, sizeof url, "%.*s#%s,%u,%" PRIu64 ",%s", (int)len, address,
-                        place->version->name, place->depth, place->offset, place->last);
+    int size =
+        snprintf(url, sizeof url, "%.*s#%s,%u,%" PRIu64 ",%s", (int)len, address,
+                 position->version->name, position->depth, position->offset, position->last_hash);
     if (size > 0 && (size_t)size < sizeof url)
         leads->add(leads->ctx, url);
 }
 
-static enum fc_err ask(const char *url, struct fc_buf *body)
+static enum fc_err request_body(const char *url, struct fc_buf *body)
 {
     static const char edc[] = "https://w3id.org/edc/v0.0.1/ns/";
-    struct place place = place_of(url);
-    const struct version *version = place.version;
+    struct position position = position_of(url);
+    const struct version *version = position.version;
     if (!version)
         return FC_OK;
     fc_buf_format(body, "{\"@context\":%s,\"@type\":\"%sCatalogRequestMessage\"", version->context,
                   version->prefix);
-    if (place.offset > 0) {
+    if (position.offset > 0) {
         fc_buf_format(body,
                       ",\"%sfilter\":[{\"@type\":\"%sQuerySpec\",\"%soffset\":%" PRIu64
                       ",\"%slimit\":%d}]",
-                      version->prefix, edc, edc, place.offset, edc, PAGE);
+                      version->prefix, edc, edc, position.offset, edc, PAGE_DATASETS);
     }
     fc_buf_append(body, "}", 1);
     return fc_buf_check(body);
 }
 
-static enum fc_source_lack without(const char *url)
+static enum fc_source_lack impact_of_loss(const char *url)
 {
-    struct place place = place_of(url);
-    bool first = place.depth == 0 && !strchr(url, '?');
-    return place.offset > 0 ? FC_SOURCE_LACKS_NONE
-           : first          ? FC_SOURCE_LACKS_ALL
-                            : FC_SOURCE_LACKS_PART;
+    struct position position = position_of(url);
+    bool first = position.depth == 0 && !strchr(url, '?');
+    return position.offset > 0 ? FC_SOURCE_LACKS_NONE
+           : first             ? FC_SOURCE_LACKS_ALL
+                               : FC_SOURCE_LACKS_PART;
 }
 
 /* -- versions ---------------------------------------------------------------------------------- */
 
 /* All releases use a list, but older ones prefix each term, and a single item may appear without
  * the array. */
-static const struct fc_json_value *versions_in(const struct fc_json_value *answer)
+static const struct fc_json_value *versions_in(const struct fc_json_value *response)
 {
-    return fc_json_kind(answer) == FC_JSON_OBJECT ? fc_dsp_member(answer, "protocolVersions")
-                                                  : NULL;
+    return fc_json_kind(response) == FC_JSON_OBJECT ? fc_dsp_member(response, "protocolVersions")
+                                                    : NULL;
 }
 
 static const char *text_in(const struct fc_json_value *object, const char *name)
@@ -120,13 +122,13 @@ static const char *text_in(const struct fc_json_value *object, const char *name)
     return fc_json_as_text(fc_dsp_member(object, name));
 }
 
-static bool is(const struct fc_source_page *page)
+static bool recognises(const struct fc_source_page *page)
 {
-    struct fc_json_value *answer = NULL;
-    bool is = fc_span_contains(page->body, "protocolVersions") &&
-              fc_json_parse(page->body, &answer, NULL) == FC_OK && versions_in(answer);
-    fc_json_free(answer);
-    return is;
+    struct fc_json_value *response = NULL;
+    bool recognises = fc_span_contains(page->body, "protocolVersions") &&
+                      fc_json_parse(page->body, &response, NULL) == FC_OK && versions_in(response);
+    fc_json_free(response);
+    return recognises;
 }
 
 /* Also matches "v0.8" and "2024-01". */
@@ -142,36 +144,37 @@ static bool is_version(const char *name, const char *known)
  * (EDC), unless it starts with that location's path and so is relative to the host's root. */
 static bool base_of(const char *from, const char *path, char base[FC_FETCH_URL_BYTES])
 {
-    const char *mark = strstr(from, well_known);
-    size_t root = mark ? (size_t)(mark - from) : strlen(from);
-    size_t own = (size_t)(fc_url_path(from) - from);
+    const char *document = strstr(from, well_known);
+    size_t root_len = document ? (size_t)(document - from) : strlen(from);
+    size_t origin_len = (size_t)(fc_url_path(from) - from);
     size_t len = strlen(path);
     while (len > 0 && path[len - 1] == '/')
         len--;
-    bool whole = strstr(path, "://") != NULL;
-    bool from_host = own < root && strncmp(path, from + own, root - own) == 0;
-    size_t kept = from_host ? own : root;
-    int size = snprintf(base, FC_FETCH_URL_BYTES, "%.*s%s%.*s", whole ? 0 : (int)kept, from,
-                        whole || len == 0 || path[0] == '/' ? "" : "/", (int)len, path);
+    bool is_absolute = strstr(path, "://") != NULL;
+    bool from_host =
+        origin_len < root_len && strncmp(path, from + origin_len, root_len - origin_len) == 0;
+    size_t kept = from_host ? origin_len : root_len;
+    int size = snprintf(base, FC_FETCH_URL_BYTES, "%.*s%s%.*s", is_absolute ? 0 : (int)kept, from,
+                        is_absolute || len == 0 || path[0] == '/' ? "" : "/", (int)len, path);
     return size > 0 && size < FC_FETCH_URL_BYTES;
 }
 
 bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const char *url)
 {
-    struct fc_json_value *answer = NULL;
+    struct fc_json_value *response = NULL;
     size_t len = strcspn(url, "?#");
     bool listed = false;
     len -= len > 0 && url[len - 1] == '/';
-    if (fc_json_parse(body, &answer, NULL) != FC_OK)
+    if (fc_json_parse(body, &response, NULL) != FC_OK)
         return false;
-    const struct fc_json_value *list = versions_in(answer);
+    const struct fc_json_value *list = versions_in(response);
     for (size_t i = 0; i < fc_dsp_item_count(list) && !listed; i++) {
         char base[FC_FETCH_URL_BYTES];
         const char *path = text_in(fc_dsp_item(list, i), "path");
         listed = path && base_of(from, path, base) && strlen(base) == len &&
                  strncmp(base, url, len) == 0;
     }
-    fc_json_free(answer);
+    fc_json_free(response);
     return listed;
 }
 
@@ -229,8 +232,8 @@ static bool read_endpoint(const struct fc_source_page *page, const struct fc_jso
 }
 
 /* The newest version in the data space that the operator gave, or else in any. */
-static void choose(const struct fc_source_page *page, const struct fc_json_value *list,
-                   struct endpoint *best)
+static void choose_endpoint(const struct fc_source_page *page, const struct fc_json_value *list,
+                            struct endpoint *best)
 {
     const bool is_given = is_endpoint_given(page);
     struct endpoint listed;
@@ -246,15 +249,16 @@ static void choose(const struct fc_source_page *page, const struct fc_json_value
     }
 }
 
-static void lead_to_request(const struct fc_source_page *page, const struct fc_json_value *answer,
-                            const struct fc_source_leads *leads)
+static void link_first_request(const struct fc_source_page *page,
+                               const struct fc_json_value *response,
+                               const struct fc_source_leads *leads)
 {
     char address[FC_FETCH_URL_BYTES + 20];
     struct endpoint chosen;
-    choose(page, versions_in(answer), &chosen);
+    choose_endpoint(page, versions_in(response), &chosen);
     if (chosen.version) {
         int len = snprintf(address, sizeof address, "%s/catalog/request", chosen.base);
-        lead_to(leads, address, (size_t)len, &(struct place){.version = chosen.version});
+        add_link(leads, address, (size_t)len, &(struct position){.version = chosen.version});
     }
 }
 
@@ -280,14 +284,14 @@ static void report_other_data_spaces(struct fc_catalogue *catalogue,
 static enum fc_err read_versions(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                  struct fc_error *fault)
 {
-    struct fc_json_value *answer = NULL;
+    struct fc_json_value *response = NULL;
     struct endpoint chosen = {.version = NULL};
-    enum fc_err err = fc_json_parse(page->body, &answer, NULL);
+    enum fc_err err = fc_json_parse(page->body, &response, NULL);
     if (err == FC_OK)
-        choose(page, versions_in(answer), &chosen);
+        choose_endpoint(page, versions_in(response), &chosen);
     if (chosen.version && !is_endpoint_given(page))
-        report_other_data_spaces(catalogue, page, versions_in(answer), &chosen);
-    fc_json_free(answer);
+        report_other_data_spaces(catalogue, page, versions_in(response), &chosen);
+    fc_json_free(response);
     if (chosen.version || (err != FC_OK && err != FC_E_JSON))
         return err;
     return fc_error_set(fault, FC_E_FORMAT,
@@ -298,47 +302,49 @@ static enum fc_err read_versions(struct fc_catalogue *catalogue, const struct fc
 
 /* -- following pages --------------------------------------------------------------------------- */
 
-static void mark(const struct fc_json_value *dataset, char out[MARK_DIGITS + 1])
+static void hash_dataset_id(const struct fc_json_value *dataset, char out[HASH_DIGITS + 1])
 {
     const char *id = fc_json_get_text(dataset, "@id");
     struct fc_hash hash = fc_hash("fedcat.offered.1", fc_span_str(id ? id : ""));
-    fc_hex(hash.b, MARK_DIGITS / 2, out);
+    fc_hex(hash.b, HASH_DIGITS / 2, out);
 }
 
 /* Connectors behind a proxy link to their internal host, so only the query is used. */
-static void lead_by_link(const struct fc_source_page *page, const struct place *place,
-                         const struct fc_source_leads *leads)
+static void link_from_header(const struct fc_source_page *page, const struct position *position,
+                             const struct fc_source_leads *leads)
 {
     char address[2 * FC_FETCH_URL_BYTES];
-    size_t own = strcspn(page->url, "?#");
+    size_t own_len = strcspn(page->url, "?#");
     const char *query = strchr(page->next, '?');
     static const char request[] = "/catalog/request";
-    size_t path = strcspn(page->next, "?#"), len = sizeof request - 1;
-    bool same = query && path > len && memcmp(page->next + path - len, request, len) == 0;
-    struct place next = {.version = place->version, .depth = place->depth};
-    int size = same ? snprintf(address, sizeof address, "%.*s%s", (int)own, page->url, query)
-                    : snprintf(address, sizeof address, "%s", page->next);
-    lead_to(leads, address, (size_t)size, &next);
+    size_t path_len = strcspn(page->next, "?#"), len = sizeof request - 1;
+    bool is_catalog_request =
+        query && path_len > len && memcmp(page->next + path_len - len, request, len) == 0;
+    struct position next_position = {.version = position->version, .depth = position->depth};
+    int size = is_catalog_request
+                   ? snprintf(address, sizeof address, "%.*s%s", (int)own_len, page->url, query)
+                   : snprintf(address, sizeof address, "%s", page->next);
+    add_link(leads, address, (size_t)size, &next_position);
 }
 
 /* Requests the next page if this one looks full and does not repeat the previous one. */
-static void lead_by_offset(const struct fc_source_page *page, const struct fc_json_value *answer,
-                           const struct place *place, const struct fc_source_leads *leads)
+static void link_by_offset(const struct fc_source_page *page, const struct fc_json_value *response,
+                           const struct position *position, const struct fc_source_leads *leads)
 {
-    const struct fc_json_value *datasets = fc_dsp_member(answer, "dataset");
+    const struct fc_json_value *datasets = fc_dsp_member(response, "dataset");
     size_t count = fc_dsp_item_count(datasets);
-    size_t all = count + fc_dsp_item_count(fc_dsp_member(answer, "catalog"));
-    struct place next = *place;
-    if (count == 0 || all % PAGE != 0)
+    size_t items = count + fc_dsp_item_count(fc_dsp_member(response, "catalog"));
+    struct position next_position = *position;
+    if (count == 0 || items % PAGE_DATASETS != 0)
         return;
-    mark(fc_dsp_item(datasets, count - 1), next.last);
-    next.offset += all;
-    if (strcmp(next.last, place->last) != 0)
-        lead_to(leads, page->url, place->address, &next);
+    hash_dataset_id(fc_dsp_item(datasets, count - 1), next_position.last_hash);
+    next_position.offset += items;
+    if (strcmp(next_position.last_hash, position->last_hash) != 0)
+        add_link(leads, page->url, position->address, &next_position);
 }
 
 /* The endpoint of a nested catalogue that has no content of its own. */
-static const char *elsewhere(const struct fc_json_value *catalogue)
+static const char *remote_endpoint(const struct fc_json_value *catalogue)
 {
     const struct fc_json_value *service = fc_dsp_item(fc_dsp_member(catalogue, "service"), 0);
     const struct fc_json_value *distribution =
@@ -352,64 +358,67 @@ static const char *elsewhere(const struct fc_json_value *catalogue)
 
 /* Adds links to the sub-catalogues at other connectors, unless `leads` is NULL. Returns how many of
  * them are beyond the limits. */
-static size_t lead_inside(const struct fc_source_page *page, const struct fc_json_value *answer,
-                          const struct place *place, const struct fc_source_leads *leads)
+static size_t link_sub_catalogues(const struct fc_source_page *page,
+                                  const struct fc_json_value *response,
+                                  const struct position *position,
+                                  const struct fc_source_leads *leads)
 {
-    const struct fc_json_value *list = fc_dsp_member(answer, "catalog");
-    const struct place next = {.version = place->version, .depth = place->depth + 1};
-    size_t room = place->depth < DEPTH_MAX ? ELSEWHERE_MAX : 0, found = 0;
+    const struct fc_json_value *list = fc_dsp_member(response, "catalog");
+    const struct position next_position = {.version = position->version,
+                                           .depth = position->depth + 1};
+    size_t limit = position->depth < DEPTH_MAX ? REMOTE_MAX : 0, found = 0;
     for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
         char address[FC_FETCH_URL_BYTES];
-        const char *endpoint = elsewhere(fc_dsp_item(list, i));
+        const char *endpoint = remote_endpoint(fc_dsp_item(list, i));
         size_t len = endpoint ? strlen(endpoint) : 0;
         while (len > 0 && endpoint[len - 1] == '/')
             len--;
         int size = snprintf(address, sizeof address, "%.*s/catalog/request", (int)len,
                             endpoint ? endpoint : "");
-        bool itself =
-            (size_t)size == place->address && strncmp(address, page->url, place->address) == 0;
-        if (len > 0 && !itself && (size_t)size < sizeof address && found++ < room && leads)
-            lead_to(leads, address, (size_t)size, &next);
+        bool itself = (size_t)size == position->address &&
+                      strncmp(address, page->url, position->address) == 0;
+        if (len > 0 && !itself && (size_t)size < sizeof address && found++ < limit && leads)
+            add_link(leads, address, (size_t)size, &next_position);
     }
-    return found > room ? found - room : 0;
+    return found > limit ? found - limit : 0;
 }
 
 static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_source_page *page)
 {
-    const struct place place = place_of(page->url);
-    struct fc_json_value *answer = NULL;
+    const struct position position = position_of(page->url);
+    struct fc_json_value *response = NULL;
     char text[128];
     if (!fc_span_contains(page->body, "catalog\"") ||
-        fc_json_parse(page->body, &answer, NULL) != FC_OK)
+        fc_json_parse(page->body, &response, NULL) != FC_OK)
         return;
-    size_t count = lead_inside(page, answer, &place, NULL);
-    fc_json_free(answer);
+    size_t count = link_sub_catalogues(page, response, &position, NULL);
+    fc_json_free(response);
     snprintf(text, sizeof text,
              "%zu sub-catalogues are not followed: the limits are %d on a page and %d levels",
-             count, ELSEWHERE_MAX, DEPTH_MAX);
+             count, REMOTE_MAX, DEPTH_MAX);
     if (count > 0)
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str("catalog"), fc_span_str(text));
 }
 
-static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads)
+static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                       const struct fc_source_leads *leads)
 {
-    const struct place place = place_of(page->url);
-    struct fc_json_value *answer = NULL;
+    const struct position position = position_of(page->url);
+    struct fc_json_value *response = NULL;
     (void)catalogue;
-    if (fc_json_parse(page->body, &answer, NULL) != FC_OK)
+    if (fc_json_parse(page->body, &response, NULL) != FC_OK)
         return;
-    if (!place.version) {
-        lead_to_request(page, answer, leads);
+    if (!position.version) {
+        link_first_request(page, response, leads);
     } else {
         if (page->next[0])
-            lead_by_link(page, &place, leads);
+            link_from_header(page, &position, leads);
         else
-            lead_by_offset(page, answer, &place, leads);
-        lead_inside(page, answer, &place, leads);
+            link_by_offset(page, response, &position, leads);
+        link_sub_catalogues(page, response, &position, leads);
     }
-    fc_json_free(answer);
+    fc_json_free(response);
 }
 
 /* -- the harvester ----------------------------------------------------------------------------- */
@@ -419,9 +428,10 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 {
     char connector[FC_FETCH_URL_BYTES];
     static const char request[] = "/catalog/request";
-    if (!place_of(page->url).version)
+    if (!position_of(page->url).version)
         return read_versions(catalogue, page, fault);
     size_t len = strcspn(page->url, "?#");
+    /* The connector is the URL without the request's path and the version. */
     len -= len > sizeof request ? sizeof request - 1 : 0;
     snprintf(connector, sizeof connector, "%.*s", (int)len, page->url);
     connector[fc_offered_connector(connector)] = 0;
@@ -431,22 +441,23 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     return err;
 }
 
-static enum fc_err recall(struct fc_catalogue *catalogue, const char *folder)
+static enum fc_err load_offer_ids(struct fc_catalogue *catalogue, const char *folder)
 {
     return catalogue->rdf ? fc_offer_ids_recall(catalogue->rdf, folder) : FC_OK;
 }
 
-static enum fc_err remember(const struct fc_catalogue *catalogue, const char *folder, bool whole)
+static enum fc_err save_offer_ids(const struct fc_catalogue *catalogue, const char *folder,
+                                  bool all_published)
 {
-    return fc_offer_ids_remember(catalogue->rdf, folder, whole);
+    return fc_offer_ids_remember(catalogue->rdf, folder, all_published);
 }
 
 const struct fc_harvester fc_dataspace_harvester = {.name = "dataspace",
-                                                    .places = places,
-                                                    .is = is,
+                                                    .places = conventional_paths,
+                                                    .is = recognises,
                                                     .read = read_page,
-                                                    .next = next,
-                                                    .ask = ask,
-                                                    .without = without,
-                                                    .recall = recall,
-                                                    .remember = remember};
+                                                    .next = next_pages,
+                                                    .ask = request_body,
+                                                    .without = impact_of_loss,
+                                                    .recall = load_offer_ids,
+                                                    .remember = save_offer_ids};

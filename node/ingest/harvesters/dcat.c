@@ -18,7 +18,7 @@
 #include "store/util/url.h"
 
 /* Conventional paths, relative to a portal's front page. */
-static const char *const places[] = {
+static const char *const conventional_paths[] = {
     "catalog.ttl", /* CKAN, earlier udata */
     "catalog.rdf",
     "catalog.jsonld",
@@ -32,7 +32,7 @@ static const char *const places[] = {
     NULL};
 
 /* With a remote context, a catalogue need not mention DCAT at all. */
-static bool names_context(struct fc_span body)
+static bool has_remote_context(struct fc_span body)
 {
     const uint8_t *brace = memchr(body.data, '{', body.len);
     struct fc_span context =
@@ -42,7 +42,7 @@ static bool names_context(struct fc_span body)
     return context.len > 0 && context.data[0] != '{' && !fc_span_contains(context, "schema.org");
 }
 
-static bool is(const struct fc_source_page *page)
+static bool recognises(const struct fc_source_page *page)
 {
     struct fc_span body = page->body;
     if (fc_catalogue_file_is_converted(body))
@@ -52,13 +52,13 @@ static bool is(const struct fc_source_page *page)
                       (fc_span_contains(body, "Dataset") || fc_span_contains(body, "DataCatalog"));
     return syntax != 0 && body.len > 0 &&
            (fc_span_contains(body, "ns/dcat") || fc_span_contains(body, "dcat:") || schema_org ||
-            (syntax == FC_RDF_JSON_LD && names_context(body)));
+            (syntax == FC_RDF_JSON_LD && has_remote_context(body)));
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              struct fc_error *fault)
 {
-    struct fc_error found = {0};
+    struct fc_error parse_error = {0};
     bool html = fc_media_is_html(page->type, page->body);
     enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, page->body);
     if (!syntax && !fc_catalogue_file_is_converted(page->body)) {
@@ -66,24 +66,27 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
                             html ? "it is a web page, not a catalogue"
                                  : "it is not in a supported catalogue format");
     }
+
     const struct fc_catalogue_file file = {page->url, page->from, page->body};
     const struct fc_file_format format = {.otherwise = syntax};
     const struct fc_listing_size before = fc_listing_size(catalogue->rdf);
-    enum fc_err err = fc_catalogue_file_add(catalogue, &file, &format, &found);
+    enum fc_err err = fc_catalogue_file_add(catalogue, &file, &format, &parse_error);
     if (err == FC_OK && fc_listing_is_document(page->url)) {
         err = fc_listing_note(catalogue->rdf, before, page->url);
         if (err == FC_E_FORMAT)
-            fc_rdf_say(&found, 0, 0, "%s",
+            fc_rdf_say(&parse_error, 0, 0, "%s",
                        fc_catalogue_lacks_context(catalogue) ? "its JSON-LD context is unavailable"
                                                              : "it describes nothing");
     }
-    if (err != FC_OK && found.line)
-        fc_error_set(fault, err, "line %u: %s", found.line, found.text);
-    else if (err != FC_OK && found.text[0])
-        fc_error_set(fault, err, "%s", found.text);
+
+    if (err != FC_OK && parse_error.line)
+        fc_error_set(fault, err, "line %u: %s", parse_error.line, parse_error.text);
+    else if (err != FC_OK && parse_error.text[0])
+        fc_error_set(fault, err, "%s", parse_error.text);
     return err;
 }
 
+/* Passes links on, and notes whether there were any. */
 struct paging {
     const struct fc_source_leads *leads;
     bool paged;
@@ -96,8 +99,6 @@ static void add_page(void *ctx, const char *address)
     paging->leads->add(paging->leads->ctx, address);
 }
 
-/* The next pages of a DCAT catalogue, with allowances for portals whose links are unusable. */
-
 enum { PIVEAU_PAGE = 100 }; /* its default limit */
 
 struct page_links {
@@ -107,7 +108,8 @@ struct page_links {
 };
 
 /* Adds the page's own URL, with another value for one parameter. */
-static void add_with(const struct page_links *paging, const char *name, const char *value)
+static void link_with_parameter(const struct page_links *paging, const char *name,
+                                const char *value)
 {
     char url[FC_FETCH_URL_BYTES];
     fc_url_query_without(paging->page->from, (const char *const[]){name, NULL}, url);
@@ -133,21 +135,21 @@ static bool is_ckan_link(const char *from, const char *link)
            fc_span_eq(file_name(link), file_name(from));
 }
 
-static void follow(void *ctx, const char *link)
+static void follow_link(void *ctx, const char *link)
 {
     struct page_links *paging = ctx;
     char number[FC_FETCH_URL_BYTES];
     paging->linked = true;
     if (is_ckan_link(paging->page->from, link) && fc_url_query_get(link, "page", number))
-        add_with(paging, "page", number);
+        link_with_parameter(paging, "page", number);
     else
         paging->leads->add(paging->leads->ctx, link);
 }
 
-static uint64_t number_in(const char *url, const char *name, uint64_t otherwise)
+static uint64_t query_number(const char *url, const char *name, uint64_t fallback)
 {
     char value[FC_FETCH_URL_BYTES];
-    return fc_url_query_get(url, name, value) ? strtoull(value, NULL, 10) : otherwise;
+    return fc_url_query_get(url, name, value) ? strtoull(value, NULL, 10) : fallback;
 }
 
 /* piveau lists the datasets of a catalogue by offset and limit, and need not link to further pages.
@@ -160,25 +162,25 @@ static bool is_piveau_page(const struct fc_rdf *rdf, const char *url)
            fc_rdf_find_iri(rdf, FC_HYDRA "totalItems") == FC_RDF_NONE;
 }
 
-/* `rdf` has only this page's statements. */
+/* Reports the pages that follow `page`. `rdf` has only this page's statements. */
 static void dcat_paging_next(const struct fc_rdf *rdf, const struct fc_source_page *page,
                              const struct fc_source_leads *leads)
 {
     struct page_links paging = {page, leads, page->next[0] != 0};
-    fc_dcat_pages_next(rdf, &paging, follow);
+    fc_dcat_pages_next(rdf, &paging, follow_link);
     if (page->next[0])
         leads->add(leads->ctx, page->next);
     if (!paging.linked && is_piveau_page(rdf, page->from)) {
         char offset[24];
         (void)snprintf(offset, sizeof offset, "%" PRIu64,
-                       number_in(page->from, "offset", 0) +
-                           number_in(page->from, "limit", PIVEAU_PAGE));
-        add_with(&paging, "offset", offset);
+                       query_number(page->from, "offset", 0) +
+                           query_number(page->from, "limit", PIVEAU_PAGE));
+        link_with_parameter(&paging, "offset", offset);
     }
 }
 
-static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads)
+static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                       const struct fc_source_leads *leads)
 {
     struct paging paging = {leads, false};
     if (!fc_listing_is_document(page->url))
@@ -189,15 +191,15 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
     fc_listing_documents(catalogue->rdf, page, paged, leads);
 }
 
-static enum fc_source_lack without(const char *url)
+static enum fc_source_lack impact_of_loss(const char *url)
 {
     return fc_listing_is_document(url) ? FC_SOURCE_LACKS_LISTED : FC_SOURCE_LACKS_PART;
 }
 
 const struct fc_harvester fc_dcat_harvester = {.name = "dcat",
-                                               .places = places,
-                                               .is = is,
+                                               .places = conventional_paths,
+                                               .is = recognises,
                                                .read = read_page,
-                                               .next = next,
+                                               .next = next_pages,
                                                .settle = fc_listing_settle,
-                                               .without = without};
+                                               .without = impact_of_loss};

@@ -12,15 +12,16 @@ void fc_event_list_url(const char *url, unsigned size, const char *type, const c
                        struct fc_buf *out)
 {
     struct fc_span query = fc_url_query(url);
-    struct fc_url_parameter it;
+    struct fc_url_parameter parameter;
     fc_buf_append(out, url, (size_t)((const char *)query.data - url));
     fc_buf_format(out, "?page=0&size=%u", size);
-    while (fc_url_next_parameter(&query, &it)) {
-        if (is_named(&it, "page") || is_named(&it, "size") || (type && is_named(&it, "type")) ||
-            (last[0] && is_named(&it, "lastReceivedID")))
+    while (fc_url_next_parameter(&query, &parameter)) {
+        if (is_named(&parameter, "page") || is_named(&parameter, "size") ||
+            (type && is_named(&parameter, "type")) ||
+            (last[0] && is_named(&parameter, "lastReceivedID")))
             continue;
         fc_buf_text(out, "&");
-        fc_buf_append(out, it.whole.data, it.whole.len);
+        fc_buf_append(out, parameter.whole.data, parameter.whole.len);
     }
     if (type) {
         fc_buf_text(out, "&type=");
@@ -36,13 +37,13 @@ void fc_event_list_url(const char *url, unsigned size, const char *type, const c
 enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
                                 struct fc_error *fault)
 {
-    struct fc_error at = {0};
+    struct fc_error parse_error = {0};
     *list = (struct fc_event_list){.count = 0};
-    enum fc_err err = fc_json_parse(body, &list->events, &at);
+    enum fc_err err = fc_json_parse(body, &list->events, &parse_error);
     if (err == FC_E_JSON) {
         return fc_error_set(fault, FC_E_FORMAT,
-                            "the response is not valid JSON: line %u, column %u: %s", at.line,
-                            at.column, at.text);
+                            "the response is not valid JSON: line %u, column %u: %s",
+                            parse_error.line, parse_error.column, parse_error.text);
     }
     if (err == FC_OK && fc_json_kind(list->events) != FC_JSON_ARRAY)
         return fc_error_set(fault, FC_E_FORMAT, "the response is not a list of credentials events");
@@ -71,7 +72,8 @@ static enum fc_err visit_pointers(const struct fc_ces_event *event,
     return err;
 }
 
-static enum fc_err visit(const struct fc_json_value *value, const struct fc_event_visitor *visitor)
+static enum fc_err visit_event(const struct fc_json_value *value,
+                               const struct fc_event_visitor *visitor)
 {
     struct fc_ces_event event;
     struct fc_error why;
@@ -94,6 +96,6 @@ enum fc_err fc_event_list_walk(const struct fc_event_list *list,
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < list->count && err == FC_OK; i++)
-        err = visit(fc_json_at(list->events, i), visitor);
+        err = visit_event(fc_json_at(list->events, i), visitor);
     return err;
 }

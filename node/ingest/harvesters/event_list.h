@@ -15,7 +15,8 @@ struct fc_event_list {
     size_t count;
     const char *last; /* the last event's id; NULL if there is none */
 };
-/* FC_E_FORMAT with a message in `fault`; FC_E_BOUND, FC_E_NOMEM. */
+/* Parses a page of the list. Fails with FC_E_FORMAT and a message in `fault`, or with FC_E_BOUND or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
                                             struct fc_error *fault);
 

@@ -16,99 +16,103 @@
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/signed_documents.h"
 
-enum { PAGE = 200 }; /* events per request */
-static const char path[] = "credentials-events";
-static const char *const places[] = {"v2/credentials-events", "credentials-events", NULL};
+enum { PAGE_EVENTS = 200 }; /* events per request */
+static const char list_path[] = "credentials-events";
+static const char *const conventional_paths[] = {"v2/credentials-events", "credentials-events",
+                                                 NULL};
 
 /* URL fragments, which are not sent, carry the hash from the event: #sha256:<64 digits> for the raw
  * bytes, #jcs:<64 digits> for their canonical form. */
-static const char *const marks[] = {"#sha256:", "#jcs:"};
+static const char *const hash_prefixes[] = {"#sha256:", "#jcs:"};
 enum { DIGITS = 64 };
 
-static bool read_mark(const char *url, struct fc_ces_pointer *pointer, size_t *address)
+static bool parse_hash_fragment(const char *url, struct fc_ces_pointer *pointer, size_t *url_len)
 {
-    const char *mark = strrchr(url, '#');
-    for (size_t i = 0; mark && i < 2; i++) {
-        size_t len = strlen(marks[i]);
-        if (strncmp(mark, marks[i], len) == 0 && strlen(mark + len) == DIGITS &&
-            fc_unhex(mark + len, pointer->sha256.b, DIGITS / 2) == FC_OK) {
+    const char *fragment = strrchr(url, '#');
+    for (size_t i = 0; fragment && i < 2; i++) {
+        size_t len = strlen(hash_prefixes[i]);
+        if (strncmp(fragment, hash_prefixes[i], len) == 0 && strlen(fragment + len) == DIGITS &&
+            fc_unhex(fragment + len, pointer->sha256.b, DIGITS / 2) == FC_OK) {
             pointer->canonical = i == 1;
-            *address = (size_t)(mark - url);
+            *url_len = (size_t)(fragment - url);
             return true;
         }
     }
     return false;
 }
 
-static bool is_pointed_at(const char *url)
+static bool is_credential_url(const char *url)
 {
     struct fc_ces_pointer pointer;
-    size_t address;
-    return read_mark(url, &pointer, &address);
+    size_t url_len;
+    return parse_hash_fragment(url, &pointer, &url_len);
 }
 
 /* -- pages ------------------------------------------------------------------------------------- */
 
-static bool is(const struct fc_source_page *page)
+static bool recognises(const struct fc_source_page *page)
 {
     struct fc_json_value *list = NULL;
-    bool named = strstr(page->url, path) != NULL;
-    bool perhaps = named || memmem(page->body.data, page->body.len, "specversion", 11);
-    if (!perhaps || fc_json_parse(page->body, &list, NULL) != FC_OK)
+    bool named = strstr(page->url, list_path) != NULL;
+    bool may_be_list = named || memmem(page->body.data, page->body.len, "specversion", 11);
+    if (!may_be_list || fc_json_parse(page->body, &list, NULL) != FC_OK)
         return false;
-    bool is =
+    bool recognises =
         fc_json_kind(list) == FC_JSON_ARRAY &&
         (fc_json_count(list) > 0 ? fc_json_get_text(fc_json_at(list, 0), "specversion") != NULL
                                  : named);
     fc_json_free(list);
-    return is;
+    return recognises;
 }
 
-static void lead_behind(const char *url, const char *last, const struct fc_source_leads *leads)
+static void link_next_page(const char *url, const char *last, const struct fc_source_leads *leads)
 {
-    struct fc_buf next = {0};
-    fc_event_list_url(url, PAGE, NULL, last, &next);
-    if (!next.failed && next.len <= FC_FETCH_URL_BYTES && strcmp((char *)next.data, url) != 0)
-        leads->add(leads->ctx, (const char *)next.data);
-    fc_buf_finish(&next);
+    struct fc_buf next_url = {0};
+    fc_event_list_url(url, PAGE_EVENTS, NULL, last, &next_url);
+    if (!next_url.failed && next_url.len <= FC_FETCH_URL_BYTES &&
+        strcmp((char *)next_url.data, url) != 0)
+        leads->add(leads->ctx, (const char *)next_url.data);
+    fc_buf_finish(&next_url);
 }
 
-static enum fc_err lead_to_credential(void *ctx, const char *id, const struct fc_ces_pointer *to)
+static enum fc_err link_credential(void *ctx, const char *id, const struct fc_ces_pointer *pointer)
 {
     const struct fc_source_leads *leads = ctx;
     char url[FC_FETCH_URL_BYTES], digits[DIGITS + 1];
     (void)id;
-    fc_hex(to->sha256.b, DIGITS / 2, digits);
-    int len = snprintf(url, sizeof url, "%s%s%s", to->iri, marks[to->canonical], digits);
+    fc_hex(pointer->sha256.b, DIGITS / 2, digits);
+    int len = snprintf(url, sizeof url, "%s%s%s", pointer->iri, hash_prefixes[pointer->canonical],
+                       digits);
     if (len > 0 && (size_t)len < sizeof url)
         leads->add(leads->ctx, url);
     return FC_OK;
 }
 
-static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads)
+static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                       const struct fc_source_leads *leads)
 {
     struct fc_source_leads target = *leads;
-    const struct fc_event_visitor visitor = {.ctx = &target, .pointer = lead_to_credential};
+    const struct fc_event_visitor visitor = {.ctx = &target, .pointer = link_credential};
     struct fc_event_list list;
     (void)catalogue;
-    if (is_pointed_at(page->url))
+    if (is_credential_url(page->url))
         return;
     if (fc_event_list_parse(page->body, &list, NULL) == FC_OK &&
         fc_event_list_walk(&list, &visitor) == FC_OK && list.last)
-        lead_behind(page->url, list.last, leads);
+        link_next_page(page->url, list.last, leads);
     fc_json_free(list.events);
 }
 
-static enum fc_err ask(const char *url, struct fc_buf *body)
+/* Having this callback makes the crawl keep the fragments of URLs, which hold the hashes. */
+static enum fc_err request_body(const char *url, struct fc_buf *body)
 {
     (void)url, (void)body; /* every request is a GET */
     return FC_OK;
 }
 
-static enum fc_source_lack without(const char *url)
+static enum fc_source_lack impact_of_loss(const char *url)
 {
-    return is_pointed_at(url) ? FC_SOURCE_LACKS_ITSELF : FC_SOURCE_LACKS_PART;
+    return is_credential_url(url) ? FC_SOURCE_LACKS_ITSELF : FC_SOURCE_LACKS_PART;
 }
 
 /* -- reading ----------------------------------------------------------------------------------- */
@@ -143,18 +147,18 @@ static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_s
     return err;
 }
 
-/* Reads a referenced credential. If it was announced again, its hash has changed, so matching any
- * one of the announced hashes is enough. */
+/* Reads a page of events, or a referenced credential. If a credential was announced again, its hash
+ * has changed, so matching any one of the announced hashes is enough. */
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              struct fc_error *fault)
 {
     struct fc_ces_pointer pointer;
-    size_t address;
+    size_t url_len;
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     catalogue->odds.file = page->url;
     if (err != FC_OK)
         return err;
-    if (!read_mark(page->url, &pointer, &address))
+    if (!parse_hash_fragment(page->url, &pointer, &url_len))
         return read_events(catalogue, page, fault);
     err = fc_ces_pointer_check(&pointer, page->body, fault);
     return err == FC_OK        ? fc_signed_add(catalogue, page->url, page->body)
@@ -163,11 +167,11 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 }
 
 const struct fc_harvester fc_events_harvester = {.name = "events",
-                                                 .places = places,
-                                                 .is = is,
+                                                 .places = conventional_paths,
+                                                 .is = recognises,
                                                  .read = read_page,
-                                                 .next = next,
-                                                 .ask = ask,
-                                                 .without = without,
+                                                 .next = next_pages,
+                                                 .ask = request_body,
+                                                 .without = impact_of_loss,
                                                  .keeps_pages = true,
                                                  .documents = true};

@@ -37,21 +37,22 @@ enum fc_err fc_follow_create(const struct fc_follow_setup *setup, struct fc_foll
     if ((strncmp(setup->url, "http://", 7) != 0 && strncmp(setup->url, "https://", 8) != 0) ||
         strlen(setup->url) > FC_FOLLOW_URL_BYTES_MAX)
         return FC_E_ARG;
-    struct fc_follow *made = calloc(1, sizeof *made);
-    if (!made)
+    struct fc_follow *created = calloc(1, sizeof *created);
+    if (!created)
         return FC_E_NOMEM;
+
     unsigned options = FC_FOLLOW_POINTERS | (setup->any_address ? FC_FOLLOW_ANY_ADDRESS : 0);
-    made->setup = *setup;
-    made->position = (struct fc_follow_position){
+    created->setup = *setup;
+    created->position = (struct fc_follow_position){
         .url = setup->url, .type = setup->type, .participant = setup->participant};
     enum fc_err err =
-        fc_follow_position_load(&made->position, setup->home, setup->pointers ? options : 0);
+        fc_follow_position_load(&created->position, setup->home, setup->pointers ? options : 0);
     if (err == FC_OK)
-        err = create_fetches(made);
+        err = create_fetches(created);
     if (err == FC_OK)
-        *follow = made;
+        *follow = created;
     else
-        fc_follow_destroy(made);
+        fc_follow_destroy(created);
     return err;
 }
 
@@ -67,11 +68,11 @@ void fc_follow_destroy(struct fc_follow *follow)
 
 uint64_t fc_follow_backoff_ms(unsigned failures)
 {
-    enum { FIRST_MS = 1000, MOST_MS = 5 * 60 * 1000, DOUBLINGS_MAX = 9 };
+    enum { FIRST_MS = 1000, LONGEST_MS = 5 * 60 * 1000, DOUBLINGS_MAX = 9 };
     unsigned doublings = failures > 0 ? failures - 1 : 0;
     uint64_t wait_ms = (uint64_t)FIRST_MS
                        << (doublings < DOUBLINGS_MAX ? doublings : DOUBLINGS_MAX);
-    return wait_ms < MOST_MS ? wait_ms : MOST_MS;
+    return wait_ms < LONGEST_MS ? wait_ms : LONGEST_MS;
 }
 
 void fc_follow_url(const char *url, const char *type, const char *last, struct fc_buf *out)
@@ -90,7 +91,7 @@ static const char *place_of(const char *id, char out[PLACE_BYTES])
     return out;
 }
 
-static void skip(void *ctx, const char *id, const char *iri, const char *why)
+static void report_skipped(void *ctx, const char *id, const char *iri, const char *why)
 {
     const struct fc_follow *follow = ctx;
     char place[PLACE_BYTES], text[FC_FOLLOW_URL_BYTES_MAX + 400];
@@ -98,7 +99,7 @@ static void skip(void *ctx, const char *id, const char *iri, const char *why)
     follow->setup.skip(follow->setup.ctx, place_of(id, place), text);
 }
 
-static enum fc_err take_document(void *ctx, const char *id, struct fc_span bytes)
+static enum fc_err deliver_document(void *ctx, const char *id, struct fc_span bytes)
 {
     const struct fc_follow *follow = ctx;
     char place[PLACE_BYTES];
@@ -110,15 +111,17 @@ static bool wants_pointers(void *ctx, const char *id)
     struct fc_follow *follow = ctx;
     if (!follow->setup.pointers) {
         fc_follow_position_lacks(&follow->position, FC_FOLLOW_POINTERS);
-        skip(follow, id, NULL,
-             "only references a credential: follow the service's v2 endpoint, or use --pointers");
+        report_skipped(
+            follow, id, NULL,
+            "only references a credential: follow the service's v2 endpoint, or use --pointers");
     }
     return follow->setup.pointers;
 }
 
-/* FC_E_AGAIN: it is temporarily unavailable. After other errors, a retry would not help. */
-static enum fc_err download(struct fc_follow *follow, const struct fc_ces_pointer *pointer,
-                            struct fc_buf *content, struct fc_error *why)
+/* Downloads a referenced document and checks its hash. Returns FC_E_AGAIN if it is temporarily
+ * unavailable; after other errors, a retry would not help. */
+static enum fc_err download_document(struct fc_follow *follow, const struct fc_ces_pointer *pointer,
+                                     struct fc_buf *content, struct fc_error *why)
 {
     unsigned status = 0;
     enum fc_err err = fc_fetch_get(follow->documents, pointer->iri, content, &status, why);
@@ -155,21 +158,22 @@ static enum fc_err wait_or_skip(struct fc_follow *follow, const char *id, const 
     }
     (void)snprintf(text, sizeof text,
                    "%.299s; skipped because the retry period for this page has ended", why);
-    skip(follow, id, iri, text);
+    report_skipped(follow, id, iri, text);
     return FC_OK;
 }
 
-static enum fc_err take_pointer(void *ctx, const char *id, const struct fc_ces_pointer *pointer)
+static enum fc_err fetch_and_deliver(void *ctx, const char *id,
+                                     const struct fc_ces_pointer *pointer)
 {
     struct fc_buf content = {0};
     struct fc_error why;
-    enum fc_err err = download(ctx, pointer, &content, &why);
+    enum fc_err err = download_document(ctx, pointer, &content, &why);
     if (err == FC_OK) {
-        err = take_document(ctx, id, fc_buf_span(&content));
+        err = deliver_document(ctx, id, fc_buf_span(&content));
     } else if (err == FC_E_AGAIN) {
         err = wait_or_skip(ctx, id, pointer->iri, why.text);
     } else if (err != FC_E_NOMEM) {
-        skip(ctx, id, pointer->iri, why.text);
+        report_skipped(ctx, id, pointer->iri, why.text);
         err = FC_OK;
     }
     fc_buf_finish(&content);
@@ -189,6 +193,7 @@ static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, struc
         err = fc_credential_fetch(follow->setup.credential, follow->setup.url, follow->pages,
                                   &request, body, &head, &status, fault);
     fc_buf_finish(&url);
+
     if (err == FC_E_DENIED)
         return fc_error_set(fault, err, "%s: use --any-address if this is intended", fault->text);
     if (err != FC_OK || status == 200)
@@ -205,23 +210,25 @@ static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, struc
                         "the service responded with status %u", status);
 }
 
-static enum fc_err take_page(struct fc_follow *follow, const struct fc_event_list *list,
-                             size_t *events)
+static enum fc_err process_page(struct fc_follow *follow, const struct fc_event_list *list,
+                                size_t *events)
 {
     struct fc_follow_position *position = &follow->position;
-    const struct fc_event_visitor visitor = {follow, take_document, wants_pointers, take_pointer,
-                                             skip};
+    const struct fc_event_visitor visitor = {follow, deliver_document, wants_pointers,
+                                             fetch_and_deliver, report_skipped};
     if (!list->last || strlen(list->last) > FC_FOLLOW_ID_BYTES_MAX) {
         return fc_error_set(follow->fault, FC_E_FORMAT,
                             "the response is not a list of CloudEvents with ids");
     }
     if (strcmp(list->last, position->last) == 0)
         return FC_OK; /* some services repeat the last event */
+
     enum fc_err err = fc_event_list_walk(list, &visitor);
     if (err == FC_OK)
         err = follow->setup.page(follow->setup.ctx);
     if (err != FC_OK)
         return err;
+
     memcpy(position->last, list->last, strlen(list->last) + 1);
     position->waiting_ms = 0;
     *events = list->count;
@@ -239,7 +246,7 @@ enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, struct fc_e
     if (err == FC_OK)
         err = fc_event_list_parse(fc_buf_span(&body), &list, fault);
     if (err == FC_OK && list.count > 0)
-        err = take_page(follow, &list, events);
+        err = process_page(follow, &list, events);
     fc_json_free(list.events);
     fc_buf_finish(&body);
     return err;

@@ -11,7 +11,7 @@ enum {
     FC_FOLLOW_PAGE = 20, /* events per request */
     FC_FOLLOW_PAGE_BYTES_MAX = 32 * 1024 * 1024,
     FC_FOLLOW_URL_BYTES_MAX = 2048,
-    FC_FOLLOW_PATIENCE_MS = 24 * 60 * 60 * 1000,
+    FC_FOLLOW_PATIENCE_MS = 24 * 60 * 60 * 1000, /* the retry period for an unavailable document */
 };
 
 struct fc_follow_setup {
@@ -32,7 +32,8 @@ struct fc_follow_setup {
     enum fc_err (*page)(void *ctx);
 };
 struct fc_follow;
-/* FC_E_ARG: not an http or https URL, or too long; errors of fc_follow_position_load. */
+/* Copies `setup`, whose pointers must outlive the result. Returns FC_E_ARG if the URL is too long
+ * or is not http or https, and the errors of fc_follow_position_load. */
 FC_MUST_USE enum fc_err fc_follow_create(const struct fc_follow_setup *setup,
                                          struct fc_follow **follow);
 void fc_follow_destroy(struct fc_follow *follow); /* NULL is fine */
@@ -45,7 +46,7 @@ FC_MUST_USE enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events,
                                        struct fc_error *fault);
 /* The wait after consecutive failures: it doubles from 1 s to 5 min. */
 uint64_t fc_follow_backoff_ms(unsigned failures);
-/* fc_event_list_url for a URL that may be the service's. Exposed for tests. */
+/* Like fc_event_list_url, but `url` may also be the service's base URL. Exposed for tests. */
 void fc_follow_url(const char *url, const char *type, const char *last, struct fc_buf *out);
 
 #endif
