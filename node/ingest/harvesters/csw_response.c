@@ -11,7 +11,9 @@ enum fc_csw_response_kind fc_csw_response_kind(struct fc_span bytes)
 {
     static const char csw_namespace[] = "opengis.net/cat/csw";
     char root[FC_XML_NAME_BYTES];
-    struct fc_span head = fc_span(bytes.data, bytes.len < 16384 ? bytes.len : 16384), rest = head;
+    enum { HEAD_BYTES = 16384 };
+    struct fc_span head = fc_span(bytes.data, bytes.len < HEAD_BYTES ? bytes.len : HEAD_BYTES);
+    struct fc_span rest = head;
     if (!fc_xml_begins(head) || !fc_xml_next_name(&rest, root))
         return FC_CSW_IS_OTHER;
     if (strcmp(root, "ExceptionReport") == 0 || strcmp(root, "ServiceExceptionReport") == 0)
@@ -61,7 +63,8 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
     }
 
     bool record = by_id ? depth == 1 : depth == 2 && reader->in_results;
-    response->count += record;
+    if (record)
+        response->count++;
     return record && response->record;
 }
 

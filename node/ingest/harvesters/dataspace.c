@@ -48,13 +48,13 @@ struct position {
     uint64_t offset;
     char last_hash[HASH_DIGITS + 1]; /* hash of the last preceding dataset */
     unsigned depth;
-    size_t address; /* length of the page's URL without the fragment */
+    size_t url_len; /* without the fragment */
 };
 
 static struct position position_of(const char *url)
 {
     const char *fragment = strchr(url, '#');
-    struct position position = {.address = fragment ? (size_t)(fragment - url) : strlen(url)};
+    struct position position = {.url_len = fragment ? (size_t)(fragment - url) : strlen(url)};
     for (size_t i = 0; fragment && i < VERSIONS; i++) {
         size_t len = strlen(versions[i].name);
         if (strncmp(fragment + 1, versions[i].name, len) != 0 || fragment[1 + len] != ',')
@@ -101,10 +101,10 @@ static enum fc_err request_body(const char *url, struct fc_buf *body)
 static enum fc_source_lack impact_of_loss(const char *url)
 {
     struct position position = position_of(url);
+    if (position.offset > 0)
+        return FC_SOURCE_LACKS_NONE;
     bool first = position.depth == 0 && !strchr(url, '?');
-    return position.offset > 0 ? FC_SOURCE_LACKS_NONE
-           : first             ? FC_SOURCE_LACKS_ALL
-                               : FC_SOURCE_LACKS_PART;
+    return first ? FC_SOURCE_LACKS_ALL : FC_SOURCE_LACKS_PART;
 }
 
 /* -- versions ---------------------------------------------------------------------------------- */
@@ -125,19 +125,24 @@ static const char *text_in(const struct fc_json_value *object, const char *name)
 static bool recognises(const struct fc_source_page *page)
 {
     struct fc_json_value *response = NULL;
-    bool recognises = fc_span_contains(page->body, "protocolVersions") &&
-                      fc_json_parse(page->body, &response, NULL) == FC_OK && versions_in(response);
+    bool has_versions = fc_span_contains(page->body, "protocolVersions") &&
+                        fc_json_parse(page->body, &response, NULL) == FC_OK &&
+                        versions_in(response);
     fc_json_free(response);
-    return recognises;
+    return has_versions;
 }
 
 /* Also matches "v0.8" and "2024-01". */
 static bool is_version(const char *name, const char *known)
 {
-    size_t year = strcspn(known, "-");
-    name += name[0] == 'v';
-    bool zero = known[year] && strncmp(name, known, year + 1) == 0 && name[year + 1] == '0';
-    return strcmp(zero ? name + year + 2 : name, zero ? known + year + 1 : known) == 0;
+    if (name[0] == 'v')
+        name++;
+    size_t dash = strcspn(known, "-");
+    bool has_leading_zero =
+        known[dash] && strncmp(name, known, dash + 1) == 0 && name[dash + 1] == '0';
+    if (has_leading_zero)
+        return strcmp(name + dash + 2, known + dash + 1) == 0;
+    return strcmp(name, known) == 0;
 }
 
 /* The base URL for a version's requests. A path is relative to the version document's location
@@ -154,8 +159,11 @@ static bool base_of(const char *from, const char *path, char base[FC_FETCH_URL_B
     bool from_host =
         origin_len < root_len && strncmp(path, from + origin_len, root_len - origin_len) == 0;
     size_t kept = from_host ? origin_len : root_len;
-    int size = snprintf(base, FC_FETCH_URL_BYTES, "%.*s%s%.*s", is_absolute ? 0 : (int)kept, from,
-                        is_absolute || len == 0 || path[0] == '/' ? "" : "/", (int)len, path);
+    if (is_absolute)
+        kept = 0;
+    bool needs_slash = !is_absolute && len > 0 && path[0] != '/';
+    int size = snprintf(base, FC_FETCH_URL_BYTES, "%.*s%s%.*s", (int)kept, from,
+                        needs_slash ? "/" : "", (int)len, path);
     return size > 0 && size < FC_FETCH_URL_BYTES;
 }
 
@@ -164,7 +172,8 @@ bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const ch
     struct fc_json_value *response = NULL;
     size_t len = strcspn(url, "?#");
     bool listed = false;
-    len -= len > 0 && url[len - 1] == '/';
+    if (len > 0 && url[len - 1] == '/')
+        len--;
     if (fc_json_parse(body, &response, NULL) != FC_OK)
         return false;
     const struct fc_json_value *list = versions_in(response);
@@ -321,9 +330,11 @@ static void link_from_header(const struct fc_source_page *page, const struct pos
     bool is_catalog_request =
         query && path_len > len && memcmp(page->next + path_len - len, request, len) == 0;
     struct position next_position = {.version = position->version, .depth = position->depth};
-    int size = is_catalog_request
-                   ? snprintf(address, sizeof address, "%.*s%s", (int)own_len, page->url, query)
-                   : snprintf(address, sizeof address, "%s", page->next);
+    int size;
+    if (is_catalog_request)
+        size = snprintf(address, sizeof address, "%.*s%s", (int)own_len, page->url, query);
+    else
+        size = snprintf(address, sizeof address, "%s", page->next);
     add_link(leads, address, (size_t)size, &next_position);
 }
 
@@ -340,7 +351,7 @@ static void link_by_offset(const struct fc_source_page *page, const struct fc_js
     hash_dataset_id(fc_dsp_item(datasets, count - 1), next_position.last_hash);
     next_position.offset += items;
     if (strcmp(next_position.last_hash, position->last_hash) != 0)
-        add_link(leads, page->url, position->address, &next_position);
+        add_link(leads, page->url, position->url_len, &next_position);
 }
 
 /* The endpoint of a nested catalogue that has no content of its own. */
@@ -375,9 +386,12 @@ static size_t link_sub_catalogues(const struct fc_source_page *page,
             len--;
         int size = snprintf(address, sizeof address, "%.*s/catalog/request", (int)len,
                             endpoint ? endpoint : "");
-        bool itself = (size_t)size == position->address &&
-                      strncmp(address, page->url, position->address) == 0;
-        if (len > 0 && !itself && (size_t)size < sizeof address && found++ < limit && leads)
+        bool is_this_page = (size_t)size == position->url_len &&
+                            strncmp(address, page->url, position->url_len) == 0;
+        if (len == 0 || is_this_page || (size_t)size >= sizeof address)
+            continue;
+        found++;
+        if (found <= limit && leads)
             add_link(leads, address, (size_t)size, &next_position);
     }
     return found > limit ? found - limit : 0;
@@ -432,7 +446,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         return read_versions(catalogue, page, fault);
     size_t len = strcspn(page->url, "?#");
     /* The connector is the URL without the request's path and the version. */
-    len -= len > sizeof request ? sizeof request - 1 : 0;
+    if (len > sizeof request)
+        len -= sizeof request - 1;
     snprintf(connector, sizeof connector, "%.*s", (int)len, page->url);
     connector[fc_offered_connector(connector)] = 0;
     enum fc_err err = fc_offered_read(catalogue, page->url, connector, page->body, fault);

@@ -35,10 +35,10 @@ static const char *const conventional_paths[] = {
 static bool has_remote_context(struct fc_span body)
 {
     const uint8_t *brace = memchr(body.data, '{', body.len);
-    struct fc_span context =
-        brace ? fc_json_skim_member(fc_span(brace, body.len - (size_t)(brace - body.data)),
-                                    "@context")
-              : fc_span("", 0);
+    if (!brace)
+        return false;
+    struct fc_span object = fc_span(brace, body.len - (size_t)(brace - body.data));
+    struct fc_span context = fc_json_skim_member(object, "@context");
     return context.len > 0 && context.data[0] != '{' && !fc_span_contains(context, "schema.org");
 }
 

@@ -57,12 +57,13 @@ static bool recognises(const struct fc_source_page *page)
     bool may_be_list = named || memmem(page->body.data, page->body.len, "specversion", 11);
     if (!may_be_list || fc_json_parse(page->body, &list, NULL) != FC_OK)
         return false;
-    bool recognises =
-        fc_json_kind(list) == FC_JSON_ARRAY &&
-        (fc_json_count(list) > 0 ? fc_json_get_text(fc_json_at(list, 0), "specversion") != NULL
-                                 : named);
+    bool is_list = false;
+    if (fc_json_kind(list) == FC_JSON_ARRAY && fc_json_count(list) > 0)
+        is_list = fc_json_get_text(fc_json_at(list, 0), "specversion") != NULL;
+    else if (fc_json_kind(list) == FC_JSON_ARRAY)
+        is_list = named;
     fc_json_free(list);
-    return recognises;
+    return is_list;
 }
 
 static void link_next_page(const char *url, const char *last, const struct fc_source_leads *leads)
@@ -161,9 +162,9 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     if (!parse_hash_fragment(page->url, &pointer, &url_len))
         return read_events(catalogue, page, fault);
     err = fc_ces_pointer_check(&pointer, page->body, fault);
-    return err == FC_OK        ? fc_signed_add(catalogue, page->url, page->body)
-           : err == FC_E_NOMEM ? err
-                               : FC_E_FORMAT;
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_E_FORMAT;
+    return fc_signed_add(catalogue, page->url, page->body);
 }
 
 const struct fc_harvester fc_events_harvester = {.name = "events",

@@ -27,8 +27,9 @@ static enum fc_err create_fetches(struct fc_follow *follow)
         .accept = "application/vc+jwt, application/ld+json, application/json, */*;q=0.5",
         .public_only = !follow->setup.any_address};
     enum fc_err err = fc_fetch_create(&pages, &follow->pages);
-    return err == FC_OK && follow->setup.pointers ? fc_fetch_create(&documents, &follow->documents)
-                                                  : err;
+    if (err == FC_OK && follow->setup.pointers)
+        err = fc_fetch_create(&documents, &follow->documents);
+    return err;
 }
 
 enum fc_err fc_follow_create(const struct fc_follow_setup *setup, struct fc_follow **follow)
