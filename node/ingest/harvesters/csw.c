@@ -2,6 +2,7 @@
 #include "node/ingest/harvesters/harvesters.h"
 
 #include "node/formats/convert/iso/record.h"
+#include "node/ingest/harvesters/csw_paging.h"
 #include "node/ingest/harvesters/csw_request.h"
 #include "node/ingest/harvesters/csw_response.h"
 #include "store/util/ascii.h"
@@ -121,150 +122,6 @@ static enum fc_err add_dcat(struct fc_catalogue *catalogue, const struct fc_sour
     return err;
 }
 
-struct fc_csw_transition {
-    enum { FC_CSW_CONTINUE, FC_CSW_DONE, FC_CSW_GIVE_UP } outcome;
-    bool skips; /* the record at the last request's start cannot be read */
-    struct fc_csw_request next;
-};
-
-enum { CONSECUTIVE_FAILURES_MAX = 5 }; /* then the server is failing, not its records */
-
-static bool has_failed(const struct fc_csw_response *response)
-{
-    return response->kind != FC_CSW_IS_RECORDS || response->problem[0];
-}
-
-/* Capabilities that list no schema may still serve ISO; the trial shows it. */
-static unsigned best_schema(unsigned offered)
-{
-    unsigned schema = 0;
-    while (schema < FC_CSW_SCHEMAS && !(offered & (1U << schema)))
-        schema++;
-    return schema < FC_CSW_SCHEMAS ? schema : FC_CSW_ISO19139;
-}
-
-/* A schema that the source's URL asks for is kept. */
-static void after_source(const char *url, struct fc_csw_request *next)
-{
-    char asked[100];
-    (void)fc_csw_parameter(url, "outputSchema", asked, sizeof asked);
-    unsigned schema = fc_csw_schema_of(asked);
-    next->step = schema < FC_CSW_SCHEMAS ? FC_CSW_TRIAL : FC_CSW_CAPABILITIES;
-    next->schema = schema < FC_CSW_SCHEMAS ? schema : 0;
-}
-
-/* Gives up the order first, then the filter for changes, then the schema. */
-static void after_trial(const struct fc_csw_response *response,
-                        struct fc_csw_transition *transition)
-{
-    struct fc_csw_request *next = &transition->next;
-    if (!has_failed(response)) {
-        next->step = FC_CSW_PAGE;
-        next->start = 1;
-        next->size = FC_CSW_PAGE_RECORDS;
-        next->total = response->total;
-    } else if (next->sort < FC_CSW_UNSORTED) {
-        next->sort++;
-    } else if (next->since > 0) {
-        next->sort = next->since = 0;
-    } else if (next->schema != FC_CSW_DUBLIN_CORE) {
-        next->sort = 0;
-        next->schema = FC_CSW_DUBLIN_CORE;
-    } else {
-        transition->outcome = FC_CSW_GIVE_UP;
-    }
-}
-
-/* The server's own DCAT has other keys than its Dublin Core. */
-static bool can_fall_back(const struct fc_csw_request *request)
-{
-    return request->step == FC_CSW_PAGE && request->schema < FC_CSW_DCAT;
-}
-
-/* Moves past `records` records, and doubles a page size that failures have reduced. */
-static void advance(struct fc_csw_transition *transition, unsigned records)
-{
-    struct fc_csw_request *next = &transition->next;
-    next->step = FC_CSW_PAGE;
-    next->start += records;
-    next->size = next->size < FC_CSW_PAGE_RECORDS / 2 ? 2 * next->size : FC_CSW_PAGE_RECORDS;
-    next->received = 0;
-    if (next->total > 0 && next->start > next->total)
-        transition->outcome = FC_CSW_DONE;
-}
-
-/* One record can fail a whole page, so the page is halved until that record is alone. */
-static void after_failure(struct fc_csw_transition *transition)
-{
-    struct fc_csw_request *next = &transition->next;
-    if (next->received > 0) {
-        advance(transition, next->received);
-    } else if (next->size > 1) {
-        next->step = FC_CSW_PAGE;
-        next->size /= 2;
-    } else if (can_fall_back(next)) {
-        next->step = FC_CSW_FALLBACK;
-    } else {
-        next->failures++;
-        if (next->failures > CONSECUTIVE_FAILURES_MAX) {
-            transition->outcome = FC_CSW_GIVE_UP;
-            return;
-        }
-        transition->skips = true;
-        advance(transition, 1);
-    }
-}
-
-/* The position moves by the records that arrived. Servers cap maxRecords, and some compute
- * nextRecord from the request or always say 0, so it only hints that records were left out. */
-static void after_page(const struct fc_csw_response *response, struct fc_csw_transition *transition)
-{
-    struct fc_csw_request *next = &transition->next;
-    unsigned count = response->count;
-    if (next->schema == FC_CSW_DCAT && count > 0 && response->returned > 0)
-        count = response->returned; /* one rdf:RDF may hold them all */
-    next->total = response->total;
-
-    unsigned end = next->start + count;
-    bool more = response->has_total ? end <= next->total : response->next > next->start;
-    bool left_out = more && (count == 0 || (count < next->size && response->next != end));
-    if (!more) {
-        transition->outcome = FC_CSW_DONE;
-    } else if (left_out && can_fall_back(next)) {
-        next->step = FC_CSW_FALLBACK;
-        next->received = count;
-    } else if (count == 0) {
-        after_failure(transition);
-    } else {
-        next->failures = 0;
-        advance(transition, count);
-    }
-}
-
-/* Returns what follows the request for `url`, given its response. */
-static struct fc_csw_transition csw_move_after(const char *url,
-                                               const struct fc_csw_response *response)
-{
-    struct fc_csw_transition transition = {.outcome = FC_CSW_CONTINUE,
-                                           .next = fc_csw_request_of(url)};
-    struct fc_csw_request *next = &transition.next;
-    if (next->step == FC_CSW_SOURCE) {
-        after_source(url, next);
-    } else if (next->step == FC_CSW_CAPABILITIES) {
-        next->schema = best_schema(response->offered);
-        next->step = next->since > 0 ? FC_CSW_SIZE : FC_CSW_TRIAL;
-    } else if (next->step == FC_CSW_SIZE) {
-        next->step = FC_CSW_TRIAL;
-    } else if (next->step == FC_CSW_TRIAL) {
-        after_trial(response, &transition);
-    } else if (has_failed(response)) {
-        after_failure(&transition);
-    } else {
-        after_page(response, &transition);
-    }
-    return transition;
-}
-
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              struct fc_error *fault)
 {
@@ -277,7 +134,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     if (err != FC_OK)
         return err;
 
-    const struct fc_csw_transition transition = csw_move_after(page->url, &response);
+    const struct fc_csw_transition transition = fc_csw_paging_next(page->url, &response);
     const char *problem = response.problem[0] ? response.problem : "the server returns no records";
     if (response.kind == FC_CSW_IS_OTHER || transition.outcome == FC_CSW_GIVE_UP)
         return fc_error_set(fault, FC_E_FORMAT, "%s", problem);
