@@ -10,7 +10,8 @@
 
 enum { INDENT = 14 };
 
-static struct fc_span fetch_list(struct fc_client *client)
+/* Returns the conditions as JSON text, valid until the client's next call; empty on failure. */
+static struct fc_span fetch_conditions(struct fc_client *client)
 {
     struct fc_unpack in;
     if (fc_client_call(client, FC_VERB_CONDITIONS, NULL, &in) != FC_OK)
@@ -23,7 +24,7 @@ void fc_status_conditions_json(const struct fc_cli *cli, struct fc_client *clien
                                struct fc_json *json)
 {
     fc_json_time(json, "last_backup", fc_last_backup_ms(&cli->home));
-    const struct fc_span list = fetch_list(client);
+    const struct fc_span list = fetch_conditions(client);
     if (list.len > 0)
         fc_json_made(json, "conditions", list);
     else
@@ -65,7 +66,7 @@ void fc_status_conditions_print(const struct fc_cli *cli, struct fc_client *clie
         printf("backup      %s ago\n",
                fc_clock_age(now_ms > backup_ms ? now_ms - backup_ms : 0, age));
     struct fc_json_value *list = NULL;
-    if (fc_json_parse(fetch_list(client), &list, NULL) != FC_OK)
+    if (fc_json_parse(fetch_conditions(client), &list, NULL) != FC_OK)
         return;
     for (size_t i = 0; i < fc_json_count(list); i++)
         print_condition(cli, fc_json_at(list, i));

@@ -5,6 +5,7 @@
 #include "node/os/terminal.h"
 #include "node/state/home/state_file.h"
 
+/* Returns the report as JSON text, valid until the client's next call; empty on failure. */
 static struct fc_span fetch_report(struct fc_client *client)
 {
     struct fc_unpack in;

@@ -1,5 +1,5 @@
-/* The lines of `status` on settled charters and on findings. A node of a release up to 0.4 has
- * none. */
+/* The lines of `fedcat status` about settled charters and governance warnings. Nodes of release 0.4
+ * and earlier report neither. */
 #ifndef FC_NODE_CMD_NODE_STATUS_GOVERNANCE_H
 #define FC_NODE_CMD_NODE_STATUS_GOVERNANCE_H
 

@@ -7,27 +7,28 @@
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 
-/* The node answers a slice at a time, and does its other work in between. */
-static void fetch(struct fc_client *client, struct fc_label_alerts *alerts)
+/* The node answers in pages, so that it can do other work in between. `remaining` and `position`
+ * are its cursor, which is sent back unchanged. */
+static void fetch_alerts(struct fc_client *client, struct fc_label_alerts *alerts)
 {
-    struct fc_span left = {0};
+    struct fc_span remaining = {0};
     uint64_t position = 0;
     do {
         struct fc_buf arguments = {0};
         struct fc_unpack in;
         fc_pack_array(&arguments, 2);
-        fc_pack_bin(&arguments, left);
+        fc_pack_bin(&arguments, remaining);
         fc_pack_uint(&arguments, position);
         if (fc_client_call(client, FC_VERB_LABEL_ALERTS, &arguments, &in) != FC_OK)
             return;
         fc_unpack_array(&in, 3, 3);
         fc_label_alerts_unpack(alerts, &in);
-        left = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+        remaining = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
         position = fc_unpack_uint(&in, UINT32_MAX);
-    } while (left.len > 0);
+    } while (remaining.len > 0);
 }
 
-static void print(struct fc_client *client, const struct fc_label_alerts *alerts)
+static void print_alerts(struct fc_client *client, const struct fc_label_alerts *alerts)
 {
     const uint64_t now_ms = fc_clock_wall_ms();
     for (uint32_t i = 0; i < alerts->count; i++) {
@@ -51,10 +52,10 @@ void fc_status_labels_report(struct fc_client *client, struct fc_json *json)
     struct fc_label_alerts *alerts = calloc(1, sizeof *alerts);
     if (!alerts)
         return;
-    fetch(client, alerts);
+    fetch_alerts(client, alerts);
     if (json)
         fc_label_alerts_json(json, alerts);
     else
-        print(client, alerts);
+        print_alerts(client, alerts);
     free(alerts);
 }

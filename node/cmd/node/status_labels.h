@@ -4,7 +4,8 @@
 
 #include "node/control/cli/client.h"
 
-/* Prints it or, with `json`, adds to that open object. A node of an earlier release has none. */
+/* Adds the alerts to the open object `json`, or prints them if that is NULL. Nodes of earlier
+ * releases report none. */
 void fc_status_labels_report(struct fc_client *client, struct fc_json *json);
 
 #endif

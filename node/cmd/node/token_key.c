@@ -24,7 +24,7 @@ struct key_reader {
     struct fc_error error;
 };
 
-static enum fc_err take_jwk(void *ctx, const struct fc_json_view *jwk)
+static enum fc_err read_jwk(void *ctx, const struct fc_json_view *jwk)
 {
     struct key_reader *reader = ctx;
     const struct fc_json_view *x = fc_json_view_get(jwk, "x");
@@ -51,7 +51,7 @@ static enum fc_err parse_public_file(struct fc_span file, struct key_reader *rea
         memcpy(reader->key->b, file.data + sizeof der_prefix, sizeof reader->key->b);
         return FC_OK;
     }
-    const struct fc_public_keys keys = {&arena, take_jwk, reader, &reader->error};
+    const struct fc_public_keys keys = {&arena, read_jwk, reader, &reader->error};
     enum fc_err err = fc_public_keys_of_file(&keys, file, "");
     fc_arena_finish(&arena);
     return err;
@@ -66,6 +66,7 @@ static enum fc_exit read_public_key(struct fc_cli *cli, const char *given, struc
         strlen(given) == prefix_len + KEY_DIGITS && strncmp(given, point_prefix, prefix_len) == 0;
     if (fc_cli_key(is_point ? given + prefix_len : given, out) == FC_OK)
         return FC_EXIT_OK;
+
     enum fc_err err = fc_file_read(given, PUBLIC_FILE_BYTES, &file);
     if (err == FC_OK)
         err = parse_public_file(fc_buf_span(&file), &reader);
@@ -79,7 +80,8 @@ static enum fc_exit read_public_key(struct fc_cli *cli, const char *given, struc
     return FC_EXIT_USAGE;
 }
 
-/* A relative path would run another program from another directory. Free the result. */
+/* Makes a relative program path absolute, so that it works from any directory. A bare name is left
+ * for the PATH search. The caller frees the result, which is NULL on failure. */
 static char *program_path(const char *word)
 {
     char *path = NULL;
@@ -102,6 +104,7 @@ static enum fc_exit make_command(struct fc_cli *cli, const struct fc_token_key_o
         out->timeout_seconds = FC_SIGN_COMMAND_SECONDS;
     for (int i = 0; program && i < options->word_count; i++)
         fc_program_append_word(&line, i == 0 ? program : options->words[i]);
+
     enum fc_exit status = FC_EXIT_USAGE;
     if (!line.data || fc_buf_check(&line) != FC_OK) {
         status = fc_cli_fail(cli, FC_E_NOMEM, "the command");
@@ -138,6 +141,7 @@ enum fc_exit fc_token_key_create(struct fc_cli *cli, const struct fc_token_key_o
         status = make_command(cli, options, &command);
     if (status != FC_EXIT_OK)
         return status;
+
     if (access(path, F_OK) == 0) {
         fc_cli_warn(cli, "%s: the key already exists and was not changed", path);
         return FC_EXIT_FAILED;

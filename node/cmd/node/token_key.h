@@ -1,4 +1,5 @@
-/* `key new governor --public KEY -- COMMAND`: a key file for a key that stays on a token. */
+/* `fedcat key new governor --public KEY -- COMMAND`: creates the key file for a key that stays on a
+ * hardware token, and signs by running COMMAND. */
 #ifndef FC_NODE_CMD_NODE_TOKEN_KEY_H
 #define FC_NODE_CMD_NODE_TOKEN_KEY_H
 
@@ -11,7 +12,7 @@ struct fc_token_key_options {
     uint64_t timeout_ms; /* 0: the default */
 };
 
-/* Has the command make one test signature, and then writes the file. Prints a failure. */
+/* Checks that the command can sign, and then writes the key file. Prints any error. */
 enum fc_exit fc_token_key_create(struct fc_cli *cli, const struct fc_token_key_options *options,
                                  const char *path, struct fc_key *public_key);
 

@@ -18,18 +18,18 @@
 enum { SETTINGS_BYTES_MAX = 4 * 1024 * 1024, HEX_BYTES = 64 };
 static const char marker[] = "incomplete";
 
-static bool has(const char *path, const char *name)
+static bool has_file(const char *path, const char *name)
 {
-    struct stat about;
-    char *inside = fc_path_join(path, name);
-    const bool is_there = inside && lstat(inside, &about) == 0;
-    free(inside);
-    return is_there;
+    struct stat info;
+    char *child_path = fc_path_join(path, name);
+    const bool exists = child_path && lstat(child_path, &info) == 0;
+    free(child_path);
+    return exists;
 }
 
 bool fc_backup_is_incomplete(const char *path)
 {
-    return has(path, marker);
+    return has_file(path, marker);
 }
 
 static int open_marker(const char *path, int flags)
@@ -60,11 +60,12 @@ static enum fc_backup_state state_of_incomplete(const char *path, const struct f
 enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node_key,
                                      uint64_t *time_ms)
 {
-    struct stat about;
-    if (lstat(path, &about) != 0 || !S_ISDIR(about.st_mode))
+    struct stat info;
+    if (lstat(path, &info) != 0 || !S_ISDIR(info.st_mode))
         return FC_BACKUP_FOREIGN;
-    if (has(path, marker))
+    if (has_file(path, marker))
         return state_of_incomplete(path, node_key);
+
     struct fc_json_value *inventory = NULL;
     struct fc_key owner;
     const bool is_ours = fc_state_file_load(fc_path_join(path, "node.json"),
@@ -74,7 +75,7 @@ enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node
     if (time_ms)
         *time_ms = fc_state_file_number(inventory, "time_ms");
     fc_json_free(inventory);
-    return is_ours && has(path, "store/data.mdb") ? FC_BACKUP_COMPLETE : FC_BACKUP_FOREIGN;
+    return is_ours && has_file(path, "store/data.mdb") ? FC_BACKUP_COMPLETE : FC_BACKUP_FOREIGN;
 }
 
 /* Returns the locked file, or -1 with errno set. */
@@ -92,13 +93,13 @@ static int mark_incomplete(const char *path, const struct fc_key *node_key)
     return -1;
 }
 
-static enum fc_err remove_inside(const char *path, const char *name)
+static enum fc_err remove_child(const char *path, const char *name)
 {
-    char *inside = fc_path_join(path, name);
-    enum fc_err err = inside ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && has(path, name))
-        err = fc_directory_remove(inside);
-    free(inside);
+    char *child_path = fc_path_join(path, name);
+    enum fc_err err = child_path ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && has_file(path, name))
+        err = fc_directory_remove(child_path);
+    free(child_path);
     return err;
 }
 
@@ -110,8 +111,9 @@ enum fc_err fc_backup_begin(const char *path, const struct fc_key *node_key, int
     *lock = mark_incomplete(path, node_key);
     if (*lock >= 0)
         return FC_OK;
+
     const int error = errno;
-    if (remove_inside(path, marker) == FC_OK)
+    if (remove_child(path, marker) == FC_OK)
         rmdir(path);
     errno = error;
     return fc_file_error(error);
@@ -119,12 +121,12 @@ enum fc_err fc_backup_begin(const char *path, const struct fc_key *node_key, int
 
 enum fc_err fc_backup_complete(const char *path)
 {
-    const enum fc_err err = remove_inside(path, marker);
+    const enum fc_err err = remove_child(path, marker);
     return err == FC_OK ? fc_file_sync_directory(path) : err;
 }
 
-/* The mark makes sure that a removal that is cut short leaves nothing that looks complete. A full
- * disk may have no room for it, which must not prevent the removal. */
+/* The backup is marked as incomplete first, so that an interrupted removal leaves nothing that
+ * looks complete. If that fails, as on a full disk, the removal still proceeds. */
 enum fc_err fc_backup_remove(const char *path, const struct fc_key *node_key)
 {
     static const char *const names[] = {"store",          "sources",   "fedcat.yaml",
@@ -132,7 +134,7 @@ enum fc_err fc_backup_remove(const char *path, const struct fc_key *node_key)
     const int lock = mark_incomplete(path, node_key);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < sizeof names / sizeof names[0] && err == FC_OK; i++)
-        err = remove_inside(path, names[i]);
+        err = remove_child(path, names[i]);
     if (lock >= 0)
         close(lock);
     if (err == FC_OK && rmdir(path) != 0)

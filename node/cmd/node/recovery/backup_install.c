@@ -18,20 +18,21 @@
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
-static enum fc_err copy_large(const char *from, const char *to)
+static enum fc_err copy_file(const char *from, const char *to)
 {
     int in = open(from, O_RDONLY | O_CLOEXEC);
     int out = in < 0 ? -1 : open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     enum fc_err err = in < 0 || out < 0 ? fc_file_error(errno) : FC_OK;
     static const size_t chunk_bytes = 1024 * 1024;
     uint8_t *chunk = malloc(chunk_bytes);
-    ssize_t got = 1;
-    while (err == FC_OK && got > 0) {
-        got = chunk ? read(in, chunk, chunk_bytes) : -1;
-        err = got < 0 ? FC_E_IO : fc_file_write_all(out, fc_span(chunk, (size_t)got));
+    ssize_t bytes_read = 1;
+    while (err == FC_OK && bytes_read > 0) {
+        bytes_read = chunk ? read(in, chunk, chunk_bytes) : -1;
+        err = bytes_read < 0 ? FC_E_IO : fc_file_write_all(out, fc_span(chunk, (size_t)bytes_read));
     }
     if (err == FC_OK && fsync(out) != 0)
         err = fc_file_error(errno);
+
     free(chunk);
     if (in >= 0)
         close(in);
@@ -40,7 +41,7 @@ static enum fc_err copy_large(const char *from, const char *to)
     return err;
 }
 
-/* Every plain file of one directory into another, which is made. */
+/* Creates `to` and copies the regular files of `from` into it. */
 static enum fc_err copy_directory(const char *from, const char *to)
 {
     struct fc_directory files;
@@ -48,12 +49,12 @@ static enum fc_err copy_directory(const char *from, const char *to)
     if (err == FC_OK && mkdir(to, 0700) != 0)
         err = fc_file_error(errno);
     for (size_t i = 0; i < files.count && err == FC_OK; i++) {
-        struct stat about;
+        struct stat info;
         char *target = fc_path_join(to, files.entries[i].name);
         if (!target)
             err = FC_E_NOMEM;
-        else if (stat(files.entries[i].path, &about) == 0 && S_ISREG(about.st_mode))
-            err = copy_large(files.entries[i].path, target);
+        else if (stat(files.entries[i].path, &info) == 0 && S_ISREG(info.st_mode))
+            err = copy_file(files.entries[i].path, target);
         free(target);
     }
     fc_directory_finish(&files);
@@ -70,9 +71,9 @@ static void remove_directory(const char *path)
     rmdir(path);
 }
 
-/* Opens the copy, checks it page by page, and gives its arrival log a new epoch: what peers
- * remember of the old log is not true of this one. */
-static enum fc_err renew(const char *path, struct fc_digest *digest)
+/* Opens the copy, checks it page by page, and gives its arrival log a new epoch, because the
+ * positions that peers remember in the old log are not valid in this one. */
+static enum fc_err verify_and_reset_epoch(const char *path, struct fc_digest *digest)
 {
     struct fc_replica *replica = NULL;
     enum fc_err err = fc_backup_open_store(path, &replica);
@@ -107,7 +108,7 @@ static enum fc_err restore_inventory(const struct fc_cli *cli, const char *backu
 }
 
 /* Puts the new store in the old one's place; the old one stays beside it under another name. */
-static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *store)
+static enum fc_err replace_store(struct fc_cli *cli, const char *staged, const char *store)
 {
     if (access(store, F_OK) == 0) {
         char *old_path = NULL;
@@ -120,7 +121,7 @@ static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *s
         fc_cli_warn(cli, "the previous store was moved to %s. %s", old_path, fc_old_store_warning);
         free(old_path);
     }
-    if (rename(fresh, store) != 0)
+    if (rename(staged, store) != 0)
         return fc_file_error(errno);
     return fc_file_sync_directory(store);
 }
@@ -141,48 +142,51 @@ static void report(const struct fc_cli *cli, const struct fc_digest *digest, boo
     }
 }
 
-enum fc_exit fc_backup_install(struct fc_cli *cli, const char *path, bool force, bool guided)
+enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool force, bool guided)
 {
     struct fc_digest digest = {0};
-    char *from = fc_path_join(path, "store"), *fresh = fc_home_path(&cli->home, "store.restore");
+    char *from = fc_path_join(backup, "store"), *staged = fc_home_path(&cli->home, "store.restore");
     char *store = fc_home_path(&cli->home, "store");
-    enum fc_err err = from && fresh && store ? fc_home_create(&cli->home) : FC_E_NOMEM;
+    enum fc_err err = from && staged && store ? fc_home_create(&cli->home) : FC_E_NOMEM;
     if (err == FC_OK) {
-        remove_directory(fresh); /* of an attempt that was cut off */
-        err = copy_directory(from, fresh);
+        remove_directory(staged); /* left by an interrupted attempt */
+        err = copy_directory(from, staged);
     }
     if (err == FC_OK)
-        err = renew(fresh, &digest);
+        err = verify_and_reset_epoch(staged, &digest);
     if (err == FC_OK) {
-        rmdir(store); /* an empty one, as init makes it */
+        rmdir(store); /* succeeds only for the empty one that init creates */
         err = force || access(store, F_OK) != 0 ? FC_OK : FC_E_KNOWN;
     }
-    /* The store comes last, so that an interrupted restore leaves none that is unmarked. */
+
+    /* The store is installed last, so that it is never in place without the "restored" mark. */
     if (err == FC_OK)
-        err = fc_backup_copy_settings(path, cli->home.path);
+        err = fc_backup_copy_settings(backup, cli->home.path);
     if (err == FC_OK)
-        err = restore_inventory(cli, path, fresh);
+        err = restore_inventory(cli, backup, staged);
     if (err == FC_OK)
         err = fc_restored_mark(&cli->home);
     if (err == FC_OK)
-        err = exchange(cli, fresh, store);
+        err = replace_store(cli, staged, store);
+
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_E_KNOWN) {
         fc_cli_warn(cli, "%s: a store already exists; use --force to move it aside", store);
         status = FC_EXIT_FAILED;
     } else if (err == FC_E_MISSING) {
         fc_cli_warn(cli, "%s: no backup found; expected a directory written by fedcat backup",
-                    path);
+                    backup);
         status = FC_EXIT_MISSING;
     } else if (err != FC_OK) {
-        status = fc_cli_fail(cli, err, "%s", path);
+        status = fc_cli_fail(cli, err, "%s", backup);
     } else {
         report(cli, &digest, guided);
     }
-    if (err != FC_OK && fresh)
-        remove_directory(fresh);
+
+    if (err != FC_OK && staged)
+        remove_directory(staged);
     free(from);
-    free(fresh);
+    free(staged);
     free(store);
     return status;
 }

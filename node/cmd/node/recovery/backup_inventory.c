@@ -25,8 +25,10 @@
 #include "store/util/os/path.h"
 
 enum { INVENTORY_BYTES = FC_BACKUP_INVENTORY_BYTES };
-static const char in_backup[] = "node.json", in_home[] = "restored-from.json";
+static const char name_in_backup[] = "node.json", name_in_home[] = "restored-from.json";
 
+/* Reads the public half of a key in the home as hexadecimal text. Returns false if it is
+ * unreadable. */
 static bool public_key(const struct fc_home *home, const char *kind, const char *name, char hex[65])
 {
     struct fc_keyfile key;
@@ -124,7 +126,7 @@ static void describe_token_rights(struct fc_json *json, const struct fc_token *t
     fc_json_end(json);
 }
 
-static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
+static enum fc_err write_inventory(const struct fc_home *home, struct fc_buf *out)
 {
     struct fc_token *tokens = NULL;
     char **names = NULL, hex[65];
@@ -132,6 +134,7 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
     enum fc_err err = fc_home_keys(home, "feed", &names, &name_count);
     if (err == FC_OK || err == FC_E_MISSING)
         err = fc_token_list(home, &tokens, &token_count);
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "node_key", public_key(home, "node", "", hex) ? hex : NULL);
@@ -141,6 +144,7 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
         if (public_key(home, "feed", names[i], hex))
             fc_json_text(json, hex, names[i]);
     fc_json_end(json);
+
     if (err == FC_OK)
         err = describe_reading_keys(home, json);
     if (err == FC_OK)
@@ -154,6 +158,7 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
         fc_json_text(json, NULL, tokens[i].name);
     fc_json_end(json);
     fc_json_end(json);
+
     if (err == FC_OK)
         err = fc_json_write(json, out);
     fc_json_destroy(json);
@@ -164,17 +169,17 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
 
 enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup)
 {
-    struct fc_home copy = {0};
+    struct fc_home backup_home = {0};
     struct fc_buf text = {0};
-    char *path = fc_path_join(backup, in_backup);
-    enum fc_err err = path ? fc_home_init(&copy, backup) : FC_E_NOMEM;
+    char *path = fc_path_join(backup, name_in_backup);
+    enum fc_err err = path ? fc_home_init(&backup_home, backup) : FC_E_NOMEM;
     if (err == FC_OK)
-        err = describe(&cli->home, &text);
+        err = write_inventory(&cli->home, &text);
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&text), 0600, false);
     if (err == FC_OK)
-        err = fc_backup_sources_save(&cli->home, &copy);
-    fc_home_finish(&copy);
+        err = fc_backup_sources_save(&cli->home, &backup_home);
+    fc_home_finish(&backup_home);
     fc_buf_finish(&text);
     free(path);
     return err == FC_OK ? FC_EXIT_OK
@@ -187,7 +192,8 @@ static bool has_mark(const struct fc_json_value *inventory, enum fc_mark mark, c
     return fc_json_get(fc_json_get(inventory, "marks"), fc_mark_name(mark, id, name)) != NULL;
 }
 
-/* What an earlier recovery had left to do must not be skipped by restoring a backup. */
+/* Restores the marks for steps that an earlier recovery left pending, so that they are not
+ * skipped. */
 static enum fc_err restore_marks(const struct fc_home *home, const struct fc_json_value *inventory,
                                  const struct fc_ledger *ledger)
 {
@@ -210,13 +216,14 @@ static enum fc_err mark_moved(const struct fc_home *home, const struct fc_json_v
     const struct fc_json_value *feed_keys = fc_json_get(inventory, "feed_keys"), *name;
     const char *hex;
     enum fc_err err = FC_OK;
-    for (void *at = NULL;
-         feed_keys && err == FC_OK && (hex = fc_json_next(feed_keys, &at, &name));) {
+    for (void *cursor = NULL;
+         feed_keys && err == FC_OK && (hex = fc_json_next(feed_keys, &cursor, &name));) {
         struct fc_key key;
-        const struct fc_certificate *standing =
+        const struct fc_certificate *current_certificate =
             fc_cli_key(hex, &key) == FC_OK ? fc_ledger_replaced_key(ledger, &key) : NULL;
-        if (standing && !fc_json_get(feed_keys, fc_hex_of(&standing->feed_key)))
-            err = fc_mark_set(home, FC_MARK_MOVED, standing->participant.b);
+        if (current_certificate &&
+            !fc_json_get(feed_keys, fc_hex_of(&current_certificate->feed_key)))
+            err = fc_mark_set(home, FC_MARK_MOVED, current_certificate->participant.b);
     }
     return err;
 }
@@ -241,9 +248,9 @@ enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
 {
     const struct fc_home *home = &cli->home;
     struct fc_json_value *inventory = NULL;
-    struct fc_home copy = {0};
+    struct fc_home backup_home = {0};
     struct fc_buf text = {0};
-    char *from = fc_path_join(backup, in_backup);
+    char *from = fc_path_join(backup, name_in_backup);
     enum fc_err err = from ? fc_file_read(from, INVENTORY_BYTES, &text) : FC_E_NOMEM;
     if (err == FC_E_MISSING) {
         fc_buf_text(&text, "{}");
@@ -251,20 +258,22 @@ enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
     }
     if (err == FC_OK && fc_json_parse(fc_buf_span(&text), &inventory, NULL) != FC_OK)
         inventory = NULL;
+
     if (err == FC_OK)
-        err = fc_home_init(&copy, backup);
+        err = fc_home_init(&backup_home, backup);
     if (err == FC_OK && is_same_home(home, inventory)) {
-        fc_backup_sources_name_removed(cli, &copy);
+        fc_backup_sources_name_removed(cli, &backup_home);
     } else if (err == FC_OK) {
-        err = fc_backup_sources_restore(home, &copy, inventory, replica);
+        err = fc_backup_sources_restore(home, &backup_home, inventory, replica);
         err = err == FC_OK ? restore_marks(home, inventory, fc_replica_ledger(replica)) : err;
     }
     if (err == FC_OK)
         err = mark_moved(home, inventory, fc_replica_ledger(replica));
     if (err == FC_OK)
-        err = fc_home_write(home, in_home, fc_buf_span(&text), 0600);
+        err = fc_home_write(home, name_in_home, fc_buf_span(&text), 0600);
+
     fc_json_free(inventory);
-    fc_home_finish(&copy);
+    fc_home_finish(&backup_home);
     fc_buf_finish(&text);
     free(from);
     return err;
@@ -288,7 +297,7 @@ struct fc_json_value *fc_inventory_load(const struct fc_home *home)
 {
     struct fc_json_value *inventory = NULL;
     struct fc_buf text = {0};
-    char *path = fc_home_path(home, in_home);
+    char *path = fc_home_path(home, name_in_home);
     if (!path || fc_file_read(path, INVENTORY_BYTES, &text) != FC_OK ||
         fc_json_parse(fc_buf_span(&text), &inventory, NULL) != FC_OK)
         inventory = NULL;
@@ -297,11 +306,11 @@ struct fc_json_value *fc_inventory_load(const struct fc_home *home)
     return inventory;
 }
 
-static bool has_file(const struct fc_home *home, const char *before, const char *name,
-                     const char *after)
+static bool has_file(const struct fc_home *home, const char *prefix, const char *name,
+                     const char *suffix)
 {
     char relative[2 * FC_HOME_NAME_BYTES_MAX];
-    (void)snprintf(relative, sizeof relative, "%s%.96s%s", before, name, after);
+    (void)snprintf(relative, sizeof relative, "%s%.96s%s", prefix, name, suffix);
     return fc_home_has(home, relative);
 }
 
@@ -329,7 +338,7 @@ static void report_lent_keys(const struct fc_cli *cli, const struct fc_json_valu
     }
 }
 
-/* No other node has these, so nothing can tell whether they have changed. */
+/* Warns that local settings may be outdated. No other node has them, so they cannot be checked. */
 static void report_settings(const struct fc_cli *cli, const struct fc_json_value *inventory)
 {
     char date[FC_DATE_TEXT_BYTES];
@@ -343,8 +352,8 @@ static void report_settings(const struct fc_cli *cli, const struct fc_json_value
                 time_ms ? " of " : "", time_ms ? fc_date_text(time_ms, date) : "");
 }
 
-/* The options are shown as a command, so any that is not a plain word is left out. A backup of an
- * earlier release has none. */
+/* Prints the command that recreates a token. Options that are not plain words are left out, because
+ * it may be pasted into a shell. Backups of earlier releases list no options. */
 static void report_token(const struct fc_cli *cli, const struct fc_json_value *inventory,
                          const char *name)
 {
@@ -373,15 +382,17 @@ void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *i
     }
     if (!tokens)
         fc_cli_warn(cli, "programs that publish over HTTP need new tokens: fedcat token new");
+
     if (fc_json_count(fc_json_get(inventory, "grants")) > 0 &&
         !has_file(&cli->home, "grants", "", ""))
         fc_cli_warn(cli,
                     "users' grants are not restored, because some may have been revoked since the "
                     "backup; %s/%s lists them for fedcat grant add",
-                    cli->home.path, in_home);
+                    cli->home.path, name_in_home);
     fc_backup_sources_report(cli, tokens != NULL);
     report_settings(cli, inventory);
     report_lent_keys(cli, fc_json_get(inventory, "reading_keys"), owners, stolen);
+
     for (void *cursor = NULL; keys && fc_json_next(keys, &cursor, &value);) {
         const char *name = fc_json_as_text(value);
         if (name && fc_home_name_fits(name) && !has_file(&cli->home, "keys/feed-", name, ".key"))

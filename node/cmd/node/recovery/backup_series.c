@@ -44,7 +44,8 @@ static enum fc_exit remove_interrupted(struct fc_cli *cli, const struct fc_backu
     return FC_EXIT_OK;
 }
 
-/* On the node's own disk, the reserve and the room for an erasure's copy must remain. */
+/* If the folder is on the node's own disk, that must hold the backup, the copy of the store that an
+ * erasure makes, and the reserve. */
 static enum fc_exit check_space(struct fc_cli *cli, const char *folder, uint64_t store_bytes)
 {
     struct stat target, home;
@@ -62,16 +63,17 @@ static enum fc_exit check_space(struct fc_cli *cli, const char *folder, uint64_t
     return FC_EXIT_FAILED;
 }
 
-/* NULL if out of memory. */
+/* Returns an unused path named after the current time or the next free second, or NULL if out of
+ * memory. */
 static char *next_path(const char *folder)
 {
     for (time_t when = (time_t)(fc_clock_wall_ms() / 1000);; when++) {
         struct tm utc;
-        struct stat about;
+        struct stat info;
         char name[sizeof "fedcat-2026-03-31T031500Z" + 16];
         (void)strftime(name, sizeof name, "fedcat-%Y-%m-%dT%H%M%SZ", gmtime_r(&when, &utc));
         char *path = fc_path_join(folder, name);
-        if (!path || lstat(path, &about) != 0)
+        if (!path || lstat(path, &info) != 0)
             return path;
         free(path);
     }
@@ -93,21 +95,23 @@ enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup
     return *path ? FC_EXIT_OK : fc_cli_fail(cli, FC_E_NOMEM, "%s", series->folder);
 }
 
-struct dated {
+struct dated_backup {
     const char *path;
     uint64_t time_ms;
 };
 
 static int by_time_newest_first(const void *a, const void *b)
 {
-    const struct dated *x = a, *y = b;
+    const struct dated_backup *x = a, *y = b;
     return (x->time_ms < y->time_ms) - (x->time_ms > y->time_ms);
 }
 
-/* One that is dated in the future was made with a wrong clock. It counts as the oldest, or it would
- * stay until that date and displace a real one. */
-static size_t list_complete(const struct fc_backup_series *series, const struct fc_directory *list,
-                            const char *newest, struct dated *out, size_t *foreign)
+/* Lists the complete backups other than `newest`, latest first, and returns their number. A backup
+ * dated in the future was made with a wrong clock. It counts as the oldest, or it would stay until
+ * that date and displace a real one. */
+static size_t list_older_backups(const struct fc_backup_series *series,
+                                 const struct fc_directory *list, const char *newest,
+                                 struct dated_backup *out, size_t *foreign)
 {
     const uint64_t now_ms = fc_clock_wall_ms();
     size_t count = 0;
@@ -118,7 +122,7 @@ static size_t list_complete(const struct fc_backup_series *series, const struct 
             fc_backup_state(entry->path, &series->node_key, &time_ms);
         *foreign += state == FC_BACKUP_FOREIGN;
         if (state == FC_BACKUP_COMPLETE && strcmp(entry->name, strrchr(newest, '/') + 1) != 0)
-            out[count++] = (struct dated){entry->path, time_ms <= now_ms ? time_ms : 0};
+            out[count++] = (struct dated_backup){entry->path, time_ms <= now_ms ? time_ms : 0};
     }
     qsort(out, count, sizeof *out, by_time_newest_first);
     return count;
@@ -129,13 +133,14 @@ enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_s
 {
     struct fc_directory list;
     const enum fc_err err = fc_directory_list(series->folder, name_pattern, &list);
-    struct dated *older = err == FC_OK ? calloc(list.count + 1, sizeof *older) : NULL;
+    struct dated_backup *older = err == FC_OK ? calloc(list.count + 1, sizeof *older) : NULL;
     if (!older) {
         fc_directory_finish(&list);
         return fc_cli_fail(cli, err == FC_OK ? FC_E_NOMEM : err, "%s", series->folder);
     }
+
     size_t foreign = 0;
-    const size_t count = list_complete(series, &list, newest, older, &foreign);
+    const size_t count = list_older_backups(series, &list, newest, older, &foreign);
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = series->keep - 1; i < count; i++)
         if (remove_backup(cli, series, older[i].path,

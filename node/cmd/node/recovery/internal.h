@@ -1,4 +1,6 @@
-/* What the files of node/cmd/node/recovery share with each other only. */
+/* Internal interfaces of backup, restore, takeover and recovery. An "owner" is a participant whose
+ * recovery key was supplied (recovery_keys.h). The "inventory" is a backup's node.json
+ * (backup_inventory.c). Functions that return an exit status print their errors. */
 #ifndef FC_NODE_CMD_NODE_RECOVERY_INTERNAL_H
 #define FC_NODE_CMD_NODE_RECOVERY_INTERNAL_H
 
@@ -15,16 +17,17 @@
 
 /* -- replacement_node.c ------------------------------------------------------------------------ */
 
+/* Describes a new node that replaces a dead one. */
 struct fc_announcement {
     struct fc_key node_key;
-    const struct fc_owners *owners;        /* identified; one of them is the operator */
+    const struct fc_owners *owners;        /* after fc_owners_identify; includes the operator */
     const struct fc_json_value *inventory; /* or NULL */
-    const char *replaces;                  /* the dead node's key, "none", or NULL: find out */
+    const char *replaces;                  /* the dead node's key, "none", or NULL to detect it */
     bool current;                          /* the records were just fetched from a member */
 };
 
-/* Adds the records to this node's store unless it has them, and appends those that a peer needs
- * to `records`. Prints its errors. */
+/* Signs the records that announce the new node, stores those that are new, and appends those that a
+ * peer needs to `records`. */
 enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *announcement,
                               struct fc_buf *records);
 
@@ -52,10 +55,10 @@ enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint1
 
 /* -- backup_inventory.c ------------------------------------------------------------------------ */
 
-/* Prints its errors. */
+/* Writes the inventory and the sources into the backup directory. */
 enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup);
-/* `replica` is the backup's store. A home that has outlived the backup keeps its own sources.
- * Errors of reading and writing files. */
+/* Restores the inventory, sources and marks. `replica` is the backup's store. If the home is the
+ * one that was backed up, it keeps its own sources and marks. Returns file errors. */
 FC_MUST_USE enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
                                              struct fc_replica *replica);
 /* Whether the backed-up node had the key, or had exported it earlier. */
@@ -69,17 +72,19 @@ void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *i
 
 /* -- backup_sources.c -------------------------------------------------------------------------- */
 
-/* These two return the errors of reading and writing files. */
+/* Copies the sources into the backup, without their secrets. Returns file errors. */
 FC_MUST_USE enum fc_err fc_backup_sources_save(const struct fc_home *home,
                                                const struct fc_home *backup);
-/* Sources that the home already has are kept. `replica` is the backup's store. */
+/* Adds the backup's sources, keeping those that the home already has. `replica` is the backup's
+ * store. Returns file errors. */
 FC_MUST_USE enum fc_err fc_backup_sources_restore(const struct fc_home *home,
                                                   const struct fc_home *backup,
                                                   const struct fc_json_value *inventory,
                                                   struct fc_replica *replica);
 /* Warns of each source of the backup that the home lacks. */
 void fc_backup_sources_name_removed(const struct fc_cli *cli, const struct fc_home *backup);
-/* Call it before the node goes on without having heard a peer. Prints its errors. */
+/* Pauses, or warns of, the restored sources that cannot be checked because no peer has answered.
+ * Call it before the node continues without one. */
 enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli);
 /* Pauses the restored sources whose entries have changed since the backup. Prints its errors. */
 enum fc_exit fc_backup_sources_compare(struct fc_cli *cli, struct fc_client *client,
@@ -93,27 +98,33 @@ struct fc_kept_nodes {
     struct fc_client *client;
     const struct fc_config *config;
     struct fc_hash participant;
-    const char *key_path;      /* of its new feed key */
-    const char *key_name;      /* in keys/, or NULL */
-    const struct fc_key *self; /* if it runs this node, which stays even if a thief retired it */
+    const char *key_path; /* of its new feed key */
+    const char *key_name; /* in keys/, or NULL */
+    /* This node's key if the participant runs it, or else NULL. The node is kept even if a thief
+     * retired it. */
+    const struct fc_key *self;
 };
-/* Stores the records and appends them to `records`, unless the key has signed a cut-off already.
- * Lists the nodes. `ledger` has the recovery. Prints its errors. */
+/* Signs a descriptor for each node that stays, and then a cut-off, unless the new key has already
+ * signed one. Stores the records, appends them to `records`, and lists the nodes. `ledger` must
+ * include the recovery. */
 enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledger,
                                 const struct fc_kept_nodes *kept, struct fc_buf *records);
 
 /* -- via_members.c ----------------------------------------------------------------------------- */
 
+/* The members' nodes that --via names. */
 struct fc_recovery_members {
     struct fc_join_request join;
     const char *token_file; /* for reading a private node; or NULL */
     const char *charter;    /* --charter; or NULL */
 };
 
-/* Checks that they belong to this home's federation, or else to `expected`. Close it either way. */
+/* Contacts the nodes, and checks that they belong to this home's federation, or else to `expected`.
+ * Call fc_members_close even on failure. */
 enum fc_exit fc_members_open(struct fc_recovery_members *members, struct fc_cli *cli,
                              const char *const *urls, uint32_t count, const char *expected);
-/* Stores their peers to dial and their governance records. The home needs a node key. */
+/* Fetches and stores their bootstrap peers and governance records. The home must have a node
+ * key. */
 enum fc_exit fc_members_fetch(struct fc_recovery_members *members);
 /* Submits the records to all of them. True if at least one has accepted them all. */
 bool fc_members_submit(struct fc_recovery_members *members, struct fc_span records);
@@ -121,10 +132,12 @@ void fc_members_close(struct fc_recovery_members *members);
 
 /* -- restore_progress.c ------------------------------------------------------------------------ */
 
-/* Identifies a backup by the contents of its database. FC_E_MISSING and other file errors. */
+/* Identifies a backup by the contents of its database. Returns FC_E_MISSING if it has none, or
+ * another file error. */
 FC_MUST_USE enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id);
-/* A guided restore is unfinished until fc_restoring_end; any other, until the node has caught up.
- * File errors. */
+/* Records that the backup `id` is being restored. A `guided` restore, one with --recovery, is
+ * unfinished until fc_restoring_end; any other, until the node has caught up. Returns file
+ * errors. */
 FC_MUST_USE enum fc_err fc_restoring_begin(const struct fc_home *home, const struct fc_hash *id,
                                            bool guided);
 bool fc_restoring_is_unfinished(const struct fc_home *home, const struct fc_hash *id);
