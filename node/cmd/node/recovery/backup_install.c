@@ -21,8 +21,11 @@
 static enum fc_err copy_file(const char *from, const char *to)
 {
     int in = open(from, O_RDONLY | O_CLOEXEC);
-    int out = in < 0 ? -1 : open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    enum fc_err err = in < 0 || out < 0 ? fc_file_error(errno) : FC_OK;
+    int out = -1;
+    if (in >= 0)
+        out = open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    enum fc_err err = out < 0 ? fc_file_error(errno) : FC_OK;
+
     static const size_t chunk_bytes = 1024 * 1024;
     uint8_t *chunk = malloc(chunk_bytes);
     ssize_t bytes_read = 1;

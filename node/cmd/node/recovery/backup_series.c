@@ -120,7 +120,8 @@ static size_t list_older_backups(const struct fc_backup_series *series,
         const struct fc_directory_entry *entry = &list->entries[i];
         const enum fc_backup_state state =
             fc_backup_state(entry->path, &series->node_key, &time_ms);
-        *foreign += state == FC_BACKUP_FOREIGN;
+        if (state == FC_BACKUP_FOREIGN)
+            (*foreign)++;
         if (state == FC_BACKUP_COMPLETE && strcmp(entry->name, strrchr(newest, '/') + 1) != 0)
             out[count++] = (struct dated_backup){entry->path, time_ms <= now_ms ? time_ms : 0};
     }
