@@ -22,7 +22,8 @@ static void remove_secrets(struct fc_source *source)
     fc_login_remove(source->catalogue);
 }
 
-/* The hashes of restricted offers' keys stay out, because they would confirm a guess. */
+/* Saves the hashes of the source's public keys. Those of restricted offers are left out, because
+ * they would let a reader of the backup confirm a guessed key. */
 static enum fc_err save_keys(const struct fc_home *home, const struct fc_home *backup,
                              const char *name)
 {
@@ -60,7 +61,8 @@ struct restoring {
     const char *operator_name;  /* of the operator's feed key */
 };
 
-/* The home has no feed keys yet, but the inventory has their names. */
+/* Finds the participant that the source publishes for. The home has no feed keys yet, so their
+ * names come from the inventory. */
 static bool find_participant(const struct restoring *restoring, const struct fc_source *source,
                              struct fc_hash *id)
 {
@@ -95,8 +97,9 @@ static enum fc_err list_key(void *ctx, const struct fc_entry *entry)
     return fc_buf_check(&listing->keys);
 }
 
-/* What the backup does not list counts as the source's: every restricted offer of its feed and,
- * in a backup of release 0.4 or earlier, every public entry. */
+/* Restores the list of entries that belong to the source. Where the backup has no list, all
+ * candidates are attributed to it: every restricted offer of its feed and, in a backup of release
+ * 0.4 or earlier, every public entry. */
 static enum fc_err restore_keys(const struct restoring *restoring, const struct fc_source *source,
                                 const struct fc_hash *participant)
 {
@@ -118,16 +121,19 @@ static enum fc_err restore_keys(const struct restoring *restoring, const struct 
 
 static enum fc_err restore_source(const struct restoring *restoring, struct fc_source *source)
 {
-    struct fc_source present;
+    struct fc_source existing;
     struct fc_hash participant;
     struct fc_feed feed = {0};
-    const bool is_present = fc_source_find(restoring->home, source->name, &present) == FC_OK;
-    if (is_present && !present.restored.needs_check)
+    const bool is_present = fc_source_find(restoring->home, source->name, &existing) == FC_OK;
+    if (is_present && !existing.restored.needs_check)
         return FC_OK;
+
     const bool has_feed = find_participant(restoring, source, &participant) &&
                           fc_replica_feed_kept(restoring->replica, &participant, &feed) == FC_OK;
     remove_secrets(source);
-    if (!source->restored.needs_check) /* else the backup was made soon after another restore */
+    /* If the backup was made before an earlier restore had been checked, that check still
+     * applies. */
+    if (!source->restored.needs_check)
         source->restored =
             (struct fc_source_restored){.needs_check = true, .version = feed.version};
     source->restored.accepted = 0;
@@ -155,12 +161,12 @@ enum fc_err fc_backup_sources_restore(const struct fc_home *home, const struct f
 
 void fc_backup_sources_name_removed(const struct fc_cli *cli, const struct fc_home *backup)
 {
-    struct fc_source *sources = NULL, present;
+    struct fc_source *sources = NULL, existing;
     size_t count = 0;
     if (fc_source_list(backup, &sources, &count) != FC_OK)
         return;
     for (size_t i = 0; i < count; i++)
-        if (fc_source_find(&cli->home, sources[i].name, &present) == FC_E_MISSING)
+        if (fc_source_find(&cli->home, sources[i].name, &existing) == FC_E_MISSING)
             fc_cli_warn(cli, "source %s was removed after the backup, and is not added again",
                         sources[i].name);
     free(sources);

@@ -16,13 +16,14 @@
 
 enum {
     POLL_US = 50 * 1000,
-    EXPLAIN_US = 5 * 1000 * 1000,
+    EXPLAIN_AFTER_US = 5 * 1000 * 1000,
     LOG_BYTES = 4096, /* a node that fails to start logs a few lines */
 };
 static const char log_name[] = "catch-up.log";
 
-/* fork and not posix_spawn, which cannot ask for a signal when the parent dies. */
-static pid_t spawn(const struct fc_cli *cli, int log)
+/* Runs `fedcat run` with its output in `log`. Uses fork, because posix_spawn cannot ask for a
+ * signal when the parent dies. */
+static pid_t spawn_node(const struct fc_cli *cli, int log)
 {
     char program[] = "fedcat", run[] = "run", home[] = "--home";
     char *arguments[] = {program, run, home, cli->home.path, NULL};
@@ -39,7 +40,7 @@ static pid_t spawn(const struct fc_cli *cli, int log)
     _exit(FC_EXIT_FAILED);
 }
 
-/* For a node that this command started, and that has ended. Its log has the reason. */
+/* Prints the log of a node that this command started and that has exited. */
 static void report_exit(const struct fc_cli *cli, const char *what)
 {
     struct fc_buf text = {0};
@@ -58,11 +59,12 @@ enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run)
         return FC_EXIT_OK;
     char *path = fc_home_path(&cli->home, log_name);
     int log = path ? open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600) : -1;
-    pid_t child = log < 0 ? -1 : spawn(cli, log);
+    pid_t child = log < 0 ? -1 : spawn_node(cli, log);
     enum fc_exit status =
         child > 0 ? FC_EXIT_OK : fc_cli_fail(cli, fc_file_error(errno), "cannot start the node");
     if (log >= 0)
         close(log);
+
     while (status == FC_EXIT_OK && !fc_client_node_runs(cli)) {
         if (waitpid(child, NULL, WNOHANG) != 0) {
             report_exit(cli, "does not start");
@@ -75,6 +77,8 @@ enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run)
     return status;
 }
 
+/* Unpacks one row of the survey. A node also counts as `own` if its operator is one of the
+ * owners. */
 static void read_node(struct fc_unpack *in, const struct fc_owners *owners,
                       struct fc_survey_node *node, char name[FC_TEXT_BYTES_MAX + 1])
 {
@@ -91,13 +95,13 @@ static void read_node(struct fc_unpack *in, const struct fc_owners *owners,
         node->own = fc_key_eq(&owners->list[i].recovery.public_key, &recovery);
 }
 
-static enum fc_err ask(struct fc_client *client, const struct fc_owners *owners, bool afresh,
-                       struct fc_catch_up *run)
+static enum fc_err fetch_survey(struct fc_client *client, const struct fc_owners *owners,
+                                bool restart, struct fc_catch_up *run)
 {
     struct fc_buf arguments = {0};
     struct fc_unpack in;
     fc_pack_array(&arguments, 1);
-    fc_pack_uint(&arguments, afresh);
+    fc_pack_uint(&arguments, restart);
     enum fc_err err = fc_client_call(client, FC_VERB_SURVEY, &arguments, &in);
     run->count = err == FC_OK ? fc_unpack_array(&in, 0, FC_SURVEY_NODES_MAX) : 0;
     run->peers = 0;
@@ -121,50 +125,61 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                               const struct fc_owners *owners, uint64_t wait_ms)
 {
     struct fc_client *client = NULL;
-    struct fc_message_status now = {0};
+    struct fc_message_status node_status = {0};
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
-    /* Ordinary traffic is no progress, or a busy federation would prolong the wait for ever. */
+
+    /* There are two timeouts. During a full sync, the wait ends when nothing has been received
+     * since `transfer_us`. Otherwise it runs from `progress_us`, the last time that a full sync
+     * received data while some node was ahead. Ordinary traffic is not progress, or a busy
+     * federation would prolong the wait for ever. */
     uint64_t progress_us = fc_clock_mono_us(), transfer_us = progress_us, bytes_in = 0;
     bool explained = cli->quiet || cli->json;
-    enum fc_err err = ask(client, owners, run->child == 0, run);
-    while (err == FC_OK && (err = fc_client_status(client, &now)) == FC_OK) {
+    enum fc_err err = fetch_survey(client, owners, run->child == 0, run);
+    while (err == FC_OK && (err = fc_client_status(client, &node_status)) == FC_OK) {
         uint64_t now_us = fc_clock_mono_us();
-        if (now.core.loading == 0 || now.bytes_in != bytes_in)
+        if (node_status.core.loading == 0 || node_status.bytes_in != bytes_in)
             transfer_us = now_us;
-        if (now.bytes_in != bytes_in && now.core.loading > 0 && has_node(run, FC_SURVEY_AHEAD))
+        if (node_status.bytes_in != bytes_in && node_status.core.loading > 0 &&
+            has_node(run, FC_SURVEY_AHEAD))
             progress_us = now_us;
-        bytes_in = now.bytes_in;
-        if (now.core.loading > 0
+        bytes_in = node_status.bytes_in;
+
+        if (node_status.core.loading > 0
                 ? (now_us - transfer_us) / 1000 >= wait_ms
                 : run->result == FC_SURVEY_COMPLETE || (now_us - progress_us) / 1000 >= wait_ms)
             break;
-        if (!explained && now_us - progress_us >= EXPLAIN_US) {
+        if (!explained && now_us - progress_us >= EXPLAIN_AFTER_US) {
             fc_catch_up_name_unheard(cli, run, "still waiting, until --wait is over, for");
             explained = true;
         }
         usleep(POLL_US);
-        err = ask(client, owners, false, run);
+        err = fetch_survey(client, owners, false, run);
     }
-    if (now.core.loading > 0 && run->result > FC_SURVEY_TOO_FEW)
+
+    if (node_status.core.loading > 0 && run->result > FC_SURVEY_TOO_FEW)
         run->result = FC_SURVEY_TOO_FEW;
-    run->disputed = now.disputed;
-    run->needs_pin = now.disputed && has_node(run, FC_SURVEY_BEHIND);
+    run->disputed = node_status.disputed;
+    run->needs_pin = node_status.disputed && has_node(run, FC_SURVEY_BEHIND);
+
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK)
         status = fc_client_fail(cli, client, err,
                                 err == FC_E_FORMAT ? "restart the node, and try again"
                                                    : "the node stopped while catching up");
     fc_client_close(client);
-    if (err != FC_OK && run->child > 0) { /* it opens its socket before its HTTP port */
+    /* A node can still fail to start after it has answered, because it opens its control socket
+     * before its HTTP port. */
+    if (err != FC_OK && run->child > 0) {
         fc_catch_up_stop(run);
         report_exit(cli, "has stopped");
     }
     return status;
 }
 
-/* Why the node does not count; NULL if it does, or if that does not matter. */
-static const char *why_unheard(const struct fc_catch_up *run, const struct fc_survey_node *node)
+/* Returns why the node has not confirmed this one's state, or NULL if it has or that does not
+ * matter. */
+static const char *unheard_reason(const struct fc_catch_up *run, const struct fc_survey_node *node)
 {
     if (node->state == FC_SURVEY_AHEAD)
         return "has newer versions, which have not arrived";
@@ -177,7 +192,7 @@ void fc_catch_up_name_unheard(const struct fc_cli *cli, const struct fc_catch_up
                               const char *heading)
 {
     for (uint32_t i = 0, named = 0; i < run->count; i++) {
-        const char *why = why_unheard(run, &run->nodes[i]);
+        const char *why = unheard_reason(run, &run->nodes[i]);
         if (!why)
             continue;
         if (named++ == 0)
@@ -193,7 +208,7 @@ void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json)
 {
     fc_json_array(json, "unheard");
     for (uint32_t i = 0; i < run->count; i++) {
-        if (!why_unheard(run, &run->nodes[i]))
+        if (!unheard_reason(run, &run->nodes[i]))
             continue;
         fc_json_object(json, NULL);
         fc_json_key(json, "node_key", &run->nodes[i].key);

@@ -12,12 +12,12 @@ enum { FC_CATCH_UP_WAIT_MS = 2 * 60 * 1000 }; /* a peer redials after a minute a
 
 struct fc_catch_up {
     pid_t child; /* the node, if this command started it; otherwise 0 */
-    /* After the wait: */
+    /* The result and the members below are set by fc_catch_up_wait. */
     enum fc_survey_result result;
     struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
     char names[FC_SURVEY_NODES_MAX][FC_TEXT_BYTES_MAX + 1]; /* of their operators */
     uint32_t count;
-    uint32_t peers; /* those that are current */
+    uint32_t peers; /* how many of the nodes are up to date */
     bool disputed;  /* this node has rival charters, and no pin */
     /* A node seems to hold less while this one has rival charters. It may have pinned one of them,
      * and so have applied a revocation that does not count here. */
@@ -26,14 +26,15 @@ struct fc_catch_up {
 
 /* Starts the node unless it runs. It logs to HOME/catch-up.log and ends with this process. */
 enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run);
-/* Waits until all nodes have answered, or for `wait_ms` without progress. The owners' silent nodes
- * do not count. */
+/* Waits until all nodes have answered, or until `wait_ms` pass without progress. It does not wait
+ * for the owners' own nodes. */
 enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                               const struct fc_owners *owners, uint64_t wait_ms);
-/* Names the nodes that do not count, one per line, after `heading`; or prints nothing. */
+/* Prints `heading` and the nodes that are silent, ahead or behind, one per line, if there are
+ * any. */
 void fc_catch_up_name_unheard(const struct fc_cli *cli, const struct fc_catch_up *run,
                               const char *heading);
-/* Adds them to an open object as `unheard`. */
+/* Adds the same nodes to an open object as "unheard". */
 void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json);
 /* Stops the node if this command started it. */
 void fc_catch_up_stop(struct fc_catch_up *run);

@@ -60,6 +60,7 @@ static void check(struct argp_state *state)
         input->via[input->via_count++] = input->path;
         input->path = NULL;
     }
+
     if (input->recovery_count == 0 && (input->via_count > 0 || input->replaces || input->stolen))
         argp_error(state, "missing option: --recovery KEY, the operator's recovery key");
     if (input->charter && input->via_count == 0)
@@ -82,7 +83,8 @@ static enum fc_exit refuse_running(const struct fc_cli *cli)
     return FC_EXIT_BUSY;
 }
 
-static enum fc_exit use_backup(struct fc_cli *cli, const struct input *input)
+/* Installs the backup, unless an unfinished restore of the same backup has already done so. */
+static enum fc_exit install_backup(struct fc_cli *cli, const struct input *input)
 {
     struct fc_hash id;
     bool guided = input->recovery_count > 0;
@@ -90,6 +92,7 @@ static enum fc_exit use_backup(struct fc_cli *cli, const struct input *input)
         fc_cli_warn(cli, "%s: this backup was not finished; use an earlier one", input->path);
         return FC_EXIT_FAILED;
     }
+
     enum fc_err err = fc_restoring_identify(input->path, &id);
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_E_MISSING) {
@@ -101,6 +104,7 @@ static enum fc_exit use_backup(struct fc_cli *cli, const struct input *input)
     }
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", input->path);
+
     if (guided && !input->force && fc_home_has(&cli->home, "store/data.mdb")) {
         if (!fc_restoring_is_unfinished(&cli->home, &id)) {
             fc_cli_warn(cli,
@@ -113,18 +117,20 @@ static enum fc_exit use_backup(struct fc_cli *cli, const struct input *input)
     } else if (fc_client_node_runs(cli)) {
         return refuse_running(cli);
     } else {
-        /* A first store must never be there without the mark, or the command cannot be repeated. */
-        const bool first = !fc_home_has(&cli->home, "store/data.mdb");
-        err = first          ? fc_home_create(&cli->home)
+        /* Record the restore before a first store appears, or an interrupted command could not be
+         * repeated. */
+        const bool is_first_store = !fc_home_has(&cli->home, "store/data.mdb");
+        err = is_first_store ? fc_home_create(&cli->home)
               : input->force ? fc_restoring_end(&cli->home)
                              : FC_OK;
-        if (err == FC_OK && first)
+        if (err == FC_OK && is_first_store)
             err = fc_restoring_begin(&cli->home, &id, guided);
         if (err == FC_OK)
             status = fc_backup_install(cli, input->path, input->force, guided || input->caught_up);
         if (status != FC_EXIT_OK && !fc_home_has(&cli->home, "store/data.mdb"))
             err = fc_restoring_end(&cli->home);
     }
+
     if (status == FC_EXIT_OK && err == FC_OK)
         err = fc_restoring_begin(&cli->home, &id, guided);
     return err == FC_OK ? status : fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
@@ -135,7 +141,7 @@ static enum fc_exit install(struct fc_cli *cli, const struct input *input)
     if ((input->address || input->listen) && fc_client_node_runs(cli))
         return refuse_running(cli);
     if (input->path)
-        return use_backup(cli, input);
+        return install_backup(cli, input);
     if (input->via_count > 0 || fc_home_has(&cli->home, "store/data.mdb"))
         return FC_EXIT_OK;
     fc_cli_warn(cli, "%s: no node found; name a backup directory or a member's URL",
@@ -143,7 +149,7 @@ static enum fc_exit install(struct fc_cli *cli, const struct input *input)
     return FC_EXIT_MISSING;
 }
 
-static void explain_file(const struct fc_cli *cli)
+static void explain_manual_delivery(const struct fc_cli *cli)
 {
     fc_cli_warn(cli,
                 "peers refuse this node until they know it. Give %s/new-node.fcr to the operator "
@@ -154,7 +160,8 @@ static void explain_file(const struct fc_cli *cli)
                 cli->home.path);
 }
 
-/* Sets `*delivered` unless somebody has to pass the file on. */
+/* Writes the announcement to new-node.fcr and submits it to the members. Sets `*delivered` unless
+ * somebody has to pass the file on. */
 static enum fc_exit announce(struct fc_cli *cli, const struct fc_announcement *announcement,
                              struct fc_recovery_members *members, bool *delivered)
 {
@@ -173,7 +180,7 @@ static enum fc_exit announce(struct fc_cli *cli, const struct fc_announcement *a
     return status;
 }
 
-static enum fc_exit identify(struct fc_cli *cli, struct fc_owners *owners)
+static enum fc_exit identify_owners(struct fc_cli *cli, struct fc_owners *owners)
 {
     struct fc_ledger *ledger = NULL;
     enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
@@ -201,13 +208,14 @@ static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *inpu
     if (status == FC_EXIT_OK)
         status = fc_members_fetch(members);
     if (status == FC_EXIT_OK)
-        status = identify(cli, owners);
+        status = identify_owners(cli, owners);
     if (status == FC_EXIT_OK)
         status = announce(cli, &announcement, members, &delivered);
     if (status == FC_EXIT_OK && !delivered)
-        explain_file(cli);
+        explain_manual_delivery(cli);
     if (status == FC_EXIT_OK)
         status = fc_takeover_run(cli, &takeover);
+
     if (takeover.no_peer)
         fc_cli_warn(
             cli,
@@ -222,32 +230,34 @@ static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *inpu
     return status;
 }
 
-/* Changing a node's address in fedcat.yaml, which otherwise stays as its operator wrote it. */
-
 enum { CONFIG_BYTES = 4 * 1024 * 1024 };
 
-/* Replaces a top-level list with one endpoint, or with none if that is "". */
-static void set_list(struct fc_buf *text, const char *key, const char *endpoint)
+/* Replaces the top-level list `key`, which includes its colon, with one endpoint, or with none if
+ * that is "". The old list's continuation lines are dropped; comments and blank lines among them
+ * are kept. */
+static void replace_yaml_list(struct fc_buf *text, const char *key, const char *endpoint)
 {
     struct fc_buf out = {0};
     size_t key_len = strlen(key);
-    bool inside = false, found = false;
+    bool in_old_list = false, found = false;
     char *line = NULL;
     if (asprintf(&line, endpoint[0] ? "%s ['%s']\n" : "%s [%s]\n", key, endpoint) < 0) {
         text->failed = true;
         return;
     }
+
     for (size_t at = 0, len = 0; at < text->len; at += len) {
         const uint8_t *start = text->data + at, *end = memchr(start, '\n', text->len - at);
         len = end ? (size_t)(end - start) + 1 : text->len - at;
         if (len >= key_len && memcmp(start, key, key_len) == 0) {
-            inside = found = true;
+            in_old_list = found = true;
             fc_buf_text(&out, line);
-        } else if (!inside || !strchr(" \t-]", start[0])) {
-            inside = inside && strchr("#\r\n", start[0]);
+        } else if (!in_old_list || !strchr(" \t-]", start[0])) {
+            in_old_list = in_old_list && strchr("#\r\n", start[0]);
             fc_buf_append(&out, start, len);
         }
     }
+
     if (!found) {
         fc_buf_text(&out, "\n");
         fc_buf_text(&out, line);
@@ -271,7 +281,7 @@ static enum fc_err read_or_create(const char *path, struct fc_buf *text, bool *c
     return err;
 }
 
-static enum fc_exit save(struct fc_cli *cli, const char *path, const struct fc_buf *text)
+static enum fc_exit save_config(struct fc_cli *cli, const char *path, const struct fc_buf *text)
 {
     struct fc_config *config = NULL;
     struct fc_error fault = {0};
@@ -289,26 +299,30 @@ static enum fc_exit save(struct fc_cli *cli, const char *path, const struct fc_b
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
 }
 
-/* Creates the file if there is none. `address` is HOST[:PORT] or "none", and `listen` an endpoint;
- * each may be NULL. Prints its errors. */
+/* Sets `announce` and `listen` in fedcat.yaml, creating the file if necessary. `address` is
+ * HOST[:PORT] or "none", and `listen` an endpoint; either may be NULL. Prints its errors. */
 static enum fc_exit address_configure(struct fc_cli *cli, const char *address, const char *listen)
 {
-    char announced[FC_OPERATOR_ENDPOINT_BYTES] = "", bound[FC_OPERATOR_ENDPOINT_BYTES] = "";
+    char announced[FC_OPERATOR_ENDPOINT_BYTES] = "",
+         listen_endpoint[FC_OPERATOR_ENDPOINT_BYTES] = "";
     if (address && strcmp(address, "none") != 0 && fc_operator_endpoint(address, announced))
-        (void)snprintf(bound, sizeof bound, "tcp://0.0.0.0%s", strrchr(announced, ':'));
+        (void)snprintf(listen_endpoint, sizeof listen_endpoint, "tcp://0.0.0.0%s",
+                       strrchr(announced, ':'));
+
     struct fc_buf text = {0};
     bool created = false;
     char *path = fc_home_path(&cli->home, "fedcat.yaml");
     enum fc_err err = path ? read_or_create(path, &text, &created) : FC_E_NOMEM;
     enum fc_exit status = FC_EXIT_OK;
     if (address)
-        set_list(&text, "announce:", announced);
+        replace_yaml_list(&text, "announce:", announced);
     if (address || listen)
-        set_list(&text, "listen:", listen ? listen : bound);
+        replace_yaml_list(&text, "listen:", listen ? listen : listen_endpoint);
+
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s/fedcat.yaml", cli->home.path);
     else if (created || address || listen)
-        status = save(cli, path, &text);
+        status = save_config(cli, path, &text);
     if (status == FC_EXIT_OK && created && !address && !listen)
         fc_cli_note(cli, "no --address: this node only makes outgoing connections");
     fc_buf_finish(&text);
@@ -324,12 +338,14 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struc
         status = install(cli, input);
     if (status != FC_EXIT_OK)
         return status;
+
     status = fc_members_open(members, cli, input->via, input->via_count, input->federation);
     if (status != FC_EXIT_OK) {
         fc_cli_warn(cli, "the restore is not finished: run it again when that node answers, or "
                          "name another member's node");
         return status;
     }
+
     if (input->caught_up && fc_backup_sources_pause_unheard(cli) != FC_EXIT_OK)
         return FC_EXIT_FAILED;
     enum fc_err err = fc_home_create(&cli->home);
@@ -337,10 +353,12 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struc
         err = fc_restored_accept(&cli->home);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", cli->home.path);
+
     if (owners->count > 0 || input->address || input->listen)
         status = address_configure(cli, input->address, input->listen);
     if (status != FC_EXIT_OK)
         return status;
+
     if (owners->count > 0)
         return replace_machine(cli, input, owners, members);
     if (input->caught_up) {
@@ -359,7 +377,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     members.token_file = input.token_file;
     members.charter = input.charter;
-    if (status == FC_EXIT_OK && !input.path) /* nothing is installed: as any command on a node */
+    /* Without a backup to install, find the home as other commands do. */
+    if (status == FC_EXIT_OK && !input.path)
         fc_home_choose(&cli->home, FC_HOME_NODE);
     if (status == FC_EXIT_OK)
         status = restore(cli, &input, &owners, &members);

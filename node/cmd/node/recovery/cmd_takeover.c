@@ -36,6 +36,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
                     cli->home.path);
         return FC_EXIT_MISSING;
     }
+
     struct fc_takeover takeover = {.owners = &owners,
                                    .wait_ms = input.wait_ms,
                                    .caught_up = input.caught_up,
@@ -49,6 +50,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = fc_cli_fail(cli, err, "%s/restored", cli->home.path);
     if (status == FC_EXIT_OK)
         status = fc_takeover_run(cli, &takeover);
+
     if (takeover.no_peer)
         fc_cli_warn(cli, "nothing was taken over: this node is not in sync with any peer (see "
                          "fedcat status). If no other node is left, add --caught-up; versions "

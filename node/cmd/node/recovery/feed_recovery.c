@@ -1,5 +1,8 @@
 /* Feed recovery: the recovery key opens a new incarnation of a feed under a new feed key. Shared by
- * `recover`, `takeover` and `restore`. All these functions print their errors. */
+ * `recover`, `takeover` and `restore`. All these functions print their errors.
+ *
+ * Certificates are ordered by (g, r). The governors raise g when they issue one, with r = 0; each
+ * recovery extends a certificate by raising r. */
 #include "node/cmd/node/recovery/internal.h"
 
 #include <errno.h>
@@ -13,20 +16,22 @@
 
 enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/reference/protocol.md, 11.5.3 */
 
-static const char *const key_parts[] = {"", ".count0", ".count1"};
+static const char *const key_file_suffixes[] = {"", ".count0", ".count1"};
 
-/* A recovery made from an old backup extends an old certificate and so displaces later renewals
- * (docs/reference/protocol.md, 11.5.5). Extending the newest one puts that back in force. */
-static const struct fc_certificate *newest_line(const struct fc_ledger *ledger,
-                                                const struct fc_certificate *standing)
+/* Returns the certificate to extend: the governors' newest one in force with the same recovery key,
+ * or else `current`. A recovery made from an old backup extends an old certificate and so displaces
+ * later renewals (docs/reference/protocol.md, 11.5.5). Extending the newest one puts that back in
+ * force. */
+static const struct fc_certificate *newest_governor_certificate(
+    const struct fc_ledger *ledger, const struct fc_certificate *current)
 {
     const struct fc_held *best = NULL;
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         const struct fc_certificate *other = &held->certificate;
-        if (held->record.type != FC_RECORD_CERTIFICATE || other->r != 0 ||
-            other->g <= standing->g || !fc_hash_eq(&other->participant, &standing->participant) ||
-            !fc_key_eq(&other->recovery_key, &standing->recovery_key) ||
+        if (held->record.type != FC_RECORD_CERTIFICATE || other->r != 0 || other->g <= current->g ||
+            !fc_hash_eq(&other->participant, &current->participant) ||
+            !fc_key_eq(&other->recovery_key, &current->recovery_key) ||
             !fc_ledger_in_force(ledger, &held->record.hash))
             continue;
         if (!best || other->g > best->certificate.g ||
@@ -34,12 +39,12 @@ static const struct fc_certificate *newest_line(const struct fc_ledger *ledger,
              fc_hash_cmp(&held->record.hash, &best->record.hash) < 0))
             best = held;
     }
-    return best ? &best->certificate : standing;
+    return best ? &best->certificate : current;
 }
 
 /* Whether a later feed key waits for a dispute to be settled. It counts on nodes that have pinned
  * its charter, and they would drop all that it signed if an older certificate displaced it. */
-static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_certificate *line,
+static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_certificate *base,
                               uint16_t incarnation)
 {
     bool disputed = false;
@@ -47,9 +52,9 @@ static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_ce
     for (size_t i = 0; disputed && i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         const struct fc_certificate *other = &held->certificate;
-        if (held->record.type == FC_RECORD_CERTIFICATE && other->g > line->g &&
+        if (held->record.type == FC_RECORD_CERTIFICATE && other->g > base->g &&
             other->incarnation > incarnation &&
-            fc_hash_eq(&other->participant, &line->participant) &&
+            fc_hash_eq(&other->participant, &base->participant) &&
             fc_ledger_may_yet_count(ledger, held))
             return true;
     }
@@ -64,17 +69,19 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
     enum fc_err err = fc_ledger_participant(ledger, participant, &owner);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot find the participant");
-    const struct fc_certificate *standing = &owner.certificate->certificate;
-    *out = *newest_line(ledger, standing);
-    if (has_unsettled_key(ledger, out, standing->incarnation)) {
+
+    const struct fc_certificate *current = &owner.certificate->certificate;
+    *out = *newest_governor_certificate(ledger, current);
+    if (has_unsettled_key(ledger, out, current->incarnation)) {
         fc_cli_warn(cli,
                     "%.*s has a newer feed key that depends on a disputed charter. Choose the "
                     "charter with fedcat charter pin HASH, then run this command again",
                     (int)out->name.len, (const char *)out->name.data);
         return FC_EXIT_REFUSED;
     }
-    out->feed_key = standing->feed_key;
-    out->floor = standing->floor == FC_PROVISIONAL_FLOOR ? 0 : standing->floor;
+
+    out->feed_key = current->feed_key;
+    out->floor = current->floor == FC_PROVISIONAL_FLOOR ? 0 : current->floor;
     if (fc_certificate_recover(ledger, held, out) != FC_OK || out->r > RECOVERIES_PER_CERTIFICATE) {
         fc_cli_warn(cli,
                     "%.*s has used up its recoveries (%d per certificate): ask the governors to "
@@ -82,7 +89,9 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
                     (int)out->name.len, (const char *)out->name.data, RECOVERIES_PER_CERTIFICATE);
         return FC_EXIT_REFUSED;
     }
-    out->floor += out->floor == FC_PROVISIONAL_FLOOR; /* a thief chooses the last version */
+
+    /* Step past the reserved value, which a thief could hit by choosing the feed's last version. */
+    out->floor += out->floor == FC_PROVISIONAL_FLOOR;
     if (out->r + skip < RECOVERIES_PER_CERTIFICATE && out->incarnation + skip < UINT16_MAX) {
         out->r += skip;
         out->incarnation = (uint16_t)(out->incarnation + skip);
@@ -102,7 +111,8 @@ enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *c
                         : fc_cli_fail(cli, err, "cannot create the recovery certificate");
 }
 
-static void next_name(const char *name, uint16_t incarnation, char out[FC_HOME_NAME_BYTES_MAX])
+static void temporary_key_name(const char *name, uint16_t incarnation,
+                               char out[FC_HOME_NAME_BYTES_MAX])
 {
     (void)snprintf(out, FC_HOME_NAME_BYTES_MAX, "%.40s-next-%u", name, incarnation);
 }
@@ -118,13 +128,14 @@ static enum fc_err discard_incomplete(const char *path)
     fc_counter_close(counter);
     if (err != FC_E_MISSING && err != FC_E_COUNTER)
         return err;
-    for (size_t i = 0; i < sizeof key_parts / sizeof key_parts[0]; i++) {
+
+    for (size_t i = 0; i < sizeof key_file_suffixes / sizeof key_file_suffixes[0]; i++) {
         char *part = NULL;
-        if (asprintf(&part, "%s%s", path, key_parts[i]) < 0)
+        if (asprintf(&part, "%s%s", path, key_file_suffixes[i]) < 0)
             return FC_E_NOMEM;
-        bool gone = unlink(part) == 0 || errno == ENOENT;
+        bool removed = unlink(part) == 0 || errno == ENOENT;
         free(part);
-        if (!gone)
+        if (!removed)
             return FC_E_IO;
     }
     return FC_OK;
@@ -133,30 +144,32 @@ static enum fc_err discard_incomplete(const char *path)
 enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16_t incarnation,
                                     bool sealed, struct fc_key *key)
 {
-    char next[FC_HOME_NAME_BYTES_MAX];
-    next_name(name, incarnation, next);
+    char temporary_name[FC_HOME_NAME_BYTES_MAX];
+    temporary_key_name(name, incarnation, temporary_name);
     char *path = NULL;
     enum fc_err err = fc_home_create(&cli->home);
     if (err == FC_OK)
-        err = fc_home_key_path(&cli->home, "feed", next, &path);
+        err = fc_home_key_path(&cli->home, "feed", temporary_name, &path);
     if (err == FC_OK)
         err = discard_incomplete(path);
     free(path);
-    return err == FC_OK ? fc_new_node_key(cli, FC_KEY_FEED, next, sealed, key)
-                        : fc_cli_fail(cli, err, "feed key %s", next);
+    return err == FC_OK ? fc_new_node_key(cli, FC_KEY_FEED, temporary_name, sealed, key)
+                        : fc_cli_fail(cli, err, "feed key %s", temporary_name);
 }
 
-/* The old key takes its counter along: it may never sign for this feed again. */
+/* The old key is renamed together with its counter, because it must never sign for this feed
+ * again. */
 enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint16_t incarnation)
 {
-    char next[FC_HOME_NAME_BYTES_MAX];
-    char *made = NULL, *path = NULL, *retired = NULL;
-    next_name(name, incarnation, next);
-    enum fc_err err = fc_home_key_path(&cli->home, "feed", next, &made);
-    if (err == FC_OK && access(made, F_OK) != 0) {
-        free(made);
+    char temporary_name[FC_HOME_NAME_BYTES_MAX];
+    char *new_path = NULL, *path = NULL, *retired = NULL;
+    temporary_key_name(name, incarnation, temporary_name);
+    enum fc_err err = fc_home_key_path(&cli->home, "feed", temporary_name, &new_path);
+    if (err == FC_OK && access(new_path, F_OK) != 0) {
+        free(new_path);
         return FC_EXIT_OK;
     }
+
     if (err == FC_OK)
         err = fc_home_key_path(&cli->home, "feed", name, &path);
     if (err == FC_OK && asprintf(&retired, "%s.retired-%u", path, incarnation - 1u) < 0) {
@@ -166,7 +179,8 @@ enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint1
     if (err == FC_OK)
         err = fc_counter_rename_key(path, retired);
     if (err == FC_OK)
-        err = fc_counter_rename_key(made, path);
+        err = fc_counter_rename_key(new_path, path);
+
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s", path ? path : name);
@@ -174,7 +188,7 @@ enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint1
         fc_cli_note(cli, "new feed key in %s, the old one in %s", path, retired);
     else
         fc_cli_note(cli, "new feed key in %s", path);
-    free(made);
+    free(new_path);
     free(path);
     free(retired);
     return status;

@@ -14,20 +14,21 @@ struct signing {
     const struct fc_kept_nodes *kept;
     const struct fc_certificate *certificate;
     struct fc_keyfile key;
-    struct fc_buf nodes; /* the keys that it has signed for */
+    struct fc_buf nodes; /* the keys of the nodes signed for so far */
     struct fc_buf *records;
-    uint64_t time_ms; /* of all of them */
-    size_t listed;
-    enum fc_err err;
+    uint64_t time_ms; /* the time in every descriptor */
+    size_t listed;    /* nodes printed so far */
+    enum fc_err err;  /* the first error; nothing is signed after it */
 };
 
-/* Does nothing for a node that has been signed for. */
+/* Signs and stores the descriptor, unless one has already been signed for that node. */
 static void sign(struct signing *signing, const struct fc_descriptor *descriptor)
 {
     const struct fc_key *node = &descriptor->node_key;
     for (size_t at = 0; at < signing->nodes.len; at += sizeof *node)
         if (memcmp(signing->nodes.data + at, node, sizeof *node) == 0)
             return;
+
     struct fc_descriptor dated = *descriptor;
     dated.time_ms = signing->time_ms;
     struct fc_buf record = {0};
@@ -45,7 +46,7 @@ static void sign(struct signing *signing, const struct fc_descriptor *descriptor
     fc_buf_finish(&record);
 }
 
-static struct fc_descriptor as_it_is(const struct fc_node *node)
+static struct fc_descriptor current_descriptor(const struct fc_node *node)
 {
     struct fc_descriptor descriptor = {
         .node_key = node->key,
@@ -64,13 +65,13 @@ static void sign_self(struct signing *signing)
     fc_announce_describe(kept->config, &self);
     if (self.endpoint_count == 0 && kept->config->listen_count > 0 &&
         fc_ledger_node(signing->ledger, kept->self, &known) == FC_OK)
-        self = as_it_is(&known);
+        self = current_descriptor(&known);
     sign(signing, &self);
 }
 
 static void sign_kept(void *ctx, const struct fc_node *node)
 {
-    const struct fc_descriptor descriptor = as_it_is(node);
+    const struct fc_descriptor descriptor = current_descriptor(node);
     sign(ctx, &descriptor);
 }
 
@@ -82,7 +83,9 @@ static void sign_all(struct signing *signing)
         sign_self(signing);
     enum fc_err err = fc_ledger_claimed_nodes(ledger, id, sign_kept, signing);
     signing->err = signing->err == FC_OK ? err : signing->err;
-    /* A node that a certificate names would be back once its retirement is void. */
+
+    /* Retire every node that a certificate names and that was not kept above. The cut-off voids the
+     * old key's retirements, which would bring those nodes back. */
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_CERTIFICATE &&
@@ -92,6 +95,7 @@ static void sign_all(struct signing *signing)
                                                   .region = fc_span_str(""),
                                                   .retired = true});
     }
+
     char region[FC_TEXT_BYTES_MAX];
     const struct fc_descriptor cut_off = fc_cut_off_make(
         &signing->key.public_key, signing->nodes.len / sizeof(struct fc_key), region);
@@ -132,12 +136,14 @@ enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledg
     enum fc_err err = fc_ledger_participant(ledger, &kept->participant, &owner);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot find the participant");
+
     signing.certificate = &owner.certificate->certificate;
     if (!fc_ledger_is_cut_off(ledger, &owner.id) &&
         fc_passphrase_open_key(cli, kept->key_path, &signing.key, &status) == FC_OK)
         sign_all(&signing);
     fc_keyfile_wipe(&signing.key);
     fc_buf_finish(&signing.nodes);
+
     if (signing.err != FC_OK)
         status = fc_client_fail(cli, kept->client, signing.err, "cannot sign for the nodes");
     if (status != FC_EXIT_OK)

@@ -38,7 +38,8 @@ enum fc_exit fc_owners_import_reading_keys(struct fc_cli *cli, const struct fc_o
     return status;
 }
 
-/* `paths` are collected first, so that growing the list leaves no secret in freed memory. */
+/* Adds an owner, and takes ownership of `path`. All paths are collected before any key is opened,
+ * so that growing the list leaves no secret in freed memory. */
 static enum fc_exit add_path(struct fc_cli *cli, char *path, struct fc_owners *owners)
 {
     if (!path || !fc_list_room(owners->list, owners->count, owners->cap)) {
@@ -49,7 +50,7 @@ static enum fc_exit add_path(struct fc_cli *cli, char *path, struct fc_owners *o
     return FC_EXIT_OK;
 }
 
-/* Takes over `path`. The list has space for it. */
+/* Takes ownership of `path`. The caller has reserved space in the list. */
 static void add_reading_key(struct fc_owners *owners, char *path, const struct fc_hash *reader,
                             const struct fc_key *public_key)
 {
@@ -95,11 +96,12 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
     struct fc_buf passphrase = {0};
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++) {
-        struct stat about;
-        status = stat(places[i], &about) == 0 && S_ISDIR(about.st_mode)
+        struct stat info;
+        status = stat(places[i], &info) == 0 && S_ISDIR(info.st_mode)
                      ? add_folder(cli, places[i], owners)
                      : add_path(cli, strdup(places[i]), owners);
     }
+
     fc_passphrase_keep(cli, &passphrase);
     for (size_t i = 0; i < owners->count && status == FC_EXIT_OK; i++)
         status =
@@ -108,8 +110,8 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
     return status;
 }
 
-/* Returns why a recovery cannot help it, or NULL. */
-static const char *identify(const struct fc_ledger *ledger, struct fc_owner *owner)
+/* Sets the owner's id and returns NULL, or returns why its key cannot recover a feed. */
+static const char *identify_owner(const struct fc_ledger *ledger, struct fc_owner *owner)
 {
     owner->id = (struct fc_hash){{0}};
     bool disputed = false; /* a pin may void a revocation, and a new machine has no pins */
@@ -139,13 +141,14 @@ enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledg
 {
     size_t usable = 0, kept = 0;
     for (size_t i = 0; i < owners->count; i++)
-        usable += !identify(ledger, &owners->list[i]);
+        usable += !identify_owner(ledger, &owners->list[i]);
+
     for (size_t i = 0; i < owners->count; i++) {
         struct fc_owner *owner = &owners->list[i];
         bool dropped = fc_hash_is_zero(&owner->id) && (is_final || usable == 0);
         if (dropped)
             fc_cli_warn(cli, "%s%s: %s", owner->path, usable ? " was left out" : "",
-                        identify(ledger, owner));
+                        identify_owner(ledger, owner));
         owners->left_out += dropped;
         for (size_t j = 0; j < kept && !dropped; j++)
             dropped = fc_key_eq(&owners->list[j].recovery.public_key, &owner->recovery.public_key);
@@ -153,6 +156,7 @@ enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledg
             free(owner->path);
         else
             owners->list[kept++] = *owner;
+        /* Wipe the slot if its key was moved or dropped. */
         if (kept <= i)
             fc_keyfile_wipe(&owner->recovery);
     }
@@ -161,19 +165,20 @@ enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledg
 }
 
 void fc_owners_leave_out(const struct fc_cli *cli, struct fc_owners *owners,
-                         bool (*test)(void *ctx, const struct fc_owner *owner), void *ctx,
-                         const char *why)
+                         bool (*should_omit)(void *ctx, const struct fc_owner *owner), void *ctx,
+                         const char *reason)
 {
     size_t kept = 0;
     for (size_t i = 0; i < owners->count; i++) {
         struct fc_owner *owner = &owners->list[i];
-        if (test(ctx, owner)) {
-            fc_cli_warn(cli, "%s was left out: %s", owner->path, why);
+        if (should_omit(ctx, owner)) {
+            fc_cli_warn(cli, "%s was left out: %s", owner->path, reason);
             free(owner->path);
             owners->left_out++;
         } else {
             owners->list[kept++] = *owner;
         }
+        /* Wipe the slot if its key was moved or dropped. */
         if (kept <= i)
             fc_keyfile_wipe(&owner->recovery);
     }
@@ -181,7 +186,8 @@ void fc_owners_leave_out(const struct fc_cli *cli, struct fc_owners *owners,
 }
 
 /* The participant whose certificates, old or new, name this feed key; NULL if there is none. */
-static const struct fc_hash *holder(const struct fc_ledger *ledger, const struct fc_key *key)
+static const struct fc_hash *find_key_holder(const struct fc_ledger *ledger,
+                                             const struct fc_key *key)
 {
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
@@ -208,10 +214,11 @@ struct naming {
     struct fc_owners *owners;
 };
 
-/* Takes the name unless another participant has it. `unused`: also from a key that is nobody's,
- * such as the one that `init` creates on a second node. */
-static void offer(const struct naming *naming, struct fc_owner *owner, const char *name,
-                  bool unused)
+/* Gives an owner that has no key name yet this one, unless another participant has it. With
+ * `may_replace_unused`, it may be the name of a key that belongs to nobody, such as the one that
+ * `init` creates on a second node. */
+static void try_name(const struct naming *naming, struct fc_owner *owner, const char *name,
+                     bool may_replace_unused)
 {
     struct fc_keyfile key;
     if (owner->name[0] || !name || !fc_home_name_fits(name))
@@ -219,14 +226,17 @@ static void offer(const struct naming *naming, struct fc_owner *owner, const cha
     for (size_t i = 0; i < naming->owners->count; i++)
         if (strcmp(naming->owners->list[i].name, name) == 0)
             return;
+
     enum fc_err err = read_key(naming->home, name, &key);
-    const struct fc_hash *id = err == FC_OK ? holder(naming->ledger, &key.public_key) : NULL;
-    if (err == FC_E_MISSING || (id ? fc_hash_eq(id, &owner->id) : err == FC_OK && unused))
+    const struct fc_hash *id =
+        err == FC_OK ? find_key_holder(naming->ledger, &key.public_key) : NULL;
+    if (err == FC_E_MISSING ||
+        (id ? fc_hash_eq(id, &owner->id) : err == FC_OK && may_replace_unused))
         (void)snprintf(owner->name, sizeof owner->name, "%s", name);
 }
 
-/* Names that the participants' keys have in this home, apart from temporary ones. */
-static void offer_present(const struct naming *naming)
+/* Tries the names that the owners' keys already have in this home, apart from temporary ones. */
+static void try_existing_names(const struct naming *naming)
 {
     char **names = NULL;
     size_t count = 0;
@@ -236,10 +246,10 @@ static void offer_present(const struct naming *naming)
         struct fc_keyfile key;
         if (strstr(names[i], "-next-") || read_key(naming->home, names[i], &key) != FC_OK)
             continue;
-        const struct fc_hash *id = holder(naming->ledger, &key.public_key);
+        const struct fc_hash *id = find_key_holder(naming->ledger, &key.public_key);
         for (size_t j = 0; id && j < naming->owners->count; j++)
             if (fc_hash_eq(id, &naming->owners->list[j].id))
-                offer(naming, &naming->owners->list[j], names[i], false);
+                try_name(naming, &naming->owners->list[j], names[i], false);
     }
     fc_home_names_free(names, count);
 }
@@ -252,24 +262,28 @@ static const char *key_name_in(const struct fc_json_value *inventory, const stru
     return name && fc_home_name_fits(name) ? name : NULL;
 }
 
-static void offer_others(const struct naming *naming, const struct fc_json_value *inventory,
-                         const char *reserved, struct fc_owner *owner)
+/* Tries the name in the backup's inventory, then the NAME of recovery-NAME.key unless that is
+ * `reserved`, and finally the start of the participant's id. */
+static void try_fallback_names(const struct naming *naming, const struct fc_json_value *inventory,
+                               const char *reserved, struct fc_owner *owner)
 {
     char name[FC_HOME_NAME_BYTES_MAX + 1] = "", id[65];
     for (size_t i = 0; i < fc_ledger_record_count(naming->ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(naming->ledger, i);
         if (held->record.type == FC_RECORD_CERTIFICATE &&
             fc_hash_eq(&held->certificate.participant, &owner->id))
-            offer(naming, owner, key_name_in(inventory, &held->certificate.feed_key), false);
+            try_name(naming, owner, key_name_in(inventory, &held->certificate.feed_key), false);
     }
+
     const char *slash = strrchr(owner->path, '/'), *file = slash ? slash + 1 : owner->path;
     size_t len = strlen(file), prefix = strlen("recovery-"), suffix = strlen(".key");
     if (len > prefix + suffix && strncmp(file, "recovery-", prefix) == 0)
         (void)snprintf(name, sizeof name, "%.*s", (int)(len - prefix - suffix), file + prefix);
     if (strcmp(name, reserved) != 0)
-        offer(naming, owner, name, false);
+        try_name(naming, owner, name, false);
+
     fc_hex(owner->id.b, 8, id);
-    offer(naming, owner, id, false);
+    try_name(naming, owner, id, false);
 }
 
 enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -282,13 +296,14 @@ enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,
     enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
+
     for (size_t i = 0; i < owners->count; i++)
         if (fc_hash_eq(&owners->list[i].id, operator_id))
-            offer(&naming, &owners->list[i], config->operator_name, true);
-    offer_present(&naming);
+            try_name(&naming, &owners->list[i], config->operator_name, true);
+    try_existing_names(&naming);
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < owners->count; i++) {
-        offer_others(&naming, inventory, config->operator_name, &owners->list[i]);
+        try_fallback_names(&naming, inventory, config->operator_name, &owners->list[i]);
         if (!owners->list[i].name[0])
             status = fc_cli_fail(cli, FC_E_KNOWN, "%s: no free name for its feed key in keys/",
                                  owners->list[i].path);

@@ -10,8 +10,8 @@
 enum { FC_OWNERS_OPTIONS = 64 }; /* how often --recovery may be given; a folder holds any number */
 
 struct fc_owner {
-    struct fc_keyfile recovery; /* open */
-    char *path;
+    struct fc_keyfile recovery; /* opened, so it includes the secret key */
+    char *path;                 /* of the recovery key; owned */
     struct fc_hash id;
     char name[FC_HOME_NAME_BYTES_MAX + 1]; /* of its feed key in keys/ */
 };
@@ -22,6 +22,7 @@ struct fc_saved_reading_key {
 };
 struct fc_owners {
     struct fc_owner *list;
+    /* `left_out` counts the keys that were dropped with a warning. */
     size_t count, cap, left_out;
     struct fc_saved_reading_key
         *reading; /* exported reading keys that lie beside the recovery keys */
@@ -31,14 +32,14 @@ struct fc_owners {
 /* Opens each key file, name in keys/, or folder of recovery keys. Finish `owners` either way. */
 enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint32_t count,
                             struct fc_owners *owners);
-/* Finds each key's participant. Those that a recovery cannot help are left out if the ledger
- * `is_final`, and otherwise get a zero id. Fails if it can help none. */
+/* Finds each key's participant, and drops duplicate keys. A key that cannot recover a feed is
+ * dropped if the ledger `is_final`, and otherwise gets a zero id. Fails if no key is usable. */
 enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger, bool is_final,
                                 struct fc_owners *owners);
-/* Leaves out the owners for which `test` is true, and says `why`. */
+/* Drops the owners for which `should_omit` is true, and prints `reason` for each. */
 void fc_owners_leave_out(const struct fc_cli *cli, struct fc_owners *owners,
-                         bool (*test)(void *ctx, const struct fc_owner *owner), void *ctx,
-                         const char *why);
+                         bool (*should_omit)(void *ctx, const struct fc_owner *owner), void *ctx,
+                         const char *reason);
 /* Chooses the names of their new feed keys, keeping those of the old node where they are known.
  * `operator_id` runs this node; `inventory` may be NULL. */
 enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,
