@@ -250,12 +250,19 @@ static void replace_yaml_list(struct fc_buf *text, const char *key, const char *
         const uint8_t *start = text->data + at, *end = memchr(start, '\n', text->len - at);
         len = end ? (size_t)(end - start) + 1 : text->len - at;
         if (len >= key_len && memcmp(start, key, key_len) == 0) {
-            in_old_list = found = true;
+            in_old_list = true;
+            found = true;
             fc_buf_text(&out, line);
-        } else if (!in_old_list || !strchr(" \t-]", start[0])) {
-            in_old_list = in_old_list && strchr("#\r\n", start[0]);
-            fc_buf_append(&out, start, len);
+            continue;
         }
+
+        const bool is_continuation = strchr(" \t-]", start[0]) != NULL;
+        const bool is_comment_or_blank = strchr("#\r\n", start[0]) != NULL;
+        if (in_old_list && is_continuation)
+            continue;
+        if (!is_comment_or_blank)
+            in_old_list = false;
+        fc_buf_append(&out, start, len);
     }
 
     if (!found) {

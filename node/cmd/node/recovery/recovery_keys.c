@@ -97,9 +97,10 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++) {
         struct stat info;
-        status = stat(places[i], &info) == 0 && S_ISDIR(info.st_mode)
-                     ? add_folder(cli, places[i], owners)
-                     : add_path(cli, strdup(places[i]), owners);
+        if (stat(places[i], &info) == 0 && S_ISDIR(info.st_mode))
+            status = add_folder(cli, places[i], owners);
+        else
+            status = add_path(cli, strdup(places[i]), owners);
     }
 
     fc_passphrase_keep(cli, &passphrase);

@@ -24,8 +24,8 @@ struct fc_owners {
     struct fc_owner *list;
     /* `left_out` counts the keys that were dropped with a warning. */
     size_t count, cap, left_out;
-    struct fc_saved_reading_key
-        *reading; /* exported reading keys that lie beside the recovery keys */
+    /* Exported reading keys that were found in the same folders as the recovery keys. */
+    struct fc_saved_reading_key *reading;
     size_t reading_count;
 };
 
