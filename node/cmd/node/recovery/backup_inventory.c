@@ -29,7 +29,8 @@ static const char name_in_backup[] = "node.json", name_in_home[] = "restored-fro
 
 /* Reads the public half of a key in the home as hexadecimal text. Returns false if it is
  * unreadable. */
-static bool public_key(const struct fc_home *home, const char *kind, const char *name, char hex[65])
+static bool read_public_key_hex(const struct fc_home *home, const char *kind, const char *name,
+                                char hex[65])
 {
     struct fc_keyfile key;
     char *path = NULL;
@@ -137,11 +138,11 @@ static enum fc_err write_inventory(const struct fc_home *home, struct fc_buf *ou
 
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    fc_json_text(json, "node_key", public_key(home, "node", "", hex) ? hex : NULL);
+    fc_json_text(json, "node_key", read_public_key_hex(home, "node", "", hex) ? hex : NULL);
     fc_json_uint(json, "time_ms", fc_clock_wall_ms());
     fc_json_object(json, "feed_keys");
     for (size_t i = 0; i < name_count; i++)
-        if (public_key(home, "feed", names[i], hex))
+        if (read_public_key_hex(home, "feed", names[i], hex))
             fc_json_text(json, hex, names[i]);
     fc_json_end(json);
 
@@ -237,7 +238,7 @@ static bool is_same_home(const struct fc_home *home, const struct fc_json_value 
     struct fc_json_value *earlier = fc_inventory_load(home);
     const char *replaced = fc_json_get_text(earlier, "node_key");
     const bool is_same =
-        backed_up && ((public_key(home, "node", "", hex) && strcmp(hex, backed_up) == 0) ||
+        backed_up && ((read_public_key_hex(home, "node", "", hex) && strcmp(hex, backed_up) == 0) ||
                       (replaced && strcmp(replaced, backed_up) == 0));
     fc_json_free(earlier);
     return is_same;

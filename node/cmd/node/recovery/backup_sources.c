@@ -22,8 +22,8 @@ static void remove_secrets(struct fc_source *source)
     fc_login_remove(source->catalogue);
 }
 
-/* Saves the hashes of the source's public keys. Those of restricted offers are left out, because
- * they would let a reader of the backup confirm a guessed key. */
+/* Saves the key hashes of the source's public entries. Those of restricted offers are left out,
+ * because they would let a reader of the backup confirm a guessed key. */
 static enum fc_err save_keys(const struct fc_home *home, const struct fc_home *backup,
                              const char *name)
 {

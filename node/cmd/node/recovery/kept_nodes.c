@@ -22,7 +22,7 @@ struct signing {
 };
 
 /* Signs and stores the descriptor, unless one has already been signed for that node. */
-static void sign(struct signing *signing, const struct fc_descriptor *descriptor)
+static void sign_descriptor(struct signing *signing, const struct fc_descriptor *descriptor)
 {
     const struct fc_key *node = &descriptor->node_key;
     for (size_t at = 0; at < signing->nodes.len; at += sizeof *node)
@@ -66,13 +66,13 @@ static void sign_self(struct signing *signing)
     if (self.endpoint_count == 0 && kept->config->listen_count > 0 &&
         fc_ledger_node(signing->ledger, kept->self, &known) == FC_OK)
         self = current_descriptor(&known);
-    sign(signing, &self);
+    sign_descriptor(signing, &self);
 }
 
 static void sign_kept(void *ctx, const struct fc_node *node)
 {
     const struct fc_descriptor descriptor = current_descriptor(node);
-    sign(ctx, &descriptor);
+    sign_descriptor(ctx, &descriptor);
 }
 
 static void sign_all(struct signing *signing)
@@ -91,15 +91,15 @@ static void sign_all(struct signing *signing)
         if (held->record.type == FC_RECORD_CERTIFICATE &&
             fc_hash_eq(&held->certificate.participant, id) &&
             !fc_key_is_zero(&held->certificate.node_key))
-            sign(signing, &(struct fc_descriptor){.node_key = held->certificate.node_key,
-                                                  .region = fc_span_str(""),
-                                                  .retired = true});
+            sign_descriptor(signing, &(struct fc_descriptor){.node_key = held->certificate.node_key,
+                                                             .region = fc_span_str(""),
+                                                             .retired = true});
     }
 
     char region[FC_TEXT_BYTES_MAX];
     const struct fc_descriptor cut_off = fc_cut_off_make(
         &signing->key.public_key, signing->nodes.len / sizeof(struct fc_key), region);
-    sign(signing, &cut_off);
+    sign_descriptor(signing, &cut_off);
 }
 
 static void list_node(void *ctx, const struct fc_node *node)
