@@ -66,6 +66,7 @@ static void erase_counter(struct fc_erasure_pass *pass, const char *path, const 
         usleep(PAUSE_US);
         err = erase_once(pass, key_path, &result, &verdict);
     }
+
     bool behind = err == FC_OK && !verdict.stored && !verdict.superseded;
     pass->feed_behind = pass->feed_behind || behind;
     if (err == FC_E_COUNTER && strstr(path, ".key.retired-"))
@@ -94,9 +95,11 @@ static void visit_counter(struct fc_erasure_pass *pass, const char *path, const 
         fc_erasure_report_error(pass, path, FC_E_NOMEM);
         return;
     }
+
+    /* One call erases both files, so KEY.count1 is handled here only if KEY.count0 is missing. */
     size_t len = strlen(key_path);
     key_path[len - 1] = '0';
-    if (first || access(key_path, F_OK) != 0) { /* one visit covers both files */
+    if (first || access(key_path, F_OK) != 0) {
         key_path[len - strlen(suffix)] = 0;
         erase_counter(pass, path, key_path);
     }

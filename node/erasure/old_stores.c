@@ -34,8 +34,9 @@ static void erase_old_store(struct fc_erasure_pass *pass, const char *path, cons
     bool has_store = has_file(full, "data.mdb") || has_file(full, "store/data.mdb");
     uint64_t set_aside_ms = directory ? fc_set_aside_time_ms(name) : 0;
     free(full);
+
     if (set_aside_ms > pass->keep_after_ms && set_aside_ms <= pass->now_ms)
-        return;
+        return; /* still in its grace period */
     if (set_aside_ms > 0 && pass->feed_behind)
         fc_erasure_report_left(pass, path, maybe_needed);
     else if (set_aside_ms > 0)

@@ -1,3 +1,5 @@
+/* `fedcat validate`: parses the options, loads the shapes or the federation's rules, and runs the
+ * validation. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -49,7 +51,7 @@ static const struct fc_option options[] = {
     FC_ARGUMENTS(paths, path_count, "missing argument: a file, a folder, or - for standard input"),
     {0}};
 
-static void check(struct argp_state *state)
+static void check_options(struct argp_state *state)
 {
     static const char *const reports[] = {[FC_VALIDATE_TEXT] = "text",
                                           [FC_VALIDATE_TURTLE] = "turtle",
@@ -77,19 +79,19 @@ static enum fc_exit fail_to_load(struct fc_cli *cli, const struct fc_shape_files
                                  enum fc_err err)
 {
     const char *name = loaded->failed ? loaded->failed : "shapes";
-    struct stat about;
+    struct stat status;
     if (loaded->fault.line > 0)
         fc_cli_warn(cli, "%s:%u: %s", name, loaded->fault.line, loaded->fault.text);
     else if (loaded->fault.text[0])
         fc_cli_warn(cli, "%s: %s", name, loaded->fault.text);
-    else if (loaded->failed && stat(name, &about) == 0 && S_ISDIR(about.st_mode))
+    else if (loaded->failed && stat(name, &status) == 0 && S_ISDIR(status.st_mode))
         fc_cli_warn(cli, "%s is a folder: give each file of shapes with its own --shapes", name);
     else
         (void)fc_cli_fail(cli, err, "%s", name);
     return err == FC_E_NOMEM ? FC_EXIT_FAILED : FC_EXIT_USAGE;
 }
 
-static void note_mistake(void *outcome, const char *text)
+static void add_shape_mistake(void *outcome, const char *text)
 {
     fc_validate_notice(outcome, FC_VALIDATE_MALFORMED_SHAPE, "%s", text);
 }
@@ -110,6 +112,7 @@ static enum fc_err report_shapes(const struct fc_shape_paths *paths,
             fc_cli_warn(report->cli, "warning: no file imports <%s>, so %s is not used", file->iri,
                         file->name);
     }
+
     fc_validate_diagnostics(&outcome, &paths->loaded.odds);
     for (size_t i = 0; i < paths->loaded.missing_count; i++) {
         const struct fc_missing_import *missing = &paths->loaded.missing[i];
@@ -125,11 +128,12 @@ static enum fc_err report_shapes(const struct fc_shape_paths *paths,
                                ? FC_VALIDATE_MALFORMED_SHAPE
                                : FC_VALIDATE_UNCHECKED,
                            "%s", notices[i].text);
-    enum fc_err err = fc_shape_mistakes(paths->loaded.shapes, note_mistake, &outcome);
+
+    enum fc_err err = fc_shape_mistakes(paths->loaded.shapes, add_shape_mistake, &outcome);
     if (err == FC_OK)
-        err = fc_shape_mistakes(paths->loaded.vocabulary, note_mistake, &outcome);
-    const enum fc_err taken = fc_validate_report_take(report, &outcome);
-    return err == FC_OK ? taken : err;
+        err = fc_shape_mistakes(paths->loaded.vocabulary, add_shape_mistake, &outcome);
+    const enum fc_err report_err = fc_validate_report_take(report, &outcome);
+    return err == FC_OK ? report_err : err;
 }
 
 static bool has_shapes(const struct fc_shape_paths *paths)
@@ -147,9 +151,7 @@ static const char *data_base(const struct input *input, const struct fc_shape_pa
     return same ? paths->files[0].base : input->base;
 }
 
-/* Runs the units of `fedcat validate` on all cores, and reports them in order. Small units are
- * validated side by side; a large one has the cores to itself, and is reported as it goes. */
-
+/* What to validate, and against what. Everything is borrowed. */
 struct fc_validate_plan {
     char *const *paths;
     size_t path_count;
@@ -164,7 +166,8 @@ enum {
     WAITING_BYTES = 8 * 1024 * 1024, /* of inputs, and again of their findings */
 };
 
-struct tools { /* of one thread; one of them is set */
+/* One thread's validator. Exactly one member is set. */
+struct tools {
     struct fc_shacl_validator *validator;
     struct fc_judge *judge;
 };
@@ -183,9 +186,9 @@ struct scheduler {
     bool merge_failed;
 };
 
-static void put_away(void *ctx, void *memory)
+static void destroy_tools(void *ctx, void *arg)
 {
-    struct tools *tools = memory;
+    struct tools *tools = arg;
     (void)ctx;
     if (!tools)
         return;
@@ -194,7 +197,7 @@ static void put_away(void *ctx, void *memory)
     free(tools);
 }
 
-static void *equip(void *ctx)
+static void *create_tools(void *ctx)
 {
     const struct fc_validate_plan *plan = ((const struct scheduler *)ctx)->plan;
     struct tools *tools = calloc(1, sizeof *tools);
@@ -202,7 +205,7 @@ static void *equip(void *ctx)
         (plan->rules ? fc_judge_create(plan->rules, &tools->judge)
                      : fc_shacl_validator_create(plan->shapes.shapes, &tools->validator)) == FC_OK)
         return tools;
-    put_away(ctx, tools);
+    destroy_tools(ctx, tools);
     return NULL;
 }
 
@@ -220,57 +223,63 @@ static void validate_unit(const struct fc_validate_plan *plan, const struct tool
     fc_validate_data_finish(&data);
 }
 
-static size_t work(void *ctx, void *tools, void *memory)
+/* Runs on a pool thread. Returns the bytes that the job's findings hold. */
+static size_t run_job(void *ctx, void *tools, void *arg)
 {
-    struct job *job = memory;
+    struct job *job = arg;
     validate_unit(((const struct scheduler *)ctx)->plan, tools, &job->unit, &job->outcome);
     return job->outcome.arena.held;
 }
 
 /* Reports the oldest jobs: all of them, or until there is room for another. */
-static enum fc_err collect(struct scheduler *s, bool all)
+static enum fc_err report_finished_jobs(struct scheduler *scheduler, bool all)
 {
     enum fc_err err = FC_OK;
-    while (all || fc_thread_pool_full(s->pool) || s->waiting_bytes > WAITING_BYTES) {
-        struct job *job = fc_thread_pool_take(s->pool);
+    while (all || fc_thread_pool_full(scheduler->pool) ||
+           scheduler->waiting_bytes > WAITING_BYTES) {
+        struct job *job = fc_thread_pool_take(scheduler->pool);
         if (!job)
             break;
-        s->waiting_bytes -= job->unit.bytes.len;
-        err = fc_validate_report_take(s->report, &job->outcome);
+        scheduler->waiting_bytes -= job->unit.bytes.len;
+        err = fc_validate_report_take(scheduler->report, &job->outcome);
         free(job);
     }
     return err;
 }
 
-static struct fc_validate_outcome direct_outcome(struct scheduler *s)
+/* An outcome whose findings go straight to the report. */
+static struct fc_validate_outcome direct_outcome(struct scheduler *scheduler)
 {
-    return (struct fc_validate_outcome){
-        .direct = fc_validate_report_finding, .ctx = s->report, .number = ++s->units};
+    return (struct fc_validate_outcome){.direct = fc_validate_report_finding,
+                                        .ctx = scheduler->report,
+                                        .number = ++scheduler->units};
 }
 
-static enum fc_err run_here(struct scheduler *s, const struct fc_validate_unit *unit)
+static enum fc_err validate_on_this_thread(struct scheduler *scheduler,
+                                           const struct fc_validate_unit *unit)
 {
-    enum fc_err err = collect(s, true);
-    struct fc_validate_outcome outcome = direct_outcome(s);
+    enum fc_err err = report_finished_jobs(scheduler, true);
+    struct fc_validate_outcome outcome = direct_outcome(scheduler);
     if (err != FC_OK)
         return err;
-    if (s->plan->merge) {
+    if (scheduler->plan->merge) {
         fc_validate_credentials(unit, &outcome);
-        err = fc_validate_data_add(&s->merged, &s->plan->reading, unit);
-        s->merge_failed = !fc_validate_data_read(&s->merged, err, &outcome) || s->merge_failed;
+        err = fc_validate_data_add(&scheduler->merged, &scheduler->plan->reading, unit);
+        scheduler->merge_failed =
+            !fc_validate_data_read(&scheduler->merged, err, &outcome) || scheduler->merge_failed;
     } else {
-        validate_unit(s->plan, s->tools, unit, &outcome);
+        validate_unit(scheduler->plan, scheduler->tools, unit, &outcome);
     }
-    return fc_validate_report_take(s->report, &outcome);
+    return fc_validate_report_take(scheduler->report, &outcome);
 }
 
-static enum fc_err take_unit(void *ctx, const struct fc_validate_unit *unit)
+static enum fc_err schedule_unit(void *ctx, const struct fc_validate_unit *unit)
 {
-    struct scheduler *s = ctx;
-    if (s->plan->merge || unit->bytes.len > SMALL_BYTES || fc_packed_is(unit->bytes))
-        return run_here(s, unit);
+    struct scheduler *scheduler = ctx;
+    if (scheduler->plan->merge || unit->bytes.len > SMALL_BYTES || fc_packed_is(unit->bytes))
+        return validate_on_this_thread(scheduler, unit);
     const size_t name_size = strlen(unit->file) + 1;
-    enum fc_err err = collect(s, false);
+    enum fc_err err = report_finished_jobs(scheduler, false);
     struct job *job = err == FC_OK ? calloc(1, sizeof *job + name_size + unit->bytes.len) : NULL;
     if (!job)
         return err == FC_OK ? FC_E_NOMEM : err;
@@ -279,56 +288,62 @@ static enum fc_err take_unit(void *ctx, const struct fc_validate_unit *unit)
         memcpy(name + name_size, unit->bytes.data, unit->bytes.len);
     job->unit =
         (struct fc_validate_unit){name, fc_span(name + name_size, unit->bytes.len), unit->line};
-    job->outcome.number = ++s->units;
-    s->waiting_bytes += unit->bytes.len;
-    fc_thread_pool_put(s->pool, job);
+    job->outcome.number = ++scheduler->units;
+    scheduler->waiting_bytes += unit->bytes.len;
+    fc_thread_pool_put(scheduler->pool, job);
     return FC_OK;
 }
 
-static enum fc_err take_fault(void *ctx, const char *place, const char *text)
+static enum fc_err report_unreadable(void *ctx, const char *place, const char *text)
 {
-    struct scheduler *s = ctx;
+    struct scheduler *scheduler = ctx;
     struct fc_validate_outcome outcome = {0};
     fc_validate_notice(&outcome, FC_VALIDATE_UNREADABLE, "%s: %s", place, text);
-    fc_validate_fail(&outcome, collect(s, true));
-    return fc_validate_report_take(s->report, &outcome);
+    fc_validate_fail(&outcome, report_finished_jobs(scheduler, true));
+    return fc_validate_report_take(scheduler->report, &outcome);
 }
 
-static enum fc_err validate_merged(struct scheduler *s)
+static enum fc_err validate_merged(struct scheduler *scheduler)
 {
-    struct fc_validate_outcome outcome = direct_outcome(s);
-    if (!s->merged.name || s->merge_failed)
+    struct fc_validate_outcome outcome = direct_outcome(scheduler);
+    if (!scheduler->merged.name || scheduler->merge_failed)
         return FC_OK;
-    if (s->plan->rules)
-        fc_validate_with_rules(s->tools->judge, &s->merged, &outcome);
+    if (scheduler->plan->rules)
+        fc_validate_with_rules(scheduler->tools->judge, &scheduler->merged, &outcome);
     else
-        fc_validate_with_shapes(&s->plan->shapes, s->tools->validator, &s->merged, &outcome);
-    return fc_validate_report_take(s->report, &outcome);
+        fc_validate_with_shapes(&scheduler->plan->shapes, scheduler->tools->validator,
+                                &scheduler->merged, &outcome);
+    return fc_validate_report_take(scheduler->report, &outcome);
 }
 
-/* Prints the report, and returns the command's exit status. */
+/* Validates the plan's inputs, prints the report, and returns the command's exit status. */
 static enum fc_exit validate_run(const struct fc_validate_plan *plan,
                                  struct fc_validate_report *report)
 {
-    struct scheduler s = {.plan = plan, .report = report};
-    const struct fc_thread_pool_plan pool = {
-        .ctx = &s, .bytes_max = WAITING_BYTES, .equip = equip, .put_away = put_away, .work = work};
-    struct fc_validate_inputs inputs = {.ctx = &s,
+    struct scheduler scheduler = {.plan = plan, .report = report};
+    const struct fc_thread_pool_plan pool = {.ctx = &scheduler,
+                                             .bytes_max = WAITING_BYTES,
+                                             .equip = create_tools,
+                                             .put_away = destroy_tools,
+                                             .work = run_job};
+    struct fc_validate_inputs inputs = {.ctx = &scheduler,
                                         .detect = !plan->reading.format.syntax &&
                                                   !plan->reading.format.converter,
-                                        .each = take_unit,
-                                        .fault = take_fault};
-    s.tools = equip(&s);
-    enum fc_err err = s.tools ? fc_thread_pool_create(&pool, &s.pool) : FC_E_NOMEM;
+                                        .each = schedule_unit,
+                                        .fault = report_unreadable};
+
+    scheduler.tools = create_tools(&scheduler);
+    enum fc_err err = scheduler.tools ? fc_thread_pool_create(&pool, &scheduler.pool) : FC_E_NOMEM;
     for (size_t i = 0; i < plan->path_count && err == FC_OK; i++)
         err = fc_validate_inputs_read(&inputs, plan->paths[i]);
-    const enum fc_err collected = s.pool ? collect(&s, true) : FC_OK;
+    const enum fc_err collected = scheduler.pool ? report_finished_jobs(&scheduler, true) : FC_OK;
     err = err == FC_OK ? collected : err;
     if (err == FC_OK)
-        err = validate_merged(&s);
-    fc_validate_data_finish(&s.merged);
-    fc_thread_pool_destroy(s.pool);
-    put_away(&s, s.tools);
+        err = validate_merged(&scheduler);
+
+    fc_validate_data_finish(&scheduler.merged);
+    fc_thread_pool_destroy(scheduler.pool);
+    destroy_tools(&scheduler, scheduler.tools);
     if (err != FC_OK)
         return fc_cli_fail(report->cli, err, "validation stopped");
     if (inputs.skipped > 0)
@@ -383,6 +398,7 @@ static enum fc_exit run_with_rules(struct fc_validate_plan *plan, struct fc_vali
         fc_cli_warn(cli, "%s: specify --shapes FILE", fault.text);
         return fc_cli_exit(err);
     }
+
     for (uint32_t i = 0; fc_ruleset_warning(plan->rules, i); i++)
         fc_validate_notice(&outcome, FC_VALIDATE_UNCHECKED, "%s",
                            fc_ruleset_warning(plan->rules, i));
@@ -402,6 +418,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return status;
     if (fc_context_folder(cli, &folder) != FC_OK)
         return cli->status;
+
     struct fc_validate_plan plan = {
         .paths = input.paths,
         .path_count = (size_t)input.path_count,
@@ -435,6 +452,6 @@ const struct fc_command fc_command_validate = {
             "given or the federation's rules are used.",
     .example = "fedcat validate catalog.ttl --shapes dcat-ap-shapes.ttl",
     .options = options,
-    .check = check,
+    .check = check_options,
     .run = run,
 };

@@ -8,7 +8,9 @@
 #include "store/util/append.h"
 #include "store/util/limits.h"
 
-static const char *keep_name(struct fc_validate_data *data, const char *file, unsigned line)
+/* Returns "FILE", or "FILE:LINE" after the first line, in the catalogue's arena. Returns NULL when
+ * out of memory. */
+static const char *copy_file_name(struct fc_validate_data *data, const char *file, unsigned line)
 {
     const size_t size = strlen(file) + 16;
     char *name = fc_arena_take(&data->catalogue.file_names, size);
@@ -19,7 +21,8 @@ static const char *keep_name(struct fc_validate_data *data, const char *file, un
     return name;
 }
 
-/* Adds JSON-LD that begins on `line` of the file. `encoded`: all of it is on that line. */
+/* Adds JSON-LD that begins on `line` of the file. If it was `encoded`, as in a JWT, all of it
+ * counts as being on that line. `odds` holds the parser's diagnostics. */
 static enum fc_err add_json(struct fc_validate_data *data, const char *base, struct fc_span text,
                             unsigned line, bool encoded)
 {
@@ -46,6 +49,7 @@ static enum fc_err add_document(struct fc_validate_data *data, const char *base,
     struct fc_error fault = {0};
     if (unit->bytes.len > FC_CONTENT_BYTES_MAX) /* too large for an entry, so it is a catalogue */
         return add_json(data, base, unit->bytes, unit->line, false);
+
     enum fc_err err = fc_envelope_open(unit->bytes, true, &arena, &envelope, &fault);
     if (err != FC_OK)
         fc_rdf_say(&data->fault, unit->line + (fault.line > 0 ? fault.line - 1 : 0), fault.column,
@@ -74,11 +78,12 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
     data->catalogue.lines = &data->lines;
     data->catalogue.audience_stated = true; /* nothing is published, so check every row */
     fc_error_clear(&data->fault);
-    data->file = keep_name(data, unit->file, 0);
-    data->name = data->name ? data->name : keep_name(data, unit->file, unit->line);
+    data->file = copy_file_name(data, unit->file, 0);
+    data->name = data->name ? data->name : copy_file_name(data, unit->file, unit->line);
     enum fc_err err = data->catalogue.rdf ? FC_OK : fc_rdf_create(&data->catalogue.rdf);
     if (err != FC_OK || !data->file || !data->name)
         return FC_E_NOMEM;
+
     const struct fc_catalogue_file file = {data->file, reading->base, unit->bytes};
     if (unit->bytes.len == 0) {
         fc_rdf_say(&data->fault, 0, 0, "the file is empty");
@@ -144,20 +149,22 @@ enum fc_err fc_validate_data_entry(const struct fc_validate_data *data, fc_rdf_i
 {
     const struct fc_rdf *rdf = data->catalogue.rdf;
     size_t count;
-    unsigned best = 0;
+    unsigned best_rank = 0;
     *entry = (struct fc_validate_entry){0};
     if (node == FC_RDF_NONE)
         return FC_OK;
-    const struct fc_rdf_triple *of = fc_rdf_of(rdf, node, &count);
+
+    const struct fc_rdf_triple *triples = fc_rdf_of(rdf, node, &count);
     for (size_t i = 0; i < count; i++) {
-        const struct fc_rdf_term value = fc_rdf_term(rdf, of[i].o);
+        const struct fc_rdf_term value = fc_rdf_term(rdf, triples[i].o);
         const unsigned rank =
-            value.kind == FC_RDF_LITERAL ? title_rank(fc_rdf_term(rdf, of[i].p).text) : 0;
-        entry->title = rank > best ? (const char *)value.text.data : entry->title;
-        best = rank > best ? rank : best;
+            value.kind == FC_RDF_LITERAL ? title_rank(fc_rdf_term(rdf, triples[i].p).text) : 0;
+        entry->title = rank > best_rank ? (const char *)value.text.data : entry->title;
+        best_rank = rank > best_rank ? rank : best_rank;
     }
     if (fc_rdf_kind(rdf, node) == FC_RDF_IRI)
         entry->iri = (const char *)fc_rdf_term(rdf, node).text.data;
+
     const fc_rdf_id type = fc_rdf_object(rdf, node, FC_RDF_TYPE);
     if (type == FC_RDF_NONE || fc_rdf_kind(rdf, type) != FC_RDF_IRI)
         return FC_OK;
@@ -179,7 +186,7 @@ struct credential_check {
     const struct fc_validate_unit *unit;
     struct fc_validate_outcome *outcome;
     const char *id; /* may be NULL */
-    bool any;
+    bool has_problems;
 };
 
 static void add_problem(void *ctx, const struct fc_data_model_problem *problem)
@@ -197,9 +204,9 @@ static void add_problem(void *ctx, const struct fc_data_model_problem *problem)
         .entry = {.iri = check->id, .class_name = "credential"},
         .location = {check->unit->file,
                      check->unit->line + (problem->line > 0 ? problem->line - 1 : 0)},
-        .first = !check->any,
+        .first = !check->has_problems,
     };
-    check->any = true;
+    check->has_problems = true;
     fc_validate_add(outcome, &finding);
 }
 

@@ -13,25 +13,26 @@ struct fc_validate_data { /* all zero is empty; it must not move once it is used
     const char *file;      /* of the last unit */
     struct fc_error fault; /* why the last unit could not be read */
 };
+/* How the inputs are parsed. */
 struct fc_validate_reading {
     struct fc_file_format format;
     struct fc_contexts contexts;
     const char *base; /* may be NULL */
 };
 
-/* Adds a unit's statements, including those in JWTs. FC_E_FORMAT with the fault, after which the
- * graph is of no use; FC_E_NOMEM. */
+/* Adds a unit's statements, including those in JWTs. Returns FC_E_NOMEM, or FC_E_FORMAT with the
+ * reason in `fault`, after which the graph is of no use. */
 FC_MUST_USE enum fc_err fc_validate_data_add(struct fc_validate_data *data,
                                              const struct fc_validate_reading *reading,
                                              const struct fc_validate_unit *unit);
-/* Reports the result of fc_validate_data_add. True: it was FC_OK. */
+/* Adds an error from fc_validate_data_add to the outcome. Returns true if `err` is FC_OK. */
 bool fc_validate_data_read(const struct fc_validate_data *data, enum fc_err err,
                            struct fc_validate_outcome *outcome);
 /* Adds notices for what the readers repaired or skipped. */
 void fc_validate_data_notices(const struct fc_validate_data *data,
                               struct fc_validate_outcome *outcome);
 /* Describes a node of the sorted graph as an entry, which borrows from the graph and from
- * `class_name`. FC_E_NOMEM. */
+ * `class_name`. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_validate_data_entry(const struct fc_validate_data *data, fc_rdf_id node,
                                                const struct fc_short_names *names,
                                                struct fc_buf *class_name,

@@ -8,7 +8,8 @@
 
 /* -- report_turtle.c --------------------------------------------------------------------------- */
 
-/* The standard properties of a result, for a finding's `turtle`; in the outcome's arena. */
+/* Returns the standard properties of a result as Turtle, for a finding's `turtle`. The text is in
+ * the outcome's arena. */
 const char *fc_validate_turtle_result(const struct fc_shacl_result *result,
                                       struct fc_validate_outcome *outcome);
 
@@ -21,7 +22,7 @@ void fc_validate_turtle_end(struct fc_buf *out, bool conforms);
 
 /* -- with_rules.c ------------------------------------------------------------------------------ */
 
-/* `judge` belongs to the calling thread. */
+/* Validates one unit against the federation's rules. `judge` belongs to the calling thread. */
 void fc_validate_unit_with_rules(struct fc_judge *judge, const struct fc_validate_reading *reading,
                                  const struct fc_validate_unit *unit,
                                  struct fc_validate_outcome *outcome);
@@ -36,7 +37,8 @@ struct fc_validate_shapes {
     const struct fc_short_names *names;
     bool turtle; /* findings are for a SHACL report */
 };
-/* `validator` belongs to the calling thread. A large graph is shared among all cores. */
+/* Validates the graph against the shapes. `validator` belongs to the calling thread. A large graph
+ * is shared among all cores. */
 void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,
                              struct fc_shacl_validator *validator, struct fc_validate_data *data,
                              struct fc_validate_outcome *outcome);

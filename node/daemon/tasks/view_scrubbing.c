@@ -39,7 +39,7 @@ uint64_t fc_view_scrubbing_due_us(const struct fc_view_scrubbing *scrubbing)
     return scrubbing->view ? fc_scrubbing_due_us(&scrubbing->pass) : scrubbing->next_us;
 }
 
-/* The functions below return FC_E_AGAIN while the pass goes on. */
+/* Like begin_view and step_view, this returns FC_E_AGAIN while the pass continues. */
 static enum fc_err begin_pass(struct fc_view_scrubbing *scrubbing)
 {
     struct fc_private_views *views = scrubbing->views;
@@ -52,7 +52,8 @@ static enum fc_err begin_pass(struct fc_view_scrubbing *scrubbing)
     return err == FC_OK ? FC_E_AGAIN : err;
 }
 
-/* A view is scrubbed once it has followed everything that was removed before the pass began. */
+/* Starts on the view after `last`, or returns FC_OK if there is none. A view is scrubbed once it
+ * has followed everything that was removed before the pass began. */
 static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_us)
 {
     struct fc_private_views *views = scrubbing->views;
@@ -60,6 +61,7 @@ static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_
     at += at < views->count && strcmp(views->list[at]->key.name, scrubbing->last) == 0;
     if (at == views->count)
         return FC_OK;
+
     struct fc_private_view *view = views->list[at];
     if (now_us < view->retry_us)
         return view->failure;
@@ -67,17 +69,20 @@ static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_
         scrubbing->next_us = now_us + WAIT_US;
         return FC_E_AGAIN;
     }
+
     enum fc_err err = fc_view_pool_acquire(views, view, false);
     if (err != FC_OK) {
         view->ready = false; /* its next update finds out why */
         return FC_E_AGAIN;
     }
     fc_derived_attach(view->replica, scrubbing->store->replica);
-    err = fc_offers_catch_up(view->replica, &fc_issuer_checks); /* they copy what they link */
+    /* offers hold copies of the entries that they link to */
+    err = fc_offers_catch_up(view->replica, &fc_issuer_checks);
     if (err != FC_OK) {
         fc_view_pool_release(views, view);
         return err;
     }
+
     scrubbing->view = view;
     scrubbing->pass = (struct fc_scrubbing){
         .replica = view->replica, .log = scrubbing->store->log, .name = "a private view"};

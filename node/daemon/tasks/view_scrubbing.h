@@ -9,8 +9,12 @@
 struct fc_view_scrubbing { /* set the first two members, and zero the others */
     struct fc_scrubbing *store;
     struct fc_private_views *views;
-    uint64_t wanted, started, finished, succeeded; /* the store's tickets */
-    enum fc_err failure;                           /* of the last pass that failed */
+    /* The store's tickets for which a pass over the views was last wanted, started, finished and
+     * successful. */
+    uint64_t wanted, started, finished, succeeded;
+    enum fc_err failure; /* of the last pass that failed */
+    /* `round` is the round of the feed watch that each view must have followed before it is
+     * scrubbed. */
     uint64_t round, next_us;
     char last[FC_READING_KEY_NAME_BYTES]; /* the view that was done last */
     struct fc_private_view *view;         /* that is being scrubbed, or NULL */
@@ -21,7 +25,7 @@ void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing);
 /* `scrub` in struct fc_service: as fc_scrubbing_result, but done only when the views are. A ticket
  * of 0 makes a new request. */
 FC_MUST_USE enum fc_err fc_view_scrubbing_answer(void *scrubbing, uint64_t *ticket);
-/* UINT64_MAX: there is nothing to do. */
+/* When the next step is due; UINT64_MAX if there is nothing to do. */
 uint64_t fc_view_scrubbing_due_us(const struct fc_view_scrubbing *scrubbing);
 void fc_view_scrubbing_run(struct fc_view_scrubbing *scrubbing, uint64_t now_us);
 
