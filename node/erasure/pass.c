@@ -17,7 +17,9 @@ static enum fc_err lock_passes(const struct fc_home *home, int *fd)
     if (!path)
         return FC_E_NOMEM;
     *fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    enum fc_err err = *fd >= 0 && flock(*fd, LOCK_EX) == 0 ? FC_OK : fc_file_error(errno);
+    enum fc_err err = FC_OK;
+    if (*fd < 0 || flock(*fd, LOCK_EX) != 0)
+        err = fc_file_error(errno);
     free(path);
     return err;
 }

@@ -9,7 +9,8 @@ enum { POLL_US = 100 * 1000 };
 /* A running node answers with a ticket and scrubs in the background; a stopped one at once. */
 static enum fc_err scrub(struct fc_client *client)
 {
-    for (uint64_t ticket = 0;; usleep(POLL_US)) {
+    uint64_t ticket = 0;
+    for (;;) {
         struct fc_buf arguments = {0};
         struct fc_unpack in;
         fc_pack_array(&arguments, 1);
@@ -23,6 +24,7 @@ static enum fc_err scrub(struct fc_client *client)
         err = fc_unpack_end(&in);
         if (err != FC_OK || done)
             return err;
+        usleep(POLL_US);
     }
 }
 

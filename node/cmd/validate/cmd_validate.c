@@ -201,9 +201,14 @@ static void *create_tools(void *ctx)
 {
     const struct fc_validate_plan *plan = ((const struct scheduler *)ctx)->plan;
     struct tools *tools = calloc(1, sizeof *tools);
-    if (tools &&
-        (plan->rules ? fc_judge_create(plan->rules, &tools->judge)
-                     : fc_shacl_validator_create(plan->shapes.shapes, &tools->validator)) == FC_OK)
+    if (!tools)
+        return NULL;
+    enum fc_err err;
+    if (plan->rules)
+        err = fc_judge_create(plan->rules, &tools->judge);
+    else
+        err = fc_shacl_validator_create(plan->shapes.shapes, &tools->validator);
+    if (err == FC_OK)
         return tools;
     destroy_tools(ctx, tools);
     return NULL;
@@ -265,8 +270,8 @@ static enum fc_err validate_on_this_thread(struct scheduler *scheduler,
     if (scheduler->plan->merge) {
         fc_validate_credentials(unit, &outcome);
         err = fc_validate_data_add(&scheduler->merged, &scheduler->plan->reading, unit);
-        scheduler->merge_failed =
-            !fc_validate_data_read(&scheduler->merged, err, &outcome) || scheduler->merge_failed;
+        if (!fc_validate_data_read(&scheduler->merged, err, &outcome))
+            scheduler->merge_failed = true;
     } else {
         validate_unit(scheduler->plan, scheduler->tools, unit, &outcome);
     }
@@ -280,9 +285,12 @@ static enum fc_err schedule_unit(void *ctx, const struct fc_validate_unit *unit)
         return validate_on_this_thread(scheduler, unit);
     const size_t name_size = strlen(unit->file) + 1;
     enum fc_err err = report_finished_jobs(scheduler, false);
-    struct job *job = err == FC_OK ? calloc(1, sizeof *job + name_size + unit->bytes.len) : NULL;
+    if (err != FC_OK)
+        return err;
+
+    struct job *job = calloc(1, sizeof *job + name_size + unit->bytes.len);
     if (!job)
-        return err == FC_OK ? FC_E_NOMEM : err;
+        return FC_E_NOMEM;
     char *name = memcpy(job + 1, unit->file, name_size);
     if (unit->bytes.len > 0)
         memcpy(name + name_size, unit->bytes.data, unit->bytes.len);
@@ -333,11 +341,16 @@ static enum fc_exit validate_run(const struct fc_validate_plan *plan,
                                         .fault = report_unreadable};
 
     scheduler.tools = create_tools(&scheduler);
-    enum fc_err err = scheduler.tools ? fc_thread_pool_create(&pool, &scheduler.pool) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (scheduler.tools)
+        err = fc_thread_pool_create(&pool, &scheduler.pool);
     for (size_t i = 0; i < plan->path_count && err == FC_OK; i++)
         err = fc_validate_inputs_read(&inputs, plan->paths[i]);
-    const enum fc_err collected = scheduler.pool ? report_finished_jobs(&scheduler, true) : FC_OK;
-    err = err == FC_OK ? collected : err;
+    if (scheduler.pool) {
+        const enum fc_err report_err = report_finished_jobs(&scheduler, true);
+        if (err == FC_OK)
+            err = report_err;
+    }
     if (err == FC_OK)
         err = validate_merged(&scheduler);
 
@@ -403,8 +416,11 @@ static enum fc_exit run_with_rules(struct fc_validate_plan *plan, struct fc_vali
         fc_validate_notice(&outcome, FC_VALIDATE_UNCHECKED, "%s",
                            fc_ruleset_warning(plan->rules, i));
     err = fc_validate_report_take(report, &outcome);
-    const enum fc_exit status =
-        err == FC_OK ? validate_run(plan, report) : fc_cli_fail(cli, err, "the rules");
+    enum fc_exit status;
+    if (err == FC_OK)
+        status = validate_run(plan, report);
+    else
+        status = fc_cli_fail(cli, err, "the rules");
     fc_ruleset_release(plan->rules);
     return status;
 }
@@ -432,8 +448,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         .strict = input.strict,
         .rules = input.shape_count == 0,
     };
-    status =
-        report.rules ? run_with_rules(&plan, &report) : run_with_shapes(&input, &plan, &report);
+    if (report.rules)
+        status = run_with_rules(&plan, &report);
+    else
+        status = run_with_shapes(&input, &plan, &report);
     fc_validate_report_finish(&report);
     free(folder);
     return status;

@@ -79,8 +79,11 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
     data->catalogue.audience_stated = true; /* nothing is published, so check every row */
     fc_error_clear(&data->fault);
     data->file = copy_file_name(data, unit->file, 0);
-    data->name = data->name ? data->name : copy_file_name(data, unit->file, unit->line);
-    enum fc_err err = data->catalogue.rdf ? FC_OK : fc_rdf_create(&data->catalogue.rdf);
+    if (!data->name)
+        data->name = copy_file_name(data, unit->file, unit->line);
+    enum fc_err err = FC_OK;
+    if (!data->catalogue.rdf)
+        err = fc_rdf_create(&data->catalogue.rdf);
     if (err != FC_OK || !data->file || !data->name)
         return FC_E_NOMEM;
 
@@ -89,9 +92,10 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
         fc_rdf_say(&data->fault, 0, 0, "the file is empty");
         return FC_E_FORMAT;
     }
-    err = unit->line > 0
-              ? add_document(data, reading->base, unit)
-              : fc_catalogue_file_add(&data->catalogue, &file, &reading->format, &data->fault);
+    if (unit->line > 0)
+        err = add_document(data, reading->base, unit);
+    else
+        err = fc_catalogue_file_add(&data->catalogue, &file, &reading->format, &data->fault);
     if (err == FC_OK || err == FC_E_NOMEM)
         return err;
     fc_rdf_say(&data->fault, 0, 0, "%s",
@@ -159,8 +163,10 @@ enum fc_err fc_validate_data_entry(const struct fc_validate_data *data, fc_rdf_i
         const struct fc_rdf_term value = fc_rdf_term(rdf, triples[i].o);
         const unsigned rank =
             value.kind == FC_RDF_LITERAL ? title_rank(fc_rdf_term(rdf, triples[i].p).text) : 0;
-        entry->title = rank > best_rank ? (const char *)value.text.data : entry->title;
-        best_rank = rank > best_rank ? rank : best_rank;
+        if (rank > best_rank) {
+            entry->title = (const char *)value.text.data;
+            best_rank = rank;
+        }
     }
     if (fc_rdf_kind(rdf, node) == FC_RDF_IRI)
         entry->iri = (const char *)fc_rdf_term(rdf, node).text.data;

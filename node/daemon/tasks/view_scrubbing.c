@@ -58,7 +58,8 @@ static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_
 {
     struct fc_private_views *views = scrubbing->views;
     size_t at = fc_view_pool_find(views, scrubbing->last);
-    at += at < views->count && strcmp(views->list[at]->key.name, scrubbing->last) == 0;
+    if (at < views->count && strcmp(views->list[at]->key.name, scrubbing->last) == 0)
+        at++;
     if (at == views->count)
         return FC_OK;
 
@@ -114,9 +115,14 @@ void fc_view_scrubbing_run(struct fc_view_scrubbing *scrubbing, uint64_t now_us)
 {
     if (now_us < fc_view_scrubbing_due_us(scrubbing))
         return;
-    enum fc_err err = scrubbing->started == scrubbing->finished ? begin_pass(scrubbing)
-                      : scrubbing->view                         ? step_view(scrubbing, now_us)
-                                                                : begin_view(scrubbing, now_us);
+
+    enum fc_err err;
+    if (scrubbing->started == scrubbing->finished)
+        err = begin_pass(scrubbing);
+    else if (scrubbing->view)
+        err = step_view(scrubbing, now_us);
+    else
+        err = begin_view(scrubbing, now_us);
     if (err == FC_E_AGAIN)
         return;
     scrubbing->finished = scrubbing->started;
