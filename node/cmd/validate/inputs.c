@@ -40,80 +40,81 @@ static bool is_input(const char *path)
     return fc_rdf_guess(path, fc_span("", 0)) || is_ndjson(path) || has_extension(path, extensions);
 }
 
-/* Whether the text is a JWT, or JSON that may hold credentials or JWTs. */
+/* Whether the text is a JWT, or JSON that may hold credentials or JWTs. Every JWT begins with
+ * "eyJ", and "erifiableCredential" matches either case of the first letter. */
 static bool has_credentials(struct fc_span text)
 {
-    static const char *const signs[] = {"credentialSubject\"", "erifiableCredential\"",
-                                        "VerifiablePresentation\"", "\"eyJ"};
+    static const char *const markers[] = {"credentialSubject\"", "erifiableCredential\"",
+                                          "VerifiablePresentation\"", "\"eyJ"};
     const size_t start = fc_elements_skip_blanks(text, 0);
     if (start == text.len)
         return false;
     text = fc_span(text.data + start, text.len - start);
     if (!memchr("{[\"", text.data[0], 3))
         return fc_ascii_begins(text, "eyJ");
-    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
-        if (memmem(text.data, text.len, signs[i], strlen(signs[i])))
+    for (size_t i = 0; i < sizeof markers / sizeof markers[0]; i++)
+        if (memmem(text.data, text.len, markers[i], strlen(markers[i])))
             return true;
     return false;
 }
 
-static void take_fault(void *ctx, const char *place, const char *text)
+static void on_error(void *ctx, const char *place, const char *text)
 {
-    struct reading *r = ctx;
-    if (r->err == FC_OK)
-        r->err = r->inputs->fault(r->inputs->ctx, place, text);
+    struct reading *reading = ctx;
+    if (reading->err == FC_OK)
+        reading->err = reading->inputs->fault(reading->inputs->ctx, place, text);
 }
 
-static enum fc_err take_document(void *ctx, unsigned line, unsigned column, struct fc_span bytes)
+static enum fc_err on_document(void *ctx, unsigned line, unsigned column, struct fc_span bytes)
 {
-    const struct reading *r = ctx;
-    const struct fc_validate_unit unit = {r->file, bytes, line > 0 ? line : 1};
+    const struct reading *reading = ctx;
+    const struct fc_validate_unit unit = {reading->file, bytes, line > 0 ? line : 1};
     (void)column;
-    return r->inputs->each(r->inputs->ctx, &unit);
+    return reading->inputs->each(reading->inputs->ctx, &unit);
 }
 
-static void take_split_fault(void *ctx, unsigned line, unsigned column, const char *text)
+static void on_split_error(void *ctx, unsigned line, unsigned column, const char *text)
 {
-    const struct reading *r = ctx;
+    const struct reading *reading = ctx;
     char place[1024];
-    fc_rdf_format(place, sizeof place, "%s:%u:%u", r->file, line, column);
-    take_fault(ctx, place, text);
+    fc_rdf_format(place, sizeof place, "%s:%u:%u", reading->file, line, column);
+    on_error(ctx, place, text);
 }
 
 /* `place` is the file's name, followed by ":LINE" unless the document is all of it. */
-static enum fc_err take_line(void *ctx, const char *place, struct fc_span bytes)
+static enum fc_err on_line(void *ctx, const char *place, struct fc_span bytes)
 {
-    const struct reading *r = ctx;
-    const char *line = place + strlen(r->file);
-    return take_document(ctx, *line ? (unsigned)strtoul(line + 1, NULL, 10) : 0, 0, bytes);
+    const struct reading *reading = ctx;
+    const char *line = place + strlen(reading->file);
+    return on_document(ctx, *line ? (unsigned)strtoul(line + 1, NULL, 10) : 0, 0, bytes);
 }
 
 enum fc_err fc_validate_inputs_split(struct fc_validate_inputs *inputs,
                                      const struct fc_validate_unit *file)
 {
-    struct reading r = {inputs, file->file, FC_OK};
-    const struct fc_split split = {&r, take_document, take_split_fault};
-    struct fc_buf held = {0};
+    struct reading reading = {inputs, file->file, FC_OK};
+    const struct fc_split split = {&reading, on_document, on_split_error};
+    struct fc_buf decoded = {0};
     struct fc_span text;
-    enum fc_err err = fc_decode(file->bytes, &held, &text);
+    enum fc_err err = fc_decode(file->bytes, &decoded, &text);
     if (err == FC_OK)
         err = fc_split_text(&split, text);
-    fc_buf_finish(&held);
-    return err == FC_OK ? r.err : err;
+    fc_buf_finish(&decoded);
+    return err == FC_OK ? reading.err : err;
 }
 
 static enum fc_err read_ndjson(struct fc_validate_inputs *inputs, const char *path)
 {
-    struct reading r = {inputs, path, FC_OK};
-    const struct fc_documents documents = {.ctx = &r, .each = take_line, .fault = take_fault};
+    struct reading reading = {inputs, path, FC_OK};
+    const struct fc_documents documents = {.ctx = &reading, .each = on_line, .fault = on_error};
     enum fc_err err = fc_documents_read(&documents, path, &inputs->skipped);
-    return err == FC_OK ? r.err : err;
+    return err == FC_OK ? reading.err : err;
 }
 
 static enum fc_err read_file(struct fc_validate_inputs *inputs, const char *path)
 {
     struct fc_spill_text file = {0};
-    struct fc_buf held = {0};
+    struct fc_buf decoded = {0};
     struct fc_span text = {0};
     inputs->files++;
     if (inputs->detect && is_ndjson(path))
@@ -121,9 +122,9 @@ static enum fc_err read_file(struct fc_validate_inputs *inputs, const char *path
     enum fc_err err = fc_spill_text_load(&file, path);
     const struct fc_validate_unit unit = {path, fc_spill_text_span(&file), 0};
     if (err == FC_OK)
-        err = fc_decode(unit.bytes, &held, &text);
+        err = fc_decode(unit.bytes, &decoded, &text);
     const bool credentials = err == FC_OK && inputs->detect && has_credentials(text);
-    fc_buf_finish(&held);
+    fc_buf_finish(&decoded);
     if (err == FC_OK)
         err = credentials ? fc_validate_inputs_split(inputs, &unit)
                           : inputs->each(inputs->ctx, &unit);
@@ -151,8 +152,8 @@ static enum fc_err read_folder(struct fc_validate_inputs *inputs, const char *pa
 
 static enum fc_err read_path(struct fc_validate_inputs *inputs, const char *path, unsigned level)
 {
-    struct stat about;
-    if (strcmp(path, "-") != 0 && stat(path, &about) == 0 && S_ISDIR(about.st_mode))
+    struct stat status;
+    if (strcmp(path, "-") != 0 && stat(path, &status) == 0 && S_ISDIR(status.st_mode))
         return read_folder(inputs, path, level);
     if (level == 0 || is_input(path))
         return read_file(inputs, path);

@@ -4,11 +4,13 @@
 
 #include "store/util/bytes.h"
 
-struct fc_validate_unit { /* borrowed for the call */
+/* A piece of input that is validated on its own. It is borrowed for the duration of the
+ * callback. */
+struct fc_validate_unit {
     const char *file;
     struct fc_span bytes;
-    /* A credential, a JWT or a line of NDJSON, as `publish` reads them, begins on this line.
-     * 0: the unit is a whole file for the readers of `import`. */
+    /* The line on which it begins, if it is a credential, a JWT or a line of NDJSON, as `publish`
+     * reads them. It is 0 for a whole file, which goes to the readers of `import`. */
     unsigned line;
 };
 struct fc_validate_inputs {
@@ -16,10 +18,12 @@ struct fc_validate_inputs {
     bool detect; /* look for credentials and NDJSON; false if the format was named */
     enum fc_err (*each)(void *ctx, const struct fc_validate_unit *unit);
     enum fc_err (*fault)(void *ctx, const char *place, const char *text); /* reading goes on */
-    uint64_t files, skipped; /* read; left out of folders because of their names */
+    /* How many files were read, and how many in folders were skipped because of their names. */
+    uint64_t files, skipped;
 };
 
-/* "-" is standard input. FC_E_NOMEM, and errors of the callbacks. */
+/* Calls `each` for every unit in a file or folder; "-" is standard input. Returns FC_E_NOMEM or a
+ * callback's error. */
 FC_MUST_USE enum fc_err fc_validate_inputs_read(struct fc_validate_inputs *inputs,
                                                 const char *path);
 /* Passes on each JSON document or JWT in a file, as `publish` divides it. The same errors. */

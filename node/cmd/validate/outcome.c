@@ -47,34 +47,34 @@ void fc_validate_notice(struct fc_validate_outcome *outcome, enum fc_validate_no
     char *text = NULL;
     va_list arguments;
     va_start(arguments, format);
-    const int made = vasprintf(&text, format, arguments);
+    const int len = vasprintf(&text, format, arguments);
     va_end(arguments);
-    if (made >= 0 && fc_list_room_of(outcome->notices, outcome->notice_count)) {
+    if (len >= 0 && fc_list_room_of(outcome->notices, outcome->notice_count)) {
         outcome->notices[outcome->notice_count++] = (struct fc_validate_notice){kind, text};
         return;
     }
-    if (made >= 0)
+    if (len >= 0)
         free(text);
     fc_validate_fail(outcome, FC_E_NOMEM);
 }
 
 static void add_diagnostic(struct fc_validate_outcome *outcome, enum fc_rdf_diagnostic_kind kind,
-                           const struct fc_rdf_diagnostic *odd)
+                           const struct fc_rdf_diagnostic *diagnostic)
 {
     char text[600], line[16] = "", times[40] = "";
-    fc_rdf_diagnostic_say(kind, fc_span_str(odd->text), fc_span_str(odd->instead), text,
-                          sizeof text);
-    if (odd->line > 0)
-        fc_rdf_format(line, sizeof line, ":%u", odd->line);
-    if (odd->count > 1)
-        fc_rdf_format(times, sizeof times, " (%" PRIu64 " times)", odd->count);
+    fc_rdf_diagnostic_say(kind, fc_span_str(diagnostic->text), fc_span_str(diagnostic->instead),
+                          text, sizeof text);
+    if (diagnostic->line > 0)
+        fc_rdf_format(line, sizeof line, ":%u", diagnostic->line);
+    if (diagnostic->count > 1)
+        fc_rdf_format(times, sizeof times, " (%" PRIu64 " times)", diagnostic->count);
     fc_validate_notice(
         outcome, kind == FC_RDF_DIAGNOSTIC_UNREAD ? FC_VALIDATE_UNREADABLE : FC_VALIDATE_INPUT,
-        "%s%s: %s%s", odd->file ? odd->file : "input", line, text, times);
+        "%s%s: %s%s", diagnostic->file ? diagnostic->file : "input", line, text, times);
 }
 
 void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
-                             const struct fc_rdf_diagnostics *odds)
+                             const struct fc_rdf_diagnostics *diagnostics)
 {
     uint64_t more = 0;
     for (enum fc_rdf_diagnostic_kind kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
@@ -82,14 +82,14 @@ void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
         if (kind == FC_RDF_DIAGNOSTIC_DATE || kind == FC_RDF_DIAGNOSTIC_SKIPPED ||
             kind == FC_RDF_DIAGNOSTIC_LEFT_OUT)
             continue;
-        for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && odds->kept[kind][i].count > 0; i++)
-            add_diagnostic(outcome, kind, &odds->kept[kind][i]);
-        more += odds->more[kind];
+        for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && diagnostics->kept[kind][i].count > 0; i++)
+            add_diagnostic(outcome, kind, &diagnostics->kept[kind][i]);
+        more += diagnostics->more[kind];
     }
     if (more > 0)
         fc_validate_notice(outcome, FC_VALIDATE_INPUT,
                            "%s: %" PRIu64 " more values were repaired or skipped",
-                           odds->file ? odds->file : "input", more);
+                           diagnostics->file ? diagnostics->file : "input", more);
 }
 
 void fc_validate_outcome_finish(struct fc_validate_outcome *outcome)

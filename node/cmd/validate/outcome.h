@@ -13,7 +13,7 @@ struct fc_validate_finding {
     struct fc_violation violation;
     struct fc_validate_entry entry;
     struct fc_rdf_location location;
-    bool first;         /* of its entry */
+    bool first;         /* the first finding of its entry */
     bool nested;        /* the focus node is not the entry itself */
     const char *turtle; /* its properties in a SHACL report, if that is wanted; may be NULL */
 };
@@ -52,18 +52,21 @@ struct fc_validate_outcome { /* all zero is empty */
     enum fc_err err;  /* the first failure that is not the input's fault */
 };
 
-/* These record their failures in `err`. NULL stays NULL. */
+/* Copies `text` into the arena; NULL stays NULL. Like the functions below, it records a failure in
+ * the outcome's `err`. */
 const char *fc_validate_keep(struct fc_validate_outcome *outcome, const char *text);
-/* Its entry and file are copied; its other strings are in the arena, or constant. */
+/* Adds a finding. Its entry and file are copied; its other strings must be constant or in the
+ * arena. */
 void fc_validate_add(struct fc_validate_outcome *outcome,
                      const struct fc_validate_finding *finding);
 void fc_validate_notice(struct fc_validate_outcome *outcome, enum fc_validate_notice_kind kind,
                         const char *format, ...) __attribute__((format(printf, 3, 4)));
-void fc_validate_fail(struct fc_validate_outcome *outcome, enum fc_err err); /* FC_OK is fine */
+/* Records `err` unless there is an earlier error. Passing FC_OK does nothing. */
+void fc_validate_fail(struct fc_validate_outcome *outcome, enum fc_err err);
 struct fc_rdf_diagnostics;
 /* Adds a notice for each of a parser's diagnostics. */
 void fc_validate_diagnostics(struct fc_validate_outcome *outcome,
-                             const struct fc_rdf_diagnostics *odds);
+                             const struct fc_rdf_diagnostics *diagnostics);
 void fc_validate_outcome_finish(struct fc_validate_outcome *outcome);
 
 #endif

@@ -16,15 +16,16 @@ enum {
 };
 
 static const struct {
-    const char *name, *several;
+    const char *name, *plural;
 } notice_kinds[] = {
-#define NOTICE_ROW(kind, name, several) {name, several},
+#define NOTICE_ROW(kind, name, plural) {name, plural},
     FC_VALIDATE_NOTICE_TABLE(NOTICE_ROW)
 #undef NOTICE_ROW
 };
 
-enum { SHOWN = 10 };
+enum { KINDS_SHOWN = 10 };
 
+/* Appends the text by which findings are grouped, and a NUL. */
 static void put_kind(struct fc_buf *out, const struct fc_violation *violation)
 {
     fc_buf_text(out, fc_violation_severity_name(violation->severity));
@@ -33,12 +34,14 @@ static void put_kind(struct fc_buf *out, const struct fc_violation *violation)
         fc_buf_text(out, violation->focus_class);
     }
     fc_buf_text(out, ": ");
-    const bool named = violation->property && strstr(violation->fix, violation->property);
-    fc_buf_text(out, violation->property && !named ? violation->problem : violation->fix);
+    const bool fix_names_property =
+        violation->property && strstr(violation->fix, violation->property);
+    fc_buf_text(out,
+                violation->property && !fix_names_property ? violation->problem : violation->fix);
     fc_buf_append(out, "", 1);
 }
 
-/* FC_E_NOMEM. */
+/* Counts one finding. Fails only with FC_E_NOMEM. */
 static enum fc_err frequent_add(struct fc_validate_frequent *frequent,
                                 const struct fc_violation *violation)
 {
@@ -55,6 +58,7 @@ static enum fc_err frequent_add(struct fc_validate_frequent *frequent,
             return FC_OK;
         }
     }
+
     char *copy = strdup(text);
     if (!copy || !fc_list_room_of(frequent->kinds, frequent->count) ||
         fc_hash_table_reserve(&frequent->table, 1) != FC_OK) {
@@ -66,7 +70,7 @@ static enum fc_err frequent_add(struct fc_validate_frequent *frequent,
     return FC_OK;
 }
 
-static int by_count(const void *a, const void *b)
+static int compare_counts(const void *a, const void *b)
 {
     const struct fc_validate_kind *x = a, *y = b;
     return x->count != y->count ? (x->count < y->count ? 1 : -1) : strcmp(x->text, y->text);
@@ -77,8 +81,9 @@ static void frequent_put(struct fc_validate_frequent *frequent, struct fc_buf *o
 {
     if (frequent->count == 0)
         return;
-    qsort(frequent->kinds, frequent->count, sizeof *frequent->kinds, by_count);
-    for (size_t i = 0; i < frequent->count && i < SHOWN && frequent->kinds[i].count > 1; i++) {
+    qsort(frequent->kinds, frequent->count, sizeof *frequent->kinds, compare_counts);
+    for (size_t i = 0; i < frequent->count && i < KINDS_SHOWN && frequent->kinds[i].count > 1;
+         i++) {
         char count[32];
         fc_rdf_format(count, sizeof count, "%8" PRIu64 "  ", frequent->kinds[i].count);
         fc_buf_text(out, i == 0 ? "Most frequent:\n" : "");
@@ -99,13 +104,13 @@ static void frequent_finish(struct fc_validate_frequent *frequent)
     *frequent = (struct fc_validate_frequent){0};
 }
 
-static uint64_t findings(const struct fc_validate_report *report)
+static uint64_t count_findings(const struct fc_validate_report *report)
 {
     return report->counts[FC_SHACL_VIOLATION] + report->counts[FC_SHACL_WARNING] +
            report->counts[FC_SHACL_INFO];
 }
 
-static void fail(struct fc_validate_report *report, enum fc_err err)
+static void record_error(struct fc_validate_report *report, enum fc_err err)
 {
     if (report->err == FC_OK)
         report->err = err;
@@ -114,14 +119,14 @@ static void fail(struct fc_validate_report *report, enum fc_err err)
 static void flush(struct fc_validate_report *report)
 {
     struct fc_buf *text = &report->out.text;
-    fail(report, fc_buf_check(text));
+    record_error(report, fc_buf_check(text));
     if (report->err == FC_OK && text->len > 0 &&
         fwrite(text->data, 1, text->len, stdout) != text->len)
         report->err = FC_E_IO;
     fc_buf_clear(text);
 }
 
-static void begin(struct fc_validate_report *report)
+static void begin_report(struct fc_validate_report *report)
 {
     if (!report->begun && report->format == FC_VALIDATE_TURTLE)
         fc_validate_turtle_begin(&report->out.text);
@@ -132,6 +137,8 @@ static void begin(struct fc_validate_report *report)
     report->begun = true;
 }
 
+/* Appends `text`, cut to `bytes`, between `before` and `after`. Appends nothing if `text` is
+ * NULL. */
 static void put_between(struct fc_violation_phrase *out, const char *before, const char *text,
                         size_t bytes, const char *after)
 {
@@ -154,7 +161,7 @@ static void put_place(struct fc_violation_phrase *out, const struct fc_rdf_locat
 static void put_heading(struct fc_validate_report *report, const struct fc_validate_entry *entry)
 {
     struct fc_violation_phrase *out = &report->out;
-    fc_phrase_add(out, findings(report) > 0 ? "\n" : "");
+    fc_phrase_add(out, count_findings(report) > 0 ? "\n" : "");
     fc_phrase_add(out, fc_cli_bold(report->cli));
     put_between(out, "", entry->class_name ? entry->class_name : "resource", NAME_BYTES, "");
     put_between(out, " \"", entry->title, TITLE_BYTES, "\"");
@@ -166,17 +173,18 @@ static void put_heading(struct fc_validate_report *report, const struct fc_valid
 static void put_text(struct fc_validate_report *report, const struct fc_validate_finding *finding)
 {
     const struct fc_violation *violation = &finding->violation;
-    const bool grave = violation->severity == FC_SHACL_VIOLATION;
+    const bool is_violation = violation->severity == FC_SHACL_VIOLATION;
     struct fc_violation_phrase *out = &report->out;
     if (finding->first)
         put_heading(report, &finding->entry);
     fc_phrase_add(out, "  ");
     put_place(out, &finding->location);
     fc_phrase_add(out, ": ");
-    fc_phrase_add(out, grave ? fc_cli_red(report->cli) : "");
+    fc_phrase_add(out, is_violation ? fc_cli_red(report->cli) : "");
     fc_phrase_add(out, fc_violation_severity_name(violation->severity));
-    fc_phrase_add(out, grave ? fc_cli_plain(report->cli) : "");
+    fc_phrase_add(out, is_violation ? fc_cli_plain(report->cli) : "");
     put_between(out, ": ", violation->problem, SIZE_MAX, "\n");
+
     if (finding->nested) {
         put_between(out, "      in:      ",
                     violation->focus_class ? violation->focus_class : "a resource", NAME_BYTES, "");
@@ -204,23 +212,23 @@ static void put_json(struct fc_validate_report *report, const struct fc_validate
             fc_json_null(json, row ? "row" : "line");
     fc_violation_members(json, &finding->violation);
     fc_json_end(json);
-    fc_phrase_add(&report->out, findings(report) > 0 ? ",\n" : "\n");
-    fail(report, fc_json_write(json, &report->out.text));
+    fc_phrase_add(&report->out, count_findings(report) > 0 ? ",\n" : "\n");
+    record_error(report, fc_json_write(json, &report->out.text));
 }
 
 void fc_validate_report_finding(void *ctx, const struct fc_validate_finding *finding)
 {
     struct fc_validate_report *report = ctx;
-    begin(report);
+    begin_report(report);
     switch (report->format) {
     case FC_VALIDATE_TEXT:
         put_text(report, finding);
-        fail(report, frequent_add(&report->frequent, &finding->violation));
+        record_error(report, frequent_add(&report->frequent, &finding->violation));
         break;
     case FC_VALIDATE_TURTLE:
         fc_buf_clear(&report->place.text);
         put_place(&report->place, &finding->location);
-        fail(report, fc_buf_check(&report->place.text));
+        record_error(report, fc_buf_check(&report->place.text));
         fc_validate_turtle_finding(&report->out.text, finding, fc_buf_span(&report->place.text));
         break;
     case FC_VALIDATE_JSON:
@@ -249,7 +257,7 @@ static void show_notice(struct fc_validate_report *report, enum fc_validate_noti
 enum fc_err fc_validate_report_take(struct fc_validate_report *report,
                                     struct fc_validate_outcome *outcome)
 {
-    fail(report, outcome->err);
+    record_error(report, outcome->err);
     for (size_t i = 0; i < outcome->finding_count && report->err == FC_OK; i++)
         fc_validate_report_finding(report, &outcome->findings[i]);
     for (size_t i = 0; i < outcome->notice_count; i++) {
@@ -259,20 +267,20 @@ enum fc_err fc_validate_report_take(struct fc_validate_report *report,
     }
     report->checked += outcome->checked;
     fc_validate_outcome_finish(outcome);
-    fail(report, report->shown.err);
+    record_error(report, report->shown.err);
     return report->err;
 }
 
-static void put_count(struct fc_violation_phrase *out, const char *lead, uint64_t count,
-                      const char *one, const char *several)
+static void put_count(struct fc_violation_phrase *out, const char *separator, uint64_t count,
+                      const char *singular, const char *plural)
 {
-    fc_phrase_add(out, lead);
+    fc_phrase_add(out, separator);
     fc_phrase_number(out, count);
     fc_phrase_add(out, " ");
-    fc_phrase_add(out, count == 1 ? one : several);
+    fc_phrase_add(out, count == 1 ? singular : plural);
 }
 
-static uint64_t notices(const struct fc_validate_report *report)
+static uint64_t count_notices(const struct fc_validate_report *report)
 {
     uint64_t count = 0;
     for (size_t i = 0; i < FC_VALIDATE_NOTICE_KINDS; i++)
@@ -282,14 +290,15 @@ static uint64_t notices(const struct fc_validate_report *report)
 
 static bool has_failed(const struct fc_validate_report *report)
 {
-    return report->allow_warnings ? report->counts[FC_SHACL_VIOLATION] > 0 : findings(report) > 0;
+    return report->allow_warnings ? report->counts[FC_SHACL_VIOLATION] > 0
+                                  : count_findings(report) > 0;
 }
 
-static bool is_open(const struct fc_validate_report *report)
+static bool is_incomplete(const struct fc_validate_report *report)
 {
     return report->notice_counts[FC_VALIDATE_UNREADABLE] > 0 ||
            report->notice_counts[FC_VALIDATE_INCOMPLETE] > 0 ||
-           (report->strict && notices(report) > 0);
+           (report->strict && count_notices(report) > 0);
 }
 
 static void end_text(struct fc_validate_report *report, uint64_t files)
@@ -297,30 +306,31 @@ static void end_text(struct fc_validate_report *report, uint64_t files)
     static const char *const words[][2] = {
         {"violation", "violations"}, {"warning", "warnings"}, {"info", "infos"}};
     struct fc_violation_phrase *out = &report->out;
-    const char *lead = ": ";
-    fc_phrase_add(out, findings(report) > 0 ? "\n" : "");
-    if (findings(report) >= LONG_REPORT)
+    const char *separator = ": ";
+    fc_phrase_add(out, count_findings(report) > 0 ? "\n" : "");
+    if (count_findings(report) >= LONG_REPORT)
         frequent_put(&report->frequent, &out->text);
-    fc_phrase_add(out, has_failed(report)     ? "Does not conform"
-                       : report->checked == 0 ? "Nothing was checked"
-                       : is_open(report)      ? "Not everything was checked"
-                                              : "Conforms");
+    fc_phrase_add(out, has_failed(report)      ? "Does not conform"
+                       : report->checked == 0  ? "Nothing was checked"
+                       : is_incomplete(report) ? "Not everything was checked"
+                                               : "Conforms");
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         if (report->counts[i] > 0) {
-            put_count(out, lead, report->counts[i], words[i][0], words[i][1]);
-            lead = ", ";
+            put_count(out, separator, report->counts[i], words[i][0], words[i][1]);
+            separator = ", ";
         }
     }
-    if (findings(report) > 0)
+    if (count_findings(report) > 0)
         put_count(out, " in ", report->entries, "entry", "entries");
+
     if (report->checked > 0) {
         put_count(out, ". Checked ", report->checked, report->rules ? "entry" : "resource",
                   report->rules ? "entries" : "resources");
         put_count(out, " in ", files, "file", "files");
         fc_phrase_add(out, report->rules ? " against the federation's rules" : "");
     }
-    if (notices(report) > 0 && report->checked > 0)
-        put_count(out, "; see the ", notices(report), "message about what was not checked",
+    if (count_notices(report) > 0 && report->checked > 0)
+        put_count(out, "; see the ", count_notices(report), "message about what was not checked",
                   "messages about what was not checked");
     fc_phrase_add(out, ".\n");
     if (has_failed(report) && report->counts[FC_SHACL_VIOLATION] == 0)
@@ -348,9 +358,11 @@ static void end_json(struct fc_validate_report *report, uint64_t files, bool con
     }
     fc_json_end(json);
     fc_json_end(json);
-    fail(report, fc_json_write(json, &rest));
-    fc_phrase_add(&report->out, findings(report) > 0 ? "\n]," : "],");
-    if (report->err == FC_OK) /* the members continue the object that begin() opened */
+
+    record_error(report, fc_json_write(json, &rest));
+    fc_phrase_add(&report->out, count_findings(report) > 0 ? "\n]," : "],");
+    /* skip the brace: these members continue the object that begin_report opened */
+    if (report->err == FC_OK)
         fc_buf_append(&report->out.text, rest.data + 1, rest.len - 1);
     fc_phrase_add(&report->out, "\n");
     fc_buf_finish(&rest);
@@ -363,15 +375,15 @@ static void show_omitted(struct fc_validate_report *report)
         if (report->notice_counts[kind] <= NOTICES_SHOWN || kind == FC_VALIDATE_UNREADABLE)
             continue;
         (void)snprintf(text, sizeof text, "%" PRIu64 " more messages about %s are not shown",
-                       report->notice_counts[kind] - NOTICES_SHOWN, notice_kinds[kind].several);
+                       report->notice_counts[kind] - NOTICES_SHOWN, notice_kinds[kind].plural);
         show_notice(report, kind, text);
     }
 }
 
 enum fc_exit fc_validate_report_end(struct fc_validate_report *report, uint64_t files)
 {
-    const bool conforms = !has_failed(report) && !is_open(report);
-    begin(report);
+    const bool conforms = !has_failed(report) && !is_incomplete(report);
+    begin_report(report);
     show_omitted(report);
     switch (report->format) {
     case FC_VALIDATE_TEXT:
@@ -381,14 +393,15 @@ enum fc_exit fc_validate_report_end(struct fc_validate_report *report, uint64_t 
         for (size_t i = 0; i < report->shown.notice_count; i++)
             fc_validate_turtle_comment(&report->out.text, report->shown.notices[i].text);
         /* SHACL ties sh:conforms to the absence of results, whatever their severity. */
-        fc_validate_turtle_end(&report->out.text, conforms && findings(report) == 0);
+        fc_validate_turtle_end(&report->out.text, conforms && count_findings(report) == 0);
         break;
     case FC_VALIDATE_JSON:
         end_json(report, files, conforms);
         break;
     }
+
     flush(report);
-    fail(report, fflush(stdout) == 0 ? FC_OK : FC_E_IO);
+    record_error(report, fflush(stdout) == 0 ? FC_OK : FC_E_IO);
     if (report->err != FC_OK)
         return fc_cli_fail(report->cli, report->err, "cannot write the report");
     if (report->notice_counts[FC_VALIDATE_UNREADABLE] > 0)

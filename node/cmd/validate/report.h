@@ -9,16 +9,15 @@
 #include "store/rdf/shacl/report/violation.h"
 #include "store/util/hash_table.h"
 
-/* Counts findings by kind, to end a long report with the most frequent ones. */
-
-struct fc_validate_frequent { /* all zero is empty */
+/* A zeroed struct is empty. */
+struct fc_validate_frequent {
     struct fc_validate_kind {
         char *text;
         uint64_t count;
     } *kinds;
     size_t count;
-    struct fc_hash_table table;
-    struct fc_buf text;
+    struct fc_hash_table table; /* maps a text's hash to its index in `kinds` */
+    struct fc_buf text;         /* scratch space */
 };
 
 enum fc_validate_format { FC_VALIDATE_TEXT, FC_VALIDATE_TURTLE, FC_VALIDATE_JSON };
@@ -27,19 +26,22 @@ struct fc_validate_report { /* set the first members, and zero the others */
     struct fc_cli *cli;
     enum fc_validate_format format;
     bool allow_warnings; /* only violations make the data fail */
-    bool strict;         /* so does every notice */
-    bool rules;          /* it is judged by the federation's rules */
+    bool strict;         /* any notice makes the data fail */
+    bool rules;          /* the federation's rules are used, not shapes */
 
+    /* Findings by severity, entries with findings, what was checked, and notices by kind. */
     uint64_t counts[3], entries, checked, notice_counts[FC_VALIDATE_NOTICE_KINDS];
     struct fc_validate_outcome shown; /* holds the notices that were printed */
     struct fc_validate_frequent frequent;
+    /* Buffers for the output that is not yet written, and for a finding's location. */
     struct fc_violation_phrase out, place;
     struct fc_json *json;
     bool begun;
     enum fc_err err; /* the first failure */
 };
 
-/* An outcome's `direct`; `report` is a struct fc_validate_report. */
+/* Prints one finding. It can serve as an outcome's `direct`; `report` is a struct
+ * fc_validate_report. */
 void fc_validate_report_finding(void *report, const struct fc_validate_finding *finding);
 /* Adds an outcome and finishes it. Returns the report's first failure: FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_validate_report_take(struct fc_validate_report *report,

@@ -1,5 +1,6 @@
 /* Validates against the federation's rules. The input is divided into the entries that `publish` or
- * `import` would make of it, and each is judged as a node would judge it. */
+ * `import` would make of it, and each is validated as a node would do it, with a struct
+ * fc_judge. */
 #include "node/cmd/validate/internal.h"
 
 #include <inttypes.h>
@@ -15,11 +16,12 @@
 #include "store/util/list.h"
 #include "store/util/text_encoding.h"
 
+/* A part of a large dataset, saved until its main entry follows. */
 struct part {
     char *key;
     struct fc_buf content;
 };
-struct judging {
+struct rule_check {
     struct fc_judge *judge;
     const struct fc_validate_reading *reading;
     struct fc_validate_outcome *outcome;
@@ -46,9 +48,7 @@ static struct fc_violation copy_violation(struct fc_validate_outcome *outcome,
     return to;
 }
 
-/* Finds the line of a violation that was found in an entry's document, not in the input's graph. */
-
-enum { LEVELS = 4, STEPS = 10000 }; /* of the search for a blank node */
+enum { DEPTH_MAX = 4, STEPS_MAX = 10000 }; /* of the search for a blank node */
 
 struct search {
     const struct fc_rdf *rdf;
@@ -57,133 +57,140 @@ struct search {
     unsigned steps;
 };
 
-/* The violation's value among the node's values of the property, which are counted. */
-static fc_rdf_id find_value(const struct search *s, fc_rdf_id node, uint64_t *values)
+/* Returns the violation's value if the node has it for the property, or FC_RDF_NONE. Sets `*values`
+ * to the number of values that the node has for it. */
+static fc_rdf_id find_value(const struct search *search, fc_rdf_id node, uint64_t *values)
 {
     size_t count;
-    const struct fc_rdf_triple *of = fc_rdf_of(s->rdf, node, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_of(search->rdf, node, &count);
     fc_rdf_id found = FC_RDF_NONE;
     *values = 0;
     for (size_t i = 0; i < count; i++) {
-        if (of[i].p != s->property)
+        if (triples[i].p != search->property)
             continue;
         ++*values;
-        if (s->violation->value &&
-            fc_span_eq(fc_rdf_term(s->rdf, of[i].o).text, fc_span_str(s->violation->value)))
-            found = of[i].o;
+        if (search->violation->value && fc_span_eq(fc_rdf_term(search->rdf, triples[i].o).text,
+                                                   fc_span_str(search->violation->value)))
+            found = triples[i].o;
     }
     return found;
 }
 
-static bool has_focus_class(const struct search *s, fc_rdf_id node)
+static bool has_focus_class(const struct search *search, fc_rdf_id node)
 {
-    const char *name = s->violation->focus_class;
-    const fc_rdf_id type = fc_rdf_object(s->rdf, node, FC_RDF_TYPE);
+    const char *name = search->violation->focus_class;
+    const fc_rdf_id type = fc_rdf_object(search->rdf, node, FC_RDF_TYPE);
     if (!name || type == FC_RDF_NONE)
         return !name && type == FC_RDF_NONE;
     const char *colon = strrchr(name, ':');
     const struct fc_span local = fc_span_str(colon ? colon + 1 : name);
-    const struct fc_span iri = fc_rdf_term(s->rdf, type).text;
+    const struct fc_span iri = fc_rdf_term(search->rdf, type).text;
     return iri.len >= local.len &&
            fc_span_eq(fc_span(iri.data + iri.len - local.len, local.len), local);
 }
 
-static bool fits(const struct search *s, fc_rdf_id node)
+static bool matches_violation(const struct search *search, fc_rdf_id node)
 {
     uint64_t values;
-    if (fc_rdf_kind(s->rdf, node) != FC_RDF_BLANK || !has_focus_class(s, node))
+    if (fc_rdf_kind(search->rdf, node) != FC_RDF_BLANK || !has_focus_class(search, node))
         return false;
-    const bool has_value = find_value(s, node, &values) != FC_RDF_NONE;
-    if (strstr(s->violation->code, "_count"))
-        return values == s->violation->found;
-    return has_value || !s->violation->value;
+    const bool has_value = find_value(search, node, &values) != FC_RDF_NONE;
+    if (strstr(search->violation->code, "_count"))
+        return values == search->violation->found;
+    return has_value || !search->violation->value;
 }
 
-static fc_rdf_id find_blank(struct search *s, fc_rdf_id node, unsigned level)
+/* Searches depth first, at most `depth` links below `node`, for a blank node that matches the
+ * violation. */
+static fc_rdf_id find_blank(struct search *search, fc_rdf_id node, unsigned depth)
 {
     size_t count;
-    if (fits(s, node))
+    if (matches_violation(search, node))
         return node;
-    const struct fc_rdf_triple *of = fc_rdf_of(s->rdf, node, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_of(search->rdf, node, &count);
     fc_rdf_id found = FC_RDF_NONE;
-    for (size_t i = 0; i < count && found == FC_RDF_NONE && level > 0 && s->steps++ < STEPS; i++)
-        found = find_blank(s, of[i].o, level - 1);
+    for (size_t i = 0;
+         i < count && found == FC_RDF_NONE && depth > 0 && search->steps++ < STEPS_MAX; i++)
+        found = find_blank(search, triples[i].o, depth - 1);
     return found;
 }
 
-/* The graph is sorted and all its lines are selected. `entry` may be FC_RDF_NONE. A blank focus
- * node is taken to be the first one below the entry that fits the violation. */
+/* The graph must be sorted, with all its lines selected. `entry` may be FC_RDF_NONE. A blank focus
+ * node is taken to be the first one below the entry that matches the violation. */
 static struct fc_rdf_location validate_locate(const struct fc_validate_data *data, fc_rdf_id entry,
                                               const struct fc_violation *violation)
 {
     const struct fc_rdf *rdf = data->catalogue.rdf;
-    struct search s = {rdf, violation, FC_RDF_NONE, 0};
+    struct search search = {rdf, violation, FC_RDF_NONE, 0};
     struct fc_rdf_triple triple = {FC_RDF_NONE, FC_RDF_NONE, FC_RDF_NONE};
     uint64_t values;
-    s.property = violation->path ? fc_rdf_find_iri(rdf, violation->path) : FC_RDF_NONE;
+    search.property = violation->path ? fc_rdf_find_iri(rdf, violation->path) : FC_RDF_NONE;
     if (violation->focus)
         triple.s = fc_rdf_find_iri(rdf, violation->focus);
-    for (unsigned levels = 1;
-         !violation->focus && entry != FC_RDF_NONE && triple.s == FC_RDF_NONE && levels <= LEVELS;
+    for (unsigned levels = 1; !violation->focus && entry != FC_RDF_NONE &&
+                              triple.s == FC_RDF_NONE && levels <= DEPTH_MAX;
          levels++)
-        triple.s = find_blank(&s, entry, levels);
+        triple.s = find_blank(&search, entry, levels);
     if (triple.s == FC_RDF_NONE)
         triple.s = entry;
     else if (strcmp(violation->code, "min_count") != 0)
-        triple = (struct fc_rdf_triple){triple.s, s.property, find_value(&s, triple.s, &values)};
+        triple = (struct fc_rdf_triple){triple.s, search.property,
+                                        find_value(&search, triple.s, &values)};
     return fc_rdf_lines_find(&data->lines, triple);
 }
 
 /* `iri` is the entry's, or NULL; `line` is where its document begins, or 0. */
-static void add_findings(struct judging *j, const struct fc_judgement *judgement, const char *iri,
-                         unsigned line)
+static void add_findings(struct rule_check *check, const struct fc_judgement *judgement,
+                         const char *iri, unsigned line)
 {
-    struct fc_validate_outcome *outcome = j->outcome;
+    struct fc_validate_outcome *outcome = check->outcome;
     struct fc_validate_entry entry;
     struct fc_buf class_name = {0};
-    const fc_rdf_id node = iri ? fc_rdf_find_iri(j->data->catalogue.rdf, iri) : FC_RDF_NONE;
-    if (!j->selected)
-        fc_validate_fail(outcome, fc_rdf_lines_select(&j->data->lines, NULL));
-    j->selected = true;
-    fc_validate_fail(outcome, fc_validate_data_entry(j->data, node, NULL, &class_name, &entry));
+    const fc_rdf_id node = iri ? fc_rdf_find_iri(check->data->catalogue.rdf, iri) : FC_RDF_NONE;
+    if (!check->selected)
+        fc_validate_fail(outcome, fc_rdf_lines_select(&check->data->lines, NULL));
+    check->selected = true;
+    fc_validate_fail(outcome, fc_validate_data_entry(check->data, node, NULL, &class_name, &entry));
     entry.iri = iri;
     entry.class_name = entry.class_name ? entry.class_name : judgement->kind;
+
     for (uint32_t i = 0; i < judgement->result_count && outcome->err == FC_OK; i++) {
         const struct fc_violation *violation = &judgement->results[i];
         struct fc_validate_finding finding = {
             .violation = copy_violation(outcome, violation),
             .entry = entry,
-            .location = validate_locate(j->data, node, violation),
+            .location = validate_locate(check->data, node, violation),
             .first = i == 0,
             .nested = !iri || !violation->focus || strcmp(violation->focus, iri) != 0,
         };
         if (!finding.location.file)
-            finding.location = (struct fc_rdf_location){j->data->file, line, false};
+            finding.location = (struct fc_rdf_location){check->data->file, line, false};
         fc_validate_add(outcome, &finding);
     }
     fc_buf_finish(&class_name);
 }
 
-static void add_notices(struct judging *j, const struct fc_judgement *judgement, const char *name)
+static void add_notices(struct rule_check *check, const struct fc_judgement *judgement,
+                        const char *name)
 {
     const uint32_t omitted = judgement->violations + judgement->warnings - judgement->result_count;
     if (judgement->outcome == FC_JUDGED_NO_RULE)
-        fc_validate_notice(j->outcome, FC_VALIDATE_NO_TARGET,
+        fc_validate_notice(check->outcome, FC_VALIDATE_NO_TARGET,
                            "%s: no rule applies to this entry (%s), so it was not checked", name,
                            judgement->kind);
     else if (judgement->outcome == FC_JUDGED_UNCHECKED)
-        fc_validate_notice(j->outcome,
+        fc_validate_notice(check->outcome,
                            strcmp(judgement->reason, "unreadable") == 0 ? FC_VALIDATE_UNREADABLE
                                                                         : FC_VALIDATE_INCOMPLETE,
                            "%s: not checked: %s", name, judgement->detail);
     else
-        j->outcome->checked++;
+        check->outcome->checked++;
     if (omitted > 0)
-        fc_validate_notice(j->outcome, FC_VALIDATE_UNCHECKED,
+        fc_validate_notice(check->outcome, FC_VALIDATE_UNCHECKED,
                            "%s: %" PRIu32 " more results are not shown", name, omitted);
 }
 
-/* Documents. */
+/* -- documents --------------------------------------------------------------------------------- */
 
 /* The IRI of what a document is about, in the arena; NULL: it has none. */
 static const char *subject_of(struct fc_span document, struct fc_arena *arena)
@@ -197,30 +204,31 @@ static const char *subject_of(struct fc_span document, struct fc_arena *arena)
                : statements.key;
 }
 
-static enum fc_err judge_document(void *ctx, const struct fc_validate_unit *unit)
+static enum fc_err validate_document(void *ctx, const struct fc_validate_unit *unit)
 {
-    const struct judging *outer = ctx;
+    const struct rule_check *outer = ctx;
     struct fc_validate_data data = {.name = NULL};
-    struct judging j = {.judge = outer->judge, .outcome = outer->outcome, .data = &data};
+    struct rule_check check = {.judge = outer->judge, .outcome = outer->outcome, .data = &data};
     const struct fc_judge_input input = {.content = unit->bytes};
     struct fc_judgement judgement;
     struct fc_arena arena = {0};
     char name[1024];
-    fc_validate_credentials(unit, j.outcome);
-    enum fc_err err = fc_judge_document(j.judge, &input, &judgement);
+    fc_validate_credentials(unit, check.outcome);
+    enum fc_err err = fc_judge_document(check.judge, &input, &judgement);
     if (err != FC_OK)
         return err;
     fc_rdf_format(name, sizeof name, "%s:%u", unit->file, unit->line);
-    add_notices(&j, &judgement, name);
+    add_notices(&check, &judgement, name);
     if (judgement.result_count == 0)
         return FC_OK;
+
     /* The graph only serves to find lines, so what could be read is enough. */
     err = fc_validate_data_add(&data, outer->reading, unit);
     if (err != FC_E_NOMEM)
         err = fc_rdf_join_graphs(data.catalogue.rdf);
     if (err == FC_OK) {
         fc_rdf_sort(data.catalogue.rdf);
-        add_findings(&j, &judgement, subject_of(unit->bytes, &arena), unit->line);
+        add_findings(&check, &judgement, subject_of(unit->bytes, &arena), unit->line);
     }
     fc_arena_finish(&arena);
     fc_validate_data_finish(&data);
@@ -229,67 +237,68 @@ static enum fc_err judge_document(void *ctx, const struct fc_validate_unit *unit
 
 static enum fc_err add_unreadable(void *ctx, const char *place, const char *text)
 {
-    const struct judging *j = ctx;
-    fc_validate_notice(j->outcome, FC_VALIDATE_UNREADABLE, "%s: %s", place, text);
+    const struct rule_check *check = ctx;
+    fc_validate_notice(check->outcome, FC_VALIDATE_UNREADABLE, "%s: %s", place, text);
     return FC_OK;
 }
 
-/* Catalogues. */
+/* -- catalogues -------------------------------------------------------------------------------- */
 
 static enum fc_err find_part(void *ctx, struct fc_span key, struct fc_buf *content)
 {
-    const struct judging *j = ctx;
-    for (size_t i = 0; i < j->part_count; i++) {
-        if (fc_span_eq(fc_span_str(j->parts[i].key), key)) {
-            fc_buf_put(content, fc_buf_span(&j->parts[i].content));
+    const struct rule_check *check = ctx;
+    for (size_t i = 0; i < check->part_count; i++) {
+        if (fc_span_eq(fc_span_str(check->parts[i].key), key)) {
+            fc_buf_put(content, fc_buf_span(&check->parts[i].content));
             return fc_buf_check(content);
         }
     }
     return FC_E_MISSING;
 }
 
-static enum fc_err keep_part(struct judging *j, const char *key, struct fc_span content)
+static enum fc_err save_part(struct rule_check *check, const char *key, struct fc_span content)
 {
-    if (!fc_list_room_of(j->parts, j->part_count))
+    if (!fc_list_room_of(check->parts, check->part_count))
         return FC_E_NOMEM;
-    struct part *part = &j->parts[j->part_count++];
+    struct part *part = &check->parts[check->part_count++];
     *part = (struct part){.key = strdup(key)};
     fc_buf_put(&part->content, content);
     return part->key ? fc_buf_check(&part->content) : FC_E_NOMEM;
 }
 
-static void drop_parts(struct judging *j)
+static void drop_parts(struct rule_check *check)
 {
-    for (size_t i = 0; i < j->part_count; i++) {
-        free(j->parts[i].key);
-        fc_buf_finish(&j->parts[i].content);
+    for (size_t i = 0; i < check->part_count; i++) {
+        free(check->parts[i].key);
+        fc_buf_finish(&check->parts[i].content);
     }
-    free(j->parts);
-    j->parts = NULL;
-    j->part_count = 0;
+    free(check->parts);
+    check->parts = NULL;
+    check->part_count = 0;
 }
 
-static enum fc_err judge_entry(void *ctx, const char *iri, struct fc_span document)
+static enum fc_err validate_entry(void *ctx, const char *iri, struct fc_span document)
 {
-    struct judging *j = ctx;
-    const struct fc_judge_input input = {document, fc_span_str(iri), find_part, j};
+    struct rule_check *check = ctx;
+    const struct fc_judge_input input = {document, fc_span_str(iri), find_part, check};
     struct fc_judgement judgement;
     if (fc_part_is(input.key))
-        return keep_part(j, iri, document);
-    enum fc_err err = fc_judge_document(j->judge, &input, &judgement);
-    drop_parts(j);
+        return save_part(check, iri, document);
+    enum fc_err err = fc_judge_document(check->judge, &input, &judgement);
+    drop_parts(check);
     if (err != FC_OK)
         return err;
-    add_notices(j, &judgement, iri);
+    add_notices(check, &judgement, iri);
     if (judgement.result_count > 0)
-        add_findings(j, &judgement, iri, 0);
-    return j->outcome->err;
+        add_findings(check, &judgement, iri, 0);
+    return check->outcome->err;
 }
 
 static void add_split_fault(void *ctx, const char *name, const char *text)
 {
-    const struct judging *j = ctx;
-    fc_validate_notice(j->outcome, FC_VALIDATE_INCOMPLETE, "%s: %s: %s", j->data->name, name, text);
+    const struct rule_check *check = ctx;
+    fc_validate_notice(check->outcome, FC_VALIDATE_INCOMPLETE, "%s: %s: %s", check->data->name,
+                       name, text);
 }
 
 static enum fc_err close_catalogue(struct fc_validate_data *data)
@@ -298,39 +307,41 @@ static enum fc_err close_catalogue(struct fc_validate_data *data)
     return err == FC_OK ? fc_catalogue_close(&data->catalogue) : err;
 }
 
-static void judge_catalogue(struct judging *j)
+static void validate_catalogue(struct rule_check *check)
 {
-    const struct fc_catalogue *catalogue = &j->data->catalogue;
-    const struct fc_dcat_split split = {.ctx = j, .each = judge_entry, .fault = add_split_fault};
+    const struct fc_catalogue *catalogue = &check->data->catalogue;
+    const struct fc_dcat_split split = {
+        .ctx = check, .each = validate_entry, .fault = add_split_fault};
     char cause[400];
-    fc_validate_data_notices(j->data, j->outcome);
+    fc_validate_data_notices(check->data, check->outcome);
     if (fc_dcat_count(catalogue->rdf) == 0)
-        fc_validate_notice(j->outcome, FC_VALIDATE_UNREADABLE, "%s: %s", j->data->name,
+        fc_validate_notice(check->outcome, FC_VALIDATE_UNREADABLE, "%s: %s", check->data->name,
                            fc_cause_no_entries(catalogue, cause, sizeof cause));
-    fc_validate_fail(j->outcome, fc_dcat_split(catalogue->rdf, &split));
-    drop_parts(j);
+    fc_validate_fail(check->outcome, fc_dcat_split(catalogue->rdf, &split));
+    drop_parts(check);
 }
 
 void fc_validate_with_rules(struct fc_judge *judge, struct fc_validate_data *data,
                             struct fc_validate_outcome *outcome)
 {
-    struct judging j = {.judge = judge, .outcome = outcome, .data = data};
+    struct rule_check check = {.judge = judge, .outcome = outcome, .data = data};
     fc_validate_fail(outcome, close_catalogue(data));
     if (outcome->err == FC_OK)
-        judge_catalogue(&j);
+        validate_catalogue(&check);
 }
 
 static bool is_json(const struct fc_validate_unit *unit)
 {
-    struct fc_buf held = {0};
+    struct fc_buf decoded = {0};
     struct fc_span text;
-    const bool json =
-        fc_decode(unit->bytes, &held, &text) == FC_OK && fc_rdf_guess("", text) == FC_RDF_JSON_LD;
-    fc_buf_finish(&held);
+    const bool json = fc_decode(unit->bytes, &decoded, &text) == FC_OK &&
+                      fc_rdf_guess("", text) == FC_RDF_JSON_LD;
+    fc_buf_finish(&decoded);
     return json;
 }
 
-/* JSON can be for either command. It is for `import` if it was converted or has a catalogue. */
+/* JSON may be meant for `publish` or for `import`. It is for `import` if it was converted or has a
+ * catalogue; so is everything that is not JSON. */
 static bool is_for_import(const struct fc_validate_data *data, const struct fc_validate_unit *unit)
 {
     const struct fc_rdf *rdf = data->catalogue.rdf;
@@ -345,10 +356,11 @@ void fc_validate_unit_with_rules(struct fc_judge *judge, const struct fc_validat
                                  struct fc_validate_outcome *outcome)
 {
     struct fc_validate_data data = {.name = NULL};
-    struct judging j = {.judge = judge, .reading = reading, .outcome = outcome};
-    struct fc_validate_inputs inputs = {.ctx = &j, .each = judge_document, .fault = add_unreadable};
+    struct rule_check check = {.judge = judge, .reading = reading, .outcome = outcome};
+    struct fc_validate_inputs inputs = {
+        .ctx = &check, .each = validate_document, .fault = add_unreadable};
     if (unit->line > 0) {
-        fc_validate_fail(outcome, judge_document(&j, unit));
+        fc_validate_fail(outcome, validate_document(&check, unit));
         return;
     }
     const enum fc_err err = fc_validate_data_add(&data, reading, unit);

@@ -17,21 +17,21 @@ enum {
     SLICES = 8, /* not the number of cores, so that limits are reached alike on every machine */
 };
 
-struct placed { /* a result with its position in the report */
+struct located_result { /* a result with its position in the report */
     const struct fc_shacl_result *result;
     fc_rdf_id entry;
     struct fc_rdf_location location;
     size_t index;
 };
 
-static int by_place(const void *a, const void *b)
+static int compare_locations(const void *a, const void *b)
 {
-    const struct placed *x = a, *y = b;
-    if (x->entry != y->entry)
-        return x->entry < y->entry ? -1 : 1;
-    if (x->location.line != y->location.line)
-        return x->location.line < y->location.line ? -1 : 1;
-    return (x->index > y->index) - (x->index < y->index);
+    const struct located_result *left = a, *right = b;
+    if (left->entry != right->entry)
+        return left->entry < right->entry ? -1 : 1;
+    if (left->location.line != right->location.line)
+        return left->location.line < right->location.line ? -1 : 1;
+    return (left->index > right->index) - (left->index < right->index);
 }
 
 static struct fc_rdf_location locate(const struct fc_validate_data *data,
@@ -56,14 +56,14 @@ static void set_bit(uint8_t *bits, fc_rdf_id id)
         bits[id / 8] |= (uint8_t)(1u << (id % 8));
 }
 
-/* Finds the entry that each node of a graph belongs to. */
-
 struct fc_validate_owners {
     fc_rdf_id *of; /* for each term; FC_RDF_NONE: it belongs to no other node */
     size_t count;
 };
 
-enum { REFERRED = 128, OWN_RIGHT = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
+/* Flags in `kinds`, beside those of fc_dcat_kinds. REFERRED marks the object of some statement. No
+ * other node can own a TOP_LEVEL one. */
+enum { REFERRED = 128, TOP_LEVEL = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
 
 struct search {
     const struct fc_rdf *rdf;
@@ -74,57 +74,61 @@ struct search {
 
 /* Breadth-first search from all nodes without an owner that have one of the `wanted` flags and none
  * of the `unwanted`. */
-static void spread(struct search *s, uint8_t wanted, uint8_t unwanted)
+static void assign_owners(struct search *search, uint8_t wanted, uint8_t unwanted)
 {
-    for (fc_rdf_id id = 0; id < s->terms; id++)
-        if (s->owners[id] == FC_RDF_NONE && (s->kinds[id] & wanted) && !(s->kinds[id] & unwanted))
-            s->queue[s->queued++] = s->owners[id] = id;
-    for (; s->done < s->queued; s->done++) {
+    for (fc_rdf_id id = 0; id < search->terms; id++)
+        if (search->owners[id] == FC_RDF_NONE && (search->kinds[id] & wanted) &&
+            !(search->kinds[id] & unwanted))
+            search->queue[search->queued++] = search->owners[id] = id;
+    for (; search->done < search->queued; search->done++) {
         size_t count;
-        const struct fc_rdf_triple *of = fc_rdf_of(s->rdf, s->queue[s->done], &count);
+        const struct fc_rdf_triple *triples =
+            fc_rdf_of(search->rdf, search->queue[search->done], &count);
         for (size_t i = 0; i < count; i++) {
-            const fc_rdf_id o = of[i].o;
-            if (s->owners[o] != FC_RDF_NONE || of[i].p == s->type || (s->kinds[o] & OWN_RIGHT))
+            const fc_rdf_id object = triples[i].o;
+            if (search->owners[object] != FC_RDF_NONE || triples[i].p == search->type ||
+                (search->kinds[object] & TOP_LEVEL))
                 continue;
-            s->owners[o] = s->owners[of[i].s];
-            if (s->kinds[o] & FC_DCAT_IS_DESCRIBED)
-                s->queue[s->queued++] = o;
+            search->owners[object] = search->owners[triples[i].s];
+            if (search->kinds[object] & FC_DCAT_IS_DESCRIBED)
+                search->queue[search->queued++] = object;
         }
     }
 }
 
-static void mark_objects(struct search *s)
+/* Marks every object as REFERRED, and the subjects of credentials as entries. */
+static void mark_objects(struct search *search)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(s->rdf, &count);
+    const struct fc_rdf_triple *all = fc_rdf_all(search->rdf, &count);
     const fc_rdf_id subject =
-        fc_rdf_find_iri(s->rdf, "https://www.w3.org/2018/credentials#credentialSubject");
+        fc_rdf_find_iri(search->rdf, "https://www.w3.org/2018/credentials#credentialSubject");
     for (size_t i = 0; i < count; i++)
-        s->kinds[all[i].o] |= REFERRED | (all[i].p == subject ? FC_DCAT_IS_ENTRY : 0);
+        search->kinds[all[i].o] |= REFERRED | (all[i].p == subject ? FC_DCAT_IS_ENTRY : 0);
 }
 
 /* Datasets, services and the subjects of credentials own what they lead to, and a shared node goes
  * to the nearest. What is left goes to catalogues and their records, and then to the nodes that
- * nothing refers to. The graph is sorted. Always finish `out`. FC_E_NOMEM. */
+ * nothing refers to. The graph must be sorted. Finish `out` even if this fails, with FC_E_NOMEM. */
 static enum fc_err validate_owners_find(const struct fc_rdf *rdf, struct fc_validate_owners *out)
 {
     const size_t terms = fc_rdf_term_count(rdf), bytes = (terms + 1) * sizeof(fc_rdf_id);
-    struct search s = {.rdf = rdf, .terms = terms, .type = fc_rdf_find_iri(rdf, FC_RDF_TYPE)};
-    s.kinds = fc_dcat_kinds(rdf);
-    s.queue = fc_spill_alloc(bytes);
-    s.owners = fc_spill_alloc(bytes);
-    *out = (struct fc_validate_owners){s.owners, terms};
-    const bool able = s.kinds && s.queue && s.owners;
-    if (able) {
-        memset(s.owners, 0xff, bytes);
-        mark_objects(&s);
-        spread(&s, FC_DCAT_IS_ENTRY, 0);
-        spread(&s, OWN_RIGHT, 0);
-        spread(&s, FC_DCAT_IS_DESCRIBED, REFERRED);
+    struct search search = {.rdf = rdf, .terms = terms, .type = fc_rdf_find_iri(rdf, FC_RDF_TYPE)};
+    search.kinds = fc_dcat_kinds(rdf);
+    search.queue = fc_spill_alloc(bytes);
+    search.owners = fc_spill_alloc(bytes);
+    *out = (struct fc_validate_owners){search.owners, terms};
+    const bool allocated = search.kinds && search.queue && search.owners;
+    if (allocated) {
+        memset(search.owners, 0xff, bytes); /* all FC_RDF_NONE */
+        mark_objects(&search);
+        assign_owners(&search, FC_DCAT_IS_ENTRY, 0);
+        assign_owners(&search, TOP_LEVEL, 0);
+        assign_owners(&search, FC_DCAT_IS_DESCRIBED, REFERRED);
     }
-    fc_spill_free(s.queue, bytes);
-    fc_spill_free(s.kinds, terms + 1);
-    return able ? FC_OK : FC_E_NOMEM;
+    fc_spill_free(search.queue, bytes);
+    fc_spill_free(search.kinds, terms + 1);
+    return allocated ? FC_OK : FC_E_NOMEM;
 }
 
 static void validate_owners_finish(struct fc_validate_owners *owners)
@@ -134,7 +138,8 @@ static void validate_owners_finish(struct fc_validate_owners *owners)
 }
 
 /* Finds each result's entry and line, and sorts by them. */
-static enum fc_err place_results(struct fc_validate_data *data, struct placed *list, size_t count)
+static enum fc_err locate_results(struct fc_validate_data *data, struct located_result *list,
+                                  size_t count)
 {
     struct fc_validate_owners owners;
     enum fc_err err = validate_owners_find(data->catalogue.rdf, &owners);
@@ -147,16 +152,17 @@ static enum fc_err place_results(struct fc_validate_data *data, struct placed *l
         set_bit(subjects, list[i].entry);
     }
     validate_owners_finish(&owners);
+
     err = subjects ? fc_rdf_lines_select(&data->lines, subjects) : FC_E_NOMEM;
     free(subjects);
     for (size_t i = 0; i < count && err == FC_OK; i++)
         list[i].location = locate(data, list[i].result, list[i].entry);
-    qsort(list, count, sizeof *list, by_place);
+    qsort(list, count, sizeof *list, compare_locations);
     return err;
 }
 
 static void add_findings(const struct fc_validate_shapes *shapes, struct fc_validate_data *data,
-                         const struct placed *list, size_t count,
+                         const struct located_result *list, size_t count,
                          struct fc_validate_outcome *outcome)
 {
     struct fc_buf class_name = {0};
@@ -189,11 +195,12 @@ static void report_results(const struct fc_validate_shapes *shapes, struct fc_va
         count += reports[i].result_count;
     if (count == 0)
         return;
-    struct placed *list = fc_spill_alloc(count * sizeof *list);
+    struct located_result *list = fc_spill_alloc(count * sizeof *list);
     for (size_t i = 0; i < report_count && list; i++)
         for (size_t k = 0; k < reports[i].result_count; k++, filled++)
-            list[filled] = (struct placed){.result = &reports[i].results[k], .index = filled};
-    fc_validate_fail(outcome, list ? place_results(data, list, count) : FC_E_NOMEM);
+            list[filled] =
+                (struct located_result){.result = &reports[i].results[k], .index = filled};
+    fc_validate_fail(outcome, list ? locate_results(data, list, count) : FC_E_NOMEM);
     if (list)
         add_findings(shapes, data, list, count, outcome);
     fc_spill_free(list, count * sizeof *list);
@@ -221,7 +228,8 @@ static const char *local_name(const char *iri)
     return hash ? hash + 1 : slash ? slash + 1 : iri;
 }
 
-/* Names a target class that differs from one of the data's only in its namespace, or else some. */
+/* Names a target class that differs from one of the data's only in its namespace, or else a sample
+ * of the target classes. */
 static void put_targets(struct fc_violation_phrase *phrase, const struct fc_shacl_shapes *shapes,
                         const struct fc_rdf *rdf, const fc_rdf_id *classes, size_t found)
 {
@@ -270,6 +278,8 @@ static void report_no_target(const struct fc_validate_shapes *shapes,
     fc_buf_finish(&phrase.text);
 }
 
+/* Whether the shapes target DCAT datasets but not those of schema.org, which must then be
+ * converted. */
 static bool targets_datasets(const struct fc_shacl_shapes *shapes)
 {
     size_t count;
@@ -283,7 +293,8 @@ static bool targets_datasets(const struct fc_shacl_shapes *shapes)
     return dcat;
 }
 
-static enum fc_err prepare(const struct fc_validate_shapes *shapes, struct fc_validate_data *data)
+static enum fc_err prepare_graph(const struct fc_validate_shapes *shapes,
+                                 struct fc_validate_data *data)
 {
     enum fc_err err =
         targets_datasets(shapes->shapes) ? fc_schema_org_to_dcat(&data->catalogue) : FC_OK;
@@ -325,36 +336,40 @@ struct slices {
 
 static size_t validate_slice(void *ctx, void *tools, void *job)
 {
-    struct slices *s = ctx;
-    const uint32_t i = (uint32_t)((struct fc_shacl_report *)job - s->reports);
+    struct slices *slices = ctx;
+    const uint32_t i = (uint32_t)((struct fc_shacl_report *)job - slices->reports);
     const struct fc_shacl_options options = {.part = i, .parts = SLICES};
     (void)tools;
-    s->errors[i] = fc_shacl_validate(s->validators[i], s->rdf, &options, &s->reports[i]);
+    slices->errors[i] =
+        fc_shacl_validate(slices->validators[i], slices->rdf, &options, &slices->reports[i]);
     return 0;
 }
 
 static void validate_large(const struct fc_validate_shapes *shapes, struct fc_validate_data *data,
                            struct fc_validate_outcome *outcome)
 {
-    struct slices s = {.rdf = data->catalogue.rdf};
-    const struct fc_thread_pool_plan plan = {.ctx = &s, .bytes_max = 1, .work = validate_slice};
+    struct slices slices = {.rdf = data->catalogue.rdf};
+    const struct fc_thread_pool_plan plan = {
+        .ctx = &slices, .bytes_max = 1, .work = validate_slice};
     struct fc_thread_pool *pool = NULL;
     for (size_t i = 0; i < SLICES; i++)
-        fc_validate_fail(outcome, fc_shacl_validator_create(shapes->shapes, &s.validators[i]));
+        fc_validate_fail(outcome, fc_shacl_validator_create(shapes->shapes, &slices.validators[i]));
     fc_validate_fail(outcome, fc_thread_pool_create(&plan, &pool));
+
     for (size_t i = 0; i < SLICES && outcome->err == FC_OK; i++) {
-        fc_thread_pool_put(pool, &s.reports[i]);
+        fc_thread_pool_put(pool, &slices.reports[i]);
         (void)fc_thread_pool_add_thread(pool);
     }
     while (pool && fc_thread_pool_take(pool))
         continue;
     fc_thread_pool_destroy(pool);
+
     for (size_t i = 0; i < SLICES; i++)
-        fc_validate_fail(outcome, s.errors[i]);
+        fc_validate_fail(outcome, slices.errors[i]);
     if (outcome->err == FC_OK)
-        report_all(shapes, data, s.reports, SLICES, outcome);
+        report_all(shapes, data, slices.reports, SLICES, outcome);
     for (size_t i = 0; i < SLICES; i++)
-        fc_shacl_validator_destroy(s.validators[i]);
+        fc_shacl_validator_destroy(slices.validators[i]);
 }
 
 void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,
@@ -363,7 +378,7 @@ void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,
 {
     struct fc_shacl_report report = {0};
     size_t statements;
-    fc_validate_fail(outcome, prepare(shapes, data));
+    fc_validate_fail(outcome, prepare_graph(shapes, data));
     fc_validate_data_notices(data, outcome);
     if (outcome->err != FC_OK)
         return;
