@@ -125,9 +125,10 @@ static enum fc_err read_file(struct fc_validate_inputs *inputs, const char *path
         err = fc_decode(unit.bytes, &decoded, &text);
     const bool credentials = err == FC_OK && inputs->detect && has_credentials(text);
     fc_buf_finish(&decoded);
-    if (err == FC_OK)
-        err = credentials ? fc_validate_inputs_split(inputs, &unit)
-                          : inputs->each(inputs->ctx, &unit);
+    if (credentials)
+        err = fc_validate_inputs_split(inputs, &unit);
+    else if (err == FC_OK)
+        err = inputs->each(inputs->ctx, &unit);
     else if (err != FC_E_NOMEM)
         err = inputs->fault(inputs->ctx, path, strerror(errno));
     fc_spill_text_finish(&file);

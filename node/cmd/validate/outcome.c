@@ -15,11 +15,15 @@ void fc_validate_fail(struct fc_validate_outcome *outcome, enum fc_err err)
 
 const char *fc_validate_keep(struct fc_validate_outcome *outcome, const char *text)
 {
-    const size_t size = text ? strlen(text) + 1 : 0;
-    char *copy = text ? fc_arena_take(&outcome->arena, size) : NULL;
-    if (text && !copy)
+    if (!text)
+        return NULL;
+    const size_t size = strlen(text) + 1;
+    char *copy = fc_arena_take(&outcome->arena, size);
+    if (!copy) {
         fc_validate_fail(outcome, FC_E_NOMEM);
-    return copy ? memcpy(copy, text, size) : NULL;
+        return NULL;
+    }
+    return memcpy(copy, text, size);
 }
 
 void fc_validate_add(struct fc_validate_outcome *outcome, const struct fc_validate_finding *finding)

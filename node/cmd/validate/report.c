@@ -72,8 +72,10 @@ static enum fc_err frequent_add(struct fc_validate_frequent *frequent,
 
 static int compare_counts(const void *a, const void *b)
 {
-    const struct fc_validate_kind *x = a, *y = b;
-    return x->count != y->count ? (x->count < y->count ? 1 : -1) : strcmp(x->text, y->text);
+    const struct fc_validate_kind *left = a, *right = b;
+    if (left->count != right->count)
+        return left->count < right->count ? 1 : -1;
+    return strcmp(left->text, right->text);
 }
 
 /* Appends a line for each of the most frequent kinds. Nothing can be added afterwards. */
@@ -205,11 +207,14 @@ static void put_json(struct fc_validate_report *report, const struct fc_validate
     fc_json_text(json, "entry", finding->entry.iri);
     fc_json_text(json, "entry_title", finding->entry.title);
     fc_json_text(json, "file", finding->location.file);
-    for (int row = 0; row < 2; row++)
-        if (finding->location.line > 0 && (!row || finding->location.row))
-            fc_json_uint(json, row ? "row" : "line", finding->location.line);
-        else
-            fc_json_null(json, row ? "row" : "line");
+    if (finding->location.line > 0)
+        fc_json_uint(json, "line", finding->location.line);
+    else
+        fc_json_null(json, "line");
+    if (finding->location.line > 0 && finding->location.row)
+        fc_json_uint(json, "row", finding->location.line);
+    else
+        fc_json_null(json, "row");
     fc_violation_members(json, &finding->violation);
     fc_json_end(json);
     fc_phrase_add(&report->out, count_findings(report) > 0 ? ",\n" : "\n");
@@ -236,7 +241,8 @@ void fc_validate_report_finding(void *ctx, const struct fc_validate_finding *fin
         break;
     }
     report->counts[finding->violation.severity]++;
-    report->entries += finding->first;
+    if (finding->first)
+        report->entries++;
     flush(report);
 }
 
@@ -301,6 +307,15 @@ static bool is_incomplete(const struct fc_validate_report *report)
            (report->strict && count_notices(report) > 0);
 }
 
+static const char *verdict_text(const struct fc_validate_report *report)
+{
+    if (has_failed(report))
+        return "Does not conform";
+    if (report->checked == 0)
+        return "Nothing was checked";
+    return is_incomplete(report) ? "Not everything was checked" : "Conforms";
+}
+
 static void end_text(struct fc_validate_report *report, uint64_t files)
 {
     static const char *const words[][2] = {
@@ -310,10 +325,8 @@ static void end_text(struct fc_validate_report *report, uint64_t files)
     fc_phrase_add(out, count_findings(report) > 0 ? "\n" : "");
     if (count_findings(report) >= LONG_REPORT)
         frequent_put(&report->frequent, &out->text);
-    fc_phrase_add(out, has_failed(report)      ? "Does not conform"
-                       : report->checked == 0  ? "Nothing was checked"
-                       : is_incomplete(report) ? "Not everything was checked"
-                                               : "Conforms");
+
+    fc_phrase_add(out, verdict_text(report));
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         if (report->counts[i] > 0) {
             put_count(out, separator, report->counts[i], words[i][0], words[i][1]);

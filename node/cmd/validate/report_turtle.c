@@ -106,7 +106,8 @@ static void put_component(struct fc_buf *out, const char *code)
 {
     fc_buf_text(out, "sh:");
     for (const char *at = code; *at; at++) {
-        const uint8_t letter = (uint8_t)(at == code || at[-1] == '_' ? *at - 'a' + 'A' : *at);
+        const bool starts_word = at == code || at[-1] == '_';
+        const uint8_t letter = (uint8_t)(starts_word ? *at - 'a' + 'A' : *at);
         if (*at != '_')
             fc_buf_append(out, &letter, 1);
     }

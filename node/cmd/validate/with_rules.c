@@ -108,11 +108,13 @@ static fc_rdf_id find_blank(struct search *search, fc_rdf_id node, unsigned dept
     if (matches_violation(search, node))
         return node;
     const struct fc_rdf_triple *triples = fc_rdf_of(search->rdf, node, &count);
-    fc_rdf_id found = FC_RDF_NONE;
-    for (size_t i = 0;
-         i < count && found == FC_RDF_NONE && depth > 0 && search->steps++ < STEPS_MAX; i++)
-        found = find_blank(search, triples[i].o, depth - 1);
-    return found;
+    for (size_t i = 0; i < count && depth > 0 && search->steps < STEPS_MAX; i++) {
+        search->steps++;
+        const fc_rdf_id found = find_blank(search, triples[i].o, depth - 1);
+        if (found != FC_RDF_NONE)
+            return found;
+    }
+    return FC_RDF_NONE;
 }
 
 /* The graph must be sorted, with all its lines selected. `entry` may be FC_RDF_NONE. A blank focus
@@ -127,10 +129,10 @@ static struct fc_rdf_location validate_locate(const struct fc_validate_data *dat
     search.property = violation->path ? fc_rdf_find_iri(rdf, violation->path) : FC_RDF_NONE;
     if (violation->focus)
         triple.s = fc_rdf_find_iri(rdf, violation->focus);
-    for (unsigned levels = 1; !violation->focus && entry != FC_RDF_NONE &&
-                              triple.s == FC_RDF_NONE && levels <= DEPTH_MAX;
-         levels++)
-        triple.s = find_blank(&search, entry, levels);
+    else if (entry != FC_RDF_NONE)
+        for (unsigned depth = 1; depth <= DEPTH_MAX && triple.s == FC_RDF_NONE; depth++)
+            triple.s = find_blank(&search, entry, depth);
+
     if (triple.s == FC_RDF_NONE)
         triple.s = entry;
     else if (strcmp(violation->code, "min_count") != 0)

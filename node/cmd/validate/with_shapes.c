@@ -225,7 +225,9 @@ static size_t find_classes(const struct fc_rdf *rdf, fc_rdf_id classes[CLASSES_N
 static const char *local_name(const char *iri)
 {
     const char *hash = strrchr(iri, '#'), *slash = strrchr(iri, '/');
-    return hash ? hash + 1 : slash ? slash + 1 : iri;
+    if (hash)
+        return hash + 1;
+    return slash ? slash + 1 : iri;
 }
 
 /* Names a target class that differs from one of the data's only in its namespace, or else a sample
@@ -235,16 +237,18 @@ static void put_targets(struct fc_violation_phrase *phrase, const struct fc_shac
 {
     size_t count;
     const char *const *targets = fc_shacl_target_classes(shapes, &count);
-    for (size_t i = 0; i < count * found; i++) {
-        const struct fc_rdf_term target = fc_rdf_iri(targets[i % count]);
-        const char *own = (const char *)fc_rdf_term(rdf, classes[i / count]).text.data;
-        if (strcmp(local_name(own), local_name(targets[i % count])) == 0) {
+    for (size_t i = 0; i < found; i++) {
+        const char *data_class = (const char *)fc_rdf_term(rdf, classes[i]).text.data;
+        for (size_t k = 0; k < count; k++) {
+            if (strcmp(local_name(data_class), local_name(targets[k])) != 0)
+                continue;
             fc_phrase_add(phrase, "; the shapes expect another namespace, as in <");
-            fc_phrase_plain(phrase, target.text, SIZE_MAX);
+            fc_phrase_plain(phrase, fc_rdf_iri(targets[k]).text, SIZE_MAX);
             fc_phrase_add(phrase, ">");
             return;
         }
     }
+
     const size_t named = count < CLASSES_NAMED ? count : CLASSES_NAMED;
     for (size_t i = 0; i < named; i++) {
         const struct fc_rdf_term term = fc_rdf_iri(targets[i * count / named]);
@@ -296,8 +300,9 @@ static bool targets_datasets(const struct fc_shacl_shapes *shapes)
 static enum fc_err prepare_graph(const struct fc_validate_shapes *shapes,
                                  struct fc_validate_data *data)
 {
-    enum fc_err err =
-        targets_datasets(shapes->shapes) ? fc_schema_org_to_dcat(&data->catalogue) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (targets_datasets(shapes->shapes))
+        err = fc_schema_org_to_dcat(&data->catalogue);
     if (err == FC_OK)
         err = fc_rdf_join_graphs(data->catalogue.rdf);
     if (err == FC_OK)
