@@ -1,10 +1,13 @@
-/* Snapshots of private views, for any thread. */
+/* Read snapshots of private views (see views.h), which any thread may take. A snapshot first
+ * acquires its views under the pool's mutex, so that they stay open, and then begins a read
+ * transaction on each. */
 #include "node/state/restricted/update.h"
 #include "node/state/restricted/view_pool.h"
 #include "store/derived/views/derived.h"
 #include "store/index/postings/observer.h"
 
-static bool is_held(const struct fc_private_snapshot *snapshot, const struct fc_private_view *view)
+static bool contains_view(const struct fc_private_snapshot *snapshot,
+                          const struct fc_private_view *view)
 {
     for (size_t i = 0; i < snapshot->count; i++)
         if (snapshot->held[i] == view)
@@ -12,14 +15,17 @@ static bool is_held(const struct fc_private_snapshot *snapshot, const struct fc_
     return false;
 }
 
-static enum fc_err hold_view(struct fc_private_snapshot *snapshot, struct fc_private_view *view)
+/* Adds a view to the snapshot, unless it is there already or its key is gone. The caller holds the
+ * mutex. */
+static enum fc_err acquire_view(struct fc_private_snapshot *snapshot, struct fc_private_view *view)
 {
     struct fc_private_views *views = snapshot->owner;
-    if (view->gone || is_held(snapshot, view) ||
+    if (view->gone || contains_view(snapshot, view) ||
         !fc_view_pool_has_key_file(views->home, view->key.name))
         return FC_OK;
     if (snapshot->count == FC_PRIVATE_SNAPSHOT_VIEWS_MAX)
         return FC_E_BOUND;
+
     enum fc_err err = view->ready ? fc_view_pool_acquire_locked(views, view, false) : FC_E_AGAIN;
     if (fc_view_is_damage(err)) {
         view->damaged = true;
@@ -29,23 +35,25 @@ static enum fc_err hold_view(struct fc_private_snapshot *snapshot, struct fc_pri
         view->wanted = true;
         return err;
     }
+
     view->last_read = ++views->reads;
+    /* Reuse a spare reader if there is one; otherwise begin_reading opens one. */
     snapshot->readers[snapshot->count] =
         view->spare_count > 0 ? view->spare[--view->spare_count] : NULL;
     snapshot->held[snapshot->count++] = view;
     return FC_OK;
 }
 
-static enum fc_err hold_views(struct fc_private_snapshot *snapshot,
-                              const struct fc_hash *participants, size_t count)
+static enum fc_err acquire_views(struct fc_private_snapshot *snapshot,
+                                 const struct fc_hash *participants, size_t count)
 {
     struct fc_private_views *views = snapshot->owner;
     enum fc_err err = FC_OK;
     pthread_mutex_lock(&views->mutex);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        size_t keys, first = fc_view_pool_range(views, &participants[i], &keys);
-        for (size_t at = first; at < first + keys && err == FC_OK; at++)
-            err = hold_view(snapshot, views->list[at]);
+        size_t view_count, first = fc_view_pool_range(views, &participants[i], &view_count);
+        for (size_t j = first; j < first + view_count && err == FC_OK; j++)
+            err = acquire_view(snapshot, views->list[j]);
     }
     pthread_mutex_unlock(&views->mutex);
     return err;
@@ -64,6 +72,7 @@ static enum fc_err begin_reading(struct fc_private_snapshot *snapshot, size_t in
     }
     if (err != FC_OK)
         return err;
+
     fc_derived_attach(snapshot->views[index], source);
     return fc_replica_index_state(snapshot->views[index]) == FC_INDEX_READY ? FC_OK : FC_E_AGAIN;
 }
@@ -73,7 +82,7 @@ enum fc_err fc_private_snapshot_begin(struct fc_private_views *views, struct fc_
                                       struct fc_private_snapshot *out)
 {
     *out = (struct fc_private_snapshot){.owner = views};
-    enum fc_err err = views && count > 0 ? hold_views(out, participants, count) : FC_OK;
+    enum fc_err err = views && count > 0 ? acquire_views(out, participants, count) : FC_OK;
     for (size_t i = 0; i < out->count && err == FC_OK; i++)
         err = begin_reading(out, i, source);
     if (err != FC_OK)
@@ -88,6 +97,7 @@ void fc_private_snapshot_end(struct fc_private_snapshot *snapshot)
     for (size_t i = 0; i < snapshot->count; i++)
         if (snapshot->views[i])
             fc_reader_end(snapshot->readers[i]);
+
     pthread_mutex_lock(&snapshot->owner->mutex);
     for (size_t i = 0; i < snapshot->count; i++) {
         struct fc_private_view *view = snapshot->held[i];

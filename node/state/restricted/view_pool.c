@@ -15,7 +15,8 @@
 
 enum { FIRST_MAP_BYTES = 16 * 1024 * 1024 };
 
-/* On the heap; NULL when out of memory. An empty name gives the folder of all views. */
+/* Returns a view's path, which the caller frees, or NULL when out of memory. An empty name gives
+ * the folder of all views. */
 static char *view_path(const struct fc_home *home, const char *name)
 {
     char *path = NULL;
@@ -57,8 +58,8 @@ enum fc_err fc_private_views_sweep(const struct fc_home *home)
         bool is_view = strlen(name) == FC_READING_KEY_NAME_BYTES - 1;
         if (!is_view || fc_view_pool_has_key_file(home, name))
             continue;
-        enum fc_err removed = remove_files(home, name);
-        err = err == FC_OK ? removed : err;
+        enum fc_err remove_err = remove_files(home, name);
+        err = err == FC_OK ? remove_err : err;
     }
     fc_directory_finish(&views);
     free(path);
@@ -81,8 +82,9 @@ static void close_view(struct fc_private_views *views, struct fc_private_view *v
     views->open--;
 }
 
-/* Views that were only opened to be updated are closed before those that have readers. */
-static void make_room(struct fc_private_views *views)
+/* Closes the least recently read views that are not in use, until another may be opened. Views that
+ * were only opened to be updated thus go before those that have readers. */
+static void evict_unused_views(struct fc_private_views *views)
 {
     while (views->open >= FC_PRIVATE_VIEWS_OPEN_MAX) {
         struct fc_private_view *oldest = NULL;
@@ -119,6 +121,7 @@ static enum fc_err open_view(struct fc_private_views *views, struct fc_private_v
                                        .create = create,
                                        .observer = &fc_search_index,
                                        .derived = true};
+
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK && create)
         err = make_folder(views->home);
@@ -129,6 +132,7 @@ static enum fc_err open_view(struct fc_private_views *views, struct fc_private_v
     free(path);
     if (err != FC_OK)
         return err;
+
     views->open++;
     err = fc_readers_create(view->replica, &view->readers);
     if (err != FC_OK)
@@ -143,7 +147,7 @@ enum fc_err fc_view_pool_acquire_locked(struct fc_private_views *views,
         return FC_E_AGAIN;
     enum fc_err err = FC_OK;
     if (!view->replica) {
-        make_room(views);
+        evict_unused_views(views);
         err = open_view(views, view, create);
     }
     view->users += err == FC_OK;
@@ -170,11 +174,11 @@ enum fc_err fc_view_pool_discard(struct fc_private_views *views, struct fc_priva
 {
     assert(view->damaged); /* so nobody opens it again meanwhile */
     pthread_mutex_lock(&views->mutex);
-    bool used = view->users > 0;
-    if (!used)
+    bool in_use = view->users > 0;
+    if (!in_use)
         close_view(views, view);
     pthread_mutex_unlock(&views->mutex);
-    return used ? FC_E_AGAIN : remove_files(views->home, view->key.name);
+    return in_use ? FC_E_AGAIN : remove_files(views->home, view->key.name);
 }
 
 void fc_view_pool_check_directories(struct fc_private_views *views)
@@ -216,22 +220,24 @@ size_t fc_view_pool_range(const struct fc_private_views *views, const struct fc_
     return first;
 }
 
-static enum fc_err keep_key(struct fc_private_views *views, const struct fc_reading_key *key)
+/* Adds a view for the key, or marks the existing one as no longer gone. */
+static enum fc_err ensure_view(struct fc_private_views *views, const struct fc_reading_key *key)
 {
-    size_t at = fc_view_pool_find(views, key->name);
-    if (at < views->count && strcmp(views->list[at]->key.name, key->name) == 0) {
-        views->list[at]->gone = false;
+    size_t index = fc_view_pool_find(views, key->name);
+    if (index < views->count && strcmp(views->list[index]->key.name, key->name) == 0) {
+        views->list[index]->gone = false;
         return FC_OK;
     }
+
     struct fc_private_view *view = calloc(1, sizeof *view);
     if (!view || !fc_list_room(views->list, views->count, views->cap)) {
         free(view);
         return FC_E_NOMEM;
     }
     view->key = *key;
-    for (size_t i = views->count++; i > at; i--)
+    for (size_t i = views->count++; i > index; i--)
         views->list[i] = views->list[i - 1];
-    views->list[at] = view;
+    views->list[index] = view;
     return FC_OK;
 }
 
@@ -241,12 +247,14 @@ enum fc_err fc_view_pool_load_keys(struct fc_private_views *views)
     enum fc_err err = fc_reading_keys_load(views->home, NULL, &keys);
     if (err != FC_OK)
         return err;
+
     pthread_mutex_lock(&views->mutex);
     for (size_t i = 0; i < views->count; i++)
         views->list[i]->gone = true;
     for (size_t i = 0; i < keys.count && err == FC_OK; i++)
-        err = keep_key(views, &keys.list[i]);
+        err = ensure_view(views, &keys.list[i]);
     pthread_mutex_unlock(&views->mutex);
+
     fc_reading_keys_finish(&keys);
     fc_view_pool_drop_gone(views);
     return err == FC_OK ? fc_private_views_sweep(views->home) : err;

@@ -1,4 +1,5 @@
-/* The list of private views, and which of them are open. */
+/* The list of private views, and which of them are open. "The writer" is the thread that writes the
+ * public replica, and also updates the views. */
 #ifndef FC_NODE_STATE_RESTRICTED_VIEW_POOL_H
 #define FC_NODE_STATE_RESTRICTED_VIEW_POOL_H
 
@@ -14,26 +15,28 @@ enum { FC_PRIVATE_VIEW_SPARE_READERS = 4 };
 struct fc_private_view {
     struct fc_reading_key key;
     atomic_bool ready;   /* it has caught up once, and no update has failed since */
-    atomic_bool wanted;  /* a reader was turned away, so it goes first */
+    atomic_bool wanted;  /* a reader was turned away, so it is updated first */
     atomic_bool damaged; /* to be deleted and built again */
-    atomic_bool gone;    /* its key is */
-    /* Guarded by the mutex. While there are users, the first two do not change. */
-    struct fc_replica *replica; /* NULL: closed */
+    atomic_bool gone;    /* its reading key was removed */
+
+    /* Guarded by the pool's mutex. While there are users, `replica` and `readers` do not change. */
+    struct fc_replica *replica; /* NULL while the view is closed */
     struct fc_readers *readers;
-    struct fc_reader *spare[FC_PRIVATE_VIEW_SPARE_READERS];
+    struct fc_reader *spare[FC_PRIVATE_VIEW_SPARE_READERS]; /* idle readers, kept for reuse */
     size_t spare_count, users;
-    uint64_t last_read; /* a value of `reads` */
-    /* The writer's. A cycle visits the feeds that changed after round `followed`, in order. */
+    uint64_t last_read; /* the pool's `reads` when it was last read */
+
+    /* The rest belongs to the writer. update.c explains cycles, and watch.h rounds. */
     uint64_t followed, cycle_round;
-    struct fc_hash cycle_next;
-    bool cycle_incomplete;
+    struct fc_hash cycle_next; /* the feed with which the cycle continues */
+    bool cycle_incomplete;     /* the cycle has left a feed unfinished */
     bool untidy, unindexed, reindex;
-    bool has_offer_jobs;     /* store/derived/offers may have some */
-    uint64_t public_changes; /* fc_offer_public_changes, when it last had none */
+    bool has_offer_jobs;     /* store/derived/offers may have work to do */
+    uint64_t public_changes; /* fc_offer_public_changes when that work last ran */
     uint64_t entries;
     struct fc_opened_totals totals;
-    enum fc_err failure;
-    uint64_t retry_us;
+    enum fc_err failure; /* the last error, until an update succeeds */
+    uint64_t retry_us;   /* after a failure, when to try again */
 };
 
 struct fc_private_views {
@@ -42,19 +45,21 @@ struct fc_private_views {
     pthread_mutex_t mutex;         /* guards `list` to `reads`, and the views' users */
     struct fc_private_view **list; /* sorted by name; only the writer changes it, under the mutex */
     size_t count, cap;
-    size_t open;
-    uint64_t reads;
-    /* The writer's. */
+    size_t open;    /* how many views are open */
+    uint64_t reads; /* counts reads, to find the least recently used view */
+
+    /* The rest belongs to the writer. */
     const struct fc_log *log;
     struct fc_feed_watch watch;
-    bool watch_complete; /* it has searched every feed once */
+    bool watch_complete; /* the watch has searched every feed once */
     uint64_t keys_stamp, poll_us, next_us;
-    bool keys_unsettled; /* they changed before the last poll */
-    size_t turn;
+    bool keys_unsettled; /* the last poll found a change or failed: read the keys again */
+    size_t turn;         /* the index of the view whose turn is next */
 };
 
-/* Opens a view if necessary, and keeps it open until the release. Only the writer may `create` it.
- * FC_E_MISSING; FC_E_AGAIN: it is gone or damaged; errors of opening a store. */
+/* Opens a view if necessary, and keeps it open until fc_view_pool_release. Only the writer may
+ * `create` it. Returns FC_E_MISSING if it does not exist, FC_E_AGAIN if its key is gone or it is
+ * damaged, or the error from opening its store. */
 FC_MUST_USE enum fc_err fc_view_pool_acquire(struct fc_private_views *views,
                                              struct fc_private_view *view, bool create);
 /* The same for a caller that holds the mutex. */
@@ -63,19 +68,22 @@ FC_MUST_USE enum fc_err fc_view_pool_acquire_locked(struct fc_private_views *vie
 void fc_view_pool_release(struct fc_private_views *views, struct fc_private_view *view);
 /* The index of the first view whose name is not below `name`. */
 size_t fc_view_pool_find(const struct fc_private_views *views, const char *name);
-/* The first view of a participant, and through `*count` how many it has. */
+/* Returns the index of a participant's first view, and sets `*count` to how many it has. */
 size_t fc_view_pool_range(const struct fc_private_views *views, const struct fc_hash *participant,
                           size_t *count);
+/* Returns false only if the key file is known not to exist. */
 bool fc_view_pool_has_key_file(const struct fc_home *home, const char *name);
 
-/* For the writer: */
-/* Reads the key files, adds views for new ones, and deletes the views of those that are gone. */
+/* The remaining functions are only for the writer.
+ *
+ * Reads the key files, adds views for new ones, and deletes the views of those that are gone. */
 FC_MUST_USE enum fc_err fc_view_pool_load_keys(struct fc_private_views *views);
 /* Marks open views whose directories were deleted as damaged. */
 void fc_view_pool_check_directories(struct fc_private_views *views);
 /* Drops the views that are gone and no longer in use from the list. */
 void fc_view_pool_drop_gone(struct fc_private_views *views);
-/* Closes a view and deletes its files. FC_E_AGAIN: it is in use. FC_E_IO, FC_E_NOMEM. */
+/* Closes a damaged view and deletes its files. Returns FC_E_AGAIN if it is in use; also fails with
+ * FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_view_pool_discard(struct fc_private_views *views,
                                              struct fc_private_view *view);
 

@@ -27,24 +27,26 @@ static void poll_keys(struct fc_private_views *views)
     if (err != FC_OK && changed && views->log)
         fc_log_say(views->log, FC_LOG_ERROR, "cannot match views/ to the reading keys: %s",
                    fc_err_text(err));
+
     views->keys_stamp = stamp;
     views->keys_unsettled = changed || err != FC_OK;
     fc_view_pool_drop_gone(views);
     fc_view_pool_check_directories(views);
 }
 
-/* The view to work on next, or NULL. They take turns, unless a reader waits for one. */
+/* Returns the view to work on next, or NULL. Views take turns, but one that a reader waits for
+ * jumps the queue. `*index` is set to the view whose turn it is. */
 static struct fc_private_view *next_view(const struct fc_private_views *views, uint64_t now_us,
                                          size_t *index)
 {
     struct fc_private_view *first = NULL;
     for (size_t i = 0; i < views->count; i++) {
-        size_t at = (views->turn + i) % views->count;
-        struct fc_private_view *view = views->list[at];
+        size_t position = (views->turn + i) % views->count;
+        struct fc_private_view *view = views->list[position];
         if (!fc_view_needs_update(views, view) || now_us < view->retry_us)
             continue;
         if (!first)
-            *index = at;
+            *index = position;
         if (view->wanted)
             return view;
         first = first ? first : view;
@@ -78,11 +80,13 @@ static void run_slice(struct fc_private_views *views, uint64_t now_us)
         views->next_us = now_us + POLL_US;
         return;
     }
+
     while (err == FC_OK) {
         size_t index = 0;
         struct fc_private_view *view = next_view(views, now_us, &index);
         if (!view)
             break;
+        /* A view keeps its turn if another has jumped the queue. */
         views->turn = view == views->list[index] ? index + 1 : index;
         view->wanted = false; /* so that the others get turns between its readers' attempts */
         err = fc_view_update(views, view, deadline_us);
@@ -105,13 +109,16 @@ void fc_private_views_run(struct fc_private_views *views)
 
 /* -- work that somebody waits for -------------------------------------------------------------- */
 
-static enum fc_err finish_views(struct fc_private_views *views, size_t first, size_t count,
-                                uint64_t deadline_us)
+/* Updates `count` views, starting at index `first`, until none has anything left to do. */
+static enum fc_err catch_up_range(struct fc_private_views *views, size_t first, size_t count,
+                                  uint64_t deadline_us)
 {
     enum fc_err err = count > 0 ? update_watch(views, deadline_us) : FC_OK;
     if (err == FC_OK && count > 0 && views->watch.unread > 0)
         err = FC_E_AGAIN;
-    /* One view may add feeds to the watch, which the earlier ones then have to look at. */
+
+    /* Updating one view may add feeds to the watch, which puts the others behind again. So go round
+     * until all views in a row are found up to date. */
     for (size_t i = 0, current = 0; current < count && err == FC_OK; i = (i + 1) % count) {
         struct fc_private_view *view = views->list[first + i];
         for (current++; err == FC_OK && fc_view_needs_update(views, view); current = 1) {
@@ -128,7 +135,7 @@ enum fc_err fc_private_views_catch_up(struct fc_private_views *views)
 {
     enum fc_err err = fc_view_pool_load_keys(views);
     fc_view_pool_check_directories(views);
-    return err == FC_OK ? finish_views(views, 0, views->count, UINT64_MAX) : err;
+    return err == FC_OK ? catch_up_range(views, 0, views->count, UINT64_MAX) : err;
 }
 
 /* Reads all keys only if this participant's are not the known ones. */
@@ -156,7 +163,8 @@ enum fc_err fc_private_views_prepare(struct fc_private_views *views,
     size_t count, first = fc_view_pool_range(views, participant, &count);
     if (err != FC_OK)
         return err;
-    err = finish_views(views, first, count, deadline_us);
+    err = catch_up_range(views, first, count, deadline_us);
+    /* To the caller, FC_E_MISSING would mean that there is no reading key. */
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
@@ -212,8 +220,8 @@ static uint64_t count_backlog(const struct fc_feed_watch *watch, const struct fc
 }
 
 enum fc_err fc_private_views_status(struct fc_private_views *views, bool running,
-                                    void (*each)(void *ctx,
-                                                 const struct fc_private_view_status *status),
+                                    void (*visit)(void *ctx,
+                                                  const struct fc_private_view_status *status),
                                     void *ctx)
 {
     enum fc_err err = fc_view_pool_load_keys(views);
@@ -231,7 +239,7 @@ enum fc_err fc_private_views_status(struct fc_private_views *views, bool running
                                                       .ready = view->ready && !view->damaged,
                                                       .failure = failure};
         if (!view->gone)
-            each(ctx, &status);
+            visit(ctx, &status);
     }
     return err;
 }

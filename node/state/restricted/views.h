@@ -17,7 +17,8 @@ struct fc_private_view;
 
 /* -- on the thread that writes the public replica, while that has no open transaction ---------- */
 
-/* Borrows `home` and `source`, and reads nothing yet. FC_E_NOMEM. */
+/* Borrows `home` and `source`, the public replica, until it is destroyed. Reads nothing yet. Fails
+ * only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_private_views_create(const struct fc_home *home,
                                                 struct fc_replica *source,
                                                 struct fc_private_views **views);
@@ -30,14 +31,15 @@ uint64_t fc_private_views_due_us(struct fc_private_views *views);
 void fc_private_views_run(struct fc_private_views *views);
 /* Reads the keys again, and brings all views up to date. Returns the first failure. */
 FC_MUST_USE enum fc_err fc_private_views_catch_up(struct fc_private_views *views);
-/* The same for one participant's views, until a deadline: then FC_E_AGAIN. FC_E_MISSING: it has no
- * reading key here. */
+/* Brings one participant's views up to date. Returns FC_E_AGAIN if the deadline passes first, and
+ * FC_E_MISSING if the participant has no reading key here. */
 FC_MUST_USE enum fc_err fc_private_views_prepare(struct fc_private_views *views,
                                                  const struct fc_hash *participant,
                                                  uint64_t deadline_us);
-/* Has the search index of every view rebuilt by later work. */
+/* Schedules a rebuild of every view's search index. */
 FC_MUST_USE enum fc_err fc_private_views_reindex(struct fc_private_views *views);
-/* Catches up, and erases removed text from the files of all views. Errors of fc_scrub_run. */
+/* Catches up, and erases removed text from the files of all views. Returns the errors of catching
+ * up and of fc_scrub_run. */
 FC_MUST_USE enum fc_err fc_private_views_scrub(struct fc_private_views *views);
 
 struct fc_private_view_status {
@@ -48,15 +50,16 @@ struct fc_private_view_status {
     bool ready;                         /* readers are served */
     enum fc_err failure;                /* of the last attempt to update it */
 };
-/* Calls back for each view, in order of name. Without `running`, the counts are read from the
- * views' files, and `backlog` and `ready` say nothing. */
+/* Calls `visit` for each view, in order of name. If the node is not `running`, the counts are read
+ * from the views' files, and `backlog` and `ready` are meaningless. */
 FC_MUST_USE enum fc_err fc_private_views_status(
     struct fc_private_views *views, bool running,
-    void (*each)(void *ctx, const struct fc_private_view_status *status), void *ctx);
+    void (*visit)(void *ctx, const struct fc_private_view_status *status), void *ctx);
 
 /* -- on any thread ----------------------------------------------------------------------------- */
 
-/* Deletes the views whose key files are gone, whether or not a node runs. FC_E_IO, FC_E_NOMEM. */
+/* Deletes the views whose key files are gone, whether or not a node runs. Fails with FC_E_IO or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_private_views_sweep(const struct fc_home *home);
 
 struct fc_private_snapshot {
@@ -67,10 +70,12 @@ struct fc_private_snapshot {
     struct fc_private_view *held[FC_PRIVATE_SNAPSHOT_VIEWS_MAX];
     struct fc_reader *readers[FC_PRIVATE_SNAPSHOT_VIEWS_MAX];
 };
-/* The last commit of each view of `participants`, in their order, attached to `source`
- * (store/derived/views/derived.h). Participants without a key file have none, and neither has NULL
- * `views`. After an error `out` is empty. FC_E_BOUND: too many keys. FC_E_AGAIN: a view is being
- * built, or cannot be kept up to date. FC_E_IO, FC_E_NOMEM. */
+/* Opens the last commit of each view of `participants` for reading, in their order, attached to
+ * `source` (store/derived/views/derived.h). A participant without a key file adds no view. The
+ * snapshot is empty if `views` is NULL, and after an error.
+ *
+ * Returns FC_E_BOUND if there are too many keys, and FC_E_AGAIN if a view is being built or cannot
+ * be kept up to date. Also fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_private_snapshot_begin(struct fc_private_views *views,
                                                   struct fc_replica *source,
                                                   const struct fc_hash *participants, size_t count,

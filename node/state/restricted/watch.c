@@ -23,52 +23,59 @@ size_t fc_feed_watch_find(const struct fc_feed_watch *watch, const struct fc_has
     return low;
 }
 
-/* NULL: out of memory. */
+/* Returns NULL when out of memory. */
 static struct fc_watched_feed *find_or_insert(struct fc_feed_watch *watch,
                                               const struct fc_hash *participant)
 {
-    size_t at = fc_feed_watch_find(watch, participant);
-    if (at < watch->count && fc_hash_eq(&watch->feeds[at].participant, participant))
-        return &watch->feeds[at];
+    size_t index = fc_feed_watch_find(watch, participant);
+    if (index < watch->count && fc_hash_eq(&watch->feeds[index].participant, participant))
+        return &watch->feeds[index];
     if (!fc_list_room(watch->feeds, watch->count, watch->cap))
         return NULL;
-    memmove(watch->feeds + at + 1, watch->feeds + at, (watch->count++ - at) * sizeof *watch->feeds);
-    watch->feeds[at] = (struct fc_watched_feed){.participant = *participant};
-    return &watch->feeds[at];
+    memmove(watch->feeds + index + 1, watch->feeds + index,
+            (watch->count++ - index) * sizeof *watch->feeds);
+    watch->feeds[index] = (struct fc_watched_feed){.participant = *participant};
+    return &watch->feeds[index];
 }
 
-static void set_unread(struct fc_feed_watch *watch, struct fc_watched_feed *feed, bool unread)
+static void set_needs_search(struct fc_feed_watch *watch, struct fc_watched_feed *feed,
+                             bool needs_search)
 {
-    watch->unread += (size_t)unread - feed->unread;
-    feed->unread = unread;
+    watch->unread += (size_t)needs_search - feed->unread;
+    feed->unread = needs_search;
 }
 
-static enum fc_err restamp(struct fc_feed_watch *watch, struct fc_watched_feed *feed)
+/* Reads the feed's stamp. If that has changed, starts a new round for a feed with encrypted
+ * entries, or schedules a search of any other feed. */
+static enum fc_err refresh_stamp(struct fc_feed_watch *watch, struct fc_watched_feed *feed)
 {
-    struct fc_feed_stamp now;
-    enum fc_err err =
-        fc_feed_stamp_read(watch->source, fc_buf_span(&watch->takedowns), &feed->participant, &now);
-    if (err != FC_OK || fc_feed_stamp_eq(&feed->stamp, &now))
+    struct fc_feed_stamp current;
+    enum fc_err err = fc_feed_stamp_read(watch->source, fc_buf_span(&watch->takedowns),
+                                         &feed->participant, &current);
+    if (err != FC_OK || fc_feed_stamp_eq(&feed->stamp, &current))
         return err;
-    bool continues = fc_feed_stamp_continues(&feed->stamp, &now);
+
+    bool continues = fc_feed_stamp_continues(&feed->stamp, &current);
     if (feed->changed) {
         feed->changed = ++watch->round;
     } else if (!feed->unread || !continues) {
         feed->since = continues ? feed->stamp.version : 0;
         feed->at = (struct fc_change_cursor){0};
-        set_unread(watch, feed, true);
+        set_needs_search(watch, feed, true);
     } else if (feed->since == 0) {
-        return FC_OK; /* a scan in key order misses new entries: they follow when it ends */
+        /* A search of all entries runs in key order and may miss new ones. Keep the old stamp, so
+         * that they are searched when it ends. */
+        return FC_OK;
     }
-    feed->stamp = now;
+    feed->stamp = current;
     return FC_OK;
 }
 
 static enum fc_err mark_encrypted(struct fc_feed_watch *watch, struct fc_watched_feed *feed)
 {
-    set_unread(watch, feed, false);
+    set_needs_search(watch, feed, false);
     feed->changed = ++watch->round;
-    return restamp(watch, feed);
+    return refresh_stamp(watch, feed);
 }
 
 enum fc_err fc_feed_watch_add(struct fc_feed_watch *watch, const struct fc_hash *participant)
@@ -79,36 +86,39 @@ enum fc_err fc_feed_watch_add(struct fc_feed_watch *watch, const struct fc_hash 
     return feed->changed ? FC_OK : mark_encrypted(watch, feed);
 }
 
-static enum fc_err append_subject(void *ids, const struct fc_arrival *arrival)
+static enum fc_err append_feed_id(void *ids, const struct fc_arrival *arrival)
 {
     if (arrival->type == FC_RECORD_HEAD)
         fc_buf_append(ids, arrival->subject.b, sizeof arrival->subject.b);
     return fc_buf_check(ids);
 }
 
-static enum fc_err follow_arrivals(struct fc_feed_watch *watch, bool anew)
+/* Refreshes the feeds with new heads, or all feeds if the arrival log is not the one that was read
+ * before. */
+static enum fc_err follow_arrivals(struct fc_feed_watch *watch, bool is_new_log)
 {
     struct fc_buf ids = {0};
     enum fc_err err =
-        anew ? fc_derived_source_feeds(watch->source, &ids)
-             : fc_replica_arrivals(watch->source, watch->mark.index, append_subject, &ids);
-    for (size_t at = 0; at < ids.len && err == FC_OK; at += sizeof(struct fc_hash)) {
+        is_new_log ? fc_derived_source_feeds(watch->source, &ids)
+                   : fc_replica_arrivals(watch->source, watch->mark.index, append_feed_id, &ids);
+    for (size_t offset = 0; offset < ids.len && err == FC_OK; offset += sizeof(struct fc_hash)) {
         struct fc_hash participant;
-        memcpy(participant.b, ids.data + at, sizeof participant.b);
+        memcpy(participant.b, ids.data + offset, sizeof participant.b);
         struct fc_watched_feed *feed = find_or_insert(watch, &participant);
-        err = feed ? restamp(watch, feed) : FC_E_NOMEM;
+        err = feed ? refresh_stamp(watch, feed) : FC_E_NOMEM;
     }
     fc_buf_finish(&ids);
     return err;
 }
 
+/* Picks up changes that come without a new head, such as takedowns. */
 static enum fc_err follow_side_changes(struct fc_feed_watch *watch)
 {
     fc_buf_clear(&watch->takedowns);
     enum fc_err err = fc_feed_stamp_takedowns(watch->source, &watch->takedowns);
     for (size_t i = 0; i < watch->count && err == FC_OK; i++)
         if (watch->feeds[i].changed)
-            err = restamp(watch, &watch->feeds[i]);
+            err = refresh_stamp(watch, &watch->feeds[i]);
     return err;
 }
 
@@ -118,6 +128,7 @@ static bool is_encrypted(struct fc_span key)
     return kind == FC_RESTRICTED_OFFER || kind == FC_RESTRICTED_GROUP;
 }
 
+/* Searches the next few hundred changes of a feed for an encrypted entry. */
 static enum fc_err search_feed(struct fc_feed_watch *watch, struct fc_watched_feed *feed)
 {
     const struct fc_change_scan scan = {feed->participant, feed->since, is_encrypted};
@@ -127,8 +138,8 @@ static enum fc_err search_feed(struct fc_feed_watch *watch, struct fc_watched_fe
         return mark_encrypted(watch, feed);
     if (err != FC_E_MISSING)
         return err == FC_E_AGAIN ? FC_OK : err;
-    set_unread(watch, feed, false);
-    return restamp(watch, feed);
+    set_needs_search(watch, feed, false);
+    return refresh_stamp(watch, feed);
 }
 
 static enum fc_err search_feeds(struct fc_feed_watch *watch, uint64_t deadline_us)
@@ -158,14 +169,15 @@ enum fc_err fc_feed_watch_update(struct fc_feed_watch *watch, uint64_t deadline_
 {
     struct fc_arrival_mark mark = fc_replica_arrival_mark(watch->source);
     uint64_t side_changes = fc_derived_side_changes(watch->source);
-    bool anew = mark.epoch != watch->mark.epoch || mark.index < watch->mark.index;
-    watch->round += anew;
+    bool is_new_log = mark.epoch != watch->mark.epoch || mark.index < watch->mark.index;
+    watch->round += is_new_log;
     enum fc_err err =
-        anew || side_changes != watch->side_changes ? follow_side_changes(watch) : FC_OK;
+        is_new_log || side_changes != watch->side_changes ? follow_side_changes(watch) : FC_OK;
     if (err == FC_OK)
-        err = follow_arrivals(watch, anew);
+        err = follow_arrivals(watch, is_new_log);
     if (err != FC_OK)
         return err;
+
     watch->mark = mark;
     watch->side_changes = side_changes;
     return search_feeds(watch, deadline_us);
