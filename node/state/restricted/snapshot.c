@@ -63,7 +63,9 @@ static enum fc_err begin_reading(struct fc_private_snapshot *snapshot, size_t in
                                  struct fc_replica *source)
 {
     struct fc_reader **reader = &snapshot->readers[index];
-    enum fc_err err = *reader ? FC_OK : fc_reader_open(snapshot->held[index]->readers, reader);
+    enum fc_err err = FC_OK;
+    if (!*reader)
+        err = fc_reader_open(snapshot->held[index]->readers, reader);
     if (err == FC_OK)
         err = fc_reader_begin(*reader, &snapshot->views[index]);
     if (err == FC_E_CORRUPT) {
@@ -82,7 +84,9 @@ enum fc_err fc_private_snapshot_begin(struct fc_private_views *views, struct fc_
                                       struct fc_private_snapshot *out)
 {
     *out = (struct fc_private_snapshot){.owner = views};
-    enum fc_err err = views && count > 0 ? acquire_views(out, participants, count) : FC_OK;
+    if (!views || count == 0)
+        return FC_OK;
+    enum fc_err err = acquire_views(out, participants, count);
     for (size_t i = 0; i < out->count && err == FC_OK; i++)
         err = begin_reading(out, i, source);
     if (err != FC_OK)

@@ -76,6 +76,7 @@ static enum fc_err watch_own_feeds(struct fc_private_views *views, struct fc_pri
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* One time slice of work on a view, which the passes over several feeds share. */
 struct fc_view_slice {
     struct fc_opener opener;
     uint64_t deadline_us; /* on the monotonic clock */
@@ -199,7 +200,8 @@ static enum fc_err next_note(struct fc_view_slice *slice, struct progress *progr
     enum fc_err err = fc_note_next(slice->opener.view, key.len - sizeof *key_hash, &key);
     if (err == FC_OK)
         *key_hash = fc_note_key_last(&key);
-    slice->rows += err == FC_OK;
+    if (err == FC_OK)
+        slice->rows++;
     return err;
 }
 
@@ -209,16 +211,21 @@ static enum fc_err next_entry(struct fc_view_slice *slice, struct progress *prog
 {
     switch (progress->phase) {
     case PHASE_DELETED:
-        return progress->since > 0 ? next_change(slice, progress, NULL) : FC_E_MISSING;
+        if (progress->since == 0)
+            return FC_E_MISSING;
+        return next_change(slice, progress, NULL);
     case PHASE_WAITING:
         return next_note(slice, progress, FC_OPENED_WAITING);
     case PHASE_KNOWN_GROUPS:
-        return progress->recheck ? next_note(slice, progress, FC_OPENED_GROUP) : FC_E_MISSING;
+        if (!progress->recheck)
+            return FC_E_MISSING;
+        return next_note(slice, progress, FC_OPENED_GROUP);
     case PHASE_CHANGED_GROUPS:
         return next_change(slice, progress, is_group);
     case PHASE_KNOWN_OFFERS:
-        return progress->recheck || progress->retry ? next_note(slice, progress, FC_OPENED_OFFER)
-                                                    : FC_E_MISSING;
+        if (!progress->recheck && !progress->retry)
+            return FC_E_MISSING;
+        return next_note(slice, progress, FC_OPENED_OFFER);
     case PHASE_CHANGED_OFFERS:
         return next_change(slice, progress, is_offer);
     case PHASE_IDLE:
@@ -235,15 +242,19 @@ static enum fc_err step_pass(struct fc_view_slice *slice, struct progress *progr
     if (err == FC_OK) {
         bool retry = progress->retry && progress->phase == PHASE_KNOWN_OFFERS;
         err = fc_opener_update(&slice->opener, &progress->cursor.key_hash, retry);
-        progress->retry = progress->retry || slice->opener.gained_keys;
+        if (slice->opener.gained_keys)
+            progress->retry = true;
         slice->opener.gained_keys = false;
         return err;
     }
     if (err != FC_E_MISSING)
         return err == FC_E_AGAIN ? FC_OK : err;
 
-    progress->retry = progress->retry && progress->phase != PHASE_KNOWN_OFFERS;
-    progress->phase = progress->phase + 1 == PHASE_END ? PHASE_IDLE : progress->phase + 1;
+    if (progress->phase == PHASE_KNOWN_OFFERS)
+        progress->retry = false;
+    progress->phase++;
+    if (progress->phase == PHASE_END)
+        progress->phase = PHASE_IDLE;
     progress->cursor = (struct fc_change_cursor){0};
     return FC_OK;
 }
@@ -274,8 +285,9 @@ static enum fc_err view_pass_run(struct fc_view_slice *slice, const struct fc_ha
     fc_opener_select(opener, participant);
 
     /* The deadline counts only once a row was read, so that every slice gets somewhere. */
-    for (uint64_t rows = slice->rows; err == FC_OK && !has_reached(&progress, current);) {
-        if (slice->rows > rows && fc_clock_mono_us() >= slice->deadline_us)
+    const uint64_t rows_before = slice->rows;
+    while (err == FC_OK && !has_reached(&progress, current)) {
+        if (slice->rows > rows_before && fc_clock_mono_us() >= slice->deadline_us)
             break;
         if (progress.phase == PHASE_IDLE)
             begin_pass(&progress, current);
@@ -299,12 +311,14 @@ static enum fc_err view_pass_run(struct fc_view_slice *slice, const struct fc_ha
 static enum fc_err visit_feeds(const struct fc_feed_watch *watch, struct fc_private_view *view,
                                struct fc_view_slice *slice, size_t *next)
 {
-    for (*next = fc_feed_watch_find(watch, &view->cycle_next); *next < watch->count;) {
+    *next = fc_feed_watch_find(watch, &view->cycle_next);
+    while (*next < watch->count) {
         const struct fc_watched_feed *feed = &watch->feeds[(*next)++];
         if (feed->changed <= view->followed)
             continue;
         enum fc_err err = view_pass_run(slice, &feed->participant, &feed->stamp);
-        view->cycle_incomplete = view->cycle_incomplete || err != FC_OK;
+        if (err != FC_OK)
+            view->cycle_incomplete = true;
         if (err != FC_OK && err != FC_E_AGAIN)
             return err;
         if (fc_clock_mono_us() >= slice->deadline_us)
@@ -325,7 +339,8 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
     }
 
     if (err == FC_OK && view->cycle_round == 0) {
-        err = view->followed == 0 ? watch_own_feeds(views, view) : FC_OK;
+        if (view->followed == 0)
+            err = watch_own_feeds(views, view);
         view->cycle_round = views->watch.round;
         view->cycle_next = (struct fc_hash){{0}};
         view->cycle_incomplete = false;
@@ -335,8 +350,10 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
     if (err == FC_OK && opener->changed)
         err = fc_query_view_mark(view->replica, opener->source);
 
-    view->untidy = view->untidy || opener->changed;
-    if (err == FC_OK && view->untidy && *next == views->watch.count && !view->cycle_incomplete) {
+    if (opener->changed)
+        view->untidy = true;
+    const bool is_cycle_complete = *next == views->watch.count && !view->cycle_incomplete;
+    if (err == FC_OK && view->untidy && is_cycle_complete) {
         opener->changed = true;
         err = fc_replica_tidy(view->replica, PURGE_ROWS_PER_SLICE, &view->untidy);
     }
@@ -377,10 +394,14 @@ static enum fc_err run_follow_transaction(struct fc_private_views *views,
 static enum fc_err build_index(struct fc_private_view *view)
 {
     /* Every change takes a document number, and searches fail once they have run out. */
-    view->reindex |=
-        !view->unindexed && fc_replica_index_has_numbered(view->replica, FC_PART_VIEW_DOCS / 2);
-    enum fc_err err = view->reindex ? fc_replica_index_renew(view->replica) : FC_OK;
-    view->reindex = view->reindex && err != FC_OK;
+    if (!view->unindexed && fc_replica_index_has_numbered(view->replica, FC_PART_VIEW_DOCS / 2))
+        view->reindex = true;
+    enum fc_err err = FC_OK;
+    if (view->reindex) {
+        err = fc_replica_index_renew(view->replica);
+        if (err == FC_OK)
+            view->reindex = false;
+    }
 
     if (err == FC_OK)
         err = fc_replica_index_build(view->replica, INDEX_ENTRIES_PER_SLICE);
@@ -458,10 +479,15 @@ void fc_view_note_failure(struct fc_private_views *views, struct fc_private_view
 enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_view *view,
                            uint64_t deadline_us)
 {
-    enum fc_err err =
-        view->damaged ? reset_damaged_view(views, view) : update_view(views, view, deadline_us);
-    if (err == FC_E_MAP_FULL || err == FC_E_AGAIN) /* the map has grown, or readers must leave */
-        return err == FC_E_AGAIN ? err : FC_OK;
+    enum fc_err err;
+    if (view->damaged)
+        err = reset_damaged_view(views, view);
+    else
+        err = update_view(views, view, deadline_us);
+    if (err == FC_E_MAP_FULL) /* the map has grown, and the next update tries again */
+        return FC_OK;
+    if (err == FC_E_AGAIN) /* readers must leave first */
+        return err;
 
     if (fc_view_is_damage(err)) {
         view->damaged = true;

@@ -150,7 +150,8 @@ enum fc_err fc_view_pool_acquire_locked(struct fc_private_views *views,
         evict_unused_views(views);
         err = open_view(views, view, create);
     }
-    view->users += err == FC_OK;
+    if (err == FC_OK)
+        view->users++;
     return err;
 }
 
@@ -178,7 +179,9 @@ enum fc_err fc_view_pool_discard(struct fc_private_views *views, struct fc_priva
     if (!in_use)
         close_view(views, view);
     pthread_mutex_unlock(&views->mutex);
-    return in_use ? FC_E_AGAIN : remove_files(views->home, view->key.name);
+    if (in_use)
+        return FC_E_AGAIN;
+    return remove_files(views->home, view->key.name);
 }
 
 void fc_view_pool_check_directories(struct fc_private_views *views)

@@ -27,12 +27,15 @@ struct fc_private_view {
     uint64_t last_read; /* the pool's `reads` when it was last read */
 
     /* The rest belongs to the writer. update.c explains cycles, and watch.h rounds. */
-    uint64_t followed, cycle_round;
+    uint64_t followed;         /* the round that the view has caught up with, or 0 */
+    uint64_t cycle_round;      /* the round at which the current cycle began, or 0 between cycles */
     struct fc_hash cycle_next; /* the feed with which the cycle continues */
     bool cycle_incomplete;     /* the cycle has left a feed unfinished */
-    bool untidy, unindexed, reindex;
-    bool has_offer_jobs;     /* store/derived/offers may have work to do */
-    uint64_t public_changes; /* fc_offer_public_changes when that work last ran */
+    bool untidy;               /* removed rows are still to be purged */
+    bool unindexed;            /* the search index is being built or rebuilt */
+    bool reindex;              /* a rebuild of the search index is to be started */
+    bool has_offer_jobs;       /* store/derived/offers may have work to do */
+    uint64_t public_changes;   /* fc_offer_public_changes when that work last ran */
     uint64_t entries;
     struct fc_opened_totals totals;
     enum fc_err failure; /* the last error, until an update succeeds */
@@ -52,7 +55,9 @@ struct fc_private_views {
     const struct fc_log *log;
     struct fc_feed_watch watch;
     bool watch_complete; /* the watch has searched every feed once */
-    uint64_t keys_stamp, poll_us, next_us;
+    uint64_t keys_stamp; /* fc_reading_keys_stamp at the last poll */
+    uint64_t poll_us;    /* when the key files are next polled */
+    uint64_t next_us;    /* when the next slice of work may start */
     bool keys_unsettled; /* the last poll found a change or failed: read the keys again */
     size_t turn;         /* the index of the view whose turn is next */
 };

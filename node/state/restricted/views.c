@@ -23,7 +23,9 @@ static void poll_keys(struct fc_private_views *views)
 {
     uint64_t stamp = fc_reading_keys_stamp(views->home);
     bool changed = stamp != views->keys_stamp;
-    enum fc_err err = changed || views->keys_unsettled ? fc_view_pool_load_keys(views) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (changed || views->keys_unsettled)
+        err = fc_view_pool_load_keys(views);
     if (err != FC_OK && changed && views->log)
         fc_log_say(views->log, FC_LOG_ERROR, "cannot match views/ to the reading keys: %s",
                    fc_err_text(err));
@@ -45,11 +47,12 @@ static struct fc_private_view *next_view(const struct fc_private_views *views, u
         struct fc_private_view *view = views->list[position];
         if (!fc_view_needs_update(views, view) || now_us < view->retry_us)
             continue;
-        if (!first)
+        if (!first) {
+            first = view;
             *index = position;
+        }
         if (view->wanted)
             return view;
-        first = first ? first : view;
     }
     return first;
 }
@@ -66,8 +69,11 @@ uint64_t fc_private_views_due_us(struct fc_private_views *views)
 static enum fc_err update_watch(struct fc_private_views *views, uint64_t deadline_us)
 {
     enum fc_err err = fc_feed_watch_update(&views->watch, deadline_us);
-    views->watch_complete = views->watch_complete || (err == FC_OK && views->watch.unread == 0);
-    return err == FC_OK && !views->watch_complete ? FC_E_AGAIN : err;
+    if (err != FC_OK)
+        return err;
+    if (views->watch.unread == 0)
+        views->watch_complete = true;
+    return views->watch_complete ? FC_OK : FC_E_AGAIN;
 }
 
 static void run_slice(struct fc_private_views *views, uint64_t now_us)
@@ -113,20 +119,25 @@ void fc_private_views_run(struct fc_private_views *views)
 static enum fc_err catch_up_range(struct fc_private_views *views, size_t first, size_t count,
                                   uint64_t deadline_us)
 {
-    enum fc_err err = count > 0 ? update_watch(views, deadline_us) : FC_OK;
-    if (err == FC_OK && count > 0 && views->watch.unread > 0)
+    if (count == 0)
+        return FC_OK;
+    enum fc_err err = update_watch(views, deadline_us);
+    if (err == FC_OK && views->watch.unread > 0)
         err = FC_E_AGAIN;
 
     /* Updating one view may add feeds to the watch, which puts the others behind again. So go round
      * until all views in a row are found up to date. */
-    for (size_t i = 0, current = 0; current < count && err == FC_OK; i = (i + 1) % count) {
+    size_t up_to_date = 0;
+    for (size_t i = 0; up_to_date < count && err == FC_OK; i = (i + 1) % count) {
         struct fc_private_view *view = views->list[first + i];
-        for (current++; err == FC_OK && fc_view_needs_update(views, view); current = 1) {
+        while (err == FC_OK && fc_view_needs_update(views, view)) {
             uint64_t now_us = fc_clock_mono_us(), end_us = now_us + LONG_SLICE_US;
             if (now_us >= deadline_us)
                 return FC_E_AGAIN;
             err = fc_view_update(views, view, end_us < deadline_us ? end_us : deadline_us);
+            up_to_date = 0;
         }
+        up_to_date++;
     }
     return err;
 }
@@ -215,7 +226,8 @@ static uint64_t count_backlog(const struct fc_feed_watch *watch, const struct fc
 {
     uint64_t feeds = watch->unread;
     for (size_t i = 0; i < watch->count && view->followed < watch->round; i++)
-        feeds += watch->feeds[i].changed > view->followed;
+        if (watch->feeds[i].changed > view->followed)
+            feeds++;
     return feeds;
 }
 

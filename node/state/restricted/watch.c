@@ -33,7 +33,8 @@ static struct fc_watched_feed *find_or_insert(struct fc_feed_watch *watch,
     if (!fc_list_room(watch->feeds, watch->count, watch->cap))
         return NULL;
     memmove(watch->feeds + index + 1, watch->feeds + index,
-            (watch->count++ - index) * sizeof *watch->feeds);
+            (watch->count - index) * sizeof *watch->feeds);
+    watch->count++;
     watch->feeds[index] = (struct fc_watched_feed){.participant = *participant};
     return &watch->feeds[index];
 }
@@ -41,7 +42,10 @@ static struct fc_watched_feed *find_or_insert(struct fc_feed_watch *watch,
 static void set_needs_search(struct fc_feed_watch *watch, struct fc_watched_feed *feed,
                              bool needs_search)
 {
-    watch->unread += (size_t)needs_search - feed->unread;
+    if (needs_search && !feed->unread)
+        watch->unread++;
+    else if (!needs_search && feed->unread)
+        watch->unread--;
     feed->unread = needs_search;
 }
 
@@ -83,7 +87,9 @@ enum fc_err fc_feed_watch_add(struct fc_feed_watch *watch, const struct fc_hash 
     struct fc_watched_feed *feed = find_or_insert(watch, participant);
     if (!feed)
         return FC_E_NOMEM;
-    return feed->changed ? FC_OK : mark_encrypted(watch, feed);
+    if (feed->changed)
+        return FC_OK;
+    return mark_encrypted(watch, feed);
 }
 
 static enum fc_err append_feed_id(void *ids, const struct fc_arrival *arrival)
@@ -98,9 +104,12 @@ static enum fc_err append_feed_id(void *ids, const struct fc_arrival *arrival)
 static enum fc_err follow_arrivals(struct fc_feed_watch *watch, bool is_new_log)
 {
     struct fc_buf ids = {0};
-    enum fc_err err =
-        is_new_log ? fc_derived_source_feeds(watch->source, &ids)
-                   : fc_replica_arrivals(watch->source, watch->mark.index, append_feed_id, &ids);
+    enum fc_err err;
+    if (is_new_log)
+        err = fc_derived_source_feeds(watch->source, &ids);
+    else
+        err = fc_replica_arrivals(watch->source, watch->mark.index, append_feed_id, &ids);
+
     for (size_t offset = 0; offset < ids.len && err == FC_OK; offset += sizeof(struct fc_hash)) {
         struct fc_hash participant;
         memcpy(participant.b, ids.data + offset, sizeof participant.b);
@@ -170,9 +179,12 @@ enum fc_err fc_feed_watch_update(struct fc_feed_watch *watch, uint64_t deadline_
     struct fc_arrival_mark mark = fc_replica_arrival_mark(watch->source);
     uint64_t side_changes = fc_derived_side_changes(watch->source);
     bool is_new_log = mark.epoch != watch->mark.epoch || mark.index < watch->mark.index;
-    watch->round += is_new_log;
-    enum fc_err err =
-        is_new_log || side_changes != watch->side_changes ? follow_side_changes(watch) : FC_OK;
+    if (is_new_log)
+        watch->round++;
+
+    enum fc_err err = FC_OK;
+    if (is_new_log || side_changes != watch->side_changes)
+        err = follow_side_changes(watch);
     if (err == FC_OK)
         err = follow_arrivals(watch, is_new_log);
     if (err != FC_OK)
