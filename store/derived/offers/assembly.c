@@ -1,30 +1,33 @@
+/* A link resolves within the offer's own feed: to the entry whose key is the IRI, or else the IRI
+ * without its fragment, or else to the only entry that has the IRI as its subject. */
 #include "store/derived/offers/assembly.h"
 
 #include "store/index/analyser/identifier_terms.h"
 #include "store/model/document/graft.h"
 
-/* What an IRI leads to in one feed. Offers share their company and addresses, so a run keeps it. */
+/* The entry that an IRI resolves to in one feed. Offers share their company and addresses, so a run
+ * caches these. */
 struct target {
-    struct fc_offer_layer *layer; /* NULL: nothing was found */
+    struct fc_offer_layer *layer; /* NULL if nothing was found */
     uint32_t doc;
     struct fc_linked_entry entry;
-    struct fc_span watched; /* as in a job */
+    struct fc_span watched; /* hashes of the names that were looked up to find it */
     struct fc_signed_credentials credentials;
-    bool has_credentials; /* they have been read */
+    bool has_credentials; /* `credentials` has been read */
 };
 
 struct search {
     struct fc_offer_run *run;
     const struct fc_hash *participant;
     const char *iri;
-    struct fc_offer_job lookups; /* only its names are used */
+    struct fc_offer_job lookups; /* only collects the watched names */
     struct fc_arena scratch;
 };
 
-/* The node that an entry has for the IRI; NULL: it says nothing about it. A DID document and a
- * label may have a company's identifier, but do not describe it. */
-static const struct fc_stmt_node *node_for(const struct fc_document *document, const char *iri,
-                                           const char *key)
+/* Returns the node that describes the IRI in an entry, or NULL. A DID document or a label may have
+ * a company's identifier, but does not describe the company. */
+static const struct fc_stmt_node *find_node_for_iri(const struct fc_document *document,
+                                                    const char *iri, const char *key)
 {
     if (document->statements.did || strcmp(document->kind, "compliance") == 0)
         return NULL;
@@ -48,8 +51,8 @@ struct candidate {
     bool is_supporting;
 };
 
-static enum fc_err take_statements(struct search *search, const struct fc_stored_entry *stored,
-                                   struct candidate *out)
+static enum fc_err extract_statements(struct search *search, const struct fc_stored_entry *stored,
+                                      struct candidate *out)
 {
     struct fc_document document;
     struct fc_buf packed = {0};
@@ -57,7 +60,8 @@ static enum fc_err take_statements(struct search *search, const struct fc_stored
                                                &document, NULL, NULL);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_MISSING;
-    const struct fc_stmt_node *node = node_for(&document, search->iri, stored->key);
+
+    const struct fc_stmt_node *node = find_node_for_iri(&document, search->iri, stored->key);
     err = node ? fc_graft_pack(&document.statements, node, &packed) : FC_E_MISSING;
     if (err == FC_OK) {
         struct fc_linked_entry *entry = &out->target.entry;
@@ -71,8 +75,8 @@ static enum fc_err take_statements(struct search *search, const struct fc_stored
     return err;
 }
 
-/* FC_E_MISSING: the entry is not active, or says nothing about the IRI. One that is too large is
- * taken without its statements, and so is reported as cut. */
+/* Returns FC_E_MISSING if the entry is not active, or says nothing about the IRI. An entry that is
+ * too large is accepted without its statements, and so is reported as cut. */
 static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *layer, uint32_t doc,
                                   struct candidate *out)
 {
@@ -82,15 +86,17 @@ static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *
     enum fc_err err = fc_layer_read(layer, doc, FC_SUPPLEMENT_BYTES_MAX, &search->scratch, &stored);
     if (err != FC_OK)
         return err;
+
     fc_offer_job_watch(&search->lookups, fc_name_of_key(search->participant, stored.key));
     if (layer == search->run->layers)
         fc_offer_job_watch(&search->lookups, fc_name_of_doc(doc));
     if (!fc_docs_has(layer->active, doc) || stored.entry.state != FC_CONTENT_PRESENT)
         return FC_E_MISSING;
     if (stored.entry.size <= FC_SUPPLEMENT_BYTES_MAX)
-        err = take_statements(search, &stored, out);
+        err = extract_statements(search, &stored, out);
     if (err != FC_OK)
         return err;
+
     struct fc_linked_entry *entry = &out->target.entry;
     entry->iri = copy_to_arena(search->run, fc_span_str(search->iri), &err);
     entry->key = copy_to_arena(search->run, stored.entry.key, &err);
@@ -120,10 +126,11 @@ static enum fc_err find_by_key(struct search *search, struct fc_span key, struct
     return err;
 }
 
-/* In Tagus, a company's registration number and its terms often have the company as their subject,
- * so supporting entries count only if there is no other. */
+/* The entries that have the IRI as their subject. In Gaia-X Tagus, a company's registration number
+ * and its terms often have the company as their subject, so such supporting entries count only if
+ * there is no other. */
 struct tally {
-    struct target last[2]; /* by `is_supporting` */
+    struct target last[2]; /* both arrays are indexed by `is_supporting` */
     uint32_t count[2];
     bool too_many;
 };
@@ -174,6 +181,7 @@ static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *p
         err = find_by_key(&search, fc_span(iri, before_fragment), out);
     if (err == FC_E_MISSING)
         err = find_by_subject(&search, out);
+
     if (run->layer_count > 1)
         fc_offer_job_watch(&search.lookups, fc_name_of_feed(participant));
     if (err == FC_OK)
@@ -185,9 +193,10 @@ static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *p
     return err;
 }
 
-/* `*out` is valid until the next call. */
-static enum fc_err resolve(struct fc_offer_run *run, struct fc_offer_job *job,
-                           const struct fc_hash *participant, const char *iri, struct target **out)
+/* Resolves an IRI through the run's cache. `*out` is valid until the next call. */
+static enum fc_err resolve_link(struct fc_offer_run *run, struct fc_offer_job *job,
+                                const struct fc_hash *participant, const char *iri,
+                                struct target **out)
 {
     const struct fc_hash hash =
         fc_hash2("fedcat.link.1", fc_span(participant->b, sizeof participant->b), fc_span_str(iri));
@@ -199,6 +208,7 @@ static enum fc_err resolve(struct fc_offer_run *run, struct fc_offer_job *job,
         if (err == FC_OK)
             err = fc_hash_map_add(&run->links, key, &target, sizeof target);
     }
+
     *out = fc_hash_map_get(&run->links, key);
     if (!*out)
         return err == FC_OK ? FC_E_NOMEM : err;
@@ -219,8 +229,8 @@ static bool find_linked(void *ctx, const char *iri, struct fc_linked_entry *out)
     struct assembler *assembler = ctx;
     struct target *target = NULL;
     if (assembler->err == FC_OK)
-        assembler->err =
-            resolve(assembler->run, assembler->job, &assembler->stored->participant, iri, &target);
+        assembler->err = resolve_link(assembler->run, assembler->job,
+                                      &assembler->stored->participant, iri, &target);
     if (!target || !target->layer || fc_span_eq(target->entry.key, assembler->stored->entry.key))
         return false;
     *out = target->entry;
@@ -251,7 +261,7 @@ enum fc_err fc_linked_credentials(struct fc_offer_run *run, struct fc_offer_job 
     struct target *target = NULL;
     struct fc_stored_entry stored;
     *out = (struct fc_signed_credentials){0};
-    enum fc_err err = resolve(run, job, participant, iri, &target);
+    enum fc_err err = resolve_link(run, job, participant, iri, &target);
     if (err != FC_OK || !target->layer)
         return err;
     if (!target->has_credentials) {

@@ -3,7 +3,7 @@
 #include "store/derived/offers/label.h"
 #include "store/util/sorted.h"
 
-enum { CARRIER_BYTES_MAX = 32 * 1024 * 1024 }; /* read for one offer */
+enum { CARRIER_BYTES_MAX = 32 * 1024 * 1024 }; /* the most evidence to read under one name */
 
 static int compare_texts(const char *a, const char *b)
 {
@@ -15,7 +15,8 @@ static int compare_numbers(uint64_t a, uint64_t b)
     return (a > b) - (a < b);
 }
 
-/* Those that count first, and of those the last to end. An open end wraps round to the latest. */
+/* Orders valid attestations first, and among them the one that ends last. Subtracting 1 wraps an
+ * `until_ms` of 0, which means no end, round to the latest time. */
 static int compare_attestations(const void *a, const void *b)
 {
     const struct fc_attestation *left = a, *right = b;
@@ -35,22 +36,24 @@ static int compare_attestations(const void *a, const void *b)
     return 0;
 }
 
-/* Periods are stored in seconds, and a page must say what a search finds. */
-static enum fc_err pack_found(struct fc_buf *found, struct fc_buf *out)
+/* Sorts, deduplicates and packs the attestations. Times are rounded down to seconds, as in the
+ * stored periods, so that an offer's page agrees with what a search finds. */
+static enum fc_err pack_attestations(struct fc_buf *found, struct fc_buf *out)
 {
-    struct fc_attestation *all = (struct fc_attestation *)(void *)found->data;
+    struct fc_attestation *items = (struct fc_attestation *)(void *)found->data;
     const size_t count =
-        fc_sort_unique(all, found->len / sizeof *all, sizeof *all, compare_attestations);
+        fc_sort_unique(items, found->len / sizeof *items, sizeof *items, compare_attestations);
     for (size_t i = 0; i < count && i < FC_ATTESTATIONS_MAX; i++) {
-        all[i].from_ms -= all[i].from_ms % 1000;
-        if (all[i].until_ms > 1000)
-            all[i].until_ms -= all[i].until_ms % 1000;
-        fc_attestation_pack(&all[i], out);
+        items[i].from_ms -= items[i].from_ms % 1000;
+        if (items[i].until_ms > 1000)
+            items[i].until_ms -= items[i].until_ms % 1000;
+        fc_attestation_pack(&items[i], out);
     }
     return found->failed ? FC_E_NOMEM : fc_buf_check(out);
 }
 
-static enum fc_err examine(struct fc_attester *attester, const struct fc_evidence_row *evidence)
+static enum fc_err examine_evidence(struct fc_attester *attester,
+                                    const struct fc_evidence_row *evidence)
 {
     struct fc_stored_entry carrier;
     const enum fc_err err =
@@ -69,7 +72,7 @@ static bool is_failed_label(const struct fc_evidence_row *evidence)
     return evidence->kind == FC_EVIDENCE_LABEL && evidence->problem != FC_PROBLEM_NONE;
 }
 
-/* The most promising first, in case the limits end the search. */
+/* Orders the most promising evidence first, in case the limits end the search. */
 static int compare_evidence(const void *a, const void *b)
 {
     const struct fc_evidence_row *left = a, *right = b;
@@ -83,7 +86,8 @@ static int compare_evidence(const void *a, const void *b)
     return 0;
 }
 
-/* Makes `listed` 1 for the labels that may list one of the entry's credentials as it is now. */
+/* Turns each row's `listed` from a digest prefix into a sort key: 1 if the label may list one of
+ * the entry's current credentials, and otherwise 0. */
 static enum fc_err mark_matching(struct fc_attester *attester, struct fc_evidence_row *rows,
                                  size_t count)
 {
@@ -101,65 +105,70 @@ static enum fc_err mark_matching(struct fc_attester *attester, struct fc_evidenc
     return err;
 }
 
-static enum fc_err examine_name(struct fc_attester *attester, struct fc_offer_name name)
+/* Examines the evidence that is filed under one name, within the limits. */
+static enum fc_err examine_evidence_under(struct fc_attester *attester, struct fc_offer_name name)
 {
     struct fc_buf found = {0};
     size_t failed = 0;
     fc_offer_job_watch(attester->job, name);
     enum fc_err err =
         fc_evidence_find(attester->run, name, &attester->stored->participant, SIZE_MAX, &found);
+
     struct fc_evidence_row *rows = (struct fc_evidence_row *)(void *)found.data;
     size_t count = found.len / sizeof *rows;
     if (err == FC_OK)
         err = mark_matching(attester, rows, count);
     count = fc_sort_unique(rows, count, sizeof *rows, compare_evidence);
+
     const size_t held = attester->arena->held;
     for (size_t i = 0; i < count && i < FC_EVIDENCE_EXAMINED_MAX && err == FC_OK; i++) {
         if (attester->arena->held - held > CARRIER_BYTES_MAX)
             break;
         if (!is_failed_label(&rows[i]) || failed++ < FC_FAILED_LABELS_MAX)
-            err = examine(attester, &rows[i]);
+            err = examine_evidence(attester, &rows[i]);
     }
     fc_buf_finish(&found);
     return err;
 }
 
-/* DOME's labels are about an offer's specification. */
+/* In the DOME marketplace, labels are about the product specification that an offer links. */
 static enum fc_err examine_specifications(struct fc_attester *attester)
 {
     const struct fc_desc_strings keys = attester->document->about.assembled_from;
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < keys.count && err == FC_OK; i++)
         if (fc_is_specification(keys.items[i]))
-            err = examine_name(attester,
-                               fc_name_of_key(&attester->stored->participant, keys.items[i]));
+            err = examine_evidence_under(
+                attester, fc_name_of_key(&attester->stored->participant, keys.items[i]));
     return err;
 }
 
-static enum fc_err examine_all(struct fc_attester *attester)
+/* Examines the evidence under every name that may refer to the offer. */
+static enum fc_err examine_offer_names(struct fc_attester *attester)
 {
     const struct fc_stored_entry *stored = attester->stored;
     const struct fc_hash *participant = &stored->participant;
     const struct fc_stmt_node *credential = attester->document->about.credential;
     const char *id = credential ? credential->id : NULL, *subject = attester->document->subject;
     const struct fc_hash id_hash = fc_key_hash(fc_span_str(id ? id : ""));
-    enum fc_err err = id ? examine_name(attester, fc_name_of_labelled(&id_hash)) : FC_OK;
+
+    enum fc_err err = id ? examine_evidence_under(attester, fc_name_of_labelled(&id_hash)) : FC_OK;
     if (err == FC_OK)
-        err = examine_name(attester, fc_name_of_key(participant, stored->key));
+        err = examine_evidence_under(attester, fc_name_of_key(participant, stored->key));
     if (err == FC_OK && id && strcmp(id, stored->key) != 0)
-        err = examine_name(attester, fc_name_of_key(participant, id));
+        err = examine_evidence_under(attester, fc_name_of_key(participant, id));
     if (err == FC_OK && subject && strcmp(subject, stored->key) != 0)
-        err = examine_name(attester, fc_name_of_subject(participant, subject));
+        err = examine_evidence_under(attester, fc_name_of_subject(participant, subject));
     if (err == FC_OK)
         err = examine_specifications(attester);
-    return err == FC_OK ? examine_name(attester, fc_name_of_holder(participant)) : err;
+    return err == FC_OK ? examine_evidence_under(attester, fc_name_of_holder(participant)) : err;
 }
 
 enum fc_err fc_attest(struct fc_attester *attester)
 {
-    enum fc_err err = examine_all(attester);
+    enum fc_err err = examine_offer_names(attester);
     if (err == FC_OK)
-        err = pack_found(&attester->found, &attester->job->attestations);
+        err = pack_attestations(&attester->found, &attester->job->attestations);
     fc_buf_finish(&attester->found);
     return err;
 }
@@ -169,11 +178,12 @@ enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *hol
 {
     struct fc_offer_job job = {0};
     struct fc_arena arena = {0};
-    const struct fc_stored_entry nothing = {.participant = *holder};
-    struct fc_attester attester = {.run = run, .job = &job, .stored = &nothing, .arena = &arena};
-    enum fc_err err = examine_name(&attester, fc_name_of_holder(holder));
+    const struct fc_stored_entry placeholder = {.participant = *holder};
+    struct fc_attester attester = {
+        .run = run, .job = &job, .stored = &placeholder, .arena = &arena};
+    enum fc_err err = examine_evidence_under(&attester, fc_name_of_holder(holder));
     if (err == FC_OK)
-        err = pack_found(&attester.found, out);
+        err = pack_attestations(&attester.found, out);
     fc_buf_finish(&attester.found);
     fc_offer_job_finish(&job);
     fc_arena_finish(&arena);

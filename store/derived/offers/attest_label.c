@@ -3,20 +3,24 @@
 #include "store/derived/offers/attest.h"
 #include "store/derived/offers/trust.h"
 
-struct check {
+struct label_check {
     struct fc_attester *attester;
     struct fc_label label;
-    struct fc_signed_credentials own; /* of the offer's entry */
+    struct fc_signed_credentials own; /* the credentials in the offer's entry */
+    /* the offer's credential, if the label lists its digest */
     const struct fc_signed_credential *offer;
     struct fc_attestation result;
 };
 
-static bool same(const char *a, const char *b)
+/* Returns false if either text is NULL. */
+static bool texts_equal(const char *a, const char *b)
 {
     return a && b && strcmp(a, b) == 0;
 }
 
-static void fail(struct check *check, enum fc_attestation_problem problem, const char *detail)
+/* Only the first problem is kept. */
+static void set_problem(struct label_check *check, enum fc_attestation_problem problem,
+                        const char *detail)
 {
     if (check->result.problem == FC_PROBLEM_NONE) {
         check->result.problem = problem;
@@ -30,36 +34,39 @@ static const char *credential_id(const struct fc_attester *attester)
     return credential ? credential->id : NULL;
 }
 
-static bool is_the_offer(const struct fc_attester *attester, const char *id)
+static bool identifies_offer(const struct fc_attester *attester, const char *id)
 {
-    return same(id, credential_id(attester)) || same(id, attester->document->subject) ||
-           same(id, attester->stored->key);
+    return texts_equal(id, credential_id(attester)) ||
+           texts_equal(id, attester->document->subject) || texts_equal(id, attester->stored->key);
 }
 
-/* Names are hashes, so a row may be about something else. */
-static bool concerns_offer(const struct check *check, bool trusted)
+/* Whether the label is about this offer. It was found by a hashed name, so it may not be. An
+ * untrusted label is matched more loosely, so that its problem can be shown. */
+static bool concerns_offer(const struct label_check *check, bool trusted)
 {
     const struct fc_attester *attester = check->attester;
     const struct fc_desc_strings linked = attester->document->about.assembled_from;
     const struct fc_label *label = &check->label;
     for (uint32_t i = 0; i < label->item_count; i++) {
         const struct fc_label_item *item = &label->items[i];
-        if (item->may_be_offer && same(item->id, credential_id(attester)))
+        if (item->may_be_offer && texts_equal(item->id, credential_id(attester)))
             return true;
-        if (!trusted && is_the_offer(attester, item->id))
+        if (!trusted && identifies_offer(attester, item->id))
             return true;
     }
     for (uint32_t i = 0; i < linked.count && !trusted; i++)
-        if (fc_is_specification(linked.items[i]) && same(linked.items[i], label->subject))
+        if (fc_is_specification(linked.items[i]) && texts_equal(linked.items[i], label->subject))
             return true;
-    return !trusted && is_the_offer(attester, label->subject);
+    return !trusted && identifies_offer(attester, label->subject);
 }
 
 /* -- what it lists ----------------------------------------------------------------------------- */
 
-/* A label cannot list itself, nor later labels and lists that are presented with it. */
-static enum fc_err is_trusted_evidence(struct check *check,
-                                       const struct fc_signed_credential *credential, bool *is)
+/* Sets `*trusted` if the credential is a trusted label or status list. Those need not be listed: a
+ * label cannot list itself, nor later labels and lists that are presented with it. */
+static enum fc_err check_is_trusted_evidence(struct label_check *check,
+                                             const struct fc_signed_credential *credential,
+                                             bool *trusted)
 {
     struct fc_attester *attester = check->attester;
     struct fc_list_credential list;
@@ -72,30 +79,32 @@ static enum fc_err is_trusted_evidence(struct check *check,
         fc_offer_job_watch(attester->job, fc_name_of_issuer(credential->issuer));
         err = fc_trust_check(attester->run, credential, &trust);
     }
-    *is = trust.problem == FC_PROBLEM_NONE;
+    *trusted = trust.problem == FC_PROBLEM_NONE;
     return err == FC_E_FORMAT ? FC_OK : err;
 }
 
-/* Any credential of an entry may have added to the description. */
-static enum fc_err require_listed(struct check *check, struct fc_signed_credentials all,
-                                  const char *key)
+/* Requires the label to list every credential of an entry, because any of them may have added to
+ * the offer's description. */
+static enum fc_err require_listed(struct label_check *check,
+                                  struct fc_signed_credentials credentials, const char *key)
 {
     enum fc_err err = FC_OK;
-    if (!all.complete)
-        fail(check, FC_PROBLEM_ENTRY_UNLISTED, key);
-    for (uint32_t i = 0; i < all.count && err == FC_OK && check->result.problem == FC_PROBLEM_NONE;
-         i++) {
-        const struct fc_signed_credential *credential = &all.items[i];
-        bool exempt = fc_label_lists(&check->label, &credential->digest);
-        if (!exempt)
-            err = is_trusted_evidence(check, credential, &exempt);
-        if (!exempt)
-            fail(check, FC_PROBLEM_ENTRY_UNLISTED, credential->id ? credential->id : key);
+    if (!credentials.complete)
+        set_problem(check, FC_PROBLEM_ENTRY_UNLISTED, key);
+    for (uint32_t i = 0;
+         i < credentials.count && err == FC_OK && check->result.problem == FC_PROBLEM_NONE; i++) {
+        const struct fc_signed_credential *credential = &credentials.items[i];
+        bool accepted = fc_label_lists(&check->label, &credential->digest);
+        if (!accepted)
+            err = check_is_trusted_evidence(check, credential, &accepted);
+        if (!accepted)
+            set_problem(check, FC_PROBLEM_ENTRY_UNLISTED, credential->id ? credential->id : key);
     }
     return err;
 }
 
-static enum fc_err require_linked_listed(struct check *check)
+/* Applies require_listed to each linked entry that adds statements to the offer. */
+static enum fc_err require_linked_listed(struct label_check *check)
 {
     struct fc_attester *attester = check->attester;
     struct fc_span rest = fc_buf_span(&attester->job->supplement);
@@ -103,48 +112,49 @@ static enum fc_err require_linked_listed(struct check *check)
     enum fc_err err = FC_OK;
     while (err == FC_OK && check->result.problem == FC_PROBLEM_NONE &&
            fc_supplement_next(&rest, &entry)) {
-        struct fc_signed_credentials all;
+        struct fc_signed_credentials credentials;
         if (entry.statements.len == 0)
             continue;
         const char *iri = fc_arena_copy(attester->arena, entry.iri);
         const char *key = fc_arena_copy(attester->arena, entry.key);
         err = iri && key ? fc_linked_credentials(attester->run, NULL,
-                                                 &attester->stored->participant, iri, &all)
+                                                 &attester->stored->participant, iri, &credentials)
                          : FC_E_NOMEM;
         if (err == FC_OK)
-            err = require_listed(check, all, key);
+            err = require_listed(check, credentials, key);
     }
     return err;
 }
 
-static void find_offer(struct check *check)
+static void find_listed_offer(struct label_check *check)
 {
     for (uint32_t i = 0; i < check->label.item_count && !check->offer; i++) {
         const struct fc_label_item *item = &check->label.items[i];
         const struct fc_signed_credential *own =
             fc_signed_credentials_find(check->own, &item->digest);
-        if (own && item->may_be_offer && same(own->id, credential_id(check->attester)))
+        if (own && item->may_be_offer && texts_equal(own->id, credential_id(check->attester)))
             check->offer = own;
     }
 }
 
-/* Tagus has no level in the label. It lists the provider's answers for one, which name the offer.
- */
-static enum fc_err find_tagus_level(struct check *check)
+/* A Gaia-X Tagus label states no level. It reaches level 1 if it lists a credential with the
+ * provider's answers for that level, and that credential names the offer. */
+static enum fc_err find_tagus_level(struct label_check *check)
 {
     struct fc_attester *attester = check->attester;
     enum fc_err err = FC_OK;
     uint32_t lookups = 0;
     for (uint32_t i = 0; i < check->label.item_count && err == FC_OK; i++) {
         const struct fc_label_item *item = &check->label.items[i];
-        struct fc_signed_credentials all = check->own;
+        struct fc_signed_credentials credentials = check->own;
         if (!item->is_level_1 || !item->id || lookups++ >= FC_ATTESTATIONS_MAX)
             continue;
-        if (!fc_signed_credentials_find(all, &item->digest))
+        if (!fc_signed_credentials_find(credentials, &item->digest))
             err = fc_linked_credentials(attester->run, attester->job,
-                                        &attester->stored->participant, item->id, &all);
-        const struct fc_signed_credential *answers = fc_signed_credentials_find(all, &item->digest);
-        if (answers && is_the_offer(attester, fc_label_assigned_to(answers)))
+                                        &attester->stored->participant, item->id, &credentials);
+        const struct fc_signed_credential *answers =
+            fc_signed_credentials_find(credentials, &item->digest);
+        if (answers && identifies_offer(attester, fc_label_assigned_to(answers)))
             check->result.scheme = fc_code_find(FC_CODES_SCHEME, fc_span_str("gaia-x-l1"));
     }
     return err;
@@ -152,24 +162,29 @@ static enum fc_err find_tagus_level(struct check *check)
 
 /* -- its status -------------------------------------------------------------------------------- */
 
-static enum fc_err check_status(struct check *check, const struct fc_label_status *status)
+/* Looks up the label's bit in the newest status list. The attestation ends no later than the list
+ * expires. */
+static enum fc_err check_status(struct label_check *check, const struct fc_label_status *status)
 {
     struct fc_attestation *result = &check->result;
     struct fc_newest_list list;
     if (!status->list) {
-        fail(check, FC_PROBLEM_LIST_MISSING, NULL);
+        set_problem(check, FC_PROBLEM_LIST_MISSING, NULL);
         return FC_OK;
     }
+
     const struct fc_offer_name name = fc_name_of_list(result->issuer, status->list);
     const enum fc_err err = fc_newest_list_find(check->attester->run, name, &list);
     const struct fc_span bits = status->suspension ? list.suspended : list.revoked;
     fc_offer_job_watch(check->attester->job, name);
     if (err != FC_OK || status->index / 8 >= bits.len)
-        fail(check, FC_PROBLEM_LIST_MISSING, status->list);
+        set_problem(check, FC_PROBLEM_LIST_MISSING, status->list);
     else if (fc_list_bit(bits, status->index))
-        fail(check, status->suspension ? FC_PROBLEM_SUSPENDED : FC_PROBLEM_REVOKED, status->list);
+        set_problem(check, status->suspension ? FC_PROBLEM_SUSPENDED : FC_PROBLEM_REVOKED,
+                    status->list);
     else
         fc_offer_job_watch(check->attester->job, fc_name_of_bit(name, status->index));
+
     if (list.until_ms > 0 && (result->until_ms == 0 || list.until_ms < result->until_ms))
         result->until_ms = list.until_ms;
     if (result->list_ms == 0 || list.from_ms < result->list_ms)
@@ -179,7 +194,8 @@ static enum fc_err check_status(struct check *check, const struct fc_label_statu
 
 /* -- all conditions ---------------------------------------------------------------------------- */
 
-static void check_feed(struct check *check)
+/* The feed's owner must speak for the offer's issuer, and that must not be the label's issuer. */
+static void check_provider(struct label_check *check)
 {
     struct fc_attester *attester = check->attester;
     const struct fc_hash *participant = &attester->stored->participant;
@@ -187,12 +203,13 @@ static void check_feed(struct check *check)
     const char *provider = check->offer->issuer;
     fc_offer_job_watch(attester->job, fc_name_of_feed(participant));
     if (!certificate || !provider || !attester->run->checks->speaks_for(certificate->url, provider))
-        fail(check, FC_PROBLEM_COPY, provider);
-    if (same(provider, check->result.issuer))
-        fail(check, FC_PROBLEM_OWN_OFFER, NULL);
+        set_problem(check, FC_PROBLEM_COPY, provider);
+    if (texts_equal(provider, check->result.issuer))
+        set_problem(check, FC_PROBLEM_OWN_OFFER, NULL);
 }
 
-static enum fc_err check_trusted(struct check *check, const struct fc_issuer *issuer)
+/* Checks the remaining conditions for a label whose signature is a trusted issuer's. */
+static enum fc_err check_trusted_label(struct label_check *check, const struct fc_issuer *issuer)
 {
     struct fc_attester *attester = check->attester;
     enum fc_err err =
@@ -200,12 +217,14 @@ static enum fc_err check_trusted(struct check *check, const struct fc_issuer *is
     if (err == FC_OK)
         err = find_tagus_level(check);
     if (!fc_issuer_may_attest(issuer, check->result.scheme))
-        fail(check, FC_PROBLEM_SCHEME, NULL);
-    find_offer(check);
+        set_problem(check, FC_PROBLEM_SCHEME, NULL);
+
+    find_listed_offer(check);
     if (check->offer)
-        check_feed(check);
+        check_provider(check);
     else
-        fail(check, FC_PROBLEM_OFFER_CHANGED, NULL);
+        set_problem(check, FC_PROBLEM_OFFER_CHANGED, NULL);
+
     for (uint32_t i = 0; i < check->label.status_count && err == FC_OK; i++)
         err = check_status(check, &check->label.statuses[i]);
     if (err == FC_OK)
@@ -216,7 +235,7 @@ static enum fc_err check_trusted(struct check *check, const struct fc_issuer *is
 enum fc_err fc_attest_label(struct fc_attester *attester, const struct fc_evidence_row *evidence,
                             const struct fc_stored_entry *carrier)
 {
-    struct check check = {.attester = attester};
+    struct label_check check = {.attester = attester};
     struct fc_signed_credentials carried;
     const bool trusted = evidence->problem == FC_PROBLEM_NONE;
     enum fc_err err = fc_signed_credentials_read(carrier->content, attester->arena, &carried);
@@ -224,25 +243,28 @@ enum fc_err fc_attest_label(struct fc_attester *attester, const struct fc_eviden
         fc_signed_credentials_find(carried, &evidence->digest);
     if (err != FC_OK || !credential)
         return err;
+
     err = fc_label_read(credential, attester->arena, &check.label);
     if (err != FC_OK || !concerns_offer(&check, trusted))
         return err == FC_E_FORMAT ? FC_OK : err;
+
     const struct fc_issuer *issuer = fc_issuers_find(&attester->run->issuers, credential->issuer);
-    const bool is_issuers = issuer && evidence->problem != FC_PROBLEM_SIGNATURE;
+    const bool signed_by_issuer = issuer && evidence->problem != FC_PROBLEM_SIGNATURE;
     check.result =
         (struct fc_attestation){.kind = FC_ATTESTATION_LABEL,
                                 .problem = issuer ? evidence->problem : FC_PROBLEM_ISSUER_UNKNOWN,
                                 .scheme = check.label.scheme,
                                 .issuer = credential->issuer,
-                                .issuer_name = is_issuers ? issuer->name : NULL,
+                                .issuer_name = signed_by_issuer ? issuer->name : NULL,
                                 .from_ms = evidence->from_ms,
                                 .until_ms = evidence->until_ms,
                                 .participant = carrier->participant,
                                 .key = carrier->key};
+
     if (credential->issuer)
         fc_offer_job_watch(attester->job, fc_name_of_issuer(credential->issuer));
     if (trusted && issuer)
-        err = check_trusted(&check, issuer);
+        err = check_trusted_label(&check, issuer);
     fc_buf_append(&attester->found, &check.result, sizeof check.result);
     return err;
 }

@@ -1,34 +1,36 @@
-/* Whether a row of a register counts for an offer (docs/reference/protocol.md, "Attestations"). */
+/* Whether a row of a register counts for an offer (docs/reference/protocol.md, "Attestations"). The
+ * row's holder is the participant that it says is certified. */
 #include "store/derived/offers/attest.h"
 #include "store/derived/offers/register_row.h"
 #include "store/util/text/words.h"
 #include "store/util/url.h"
 
-static bool same_name(struct fc_span a, struct fc_span b)
+static bool folded_names_equal(struct fc_span a, struct fc_span b)
 {
     char left[FC_TEXT_BYTES_MAX], right[FC_TEXT_BYTES_MAX];
     return a.len > 0 && fc_span_eq(fc_span(left, fc_fold(a, left, sizeof left)),
                                    fc_span(right, fc_fold(b, right, sizeof right)));
 }
 
-static bool is_holders(const struct fc_attester *attester, const struct fc_certificate *holder,
-                       const char *iri)
+static bool iri_belongs_to_holder(const struct fc_attester *attester,
+                                  const struct fc_certificate *holder, const char *iri)
 {
     return iri && (fc_domain_has(holder->url, fc_span_str(iri)) ||
                    attester->run->checks->speaks_for(holder->url, iri));
 }
 
-static bool is_holder(const struct fc_attester *attester, const struct fc_certificate *holder,
-                      const struct fc_desc_agent *agent)
+static bool agent_is_holder(const struct fc_attester *attester, const struct fc_certificate *holder,
+                            const struct fc_desc_agent *agent)
 {
     for (uint32_t i = 0; i < agent->names.count; i++)
-        if (same_name(holder->name, fc_span_str(agent->names.items[i].text)))
+        if (folded_names_equal(holder->name, fc_span_str(agent->names.items[i].text)))
             return true;
-    return is_holders(attester, holder, agent->iri);
+    return iri_belongs_to_holder(attester, holder, agent->iri);
 }
 
-/* Nothing marks a harvested entry for other nodes. So an offer that no row names is the holder's
- * own only if its provider, its issuer or its key says so. */
+/* Whether the offer is the holder's own, and not one that it harvested, which nothing marks for
+ * other nodes. Every stated provider must be the holder. If there is none, the row must name the
+ * offer (`is_named`), or the offer's issuer or key must belong to the holder. */
 static bool is_own_offer(const struct fc_attester *attester, bool is_named)
 {
     const struct fc_desc_agents providers = attester->document->about.providers;
@@ -38,11 +40,11 @@ static bool is_own_offer(const struct fc_attester *attester, bool is_named)
     if (!holder)
         return false;
     for (uint32_t i = 0; i < providers.count; i++)
-        if (!is_holder(attester, holder, &providers.items[i]))
+        if (!agent_is_holder(attester, holder, &providers.items[i]))
             return false;
     return is_named || providers.count > 0 ||
-           is_holders(attester, holder, attester->document->issuer) ||
-           is_holders(attester, holder, attester->stored->key);
+           iri_belongs_to_holder(attester, holder, attester->document->issuer) ||
+           iri_belongs_to_holder(attester, holder, attester->stored->key);
 }
 
 static const struct fc_register_offer *find_offer(const struct fc_register_row *row,
@@ -54,6 +56,7 @@ static const struct fc_register_offer *find_offer(const struct fc_register_row *
     return NULL;
 }
 
+/* Whether the offer's content has changed since the row listed it. */
 static bool was_edited(const struct fc_register_offer *offer, struct fc_span content)
 {
     if (!offer || fc_hash_is_zero(&offer->sha256))
@@ -73,10 +76,14 @@ enum fc_err fc_attest_register(struct fc_attester *attester, const struct fc_evi
         fc_register_row_read(carrier->entry.key, carrier->content, attester->arena, &row);
     if (err != FC_OK || !issuer || !fc_hash_eq(&row.holder, &attester->stored->participant))
         return err == FC_E_FORMAT ? FC_OK : err;
+
     const struct fc_register_offer *offer = find_offer(&row, attester->stored->key);
     const bool is_own = !attester->document || is_own_offer(attester, offer != NULL);
+    /* A row that names offers covers only those. Any other row covers all the holder's own
+     * offers. */
     if (!offer && (row.offer_count > 0 || !is_own))
         return FC_OK;
+
     const struct fc_attestation result = {
         .kind = offer ? FC_ATTESTATION_REGISTER : FC_ATTESTATION_PROVIDER,
         .problem = is_own ? evidence->problem : FC_PROBLEM_OTHER_PROVIDER,

@@ -20,7 +20,8 @@ enum fc_err fc_scanned_key(const struct fc_scanned *scanned, const char **key)
     return err;
 }
 
-static enum fc_err visit(struct slice *slice, struct fc_scanned scanned, struct fc_span packed)
+static enum fc_err report_item(struct slice *slice, struct fc_scanned scanned,
+                               struct fc_span packed)
 {
     scanned.participant = slice->scan->participants;
     scanned.layer = slice->run.layers;
@@ -38,12 +39,13 @@ static enum fc_err visit_participant(struct slice *slice)
     enum fc_err err = fc_attest_holder(&slice->run, slice->scan->participants, &packed);
     slice->scan->position = 1;
     if (err == FC_OK)
-        err = visit(slice, (struct fc_scanned){.is_active = true}, fc_buf_span(&packed));
+        err = report_item(slice, (struct fc_scanned){.is_active = true}, fc_buf_span(&packed));
     fc_buf_finish(&packed);
     return err;
 }
 
-/* Moves `*doc` to the first document from there on that has attestations; UINT32_MAX: none has. */
+/* Advances `*doc` to the first document at or after it that has attestations, or to UINT32_MAX if
+ * none has. */
 static enum fc_err seek_row(struct fc_kv_cursor *cursor, uint32_t *doc, struct fc_span *row)
 {
     const struct fc_index_key from = fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, *doc);
@@ -56,7 +58,9 @@ static enum fc_err seek_row(struct fc_kv_cursor *cursor, uint32_t *doc, struct f
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* A position is a document's number plus one. Documents without attestations cost no lookup. */
+/* Walks the feed's documents and the attestation rows side by side, so that documents without
+ * attestations cost no lookup. `scan->position` is the next document's number plus one, as 0 stands
+ * for the participant. */
 static enum fc_err visit_offers(struct slice *slice, const struct fc_docs *docs)
 {
     struct fc_attested_scan *scan = slice->scan;
@@ -72,9 +76,9 @@ static enum fc_err visit_offers(struct slice *slice, const struct fc_docs *docs)
             continue;
         const bool is_active = fc_docs_has(slice->run.layers->active, walk.doc);
         scan->position = walk.doc + 2;
-        err = visit(slice,
-                    (struct fc_scanned){.is_offer = true, .is_active = is_active, .doc = walk.doc},
-                    row);
+        err = report_item(
+            slice, (struct fc_scanned){.is_offer = true, .is_active = is_active, .doc = walk.doc},
+            row);
     }
     return err;
 }
@@ -109,11 +113,13 @@ enum fc_err fc_attested_scan_run(struct fc_attested_scan *scan, struct fc_replic
         scan->count = 0;
     if (err != FC_OK || scan->count == 0)
         return err;
+
     err = fc_offer_run_open(&slice.run, replica, NULL);
     if (err == FC_OK)
         err = fc_kv_cursor_open(slice.run.layers->txn, FC_TABLE_INDEX, &slice.cursor);
     while (err == FC_OK && scan->count > 0)
         err = visit_feed(&slice);
+
     if (slice.cursor)
         fc_kv_cursor_close(slice.cursor);
     fc_arena_finish(&slice.arena);
@@ -129,6 +135,7 @@ enum fc_err fc_attested_scan_is_needed(struct fc_replica *replica, bool *needed)
     *needed = false;
     if (!fc_offer_mark(replica, &mark))
         return FC_OK;
+
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;

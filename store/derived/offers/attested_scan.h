@@ -5,28 +5,31 @@
 
 #include "store/derived/offers/lookup.h"
 
-struct fc_scanned { /* valid during the callback */
+/* A participant or an offer that the scan visits. It is valid during the callback. */
+struct fc_scanned {
     const struct fc_hash *participant;
     struct fc_attestations attestations;
-    bool is_offer;  /* else what registers attest about the participant, which may be nothing */
-    bool is_active; /* true for a participant */
+    bool is_offer;  /* if false, it is the participant, which may have no attestations */
+    bool is_active; /* always true for a participant */
     /* Private: */
     struct fc_offer_layer *layer;
     struct fc_arena *arena;
     uint32_t doc;
 };
-/* An offer's key, which costs more than all the rest; "" for a participant. Store errors. */
+/* Reads an offer's key, or "" for a participant. It is read on demand because it costs more than
+ * all the rest. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_scanned_key(const struct fc_scanned *scanned, const char **key);
 
 struct fc_attested_scan {
-    const struct fc_hash *participants; /* those that are left; it is complete when none is */
-    size_t count;
-    uint32_t position; /* in the first one's feed; 0 at the start */
+    const struct fc_hash *participants; /* those still to be scanned; borrowed */
+    size_t count;                       /* their number, which is 0 once the scan is complete */
+    uint32_t position;                  /* where to resume in the first one's feed; start with 0 */
     /* Called for each participant, and then for each of its visible offers with attestations.
      * FC_E_AGAIN ends the slice after this one; any other error is returned. */
     enum fc_err (*each)(void *ctx, const struct fc_scanned *scanned);
     void *ctx;
 };
+/* Runs one slice, and advances `scan` so that the next call resumes there. */
 FC_MUST_USE enum fc_err fc_attested_scan_run(struct fc_attested_scan *scan,
                                              struct fc_replica *replica);
 

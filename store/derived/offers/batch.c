@@ -14,15 +14,15 @@
 
 enum {
     JOBS_MAX = 4096,
-    JOBS_BEFORE_NEWS = 256, /* after which a batch with new evidence ends */
-    FEED_JOBS_MIN = 4,      /* that a feed gets in its turn */
+    JOBS_BEFORE_EARLY_END = 256, /* a batch that finds new evidence ends after this many */
+    FEED_JOBS_MIN = 4,           /* the jobs that a feed gets in one round */
     FEEDS_PER_BATCH = JOBS_MAX / FEED_JOBS_MIN,
-    REASSEMBLED_MAX = 512, /* publishers wait while they are indexed */
+    REASSEMBLED_MAX = 512, /* limited because publishers wait while they are indexed */
     BYTES_MAX = 16 * 1024 * 1024,
-    UNRECORDED_MAX = 4096, /* changes that concern nobody, before they are worth a commit */
+    UNRECORDED_MAX = 4096, /* changes that need no job are not stored until there are more */
 };
 
-static void forget_results(struct fc_offer_batch *batch)
+static void clear_results(struct fc_offer_batch *batch)
 {
     for (size_t i = 0; i < batch->count; i++)
         fc_offer_job_finish(&batch->jobs[i]);
@@ -36,7 +36,7 @@ static void forget_results(struct fc_offer_batch *batch)
 
 void fc_offer_batch_finish(struct fc_offer_batch *batch)
 {
-    forget_results(batch);
+    clear_results(batch);
     free(batch->meanings);
     batch->meanings = NULL;
 }
@@ -60,6 +60,8 @@ uint64_t fc_offer_public_changes(const struct fc_replica *replica)
 
 /* -- choosing the jobs ------------------------------------------------------------------------- */
 
+/* A job's place in the queue. Jobs run in order of their rounds; those below JOBS_MAX are
+ * urgent. */
 struct turn {
     uint32_t round, doc;
 };
@@ -69,8 +71,9 @@ struct queue {
     uint32_t first_round;
 };
 
-/* The newest first, so that a new entry does not wait for a change to all the others. */
-static void give_turns(struct queue *queue, const struct fc_docs *docs, size_t share)
+/* Queues up to `share` documents. The newest go first, so that a new entry does not wait for a
+ * change to all the others. */
+static void enqueue_docs(struct queue *queue, const struct fc_docs *docs, size_t share)
 {
     uint32_t list[JOBS_MAX];
     const size_t count = fc_docs_down(docs, UINT32_MAX, list, share);
@@ -81,8 +84,8 @@ static void give_turns(struct queue *queue, const struct fc_docs *docs, size_t s
 }
 
 /* Moves the documents that are in the same feed as `doc` from `left` to a new set. */
-static enum fc_err take_feed(struct fc_offer_layer *layer, uint32_t doc, struct fc_docs *left,
-                             struct fc_docs **docs)
+static enum fc_err split_off_feed(struct fc_offer_layer *layer, uint32_t doc,
+                                  struct fc_docs *remaining, struct fc_docs **docs)
 {
     struct fc_stored_entry stored;
     enum fc_err err = fc_layer_locate(layer, doc, &stored);
@@ -90,45 +93,47 @@ static enum fc_err take_feed(struct fc_offer_layer *layer, uint32_t doc, struct 
         err = fc_layer_feed(layer, stored.generation, docs);
     if (err != FC_OK)
         return err;
-    fc_docs_and(*docs, left);
-    fc_docs_minus(left, *docs);
+    fc_docs_and(*docs, remaining);
+    fc_docs_minus(remaining, *docs);
     return FC_OK;
 }
 
-/* Feeds take turns, so that one with thousands of jobs does not delay the others. Only those are
- * read that can have a turn in this batch. */
-static enum fc_err give_feed_turns(struct queue *queue, const struct fc_docs *due)
+/* Feeds take turns, so that one with thousands of jobs does not delay the others. Reads only as
+ * many feeds as can have a turn in this batch. */
+static enum fc_err enqueue_by_feed(struct queue *queue, const struct fc_docs *due)
 {
-    struct fc_docs *left = fc_docs_and_of(due, queue->layer->seen);
+    struct fc_docs *remaining = fc_docs_and_of(due, queue->layer->seen);
     struct fc_docs *feeds[FEEDS_PER_BATCH] = {0};
     size_t count = 0;
     uint32_t newest;
-    enum fc_err err = left ? FC_OK : FC_E_NOMEM;
-    while (err == FC_OK && count < FEEDS_PER_BATCH && fc_docs_down(left, UINT32_MAX, &newest, 1))
-        err = take_feed(queue->layer, newest, left, &feeds[count++]);
+    enum fc_err err = remaining ? FC_OK : FC_E_NOMEM;
+    while (err == FC_OK && count < FEEDS_PER_BATCH &&
+           fc_docs_down(remaining, UINT32_MAX, &newest, 1))
+        err = split_off_feed(queue->layer, newest, remaining, &feeds[count++]);
     for (size_t i = 0; i < count; i++) {
         if (err == FC_OK)
-            give_turns(queue, feeds[i], JOBS_MAX / count);
+            enqueue_docs(queue, feeds[i], JOBS_MAX / count);
         fc_docs_destroy(feeds[i]);
     }
-    fc_docs_destroy(left);
+    fc_docs_destroy(remaining);
     return err;
 }
 
-static enum fc_err add_turns(struct queue *queue, const struct fc_docs *docs,
-                             const struct fc_docs *except)
+/* Queues `docs`, without those in `except`, behind all that is queued already. */
+static enum fc_err enqueue_set(struct queue *queue, const struct fc_docs *docs,
+                               const struct fc_docs *except)
 {
-    enum { FEW = 64 };
+    enum { UNSHARED_MAX = 64 };
     struct fc_docs *due = fc_docs_copy(docs);
     enum fc_err err = FC_OK;
     if (!due)
         return FC_E_NOMEM;
     fc_docs_minus(due, except);
-    if (fc_docs_count(due) > FEW) {
-        err = give_feed_turns(queue, due);
+    if (fc_docs_count(due) > UNSHARED_MAX) {
+        err = enqueue_by_feed(queue, due);
         fc_docs_minus(due, queue->layer->seen); /* the documents that are gone have no feed */
     }
-    give_turns(queue, due, JOBS_MAX);
+    enqueue_docs(queue, due, JOBS_MAX);
     fc_docs_destroy(due);
     queue->first_round += JOBS_MAX;
     return err == FC_OK ? fc_buf_check(&queue->turns) : err;
@@ -142,13 +147,13 @@ static int compare_turns(const void *a, const void *b)
     return (left->doc < right->doc) - (left->doc > right->doc);
 }
 
-static enum fc_err plan(struct fc_offer_run *run, const struct fc_offer_sets *sets,
-                        struct fc_buf *turns)
+static enum fc_err schedule_jobs(struct fc_offer_run *run, const struct fc_offer_sets *sets,
+                                 struct fc_buf *turns)
 {
     struct queue queue = {.layer = run->layers};
-    enum fc_err err = add_turns(&queue, sets->of[FC_OFFERS_URGENT], NULL);
+    enum fc_err err = enqueue_set(&queue, sets->of[FC_OFFERS_URGENT], NULL);
     if (err == FC_OK)
-        err = add_turns(&queue, sets->of[FC_OFFERS_DUE], sets->of[FC_OFFERS_URGENT]);
+        err = enqueue_set(&queue, sets->of[FC_OFFERS_DUE], sets->of[FC_OFFERS_URGENT]);
     if (queue.turns.len > 0)
         qsort(queue.turns.data, queue.turns.len / sizeof(struct turn), sizeof(struct turn),
               compare_turns);
@@ -158,24 +163,26 @@ static enum fc_err plan(struct fc_offer_run *run, const struct fc_offer_sets *se
 
 /* -- one job ----------------------------------------------------------------------------------- */
 
-/* An entry with a resource, such as a data centre, is listed by the labels of the offers in it. */
+/* Resources, such as data centres, are excluded: labels list them only as parts of an offer. */
 static bool can_be_attested(const struct fc_document *document)
 {
     return fc_document_is_offer(fc_span_str(document->kind)) &&
            strcmp(document->kind, "resource") != 0 && !document->about.is_supporting;
 }
 
-static enum fc_err read_document(struct fc_offer_run *run, struct fc_offer_job *job,
-                                 const struct fc_stored_entry *stored, struct fc_arena *arena)
+static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer_job *job,
+                                       const struct fc_stored_entry *stored, struct fc_arena *arena)
 {
     struct fc_document document;
     enum fc_err err =
         stored->content.len > 0 ? fc_assemble(run, job, stored, &document) : FC_E_JSON;
     if (err != FC_OK)
         return err == FC_E_JSON ? fc_evidence_job_run(run, job, NULL, arena) : err;
-    const bool carries = document.about.has_evidence ||
-                         fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
-    err = fc_evidence_job_run(run, job, carries ? stored : NULL, arena);
+
+    const bool carries_evidence =
+        document.about.has_evidence ||
+        fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
+    err = fc_evidence_job_run(run, job, carries_evidence ? stored : NULL, arena);
     if (err == FC_OK && can_be_attested(&document))
         err = fc_attest(&(struct fc_attester){
             .run = run, .job = job, .stored = stored, .document = &document, .arena = arena});
@@ -195,8 +202,8 @@ static void deduplicate_watched(struct fc_buf *watched)
     watched->len = (kept < max ? kept : max) * sizeof *names;
 }
 
-static enum fc_err refresh(struct fc_offer_run *run, struct fc_offer_job *job,
-                           struct fc_arena *arena)
+static enum fc_err update_document(struct fc_offer_run *run, struct fc_offer_job *job,
+                                   struct fc_arena *arena)
 {
     struct fc_offer_layer *layer = run->layers;
     struct fc_stored_entry stored;
@@ -205,7 +212,7 @@ static enum fc_err refresh(struct fc_offer_run *run, struct fc_offer_job *job,
     if (err != FC_OK)
         return err;
     fc_offer_job_watch(job, fc_name_of_key(&stored.participant, stored.key));
-    err = read_document(run, job, &stored, arena);
+    err = assemble_and_attest(run, job, &stored, arena);
     if (err == FC_OK)
         err = fc_supplement_get(layer->txn, stored.generation, &stored.entry.key_hash, &supplement);
     job->reassembled = err == FC_OK && !fc_span_eq(supplement, fc_buf_span(&job->supplement));
@@ -213,17 +220,18 @@ static enum fc_err refresh(struct fc_offer_run *run, struct fc_offer_job *job,
     return err;
 }
 
-/* Those who link it may know it under an earlier number, so its key is news. */
-static enum fc_err retire(struct fc_offer_run *run, struct fc_offer_job *job,
-                          struct fc_arena *arena)
+/* The job of a document that is gone or hidden. Offers that link it may know it under an earlier
+ * number, so its key, the first name in its watch list, is reported as changed. */
+static enum fc_err retire_document(struct fc_offer_run *run, struct fc_offer_job *job,
+                                   struct fc_arena *arena)
 {
     const struct fc_page_table table = fc_watched_table();
     struct fc_span watched;
     const enum fc_err err = fc_page_get(run->layers[0].txn, &table, job->doc, &watched);
-    uint32_t own;
-    if (watched.len >= sizeof own) {
-        memcpy(&own, watched.data, sizeof own);
-        fc_docs_add(run->news.names, own);
+    uint32_t own_name;
+    if (watched.len >= sizeof own_name) {
+        memcpy(&own_name, watched.data, sizeof own_name);
+        fc_docs_add(run->news.names, own_name);
     }
     return err == FC_OK ? fc_evidence_job_run(run, job, NULL, arena) : err;
 }
@@ -233,8 +241,8 @@ static enum fc_err run_job(struct fc_offer_run *run, struct fc_offer_job *job,
 {
     struct fc_span before = {0};
     fc_arena_clear(arena);
-    enum fc_err err = fc_docs_has(run->layers[0].seen, job->doc) ? refresh(run, job, arena)
-                                                                 : retire(run, job, arena);
+    enum fc_err err = fc_docs_has(run->layers[0].seen, job->doc) ? update_document(run, job, arena)
+                                                                 : retire_document(run, job, arena);
     if (err == FC_OK)
         err = fc_offer_row_get(run->layers[0].txn,
                                fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, job->doc), &before);
@@ -247,7 +255,7 @@ static enum fc_err run_job(struct fc_offer_run *run, struct fc_offer_job *job,
 /* -- the batch --------------------------------------------------------------------------------- */
 
 static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *run,
-                            struct fc_span turns, bool (*enough)(void *ctx), void *ctx)
+                            struct fc_span turns, bool (*should_stop)(void *ctx), void *ctx)
 {
     const struct turn *list = (const struct turn *)(const void *)turns.data;
     const size_t due = turns.len / sizeof *list, count = due < JOBS_MAX ? due : JOBS_MAX;
@@ -264,13 +272,14 @@ static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *r
         reassembled += job->reassembled;
         bytes +=
             job->supplement.len + job->attestations.len + job->evidence.len + job->kept_lists.len;
+
         /* Offers that wait for new evidence, and urgent results, must not wait for the rest. */
         const bool urgent_done = batch->count < count && list[batch->count - 1].round < JOBS_MAX &&
                                  list[batch->count].round >= JOBS_MAX;
-        const bool has_news =
-            fc_docs_count(run->news.urgent_names) > 0 && batch->count >= JOBS_BEFORE_NEWS;
+        const bool has_new_evidence =
+            fc_docs_count(run->news.urgent_names) > 0 && batch->count >= JOBS_BEFORE_EARLY_END;
         if (reassembled == REASSEMBLED_MAX || bytes + run->arena.held > BYTES_MAX ||
-            (enough && (urgent_done || has_news || enough(ctx))))
+            (should_stop && (urgent_done || has_new_evidence || should_stop(ctx))))
             break;
     }
     fc_arena_finish(&arena);
@@ -287,8 +296,9 @@ static bool changes_anything(const struct fc_offer_batch *batch)
     return false;
 }
 
-static enum fc_err compute(struct fc_offer_batch *batch, struct fc_offer_run *run,
-                           struct fc_offer_survey *survey, bool (*enough)(void *ctx), void *ctx)
+static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_run *run,
+                                 struct fc_offer_survey *survey, bool (*should_stop)(void *ctx),
+                                 void *ctx)
 {
     struct fc_buf turns = {0};
     batch->writes =
@@ -298,16 +308,18 @@ static enum fc_err compute(struct fc_offer_batch *batch, struct fc_offer_run *ru
     batch->settled = !batch->writes;
     if (!batch->writes)
         return FC_OK;
+
     enum fc_err err = fc_offer_sets_copy(&survey->stored, &batch->after);
     if (err == FC_OK)
         err = fc_offer_survey_apply(run, survey, &batch->after);
     if (err == FC_OK)
-        err = plan(run, &batch->after, &turns);
+        err = schedule_jobs(run, &batch->after, &turns);
     if (err == FC_OK)
-        err = run_jobs(batch, run, fc_buf_span(&turns), enough, ctx);
+        err = run_jobs(batch, run, fc_buf_span(&turns), should_stop, ctx);
     if (err == FC_OK)
         err = fc_offer_news_spread(run, batch->jobs, batch->count, &batch->after);
     fc_buf_finish(&turns);
+
     batch->before = survey->stored;
     batch->facts = survey->facts;
     batch->facts_changed = survey->facts_changed;
@@ -321,16 +333,17 @@ static enum fc_err compute(struct fc_offer_batch *batch, struct fc_offer_run *ru
 }
 
 enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch, struct fc_replica *replica,
-                                   const struct fc_issuer_checks *checks, bool (*enough)(void *ctx),
-                                   void *ctx)
+                                   const struct fc_issuer_checks *checks,
+                                   bool (*should_stop)(void *ctx), void *ctx)
 {
     struct fc_offer_mark mark;
     struct fc_offer_run run;
     struct fc_offer_survey survey = {0};
-    forget_results(batch);
+    clear_results(batch);
     if (!fc_offer_mark(replica, &mark))
         return FC_OK;
     batch->epoch = mark.epoch;
+
     enum fc_err err = fc_offer_run_open(&run, replica, checks);
     if (err == FC_OK)
         err = fc_offer_survey_make(&run, &survey);
@@ -338,12 +351,13 @@ enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch, struct fc_repli
         batch->meanings = calloc(1, sizeof *batch->meanings);
     run.meanings = batch->meanings;
     if (err == FC_OK)
-        err = compute(batch, &run, &survey, enough, ctx);
+        err = compute_batch(batch, &run, &survey, should_stop, ctx);
     if (err == FC_OK && !batch->more && !replica->derived)
         err = fc_uncarried_list_find(&run, &batch->uncarried_list);
+
     fc_offer_survey_finish(&survey);
     fc_offer_run_close(&run);
     if (err != FC_OK)
-        forget_results(batch);
+        clear_results(batch);
     return err;
 }

@@ -7,13 +7,14 @@
 #include "store/derived/offers/checks.h"
 #include "store/derived/offers/rows.h"
 
-struct fc_offer_batch { /* all zero is empty */
-    bool more;          /* another batch is due */
-    bool settled;       /* all that was due when it began is done */
-    bool watchful;      /* the catalogue has links or evidence */
-    bool fruitless;     /* it had work, but that changed no offer and no evidence */
-    /* Once no batch is due: a status list that no feed carries any more, for the node to publish.
-     */
+/* The results of one batch. Zero it before its first use; it can be reused until it is finished. */
+struct fc_offer_batch {
+    bool more;      /* another batch is due */
+    bool settled;   /* all that was due when it began is done */
+    bool watchful;  /* the catalogue has links or evidence */
+    bool fruitless; /* it had work, but that changed no offer and no evidence */
+    /* Once no batch is due, this may hold a status list that no feed carries any more, for the node
+     * to publish. */
     struct fc_buf uncarried_list;
     /* Private: */
     bool writes, facts_changed;
@@ -26,12 +27,13 @@ struct fc_offer_batch { /* all zero is empty */
 };
 void fc_offer_batch_finish(struct fc_offer_batch *batch);
 
-/* The state of a replica as far as batches depend on it. Reads only memory. A pinned charter leaves
- * no mark. */
+/* Counters that change whenever a replica may need another batch, except when a charter is
+ * pinned. */
 struct fc_offer_mark {
     uint64_t epoch, arrivals, documents, side_changes;
 };
-/* False: the index is not ready, so no batch can be computed. */
+/* Reads the counters, from memory only. Returns false if the index is not ready, so that no batch
+ * can be computed. */
 bool fc_offer_mark(const struct fc_replica *replica, struct fc_offer_mark *mark);
 
 static inline bool fc_offer_mark_eq(const struct fc_offer_mark *a, const struct fc_offer_mark *b)
@@ -39,22 +41,24 @@ static inline bool fc_offer_mark_eq(const struct fc_offer_mark *a, const struct 
     return a->epoch == b->epoch && a->arrivals == b->arrivals && a->documents == b->documents &&
            a->side_changes == b->side_changes;
 }
-/* Differs after a public replica has changed in a way that may concern any offer of a private view.
- */
+/* Returns a number that changes whenever a public replica changes in a way that may concern any
+ * offer of a private view. */
 uint64_t fc_offer_public_changes(const struct fc_replica *replica);
 
-/* Runs due jobs until `enough` (or NULL) returns true after one. `replica` is a public one or an
- * attached view, and may be a reader's. Store errors, FC_E_NOMEM. */
+/* Runs due jobs. `should_stop`, which may be NULL, is called between jobs and can end the batch.
+ * `replica` is a public replica or an attached view, and may be a reader's. Returns FC_E_NOMEM or a
+ * store error on failure. */
 FC_MUST_USE enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch,
                                                struct fc_replica *replica,
                                                const struct fc_issuer_checks *checks,
-                                               bool (*enough)(void *ctx), void *ctx);
-/* Stores it in a transaction of its own; none may be open. Store errors, after which the batch is
- * computed again. */
+                                               bool (*should_stop)(void *ctx), void *ctx);
+/* Stores the results in a transaction of its own, so none may be open. After a store error, compute
+ * the batch again. */
 FC_MUST_USE enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch,
                                              struct fc_replica *replica);
 
-/* All batches at once, on the writer's thread. Nothing is done while the index is not ready. */
+/* Computes and stores batches until none is due, on the writer's thread. Does nothing while the
+ * index is not ready. */
 FC_MUST_USE enum fc_err fc_offers_catch_up(struct fc_replica *replica,
                                            const struct fc_issuer_checks *checks);
 
