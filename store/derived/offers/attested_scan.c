@@ -13,9 +13,9 @@ struct slice {
 enum fc_err fc_scanned_key(const struct fc_scanned *scanned, const char **key)
 {
     struct fc_stored_entry stored = {.key = ""};
-    const enum fc_err err =
-        scanned->is_offer ? fc_layer_read(scanned->layer, scanned->doc, 0, scanned->arena, &stored)
-                          : FC_OK;
+    enum fc_err err = FC_OK;
+    if (scanned->is_offer)
+        err = fc_layer_read(scanned->layer, scanned->doc, 0, scanned->arena, &stored);
     *key = stored.key;
     return err;
 }

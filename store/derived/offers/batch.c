@@ -55,7 +55,8 @@ bool fc_offer_mark(const struct fc_replica *replica, struct fc_offer_mark *mark)
 uint64_t fc_offer_public_changes(const struct fc_replica *replica)
 {
     const bool is_ready = fc_replica_index_state(replica) == FC_INDEX_READY;
-    return (2 * (replica->side_changes + replica->evidence_changes)) + is_ready;
+    const uint64_t changes = replica->side_changes + replica->evidence_changes;
+    return (2 * changes) + (is_ready ? 1 : 0);
 }
 
 /* -- choosing the jobs ------------------------------------------------------------------------- */
@@ -174,10 +175,13 @@ static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer
                                        const struct fc_stored_entry *stored, struct fc_arena *arena)
 {
     struct fc_document document;
-    enum fc_err err =
-        stored->content.len > 0 ? fc_assemble(run, job, stored, &document) : FC_E_JSON;
+    enum fc_err err = FC_E_JSON;
+    if (stored->content.len > 0)
+        err = fc_assemble(run, job, stored, &document);
+    if (err == FC_E_JSON) /* without a document, any earlier evidence ends */
+        return fc_evidence_job_run(run, job, NULL, arena);
     if (err != FC_OK)
-        return err == FC_E_JSON ? fc_evidence_job_run(run, job, NULL, arena) : err;
+        return err;
 
     const bool carries_evidence =
         document.about.has_evidence ||
@@ -194,8 +198,8 @@ static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer
 static void deduplicate_watched(struct fc_buf *watched)
 {
     uint32_t *names = (uint32_t *)(void *)watched->data;
-    const size_t count = watched->len / sizeof *names,
-                 max = FC_PAGE_RECORD_BYTES_MAX / sizeof *names;
+    const size_t count = watched->len / sizeof *names;
+    const size_t max = FC_PAGE_RECORD_BYTES_MAX / sizeof *names;
     if (count < 2)
         return;
     const size_t kept = 1 + fc_sort_unique(names + 1, count - 1, sizeof *names, fc_compare_u32);
@@ -241,8 +245,11 @@ static enum fc_err run_job(struct fc_offer_run *run, struct fc_offer_job *job,
 {
     struct fc_span before = {0};
     fc_arena_clear(arena);
-    enum fc_err err = fc_docs_has(run->layers[0].seen, job->doc) ? update_document(run, job, arena)
-                                                                 : retire_document(run, job, arena);
+    enum fc_err err;
+    if (fc_docs_has(run->layers[0].seen, job->doc))
+        err = update_document(run, job, arena);
+    else
+        err = retire_document(run, job, arena);
     if (err == FC_OK)
         err = fc_offer_row_get(run->layers[0].txn,
                                fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, job->doc), &before);
@@ -269,7 +276,8 @@ static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *r
         err = run_job(run, job, &arena);
         fc_docs_remove(batch->after.of[FC_OFFERS_DUE], job->doc);
         fc_docs_remove(batch->after.of[FC_OFFERS_URGENT], job->doc);
-        reassembled += job->reassembled;
+        if (job->reassembled)
+            reassembled++;
         bytes +=
             job->supplement.len + job->attestations.len + job->evidence.len + job->kept_lists.len;
 
@@ -278,8 +286,9 @@ static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *r
                                  list[batch->count].round >= JOBS_MAX;
         const bool has_new_evidence =
             fc_docs_count(run->news.urgent_names) > 0 && batch->count >= JOBS_BEFORE_EARLY_END;
-        if (reassembled == REASSEMBLED_MAX || bytes + run->arena.held > BYTES_MAX ||
-            (should_stop && (urgent_done || has_new_evidence || should_stop(ctx))))
+        if (reassembled == REASSEMBLED_MAX || bytes + run->arena.held > BYTES_MAX)
+            break;
+        if (should_stop && (urgent_done || has_new_evidence || should_stop(ctx)))
             break;
     }
     fc_arena_finish(&arena);
