@@ -1,0 +1,23 @@
+/* A pass brings one feed of a private view from one stamp of the source
+ * (store/derived/views/source.h) to a later one. Its progress is stored in the view with the
+ * changes it makes, so it can stop after any entry, and resumes after a crash. */
+#ifndef FC_NODE_STATE_RESTRICTED_FEED_PASS_H
+#define FC_NODE_STATE_RESTRICTED_FEED_PASS_H
+
+#include "node/state/restricted/decrypt.h"
+#include "store/derived/views/source.h"
+
+/* One time slice of work on a view, which the passes over several feeds share. */
+struct fc_view_slice {
+    struct fc_opener opener;
+    uint64_t deadline_us; /* on the monotonic clock */
+    uint64_t rows;        /* read so far */
+};
+
+/* Updates the view's copy of a feed until it has reached the stamp `current` (FC_OK) or the
+ * deadline has passed (FC_E_AGAIN). Needs the view's write transaction. Also returns the stores'
+ * errors and FC_E_NOMEM. */
+enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *participant,
+                             const struct fc_feed_stamp *current);
+
+#endif
