@@ -1,5 +1,5 @@
-/* Stores a batch. A job's rows are keyed by its document, and a reassembled entry gets a new one,
- * so they move with it. */
+/* Stores the results of a batch (batch.h). A job's rows are keyed by its document number. An entry
+ * whose supplement has changed is indexed again under a new number, so its rows move there. */
 #include "store/derived/offers/batch.h"
 #include "store/derived/offers/evidence.h"
 #include "store/derived/offers/kept_lists.h"
@@ -7,8 +7,8 @@
 #include "store/index/postings/supplements.h"
 
 enum {
-    ROOM_BYTES = 64 * 1024 * 1024,
-    TOGETHER_MIN = 48, /* reassembled entries that are worth indexing together */
+    RESERVED_BYTES = 64 * 1024 * 1024,
+    BULK_MIN = 48, /* reassembled entries that are worth indexing together */
     CHANGE_ROWS_KEPT = 4096,
 };
 
@@ -17,49 +17,53 @@ struct writer {
     struct fc_replica *replica;
     struct fc_page_writer pages;
     struct fc_arena arena;
-    struct fc_buf hold, plain, changed;
-    bool together, evidence_changed;
+    struct fc_buf scratch, content, changed_docs;
+    bool in_bulk, evidence_changed;
 };
 
-static enum fc_err read_entry(struct writer *writer, const struct fc_index_doc *place,
+static enum fc_err read_entry(struct writer *writer, const struct fc_index_doc *location,
                               struct fc_entry *entry)
 {
     struct fc_txn *txn = writer->replica->txn;
     struct fc_codec *codec;
     struct fc_span frame;
-    fc_buf_clear(&writer->hold);
-    fc_buf_clear(&writer->plain);
-    enum fc_err err = fc_entry_get(txn, place->generation, &place->key_hash, &writer->hold, entry);
+    fc_buf_clear(&writer->scratch);
+    fc_buf_clear(&writer->content);
+    enum fc_err err =
+        fc_entry_get(txn, location->generation, &location->key_hash, &writer->scratch, entry);
     if (err == FC_OK)
-        err = fc_entry_frame(txn, place->generation, entry, &frame);
+        err = fc_entry_frame(txn, location->generation, entry, &frame);
     if (err == FC_OK)
         err = fc_replica_codec(writer->replica, &codec);
     if (err == FC_OK)
-        err = fc_content_unpack(codec, frame, (size_t)entry->size, &writer->plain);
+        err = fc_content_unpack(codec, frame, (size_t)entry->size, &writer->content);
     return err == FC_OK || err == FC_E_NOMEM ? err : FC_E_CORRUPT;
 }
 
-/* Sets `*doc` to the entry's new document, unless it has changed or gone since the job ran. */
-static enum fc_err reassemble(struct writer *writer, const struct fc_offer_job *job, uint32_t *doc)
+/* Indexes the entry again with its new supplement, and sets `*doc` to its new number. Does nothing
+ * if the entry has changed or gone since the job ran. */
+static enum fc_err reindex_entry(struct writer *writer, const struct fc_offer_job *job,
+                                 uint32_t *doc)
 {
     struct fc_index *index = writer->replica->index;
-    struct fc_index_doc place;
+    struct fc_index_doc location;
     struct fc_index_generation feed;
     struct fc_entry entry;
     struct fc_span before;
-    enum fc_err err = fc_index_doc_get(index->txn, job->doc, &place);
+    enum fc_err err = fc_index_doc_get(index->txn, job->doc, &location);
     if (err == FC_OK)
-        err = fc_index_generation_get(index->txn, place.generation, &feed);
+        err = fc_index_generation_get(index->txn, location.generation, &feed);
     if (err != FC_OK || feed.state != FC_GENERATION_HELD)
         return err == FC_E_MISSING ? FC_OK : err;
-    err = fc_supplement_get(index->txn, place.generation, &place.key_hash, &before);
+
+    err = fc_supplement_get(index->txn, location.generation, &location.key_hash, &before);
     writer->replica->removals.count += before.len > 0; /* its text may have to be erased */
     if (err == FC_OK)
-        err = read_entry(writer, &place, &entry);
-    if (err == FC_OK && writer->together)
-        err = fc_index_changes_begin(index, place.generation, FC_INDEX_CHANGES_MIN);
-    return err == FC_OK ? fc_index_put_assembled(index, place.generation, &entry,
-                                                 fc_buf_span(&writer->plain),
+        err = read_entry(writer, &location, &entry);
+    if (err == FC_OK && writer->in_bulk)
+        err = fc_index_changes_begin(index, location.generation, FC_INDEX_CHANGES_MIN);
+    return err == FC_OK ? fc_index_put_assembled(index, location.generation, &entry,
+                                                 fc_buf_span(&writer->content),
                                                  fc_buf_span(&job->supplement), doc)
                         : err;
 }
@@ -74,6 +78,7 @@ static enum fc_err write_periods(struct writer *writer, uint32_t doc, struct fc_
     return err == FC_E_FORMAT ? FC_E_CORRUPT : err;
 }
 
+/* Replaces the attestations of `job->doc` with the new ones, under the number `doc`. */
 static enum fc_err write_attestations(struct writer *writer, const struct fc_offer_job *job,
                                       uint32_t doc)
 {
@@ -102,14 +107,15 @@ static enum fc_err write_evidence(struct writer *writer, const struct fc_offer_j
     const struct fc_span list = fc_buf_span(&job->evidence);
     struct fc_span before;
     enum fc_err err = fc_offer_row_get(index->txn, key, &before);
-    fc_buf_clear(&writer->hold);
-    fc_buf_append(&writer->hold, before.data, before.len);
+    fc_buf_clear(&writer->scratch);
+    fc_buf_append(&writer->scratch, before.data, before.len);
     if (err == FC_OK)
-        err = fc_buf_check(&writer->hold);
+        err = fc_buf_check(&writer->scratch);
     if (err == FC_OK)
-        err = fc_evidence_write(index, job->doc, fc_buf_span(&writer->hold), true);
+        err = fc_evidence_write(index, job->doc, fc_buf_span(&writer->scratch), true);
     if (err == FC_OK)
         err = fc_index_row_del(index, &key);
+
     if (err == FC_OK)
         err = fc_evidence_write(index, doc, list, false);
     if (err == FC_OK)
@@ -122,15 +128,16 @@ static enum fc_err write_evidence(struct writer *writer, const struct fc_offer_j
 static void update_sets(struct writer *writer, const struct fc_offer_job *job, uint32_t doc)
 {
     struct fc_docs *const *sets = writer->batch->after.of;
-    const bool is_news = (job->reassembled || job->reattested) && job->watched.len > 0 &&
-                         !fc_docs_has(sets[FC_OFFERS_FRESH], job->doc);
-    if (is_news)
-        fc_buf_append(&writer->changed, &doc, sizeof doc);
+    const bool is_reportable = (job->reassembled || job->reattested) && job->watched.len > 0 &&
+                               !fc_docs_has(sets[FC_OFFERS_FRESH], job->doc);
+    if (is_reportable)
+        fc_buf_append(&writer->changed_docs, &doc, sizeof doc);
     fc_docs_remove(sets[FC_OFFERS_FRESH], job->doc);
     if (job->watched.len > 0)
         fc_docs_add(sets[FC_OFFERS_TRACKED], job->doc);
     else
         fc_docs_remove(sets[FC_OFFERS_TRACKED], job->doc);
+
     for (unsigned set = 0; doc != job->doc && set < FC_OFFER_SETS; set++) {
         if (fc_docs_has(sets[set], job->doc))
             fc_docs_add(sets[set], doc);
@@ -142,7 +149,7 @@ static enum fc_err write_job(struct writer *writer, const struct fc_offer_job *j
 {
     const struct fc_page_table watched = fc_watched_table();
     uint32_t doc = job->doc;
-    enum fc_err err = job->reassembled ? reassemble(writer, job, &doc) : FC_OK;
+    enum fc_err err = job->reassembled ? reindex_entry(writer, job, &doc) : FC_OK;
     const bool moved = doc != job->doc;
     if (err == FC_OK && (job->reattested || moved))
         err = write_attestations(writer, job, doc);
@@ -156,20 +163,21 @@ static enum fc_err write_job(struct writer *writer, const struct fc_offer_job *j
     return err;
 }
 
+/* Updates the counters, and logs the changed documents for fc_offer_changes. */
 static enum fc_err write_counters(struct writer *writer)
 {
     struct fc_index *index = writer->replica->index;
     struct fc_offer_counters counters;
     enum fc_err err = fc_offer_counters_get(index->txn, &counters);
-    if (err != FC_OK || (!writer->evidence_changed && writer->changed.len == 0))
-        return err == FC_OK ? fc_buf_check(&writer->changed) : err;
+    if (err != FC_OK || (!writer->evidence_changed && writer->changed_docs.len == 0))
+        return err == FC_OK ? fc_buf_check(&writer->changed_docs) : err;
     counters.evidence += writer->evidence_changed;
-    if (writer->changed.len > 0) {
+    if (writer->changed_docs.len > 0) {
         const uint32_t serial = ++counters.changes;
         const struct fc_index_key oldest =
             fc_offer_key_numbered(FC_OFFER_ROW_CHANGES, serial - CHANGE_ROWS_KEPT);
         err = fc_offer_row_put(index, fc_offer_key_numbered(FC_OFFER_ROW_CHANGES, serial),
-                               fc_buf_span(&writer->changed));
+                               fc_buf_span(&writer->changed_docs));
         if (err == FC_OK)
             err = fc_index_row_del(index, &oldest);
     }
@@ -184,7 +192,8 @@ static enum fc_err write_batch(struct writer *writer)
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < batch->count; i++)
         reassembled += batch->jobs[i].reassembled;
-    writer->together = reassembled >= TOGETHER_MIN;
+    writer->in_bulk = reassembled >= BULK_MIN;
+
     for (size_t i = 0; i < batch->count && err == FC_OK; i++)
         err = write_job(writer, &batch->jobs[i]);
     if (err == FC_OK)
@@ -210,7 +219,9 @@ enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch, struct fc_replica
         batch->settled = false;
         return FC_OK;
     }
-    enum fc_err err = fc_kv_reserve(replica->kv, batch->count > 0 ? ROOM_BYTES : ROOM_BYTES / 16);
+
+    enum fc_err err =
+        fc_kv_reserve(replica->kv, batch->count > 0 ? RESERVED_BYTES : RESERVED_BYTES / 16);
     if (err == FC_OK)
         err = fc_replica_begin(replica);
     if (err != FC_OK)
@@ -221,11 +232,12 @@ enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch, struct fc_replica
     else
         fc_replica_abort(replica);
     replica->evidence_changes += writer.evidence_changed;
+
     fc_page_writer_finish(&writer.pages);
     fc_arena_finish(&writer.arena);
-    fc_buf_finish(&writer.hold);
-    fc_buf_finish(&writer.plain);
-    fc_buf_finish(&writer.changed);
+    fc_buf_finish(&writer.scratch);
+    fc_buf_finish(&writer.content);
+    fc_buf_finish(&writer.changed_docs);
     return err;
 }
 
@@ -237,7 +249,7 @@ enum fc_err fc_offers_catch_up(struct fc_replica *replica, const struct fc_issue
         err = fc_offer_batch_compute(&batch, replica, checks, NULL, NULL);
         if (err == FC_OK)
             err = fc_offer_batch_store(&batch, replica);
-        if (err == FC_E_MAP_FULL) { /* it has grown */
+        if (err == FC_E_MAP_FULL) { /* the store has grown, so try again */
             batch.more = true;
             err = FC_OK;
         }

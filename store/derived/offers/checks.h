@@ -6,11 +6,11 @@
 #include "store/derived/offers/issuers.h"
 
 struct fc_issuer_checks {
-    /* Whether one of the issuer's keys signed the credential, and the period that it states; 0 is
-     * open. FC_E_SIGNATURE, FC_E_NOMEM. */
+    /* Verifies that one of the issuer's keys signed the credential, and reads its period of
+     * validity, in which 0 means unbounded. Returns FC_E_SIGNATURE or FC_E_NOMEM on failure. */
     enum fc_err (*verify)(struct fc_span credential, const struct fc_issuer *issuer,
                           uint64_t *from_ms, uint64_t *until_ms);
-    /* Appends the bits of a status list. FC_E_FORMAT, FC_E_NOMEM. */
+    /* Decodes a status list and appends its bits. Returns FC_E_FORMAT or FC_E_NOMEM on failure. */
     enum fc_err (*decode_list)(const char *encoded, struct fc_buf *bits);
     /* Whether the "DID or URL" of a participant's certificate speaks for an identifier. */
     bool (*speaks_for)(struct fc_span certified, const char *id);

@@ -5,7 +5,7 @@
 #include "store/util/json/base64.h"
 #include "store/util/json/jcs.h"
 
-static const char *identifier(const struct fc_json_view *value)
+static const char *identifier_of(const struct fc_json_view *value)
 {
     return fc_json_view_is_object(value) ? fc_member_id(value) : fc_json_view_text(value);
 }
@@ -21,30 +21,33 @@ static enum fc_err load_payload(struct fc_span token, struct fc_arena *arena, st
     return err == FC_OK ? fc_json_view_load(arena, fc_buf_span(text), true, payload, NULL) : err;
 }
 
-static enum fc_err read_one(const struct fc_envelope_part *part, struct fc_arena *arena,
-                            struct fc_buf *text, struct fc_signed_credential *out)
+/* `text` is scratch space. */
+static enum fc_err read_credential(const struct fc_envelope_part *part, struct fc_arena *arena,
+                                   struct fc_buf *text, struct fc_signed_credential *out)
 {
-    const struct fc_json_view *whole = part->json;
+    const struct fc_json_view *signed_json = part->json;
     struct fc_error fault;
     *out = (struct fc_signed_credential){.bytes = part->token, .is_token = part->token.len > 0};
     fc_buf_clear(text);
-    enum fc_err err = out->is_token ? load_payload(part->token, arena, text, &whole) : FC_OK;
+    enum fc_err err = out->is_token ? load_payload(part->token, arena, text, &signed_json) : FC_OK;
     fc_buf_clear(text);
     if (err == FC_OK)
-        err = fc_jcs_write_view(whole, text, &fault);
+        err = fc_jcs_write_view(signed_json, text, &fault);
     if (err != FC_OK)
         return err;
-    const struct fc_json_view *claims = out->is_token ? whole : NULL;
+
+    const struct fc_json_view *claims = out->is_token ? signed_json : NULL;
     out->json = fc_json_view_is_object(fc_json_view_get(claims, "vc"))
                     ? fc_json_view_get(claims, "vc")
-                    : whole;
+                    : signed_json;
     out->digest = fc_sha256(fc_buf_span(text));
+
     out->id = fc_member_id(out->json);
     if (!out->id)
         out->id = fc_json_view_text(fc_json_view_get(claims, "jti"));
-    out->issuer = identifier(fc_json_view_get(out->json, "issuer"));
+    out->issuer = identifier_of(fc_json_view_get(out->json, "issuer"));
     if (!out->issuer)
-        out->issuer = identifier(fc_json_view_get(claims, "iss"));
+        out->issuer = identifier_of(fc_json_view_get(claims, "iss"));
     if (!out->is_token)
         out->bytes = fc_span(fc_arena_copy(arena, fc_buf_span(text)), text->len);
     return out->bytes.data ? FC_OK : FC_E_NOMEM;
@@ -57,14 +60,15 @@ static bool is_scalar(const struct fc_json_view *value)
     return !fc_json_view_is_object(value) && !fc_json_view_is_array(value);
 }
 
-static bool is_prefix(const struct fc_json_view *term)
+/* Whether a term of a JSON-LD context only defines a namespace prefix. */
+static bool is_prefix_definition(const struct fc_json_view *term)
 {
     return fc_json_view_text(term) && term->name.data[0] != '@' &&
            (fc_span_ends(term->text, "/") || fc_span_ends(term->text, "#"));
 }
 
-static bool all_members(const struct fc_json_view *object,
-                        bool (*test)(const struct fc_json_view *member))
+static bool all_members_pass(const struct fc_json_view *object,
+                             bool (*test)(const struct fc_json_view *member))
 {
     for (const struct fc_json_view *member = object->first; member; member = member->next)
         if (!test(member))
@@ -72,7 +76,8 @@ static bool all_members(const struct fc_json_view *object,
     return true;
 }
 
-static bool is_harmless(const struct fc_json_view *member, const struct fc_json_view *value)
+/* Whether a value of a presentation's member is mere metadata, which cannot describe an offer. */
+static bool is_wrapper_metadata(const struct fc_json_view *member, const struct fc_json_view *value)
 {
     static const char *const names[] = {
         "@context", "@id",       "id",         "@type",        "type", "holder",
@@ -82,9 +87,9 @@ static bool is_harmless(const struct fc_json_view *member, const struct fc_json_
     if (!fc_json_view_is_object(value))
         return is_scalar(value) && fc_span_is_one_of(member->name, names);
     if (fc_span_eq(member->name, fc_span_str("@context")))
-        return all_members(value, is_prefix);
+        return all_members_pass(value, is_prefix_definition);
     return fc_span_eq(member->name, fc_span_str("proof")) && !fc_member_id(value) &&
-           all_members(value, is_scalar);
+           all_members_pass(value, is_scalar);
 }
 
 /* No digest covers a presentation, so it must state nothing that an offer's description could use.
@@ -98,10 +103,12 @@ static bool adds_nothing(const struct fc_envelope *envelope, const struct fc_jso
     if (!fc_json_view_is_object(json))
         return is_scalar(json);
     for (const struct fc_json_view *member = json->first; member; member = member->next) {
-        const bool wraps = fc_span_eq(member->name, fc_span_str("verifiableCredential"));
+        const bool holds_credentials =
+            fc_span_eq(member->name, fc_span_str("verifiableCredential"));
         for (const struct fc_json_view *value = fc_json_view_first(member); value;
              value = fc_json_view_after(member, value))
-            if (!(wraps ? adds_nothing(envelope, value) : is_harmless(member, value)))
+            if (!(holds_credentials ? adds_nothing(envelope, value)
+                                    : is_wrapper_metadata(member, value)))
                 return false;
     }
     return true;
@@ -125,12 +132,13 @@ enum fc_err fc_signed_credentials_read(struct fc_span document, struct fc_arena 
     if (err != FC_OK || envelope.credentials.count == 0 ||
         envelope.credentials.count > FC_SIGNED_CREDENTIALS_MAX)
         return err == FC_E_NOMEM ? err : FC_OK;
+
     struct fc_signed_credential *items =
         fc_arena_take(arena, envelope.credentials.count * sizeof *items);
     err = items ? FC_OK : FC_E_NOMEM;
     for (const struct fc_envelope_part *part = envelope.credentials.first;
          part && err != FC_E_NOMEM; part = part->next) {
-        err = read_one(part, arena, &text, &items[out->count]);
+        err = read_credential(part, arena, &text, &items[out->count]);
         out->count += err == FC_OK;
     }
     fc_buf_finish(&text);

@@ -7,9 +7,9 @@
 enum { FC_SIGNED_CREDENTIALS_MAX = 256 }; /* in one entry; one with more counts as having none */
 
 struct fc_signed_credential {
-    const struct fc_json_view *json; /* of a JWT, its payload or the claim "vc" */
-    struct fc_span bytes;            /* a document of its own: the JWT, or its canonical JSON */
-    bool is_token;
+    const struct fc_json_view *json; /* for a JWT, its "vc" claim or else its payload */
+    struct fc_span bytes;            /* the standalone form: the JWT, or canonical JSON */
+    bool is_token;                   /* it is a JWT */
     /* SHA-256 of the canonical JSON (RFC 8785) of a JWT's payload, else of the credential with its
      * proof. */
     struct fc_hash digest;
@@ -20,11 +20,12 @@ struct fc_signed_credentials {
     uint32_t count;
     bool complete; /* their digests cover all that the entry states */
 };
-/* The result lives in the arena and borrows from `document`. A document with a name twice in one
- * object has none, and an SD-JWT has no digest. FC_E_NOMEM. */
+/* Reads a document's credentials. The result lives in the arena and borrows from `document`. A
+ * document that repeats a member name in one object yields none, and an SD-JWT is skipped because
+ * it has no digest. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_signed_credentials_read(struct fc_span document, struct fc_arena *arena,
                                                    struct fc_signed_credentials *out);
-/* NULL: none has it. */
+/* Returns the credential with this digest, or NULL. */
 const struct fc_signed_credential *fc_signed_credentials_find(struct fc_signed_credentials all,
                                                               const struct fc_hash *digest);
 

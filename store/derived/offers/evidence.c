@@ -1,6 +1,8 @@
 #include "store/derived/offers/evidence.h"
 
-/* An item of a list is a row's key, without the document, and then its value. */
+/* A row's key is a 2-byte prefix, the name (12 bytes), the digest (32) and the document (4). Its
+ * value is the kind (1), the problem (1), from_ms (8), until_ms (8) and `listed` (4). An item of a
+ * job's list is the name, the digest and the value. */
 enum { NAME_BYTES = 12, KEY_BYTES = NAME_BYTES + 32, VALUE_BYTES = 22 };
 enum { ITEM_BYTES = KEY_BYTES + VALUE_BYTES, ROW_KEY_BYTES = 2 + KEY_BYTES + 4 };
 
@@ -10,36 +12,36 @@ static void put_name(uint8_t out[NAME_BYTES], struct fc_offer_name name)
     fc_put_be32(out + 8, name.id);
 }
 
-void fc_evidence_append(struct fc_buf *list, const struct fc_evidence_row *one)
+void fc_evidence_append(struct fc_buf *list, const struct fc_evidence_row *row)
 {
     uint8_t item[ITEM_BYTES], *value = item + KEY_BYTES;
-    put_name(item, one->name);
-    memcpy(item + NAME_BYTES, one->digest.b, sizeof one->digest.b);
-    value[0] = (uint8_t)one->kind;
-    value[1] = (uint8_t)one->problem;
-    fc_put_be64(value + 2, one->from_ms);
-    fc_put_be64(value + 10, one->until_ms);
-    fc_put_be32(value + 18, one->listed);
+    put_name(item, row->name);
+    memcpy(item + NAME_BYTES, row->digest.b, sizeof row->digest.b);
+    value[0] = (uint8_t)row->kind;
+    value[1] = (uint8_t)row->problem;
+    fc_put_be64(value + 2, row->from_ms);
+    fc_put_be64(value + 10, row->until_ms);
+    fc_put_be32(value + 18, row->listed);
     fc_buf_append(list, item, sizeof item);
 }
 
-static struct fc_evidence_row decode(const uint8_t *key, const uint8_t *value)
+static struct fc_evidence_row decode_row(const uint8_t *key, const uint8_t *value)
 {
-    struct fc_evidence_row one = {.name = {fc_get_be64(key), fc_get_be32(key + 8)},
+    struct fc_evidence_row row = {.name = {fc_get_be64(key), fc_get_be32(key + 8)},
                                   .kind = (enum fc_evidence_kind)value[0],
                                   .problem = (enum fc_attestation_problem)value[1],
                                   .from_ms = fc_get_be64(value + 2),
                                   .until_ms = fc_get_be64(value + 10),
                                   .listed = fc_get_be32(value + 18)};
-    memcpy(one.digest.b, key + NAME_BYTES, sizeof one.digest.b);
-    return one;
+    memcpy(row.digest.b, key + NAME_BYTES, sizeof row.digest.b);
+    return row;
 }
 
 bool fc_evidence_next(struct fc_span *rest, struct fc_evidence_row *out)
 {
     if (rest->len < ITEM_BYTES)
         return false;
-    *out = decode(rest->data, rest->data + KEY_BYTES);
+    *out = decode_row(rest->data, rest->data + KEY_BYTES);
     *rest = fc_span_from(*rest, ITEM_BYTES);
     return true;
 }
@@ -80,7 +82,7 @@ enum fc_err fc_evidence_exists(struct fc_offer_run *run, const struct fc_offer_n
     return err;
 }
 
-/* Makes `kept` the other carrier if that comes first. */
+/* Replaces `kept` with `other` if its carrier takes precedence; see fc_evidence_find. */
 static enum fc_err choose_carrier(struct fc_evidence_row *kept, const struct fc_evidence_row *other,
                                   const struct fc_hash *preferred)
 {
@@ -90,6 +92,7 @@ static enum fc_err choose_carrier(struct fc_evidence_row *kept, const struct fc_
         err = fc_layer_locate(other->layer, other->doc, &second);
     if (err != FC_OK)
         return err;
+
     int order = (int)fc_hash_eq(&second.participant, preferred) -
                 (int)fc_hash_eq(&first.participant, preferred);
     if (order == 0)
@@ -113,20 +116,22 @@ static enum fc_err find_in_layer(struct fc_offer_layer *layer, struct fc_offer_n
             scan.err = FC_E_CORRUPT;
             break;
         }
-        struct fc_evidence_row one = decode(scan.key.data + 2, scan.value.data);
-        one.layer = layer;
-        one.doc = fc_get_be32(scan.key.data + ROW_KEY_BYTES - 4);
-        if (!fc_docs_has(layer->seen, one.doc))
+
+        struct fc_evidence_row row = decode_row(scan.key.data + 2, scan.value.data);
+        row.layer = layer;
+        row.doc = fc_get_be32(scan.key.data + ROW_KEY_BYTES - 4);
+        if (!fc_docs_has(layer->seen, row.doc))
             continue;
-        if (last && fc_hash_eq(&last->digest, &one.digest)) {
-            scan.err = choose_carrier(last, &one, preferred);
+        if (last && fc_hash_eq(&last->digest, &row.digest)) {
+            scan.err = choose_carrier(last, &row, preferred);
             continue;
         }
+
         if (count++ == max)
             break;
-        last = (struct fc_evidence_row *)(void *)fc_buf_extend(out, sizeof one);
+        last = (struct fc_evidence_row *)(void *)fc_buf_extend(out, sizeof row);
         if (last)
-            *last = one;
+            *last = row;
         else
             scan.err = FC_E_NOMEM;
     }

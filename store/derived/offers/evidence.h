@@ -9,31 +9,33 @@
 enum fc_evidence_kind { FC_EVIDENCE_LABEL, FC_EVIDENCE_LIST, FC_EVIDENCE_REGISTER };
 
 struct fc_evidence_row {
-    struct fc_offer_name name;
-    struct fc_hash digest; /* of the credential, or of a register's row with its participant */
+    struct fc_offer_name name; /* what it is filed under */
+    struct fc_hash digest;     /* of the credential, or of a register's row with its participant */
     enum fc_evidence_kind kind;
     enum fc_attestation_problem problem;
     uint64_t from_ms, until_ms;
-    uint32_t listed; /* of a label: how the digest that it lists under the name begins */
-    /* When it is read: */
+    uint32_t listed; /* for a label, the first 4 bytes of the digest that it lists for `name` */
+    /* The carrier, which is the document that contains the evidence. fc_evidence_find sets
+     * these. */
     struct fc_offer_layer *layer;
     uint32_t doc;
 };
 
-/* A job's evidence is a list of these. */
-void fc_evidence_append(struct fc_buf *list, const struct fc_evidence_row *one);
-/* Reads the first and moves past it. False at the end. */
+/* Encodes a row and appends it to `list`, a job's evidence. */
+void fc_evidence_append(struct fc_buf *list, const struct fc_evidence_row *row);
+/* Decodes the first row of such a list and advances `rest`. Returns false at the end. */
 bool fc_evidence_next(struct fc_span *rest, struct fc_evidence_row *out);
 /* Writes or deletes the rows for a document's list; needs the write transaction. */
 FC_MUST_USE enum fc_err fc_evidence_write(struct fc_index *index, uint32_t doc, struct fc_span list,
                                           bool remove);
 
-/* Whether any layer has a row under the name; with NULL, any row at all. */
+/* Sets `*exists` if any layer has a row under the name, or any row at all if `name` is NULL. */
 FC_MUST_USE enum fc_err fc_evidence_exists(struct fc_offer_run *run,
                                            const struct fc_offer_name *name, bool *exists);
 /* Appends a struct fc_evidence_row for each visible piece of evidence under the name, in the order
- * of their digests, up to `max` from each layer. Of the carriers of one credential it takes that in
- * the feed of `preferred`, else the first by participant and key, so every node takes the same. */
+ * of their digests, up to `max` from each layer. If several entries carry the same credential, it
+ * chooses the one in the feed of `preferred`, or else the first by participant and key hash, so
+ * that all nodes agree. */
 FC_MUST_USE enum fc_err fc_evidence_find(struct fc_offer_run *run, struct fc_offer_name name,
                                          const struct fc_hash *preferred, size_t max,
                                          struct fc_buf *out);

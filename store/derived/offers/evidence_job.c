@@ -7,23 +7,27 @@
 
 enum { URGENT_BITS_MAX = 65536 }; /* revoked labels whose offers are taken first */
 
-/* Offers that have not looked anything up do not notice new evidence, so they are sought. */
-struct wanted {
+/* Selects the offers that a piece of evidence is about. An offer that has had no job yet watches no
+ * names, so it has to be searched for. */
+struct offer_selector {
     enum { KEY_ANYWHERE, KEY_IN_FEED, SUBJECT_IN_FEED, WHOLE_FEED } by;
     struct fc_hash participant;
     const char *id;
 };
 
+/* The state of the job for one document that carries evidence. */
 struct carrier {
     struct fc_offer_run *run;
     struct fc_offer_job *job;
     const struct fc_stored_entry *stored;
     struct fc_arena *arena;
-    struct fc_buf wanted;  /* struct wanted */
-    struct fc_buf revoked; /* the names of set bits, as a job watches them */
+    struct fc_buf wanted;  /* an array of struct offer_selector */
+    struct fc_buf revoked; /* name hashes of the bits that its status lists set */
 };
 
-static void add(struct carrier *carrier, struct fc_evidence_row evidence, struct wanted wanted)
+/* Adds evidence to the job, under the name by which the selected offers look it up. */
+static void file_evidence(struct carrier *carrier, struct fc_evidence_row evidence,
+                          struct offer_selector wanted)
 {
     const struct fc_hash id_hash = fc_key_hash(fc_span_str(wanted.id ? wanted.id : ""));
     switch (wanted.by) {
@@ -56,7 +60,7 @@ static void add_label(struct carrier *carrier, const struct fc_signed_credential
                                        .problem = trust->problem,
                                        .from_ms = trust->from_ms,
                                        .until_ms = trust->until_ms};
-    const struct fc_hash *own = &carrier->stored->participant;
+    const struct fc_hash *own_feed = &carrier->stored->participant;
     const bool trusted = trust->problem == FC_PROBLEM_NONE;
     bool lists_offer = false;
     for (uint32_t i = 0; i < label->item_count; i++) {
@@ -65,17 +69,23 @@ static void add_label(struct carrier *carrier, const struct fc_signed_credential
             continue;
         lists_offer = true;
         evidence.listed = fc_get_be32(item->digest.b);
-        add(carrier, evidence,
-            (struct wanted){trusted ? KEY_ANYWHERE : KEY_IN_FEED, *own, item->id});
+        file_evidence(
+            carrier, evidence,
+            (struct offer_selector){trusted ? KEY_ANYWHERE : KEY_IN_FEED, *own_feed, item->id});
     }
+
     if (lists_offer || !label->subject)
         return;
     evidence.problem = trusted ? FC_PROBLEM_NO_DIGEST : trust->problem;
-    add(carrier, evidence, (struct wanted){KEY_IN_FEED, *own, label->subject});
-    add(carrier, evidence, (struct wanted){SUBJECT_IN_FEED, *own, label->subject});
+    file_evidence(carrier, evidence,
+                  (struct offer_selector){KEY_IN_FEED, *own_feed, label->subject});
+    file_evidence(carrier, evidence,
+                  (struct offer_selector){SUBJECT_IN_FEED, *own_feed, label->subject});
 }
 
-static size_t note_set_bits(struct carrier *carrier, struct fc_offer_name list, struct fc_span bits)
+/* Adds the names of a status list's set bits to `carrier->revoked`, and returns their number. */
+static size_t collect_set_bits(struct carrier *carrier, struct fc_offer_name list,
+                               struct fc_span bits)
 {
     size_t count = 0;
     for (size_t byte = 0; byte < bits.len && count < URGENT_BITS_MAX; byte++) {
@@ -90,6 +100,7 @@ static size_t note_set_bits(struct carrier *carrier, struct fc_offer_name list, 
     return count;
 }
 
+/* Adds a trusted status list. If it sets any bit, the replica also keeps its own copy. */
 static enum fc_err add_list(struct carrier *carrier, const struct fc_signed_credential *credential,
                             const struct fc_list_credential *list, const struct fc_trust *trust)
 {
@@ -103,7 +114,7 @@ static enum fc_err add_list(struct carrier *carrier, const struct fc_signed_cred
     const enum fc_err err = carrier->run->checks->decode_list(list->encoded, &bits);
     if (err == FC_OK)
         fc_evidence_append(&carrier->job->evidence, &evidence);
-    if (err == FC_OK && note_set_bits(carrier, evidence.name, fc_buf_span(&bits)) > 0)
+    if (err == FC_OK && collect_set_bits(carrier, evidence.name, fc_buf_span(&bits)) > 0)
         fc_kept_list_append(&carrier->job->kept_lists,
                             &(struct fc_kept_list){evidence.name, evidence.digest, trust->from_ms,
                                                    credential->bytes});
@@ -123,6 +134,7 @@ static enum fc_err check_credential(struct carrier *carrier,
         err = fc_trust_check(carrier->run, credential, &trust);
     if (err != FC_OK)
         return err == FC_E_FORMAT ? FC_OK : err;
+
     if (credential->issuer)
         fc_offer_job_watch(carrier->job, fc_name_of_issuer(credential->issuer));
     if (!is_list)
@@ -158,8 +170,8 @@ static enum fc_attestation_problem problem_of_row(const struct carrier *carrier,
                : FC_PROBLEM_ISSUER_FROZEN;
 }
 
-/* The rows of anyone but an issuer concern no offer, and neither do restricted ones. */
-static enum fc_err check_row(struct carrier *carrier)
+/* A row is ignored unless it is public and in the feed of a listed issuer. */
+static enum fc_err check_register_row(struct carrier *carrier)
 {
     const struct fc_stored_entry *stored = carrier->stored;
     const char *id = fc_hex_of(&stored->participant);
@@ -168,19 +180,22 @@ static enum fc_err check_row(struct carrier *carrier)
     fc_offer_job_watch(carrier->job, fc_name_of_issuer(id));
     if (!issuer || carrier->run->layer_count > 1)
         return FC_OK;
+
     const enum fc_err err =
         fc_register_row_read(stored->entry.key, stored->content, carrier->arena, &row);
     if (err != FC_OK)
         return err == FC_E_FORMAT ? FC_OK : err;
+
     const struct fc_span signer = fc_span(stored->participant.b, sizeof stored->participant.b);
     struct fc_evidence_row evidence = {.digest = fc_hash2("fedcat.row.1", signer, stored->content),
                                        .kind = FC_EVIDENCE_REGISTER,
                                        .problem = problem_of_row(carrier, issuer, &row)};
     fc_register_row_period(&row, &evidence.from_ms, &evidence.until_ms);
     for (uint32_t i = 0; i < row.offer_count; i++)
-        add(carrier, evidence, (struct wanted){KEY_IN_FEED, row.holder, row.offers[i].key});
+        file_evidence(carrier, evidence,
+                      (struct offer_selector){KEY_IN_FEED, row.holder, row.offers[i].key});
     if (row.offer_count == 0)
-        add(carrier, evidence, (struct wanted){WHOLE_FEED, row.holder, NULL});
+        file_evidence(carrier, evidence, (struct offer_selector){WHOLE_FEED, row.holder, NULL});
     return FC_OK;
 }
 
@@ -191,7 +206,7 @@ struct key_search {
     struct fc_hash key_hash;
 };
 
-static enum fc_err wake_key(const struct key_search *search, uint32_t generation)
+static enum fc_err schedule_by_key(const struct key_search *search, uint32_t generation)
 {
     uint32_t doc;
     const enum fc_err err = fc_layer_find(search->run->layers, generation, &search->key_hash, &doc);
@@ -200,12 +215,13 @@ static enum fc_err wake_key(const struct key_search *search, uint32_t generation
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err wake_key_in_feed(void *ctx, const struct fc_replica_row *row)
+static enum fc_err schedule_by_key_in_feed(void *ctx, const struct fc_replica_row *row)
 {
-    return wake_key(ctx, row->feed.generation);
+    return schedule_by_key(ctx, row->feed.generation);
 }
 
-static enum fc_err wake_subject(struct fc_offer_run *run, uint32_t generation, uint32_t subject)
+static enum fc_err schedule_by_subject(struct fc_offer_run *run, uint32_t generation,
+                                       uint32_t subject)
 {
     uint32_t docs[FC_SAME_SUBJECT_MAX], count;
     const enum fc_err err = fc_layer_by_subject(run->layers, generation, subject, docs, &count);
@@ -213,7 +229,7 @@ static enum fc_err wake_subject(struct fc_offer_run *run, uint32_t generation, u
     return err;
 }
 
-static enum fc_err wake_feed(struct fc_offer_run *run, uint32_t generation)
+static enum fc_err schedule_feed(struct fc_offer_run *run, uint32_t generation)
 {
     struct fc_docs *docs = NULL;
     const enum fc_err err = fc_layer_feed(run->layers, generation, &docs);
@@ -225,32 +241,35 @@ static enum fc_err wake_feed(struct fc_offer_run *run, uint32_t generation)
     return err;
 }
 
-static enum fc_err wake_wanted(struct fc_offer_run *run, const struct wanted *wanted)
+static enum fc_err schedule_selected(struct fc_offer_run *run, const struct offer_selector *wanted)
 {
     struct key_search search = {run, fc_key_hash(fc_span_str(wanted->id ? wanted->id : ""))};
     uint32_t generation;
     if (wanted->by == KEY_ANYWHERE)
-        return fc_replica_rows_each(run->layers[0].replica, wake_key_in_feed, &search);
+        return fc_replica_rows_each(run->layers[0].replica, schedule_by_key_in_feed, &search);
     const enum fc_err err = fc_layer_generation(run->layers, &wanted->participant, &generation);
     if (err != FC_OK || generation == 0)
         return err;
     if (wanted->by == SUBJECT_IN_FEED)
-        return wake_subject(run, generation,
-                            fc_name_of_subject(&wanted->participant, wanted->id).id);
-    return wanted->by == KEY_IN_FEED ? wake_key(&search, generation) : wake_feed(run, generation);
+        return schedule_by_subject(run, generation,
+                                   fc_name_of_subject(&wanted->participant, wanted->id).id);
+    return wanted->by == KEY_IN_FEED ? schedule_by_key(&search, generation)
+                                     : schedule_feed(run, generation);
 }
 
-/* A list or a holder may have thousands of offers, which must not delay a single one. */
-static void wake_watchers(struct fc_offer_run *run, struct fc_span list)
+/* Reports the names in a list of evidence as changed. A status list or a holder may have thousands
+ * of offers, so those names are not urgent, and do not delay evidence for a single offer. */
+static void schedule_watchers(struct fc_offer_run *run, struct fc_span list)
 {
-    struct fc_evidence_row one;
-    while (fc_evidence_next(&list, &one)) {
-        const bool wide = one.kind == FC_EVIDENCE_LIST || fc_name_is_holder(one.name);
-        fc_docs_add(wide ? run->news.names : run->news.urgent_names, fc_name_hash(one.name));
+    struct fc_evidence_row row;
+    while (fc_evidence_next(&list, &row)) {
+        const bool affects_many = row.kind == FC_EVIDENCE_LIST || fc_name_is_holder(row.name);
+        fc_docs_add(affects_many ? run->news.names : run->news.urgent_names,
+                    fc_name_hash(row.name));
     }
 }
 
-static enum fc_err announce(struct carrier *carrier)
+static enum fc_err schedule_affected_offers(struct carrier *carrier)
 {
     struct fc_offer_run *run = carrier->run;
     struct fc_offer_job *job = carrier->job;
@@ -260,14 +279,16 @@ static enum fc_err announce(struct carrier *carrier)
     job->evidence_changed = !fc_span_eq(before, fc_buf_span(&job->evidence));
     if (err != FC_OK || !job->evidence_changed)
         return err;
-    wake_watchers(run, before);
-    wake_watchers(run, fc_buf_span(&job->evidence));
+
+    schedule_watchers(run, before);
+    schedule_watchers(run, fc_buf_span(&job->evidence));
     if (carrier->revoked.len > 0)
         fc_docs_add_many(run->news.urgent_names, (const uint32_t *)(void *)carrier->revoked.data,
                          carrier->revoked.len / sizeof(uint32_t));
-    const struct wanted *wanted = (const struct wanted *)(void *)carrier->wanted.data;
+    const struct offer_selector *wanted =
+        (const struct offer_selector *)(void *)carrier->wanted.data;
     for (size_t i = 0; i < carrier->wanted.len / sizeof *wanted && err == FC_OK; i++)
-        err = wake_wanted(run, &wanted[i]);
+        err = schedule_selected(run, &wanted[i]);
     return err;
 }
 
@@ -278,12 +299,12 @@ enum fc_err fc_evidence_job_run(struct fc_offer_run *run, struct fc_offer_job *j
     enum fc_err err = FC_OK;
     if (stored)
         err = fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE))
-                  ? check_row(&carrier)
+                  ? check_register_row(&carrier)
                   : check_credentials(&carrier);
     if (err == FC_OK && (carrier.wanted.failed || carrier.revoked.failed))
         err = FC_E_NOMEM;
     if (err == FC_OK)
-        err = announce(&carrier);
+        err = schedule_affected_offers(&carrier);
     fc_buf_finish(&carrier.wanted);
     fc_buf_finish(&carrier.revoked);
     return err;

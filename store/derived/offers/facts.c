@@ -5,6 +5,7 @@
 #include "store/core/ledger/traits.h"
 #include "store/derived/views/source.h"
 
+/* An encoded fact is 4 bytes of its name's hash and 8 bytes of its value's hash. */
 enum { FACT_BYTES = 12 };
 
 struct collector {
@@ -13,6 +14,7 @@ struct collector {
     struct fc_buf value, takedowns;
 };
 
+/* Adds a fact with the value that has been built in `collector->value`, and clears that. */
 static void add_fact(struct collector *collector, struct fc_offer_name name)
 {
     const struct fc_hash value = fc_hash("fedcat.fact.2", fc_buf_span(&collector->value));
@@ -33,7 +35,8 @@ static void add_issuer(struct collector *collector, const struct fc_issuer *issu
     add_fact(collector, fc_name_of_issuer(issuer->id));
 }
 
-/* A heartbeat changes the head but not the root, and so no fact. */
+/* Packs a public feed's stamp with its root instead of its head, so that a heartbeat, which changes
+ * only the head, changes no fact. */
 static enum fc_err pack_public_feed(struct collector *collector, const struct fc_hash *participant)
 {
     struct fc_replica *public = fc_run_public_layer(collector->run)->replica;
@@ -69,7 +72,8 @@ static enum fc_err add_feed_of_view(void *ctx, const struct fc_replica_row *row)
     return err;
 }
 
-/* Other members need no fact: a change of their name or URL would make one appear. */
+/* Only members whose name or URL has changed have a fact. The first change is noticed because the
+ * fact appears. */
 static void add_renamed_members(struct collector *collector)
 {
     const struct fc_ledger *ledger = collector->run->layers[0].replica->ledger;
@@ -121,6 +125,7 @@ enum fc_err fc_offer_facts_make(struct fc_offer_run *run, struct fc_buf *out)
 
 void fc_offer_facts_compare(struct fc_span before, struct fc_span now, struct fc_docs *names)
 {
+    /* Merge the two sorted lists. A fact that is in only one of them has changed. */
     while (before.len >= FACT_BYTES || now.len >= FACT_BYTES) {
         int order = before.len >= FACT_BYTES ? -1 : 1;
         if (before.len >= FACT_BYTES && now.len >= FACT_BYTES)

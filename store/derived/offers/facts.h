@@ -6,9 +6,10 @@
 
 #include "store/derived/offers/run.h"
 
-/* Appends all facts, sorted. */
+/* Appends all current facts to `out`, encoded and sorted. */
 FC_MUST_USE enum fc_err fc_offer_facts_make(struct fc_offer_run *run, struct fc_buf *out);
-/* Adds the names of the facts that came, went or changed. */
+/* Compares two results of fc_offer_facts_make. Adds to `names` the name hashes of the facts that
+ * were added, removed or changed. */
 void fc_offer_facts_compare(struct fc_span before, struct fc_span now, struct fc_docs *names);
 
 #endif

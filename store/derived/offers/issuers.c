@@ -46,7 +46,8 @@ bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *
 
 /* -- keys -------------------------------------------------------------------------------------- */
 
-/* Appends the members that make up the public key, as RFC 7638 orders them. */
+/* Appends the members that make up the public key, as RFC 7638 orders them. Returns false if it is
+ * not a supported public key. */
 static bool write_key(const struct fc_json_view *jwk, struct fc_buf *out)
 {
     static const char *const types[] = {"OKP", "EC", "RSA", NULL};
@@ -127,7 +128,8 @@ size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct 
         write_issuer(&issuers[i], out);
     }
     fc_buf_text(out, "\n],\n");
-    const size_t summary = out->len - start;
+    const size_t summary_len = out->len - start;
+
     fc_buf_text(out, "\"keys\":{");
     for (uint32_t i = 0; i < count; i++) {
         for (uint32_t k = 0; k < issuers[i].key_count; k++) {
@@ -140,7 +142,7 @@ size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct 
         }
     }
     fc_buf_text(out, "\n}}\n");
-    return summary;
+    return summary_len;
 }
 
 /* How much of a name a message quotes. */
@@ -158,23 +160,26 @@ static const char *unknown_member(const struct fc_json_view *object, const char 
     return NULL;
 }
 
-static const char *text_within(const struct fc_json_view *object, const char *name, size_t max)
+/* Returns a member's text, or NULL if it is missing, empty or longer than `max`. */
+static const char *bounded_text(const struct fc_json_view *object, const char *name, size_t max)
 {
     const char *text = fc_json_view_text(fc_json_view_get(object, name));
     return text && text[0] && strlen(text) <= max ? text : NULL;
 }
 
+/* Reads either a DID, or a participant's id in lower-case hex, which excludes "id" and "keys".
+ * Returns false if neither is valid. */
 static bool read_identity(const struct fc_json_view *json, struct fc_issuer *out)
 {
-    const char *did = text_within(json, "id", FC_ISSUER_ID_BYTES_MAX);
-    const char *digits = text_within(json, "participant", FC_ISSUER_ID_BYTES_MAX);
+    const char *did = bounded_text(json, "id", FC_ISSUER_ID_BYTES_MAX);
+    const char *hex = bounded_text(json, "participant", FC_ISSUER_ID_BYTES_MAX);
     out->is_participant = fc_json_view_get(json, "participant") != NULL;
-    out->id = out->is_participant ? digits : did;
+    out->id = out->is_participant ? hex : did;
     if (!out->is_participant)
         return did && strncmp(did, "did:", 4) == 0;
-    return digits && !fc_json_view_get(json, "id") && !fc_json_view_get(json, "keys") &&
-           fc_unhex(digits, out->participant.b, sizeof out->participant.b) == FC_OK &&
-           strcmp(digits, fc_hex_of(&out->participant)) == 0;
+    return hex && !fc_json_view_get(json, "id") && !fc_json_view_get(json, "keys") &&
+           fc_unhex(hex, out->participant.b, sizeof out->participant.b) == FC_OK &&
+           strcmp(hex, fc_hex_of(&out->participant)) == 0;
 }
 
 static bool read_schemes(const struct fc_json_view *list, struct fc_issuer *out)
@@ -215,7 +220,7 @@ static enum fc_err read_issuer(const struct fc_json_view *json, const struct fc_
     static const char *const known[] = {"name", "id", "participant", "schemes", "keys", NULL};
     struct fc_issuer *out = &issuers->items[issuers->count];
     const unsigned number = issuers->count + 1;
-    *out = (struct fc_issuer){.name = text_within(json, "name", FC_ISSUER_NAME_BYTES_MAX)};
+    *out = (struct fc_issuer){.name = bounded_text(json, "name", FC_ISSUER_NAME_BYTES_MAX)};
     if (!out->name)
         return fc_error_set(fault, FC_E_FORMAT, "issuer %u needs a \"name\" of at most %d bytes",
                             number, FC_ISSUER_NAME_BYTES_MAX);
@@ -261,6 +266,7 @@ static enum fc_err read_section(const struct fc_json_view *root, struct fc_issue
     if (!fc_json_view_is_array(list) || list->count > FC_ISSUERS_MAX)
         return fc_error_set(fault, FC_E_FORMAT, "\"issuers\" must list at most %d issuers",
                             FC_ISSUERS_MAX);
+
     out->items = fc_arena_take(&out->arena, (list->count + 1) * sizeof *out->items);
     enum fc_err err = out->items ? FC_OK : FC_E_NOMEM;
     for (const struct fc_json_view *item = list->first; item && err == FC_OK; item = item->next)
@@ -286,8 +292,9 @@ enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out, struct
 
 /* -- the section in force ---------------------------------------------------------------------- */
 
-static enum fc_err load(struct fc_replica *replica, const struct fc_hash *manifest,
-                        struct fc_issuers *out)
+/* A section that is unavailable or malformed is not an error: `out->state` reports it. */
+static enum fc_err load_section(struct fc_replica *replica, const struct fc_hash *manifest,
+                                struct fc_issuers *out)
 {
     struct fc_buf data = {0};
     enum fc_err err = fc_rules_section_data(replica, manifest, &data);
@@ -301,7 +308,8 @@ static enum fc_err load(struct fc_replica *replica, const struct fc_hash *manife
     return unusable ? FC_OK : err;
 }
 
-/* Returns whether anything is left of it. */
+/* Removes the schemes and keys that `later` does not grant. Returns whether the issuer can still
+ * attest anything. */
 static bool narrow_issuer(struct fc_issuer *issuer, const struct fc_issuer *later)
 {
     uint32_t schemes = 0, keys = 0;
@@ -323,16 +331,16 @@ struct narrowing {
     struct fc_issuers *issuers;
 };
 
-static enum fc_err narrow(void *ctx, const struct fc_held *rule, uint64_t serial)
+static enum fc_err narrow_to_later_section(void *ctx, const struct fc_held *rule, uint64_t serial)
 {
     (void)serial;
     const struct narrowing *narrowing = ctx;
     struct fc_issuers *issuers = narrowing->issuers, later;
-    const enum fc_err err = load(narrowing->replica, &rule->takedown.commitment, &later);
+    const enum fc_err err = load_section(narrowing->replica, &rule->takedown.commitment, &later);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < issuers->count; i++) {
-        const struct fc_issuer *same = fc_issuers_find(&later, issuers->items[i].id);
-        if (same && narrow_issuer(&issuers->items[i], same))
+        const struct fc_issuer *later_issuer = fc_issuers_find(&later, issuers->items[i].id);
+        if (later_issuer && narrow_issuer(&issuers->items[i], later_issuer))
             issuers->items[kept++] = issuers->items[i];
     }
     issuers->count = kept;
@@ -352,10 +360,10 @@ enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *o
     *out = (struct fc_issuers){0};
     if (ruling.rule.kind != FC_RULE_SECTION)
         return FC_OK;
-    const enum fc_err err = load(replica, &ruling.held->takedown.commitment, out);
+    const enum fc_err err = load_section(replica, &ruling.held->takedown.commitment, out);
     (void)fc_ledger_charter(ledger, &disputed);
     if (err != FC_OK || !disputed)
         return err;
-    return fc_ledger_sections(ledger, &federation, &name, ruling.rule.serial, narrow,
-                              &(struct narrowing){replica, out});
+    return fc_ledger_sections(ledger, &federation, &name, ruling.rule.serial,
+                              narrow_to_later_section, &(struct narrowing){replica, out});
 }

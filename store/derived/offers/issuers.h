@@ -24,7 +24,7 @@ struct fc_issuer_key {
 };
 struct fc_issuer {
     const char *name;
-    const char *id; /* a DID, or the 64 digits of a participant */
+    const char *id; /* a DID, or a participant's id in hex */
     bool is_participant;
     struct fc_hash participant;
     const char *schemes[FC_ISSUER_SCHEMES_MAX]; /* codes; this release may not know some */
@@ -39,7 +39,7 @@ enum fc_issuers_state {
     FC_ISSUERS_UNAVAILABLE, /* it has not arrived */
     FC_ISSUERS_MALFORMED,
 };
-const char *fc_issuers_state_name(enum fc_issuers_state state); /* in the API */
+const char *fc_issuers_state_name(enum fc_issuers_state state); /* as the API shows it */
 
 struct fc_issuers { /* all zero: there are none */
     enum fc_issuers_state state;
@@ -49,23 +49,26 @@ struct fc_issuers { /* all zero: there are none */
 };
 void fc_issuers_finish(struct fc_issuers *issuers);
 
-/* FC_E_FORMAT with the fault, which may be NULL; FC_E_NOMEM. Finish `out` in any case. */
+/* Parses the section's JSON. Returns FC_E_FORMAT, with the reason in `fault` unless that is NULL,
+ * or FC_E_NOMEM. Finish `out` even after a failure. */
 FC_MUST_USE enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out,
                                          struct fc_error *fault);
 /* Appends the section's data: a line for each issuer, and then the keys. Returns the length of what
  * precedes the keys, which is all that a governor must read. */
 size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct fc_buf *out);
 
-/* The issuers that count now. While a charter is disputed, only what every later version of the
- * section also grants is left. Store errors, FC_E_NOMEM. Finish `out` in any case. */
+/* Loads the issuers that count now. While a charter is disputed, only those keys and schemes count
+ * that every later version of the section also grants. Returns FC_E_NOMEM or a store error on
+ * failure. Finish `out` even then. */
 FC_MUST_USE enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *out);
 
+/* Returns the issuer with this id, or NULL. `id` may be NULL. */
 const struct fc_issuer *fc_issuers_find(const struct fc_issuers *issuers, const char *id);
 /* A permitted scheme includes its editions and levels. */
 bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *scheme);
 
-/* The JWK thumbprint (RFC 7638) of a public key. FC_E_FORMAT: it is no OKP, EC or RSA key, or has
- * a private part. FC_E_NOMEM. */
+/* Computes the JWK thumbprint (RFC 7638) of a public key. Returns FC_E_FORMAT if it is not an OKP,
+ * EC or RSA key or has a private part, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_key_fingerprint(const struct fc_json_view *jwk,
                                            char out[FC_KEY_FINGERPRINT_BYTES]);
 
