@@ -57,7 +57,8 @@ static enum fc_err reindex_entry(struct writer *writer, const struct fc_offer_jo
         return err == FC_E_MISSING ? FC_OK : err;
 
     err = fc_supplement_get(index->txn, location.generation, &location.key_hash, &before);
-    writer->replica->removals.count += before.len > 0; /* its text may have to be erased */
+    if (before.len > 0) /* its text may have to be erased */
+        writer->replica->removals.count++;
     if (err == FC_OK)
         err = read_entry(writer, &location, &entry);
     if (err == FC_OK && writer->in_bulk)
@@ -87,7 +88,8 @@ static enum fc_err write_attestations(struct writer *writer, const struct fc_off
     const struct fc_span packed = fc_buf_span(&job->attestations);
     struct fc_span before;
     enum fc_err err = fc_offer_row_get(index->txn, key, &before);
-    writer->replica->removals.count += before.len > 0 && job->reattested;
+    if (before.len > 0 && job->reattested)
+        writer->replica->removals.count++;
     if (err == FC_OK)
         err = write_periods(writer, job->doc, before, true);
     if (err == FC_OK)
@@ -169,9 +171,13 @@ static enum fc_err write_counters(struct writer *writer)
     struct fc_index *index = writer->replica->index;
     struct fc_offer_counters counters;
     enum fc_err err = fc_offer_counters_get(index->txn, &counters);
-    if (err != FC_OK || (!writer->evidence_changed && writer->changed_docs.len == 0))
-        return err == FC_OK ? fc_buf_check(&writer->changed_docs) : err;
-    counters.evidence += writer->evidence_changed;
+    if (err != FC_OK)
+        return err;
+    if (!writer->evidence_changed && writer->changed_docs.len == 0)
+        return fc_buf_check(&writer->changed_docs);
+
+    if (writer->evidence_changed)
+        counters.evidence++;
     if (writer->changed_docs.len > 0) {
         const uint32_t serial = ++counters.changes;
         const struct fc_index_key oldest =
@@ -191,7 +197,8 @@ static enum fc_err write_batch(struct writer *writer)
     size_t reassembled = 0;
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < batch->count; i++)
-        reassembled += batch->jobs[i].reassembled;
+        if (batch->jobs[i].reassembled)
+            reassembled++;
     writer->in_bulk = reassembled >= BULK_MIN;
 
     for (size_t i = 0; i < batch->count && err == FC_OK; i++)
@@ -231,7 +238,8 @@ enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch, struct fc_replica
         err = fc_replica_commit(replica);
     else
         fc_replica_abort(replica);
-    replica->evidence_changes += writer.evidence_changed;
+    if (writer.evidence_changed)
+        replica->evidence_changes++;
 
     fc_page_writer_finish(&writer.pages);
     fc_arena_finish(&writer.arena);

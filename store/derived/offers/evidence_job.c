@@ -253,8 +253,9 @@ static enum fc_err schedule_selected(struct fc_offer_run *run, const struct offe
     if (wanted->by == SUBJECT_IN_FEED)
         return schedule_by_subject(run, generation,
                                    fc_name_of_subject(&wanted->participant, wanted->id).id);
-    return wanted->by == KEY_IN_FEED ? schedule_by_key(&search, generation)
-                                     : schedule_feed(run, generation);
+    if (wanted->by == KEY_IN_FEED)
+        return schedule_by_key(&search, generation);
+    return schedule_feed(run, generation);
 }
 
 /* Reports the names in a list of evidence as changed. A status list or a holder may have thousands

@@ -97,8 +97,10 @@ static void write_issuer(const struct fc_issuer *issuer, struct fc_buf *out)
         fc_buf_text(out, i > 0 ? "," : "");
         fc_json_put_span(out, fc_span_str(issuer->schemes[i]));
     }
+    if (issuer->key_count > 0)
+        fc_buf_text(out, "],\"keys\":[");
     for (uint32_t i = 0; i < issuer->key_count; i++)
-        fc_buf_format(out, "%s\"%s\"", i > 0 ? "," : "],\"keys\":[", issuer->keys[i].fingerprint);
+        fc_buf_format(out, "%s\"%s\"", i > 0 ? "," : "", issuer->keys[i].fingerprint);
     fc_buf_text(out, "]}");
 }
 
