@@ -7,13 +7,13 @@
 #include "store/core/ledger/traits.h"
 #include "store/index/postings/rebuild.h"
 
-struct sums {
+struct feed_totals {
     uint64_t missing, newest_ms;
 };
 
 static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
 {
-    struct sums *sums = ctx;
+    struct feed_totals *sums = ctx;
     sums->missing += feed->missing;
     sums->newest_ms = feed->time_ms > sums->newest_ms ? feed->time_ms : sums->newest_ms;
     return FC_OK;
@@ -29,6 +29,7 @@ static void describe_federation(const struct fc_service *service, struct fc_mess
         status->charter_version = charter->charter.version;
         status->charter_name = charter->charter.name;
     }
+
     status->participants = fc_ledger_participant_count(ledger);
     struct fc_participant member;
     for (size_t cursor = 0; fc_ledger_next_with_trait(ledger, FC_TRAIT_EVIDENCE, &cursor, &member);)
@@ -54,7 +55,7 @@ static void describe_certificates(const struct fc_service *service, uint64_t now
 static enum fc_err describe_store(struct fc_replica *replica, struct fc_message_status *status)
 {
     struct fc_index_progress indexed = {0};
-    struct sums sums = {0};
+    struct feed_totals sums = {0};
     struct fc_arrival_mark mark = fc_replica_arrival_mark(replica);
     enum fc_err err = fc_replica_digest(replica, &status->digest);
     if (err == FC_OK)
@@ -82,26 +83,26 @@ static struct fc_span operator_name(const struct fc_ledger *ledger, const struct
     return fc_span(NULL, 0);
 }
 
-static void describe_network(const struct fc_ledger *ledger, const struct fc_snapshot *now,
+static void describe_network(const struct fc_ledger *ledger, const struct fc_snapshot *snapshot,
                              struct fc_message_status *status)
 {
-    status->core = now->core;
-    status->audit_name = operator_name(ledger, &now->core.audit.peer);
-    for (uint32_t i = 0; i < now->witness_count; i++) {
+    status->core = snapshot->core;
+    status->audit_name = operator_name(ledger, &snapshot->core.audit.peer);
+    for (uint32_t i = 0; i < snapshot->witness_count; i++) {
         struct fc_message_witness *witness = &status->witnesses[status->witness_count++];
-        witness->about = now->witnesses[i];
+        witness->about = snapshot->witnesses[i];
         witness->name = operator_name(ledger, &witness->about.node_key);
     }
-    status->links = now->transport.links;
-    status->handshakes = now->transport.handshakes;
-    status->refused = now->transport.refused;
-    status->bytes_in = now->transport.bytes_in;
-    status->bytes_out = now->transport.bytes_out;
-    status->unanswered = now->unanswered;
-    status->unanswered_host = fc_span_str(now->unanswered_host);
+    status->links = snapshot->transport.links;
+    status->handshakes = snapshot->transport.handshakes;
+    status->refused = snapshot->transport.refused;
+    status->bytes_in = snapshot->transport.bytes_in;
+    status->bytes_out = snapshot->transport.bytes_out;
+    status->unanswered = snapshot->unanswered;
+    status->unanswered_host = fc_span_str(snapshot->unanswered_host);
 }
 
-static enum fc_err describe(struct fc_call *call, const struct fc_snapshot *now)
+static enum fc_err put_status(struct fc_call *call, const struct fc_snapshot *snapshot)
 {
     const struct fc_service *service = call->service;
     struct fc_message_status status = {
@@ -112,8 +113,8 @@ static enum fc_err describe(struct fc_call *call, const struct fc_snapshot *now)
         .started_ms = service->started_ms,
         .now_ms = call->now_ms,
         .clock = service->clock,
-        .used_bytes = now->store.used_bytes,
-        .map_bytes = now->store.map_bytes,
+        .used_bytes = snapshot->store.used_bytes,
+        .map_bytes = snapshot->store.map_bytes,
     };
     if (service->store_fault != FC_OK)
         status.store_fault = fc_span_str(fc_err_text(service->store_fault));
@@ -122,31 +123,31 @@ static enum fc_err describe(struct fc_call *call, const struct fc_snapshot *now)
     enum fc_err err = describe_store(call->replica, &status);
     if (err == FC_OK && fc_held_back_until(status.newest_ms, call->now_ms) != 0)
         err = fc_held_back(call->replica, call->now_ms, &status.held_back);
-    describe_network(fc_replica_ledger(call->replica), now, &status);
+    describe_network(fc_replica_ledger(call->replica), snapshot, &status);
     fc_message_put_status(&call->body, &status);
     return err;
 }
 
 /* Answers from the service's snapshot if it has one, otherwise from the current state, which only
  * the event loop may read. */
-static enum fc_err answer_from(struct fc_call *call,
-                               enum fc_err (*answer)(struct fc_call *call,
-                                                     const struct fc_snapshot *now))
+static enum fc_err answer_from_snapshot(struct fc_call *call,
+                                        enum fc_err (*answer)(struct fc_call *call,
+                                                              const struct fc_snapshot *current))
 {
-    struct fc_snapshot now = {0};
-    const struct fc_snapshot *given = call->service->snapshot;
+    struct fc_snapshot current = {0};
+    const struct fc_snapshot *published = call->service->snapshot;
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && !given)
-        err = fc_snapshot_make(call->service, &now);
+    if (err == FC_OK && !published)
+        err = fc_snapshot_make(call->service, &current);
     if (err == FC_OK)
-        err = answer(call, given ? given : &now);
-    fc_snapshot_finish(&now);
+        err = answer(call, published ? published : &current);
+    fc_snapshot_finish(&current);
     return err;
 }
 
 enum fc_err fc_service_status(struct fc_call *call)
 {
-    return answer_from(call, describe);
+    return answer_from_snapshot(call, put_status);
 }
 
 /* A revoked node is still dialled while a bootstrap list names it, but is no longer a peer. */
@@ -155,17 +156,18 @@ static bool is_listed(const struct fc_ledger *ledger, const struct fc_peer_info 
     return peer->state != FC_PEER_DIALLING || !fc_revocation_of_node(ledger, &peer->key);
 }
 
-static enum fc_err list_peers(struct fc_call *call, const struct fc_snapshot *now)
+static enum fc_err list_peers(struct fc_call *call, const struct fc_snapshot *snapshot)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
     uint32_t count = 0;
-    for (size_t i = 0; i < now->peer_count; i++)
-        count += is_listed(ledger, &now->peers[i]);
+    for (size_t i = 0; i < snapshot->peer_count; i++)
+        count += is_listed(ledger, &snapshot->peers[i]);
+
     fc_pack_array(&call->body, count);
-    for (size_t i = 0; i < now->peer_count; i++) {
-        if (!is_listed(ledger, &now->peers[i]))
+    for (size_t i = 0; i < snapshot->peer_count; i++) {
+        if (!is_listed(ledger, &snapshot->peers[i]))
             continue;
-        struct fc_message_peer peer = {.info = now->peers[i]};
+        struct fc_message_peer peer = {.info = snapshot->peers[i]};
         struct fc_node node;
         struct fc_participant owner;
         if (fc_ledger_node(ledger, &peer.info.key, &node) == FC_OK) {
@@ -181,10 +183,10 @@ static enum fc_err list_peers(struct fc_call *call, const struct fc_snapshot *no
 
 enum fc_err fc_service_peers(struct fc_call *call)
 {
-    return answer_from(call, list_peers);
+    return answer_from_snapshot(call, list_peers);
 }
 
-/* Nil, or [participant, mode, reason] if this node's operator is revoked. */
+/* Appends [participant, mode, reason] if this node's operator is revoked, and otherwise nil. */
 static void put_own_revocation(struct fc_call *call)
 {
     const struct fc_revocation *revocation =
@@ -246,6 +248,7 @@ enum fc_err fc_service_transfer(struct fc_call *call)
     return err;
 }
 
+/* Lists the hubs that the operator has named, each as [name, key, state, is revoked]. */
 enum fc_err fc_service_hubs(struct fc_call *call)
 {
     struct fc_core *core = call->service->core;

@@ -7,22 +7,22 @@
 #include "store/util/list.h"
 
 struct fc_snapshots {
-    pthread_mutex_t mutex;      /* guards `last`, `service` and `left_us` */
-    struct fc_snapshot last;    /* written only by the event loop, under the mutex */
-    struct fc_service service;  /* without the fields private to the loop */
-    uint64_t left_us;           /* when it was published; 0: never */
-    struct fc_snapshot forming; /* private to the loop */
+    pthread_mutex_t mutex;     /* guards `last`, `service` and `published_us` */
+    struct fc_snapshot last;   /* written only by the event loop, under the mutex */
+    struct fc_service service; /* without the fields private to the loop */
+    uint64_t published_us;     /* 0 before the first snapshot */
+    struct fc_snapshot next;   /* filled by the loop, then swapped with `last` */
 };
 
-static enum fc_err make_room(struct fc_snapshot *snapshot, size_t count)
+static enum fc_err reserve_peers(struct fc_snapshot *snapshot, size_t count)
 {
     return fc_reserve(snapshot->peers, snapshot->peer_cap, count, 1) ? FC_OK : FC_E_NOMEM;
 }
 
-static enum fc_err ask_core(const struct fc_core *core, struct fc_snapshot *snapshot)
+static enum fc_err capture_core(const struct fc_core *core, struct fc_snapshot *snapshot)
 {
     size_t witnesses = fc_core_witness_count(core), peers = fc_core_peer_count(core);
-    enum fc_err err = make_room(snapshot, peers);
+    enum fc_err err = reserve_peers(snapshot, peers);
     if (err != FC_OK)
         return err;
     fc_core_get_status(core, &snapshot->core);
@@ -39,7 +39,7 @@ enum fc_err fc_snapshot_make(const struct fc_service *service, struct fc_snapsho
     *snapshot = (struct fc_snapshot){.peers = snapshot->peers, .peer_cap = snapshot->peer_cap};
     enum fc_err err = fc_kv_stat(fc_replica_kv(service->replica), &snapshot->store);
     if (err == FC_OK && service->core)
-        err = ask_core(service->core, snapshot);
+        err = capture_core(service->core, snapshot);
     if (service->transport) {
         fc_transport_get_stats(service->transport, &snapshot->transport);
         snapshot->unanswered =
@@ -73,7 +73,7 @@ void fc_snapshots_destroy(struct fc_snapshots *snapshots)
     if (!snapshots)
         return;
     fc_snapshot_finish(&snapshots->last);
-    fc_snapshot_finish(&snapshots->forming);
+    fc_snapshot_finish(&snapshots->next);
     pthread_mutex_destroy(&snapshots->mutex);
     free(snapshots);
 }
@@ -81,12 +81,12 @@ void fc_snapshots_destroy(struct fc_snapshots *snapshots)
 void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service *service,
                         uint64_t now_us)
 {
-    if (fc_snapshot_make(service, &snapshots->forming) != FC_OK)
+    if (fc_snapshot_make(service, &snapshots->next) != FC_OK)
         return;
     pthread_mutex_lock(&snapshots->mutex);
-    struct fc_snapshot before = snapshots->last;
-    snapshots->last = snapshots->forming;
-    snapshots->forming = before;
+    struct fc_snapshot previous = snapshots->last;
+    snapshots->last = snapshots->next;
+    snapshots->next = previous;
     snapshots->service = (struct fc_service){
         .home = service->home,
         .board = service->board,
@@ -98,7 +98,7 @@ void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service 
         .store_fault = service->store_fault,
         .new_nodes = service->new_nodes,
     };
-    snapshots->left_us = now_us;
+    snapshots->published_us = now_us;
     pthread_mutex_unlock(&snapshots->mutex);
 }
 
@@ -107,12 +107,12 @@ const struct fc_snapshot *fc_snapshots_last(const struct fc_snapshots *snapshots
     return &snapshots->last;
 }
 
-static enum fc_err copy(const struct fc_snapshot *from, struct fc_snapshot *to)
+static enum fc_err copy_snapshot(const struct fc_snapshot *from, struct fc_snapshot *to)
 {
     *to = *from;
     to->peers = NULL;
     to->peer_cap = 0;
-    enum fc_err err = make_room(to, from->peer_count);
+    enum fc_err err = reserve_peers(to, from->peer_count);
     if (err == FC_OK && from->peer_count > 0)
         memcpy(to->peers, from->peers, from->peer_count * sizeof *from->peers);
     return err;
@@ -123,8 +123,8 @@ enum fc_err fc_snapshots_take(struct fc_snapshots *snapshots, uint64_t now_us, u
 {
     *snapshot = (struct fc_snapshot){0};
     pthread_mutex_lock(&snapshots->mutex);
-    bool fresh = snapshots->left_us > 0 && now_us < snapshots->left_us + age_us_max;
-    enum fc_err err = fresh ? copy(&snapshots->last, snapshot) : FC_E_AGAIN;
+    bool fresh = snapshots->published_us > 0 && now_us < snapshots->published_us + age_us_max;
+    enum fc_err err = fresh ? copy_snapshot(&snapshots->last, snapshot) : FC_E_AGAIN;
     *service = snapshots->service;
     pthread_mutex_unlock(&snapshots->mutex);
     service->snapshot = snapshot;

@@ -14,12 +14,13 @@ struct fc_snapshot {
     struct fc_peer_info *peers;
     size_t peer_count, peer_cap;
     struct fc_transport_stats transport;
-    uint32_t unanswered; /* number of hosts that no name server responds for, and one of them */
-    char unanswered_host[FC_TRANSPORT_HOST_BYTES];
+    uint32_t unanswered; /* the number of hosts for which no name server responds */
+    char unanswered_host[FC_TRANSPORT_HOST_BYTES]; /* one of those hosts */
     struct fc_kv_stat store;
 };
-/* Call on the loop's thread, with no transaction open. For a stopped node it covers only the store.
- * Replaces the contents of `snapshot`. Errors: the store's, FC_E_NOMEM. */
+/* Captures the node's state, replacing the contents of `snapshot`. For a stopped node it covers
+ * only the store. Call this on the loop's thread, with no transaction open. Returns the store's
+ * errors or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_snapshot_make(const struct fc_service *service,
                                          struct fc_snapshot *snapshot);
 void fc_snapshot_finish(struct fc_snapshot *snapshot);

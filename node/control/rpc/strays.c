@@ -60,6 +60,7 @@ enum fc_err fc_service_strays(struct fc_call *call)
     return err;
 }
 
+/* The response is nil in place of a count if counting would take too much work. */
 enum fc_err fc_service_stray_count(struct fc_call *call)
 {
     const struct fc_hash participant = fc_message_get_hash(&call->in);

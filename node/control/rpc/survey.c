@@ -6,19 +6,19 @@
 enum fc_err fc_service_survey(struct fc_call *call)
 {
     struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
-    bool afresh = fc_unpack_uint(&call->in, 1) == 1;
+    bool restart = fc_unpack_uint(&call->in, 1) == 1;
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK || !call->service->core)
         return err == FC_OK ? FC_E_CLOSED : err;
-    uint32_t count = fc_core_survey(call->service->core, afresh, nodes);
+    uint32_t count = fc_core_survey(call->service->core, restart, nodes);
     fc_pack_array(&call->body, count);
     for (uint32_t i = 0; i < count; i++) {
-        static const struct fc_certificate none;
+        static const struct fc_certificate no_certificate;
         struct fc_participant owner;
         err =
             fc_ledger_participant(fc_replica_ledger(call->replica), &nodes[i].participant, &owner);
         const struct fc_certificate *certificate =
-            err == FC_OK ? &owner.certificate->certificate : &none;
+            err == FC_OK ? &owner.certificate->certificate : &no_certificate;
         fc_pack_array(&call->body, 6);
         fc_pack_bin(&call->body, fc_span(nodes[i].key.b, sizeof nodes[i].key.b));
         fc_message_put_hash(&call->body, &nodes[i].participant);

@@ -27,6 +27,7 @@ enum fc_err fc_service_judge_pending(const struct fc_service *service)
     return fc_service_is_offline(service) ? fc_verdict_catch_up(service->replica) : FC_OK;
 }
 
+/* Makes the JSON `text` the response, frees it, and returns `err`. */
 static enum fc_err put_json(struct fc_call *call, enum fc_err err, struct fc_buf *text)
 {
     if (err == FC_E_AGAIN)

@@ -4,60 +4,61 @@
 #include "node/control/rpc/call.h"
 #include "store/maintenance/repair_steps.h"
 
-struct damages {
+struct damage_report {
     struct fc_call *call;
-    struct fc_buf found;
-    uint32_t listed;
-    uint64_t count;
+    struct fc_buf items;
+    uint32_t listed; /* the number of `items` */
+    uint64_t count;  /* including those that are not listed */
 };
 
 static void add_damage(void *ctx, const struct fc_damage *damage)
 {
     enum { LISTED_MAX = 1000 };
-    struct damages *damages = ctx;
+    struct damage_report *damages = ctx;
     damages->count++;
     if (damages->listed == LISTED_MAX)
         return;
     damages->listed++;
-    fc_pack_array(&damages->found, 4);
-    fc_pack_str(&damages->found, fc_span_str(damage->text));
-    fc_message_put_hash(&damages->found, &damage->participant);
-    fc_message_put_hash(&damages->found, &damage->key_hash);
-    fc_pack_uint(&damages->found, damage->repaired);
+    fc_pack_array(&damages->items, 4);
+    fc_pack_str(&damages->items, fc_span_str(damage->text));
+    fc_message_put_hash(&damages->items, &damage->participant);
+    fc_message_put_hash(&damages->items, &damage->key_hash);
+    fc_pack_uint(&damages->items, damage->repaired);
 }
 
-static void tell_progress(void *ctx, const struct fc_verify_progress *at)
+static void report_progress(void *ctx, const struct fc_verify_progress *position)
 {
-    struct damages *damages = ctx;
+    struct damage_report *damages = ctx;
     const struct fc_service *service = damages->call->service;
     if (service->progress)
-        service->progress(service->progress_ctx, at->done, at->total);
+        service->progress(service->progress_ctx, position->done, position->total);
 }
 
 enum fc_err fc_service_verify(struct fc_call *call)
 {
     bool repair = fc_unpack_uint(&call->in, 1) == 1;
-    struct damages damages = {.call = call};
+    struct damage_report damages = {.call = call};
     enum fc_verify_part part = FC_VERIFY_ALL;
     struct fc_hash participant = {{0}};
     if (repair && call->arguments > 1) {
         part = (enum fc_verify_part)fc_unpack_uint(&call->in, FC_VERIFY_PARTS - 1);
         participant = fc_message_get_hash(&call->in);
     }
+
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && part != FC_VERIFY_ALL)
         err = fc_replica_repair(call->replica, part, &participant, add_damage, &damages);
     else if (err == FC_OK)
-        err = fc_replica_verify(call->replica, repair, add_damage, tell_progress, &damages);
+        err = fc_replica_verify(call->replica, repair, add_damage, report_progress, &damages);
     if (err == FC_OK) {
         call->service->changed = call->service->changed || (repair && damages.count > 0);
         fc_pack_array(&call->body, 2);
         fc_pack_array(&call->body, damages.listed);
-        fc_buf_append(&call->body, damages.found.data, damages.found.len);
+        fc_buf_append(&call->body, damages.items.data, damages.items.len);
         fc_pack_uint(&call->body, damages.count);
-        err = fc_buf_check(&damages.found);
+        err = fc_buf_check(&damages.items);
     }
-    fc_buf_finish(&damages.found);
+    fc_buf_finish(&damages.items);
     return err;
 }
 

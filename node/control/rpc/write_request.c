@@ -1,17 +1,18 @@
 #include "node/control/rpc/write_request.h"
 
-/* The options are one number. It is 0 for an operator's ordinary request, as in earlier releases,
- * so that a new command still works with a node that has not been restarted. */
+/* The options are one number: three flags, and above them the asker XORed with FC_ASKER_OWNER. That
+ * makes it 0 for an operator's ordinary request, as in earlier releases, so that a new command
+ * still works with a node that has not been restarted. */
 enum { SETS_STATUS = 1, UNCHANGED = 2, NOT_STATED = 4, ASKER_SHIFT = 3, OPTIONS_MAX = 31 };
 
 static unsigned options_of(const struct fc_write *write)
 {
     const struct fc_audience *audience = &write->audience;
-    const bool is_missing = write->content_count > 0 && !fc_audience_is_set(audience) &&
-                            audience->otherwise == FC_AUDIENCE_NOT_STATED;
+    const bool lacks_audience = write->content_count > 0 && !fc_audience_is_set(audience) &&
+                                audience->otherwise == FC_AUDIENCE_NOT_STATED;
     return (write->puts_set_status ? SETS_STATUS : 0U) |
            (audience->otherwise == FC_AUDIENCE_UNCHANGED ? UNCHANGED : 0U) |
-           (is_missing ? NOT_STATED : 0U) | (write->asker ^ FC_ASKER_OWNER) << ASKER_SHIFT;
+           (lacks_audience ? NOT_STATED : 0U) | (write->asker ^ FC_ASKER_OWNER) << ASKER_SHIFT;
 }
 
 void fc_write_get_options(struct fc_unpack *in, struct fc_write *write)
@@ -24,23 +25,28 @@ void fc_write_get_options(struct fc_unpack *in, struct fc_write *write)
     write->asker = (enum fc_asker)((options >> ASKER_SHIFT) ^ FC_ASKER_OWNER);
 }
 
+/* The arguments are [participant, operations, contents, condition, options, audience]. The last
+ * one, or the last three, are left out if they are not needed. */
 enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *arguments)
 {
     const unsigned options = options_of(write);
     const bool has_audience = fc_audience_is_set(&write->audience);
-    const bool is_long = has_audience || options != 0 || write->condition;
-    fc_pack_array(arguments, has_audience ? 6 : is_long ? 5 : 3);
+    const bool has_options = has_audience || options != 0 || write->condition;
+
+    fc_pack_array(arguments, has_audience ? 6 : has_options ? 5 : 3);
     fc_message_put_hash(arguments, &write->participant);
     fc_pack_array(arguments, write->op_count);
     for (uint32_t i = 0; i < write->op_count; i++)
         fc_message_put_op(arguments, &write->ops[i]);
     fc_message_put_contents(arguments, write->contents, write->content_count);
+
     if (write->condition)
         fc_message_put_condition(arguments, write->condition);
-    else if (is_long)
+    else if (has_options)
         fc_pack_nil(arguments);
-    if (is_long)
+    if (has_options)
         fc_pack_uint(arguments, options);
+
     if (!has_audience)
         return write->prepares ? FC_VERB_PREPARE : FC_VERB_AUTHOR;
     fc_audience_put(arguments, &write->audience);

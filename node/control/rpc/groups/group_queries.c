@@ -7,8 +7,10 @@
 #include "node/formats/restricted/exported.h"
 #include "store/util/list.h"
 
-static enum fc_err begin(struct fc_call *call, const struct fc_hash *participant,
-                         struct fc_group_owner *owner)
+/* Checks that all arguments were read, and opens the participant's group index. The caller finishes
+ * `owner` in any case. */
+static enum fc_err open_owner(struct fc_call *call, const struct fc_hash *participant,
+                              struct fc_group_owner *owner)
 {
     *owner = (struct fc_group_owner){0};
     enum fc_err err = fc_call_ready(call);
@@ -17,6 +19,7 @@ static enum fc_err begin(struct fc_call *call, const struct fc_hash *participant
     return err == FC_OK ? fc_group_owner_require(owner) : err;
 }
 
+/* Decrypts the entry `stored`, and appends it as a struct fc_own_offer. */
 static enum fc_err put_offer(struct fc_group_owner *owner, const struct fc_entry *stored,
                              bool with_document, struct fc_buf *out)
 {
@@ -46,9 +49,10 @@ static enum fc_err put_offer(struct fc_group_owner *owner, const struct fc_entry
 struct listing {
     struct fc_page page;
     struct fc_group_owner owner;
-    struct fc_entry *entries; /* without spans */
+    /* the current batch of encrypted entries; their spans are not valid */
+    struct fc_entry *entries;
     size_t count;
-    bool has_more;
+    bool has_more; /* another batch should be read for this page */
     /* Appends an offer to the page and counts it, or skips it. */
     enum fc_err (*add)(struct listing *listing, const struct fc_entry *stored);
     uint32_t failed;     /* in an export: offers that could not be opened */
@@ -79,7 +83,7 @@ static enum fc_err add_exported(struct listing *listing, const struct fc_entry *
     struct fc_replica *replica = owner->context.replica;
     struct fc_restricted_opened opened = {0};
     struct fc_exported_offer line = {0};
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     enum fc_err err =
         fc_replica_hidden(replica, &owner->participant, stored->version)
             ? FC_E_WITHHELD
@@ -89,14 +93,14 @@ static enum fc_err add_exported(struct listing *listing, const struct fc_entry *
         struct fc_entry entry = {0};
         line.error = listing->problem = explain_unopened(err);
         listing->failed++;
-        err = fc_replica_entry(replica, &owner->participant, &stored->key_hash, &hold, &entry);
+        err = fc_replica_entry(replica, &owner->participant, &stored->key_hash, &entry_buf, &entry);
         line.offer.key = entry.key;
     }
     if (err == FC_OK) {
         listing->page.count++;
         err = fc_exported_offer_write(&line, &listing->page.items);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     fc_restricted_opened_finish(&opened);
     return err;
 }
@@ -117,8 +121,9 @@ static enum fc_err collect_offer(void *ctx, const struct fc_entry *entry)
     return FC_OK;
 }
 
-/* Entries are collected first: outside a transaction, the replica cannot be read in a callback. */
-static enum fc_err list_some(struct listing *listing, struct fc_hash *after, bool has_after)
+/* Adds the next batch of offers to the page, and advances the cursor `after`. The entries are
+ * collected first, because outside a transaction the replica cannot be read from a callback. */
+static enum fc_err list_next_batch(struct listing *listing, struct fc_hash *after, bool has_after)
 {
     struct fc_group_owner *owner = &listing->owner;
     listing->count = 0;
@@ -145,10 +150,10 @@ enum fc_err fc_service_own_offers(struct fc_call *call)
     struct fc_hash after, participant = fc_message_get_hash(&call->in);
     bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
     listing.page.max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX);
-    enum fc_err err = begin(call, &participant, &listing.owner);
+    enum fc_err err = open_owner(call, &participant, &listing.owner);
     for (listing.has_more = listing.owner.has_index; listing.has_more && err == FC_OK;
          has_after = true) {
-        err = list_some(&listing, &after, has_after);
+        err = list_next_batch(&listing, &after, has_after);
     }
     fc_group_owner_finish(&listing.owner);
     if (err != FC_OK) { /* fc_page_end would take FC_E_AGAIN for a full page */
@@ -158,16 +163,17 @@ enum fc_err fc_service_own_offers(struct fc_call *call)
     return fc_page_end(&listing.page, err);
 }
 
-/* Unlike the list, this also reports offers whose group index is gone. */
+/* Unlike OWN_OFFERS, this also reports offers whose group index is gone. */
 enum fc_err fc_service_own_export(struct fc_call *call)
 {
     enum { PAGE_OFFERS = 256 };
     struct listing listing = {.page = {.call = call, .max = PAGE_OFFERS}, .add = add_exported};
     struct fc_hash after, participant = fc_message_get_hash(&call->in);
     bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
-    enum fc_err err = begin(call, &participant, &listing.owner);
+    enum fc_err err = open_owner(call, &participant, &listing.owner);
     for (listing.has_more = true; listing.has_more && err == FC_OK; has_after = true)
-        err = list_some(&listing, &after, has_after);
+        err = list_next_batch(&listing, &after, has_after);
+
     fc_pack_array(&call->body, 5);
     fc_pack_bin(&call->body, fc_buf_span(&listing.page.items));
     fc_pack_uint(&call->body, listing.page.count);
@@ -176,7 +182,8 @@ enum fc_err fc_service_own_export(struct fc_call *call)
     fc_message_put_hash_or_nil(&call->body, listing.page.more ? &after : NULL);
     fc_buf_finish(&listing.page.items);
     fc_group_owner_finish(&listing.owner);
-    return err == FC_E_MISSING && listing.page.count == 0 ? FC_OK : err; /* the feed is empty */
+    /* FC_E_MISSING before any offer means that the feed is empty. */
+    return err == FC_E_MISSING && listing.page.count == 0 ? FC_OK : err;
 }
 
 enum fc_err fc_service_own_offer(struct fc_call *call)
@@ -185,7 +192,7 @@ enum fc_err fc_service_own_offer(struct fc_call *call)
     struct fc_entry entry;
     struct fc_hash participant = fc_message_get_hash(&call->in);
     struct fc_hash key_hash = fc_message_get_hash(&call->in);
-    enum fc_err err = begin(call, &participant, &owner);
+    enum fc_err err = open_owner(call, &participant, &owner);
     if (err == FC_OK) {
         struct fc_restricted_id id = fc_group_owner_offer_id(&owner, &key_hash);
         struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
@@ -203,7 +210,7 @@ enum fc_err fc_service_encrypted_keys(struct fc_call *call)
     struct fc_hash participant = fc_message_get_hash(&call->in), key_hash;
     const struct fc_span keys = fc_unpack_bin(&call->in, FC_OPS_MAX * sizeof key_hash);
     struct fc_buf encrypted = {0};
-    enum fc_err err = begin(call, &participant, &owner);
+    enum fc_err err = open_owner(call, &participant, &owner);
     for (size_t at = 0; err == FC_OK && owner.has_index && at + sizeof key_hash <= keys.len;
          at += sizeof key_hash) {
         memcpy(key_hash.b, keys.data + at, sizeof key_hash);
@@ -221,7 +228,7 @@ enum fc_err fc_service_encrypted_keys(struct fc_call *call)
     return err;
 }
 
-static int by_name(const void *a, const void *b)
+static int compare_names(const void *a, const void *b)
 {
     return strcmp(a, b);
 }
@@ -230,7 +237,7 @@ enum fc_err fc_service_groups(struct fc_call *call)
 {
     struct fc_group_owner owner;
     struct fc_hash participant = fc_message_get_hash(&call->in);
-    enum fc_err err = begin(call, &participant, &owner);
+    enum fc_err err = open_owner(call, &participant, &owner);
     char(*names)[FC_RESTRICTED_NAME_BYTES_MAX + 1] =
         calloc(owner.index.member_count + 1, sizeof *names);
     uint32_t count = 0;
@@ -244,8 +251,9 @@ enum fc_err fc_service_groups(struct fc_call *call)
         err = fc_group_error_is_fatal(err) || err == FC_E_AGAIN ? err : FC_OK;
         fc_restricted_group_finish(&group);
     }
+
     if (err == FC_OK) {
-        qsort(names, count, sizeof *names, by_name);
+        qsort(names, count, sizeof *names, compare_names);
         fc_pack_array(&call->body, 1);
         fc_pack_array(&call->body, count);
         for (uint32_t i = 0; i < count; i++)
@@ -299,6 +307,7 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
             count++;
         }
     }
+
     fc_pack_array(&call->body, 2);
     fc_pack_uint(&call->body, group->key_count);
     fc_pack_array(&call->body, count);
@@ -316,7 +325,7 @@ enum fc_err fc_service_group(struct fc_call *call)
     struct fc_hash participant = fc_message_get_hash(&call->in);
     char *name = (char *)fc_span_dup(fc_unpack_str(&call->in, FC_TEXT_BYTES_MAX));
     bool is_stale, is_built_in = name && strcmp(name, FC_GROUP_OF_MEMBERS) == 0;
-    enum fc_err err = begin(call, &participant, &owner);
+    enum fc_err err = open_owner(call, &participant, &owner);
     if (err == FC_OK)
         err = name ? fc_group_owner_load_named(&owner, name, &group, &is_stale) : FC_E_NOMEM;
     if (err == FC_E_ARG && is_built_in) { /* it has not been used yet */

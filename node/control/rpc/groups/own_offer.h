@@ -18,8 +18,8 @@ typedef enum fc_err fc_own_offer_visit(void *ctx, const struct fc_own_offer *off
 void fc_own_offer_put(struct fc_buf *out, const struct fc_own_offer *offer);
 void fc_own_offer_get(struct fc_unpack *in, struct fc_own_offer *out);
 
-/* Pages through the verb OWN_EXPORT (node/formats/restricted/exported.h). Set only `participant`.
- */
+/* A client's state while it pages through the verb OWN_EXPORT (node/formats/restricted/exported.h).
+ * Set `participant` and zero the rest. */
 struct fc_own_export {
     struct fc_hash participant, last;
     bool is_done;
@@ -29,7 +29,7 @@ struct fc_own_export {
 };
 /* Appends the arguments of the request for the next page. */
 void fc_own_export_ask(const struct fc_own_export *export, struct fc_buf *arguments);
-/* Reads the response. FC_E_FORMAT. */
+/* Reads the response. Returns FC_E_FORMAT if it is malformed. */
 FC_MUST_USE enum fc_err fc_own_export_take(struct fc_own_export *export, struct fc_unpack *in);
 
 #endif

@@ -8,9 +8,11 @@
 #include "node/state/restricted/views.h"
 #include "store/derived/rules/verdict.h"
 
-enum { PREPARE_US = 30 * 1000 }; /* that a running node spends before it asks for patience */
+/* How long a running node spends updating views before it answers FC_E_AGAIN. */
+enum { PREPARE_US = 30 * 1000 };
 
-/* The views, then the public replica. An entry of an earlier one hides that of a later one. */
+/* The sources of a read are the private views, followed by the public replica. An entry in an
+ * earlier source hides the same entry in a later one. */
 static struct fc_replica *source_at(const struct fc_call *call, size_t index)
 {
     return index < call->view_count ? call->views[index] : call->replica;
@@ -20,15 +22,15 @@ static struct fc_replica *source_at(const struct fc_call *call, size_t index)
 static enum fc_err find_source(const struct fc_call *call, const struct fc_hash *participant,
                                const struct fc_hash *key_hash, size_t *index)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
     enum fc_err err = FC_E_MISSING;
     for (*index = 0; *index < call->view_count; (*index)++) {
-        err = fc_replica_entry(call->views[*index], participant, key_hash, &hold, &entry);
+        err = fc_replica_entry(call->views[*index], participant, key_hash, &entry_buf, &entry);
         if (err != FC_E_MISSING)
             break;
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -45,13 +47,15 @@ static void put_entry(const struct fc_call *call, size_t source, const struct fc
 
 /* -- LIST -------------------------------------------------------------------------------------- */
 
+/* The sources are merged in order of key hash: each step takes the lowest of their next entries. */
 struct next_entry {
     const struct fc_call *call;
     struct fc_hash participant, key_hash;
     size_t source;
-    struct fc_buf packed; /* the lowest entry so far; empty: none */
+    struct fc_buf packed; /* the lowest entry so far; empty if there is none */
 };
 
+/* Sees only the first entry of a source, because FC_E_AGAIN stops the scan. */
 static enum fc_err keep_lowest(void *ctx, const struct fc_entry *entry)
 {
     struct next_entry *next = ctx;
@@ -75,7 +79,7 @@ static enum fc_err find_next(struct next_entry *next, const struct fc_hash *afte
     return fc_buf_check(&next->packed);
 }
 
-static enum fc_err list(struct fc_call *call)
+static enum fc_err handle_list(struct fc_call *call)
 {
     struct fc_hash after;
     struct next_entry next = {.call = call, .participant = fc_message_get_hash(&call->in)};
@@ -96,7 +100,7 @@ static enum fc_err list(struct fc_call *call)
 
 /* -- FIND -------------------------------------------------------------------------------------- */
 
-struct finding {
+struct search {
     const struct fc_call *call;
     const struct fc_hash *only; /* or NULL */
     size_t source;
@@ -107,37 +111,36 @@ struct finding {
 static enum fc_err put_holder(void *ctx, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
-    struct finding *finding = ctx;
+    struct search *search = ctx;
     size_t first;
-    if (finding->only && !fc_hash_eq(finding->only, participant))
+    if (search->only && !fc_hash_eq(search->only, participant))
         return FC_OK;
-    enum fc_err err = find_source(finding->call, participant, &entry->key_hash, &first);
-    if (err == FC_OK && first == finding->source) {
-        put_entry(finding->call, first, participant, entry, &finding->found);
-        finding->count++;
+    enum fc_err err = find_source(search->call, participant, &entry->key_hash, &first);
+    if (err == FC_OK && first == search->source) {
+        put_entry(search->call, first, participant, entry, &search->found);
+        search->count++;
     }
-    return err == FC_OK ? fc_buf_check(&finding->found) : err;
+    return err == FC_OK ? fc_buf_check(&search->found) : err;
 }
 
-static enum fc_err find(struct fc_call *call)
+static enum fc_err handle_find(struct fc_call *call)
 {
     struct fc_hash participant;
-    bool one = fc_message_get_hash_or_nil(&call->in, &participant);
+    bool has_participant = fc_message_get_hash_or_nil(&call->in, &participant);
     struct fc_hash key_hash = fc_key_hash(fc_unpack_str(&call->in, FC_KEY_BYTES_MAX));
-    struct finding finding = {.call = call, .only = one ? &participant : NULL};
+    struct search search = {.call = call, .only = has_participant ? &participant : NULL};
     enum fc_err err = fc_call_ready(call);
-    for (; finding.source <= call->view_count && err == FC_OK; finding.source++)
-        err =
-            fc_precedence_holders(source_at(call, finding.source), &key_hash, put_holder, &finding);
-    fc_pack_array(&call->body, finding.count);
-    fc_buf_append(&call->body, finding.found.data, finding.found.len);
-    fc_buf_finish(&finding.found);
-    return err == FC_OK && finding.count == 0 ? FC_E_MISSING : err;
+    for (; search.source <= call->view_count && err == FC_OK; search.source++)
+        err = fc_precedence_holders(source_at(call, search.source), &key_hash, put_holder, &search);
+    fc_pack_array(&call->body, search.count);
+    fc_buf_append(&call->body, search.found.data, search.found.len);
+    fc_buf_finish(&search.found);
+    return err == FC_OK && search.count == 0 ? FC_E_MISSING : err;
 }
 
 /* -- CONTENT, EXTRAS and VERDICT --------------------------------------------------------------- */
 
-/* Leaves the arguments, which name an entry, for the verb's own handler. */
+/* Finds the source of the entry that the arguments name, without consuming them. */
 static enum fc_err peek_source(const struct fc_call *call, size_t *index)
 {
     struct fc_unpack in = call->in;
@@ -146,7 +149,7 @@ static enum fc_err peek_source(const struct fc_call *call, size_t *index)
     return find_source(call, &participant, &key_hash, index);
 }
 
-static enum fc_err content(struct fc_call *call, struct fc_private_snapshot *snapshot)
+static enum fc_err handle_content(struct fc_call *call, struct fc_private_snapshot *snapshot)
 {
     size_t source;
     enum fc_err err = peek_source(call, &source);
@@ -160,7 +163,7 @@ static enum fc_err content(struct fc_call *call, struct fc_private_snapshot *sna
     return FC_E_AGAIN;
 }
 
-static enum fc_err extras(struct fc_call *call)
+static enum fc_err handle_extras(struct fc_call *call)
 {
     size_t source;
     const enum fc_err err = peek_source(call, &source);
@@ -170,8 +173,8 @@ static enum fc_err extras(struct fc_call *call)
     return fc_service_extras(call);
 }
 
-/* Opened offers are not judged. */
-static enum fc_err verdict(struct fc_call *call)
+/* Restricted offers are not validated, so they get a fixed response. */
+static enum fc_err handle_verdict(struct fc_call *call)
 {
     static const char unchecked[] =
         "{\"conforms\":\"unchecked\",\"detail\":\"restricted offers are not checked against the "
@@ -182,6 +185,7 @@ static enum fc_err verdict(struct fc_call *call)
     enum fc_err err = peek_source(call, &source);
     if (err != FC_OK || source == call->view_count)
         return err == FC_OK ? fc_service_verdict(call) : err;
+    /* Looking up a dummy entry shows whether any rules are in force. */
     err = fc_verdict_of(call->replica, &nobody, &nobody, &state);
     fc_pack_array(&call->body, 1);
     fc_pack_bin(&call->body, fc_span_str(state == FC_VERDICT_NONE ? "{}" : unchecked));
@@ -197,15 +201,15 @@ static enum fc_err dispatch(struct fc_call *call, uint64_t verb,
     case FC_VERB_ASK:
         return fc_service_ask(call);
     case FC_VERB_LIST:
-        return list(call);
+        return handle_list(call);
     case FC_VERB_FIND:
-        return find(call);
+        return handle_find(call);
     case FC_VERB_CONTENT:
-        return content(call, snapshot);
+        return handle_content(call, snapshot);
     case FC_VERB_EXTRAS:
-        return extras(call);
+        return handle_extras(call);
     case FC_VERB_VERDICT:
-        return verdict(call);
+        return handle_verdict(call);
     case FC_VERB_LABELS:
         return call->view_count > 0 ? fc_service_labels(call) : FC_E_DENIED;
     default:
@@ -213,7 +217,7 @@ static enum fc_err dispatch(struct fc_call *call, uint64_t verb,
     }
 }
 
-static void explain(struct fc_call *call, enum fc_err err)
+static void explain_error(struct fc_call *call, enum fc_err err)
 {
     if (err == FC_E_DENIED)
         fc_call_say(call, "this node has no usable reading key of that participant: run fedcat "
@@ -227,7 +231,8 @@ static void explain(struct fc_call *call, enum fc_err err)
         fc_call_say(call, "cannot update the reader's folder in views/");
 }
 
-/* Views are updated by the thread that writes the replica. */
+/* Whether this call may use the views. They are updated by the thread that writes the replica, and
+ * only between its transactions. */
 static bool has_views(const struct fc_call *call)
 {
     return call->service->private_views && fc_replica_commit_number(call->replica) == 0 &&
@@ -244,6 +249,7 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK || !has_views(call))
         return err == FC_OK ? FC_E_DENIED : err;
+
     fc_service_refresh_offers(call->service);
     uint64_t deadline_us = call->service->core ? fc_clock_mono_us() + PREPARE_US : UINT64_MAX;
     err = fc_private_views_prepare(views, &reader, deadline_us);
@@ -251,9 +257,10 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
         err = fc_private_snapshot_begin(views, call->replica, &reader, 1, &snapshot);
     if (err != FC_OK) {
         err = err == FC_E_MISSING ? FC_E_DENIED : err;
-        explain(call, err);
+        explain_error(call, err);
         return err;
     }
+
     call->views = snapshot.views;
     call->view_count = snapshot.count;
     fc_unpack_init(&call->in, arguments);
@@ -269,13 +276,13 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
 static void put_view(void *ctx, const struct fc_private_view_status *status)
 {
     struct fc_page *page = ctx;
-    struct fc_participant who;
+    struct fc_participant member;
     const struct fc_ledger *ledger = fc_replica_ledger(page->call->replica);
-    bool known = fc_ledger_participant(ledger, &status->participant, &who) == FC_OK;
+    bool known = fc_ledger_participant(ledger, &status->participant, &member) == FC_OK;
     fc_pack_array(&page->items, 9);
     fc_pack_str(&page->items, fc_span_str(status->name));
     fc_message_put_hash(&page->items, &status->participant);
-    fc_pack_str(&page->items, known ? who.certificate->certificate.name : fc_span_str(""));
+    fc_pack_str(&page->items, known ? member.certificate->certificate.name : fc_span_str(""));
     fc_pack_uint(&page->items, status->entries);
     fc_pack_uint(&page->items, status->damaged);
     fc_pack_uint(&page->items, status->waiting);
