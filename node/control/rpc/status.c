@@ -33,7 +33,8 @@ static void describe_federation(const struct fc_service *service, struct fc_mess
     status->participants = fc_ledger_participant_count(ledger);
     struct fc_participant member;
     for (size_t cursor = 0; fc_ledger_next_with_trait(ledger, FC_TRAIT_EVIDENCE, &cursor, &member);)
-        status->contested += member.contested;
+        if (member.contested)
+            status->contested++;
     status->records = fc_ledger_record_count(ledger);
 }
 
@@ -161,7 +162,8 @@ static enum fc_err list_peers(struct fc_call *call, const struct fc_snapshot *sn
     const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
     uint32_t count = 0;
     for (size_t i = 0; i < snapshot->peer_count; i++)
-        count += is_listed(ledger, &snapshot->peers[i]);
+        if (is_listed(ledger, &snapshot->peers[i]))
+            count++;
 
     fc_pack_array(&call->body, count);
     for (size_t i = 0; i < snapshot->peer_count; i++) {

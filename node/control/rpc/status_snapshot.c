@@ -124,7 +124,9 @@ enum fc_err fc_snapshots_take(struct fc_snapshots *snapshots, uint64_t now_us, u
     *snapshot = (struct fc_snapshot){0};
     pthread_mutex_lock(&snapshots->mutex);
     bool fresh = snapshots->published_us > 0 && now_us < snapshots->published_us + age_us_max;
-    enum fc_err err = fresh ? copy_snapshot(&snapshots->last, snapshot) : FC_E_AGAIN;
+    enum fc_err err = FC_E_AGAIN;
+    if (fresh)
+        err = copy_snapshot(&snapshots->last, snapshot);
     *service = snapshots->service;
     pthread_mutex_unlock(&snapshots->mutex);
     service->snapshot = snapshot;

@@ -8,8 +8,11 @@ enum fc_err fc_service_survey(struct fc_call *call)
     struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
     bool restart = fc_unpack_uint(&call->in, 1) == 1;
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK || !call->service->core)
-        return err == FC_OK ? FC_E_CLOSED : err;
+    if (err != FC_OK)
+        return err;
+    if (!call->service->core)
+        return FC_E_CLOSED;
+
     uint32_t count = fc_core_survey(call->service->core, restart, nodes);
     fc_pack_array(&call->body, count);
     for (uint32_t i = 0; i < count; i++) {

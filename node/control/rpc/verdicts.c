@@ -24,7 +24,9 @@ enum fc_err fc_source_violations(struct fc_replica *replica, const struct fc_hom
 
 enum fc_err fc_service_judge_pending(const struct fc_service *service)
 {
-    return fc_service_is_offline(service) ? fc_verdict_catch_up(service->replica) : FC_OK;
+    if (!fc_service_is_offline(service))
+        return FC_OK;
+    return fc_verdict_catch_up(service->replica);
 }
 
 /* Makes the JSON `text` the response, frees it, and returns `err`. */
@@ -78,7 +80,9 @@ enum fc_err fc_service_violations(struct fc_call *call)
         err = fc_service_judge_pending(call->service);
     if (err == FC_OK && of_participant)
         err = fc_verdict_report(call->replica, &scope, false, &text);
+    else if (err == FC_OK && source.len > 0)
+        err = report_source(call, source, scope.rows, &text);
     else if (err == FC_OK)
-        err = source.len > 0 ? report_source(call, source, scope.rows, &text) : FC_E_ARG;
+        err = FC_E_ARG;
     return put_json(call, err, &text);
 }

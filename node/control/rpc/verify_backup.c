@@ -51,7 +51,8 @@ enum fc_err fc_service_verify(struct fc_call *call)
     else if (err == FC_OK)
         err = fc_replica_verify(call->replica, repair, add_damage, report_progress, &damages);
     if (err == FC_OK) {
-        call->service->changed = call->service->changed || (repair && damages.count > 0);
+        if (repair && damages.count > 0)
+            call->service->changed = true;
         fc_pack_array(&call->body, 2);
         fc_pack_array(&call->body, damages.listed);
         fc_buf_append(&call->body, damages.items.data, damages.items.len);
@@ -64,15 +65,20 @@ enum fc_err fc_service_verify(struct fc_call *call)
 
 enum fc_err fc_service_backup(struct fc_call *call)
 {
-    struct fc_span path = fc_unpack_str(&call->in, 4096);
+    enum { PATH_BYTES_MAX = 4096 };
+    struct fc_span path = fc_unpack_str(&call->in, PATH_BYTES_MAX);
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && (path.len == 0 || path.data[0] != '/')) {
+    if (err != FC_OK)
+        return err;
+    if (path.len == 0 || path.data[0] != '/') {
         fc_call_say(call, "the backup path must be absolute");
-        err = FC_E_ARG;
+        return FC_E_ARG;
     }
-    char *text = err == FC_OK ? (char *)fc_span_dup(path) : NULL;
-    if (err == FC_OK)
-        err = text ? fc_kv_backup(fc_replica_kv(call->replica), text) : FC_E_NOMEM;
+
+    char *text = (char *)fc_span_dup(path);
+    if (!text)
+        return FC_E_NOMEM;
+    err = fc_kv_backup(fc_replica_kv(call->replica), text);
     if (err == FC_OK)
         fc_pack_array(&call->body, 0);
     free(text);

@@ -34,9 +34,10 @@ uint32_t fc_group_members_count(struct fc_unpack *in, enum fc_reader_state state
 {
     uint64_t key_count;
     uint32_t count = 0;
-    for (uint32_t left = fc_group_members_begin(in, &key_count); left > 0 && in->err == FC_OK;
-         left--)
-        count += fc_group_members_next(in).state == state;
+    const uint32_t total = fc_group_members_begin(in, &key_count);
+    for (uint32_t i = 0; i < total && in->err == FC_OK; i++)
+        if (fc_group_members_next(in).state == state)
+            count++;
     return count;
 }
 

@@ -62,7 +62,8 @@ struct listing {
 static enum fc_err add_listed(struct listing *listing, const struct fc_entry *stored)
 {
     enum fc_err err = put_offer(&listing->owner, stored, false, &listing->page.items);
-    listing->page.count += err == FC_OK;
+    if (err == FC_OK)
+        listing->page.count++;
     return fc_group_error_is_fatal(err) || err == FC_E_AGAIN ? err : FC_OK;
 }
 
@@ -72,9 +73,10 @@ static const char *explain_unopened(enum fc_err err)
         return "the offer or its group has not arrived from peers yet: export again later";
     if (err == FC_E_WITHHELD)
         return "the offer was taken down or hidden: ask the governors to lift that";
-    return err == FC_E_DENIED ? "no key on this node opens the offer: add an earlier reading key "
-                                "with fedcat reading-key import, or delete the offer"
-                              : "the offer is damaged: publish it again, or delete it";
+    if (err == FC_E_DENIED)
+        return "no key on this node opens the offer: add an earlier reading key "
+               "with fedcat reading-key import, or delete the offer";
+    return "the offer is damaged: publish it again, or delete it";
 }
 
 static enum fc_err add_exported(struct listing *listing, const struct fc_entry *stored)
@@ -84,10 +86,9 @@ static enum fc_err add_exported(struct listing *listing, const struct fc_entry *
     struct fc_restricted_opened opened = {0};
     struct fc_exported_offer line = {0};
     struct fc_buf entry_buf = {0};
-    enum fc_err err =
-        fc_replica_hidden(replica, &owner->participant, stored->version)
-            ? FC_E_WITHHELD
-            : fc_group_owner_open_offer(owner, &stored->key_hash, &opened, &line.group);
+    enum fc_err err = FC_E_WITHHELD;
+    if (!fc_replica_hidden(replica, &owner->participant, stored->version))
+        err = fc_group_owner_open_offer(owner, &stored->key_hash, &opened, &line.group);
     line.offer = opened.offer;
     if (err != FC_OK && !fc_group_error_is_fatal(err)) {
         struct fc_entry entry = {0};
@@ -151,9 +152,10 @@ enum fc_err fc_service_own_offers(struct fc_call *call)
     bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
     listing.page.max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX);
     enum fc_err err = open_owner(call, &participant, &listing.owner);
-    for (listing.has_more = listing.owner.has_index; listing.has_more && err == FC_OK;
-         has_after = true) {
+    listing.has_more = listing.owner.has_index;
+    while (listing.has_more && err == FC_OK) {
         err = list_next_batch(&listing, &after, has_after);
+        has_after = true;
     }
     fc_group_owner_finish(&listing.owner);
     if (err != FC_OK) { /* fc_page_end would take FC_E_AGAIN for a full page */
@@ -171,8 +173,11 @@ enum fc_err fc_service_own_export(struct fc_call *call)
     struct fc_hash after, participant = fc_message_get_hash(&call->in);
     bool has_after = fc_message_get_hash_or_nil(&call->in, &after);
     enum fc_err err = open_owner(call, &participant, &listing.owner);
-    for (listing.has_more = true; listing.has_more && err == FC_OK; has_after = true)
+    listing.has_more = true;
+    while (listing.has_more && err == FC_OK) {
         err = list_next_batch(&listing, &after, has_after);
+        has_after = true;
+    }
 
     fc_pack_array(&call->body, 5);
     fc_pack_bin(&call->body, fc_buf_span(&listing.page.items));
@@ -193,10 +198,12 @@ enum fc_err fc_service_own_offer(struct fc_call *call)
     struct fc_hash participant = fc_message_get_hash(&call->in);
     struct fc_hash key_hash = fc_message_get_hash(&call->in);
     enum fc_err err = open_owner(call, &participant, &owner);
+    if (err == FC_OK && !owner.has_index)
+        err = FC_E_MISSING;
     if (err == FC_OK) {
         struct fc_restricted_id id = fc_group_owner_offer_id(&owner, &key_hash);
         struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
-        err = owner.has_index ? fc_group_owner_entry(&owner, &stored, &entry) : FC_E_MISSING;
+        err = fc_group_owner_entry(&owner, &stored, &entry);
     }
     if (err == FC_OK)
         err = put_offer(&owner, &entry, true, &call->body);
@@ -248,7 +255,8 @@ enum fc_err fc_service_groups(struct fc_call *call)
         err = fc_group_owner_load(&owner, &owner.index.members[i].participant, &group, &is_stale);
         if (err == FC_OK)
             memcpy(names[count++], group.name, sizeof *names);
-        err = fc_group_error_is_fatal(err) || err == FC_E_AGAIN ? err : FC_OK;
+        if (!fc_group_error_is_fatal(err) && err != FC_E_AGAIN)
+            err = FC_OK; /* skip a group that cannot be opened */
         fc_restricted_group_finish(&group);
     }
 
@@ -326,8 +334,10 @@ enum fc_err fc_service_group(struct fc_call *call)
     char *name = (char *)fc_span_dup(fc_unpack_str(&call->in, FC_TEXT_BYTES_MAX));
     bool is_stale, is_built_in = name && strcmp(name, FC_GROUP_OF_MEMBERS) == 0;
     enum fc_err err = open_owner(call, &participant, &owner);
+    if (err == FC_OK && !name)
+        err = FC_E_NOMEM;
     if (err == FC_OK)
-        err = name ? fc_group_owner_load_named(&owner, name, &group, &is_stale) : FC_E_NOMEM;
+        err = fc_group_owner_load_named(&owner, name, &group, &is_stale);
     if (err == FC_E_ARG && is_built_in) { /* it has not been used yet */
         (void)snprintf(group.name, sizeof group.name, "%s", name);
         call->text[0] = '\0';

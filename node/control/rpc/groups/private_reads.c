@@ -183,8 +183,11 @@ static enum fc_err handle_verdict(struct fc_call *call)
     enum fc_verdict state;
     size_t source;
     enum fc_err err = peek_source(call, &source);
-    if (err != FC_OK || source == call->view_count)
-        return err == FC_OK ? fc_service_verdict(call) : err;
+    if (err != FC_OK)
+        return err;
+    if (source == call->view_count)
+        return fc_service_verdict(call);
+
     /* Looking up a dummy entry shows whether any rules are in force. */
     err = fc_verdict_of(call->replica, &nobody, &nobody, &state);
     fc_pack_array(&call->body, 1);
@@ -247,8 +250,10 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
     uint64_t verb = fc_unpack_uint(&call->in, INT16_MAX);
     struct fc_span arguments = fc_unpack_bin(&call->in, FC_REQUEST_BYTES_MAX);
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK || !has_views(call))
-        return err == FC_OK ? FC_E_DENIED : err;
+    if (err != FC_OK)
+        return err;
+    if (!has_views(call))
+        return FC_E_DENIED;
 
     fc_service_refresh_offers(call->service);
     uint64_t deadline_us = call->service->core ? fc_clock_mono_us() + PREPARE_US : UINT64_MAX;
