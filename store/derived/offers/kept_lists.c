@@ -2,6 +2,7 @@
 
 #include "store/util/pack.h"
 
+/* A key's prefix is 'S' and the name's scope (8 bytes) and id (4). The digest follows. */
 enum { PREFIX_BYTES = 13, KEY_BYTES = PREFIX_BYTES + 32, DATE_BYTES = 8 };
 
 static void put_prefix(uint8_t out[PREFIX_BYTES], struct fc_offer_name name)

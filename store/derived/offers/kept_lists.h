@@ -1,6 +1,6 @@
-/* The replica's own copies of trusted status lists that revoke something. They count like carried
- * ones, so a carrier that deletes the newest list undoes no revocation, and the node can publish it
- * again. They are in table LOCAL, which outlives the index.
+/* The replica's own copies of trusted status lists that revoke something. They count like lists
+ * that a feed carries, so deleting the newest list from its feed undoes no revocation, and the node
+ * can publish it again. They are in table LOCAL, which outlives the index.
  *
  * 'S' the list's name, its digest -> its date, the credential */
 #ifndef FC_STORE_DERIVED_OFFERS_KEPT_LISTS_H
@@ -15,13 +15,14 @@ struct fc_kept_list {
     struct fc_span credential;
 };
 
-/* Appends one to those that a job wants kept. */
+/* Encodes a list and appends it to `lists`, the buffer in which a job collects them. */
 void fc_kept_list_append(struct fc_buf *lists, const struct fc_kept_list *list);
-/* Stores them, and deletes older versions. Needs the write transaction. */
+/* Stores the lists in such a buffer, and deletes their older versions. Needs the write
+ * transaction. */
 FC_MUST_USE enum fc_err fc_kept_lists_write(struct fc_replica *replica, struct fc_span lists);
 
-/* Appends a struct fc_kept_list for each version of a list or, with NULL, of all lists. Their
- * credentials are borrowed from the store. */
+/* Appends a struct fc_kept_list for each version of the named list, or of all lists if `name` is
+ * NULL. Their credentials are borrowed from the store. */
 FC_MUST_USE enum fc_err fc_kept_lists_find(struct fc_txn *txn, const struct fc_offer_name *name,
                                            struct fc_buf *out);
 

@@ -8,7 +8,7 @@
 #include "store/util/json/base64.h"
 #include "store/util/limits.h"
 
-static const char *text_named(const struct fc_json_view *object, const char *name)
+static const char *member_text_or_id(const struct fc_json_view *object, const char *name)
 {
     const struct fc_json_view *value = fc_json_view_first(fc_member_named(object, name));
     return fc_json_view_is_object(value) ? fc_member_id(value) : fc_json_view_text(value);
@@ -27,14 +27,15 @@ static bool has_type(const struct fc_signed_credential *credential, const char *
 
 /* -- listed credentials ------------------------------------------------------------------------ */
 
-/* "sha256-" and hex, as clearing houses write it, or base64, as Subresource Integrity does. */
+/* Reads "sha256-" followed by hex, as clearing houses write it, or by base64, as in Subresource
+ * Integrity. Returns false if there is no such digest. */
 static bool read_digest(const struct fc_json_view *item, struct fc_hash *out)
 {
     static const char prefix[] = "sha256-";
-    const char *text = text_named(item, "digestSRI");
+    const char *text = member_text_or_id(item, "digestSRI");
     struct fc_buf bytes = {0};
     if (!text)
-        text = text_named(item, "integrity");
+        text = member_text_or_id(item, "integrity");
     if (!text || strncmp(text, prefix, strlen(prefix)) != 0)
         return false;
     text += strlen(prefix);
@@ -51,17 +52,18 @@ struct item_types {
     bool offer, other, level_1;
 };
 
-/* Some engines join several types with commas. */
-static void note_types(const char *text, struct item_types *types)
+/* Adds the types in `text` to `types`. Some compliance engines join several with commas. */
+static void classify_types(const char *text, struct item_types *types)
 {
     static const char *const generic[] = {"VerifiableCredential", "CompliantCredential",
                                           "compliance", NULL};
     for (struct fc_span rest = fc_span_str(text ? text : ""); rest.len > 0;) {
-        const struct fc_span one = fc_span_take(&rest, ',');
+        const struct fc_span type_name = fc_span_take(&rest, ',');
         char name[FC_KEY_BYTES_MAX];
-        (void)snprintf(name, sizeof name, "%.*s", (int)one.len, (const char *)one.data);
+        (void)snprintf(name, sizeof name, "%.*s", (int)type_name.len, (const char *)type_name.data);
         const char *local = fc_iri_local(name);
         const enum fc_term_class class = fc_vocabulary_class(&(struct fc_stmt_name){NULL, local});
+        /* The classes before FC_CLASS_RESOURCE are kinds of offer. */
         if (class < FC_CLASS_RESOURCE || class == FC_CLASS_PRODUCT)
             types->offer = true;
         else if (!fc_is_one_of(local, generic))
@@ -70,6 +72,7 @@ static void note_types(const char *text, struct item_types *types)
     }
 }
 
+/* Returns false if `json` is not an object with a digest. */
 static bool read_item(const struct fc_json_view *json, struct fc_label_item *out)
 {
     static const char *const names[] = {"type", "@type", "credentialType", NULL};
@@ -81,14 +84,17 @@ static bool read_item(const struct fc_json_view *json, struct fc_label_item *out
             continue;
         for (const struct fc_json_view *type = fc_json_view_first(member); type;
              type = fc_json_view_after(member, type))
-            note_types(fc_json_view_text(type), &types);
+            classify_types(fc_json_view_text(type), &types);
     }
+
     out->id = fc_member_id(json);
     out->may_be_offer = out->id && (types.offer || !types.other);
     out->is_level_1 = types.level_1;
     return true;
 }
 
+/* Collects the listed credentials from all places where labels put them. A label with too many
+ * counts as listing none. */
 static enum fc_err read_items(const struct fc_signed_credential *credential, struct fc_arena *arena,
                               struct fc_label *out)
 {
@@ -97,11 +103,13 @@ static enum fc_err read_items(const struct fc_signed_credential *credential, str
         fc_member_named(subject, "compliantCredentials"), fc_member_named(subject, "evidence"),
         fc_member_named(credential->json, "evidence"),
         fc_json_view_get(credential->json, "credentialSubject")};
+
     size_t capacity = 0;
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         capacity += fc_json_view_count(lists[i]);
     if (capacity > FC_LABEL_ITEMS_MAX + 1)
         return FC_OK;
+
     struct fc_label_item *items = fc_arena_take(arena, (capacity + 1) * sizeof *items);
     if (!items)
         return FC_E_NOMEM;
@@ -129,6 +137,7 @@ static bool read_number(const struct fc_json_view *value, uint64_t *out)
            fc_span_uint(value->text, UINT32_MAX, out);
 }
 
+/* Reads a one-bit revocation or suspension entry. Anything else yields a zeroed, unknown status. */
 static struct fc_label_status read_status(const struct fc_json_view *json, const char *purpose)
 {
     const struct fc_json_view *size = fc_json_view_get(json, "statusSize");
@@ -140,19 +149,20 @@ static struct fc_label_status read_status(const struct fc_json_view *json, const
         !read_number(fc_json_view_get(json, "statusListIndex"), &index) ||
         (size && (!read_number(size, &bits) || bits != 1)))
         return (struct fc_label_status){0};
-    return (struct fc_label_status){text_named(json, "statusListCredential"), (uint32_t)index,
-                                    suspension};
+    return (struct fc_label_status){member_text_or_id(json, "statusListCredential"),
+                                    (uint32_t)index, suspension};
 }
 
 static void read_statuses(const struct fc_json_view *list, struct fc_label *out)
 {
-    static const char *const harmless[] = {"refresh", "message", NULL};
+    static const char *const ignored_purposes[] = {"refresh", "message", NULL};
     for (const struct fc_json_view *json = fc_json_view_first(list); json;
          json = fc_json_view_after(list, json)) {
-        const char *purpose = text_named(json, "statusPurpose");
-        if (fc_is_one_of(purpose, harmless))
+        const char *purpose = member_text_or_id(json, "statusPurpose");
+        if (fc_is_one_of(purpose, ignored_purposes))
             continue;
         if (out->status_count == FC_LABEL_STATUSES_MAX) {
+            /* There are too many to check, so make the status unknown. */
             out->statuses[0] = (struct fc_label_status){0};
             return;
         }
@@ -183,7 +193,7 @@ static bool is_tagus_compliance(const struct fc_signed_credential *credential)
 const char *fc_label_assigned_to(const struct fc_signed_credential *credential)
 {
     return has_type(credential, "ServiceOfferingLabelLevel1")
-               ? text_named(first_subject(credential), "assignedTo")
+               ? member_text_or_id(first_subject(credential), "assignedTo")
                : NULL;
 }
 
@@ -197,12 +207,13 @@ enum fc_err fc_label_read(const struct fc_signed_credential *credential, struct 
 {
     const struct fc_json_view *subject = first_subject(credential);
     const char *assigned = fc_label_assigned_to(credential);
-    const char *level = text_named(subject, "labelLevel");
+    const char *level = member_text_or_id(subject, "labelLevel");
     *out = (struct fc_label){.subject = assigned ? assigned : fc_member_id(subject)};
     if (assigned) {
         out->scheme = scheme_of_level("L1");
         return FC_OK;
     }
+
     if (has_type(credential, "LabelCredential"))
         out->scheme = scheme_of_level(level);
     else if (has_type(credential, "ComplianceCredential") || is_tagus_compliance(credential))
@@ -230,6 +241,7 @@ bool fc_list_credential_read(const struct fc_signed_credential *credential,
             fc_member_has_type(subject, "StatusList2021"));
 }
 
+/* Allows "@id", "@type", and terms with no prefix or with "gx:". */
 static bool is_plain_name(const char *name)
 {
     if (name[0] == '@')

@@ -1,5 +1,6 @@
-/* Reads Gaia-X labels and status lists from a credential's JSON, as it was signed. No context is
- * applied, so every node reads the same. */
+/* Reads Gaia-X labels and status lists from a credential's JSON, as it was signed. No JSON-LD
+ * context is applied, so every node reads the same. Tagus is an older release of Gaia-X, and DOME
+ * is a marketplace that issues labels. */
 #ifndef FC_STORE_DERIVED_OFFERS_LABEL_H
 #define FC_STORE_DERIVED_OFFERS_LABEL_H
 
@@ -12,26 +13,29 @@ struct fc_label_item { /* a credential that the label lists */
     const char *id;    /* may be NULL */
     struct fc_hash digest;
     bool may_be_offer; /* by the type that the label gives it */
-    bool is_level_1;   /* Tagus: the provider's answers for that level, which name an offer */
+    bool is_level_1;   /* it holds the provider's answers for Tagus level 1 */
 };
+/* A credentialStatus entry: the bit in a status list that revokes or suspends the label. */
 struct fc_label_status {
-    const char *list; /* NULL: the entry cannot be read, so the status is never known */
+    const char *list; /* the list's URL; NULL if unreadable, so the status is never known */
     uint32_t index;
     bool suspension;
 };
 struct fc_label {
-    const struct fc_code *scheme;      /* NULL: its level is unknown */
-    const char *subject;               /* or what it is assigned to; may be NULL */
+    const struct fc_code *scheme;      /* NULL if its level is unknown */
+    const char *subject;               /* its subject, or what it is assigned to; may be NULL */
     const struct fc_label_item *items; /* only those with a digest */
     uint32_t item_count;
     struct fc_label_status statuses[FC_LABEL_STATUSES_MAX];
     uint32_t status_count;
 };
-/* The result lives in the arena. FC_E_FORMAT: it is no label. FC_E_NOMEM. */
+/* Reads a label into the arena. Returns FC_E_FORMAT if the credential is not a label, or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_label_read(const struct fc_signed_credential *credential,
                                       struct fc_arena *arena, struct fc_label *out);
 bool fc_label_lists(const struct fc_label *label, const struct fc_hash *digest);
-/* The offer that the provider's answers for a Tagus level are about; NULL: it is no such thing. */
+/* If the credential holds a provider's answers for Tagus level 1, returns the id of the offer that
+ * they are about. Otherwise returns NULL. */
 const char *fc_label_assigned_to(const struct fc_signed_credential *credential);
 /* Whether a key is that of a product specification in DOME, which its labels are about. */
 bool fc_is_specification(const char *key);
@@ -40,7 +44,7 @@ struct fc_list_credential {
     const char *encoded;
     bool revocation, suspension; /* its purposes */
 };
-/* False: it is no status list with an id and an issuer. */
+/* Reads a status list. Returns false if the credential is not one, or lacks an id or an issuer. */
 bool fc_list_credential_read(const struct fc_signed_credential *credential,
                              struct fc_list_credential *out);
 

@@ -1,20 +1,22 @@
+/* The forecast has two passes. The first compares the credentials in each changed entry before and
+ * after. The second checks the labels of the offers that depend on those entries. */
 #include "store/derived/offers/label_forecast.h"
 
 #include "store/derived/offers/attested_scan.h"
 #include "store/derived/offers/label.h"
 #include "store/util/sorted.h"
 
-/* An entry that no longer has a label for an offer; both as H(key). */
-struct dropped {
+/* The key hashes of an offer, and of an entry that no longer carries a label for it. */
+struct dropped_label {
     struct fc_hash offer, carrier;
 };
 
 struct effects {
     const struct fc_label_forecast *forecast;
-    struct fc_buf edited, deleted; /* H(key) */
-    struct fc_buf dropped;
-    struct fc_buf keys; /* by which the offers are found */
-    struct fc_buf held;
+    struct fc_buf edited, deleted; /* arrays of key hashes */
+    struct fc_buf dropped;         /* an array of struct dropped_label */
+    struct fc_buf keys;            /* the key hashes by which the affected offers are found */
+    struct fc_buf stored_content;
     struct fc_arena arena;
 };
 
@@ -97,7 +99,7 @@ static void add_differences(struct effects *effects, const struct fc_hash *key_h
     for (size_t i = 0; i < before->labelled.len / sizeof *offers; i++) {
         if (has_hash(&after->labelled, &offers[i]))
             continue;
-        const struct dropped dropped = {offers[i], *key_hash};
+        const struct dropped_label dropped = {offers[i], *key_hash};
         fc_buf_append(&effects->dropped, &dropped, sizeof dropped);
         fc_buf_append(&effects->keys, &offers[i], sizeof offers[i]);
     }
@@ -111,15 +113,17 @@ static enum fc_err add_change(struct effects *effects, struct fc_replica *replic
         return FC_OK;
     if (change->kind == FC_OP_DELETE)
         fc_buf_append(&effects->deleted, &change->key_hash, sizeof change->key_hash);
-    fc_buf_clear(&effects->held);
+
+    fc_buf_clear(&effects->stored_content);
     enum fc_err err = fc_replica_content(replica, &effects->forecast->participant,
-                                         &change->key_hash, &effects->held);
+                                         &change->key_hash, &effects->stored_content);
     if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT)
         return FC_OK;
-    if (err != FC_OK || fc_span_eq(fc_buf_span(&effects->held), change->document))
+    if (err != FC_OK || fc_span_eq(fc_buf_span(&effects->stored_content), change->document))
         return err;
+
     fc_arena_clear(&effects->arena);
-    err = summarise(fc_buf_span(&effects->held), &effects->arena, &before);
+    err = summarise(fc_buf_span(&effects->stored_content), &effects->arena, &before);
     if (err == FC_OK)
         err = summarise(change->document, &effects->arena, &after);
     if (err == FC_OK)
@@ -133,13 +137,13 @@ static enum fc_err add_change(struct effects *effects, struct fc_replica *replic
 
 static int compare_dropped(const void *a, const void *b)
 {
-    return memcmp(a, b, sizeof(struct dropped));
+    return memcmp(a, b, sizeof(struct dropped_label));
 }
 
-static bool counts(const struct fc_attestation *one, uint64_t now_ms)
+static bool is_valid_or_future_label(const struct fc_attestation *attestation, uint64_t now_ms)
 {
-    const enum fc_attestation_state state = fc_attestation_state(one, now_ms);
-    return one->kind == FC_ATTESTATION_LABEL &&
+    const enum fc_attestation_state state = fc_attestation_state(attestation, now_ms);
+    return attestation->kind == FC_ATTESTATION_LABEL &&
            (state == FC_ATTESTATION_CURRENT || state == FC_ATTESTATION_NOT_YET);
 }
 
@@ -148,12 +152,13 @@ static bool is_dropped(const struct effects *effects, const struct fc_attested_o
 {
     if (effects->dropped.len == 0 || !fc_hash_eq(&label->participant, &offer->participant))
         return false;
-    const struct dropped pair = {offer->key_hash, fc_key_hash(fc_span_str(label->key))};
+    const struct dropped_label pair = {offer->key_hash, fc_key_hash(fc_span_str(label->key))};
     return bsearch(&pair, effects->dropped.data, effects->dropped.len / sizeof pair, sizeof pair,
                    compare_dropped);
 }
 
-/* Deleting a label that has been renewed loses nothing. */
+/* Whether another current label for the scheme remains: deleting a label that has been renewed
+ * loses nothing. */
 static bool keeps_scheme(const struct effects *effects, const struct fc_attested_offer *offer,
                          const struct fc_code *scheme)
 {
@@ -167,8 +172,8 @@ static bool keeps_scheme(const struct effects *effects, const struct fc_attested
     return false;
 }
 
-/* Sets the cause and the entry, if the offer's text changes. A linked entry that goes only leaves
- * its facts unknown. */
+/* Returns true, and sets the loss's cause and entry, if the offer or an entry that it links is
+ * edited. Deleting a linked entry does not count, as that only leaves its facts unknown. */
 static bool find_edit(const struct effects *effects, struct fc_forecast_loss *loss)
 {
     struct fc_span rest = loss->offer->supplement;
@@ -199,7 +204,7 @@ static enum fc_err check_offer(void *ctx, const struct fc_attested_offer *offer)
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < offer->attestations.count && err == FC_OK; i++) {
         loss.label = &offer->attestations.items[i];
-        if (!counts(loss.label, forecast->now_ms))
+        if (!is_valid_or_future_label(loss.label, forecast->now_ms))
             continue;
         if (!is_edited)
             loss.entry = fc_span_str(loss.label->key);
@@ -215,7 +220,7 @@ static enum fc_err check_offers(struct effects *effects, struct fc_replica *repl
     if (effects->edited.failed || effects->deleted.failed || effects->dropped.failed ||
         effects->keys.failed)
         return FC_E_NOMEM;
-    const size_t size = sizeof(struct dropped);
+    const size_t size = sizeof(struct dropped_label);
     sort_hashes(&effects->edited);
     sort_hashes(&effects->deleted);
     effects->dropped.len = size * fc_sort_unique(effects->dropped.data, effects->dropped.len / size,
@@ -239,7 +244,7 @@ enum fc_err fc_label_forecast_run(const struct fc_label_forecast *forecast,
     fc_buf_finish(&effects.deleted);
     fc_buf_finish(&effects.dropped);
     fc_buf_finish(&effects.keys);
-    fc_buf_finish(&effects.held);
+    fc_buf_finish(&effects.stored_content);
     fc_arena_finish(&effects.arena);
     return err;
 }

@@ -22,6 +22,7 @@ static const struct unmerged *unmerged_of(const struct fc_offer_layer *layer, si
     return (const struct unmerged *)(const void *)layer->unmerged.data;
 }
 
+/* Adds a document to the layer's sets from its PENDING row, if it is visible. */
 static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, struct fc_span row)
 {
     struct fc_index_generation feed;
@@ -34,6 +35,7 @@ static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, stru
         err = fc_index_generation_get(layer->txn, terms.generation, &feed);
     if (err != FC_OK || !fc_index_seen(&feed, terms.version))
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+
     fc_docs_add(layer->seen, doc);
     if (terms.status == FC_STATUS_ACTIVE)
         fc_docs_add(layer->active, doc);
@@ -46,11 +48,13 @@ static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, stru
         else if (tag == FC_TAG_NUMBER)
             fc_terms_number(bytes, columns);
     }
-    const struct unmerged one = {doc, terms.generation, columns[FC_COLUMN_SUBJECT]};
-    fc_buf_append(&layer->unmerged, &one, sizeof one);
+
+    const struct unmerged item = {doc, terms.generation, columns[FC_COLUMN_SUBJECT]};
+    fc_buf_append(&layer->unmerged, &item, sizeof item);
     return fc_buf_check(&layer->unmerged);
 }
 
+/* Reads the visible documents that have a facet or filter value, from the merged bitmaps. */
 static enum fc_err read_merged(struct fc_offer_layer *layer, uint8_t tag, struct fc_span value,
                                struct fc_docs *docs)
 {
@@ -78,6 +82,7 @@ static enum fc_err read_sets(struct fc_offer_layer *layer)
         err = read_merged(layer, FC_TAG_FILTER, fc_span(&supporting, 1), layer->supporting);
     if (err != FC_OK)
         return err;
+
     struct fc_kv_scan scan = fc_kv_scan(layer->txn, FC_TABLE_INDEX, fc_span(&pending, 1));
     while (fc_kv_scan_next(&scan) && scan.key.len == 5)
         scan.err = add_unmerged(layer, fc_get_be32(scan.key.data + 1), scan.value);
@@ -123,17 +128,17 @@ void fc_layer_close(struct fc_offer_layer *layer)
 
 enum fc_err fc_layer_locate(struct fc_offer_layer *layer, uint32_t doc, struct fc_stored_entry *out)
 {
-    struct fc_index_doc place;
+    struct fc_index_doc location;
     struct fc_index_generation feed;
-    enum fc_err err = fc_index_doc_get(layer->txn, doc, &place);
+    enum fc_err err = fc_index_doc_get(layer->txn, doc, &location);
     if (err == FC_OK)
-        err = fc_index_generation_get(layer->txn, place.generation, &feed);
+        err = fc_index_generation_get(layer->txn, location.generation, &feed);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     *out = (struct fc_stored_entry){.doc = doc,
-                                    .generation = place.generation,
+                                    .generation = location.generation,
                                     .participant = feed.participant,
-                                    .entry.key_hash = place.key_hash};
+                                    .entry.key_hash = location.key_hash};
     return FC_OK;
 }
 
@@ -148,6 +153,7 @@ static enum fc_err read_content(struct fc_offer_layer *layer, struct fc_arena *a
         err = fc_entry_frame(layer->txn, out->generation, &out->entry, &frame);
     if (err != FC_OK || frame.len == 0)
         return err;
+
     fc_buf_clear(&layer->hold);
     err = fc_content_unpack(codec, frame, (size_t)out->entry.size, &layer->hold);
     if (err != FC_OK || layer->hold.len == 0)
@@ -163,11 +169,13 @@ enum fc_err fc_layer_read(struct fc_offer_layer *layer, uint32_t doc, size_t byt
     enum fc_err err = fc_layer_locate(layer, doc, out);
     if (err != FC_OK)
         return err;
+
     const struct fc_hash key_hash = out->entry.key_hash;
     fc_buf_clear(&layer->hold);
     err = fc_entry_get(layer->txn, out->generation, &key_hash, &layer->hold, &out->entry);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+
     out->key = fc_arena_copy(arena, out->entry.key);
     out->entry.key.data = (const uint8_t *)out->key;
     out->entry.media_type.data = (const uint8_t *)fc_arena_copy(arena, out->entry.media_type);
@@ -210,8 +218,9 @@ enum fc_err fc_layer_feed(struct fc_offer_layer *layer, uint32_t generation, str
 
 /* -- subjects ---------------------------------------------------------------------------------- */
 
+/* Caches the page of the subject column that was read last. */
 struct column_page {
-    uint32_t number; /* + 1; 0: none has been read */
+    uint32_t number; /* the page's number plus 1, or 0 if none has been read */
     struct fc_span values;
 };
 
@@ -228,6 +237,7 @@ static enum fc_err read_subject(struct fc_offer_layer *layer, struct column_page
         *subject = unmerged[at].subject;
         return FC_OK;
     }
+
     enum fc_err err = FC_OK;
     if (page->number != (doc / FC_COLUMN_PAGE) + 1) {
         page->number = (doc / FC_COLUMN_PAGE) + 1;
@@ -242,8 +252,8 @@ enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t doc, uint32_
     return read_subject(layer, &(struct column_page){0}, doc, subject);
 }
 
-static uint32_t look_up(const struct fc_hash_table *table, uint32_t subject,
-                        uint32_t docs[FC_SAME_SUBJECT_MAX])
+static uint32_t find_in_table(const struct fc_hash_table *table, uint32_t subject,
+                              uint32_t docs[FC_SAME_SUBJECT_MAX])
 {
     struct fc_hash_probe probe = fc_hash_table_probe(table, subject);
     uint32_t count = 0;
@@ -252,7 +262,7 @@ static uint32_t look_up(const struct fc_hash_table *table, uint32_t subject,
     return count;
 }
 
-static enum fc_err load_subjects(struct fc_offer_layer *layer, struct feed_subjects *feed)
+static enum fc_err build_subject_table(struct fc_offer_layer *layer, struct feed_subjects *feed)
 {
     struct column_page page = {0};
     enum fc_err err = FC_OK;
@@ -260,7 +270,7 @@ static enum fc_err load_subjects(struct fc_offer_layer *layer, struct feed_subje
          err == FC_OK && fc_doc_walk_next(&walk);) {
         uint32_t subject, same[FC_SAME_SUBJECT_MAX];
         err = read_subject(layer, &page, walk.doc, &subject);
-        if (subject == 0 || look_up(&feed->docs, subject, same) == FC_SAME_SUBJECT_MAX)
+        if (subject == 0 || find_in_table(&feed->docs, subject, same) == FC_SAME_SUBJECT_MAX)
             continue;
         err = fc_hash_table_reserve(&feed->docs, 1);
         if (err == FC_OK)
@@ -310,9 +320,9 @@ static enum fc_err scan_subjects(struct fc_offer_layer *layer, const struct feed
     return err;
 }
 
-/* `*out` is valid until the next call. */
-static enum fc_err subjects_of(struct fc_offer_layer *layer, uint32_t generation,
-                               struct feed_subjects **out)
+/* Finds or creates a feed's cache entry. `*out` is valid until the next call. */
+static enum fc_err get_feed_subjects(struct fc_offer_layer *layer, uint32_t generation,
+                                     struct feed_subjects **out)
 {
     struct feed_subjects *feeds = (struct feed_subjects *)(void *)layer->subjects.data;
     for (size_t i = 0; i < layer->subjects.len / sizeof *feeds; i++) {
@@ -332,14 +342,14 @@ enum fc_err fc_layer_by_subject(struct fc_offer_layer *layer, uint32_t generatio
                                 uint32_t docs[FC_SAME_SUBJECT_MAX], uint32_t *count)
 {
     struct feed_subjects *feed;
-    enum fc_err err = subjects_of(layer, generation, &feed);
+    enum fc_err err = get_feed_subjects(layer, generation, &feed);
     *count = 0;
     if (err != FC_OK || subject == 0)
         return err;
     if (++feed->lookups < SCANS_BEFORE_TABLE)
         return scan_subjects(layer, feed, subject, docs, count);
     if (feed->lookups == SCANS_BEFORE_TABLE)
-        err = load_subjects(layer, feed);
-    *count = look_up(&feed->docs, subject, docs);
+        err = build_subject_table(layer, feed);
+    *count = find_in_table(&feed->docs, subject, docs);
     return err;
 }

@@ -8,17 +8,20 @@
 
 enum { FC_SAME_SUBJECT_MAX = 16 }; /* entries of a feed that are found by one subject */
 
-struct fc_offer_layer { /* all zero: closed */
+struct fc_offer_layer { /* a zeroed layer is closed */
     struct fc_replica *replica;
-    struct fc_txn *txn; /* as the index sees it */
-    struct fc_docs *seen;
-    struct fc_docs *active, *follow_up, *supporting; /* of those */
+    struct fc_txn *txn;   /* a read transaction, through fc_index_view */
+    struct fc_docs *seen; /* the visible documents */
+    /* Subsets of the visible documents: those with the status active, and those that the analyser
+     * marked FC_FILTER_FOLLOW_UP (they need a job) or FC_FILTER_SUPPORTING. */
+    struct fc_docs *active, *follow_up, *supporting;
     /* Private: */
     struct fc_replica_read read;
     struct fc_kv_prefix_view side;
     struct fc_buf unmerged, subjects, hold;
 };
-/* The index is ready. Close the layer also after an error. */
+/* Opens a snapshot of a replica, whose index must be ready. Close the layer even after a
+ * failure. */
 FC_MUST_USE enum fc_err fc_layer_open(struct fc_offer_layer *layer, struct fc_replica *replica);
 void fc_layer_close(struct fc_offer_layer *layer);
 
@@ -27,29 +30,31 @@ struct fc_stored_entry {
     struct fc_hash participant;
     struct fc_entry entry;
     const char *key;
-    struct fc_span content; /* empty: it is not here, or damaged */
+    struct fc_span content; /* empty if it is absent, damaged or left out */
 };
-/* Sets the numbers, the participant and `entry.key_hash` of a visible document. */
+/* Sets only `doc`, `generation`, `participant` and `entry.key_hash`, for a visible document. */
 FC_MUST_USE enum fc_err fc_layer_locate(struct fc_offer_layer *layer, uint32_t doc,
                                         struct fc_stored_entry *out);
-/* Sets all of it, in the arena. A content above `bytes_max` is left out. */
+/* Reads a whole entry into the arena. A content larger than `bytes_max` is left out. */
 FC_MUST_USE enum fc_err fc_layer_read(struct fc_offer_layer *layer, uint32_t doc, size_t bytes_max,
                                       struct fc_arena *arena, struct fc_stored_entry *out);
 
-/* The generation of a participant's feed; 0: it has none here. */
+/* Finds the generation of a participant's feed, or 0 if this layer has no such feed. */
 FC_MUST_USE enum fc_err fc_layer_generation(struct fc_offer_layer *layer,
                                             const struct fc_hash *participant,
                                             uint32_t *generation);
-/* FC_E_MISSING: the feed has no such visible entry. */
+/* Finds an entry's document. Returns FC_E_MISSING if the feed has no such visible entry. */
 FC_MUST_USE enum fc_err fc_layer_find(struct fc_offer_layer *layer, uint32_t generation,
                                       const struct fc_hash *key_hash, uint32_t *doc);
-/* The visible documents of a feed; the caller destroys them. */
+/* Creates the set of a feed's visible documents. The caller destroys it, even after a failure. */
 FC_MUST_USE enum fc_err fc_layer_feed(struct fc_offer_layer *layer, uint32_t generation,
                                       struct fc_docs **docs);
-/* fc_column_of_subject of a document's subject; 0 if that is its key, or it has none. */
+/* Reads the hash (fc_column_of_subject) of a document's subject. It is 0 if the document has no
+ * subject, or that is its key. */
 FC_MUST_USE enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t doc,
                                          uint32_t *subject);
-/* The visible documents of a feed with that value. There may be more if the list is full. */
+/* Lists a feed's visible documents with this subject hash. There may be more if the list is
+ * full. */
 FC_MUST_USE enum fc_err fc_layer_by_subject(struct fc_offer_layer *layer, uint32_t generation,
                                             uint32_t subject, uint32_t docs[FC_SAME_SUBJECT_MAX],
                                             uint32_t *count);

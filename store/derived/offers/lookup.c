@@ -14,28 +14,30 @@ static bool is_ready(const struct fc_replica *replica)
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
-/* FC_E_MISSING: it is gone, hidden or withheld. The entry's spans are not valid. */
+/* Returns FC_E_MISSING if the entry is gone, hidden or withheld. The spans in `entry` must not be
+ * used. */
 static enum fc_err find_shown(struct fc_replica *replica, const struct fc_hash *participant,
                               struct fc_span key, struct fc_entry *entry)
 {
     const struct fc_hash key_hash = fc_key_hash(key);
-    struct fc_buf hold = {0};
-    enum fc_err err = fc_replica_entry(replica, participant, &key_hash, &hold, entry);
-    fc_buf_finish(&hold);
+    struct fc_buf entry_buf = {0};
+    enum fc_err err = fc_replica_entry(replica, participant, &key_hash, &entry_buf, entry);
+    fc_buf_finish(&entry_buf);
     if (err == FC_OK && (entry->state != FC_CONTENT_PRESENT ||
                          fc_replica_hidden(replica, participant, entry->version)))
         err = FC_E_MISSING;
     return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
-/* `*whole`: no linked entry was left out. */
-static enum fc_err copy_current(struct fc_replica *replica, const struct fc_hash *participant,
-                                struct fc_span rest, struct fc_buf *out, bool *whole)
+/* Copies the linked entries of a supplement that are still visible, active and unchanged. Sets
+ * `*complete` if none was left out. */
+static enum fc_err copy_current_links(struct fc_replica *replica, const struct fc_hash *participant,
+                                      struct fc_span rest, struct fc_buf *out, bool *complete)
 {
     struct fc_replica *public = replica->derived ? replica->source : replica;
     struct fc_linked_entry linked;
     enum fc_err err = FC_OK;
-    *whole = true;
+    *complete = true;
     while (err == FC_OK && fc_supplement_next(&rest, &linked)) {
         struct fc_entry entry;
         err = find_shown(linked.is_restricted ? replica : public, participant, linked.key, &entry);
@@ -43,7 +45,7 @@ static enum fc_err copy_current(struct fc_replica *replica, const struct fc_hash
             fc_hash_eq(&entry.commitment, &linked.commitment))
             fc_supplement_append(out, &linked);
         else
-            *whole = false;
+            *complete = false;
         if (err == FC_E_MISSING)
             err = FC_OK;
     }
@@ -52,31 +54,35 @@ static enum fc_err copy_current(struct fc_replica *replica, const struct fc_hash
 
 static enum fc_err get_supplement(struct fc_replica *replica, struct fc_txn *txn,
                                   uint32_t generation, const struct fc_hash *key_hash,
-                                  struct fc_buf *out, bool *whole)
+                                  struct fc_buf *out, bool *complete)
 {
     struct fc_index_generation feed;
     struct fc_span stored;
     fc_buf_clear(out);
-    *whole = true;
+    *complete = true;
     enum fc_err err = fc_supplement_get(txn, generation, key_hash, &stored);
     if (err != FC_OK || stored.len == 0)
         return err;
     err = fc_index_generation_get(txn, generation, &feed);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    return copy_current(replica, &feed.participant, stored, out, whole);
+    return copy_current_links(replica, &feed.participant, stored, out, complete);
 }
 
-static enum fc_err find_carrier(struct fc_replica *replica, const struct fc_attestation *one)
+static enum fc_err find_carrier(struct fc_replica *replica,
+                                const struct fc_attestation *attestation)
 {
     struct fc_entry entry;
-    const enum fc_err err = find_shown(replica, &one->participant, fc_span_str(one->key), &entry);
+    const enum fc_err err =
+        find_shown(replica, &attestation->participant, fc_span_str(attestation->key), &entry);
     if (err != FC_E_MISSING || !replica->derived)
         return err;
-    return find_shown(replica->source, &one->participant, fc_span_str(one->key), &entry);
+    return find_shown(replica->source, &attestation->participant, fc_span_str(attestation->key),
+                      &entry);
 }
 
-/* Without one of the entries that it covers, a label is not shown until it is checked again. */
+/* Copies the attestations whose carrier is still visible. `with_labels` is false if an entry that a
+ * label covers has changed, which hides the label until it is checked again. */
 static enum fc_err copy_attestations(struct fc_replica *replica, struct fc_span stored,
                                      bool with_labels, struct fc_buf *out)
 {
@@ -101,14 +107,15 @@ enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *tx
                                    struct fc_offer_extras *out)
 {
     struct fc_span stored = {0};
-    bool whole;
+    bool complete;
     fc_buf_clear(&out->attestations);
-    enum fc_err err = get_supplement(replica, txn, generation, key_hash, &out->supplement, &whole);
+    enum fc_err err =
+        get_supplement(replica, txn, generation, key_hash, &out->supplement, &complete);
     if (err == FC_OK)
         err = fc_offer_row_get(txn, fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, doc), &stored);
     if (err != FC_OK || stored.len == 0)
         return err;
-    return copy_attestations(replica, stored, whole, &out->attestations);
+    return copy_attestations(replica, stored, complete, &out->attestations);
 }
 
 enum fc_err fc_offer_extras_get(struct fc_replica *replica, const struct fc_hash *participant,
@@ -119,6 +126,7 @@ enum fc_err fc_offer_extras_get(struct fc_replica *replica, const struct fc_hash
     struct fc_kv_prefix_view side;
     fc_buf_clear(&out->supplement);
     fc_buf_clear(&out->attestations);
+
     enum fc_err err =
         is_ready(replica) ? fc_replica_row_seen(replica, participant, &row) : FC_E_MISSING;
     if (err == FC_OK)
@@ -181,6 +189,7 @@ enum fc_err fc_offer_is_pending(struct fc_replica *replica, const struct fc_hash
     *pending = false;
     if (!is_ready(replica))
         return FC_OK;
+
     enum fc_err err = fc_offer_run_open(&run, replica, NULL);
     if (err == FC_OK)
         err = fc_layer_generation(run.layers, participant, &generation);
@@ -201,7 +210,7 @@ enum fc_err fc_offer_is_pending(struct fc_replica *replica, const struct fc_hash
 struct listing {
     struct fc_offer_run run;
     struct fc_arena arena;
-    const struct fc_hash *keys; /* sorted; NULL: all offers are listed */
+    const struct fc_hash *keys; /* sorted; NULL to list all offers */
     size_t key_count;
     fc_attested_offer_each *each;
     void *ctx;
@@ -213,7 +222,8 @@ static bool is_among_keys(const struct listing *listing, struct fc_span key)
     return bsearch(&hash, listing->keys, listing->key_count, sizeof hash, fc_compare_hashes);
 }
 
-static bool is_bound(const struct listing *listing, const struct fc_attested_offer *offer)
+static bool label_depends_on_keys(const struct listing *listing,
+                                  const struct fc_attested_offer *offer)
 {
     struct fc_span rest = offer->supplement;
     struct fc_linked_entry linked;
@@ -235,10 +245,12 @@ static enum fc_err list_offer(struct listing *listing, uint32_t doc)
         layer->txn, fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, doc), &packed);
     if (err != FC_OK || packed.len == 0)
         return err;
+
     fc_arena_clear(&listing->arena);
     err = fc_layer_read(layer, doc, 0, &listing->arena, &stored);
     if (err != FC_OK)
         return err;
+
     struct fc_attested_offer offer = {
         .participant = stored.participant, .key_hash = stored.entry.key_hash, .key = stored.key};
     err = fc_attestations_unpack(packed, &listing->arena, &offer.attestations);
@@ -246,13 +258,15 @@ static enum fc_err list_offer(struct listing *listing, uint32_t doc)
         err = fc_supplement_get(layer->txn, stored.generation, &offer.key_hash, &offer.supplement);
     if (err != FC_OK)
         return err == FC_E_FORMAT ? FC_E_CORRUPT : err;
-    return !listing->keys || is_bound(listing, &offer) ? listing->each(listing->ctx, &offer)
-                                                       : FC_OK;
+    return !listing->keys || label_depends_on_keys(listing, &offer)
+               ? listing->each(listing->ctx, &offer)
+               : FC_OK;
 }
 
-/* Every offer watches its own key and those that it links. */
-static enum fc_err keep_watchers(struct listing *listing, const struct fc_hash *participant,
-                                 struct fc_docs *docs)
+/* Narrows `docs` to the offers that would become due if the listing's keys changed. Every offer
+ * watches its own key and those that it links. */
+static enum fc_err narrow_to_watchers(struct listing *listing, const struct fc_hash *participant,
+                                      struct fc_docs *docs)
 {
     struct fc_offer_sets sets;
     enum fc_err err = fc_offer_sets_copy(&(struct fc_offer_sets){0}, &sets);
@@ -289,13 +303,14 @@ static enum fc_err list_offers(struct listing *listing, struct fc_replica *repli
     enum fc_err err = has_attestations(replica, &any);
     if (err != FC_OK || !any)
         return err;
+
     err = fc_offer_run_open(&listing->run, replica, NULL);
     if (err == FC_OK)
         err = fc_layer_generation(listing->run.layers, participant, &generation);
     if (err == FC_OK)
         err = fc_layer_feed(listing->run.layers, generation, &docs);
     if (err == FC_OK && listing->keys)
-        err = keep_watchers(listing, participant, docs);
+        err = narrow_to_watchers(listing, participant, docs);
     for (struct fc_doc_walk walk = {.docs = docs}; err == FC_OK && fc_doc_walk_next(&walk);)
         err = list_offer(listing, walk.doc);
     fc_docs_destroy(docs);
@@ -348,24 +363,26 @@ static enum fc_err append_change(struct fc_offer_layer *layer, const uint8_t *nu
     return fc_buf_check(out);
 }
 
-static enum fc_err read_changes(struct fc_offer_layer *layer, struct fc_offer_changes_position *at,
-                                size_t max, struct fc_buf *out, bool *more)
+static enum fc_err read_changes(struct fc_offer_layer *layer,
+                                struct fc_offer_changes_position *position, size_t max,
+                                struct fc_buf *out, bool *more)
 {
     struct fc_offer_counters counters;
     const uint64_t epoch = layer->replica->index->epoch;
     enum fc_err err = fc_offer_counters_get(layer->txn, &counters);
-    if (at->epoch != epoch || at->serial == 0 || at->serial > counters.changes)
-        *at = (struct fc_offer_changes_position){epoch, counters.changes + 1, 0};
-    for (size_t read = 0; err == FC_OK && at->serial <= counters.changes && read < max; read++) {
+    if (position->epoch != epoch || position->serial == 0 || position->serial > counters.changes)
+        *position = (struct fc_offer_changes_position){epoch, counters.changes + 1, 0};
+    for (size_t read = 0; err == FC_OK && position->serial <= counters.changes && read < max;
+         read++) {
         struct fc_span row;
-        err = fc_offer_row_get(layer->txn, fc_offer_key_numbered(FC_OFFER_ROW_CHANGES, at->serial),
-                               &row);
-        if (err == FC_OK && at->index < row.len / sizeof(uint32_t))
-            err = append_change(layer, row.data + (sizeof(uint32_t) * at->index++), out);
-        if (at->index >= row.len / sizeof(uint32_t))
-            *at = (struct fc_offer_changes_position){epoch, at->serial + 1, 0};
+        err = fc_offer_row_get(layer->txn,
+                               fc_offer_key_numbered(FC_OFFER_ROW_CHANGES, position->serial), &row);
+        if (err == FC_OK && position->index < row.len / sizeof(uint32_t))
+            err = append_change(layer, row.data + (sizeof(uint32_t) * position->index++), out);
+        if (position->index >= row.len / sizeof(uint32_t))
+            *position = (struct fc_offer_changes_position){epoch, position->serial + 1, 0};
     }
-    *more = at->serial <= counters.changes;
+    *more = position->serial <= counters.changes;
     return err;
 }
 

@@ -1,5 +1,5 @@
-/* What readers ask of the stored supplements and attestations. `replica` is a public one or an
- * attached view, and may be a reader's. While its index is not ready, all answers are empty. */
+/* Queries on the stored supplements and attestations. `replica` is a public replica or an attached
+ * view, and may be a reader's. While its index is not ready, all results are empty. */
 #ifndef FC_STORE_DERIVED_OFFERS_LOOKUP_H
 #define FC_STORE_DERIVED_OFFERS_LOOKUP_H
 
@@ -12,12 +12,13 @@
 struct fc_offer_extras { /* all zero is empty */
     struct fc_buf supplement, attestations;
 };
-/* Replaces what `out` held. An entry that is not there has none. */
+/* Replaces the contents of `out`, which the caller finishes. The result is empty if there is no
+ * such entry. */
 FC_MUST_USE enum fc_err fc_offer_extras_get(struct fc_replica *replica,
                                             const struct fc_hash *participant,
                                             const struct fc_hash *key_hash,
                                             struct fc_offer_extras *out);
-/* The same for a document, in a transaction as the index sees it. */
+/* Like fc_offer_extras_get, for a known document. `txn` comes from fc_index_view. */
 FC_MUST_USE enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *txn,
                                                uint32_t doc, uint32_t generation,
                                                const struct fc_hash *key_hash,
@@ -29,7 +30,7 @@ static inline struct fc_document_extras fc_offer_extras_view(const struct fc_off
                                        .attestations = fc_buf_span(&extras->attestations)};
 }
 
-/* Appends, packed, what registers attest about a participant itself. */
+/* Appends to `out` the packed attestations that registers make about a participant itself. */
 FC_MUST_USE enum fc_err fc_holder_attestations(struct fc_replica *replica,
                                                const struct fc_hash *participant,
                                                struct fc_buf *out);
@@ -39,7 +40,7 @@ struct fc_offers_state {
     enum fc_issuers_state issuers;
 };
 FC_MUST_USE enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *out);
-/* Whether this entry is one of them. */
+/* Sets `*pending` if this entry is new, and still to be assembled or checked. */
 FC_MUST_USE enum fc_err fc_offer_is_pending(struct fc_replica *replica,
                                             const struct fc_hash *participant,
                                             const struct fc_hash *key_hash, bool *pending);
@@ -50,26 +51,29 @@ struct fc_attested_offer { /* valid during the callback */
     struct fc_attestations attestations;
     struct fc_span supplement;
 };
-/* Calls back for each visible offer of a participant that has attestations, counting or not. A
- * return other than FC_OK stops and is returned. */
+/* Any result but FC_OK stops the iteration and is returned. */
 typedef enum fc_err fc_attested_offer_each(void *ctx, const struct fc_attested_offer *offer);
+/* Calls `each` for a participant's visible offers that have attestations, valid or not. */
 FC_MUST_USE enum fc_err fc_attested_offers(struct fc_replica *replica,
                                            const struct fc_hash *participant,
                                            fc_attested_offer_each *each, void *ctx);
-/* The same for the offers with a label that counts, whatever its dates, and that a change to one of
- * these entries of the feed would end: the offer's own entry, or one that it links. */
+/* Calls `each` for the offers whose label depends on one of these entries of the feed: the offer's
+ * own entry, or one that it links. Only valid labels are considered, but their dates are
+ * ignored. */
 FC_MUST_USE enum fc_err fc_offers_bound_to(struct fc_replica *replica,
                                            const struct fc_hash *participant,
                                            const struct fc_hash *key_hashes, size_t count,
                                            fc_attested_offer_each *each, void *ctx);
 
-/* The offers whose facts or attestations changed without a change to their own entry. A position
- * belongs to one index; from any other, and from zero, it moves to the present. */
+/* A position in the log of offers whose facts or attestations changed without a change to their own
+ * entry. A position that is zeroed, or belongs to another build of the index, jumps to the end of
+ * the log. */
 struct fc_offer_changes_position {
     uint64_t epoch;
     uint32_t serial, index; /* of the next change */
 };
-/* Appends the participant and H(key) of up to `max` of them, and moves the position. */
+/* Appends the participant and key hash of up to `max` changed offers, and advances the position.
+ * Sets `*more` if others remain. */
 FC_MUST_USE enum fc_err fc_offer_changes(struct fc_replica *replica,
                                          struct fc_offer_changes_position *position, size_t max,
                                          struct fc_buf *out, bool *more);
