@@ -41,10 +41,13 @@ enum fc_err fc_kept_lists_write(struct fc_replica *replica, struct fc_span lists
 {
     struct fc_unpack in;
     enum fc_err err = FC_OK;
-    for (fc_unpack_init(&in, lists); in.pos < in.len && err == FC_OK;) {
+    fc_unpack_init(&in, lists);
+    while (in.pos < in.len && err == FC_OK) {
         const struct fc_span key = fc_unpack_bin(&in, KEY_BYTES);
         const struct fc_span value = fc_unpack_bin(&in, in.len);
-        err = in.err == FC_OK ? delete_older(replica->txn, key, fc_get_be64(value.data)) : in.err;
+        if (in.err != FC_OK)
+            return in.err;
+        err = delete_older(replica->txn, key, fc_get_be64(value.data));
         if (err == FC_OK)
             err = fc_kv_put(replica->txn, FC_TABLE_LOCAL, key, value);
     }

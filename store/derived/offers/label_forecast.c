@@ -208,8 +208,9 @@ static enum fc_err check_offer(void *ctx, const struct fc_attested_offer *offer)
             continue;
         if (!is_edited)
             loss.entry = fc_span_str(loss.label->key);
-        if (is_edited || (is_dropped(effects, offer, loss.label) &&
-                          !keeps_scheme(effects, offer, loss.label->scheme)))
+        const bool is_lost = is_edited || (is_dropped(effects, offer, loss.label) &&
+                                           !keeps_scheme(effects, offer, loss.label->scheme));
+        if (is_lost)
             err = forecast->each(forecast->ctx, &loss);
     }
     return err;

@@ -84,7 +84,7 @@ static enum fc_err read_sets(struct fc_offer_layer *layer)
         return err;
 
     struct fc_kv_scan scan = fc_kv_scan(layer->txn, FC_TABLE_INDEX, fc_span(&pending, 1));
-    while (fc_kv_scan_next(&scan) && scan.key.len == 5)
+    while (fc_kv_scan_next(&scan) && scan.key.len == 1 + sizeof(uint32_t))
         scan.err = add_unmerged(layer, fc_get_be32(scan.key.data + 1), scan.value);
     return fc_kv_scan_end(&scan);
 }
@@ -229,9 +229,9 @@ static enum fc_err read_subject(struct fc_offer_layer *layer, struct column_page
 {
     size_t count;
     const struct unmerged *unmerged = unmerged_of(layer, &count);
-    const size_t at = count > 0 && doc >= unmerged[0].doc
-                          ? fc_lower_bound(i, count, unmerged[i].doc < doc)
-                          : count;
+    size_t at = count;
+    if (count > 0 && doc >= unmerged[0].doc)
+        at = fc_lower_bound(i, count, unmerged[i].doc < doc);
     *subject = 0;
     if (at < count && unmerged[at].doc == doc) {
         *subject = unmerged[at].subject;
@@ -308,9 +308,15 @@ static enum fc_err scan_subjects(struct fc_offer_layer *layer, const struct feed
     enum fc_err err = FC_OK;
     if (!found)
         return FC_E_NOMEM;
-    for (uint32_t doc = 0; err == FC_OK && fc_docs_up(feed->visible, doc, &doc, 1) > 0;
-         doc += FC_COLUMN_PAGE - (doc % FC_COLUMN_PAGE))
-        err = scan_page(layer, doc / FC_COLUMN_PAGE, subject, found);
+
+    /* Scan only the pages that hold a document of the feed. */
+    uint32_t doc = 0;
+    while (err == FC_OK && fc_docs_up(feed->visible, doc, &doc, 1) > 0) {
+        const uint32_t page = doc / FC_COLUMN_PAGE;
+        err = scan_page(layer, page, subject, found);
+        doc = (page + 1) * FC_COLUMN_PAGE;
+    }
+
     for (size_t i = 0; i < unmerged_count; i++)
         if (unmerged[i].subject == subject)
             fc_docs_add(found, unmerged[i].doc);

@@ -258,9 +258,9 @@ static enum fc_err list_offer(struct listing *listing, uint32_t doc)
         err = fc_supplement_get(layer->txn, stored.generation, &offer.key_hash, &offer.supplement);
     if (err != FC_OK)
         return err == FC_E_FORMAT ? FC_E_CORRUPT : err;
-    return !listing->keys || label_depends_on_keys(listing, &offer)
-               ? listing->each(listing->ctx, &offer)
-               : FC_OK;
+    if (listing->keys && !label_depends_on_keys(listing, &offer))
+        return FC_OK;
+    return listing->each(listing->ctx, &offer);
 }
 
 /* Narrows `docs` to the offers that would become due if the listing's keys changed. Every offer
@@ -377,9 +377,12 @@ static enum fc_err read_changes(struct fc_offer_layer *layer,
         struct fc_span row;
         err = fc_offer_row_get(layer->txn,
                                fc_offer_key_numbered(FC_OFFER_ROW_CHANGES, position->serial), &row);
-        if (err == FC_OK && position->index < row.len / sizeof(uint32_t))
-            err = append_change(layer, row.data + (sizeof(uint32_t) * position->index++), out);
-        if (position->index >= row.len / sizeof(uint32_t))
+        const size_t doc_count = row.len / sizeof(uint32_t);
+        if (err == FC_OK && position->index < doc_count) {
+            err = append_change(layer, row.data + (sizeof(uint32_t) * position->index), out);
+            position->index++;
+        }
+        if (position->index >= doc_count)
             *position = (struct fc_offer_changes_position){epoch, position->serial + 1, 0};
     }
     *more = position->serial <= counters.changes;
