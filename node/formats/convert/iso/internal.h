@@ -67,4 +67,8 @@ fc_xml_call fc_iso_rights, fc_iso_online, fc_iso_format, fc_iso_operation, fc_is
 /* The rule tables for an ISO record, for its extents, and for a Dublin Core record. */
 extern const struct fc_xml_rule fc_iso_rules[], fc_iso_extent_rules[], fc_iso_dublin_core_rules[];
 
+/* Adds the record's parties by their roles, and chooses its publisher and contact point. */
+void fc_iso_map_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                        const struct fc_xml_node *node, const struct fc_xml_rule *rule);
+
 #endif

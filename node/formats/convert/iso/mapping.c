@@ -97,17 +97,6 @@ static void add_scale(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_add_text(map, subject, rule->property, fc_xml_format(map, "1:%s", node->text), NULL);
 }
 
-static const struct fc_xml_rule citation[] = {
-    FC_ISO_CALL("title", FC_DCT "title", fc_iso_texts),
-    FC_ISO_CALL("alternateTitle", FC_DCT "alternative", fc_iso_texts),
-    FC_ISO_CALL(".", FC_DCT "created", add_date, .type = "creation"),
-    FC_ISO_CALL(".", FC_DCT "issued", add_date, .type = "publication"),
-    FC_ISO_CALL(".", FC_DCT "modified", add_date, .type = "revision"),
-    FC_ISO_CALL(".", FC_DCT "modified", add_date, .type = "lastUpdate", .once = true),
-    FC_ISO_CALL("edition", FC_DCAT "version", fc_iso_plain, .once = true),
-    FC_ISO_CALL("identifier/*", FC_DCT "identifier", add_identifier),
-    FC_XML_END};
-
 #define DATA_THEME "http://publications.europa.eu/resource/authority/data-theme/"
 #define DCAT_AP    "http://data.europa.eu/r5r/"
 
@@ -161,7 +150,7 @@ static const char *property_of(const char *concept)
 }
 
 /* Adds a group of keywords, and the themes that follow from them. */
-static void iso_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
+static void add_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     bool inspire = strcasestr(fc_iso_value_at(node, "thesaurusName/*/title"), "INSPIRE");
@@ -193,7 +182,7 @@ static void iso_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
 }
 
 /* Adds a topic category with its EU data theme; an unknown category becomes a keyword. */
-static void iso_topic(struct fc_xml_map *map, struct fc_xml_subject *subject,
+static void add_topic(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     const char *topic = fc_iso_value(node);
@@ -210,6 +199,17 @@ static void iso_topic(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_add_text(map, subject, FC_DCAT "keyword", topic, NULL);
 }
 
+static const struct fc_xml_rule citation[] = {
+    FC_ISO_CALL("title", FC_DCT "title", fc_iso_texts),
+    FC_ISO_CALL("alternateTitle", FC_DCT "alternative", fc_iso_texts),
+    FC_ISO_CALL(".", FC_DCT "created", add_date, .type = "creation"),
+    FC_ISO_CALL(".", FC_DCT "issued", add_date, .type = "publication"),
+    FC_ISO_CALL(".", FC_DCT "modified", add_date, .type = "revision"),
+    FC_ISO_CALL(".", FC_DCT "modified", add_date, .type = "lastUpdate", .once = true),
+    FC_ISO_CALL("edition", FC_DCAT "version", fc_iso_plain, .once = true),
+    FC_ISO_CALL("identifier/*", FC_DCT "identifier", add_identifier),
+    FC_XML_END};
+
 static const struct fc_xml_rule identification[] = {
     FC_XML_RULE("citation/*", NULL, FC_XML_NODE, .rules = citation),
     FC_ISO_CALL("abstract,purpose", FC_DCT "description", fc_iso_texts, .once = true),
@@ -220,8 +220,8 @@ static const struct fc_xml_rule identification[] = {
                 .type = "http://publications.europa.eu/resource/authority/dataset-status/"),
     FC_ISO_CALL("language,defaultLocale|otherLocale/*/language", FC_DCT "language",
                 fc_iso_language_iri),
-    FC_ISO_CALL("descriptiveKeywords|keywords/*", NULL, iso_keywords),
-    FC_ISO_CALL("topicCategory", FC_ISO_GEODCAT "topicCategory", iso_topic),
+    FC_ISO_CALL("descriptiveKeywords|keywords/*", NULL, add_keywords),
+    FC_ISO_CALL("topicCategory", FC_ISO_GEODCAT "topicCategory", add_topic),
     FC_ISO_CALL("resourceMaintenance/*/maintenanceAndUpdateFrequency", FC_DCT "accrualPeriodicity",
                 add_frequency, .once = true),
     FC_ISO_CALL("spatialResolution/*/distance/"
@@ -250,136 +250,9 @@ static void add_identification(struct fc_xml_map *map, struct fc_xml_subject *su
     fc_xml_map(map, subject, ((const struct fc_iso_record *)map->ctx)->resource, rule->rules);
 }
 
-/* The property for each role, in the order in which the roles stand in for a missing publisher.
- * Publishers and points of contact get special treatment. The last row is for any other role. */
-static const struct role {
-    const char *code, *property;
-} roles[] = {{"publisher", NULL},
-             {"owner", FC_DCT "rightsHolder"},
-             {"rightsHolder", FC_DCT "rightsHolder"},
-             {"custodian", FC_ISO_GEODCAT "custodian"},
-             {"resourceProvider", FC_ISO_GEODCAT "resourceProvider"},
-             {"originator", FC_DCT "creator"},
-             {"author", FC_DCT "creator"},
-             {"pointOfContact", NULL},
-             {"distributor", FC_ISO_GEODCAT "distributor"},
-             {"principalInvestigator", FC_ISO_GEODCAT "principalInvestigator"},
-             {"coAuthor", FC_DCT "creator"},
-             {"processor", FC_ISO_GEODCAT "processor"},
-             {"user", FC_ISO_GEODCAT "user"},
-             {NULL, FC_DCT "contributor"}};
-
-static const struct role *role_of(const struct fc_xml_node *party)
-{
-    const char *code = fc_iso_value_at(party, "role");
-    const struct role *role = roles;
-    while (role->code && strcasecmp(role->code, code) != 0)
-        role++;
-    return role;
-}
-
-/* Stores the first name that is not empty in `ctx`, and ends the iteration there. */
-static bool stop_at_name(void *ctx, const struct fc_xml_node *name)
-{
-    bool named = fc_iso_value(name)[0];
-    *(const struct fc_xml_node **)ctx = named ? name : NULL;
-    return !named;
-}
-
-/* The organisation, else the person, else the position. */
-static const struct fc_xml_node *name_of(const struct fc_xml_node *party)
-{
-    const struct fc_xml_node *name = NULL;
-    (void)fc_xml_each(party,
-                      "organisationName,party/*/name,individualName,party/*/individual/*/name,"
-                      "positionName,party/**/positionName",
-                      stop_at_name, (void *)&name);
-    return name;
-}
-
-static void add_mail(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                     const struct fc_xml_node *node, const struct fc_xml_rule *rule)
-{
-    const char *text = fc_iso_value(node);
-    while (*text) { /* it may be a list */
-        if (fc_ascii_begins(fc_span_str(text), "mailto:"))
-            text += strlen("mailto:");
-        size_t len = strcspn(text, " \t\r\n,;<>");
-        if (memchr(text, '@', len)) {
-            fc_xml_add_iri(map, subject, rule->property,
-                           fc_xml_format(map, "mailto:%.*s", (int)len, text));
-        }
-        text += len;
-        if (*text) /* the separator */
-            text++;
-    }
-}
-
-static const struct fc_xml_rule agent[] = {
-    FC_ISO_CALL("**/electronicMailAddress", FC_FOAF "mbox", add_mail),
-    FC_XML_RULE("**/onlineResource/*/linkage/*", FC_FOAF "homepage", FC_XML_IRI, .once = true),
-    FC_XML_END};
-static const struct fc_xml_rule contact[] = {
-    FC_ISO_CALL("**/electronicMailAddress", FC_VCARD "hasEmail", add_mail),
-    FC_XML_RULE("**/onlineResource/*/linkage/*", FC_VCARD "hasURL", FC_XML_IRI, .once = true),
-    FC_XML_END};
-
-static void add_agent(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
-                      const struct fc_xml_node *party)
-{
-    struct fc_xml_subject node = fc_xml_child(subject, property, FC_FOAF "Agent");
-    fc_iso_add_texts(map, &node, FC_FOAF "name", name_of(party));
-    if (node.added)
-        fc_xml_map(map, &node, party, agent);
-}
-
-static void add_contact(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                        const struct fc_xml_node *party)
-{
-    struct fc_xml_subject node = fc_xml_child(subject, FC_DCAT "contactPoint", FC_VCARD "Kind");
-    fc_iso_add_texts(map, &node, FC_VCARD "fn", name_of(party));
-    fc_xml_map(map, &node, party, contact);
-}
-
-/* Adds the record's parties by their roles, and chooses its publisher and contact point. */
-static void iso_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
-{
-    const struct fc_xml_node *const *parties =
-        fc_xml_select(map, node,
-                      "identificationInfo/*/pointOfContact/*,identificationInfo/*/citation/*/"
-                      "citedResponsibleParty/*,"
-                      "distributionInfo/*/distributor/*/distributorContact/*");
-    const struct fc_xml_node *publisher = NULL, *first_with_email = NULL;
-    const struct role *best_so_far = NULL;
-    (void)rule;
-    for (; *parties; parties++) {
-        const struct role *role = role_of(*parties);
-        const bool is_publisher = role == &roles[0];
-        if (name_of(*parties) && (!best_so_far || role < best_so_far)) {
-            publisher = *parties;
-            best_so_far = role;
-        } else if (is_publisher) { /* DCAT-AP allows only one */
-            add_agent(map, subject, FC_DCT "contributor", *parties);
-        }
-        if (role->property)
-            add_agent(map, subject, role->property, *parties);
-        else if (!is_publisher)
-            add_contact(map, subject, *parties);
-        if (!first_with_email && fc_xml_text(*parties, "**/electronicMailAddress/*")[0])
-            first_with_email = *parties;
-    }
-
-    /* The contact for the record itself is the last resort. */
-    const struct fc_xml_node *record_contact = fc_xml_first(node, "contact/*");
-    add_agent(map, subject, FC_DCT "publisher", publisher ? publisher : record_contact);
-    if (!fc_xml_has(subject, FC_DCAT "contactPoint"))
-        add_contact(map, subject, first_with_email ? first_with_email : record_contact);
-}
-
 const struct fc_xml_rule fc_iso_rules[] = {
     FC_ISO_CALL(".", NULL, add_identification, .rules = identification),
-    FC_ISO_CALL(".", NULL, iso_parties),
+    FC_ISO_CALL(".", NULL, fc_iso_map_parties),
     FC_ISO_CALL("fileIdentifier,metadataIdentifier/*/code", FC_DCT "identifier", fc_iso_plain,
                 .once = true),
     FC_ISO_CALL("parentIdentifier,parentMetadata/@uuidref,parentMetadata/*/identifier/*/code",
