@@ -10,27 +10,28 @@
 #include "store/core/ledger/feed_restart.h"
 #include "store/core/ledger/numbers.h"
 
-static uint64_t pick(uint64_t given, uint64_t otherwise)
+static uint64_t value_or_default(uint64_t given, uint64_t fallback)
 {
-    return given != FC_ADMISSION_AS_BEFORE ? given : otherwise;
+    return given != FC_ADMISSION_AS_BEFORE ? given : fallback;
 }
 
 static void set_quotas(struct fc_certificate *certificate, const struct fc_admission *terms,
                        const struct fc_charter *charter, const struct fc_certificate *before)
 {
     certificate->quota_entries =
-        pick(terms->entries, before ? before->quota_entries : charter->quota_entries);
+        value_or_default(terms->entries, before ? before->quota_entries : charter->quota_entries);
     certificate->quota_bytes =
-        pick(terms->bytes, before ? before->quota_bytes : charter->quota_bytes);
+        value_or_default(terms->bytes, before ? before->quota_bytes : charter->quota_bytes);
     certificate->quota_ops =
-        (uint32_t)pick(terms->ops, before ? before->quota_ops : charter->quota_ops);
-    certificate->quota_nodes =
-        (uint32_t)pick(terms->nodes, before ? before->quota_nodes : charter->quota_nodes);
+        (uint32_t)value_or_default(terms->ops, before ? before->quota_ops : charter->quota_ops);
+    certificate->quota_nodes = (uint32_t)value_or_default(
+        terms->nodes, before ? before->quota_nodes : charter->quota_nodes);
 }
 
-/* Sets the fields that all certificates under this charter share. */
-static void place_under(struct fc_certificate *certificate, const struct fc_hash *hash,
-                        const struct fc_charter *charter, const struct fc_admission *terms)
+/* Sets the fields that all new certificates under this charter share. `g` numbers the governors'
+ * certificates for a participant, and `r` counts the key recoveries since. */
+static void apply_charter(struct fc_certificate *certificate, const struct fc_hash *hash,
+                          const struct fc_charter *charter, const struct fc_admission *terms)
 {
     certificate->g = 1;
     certificate->r = 0;
@@ -46,31 +47,34 @@ static uint16_t next_incarnation(const struct fc_ledger *ledger, const struct fc
                       1);
 }
 
-static void fill_in(struct fc_certificate *certificate, const struct fc_ledger *ledger,
-                    const struct fc_held *charter, const struct fc_admission *terms)
+/* Sets the certificate's number and quotas and, for an existing member, how its feed continues. */
+static void apply_terms(struct fc_certificate *certificate, const struct fc_ledger *ledger,
+                        const struct fc_held *charter, const struct fc_admission *terms)
 {
     struct fc_participant before;
-    place_under(certificate, &charter->record.hash, &charter->charter, terms);
+    apply_charter(certificate, &charter->record.hash, &charter->charter, terms);
     certificate->g = fc_ledger_last_g(ledger, &certificate->participant) + 1;
     if (fc_ledger_participant(ledger, &certificate->participant, &before) != FC_OK ||
         !before.certificate) {
         set_quotas(certificate, terms, &charter->charter, NULL);
         return;
     }
-    const struct fc_certificate *standing = &before.certificate->certificate;
-    set_quotas(certificate, terms, &charter->charter, standing);
-    certificate->floor = standing->floor;
+
+    const struct fc_certificate *current = &before.certificate->certificate;
+    set_quotas(certificate, terms, &charter->charter, current);
+    certificate->floor = current->floor;
     if (before.recovery_frozen) {
         /* Two recoveries conflict: open a new incarnation with the applicant's feed key. */
         certificate->incarnation = next_incarnation(ledger, &before.id);
         return;
     }
+
     /* A renewal continues the feed. After a removal, which erased the feed, it needs a new
      * incarnation, because the key has already signed the first versions of the old one. */
     bool removed = before.revocation && before.revocation->revocation.mode == FC_REVOKE_REMOVE;
-    certificate->feed_key = standing->feed_key;
+    certificate->feed_key = current->feed_key;
     certificate->incarnation =
-        removed ? next_incarnation(ledger, &before.id) : standing->incarnation;
+        removed ? next_incarnation(ledger, &before.id) : current->incarnation;
 }
 
 /* The recovery key identifies the participant: only an application with that key can renew it. */
@@ -91,8 +95,8 @@ static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
     return FC_EXIT_OK;
 }
 
-static enum fc_exit write(struct fc_cli *cli, const struct fc_certificate *certificate,
-                          struct fc_buf *out)
+static enum fc_exit write_certificate(struct fc_cli *cli, const struct fc_certificate *certificate,
+                                      struct fc_buf *out)
 {
     struct fc_buf body = {0};
     enum fc_err err = fc_certificate_body(certificate, &body);
@@ -121,8 +125,8 @@ static void drop_bad_endpoints(struct fc_cli *cli, struct fc_certificate *certif
 /* Governors who sign on different nodes, at different times, must produce the same certificate. It
  * therefore starts at a time that they all know, if that is recent and the period is the default.
  */
-static void start_at(struct fc_certificate *certificate, const struct fc_admission *terms,
-                     uint64_t start_ms)
+static void use_common_start(struct fc_certificate *certificate, const struct fc_admission *terms,
+                             uint64_t start_ms)
 {
     const uint64_t day_ms = 86400000, now_ms = certificate->not_before_ms;
     if (terms->days != FC_ADMISSION_DAYS || start_ms > now_ms + day_ms ||
@@ -134,33 +138,33 @@ static void start_at(struct fc_certificate *certificate, const struct fc_admissi
 
 /* When the renewal was first offered: the start of the certificate's last 30 days. If that is long
  * ago, the start of today (UTC), so that the certificate that is shown is still there to sign. */
-static uint64_t renewal_start(const struct fc_certificate *standing)
+static uint64_t renewal_start(const struct fc_certificate *current)
 {
     const uint64_t day_ms = 86400000, notice_ms = FC_EXPIRY_SOON_DAYS * day_ms;
     uint64_t now_ms = fc_clock_wall_ms();
-    uint64_t offered_ms = standing->not_after_ms - standing->not_before_ms > notice_ms
-                              ? standing->not_after_ms - notice_ms
-                              : standing->not_before_ms + 1;
+    uint64_t offered_ms = current->not_after_ms - current->not_before_ms > notice_ms
+                              ? current->not_after_ms - notice_ms
+                              : current->not_before_ms + 1;
     return offered_ms + 2 * notice_ms < now_ms ? now_ms - now_ms % day_ms : offered_ms;
 }
 
-static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate, uint64_t start_ms,
-                          const struct fc_ledger *ledger, const struct fc_admission *terms,
-                          struct fc_buf *out)
+static enum fc_exit build_certificate(struct fc_cli *cli, struct fc_certificate *certificate,
+                                      uint64_t start_ms, const struct fc_ledger *ledger,
+                                      const struct fc_admission *terms, struct fc_buf *out)
 {
     enum fc_exit status = FC_EXIT_OK;
     const struct fc_held *charter = fc_governance_charter(cli, ledger, &status);
     if (!charter)
         return status;
-    fill_in(certificate, ledger, charter, terms);
-    start_at(certificate, terms, start_ms);
+    apply_terms(certificate, ledger, charter, terms);
+    use_common_start(certificate, terms, start_ms);
     drop_bad_endpoints(cli, certificate);
     if (terms->spent && fc_certificate_restart(ledger, terms->spent, certificate) != FC_OK) {
         fc_cli_warn(cli, "--restart-after cannot be the last version that this feed signed: use "
                          "the version that fedcat status shows on the feed's own node");
         return FC_EXIT_USAGE;
     }
-    return write(cli, certificate, out);
+    return write_certificate(cli, certificate, out);
 }
 
 enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
@@ -168,23 +172,26 @@ enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
                                       const struct fc_ledger *ledger,
                                       const struct fc_admission *terms, struct fc_buf *out)
 {
-    struct fc_application *asked = calloc(1, sizeof *asked);
-    if (!asked)
+    struct fc_application *request = calloc(1, sizeof *request);
+    if (!request)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", from);
-    enum fc_err err = fc_application_parse(application, asked);
-    if (err == FC_OK && (!fc_record_signed_by(application, &asked->wanted.feed_key) ||
-                         !fc_record_signed_by(application, &asked->wanted.recovery_key)))
+
+    enum fc_err err = fc_application_parse(application, request);
+    if (err == FC_OK && (!fc_record_signed_by(application, &request->wanted.feed_key) ||
+                         !fc_record_signed_by(application, &request->wanted.recovery_key)))
         err = FC_E_SIGNATURE;
     const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
-    if (err == FC_OK && first && !fc_hash_eq(&asked->wanted.federation, &first->record.hash))
+    if (err == FC_OK && first && !fc_hash_eq(&request->wanted.federation, &first->record.hash))
         err = FC_E_FEDERATION;
+
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_governance_unread(cli, err, from);
     if (status == FC_EXIT_OK)
-        status = check_owner(cli, from, ledger, &asked->wanted);
+        status = check_owner(cli, from, ledger, &request->wanted);
     if (status == FC_EXIT_OK)
-        status = grant(cli, &asked->wanted, fc_receipt_valid_from(&cli->home, ledger, application),
-                       ledger, terms, out);
-    free(asked);
+        status = build_certificate(cli, &request->wanted,
+                                   fc_receipt_valid_from(&cli->home, ledger, application), ledger,
+                                   terms, out);
+    free(request);
     return status;
 }
 
@@ -193,29 +200,31 @@ enum fc_exit fc_admission_renewal(struct fc_cli *cli, const struct fc_participan
                                   struct fc_buf *out)
 {
     struct fc_certificate certificate = participant->certificate->certificate;
-    return grant(cli, &certificate, renewal_start(&participant->certificate->certificate), ledger,
-                 terms, out);
+    return build_certificate(cli, &certificate,
+                             renewal_start(&participant->certificate->certificate), ledger, terms,
+                             out);
 }
 
 enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *application,
                                 const struct fc_record *charter, struct fc_buf *out)
 {
     static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
-    struct fc_application *asked = calloc(1, sizeof *asked);
-    struct fc_charter *under = calloc(1, sizeof *under);
-    enum fc_err err = asked && under ? fc_application_parse(application, asked) : FC_E_NOMEM;
+    struct fc_application *request = calloc(1, sizeof *request);
+    struct fc_charter *parsed_charter = calloc(1, sizeof *parsed_charter);
+    enum fc_err err =
+        request && parsed_charter ? fc_application_parse(application, request) : FC_E_NOMEM;
     if (err == FC_OK)
-        err = fc_charter_parse(charter, under);
+        err = fc_charter_parse(charter, parsed_charter);
     enum fc_exit status;
     if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "cannot create the certificate");
     } else {
-        place_under(&asked->wanted, &charter->hash, under, &terms);
-        set_quotas(&asked->wanted, &terms, under, NULL);
-        status = write(cli, &asked->wanted, out);
+        apply_charter(&request->wanted, &charter->hash, parsed_charter, &terms);
+        set_quotas(&request->wanted, &terms, parsed_charter, NULL);
+        status = write_certificate(cli, &request->wanted, out);
     }
-    free(asked);
-    free(under);
+    free(request);
+    free(parsed_charter);
     return status;
 }
 

@@ -7,11 +7,12 @@
 
 #define FC_ADMISSION_AS_BEFORE UINT64_MAX
 enum { FC_ADMISSION_DAYS = 1095, FC_ADMISSION_DAYS_MAX = 36500 };
-/* The terms to grant. FC_ADMISSION_AS_BEFORE: as in the previous certificate, else the charter. */
+/* The terms to grant. A quota of FC_ADMISSION_AS_BEFORE is taken from the previous certificate or,
+ * without one, from the charter. */
 struct fc_admission {
     uint64_t entries, bytes, ops, nodes, days;
-    fc_version spent; /* restart the feed after this version (store/core/ledger/feed_restart.h); 0:
-                         continue it */
+    /* Restart the feed after this version (store/core/ledger/feed_restart.h); 0 continues it. */
+    fc_version spent;
 };
 #define FC_ADMISSION_DEFAULT                                                                       \
     {FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE,                       \
@@ -32,7 +33,7 @@ struct fc_admission {
     {"restart-after", 0, "VERSION", "Restart the feed after this version, such as 1.57, which " \
      "fedcat status on its own node shows as held back because its clock was ahead", \
      FC_OPTION_CALL, FC_PLACE(fc_version, terms.spent), .call = fc_admission_read_version}
-/* clang-format on */
+/* Parses the argument of --restart-after. */
 void fc_admission_read_version(const struct fc_option *option, const char *arg,
                                struct argp_state *state);
 
@@ -43,10 +44,11 @@ enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
                                       const struct fc_record *application,
                                       const struct fc_ledger *ledger,
                                       const struct fc_admission *terms, struct fc_buf *out);
-/* The same for a federation's first certificate, whose charter may still lack signatures. */
+/* Appends a federation's first certificate, unsigned. Its charter may still lack signatures. */
 enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *application,
                                 const struct fc_record *charter, struct fc_buf *out);
-/* The same for renewing a participant's current certificate: only its validity changes. */
+/* Appends the unsigned renewal of a participant's current certificate, which needs no
+ * application. */
 enum fc_exit fc_admission_renewal(struct fc_cli *cli, const struct fc_participant *participant,
                                   const struct fc_ledger *ledger, const struct fc_admission *terms,
                                   struct fc_buf *out);

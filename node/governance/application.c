@@ -24,24 +24,28 @@ enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *a
     return status;
 }
 
-/* A participant's id is derived from its first keys, which a recovery may have replaced. */
-static void identify(const struct fc_applicant *applicant, struct fc_certificate *wanted)
+/* Sets the participant's id and incarnation. An id is derived from the participant's first keys,
+ * which a recovery may have replaced, so a member is looked up by its recovery key. */
+static void set_participant_id(const struct fc_applicant *applicant, struct fc_certificate *wanted)
 {
     const struct fc_ledger *ledger = applicant->renewed ? NULL : applicant->ledger;
-    struct fc_hash first = fc_participant_id(&wanted->feed_key, &wanted->recovery_key);
-    wanted->participant = applicant->renewed ? *applicant->renewed : first;
+    struct fc_hash id_of_keys = fc_participant_id(&wanted->feed_key, &wanted->recovery_key);
+    wanted->participant = applicant->renewed ? *applicant->renewed : id_of_keys;
     wanted->incarnation = 1;
+
     for (size_t i = 0; ledger && i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant known;
         fc_ledger_participant_at(ledger, i, &known);
-        const struct fc_certificate *standing = &known.certificate->certificate;
-        if (fc_hash_eq(&standing->federation, &wanted->federation) &&
-            fc_key_eq(&standing->recovery_key, &wanted->recovery_key)) {
+        const struct fc_certificate *current = &known.certificate->certificate;
+        if (fc_hash_eq(&current->federation, &wanted->federation) &&
+            fc_key_eq(&current->recovery_key, &wanted->recovery_key)) {
             wanted->participant = known.id;
-            wanted->incarnation = standing->incarnation;
+            wanted->incarnation = current->incarnation;
         }
     }
-    if (!fc_hash_eq(&wanted->participant, &first) && wanted->incarnation == 1)
+
+    /* A participant whose keys have changed is past its first incarnation. */
+    if (!fc_hash_eq(&wanted->participant, &id_of_keys) && wanted->incarnation == 1)
         wanted->incarnation = 2;
 }
 
@@ -61,6 +65,7 @@ static enum fc_exit check_unique(struct fc_cli *cli, const struct fc_ledger *led
         remedy = "renew on the node that has its feed key; for a hosted participant, use fedcat "
                  "apply --node-key none";
     }
+
     if (!what || owner.revocation)
         return FC_EXIT_OK;
     const struct fc_certificate *held = &owner.certificate->certificate;
@@ -108,7 +113,7 @@ enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *
         wanted->endpoint_count = applicant->endpoint_count;
         for (uint32_t i = 0; i < applicant->endpoint_count; i++)
             wanted->endpoints[i] = fc_span_str(applicant->endpoints[i]);
-        identify(applicant, wanted);
+        set_participant_id(applicant, wanted);
         status = check_unique(cli, applicant->ledger, wanted);
     }
     if (status == FC_EXIT_OK) {

@@ -9,10 +9,10 @@ struct fc_applicant {
     const char *name, *country, *url;
     const char *const *endpoints; /* of its node */
     uint32_t endpoint_count;
-    struct fc_key node_key; /* zero: none */
+    struct fc_key node_key; /* zero if it has no node */
     struct fc_hash federation;
     const char *feed, *recovery;    /* keys: files, or names in keys/ */
-    const struct fc_hash *renewed;  /* the participant to renew; NULL: look in `ledger` */
+    const struct fc_hash *renewed;  /* the participant to renew, or NULL to look in `ledger` */
     const struct fc_ledger *ledger; /* to find a participant by recovery key; may be NULL */
 };
 /* Checks that the values are valid for a certificate; prints any error. */

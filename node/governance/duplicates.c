@@ -1,3 +1,5 @@
+/* Each certificate is reduced to traits: hashes of its normalised name, its URL and DID, and its
+ * keys. A search tree maps each hash to participants that have it. */
 #include "node/governance/duplicates.h"
 
 #include <search.h>
@@ -17,25 +19,25 @@ enum { SHOWN_NAME_BYTES = 80, ID_DIGITS = 12 };
 
 struct holder {
     struct fc_hash participant;
-    const char *role; /* NULL: an empty slot */
+    const char *role; /* such as "member"; NULL marks an empty slot */
     char name[SHOWN_NAME_BYTES + 1];
 };
 
 /* Two holders are enough to name one other than the participant in question. */
-struct value {
+struct trait_entry {
     struct fc_hash hash;
     struct holder holders[2];
 };
 
 struct fc_duplicates {
     const struct fc_ledger *ledger;
-    void *values; /* search tree of struct value */
+    void *values; /* search tree of struct trait_entry */
 };
 
 /* Case, accents, spaces and punctuation are dropped, as is "and", which is often written "&".
  * "ue" becomes "u", and so on, because umlauts are often written out. */
 /* The forms in which names and URLs are compared. Both append. */
-static void duplicates_fold_name(struct fc_span name, struct fc_buf *out)
+static void fold_name(struct fc_span name, struct fc_buf *out)
 {
     struct fc_word_reader reader = fc_word_reader(name);
     struct fc_word word;
@@ -46,6 +48,7 @@ static void duplicates_fold_name(struct fc_span name, struct fc_buf *out)
             !fc_span_eq(text, fc_span_str("et")))
             fc_buf_append(&joined, word.text, word.len);
     }
+
     if (joined.len == 0)
         fc_buf_append(out, name.data, name.len);
     for (size_t i = 0; i < joined.len; i++)
@@ -54,38 +57,40 @@ static void duplicates_fold_name(struct fc_span name, struct fc_buf *out)
     fc_buf_finish(&joined);
 }
 
-static bool skip(char **text, const char *prefix)
+static bool skip_prefix(char **text, const char *prefix)
 {
     bool found = strncmp(*text, prefix, strlen(prefix)) == 0;
     *text += found ? strlen(prefix) : 0;
     return found;
 }
 
-static size_t without_suffix(const char *text, size_t len, const char *suffix)
+static size_t len_without_suffix(const char *text, size_t len, const char *suffix)
 {
     size_t cut = strlen(suffix);
     return len > cut && memcmp(text + len - cut, suffix, cut) == 0 ? len - cut : len;
 }
 
 /* "https://WWW.Example.org:443/" and "did:web:example.org" both become "example.org". */
-static void duplicates_fold_url(struct fc_span url, struct fc_buf *out)
+static void fold_url(struct fc_span url, struct fc_buf *out)
 {
     char folded[4 * FC_TEXT_BYTES_MAX], *text = folded;
     folded[fc_fold(url, folded, sizeof folded - 1)] = 0;
     text[strcspn(text, "#")] = 0;
-    if (skip(&text, "did:web:"))
+    if (skip_prefix(&text, "did:web:"))
         for (char *colon = strchr(text, ':'); colon; colon = strchr(colon, ':'))
             *colon = '/';
-    else if (!skip(&text, "https://"))
-        skip(&text, "http://");
-    skip(&text, "www.");
-    size_t host = strcspn(text, "/?"), path = strlen(text + host);
-    size_t bare = without_suffix(text, without_suffix(text, host, ":443"), ":80");
-    fc_buf_append(out, text, without_suffix(text, bare, "."));
-    path = without_suffix(text + host, path, "index.html");
-    while (path > 0 && text[host + path - 1] == '/')
-        path--;
-    fc_buf_append(out, text + host, path);
+    else if (!skip_prefix(&text, "https://"))
+        skip_prefix(&text, "http://");
+    skip_prefix(&text, "www.");
+
+    size_t host_len = strcspn(text, "/?"), path_len = strlen(text + host_len);
+    size_t hostname_len =
+        len_without_suffix(text, len_without_suffix(text, host_len, ":443"), ":80");
+    fc_buf_append(out, text, len_without_suffix(text, hostname_len, "."));
+    path_len = len_without_suffix(text + host_len, path_len, "index.html");
+    while (path_len > 0 && text[host_len + path_len - 1] == '/')
+        path_len--;
+    fc_buf_append(out, text + host_len, path_len);
 }
 
 /* Keys are not marked with their purpose, so that one reused for another purpose is found. */
@@ -96,12 +101,15 @@ static struct fc_hash hash_of_key(const struct fc_key *key)
     return hash;
 }
 
-/* A URL speaks for one did:web, or for every one on its host. Labels count in the feed of any
- * member who speaks for an offer's issuer, so two members must not do so unnoticed. */
-struct did_traits {         /* zero where they do not apply */
+/* A certificate's URL speaks for either one did:web or all of them on its host. Labels count in the
+ * feed of any member who speaks for an offer's issuer, so an overlap between two members must not
+ * go unnoticed. Hashes that do not apply are zero. */
+struct did_traits {
     struct fc_hash exact;   /* equal for two URLs that speak for the same DIDs */
     struct fc_hash on_host; /* equal for all URLs that speak for one DID on this host */
-    struct fc_hash overlap; /* what those of the other kind on this host are indexed by */
+    /* What to look up to find an overlap: the whole host's `exact` for a single DID, and the single
+     * DIDs' `on_host` for a whole host. */
+    struct fc_hash overlap;
 };
 
 static struct did_traits did_traits_of(struct fc_span url)
@@ -127,11 +135,11 @@ static void traits_of(const struct fc_certificate *certificate, struct fc_hash o
 {
     struct fc_buf text = {0};
     fc_buf_text(&text, "name ");
-    duplicates_fold_name(certificate->name, &text);
+    fold_name(certificate->name, &text);
     out[NAME] = fc_key_hash(fc_buf_span(&text));
     fc_buf_clear(&text);
     fc_buf_text(&text, "url ");
-    duplicates_fold_url(certificate->url, &text);
+    fold_url(certificate->url, &text);
     out[URL] = fc_key_hash(fc_buf_span(&text));
     fc_buf_finish(&text);
     out[DID] = did_traits_of(certificate->url).exact;
@@ -140,20 +148,23 @@ static void traits_of(const struct fc_certificate *certificate, struct fc_hash o
     out[NODE_KEY] = hash_of_key(&certificate->node_key);
 }
 
-static int by_hash(const void *a, const void *b)
+static int compare_hashes(const void *a, const void *b)
 {
-    return fc_hash_cmp(&((const struct value *)a)->hash, &((const struct value *)b)->hash);
+    return fc_hash_cmp(&((const struct trait_entry *)a)->hash,
+                       &((const struct trait_entry *)b)->hash);
 }
 
-static bool insert(struct fc_duplicates *index, struct fc_hash hash, const struct holder *holder)
+/* Returns false if memory runs out. */
+static bool insert_trait(struct fc_duplicates *index, struct fc_hash hash,
+                         const struct holder *holder)
 {
     if (fc_hash_is_zero(&hash))
         return true;
-    struct value *value = calloc(1, sizeof *value);
+    struct trait_entry *value = calloc(1, sizeof *value);
     if (!value)
         return false;
-    *value = (struct value){.hash = hash, .holders = {*holder}};
-    struct value **found = tsearch(value, &index->values, by_hash);
+    *value = (struct trait_entry){.hash = hash, .holders = {*holder}};
+    struct trait_entry **found = tsearch(value, &index->values, compare_hashes);
     if (found && *found == value)
         return true;
     free(value);
@@ -163,8 +174,8 @@ static bool insert(struct fc_duplicates *index, struct fc_hash hash, const struc
     return found != NULL;
 }
 
-static bool insert_all(struct fc_duplicates *index, const struct fc_certificate *certificate,
-                       const char *role)
+static bool insert_traits(struct fc_duplicates *index, const struct fc_certificate *certificate,
+                          const char *role)
 {
     struct holder holder = {.participant = certificate->participant, .role = role};
     struct fc_hash traits[TRAITS];
@@ -172,13 +183,13 @@ static bool insert_all(struct fc_duplicates *index, const struct fc_certificate 
     memcpy(holder.name, certificate->name.data, fc_utf8_fit(certificate->name, SHOWN_NAME_BYTES));
     traits_of(certificate, traits);
     for (int i = 0; i < TRAITS && ok; i++)
-        ok = insert(index, traits[i], &holder);
-    ok = ok && insert(index, did_traits_of(certificate->url).on_host, &holder);
+        ok = insert_trait(index, traits[i], &holder);
+    ok = ok && insert_trait(index, did_traits_of(certificate->url).on_host, &holder);
     size_t nodes = fc_ledger_participant_node_count(index->ledger, &holder.participant);
     for (size_t i = 0; i < nodes && ok; i++) {
         struct fc_node node;
         fc_ledger_participant_node_at(index->ledger, &holder.participant, i, &node);
-        ok = insert(index, hash_of_key(&node.key), &holder);
+        ok = insert_trait(index, hash_of_key(&node.key), &holder);
     }
     return ok;
 }
@@ -197,10 +208,10 @@ struct fc_duplicates *fc_duplicates_create(const struct fc_ledger *ledger)
         return NULL;
     index->ledger = ledger;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
-        if (!insert_all(index, &one.certificate->certificate,
-                        one.revocation ? "revoked member" : "member")) {
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        if (!insert_traits(index, &member.certificate->certificate,
+                           member.revocation ? "revoked member" : "member")) {
             fc_duplicates_destroy(index);
             return NULL;
         }
@@ -208,6 +219,7 @@ struct fc_duplicates *fc_duplicates_create(const struct fc_ledger *ledger)
     return index;
 }
 
+/* Parses an application or a certificate into `out->wanted`. Returns false for other records. */
 static bool certificate_of(const struct fc_record *record, struct fc_application *out)
 {
     if (record->type == FC_RECORD_APPLICATION)
@@ -221,14 +233,14 @@ enum fc_err fc_duplicates_add(struct fc_duplicates *index, const struct fc_recor
     struct fc_application pending;
     if (!certificate_of(record, &pending))
         return FC_OK;
-    return insert_all(index, &pending.wanted, "applicant") ? FC_OK : FC_E_NOMEM;
+    return insert_traits(index, &pending.wanted, "applicant") ? FC_OK : FC_E_NOMEM;
 }
 
 static const struct holder *other_holder(const struct fc_duplicates *index, struct fc_hash hash,
                                          const struct fc_hash *participant)
 {
-    const struct value wanted = {.hash = hash};
-    struct value *const *found = tfind(&wanted, &index->values, by_hash);
+    const struct trait_entry wanted = {.hash = hash};
+    struct trait_entry *const *found = tfind(&wanted, &index->values, compare_hashes);
     for (int i = 0; found && i < 2; i++) {
         const struct holder *holder = &(*found)->holders[i];
         if (holder->role && !fc_hash_eq(&holder->participant, participant))
@@ -286,7 +298,9 @@ void fc_duplicates_describe_site(const struct fc_duplicates *index, const struct
     describe_holder(others, DID, out, json);
 }
 
-static const struct holder *unless_same(const struct holder *holder, const struct holder *other)
+/* Returns `holder`, or NULL if it is the same participant as `other`. */
+static const struct holder *unless_same_participant(const struct holder *holder,
+                                                    const struct holder *other)
 {
     return holder && other && fc_hash_eq(&holder->participant, &other->participant) ? NULL : holder;
 }
@@ -300,30 +314,35 @@ void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_r
     const struct holder *others[TRAITS] = {NULL};
     if (!certificate_of(record, &pending))
         return;
+
     const struct fc_hash *participant = &pending.wanted.participant;
     traits_of(&pending.wanted, traits);
     if (fc_ledger_participant(index->ledger, participant, &known) == FC_OK && !known.revocation)
         traits_of(&known.certificate->certificate, before);
+
     for (int i = 0; i < TRAITS; i++)
         if (!fc_hash_eq(&traits[i], &before[i]))
             others[i] = other_holder(index, traits[i], participant);
-    others[DID] = unless_same(others[DID], others[URL]); /* the same URL says it all */
+    /* the same URL implies the same DID */
+    others[DID] = unless_same_participant(others[DID], others[URL]);
     if (!others[DID] && !is_page(pending.wanted.url))
-        others[DID] = unless_same(overlapping_holder(index, &pending.wanted), others[URL]);
+        others[DID] =
+            unless_same_participant(overlapping_holder(index, &pending.wanted), others[URL]);
+
     for (int i = 0; i < TRAITS; i++)
         if (others[i])
             describe_holder(others, i, out, json);
 }
 
-static enum fc_err add_waiting(void *index, const struct fc_record *record, uint64_t came_ms)
+static enum fc_err add_waiting(void *index, const struct fc_record *record, uint64_t received_ms)
 {
-    (void)came_ms;
+    (void)received_ms;
     return fc_duplicates_add(index, record);
 }
 
 /* Returns whether it may be a duplicate. */
-static bool warn_of(struct fc_cli *cli, const struct fc_duplicates *index,
-                    const struct fc_record *record)
+static bool warn_if_duplicate(struct fc_cli *cli, const struct fc_duplicates *index,
+                              const struct fc_record *record)
 {
     struct fc_application pending;
     struct fc_buf lines = {0};
@@ -338,7 +357,8 @@ static bool warn_of(struct fc_cli *cli, const struct fc_duplicates *index,
                     (const char *)lines.data + start);
         start = end + 1;
     }
-    bool any = lines.len > 0;
+    bool has_duplicates = lines.len > 0;
+
     fc_buf_clear(&lines);
     fc_duplicates_describe_site(index, record, &lines, NULL);
     if (lines.len > 0)
@@ -346,7 +366,7 @@ static bool warn_of(struct fc_cli *cli, const struct fc_duplicates *index,
                     (const char *)pending.wanted.name.data, (int)lines.len - 1,
                     (const char *)lines.data);
     fc_buf_finish(&lines);
-    return any;
+    return has_duplicates;
 }
 
 enum fc_exit fc_duplicates_confirm(struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -360,15 +380,17 @@ enum fc_exit fc_duplicates_confirm(struct fc_cli *cli, const struct fc_ledger *l
         err = fc_duplicates_add(index, &file->records[i]);
     if (err == FC_OK && fc_applications_each(&cli->home, index, add_waiting) != FC_OK)
         fc_cli_note(cli, "cannot compare with the applications that wait on this node");
-    bool any = false;
+
+    bool has_duplicates = false;
     for (size_t i = 0; i < file->count && err == FC_OK; i++)
-        any = warn_of(cli, index, &file->records[i]) || any;
+        has_duplicates = warn_if_duplicate(cli, index, &file->records[i]) || has_duplicates;
     fc_duplicates_destroy(index);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot check for duplicates");
+
     struct fc_ask ask;
     fc_ask_begin(&ask, cli);
-    bool proceed = !any || !ask.terminal || fc_ask_yes(&ask, "Sign anyway", false);
+    bool proceed = !has_duplicates || !ask.terminal || fc_ask_yes(&ask, "Sign anyway", false);
     fc_ask_finish(&ask);
     if (!proceed)
         fc_cli_warn(cli, "nothing was signed");

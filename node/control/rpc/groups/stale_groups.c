@@ -41,7 +41,7 @@ static enum fc_err count_stale(struct survey *survey, struct fc_group_owner *own
     return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
-static enum fc_err examine(struct survey *survey, const struct fc_hash *participant)
+static enum fc_err check_provider(struct survey *survey, const struct fc_hash *participant)
 {
     struct fc_participant member;
     struct fc_group_owner owner;
@@ -52,14 +52,14 @@ static enum fc_err examine(struct survey *survey, const struct fc_hash *particip
     }
     const struct fc_certificate *certificate = &member.certificate->certificate;
     const struct fc_keyfile *key = fc_key_set_find(&survey->feed_keys, &certificate->feed_key);
-    bool is_sealed = key && key->sealed, signs = key && !is_sealed;
+    bool is_sealed = key && key->sealed, can_sign = key && !is_sealed;
     enum fc_err err = fc_group_owner_open(survey->context, participant, &owner);
-    bool opens = owner.has_key && owner.locked != FC_E_DENIED;
-    if (err == FC_OK && (signs ? !opens : is_sealed || opens)) {
+    bool can_decrypt = owner.has_key && owner.locked != FC_E_DENIED;
+    if (err == FC_OK && (can_sign ? !can_decrypt : is_sealed || can_decrypt)) {
         err = count_stale(survey, &owner, &stale_count);
         struct fc_unattended_groups groups = {participant, certificate->name,
                                               FC_UNATTENDED_NO_READING_KEY, stale_count};
-        if (opens)
+        if (can_decrypt)
             groups.reason =
                 is_sealed ? FC_UNATTENDED_FEED_KEY_SEALED : FC_UNATTENDED_FEED_KEY_ELSEWHERE;
         survey->visit(survey->ctx, &groups);
@@ -80,7 +80,7 @@ enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
     if (err == FC_OK && survey.providers.len > 0)
         err = fc_key_set_load(context->home, FC_KEY_FEED, &survey.feed_keys);
     for (size_t at = 0; at < survey.providers.len && err == FC_OK; at += sizeof(struct fc_hash))
-        err = examine(&survey, (const void *)(survey.providers.data + at));
+        err = check_provider(&survey, (const void *)(survey.providers.data + at));
     fc_buf_finish(&survey.providers);
     free(survey.feed_keys.list);
     fc_roster_finish(&survey.roster);

@@ -1,5 +1,6 @@
-/* The verb STALE_GROUPS: providers with a key in this home whose groups the node cannot keep up to
- * date by itself. Each item is [participant, name, reason, groups that are out of date now]. */
+/* Unattended groups: those of a provider that has a key in this home, but which the node cannot
+ * keep up to date by itself. The verb STALE_GROUPS lists such providers, each as [participant,
+ * name, reason, number of groups that are out of date]. */
 #ifndef FC_NODE_CONTROL_RPC_GROUPS_STALE_GROUPS_H
 #define FC_NODE_CONTROL_RPC_GROUPS_STALE_GROUPS_H
 
@@ -18,8 +19,9 @@ struct fc_unattended_groups {
     enum fc_unattended_reason reason;
     uint64_t stale_count;
 };
-/* Calls `visit` for each such provider. Errors of the store, FC_E_NOMEM. */
 typedef void fc_unattended_visitor(void *ctx, const struct fc_unattended_groups *groups);
+/* Calls `visit` for each provider with unattended groups. Returns the store's errors or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
                                                   fc_unattended_visitor *visit, void *ctx);
 

@@ -5,7 +5,8 @@
 #include "node/control/rpc/message.h"
 #include "node/state/home/certificate_expiry.h"
 
-enum { SLICE_OFFERS = 4096, PARTICIPANT_COST = 32 }; /* the latter in offers */
+/* One call scans SLICE_OFFERS offers. A participant counts as PARTICIPANT_COST offers. */
+enum { SLICE_OFFERS = 4096, PARTICIPANT_COST = 32 };
 enum { ALERT_FIELDS = 8 };
 
 const char *fc_alert_reason_name(enum fc_alert_reason reason)
@@ -16,6 +17,7 @@ const char *fc_alert_reason_name(enum fc_alert_reason reason)
 
 /* -- one attestation --------------------------------------------------------------------------- */
 
+/* Whether `then_ms` is within the last 30 days. */
 static bool is_recent(uint64_t then_ms, uint64_t now_ms)
 {
     return fc_expiry_soon(now_ms, then_ms);
@@ -28,35 +30,39 @@ static bool same_scheme(const struct fc_attestation *a, const struct fc_attestat
            fc_code_without_edition(a->scheme) == fc_code_without_edition(b->scheme);
 }
 
-/* Whether another of its scheme counts at that time. */
-static bool is_covered(struct fc_attestations all, const struct fc_attestation *one, uint64_t at_ms)
+/* Whether any attestation of the same scheme is current at `at_ms`. */
+static bool is_covered(struct fc_attestations all, const struct fc_attestation *attestation,
+                       uint64_t at_ms)
 {
     for (uint32_t i = 0; i < all.count; i++)
-        if (same_scheme(one, &all.items[i]) &&
+        if (same_scheme(attestation, &all.items[i]) &&
             fc_attestation_state(&all.items[i], at_ms) == FC_ATTESTATION_CURRENT)
             return true;
     return false;
 }
 
-static bool find_reason(struct fc_attestations all, const struct fc_attestation *one,
+/* Returns whether the attestation needs an alert, and if so sets `*reason`. */
+static bool find_reason(struct fc_attestations all, const struct fc_attestation *attestation,
                         uint64_t now_ms, enum fc_alert_reason *reason)
 {
-    switch (fc_attestation_state(one, now_ms)) {
+    switch (fc_attestation_state(attestation, now_ms)) {
     case FC_ATTESTATION_CURRENT:
     case FC_ATTESTATION_NOT_YET:
         *reason = FC_ALERT_EXPIRING;
-        return one->until_ms > 0 && fc_expiry_soon(one->until_ms, now_ms) &&
-               !is_covered(all, one, one->until_ms);
+        return attestation->until_ms > 0 && fc_expiry_soon(attestation->until_ms, now_ms) &&
+               !is_covered(all, attestation, attestation->until_ms);
     case FC_ATTESTATION_EXPIRED:
         *reason = FC_ALERT_EXPIRED;
-        return is_recent(one->until_ms, now_ms) && !is_covered(all, one, now_ms);
+        return is_recent(attestation->until_ms, now_ms) && !is_covered(all, attestation, now_ms);
     case FC_ATTESTATION_ENDED:
         *reason = FC_ALERT_REVOKED;
-        if (one->problem == FC_PROBLEM_OFFER_CHANGED || one->problem == FC_PROBLEM_ENTRY_UNLISTED)
+        if (attestation->problem == FC_PROBLEM_OFFER_CHANGED ||
+            attestation->problem == FC_PROBLEM_ENTRY_UNLISTED)
             *reason = FC_ALERT_EDITED;
-        else if (one->list_ms > 0 && !is_recent(one->list_ms, now_ms))
+        else if (attestation->list_ms > 0 && !is_recent(attestation->list_ms, now_ms))
             return false;
-        return (one->until_ms == 0 || one->until_ms > now_ms) && !is_covered(all, one, now_ms);
+        return (attestation->until_ms == 0 || attestation->until_ms > now_ms) &&
+               !is_covered(all, attestation, now_ms);
     case FC_ATTESTATION_INVALID:
         break;
     }
@@ -87,8 +93,11 @@ static bool belongs_to(const struct fc_label_alert *alert, const struct finding 
            fc_span_eq(fc_span_str(alert->issuer), finding->issuer);
 }
 
-/* Returns the alert if the finding is now its example, so that the caller sets the key. */
-static struct fc_label_alert *add(struct fc_label_alerts *alerts, const struct finding *finding)
+/* Counts a finding in the alert that it belongs to. Each alert names the offer that ends first; if
+ * that is now this finding's, returns the alert so that the caller sets its key. Otherwise returns
+ * NULL. */
+static struct fc_label_alert *add_finding(struct fc_label_alerts *alerts,
+                                          const struct finding *finding)
 {
     uint32_t at = 0;
     while (at < alerts->count && !belongs_to(&alerts->items[at], finding))
@@ -97,6 +106,7 @@ static struct fc_label_alert *add(struct fc_label_alerts *alerts, const struct f
         alerts->others += finding->count;
         return NULL;
     }
+
     struct fc_label_alert *alert = &alerts->items[at];
     const bool is_new = at == alerts->count;
     if (is_new) {
@@ -131,23 +141,25 @@ static bool is_first_alert(struct fc_attestations all, uint32_t index, uint64_t 
     return true;
 }
 
-static enum fc_err collect_one(struct collector *collector, const struct fc_scanned *scanned,
-                               uint32_t index)
+static enum fc_err collect_attestation(struct collector *collector,
+                                       const struct fc_scanned *scanned, uint32_t index)
 {
     const struct fc_attestations all = scanned->attestations;
-    const struct fc_attestation *one = &all.items[index];
+    const struct fc_attestation *attestation = &all.items[index];
     struct finding finding = {.participant = scanned->participant,
-                              .scheme = one->scheme,
+                              .scheme = attestation->scheme,
                               .of_offers = scanned->is_offer,
                               .count = 1,
-                              .until_ms = one->until_ms};
-    const bool repeats_participant = scanned->is_offer && one->kind == FC_ATTESTATION_PROVIDER;
-    if (!one->scheme || !one->issuer_name || repeats_participant ||
-        !find_reason(all, one, collector->now_ms, &finding.reason) ||
+                              .until_ms = attestation->until_ms};
+    const bool repeats_participant =
+        scanned->is_offer && attestation->kind == FC_ATTESTATION_PROVIDER;
+    if (!attestation->scheme || !attestation->issuer_name || repeats_participant ||
+        !find_reason(all, attestation, collector->now_ms, &finding.reason) ||
         !is_first_alert(all, index, collector->now_ms))
         return FC_OK;
-    finding.issuer = fc_span_str(one->issuer_name);
-    struct fc_label_alert *alert = add(collector->alerts, &finding);
+
+    finding.issuer = fc_span_str(attestation->issuer_name);
+    struct fc_label_alert *alert = add_finding(collector->alerts, &finding);
     const char *key = NULL;
     const enum fc_err err = alert ? fc_scanned_key(scanned, &key) : FC_OK;
     if (alert && err == FC_OK)
@@ -155,12 +167,12 @@ static enum fc_err collect_one(struct collector *collector, const struct fc_scan
     return err;
 }
 
-static enum fc_err collect(void *ctx, const struct fc_scanned *scanned)
+static enum fc_err collect_scanned(void *ctx, const struct fc_scanned *scanned)
 {
     struct collector *collector = ctx;
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < scanned->attestations.count && scanned->is_active && err == FC_OK; i++)
-        err = collect_one(collector, scanned, i);
+        err = collect_attestation(collector, scanned, i);
     collector->cost += scanned->is_offer ? 1 : PARTICIPANT_COST;
     return err == FC_OK && collector->cost >= SLICE_OFFERS ? FC_E_AGAIN : err;
 }
@@ -169,7 +181,7 @@ enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts, struct fc_at
                                     struct fc_replica *replica, uint64_t now_ms)
 {
     struct collector collector = {.alerts = alerts, .now_ms = now_ms};
-    scan->each = collect;
+    scan->each = collect_scanned;
     scan->ctx = &collector;
     const enum fc_err err = fc_attested_scan_run(scan, replica);
     scan->ctx = NULL;
@@ -197,7 +209,7 @@ void fc_label_alerts_pack(const struct fc_label_alerts *alerts, struct fc_buf *o
     }
 }
 
-static void unpack_one(struct fc_label_alerts *alerts, struct fc_unpack *in)
+static void unpack_alert(struct fc_label_alerts *alerts, struct fc_unpack *in)
 {
     fc_unpack_array(in, ALERT_FIELDS, ALERT_FIELDS);
     const struct fc_hash participant = fc_message_get_hash(in);
@@ -211,7 +223,7 @@ static void unpack_one(struct fc_label_alerts *alerts, struct fc_unpack *in)
     const struct fc_span key = fc_unpack_bin(in, FC_KEY_BYTES_MAX);
     if (!finding.scheme) /* of a later release */
         alerts->others += finding.count;
-    struct fc_label_alert *alert = finding.scheme ? add(alerts, &finding) : NULL;
+    struct fc_label_alert *alert = finding.scheme ? add_finding(alerts, &finding) : NULL;
     if (alert)
         copy_text(alert->key, sizeof alert->key, key);
 }
@@ -222,5 +234,5 @@ void fc_label_alerts_unpack(struct fc_label_alerts *alerts, struct fc_unpack *in
     alerts->others += fc_unpack_uint(in, UINT64_MAX);
     const uint32_t count = fc_unpack_array(in, 0, UINT16_MAX);
     for (uint32_t i = 0; i < count && in->err == FC_OK; i++)
-        unpack_one(alerts, in);
+        unpack_alert(alerts, in);
 }

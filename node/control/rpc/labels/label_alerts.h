@@ -18,14 +18,15 @@ enum fc_alert_reason {
 };
 const char *fc_alert_reason_name(enum fc_alert_reason reason); /* in the API */
 
-struct fc_label_alert { /* for the offers that agree in the first five */
+/* One alert stands for all offers that agree in the first five members. */
+struct fc_label_alert {
     struct fc_hash participant;
     enum fc_alert_reason reason;
     const struct fc_code *scheme;
     char issuer[FC_TEXT_BYTES_MAX + 1]; /* its name */
-    bool of_offers;                     /* else it is about the participant itself */
+    bool of_offers;                     /* false if the alert is about the participant itself */
     uint64_t count;
-    uint64_t until_ms;              /* the earliest end; 0: none has one */
+    uint64_t until_ms;              /* the earliest end date, or 0 if there is none */
     char key[FC_KEY_BYTES_MAX + 1]; /* of the offer with that end */
 };
 
@@ -33,16 +34,17 @@ enum { FC_LABEL_ALERTS_MAX = 32 };
 struct fc_label_alerts { /* all zero is empty */
     struct fc_label_alert items[FC_LABEL_ALERTS_MAX];
     uint32_t count;
-    uint64_t others; /* labels and rows that found no place */
+    uint64_t others; /* labels and register rows that did not fit into `items` */
 };
 
-/* Adds one slice, which takes a few milliseconds. It sets the scan's callback. Store errors. */
+/* Continues the scan for a few milliseconds, and adds the alerts that it finds. Call this until the
+ * scan has no participants left. It overwrites the scan's callback. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts,
                                                 struct fc_attested_scan *scan,
                                                 struct fc_replica *replica, uint64_t now_ms);
 
 void fc_label_alerts_pack(const struct fc_label_alerts *alerts, struct fc_buf *out);
-/* Adds to what `alerts` holds. An error sticks to `in`. */
+/* Merges packed alerts into `alerts`. Errors are recorded in `in`. */
 void fc_label_alerts_unpack(struct fc_label_alerts *alerts, struct fc_unpack *in);
 
 #endif

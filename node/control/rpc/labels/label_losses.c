@@ -6,7 +6,8 @@
 #include "node/control/rpc/service.h"
 #include "store/util/sorted.h"
 
-/* One address may serve every offer of a feed, and the event loop must not read them all. */
+/* Every offer of a feed may link to one changed entry, such as an address, and the event loop must
+ * not read them all. */
 enum { COUNTED_MAX = FC_OPS_MAX };
 enum { LOSS_FIELDS = 5, CHANGE_FIELDS = 3 };
 
@@ -41,7 +42,7 @@ static void add_named(struct fc_label_losses *losses, const struct fc_label_loss
         losses->named[losses->named_count++] = *loss;
 }
 
-static enum fc_err add(void *ctx, const struct fc_forecast_loss *found)
+static enum fc_err add_loss(void *ctx, const struct fc_forecast_loss *found)
 {
     struct fc_label_losses *losses = ctx;
     const struct fc_attestation *label = found->label;
@@ -65,7 +66,7 @@ static enum fc_err add(void *ctx, const struct fc_forecast_loss *found)
 enum fc_err fc_label_losses_find(struct fc_label_losses *losses, struct fc_label_forecast forecast,
                                  struct fc_replica *replica)
 {
-    forecast.each = add;
+    forecast.each = add_loss;
     forecast.ctx = losses;
     const enum fc_err err = fc_label_forecast_run(&forecast, replica);
     return err == FC_E_AGAIN ? FC_OK : err;

@@ -9,28 +9,32 @@
 
 struct fc_label_loss {
     enum fc_loss_cause cause;
-    char offer[FC_KEY_BYTES_MAX + 1], entry[FC_KEY_BYTES_MAX + 1];     /* keys */
-    char scheme[FC_TEXT_BYTES_MAX + 1], issuer[FC_TEXT_BYTES_MAX + 1]; /* names */
+    /* The keys of the labelled offer, and of the entry whose change ends the label. */
+    char offer[FC_KEY_BYTES_MAX + 1], entry[FC_KEY_BYTES_MAX + 1];
+    /* The names of the label's scheme and issuer. */
+    char scheme[FC_TEXT_BYTES_MAX + 1], issuer[FC_TEXT_BYTES_MAX + 1];
 };
 
 enum { FC_LABEL_LOSSES_NAMED = 5 };
-struct fc_label_losses {                               /* all zero is empty */
-    struct fc_label_loss named[FC_LABEL_LOSSES_NAMED]; /* the first ones */
+/* A zeroed struct is empty. */
+struct fc_label_losses {
+    struct fc_label_loss named[FC_LABEL_LOSSES_NAMED]; /* the first few, in detail */
     uint32_t named_count;
-    struct fc_buf offers; /* H(key) of all, some perhaps repeated */
+    struct fc_buf offers; /* the key hashes of all affected offers, with duplicates */
     bool cut;             /* there are more offers, which were not counted */
 };
 void fc_label_losses_finish(struct fc_label_losses *losses);
-/* How many different offers they concern. */
+/* Returns the number of distinct offers affected, and removes the duplicates from `offers`. */
 size_t fc_label_losses_count(struct fc_label_losses *losses);
 
-/* Adds those of some changes. It sets the forecast's callback. Store errors, FC_E_NOMEM. */
+/* Adds the losses that the forecast's changes would cause. The forecast's own callback is ignored.
+ * Returns the store's errors or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_label_losses_find(struct fc_label_losses *losses,
                                              struct fc_label_forecast forecast,
                                              struct fc_replica *replica);
 
 void fc_label_losses_pack(const struct fc_label_losses *losses, struct fc_buf *out);
-/* Adds to what `losses` holds. An error sticks to `in`. */
+/* Merges packed losses into `losses`. Errors are recorded in `in`. */
 void fc_label_losses_unpack(struct fc_label_losses *losses, struct fc_unpack *in);
 
 void fc_planned_change_pack(const struct fc_planned_change *change, struct fc_buf *out);

@@ -15,7 +15,7 @@ enum { PAGE_OFFERS = 1024 };
 
 struct listing {
     const struct fc_call *call;
-    size_t view; /* the one that is read, if the call has any */
+    size_t view; /* the index of the private view being read, if the call has views */
     struct fc_buf items, packed;
     uint32_t count;
 };
@@ -35,7 +35,7 @@ static bool is_listed_already(struct listing *listing, const struct fc_hash *par
 }
 
 /* What is attested about the participant is listed once, and not with each offer. */
-static enum fc_err list_one(void *ctx, const struct fc_scanned *scanned)
+static enum fc_err list_scanned(void *ctx, const struct fc_scanned *scanned)
 {
     struct listing *listing = ctx;
     const char *key;
@@ -44,11 +44,12 @@ static enum fc_err list_one(void *ctx, const struct fc_scanned *scanned)
     const enum fc_err err = fc_scanned_key(scanned, &key);
     if (err != FC_OK || is_listed_already(listing, scanned->participant, key))
         return err;
+
     fc_buf_clear(&listing->packed);
     for (uint32_t i = 0; i < scanned->attestations.count; i++) {
-        const struct fc_attestation *one = &scanned->attestations.items[i];
-        if (!scanned->is_offer || one->kind != FC_ATTESTATION_PROVIDER)
-            fc_attestation_pack(one, &listing->packed);
+        const struct fc_attestation *attestation = &scanned->attestations.items[i];
+        if (!scanned->is_offer || attestation->kind != FC_ATTESTATION_PROVIDER)
+            fc_attestation_pack(attestation, &listing->packed);
     }
     fc_pack_array(&listing->items, 2);
     fc_pack_bin(&listing->items, fc_span_str(key));
@@ -61,6 +62,7 @@ static enum fc_err list_one(void *ctx, const struct fc_scanned *scanned)
     return is_full ? FC_E_AGAIN : FC_OK;
 }
 
+/* The response is [items, more, view, position]; the last two are the cursor for the next page. */
 enum fc_err fc_service_labels(struct fc_call *call)
 {
     const struct fc_hash participant = fc_message_get_hash(&call->in);
@@ -69,11 +71,12 @@ enum fc_err fc_service_labels(struct fc_call *call)
     struct fc_attested_scan scan = {.participants = &participant,
                                     .count = 1,
                                     .position = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX),
-                                    .each = list_one,
+                                    .each = list_scanned,
                                     .ctx = &listing};
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK)
         return err;
+
     if (!call->views && scan.position == 0)
         fc_service_refresh_offers(call->service);
     err = fc_attested_scan_run(&scan, call->views ? call->views[listing.view] : call->replica);
@@ -91,7 +94,8 @@ enum fc_err fc_service_labels(struct fc_call *call)
 
 /* -- LABEL_ALERTS ------------------------------------------------------------------------------ */
 
-/* Catching up may take long after a bulk load, which a catalogue without labels is spared. */
+/* Catching up may take long after a bulk import, so it is skipped if the catalogue has no
+ * labels. */
 static void refresh_if_labelled(const struct fc_service *service)
 {
     bool needed = false;
@@ -113,16 +117,17 @@ enum fc_err fc_service_label_holders(const struct fc_service *service, struct fc
         return FC_E_NOMEM;
     count = fc_sort_unique(keys, count, sizeof *keys, fc_compare_keys);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
-        if (!one.revocation && bsearch(&one.certificate->certificate.feed_key, keys, count,
-                                       sizeof *keys, fc_compare_keys))
-            fc_buf_append(out, &one.id, sizeof one.id);
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        if (!member.revocation && bsearch(&member.certificate->certificate.feed_key, keys, count,
+                                          sizeof *keys, fc_compare_keys))
+            fc_buf_append(out, &member.id, sizeof member.id);
     }
     free(keys);
     return fc_buf_check(out);
 }
 
+/* Scans one slice. The response is [alerts, remaining participants, position]. */
 static enum fc_err put_alerts(struct fc_call *call, struct fc_span ids, uint32_t position)
 {
     struct fc_attested_scan scan = {.participants = (const struct fc_hash *)(const void *)ids.data,
@@ -140,6 +145,7 @@ static enum fc_err put_alerts(struct fc_call *call, struct fc_span ids, uint32_t
     return err;
 }
 
+/* The first request names no participants, and starts a scan of those on this node. */
 enum fc_err fc_service_label_alerts(struct fc_call *call)
 {
     const struct fc_span ids = fc_unpack_bin(&call->in, FC_REQUEST_BYTES_MAX);
@@ -164,6 +170,8 @@ static enum fc_err stop_at_offer(void *ctx, const struct fc_scanned *scanned)
     return scanned->is_offer ? FC_E_AGAIN : FC_OK;
 }
 
+/* The response is [may have labels, losses]. A request without changes only asks whether the
+ * participant has any attested offer: the scan then stays unfinished if it finds one. */
 static enum fc_err put_losses(struct fc_call *call, struct fc_label_forecast forecast)
 {
     struct fc_label_losses losses = {0};

@@ -5,7 +5,7 @@
 #include "node/control/rpc/service.h"
 
 /* Appends the ids of the participants whose feed keys are on this node, unless the catalogue has no
- * labels or register rows at all. Store errors, FC_E_NOMEM. */
+ * labels or register rows at all. Returns the store's errors or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_service_label_holders(const struct fc_service *service,
                                                  struct fc_buf *out);
 
