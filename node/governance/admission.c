@@ -10,6 +10,8 @@
 #include "store/core/ledger/feed_restart.h"
 #include "store/core/ledger/numbers.h"
 
+static const uint64_t day_ms = 24ULL * 3600 * 1000;
+
 static uint64_t value_or_default(uint64_t given, uint64_t fallback)
 {
     return given != FC_ADMISSION_AS_BEFORE ? given : fallback;
@@ -38,7 +40,7 @@ static void apply_charter(struct fc_certificate *certificate, const struct fc_ha
     certificate->charter = *hash;
     certificate->heartbeat_ms = charter->heartbeat_ms;
     certificate->not_before_ms = fc_clock_wall_ms();
-    certificate->not_after_ms = certificate->not_before_ms + terms->days * 86400000u;
+    certificate->not_after_ms = certificate->not_before_ms + terms->days * day_ms;
 }
 
 static uint16_t next_incarnation(const struct fc_ledger *ledger, const struct fc_hash *participant)
@@ -128,9 +130,10 @@ static void drop_bad_endpoints(struct fc_cli *cli, struct fc_certificate *certif
 static void use_common_start(struct fc_certificate *certificate, const struct fc_admission *terms,
                              uint64_t start_ms)
 {
-    const uint64_t day_ms = 86400000, now_ms = certificate->not_before_ms;
-    if (terms->days != FC_ADMISSION_DAYS || start_ms > now_ms + day_ms ||
-        start_ms + 2 * FC_EXPIRY_SOON_DAYS * day_ms < now_ms)
+    const uint64_t now_ms = certificate->not_before_ms;
+    const bool is_in_future = start_ms > now_ms + day_ms;
+    const bool is_long_ago = start_ms + 2 * FC_EXPIRY_SOON_DAYS * day_ms < now_ms;
+    if (terms->days != FC_ADMISSION_DAYS || is_in_future || is_long_ago)
         return;
     certificate->not_before_ms = start_ms;
     certificate->not_after_ms = start_ms + terms->days * day_ms;
@@ -140,12 +143,14 @@ static void use_common_start(struct fc_certificate *certificate, const struct fc
  * ago, the start of today (UTC), so that the certificate that is shown is still there to sign. */
 static uint64_t renewal_start(const struct fc_certificate *current)
 {
-    const uint64_t day_ms = 86400000, notice_ms = FC_EXPIRY_SOON_DAYS * day_ms;
-    uint64_t now_ms = fc_clock_wall_ms();
-    uint64_t offered_ms = current->not_after_ms - current->not_before_ms > notice_ms
-                              ? current->not_after_ms - notice_ms
-                              : current->not_before_ms + 1;
-    return offered_ms + 2 * notice_ms < now_ms ? now_ms - now_ms % day_ms : offered_ms;
+    const uint64_t notice_ms = FC_EXPIRY_SOON_DAYS * day_ms;
+    const uint64_t now_ms = fc_clock_wall_ms();
+    uint64_t offered_ms = current->not_before_ms + 1;
+    if (current->not_after_ms - current->not_before_ms > notice_ms)
+        offered_ms = current->not_after_ms - notice_ms;
+    if (offered_ms + 2 * notice_ms < now_ms)
+        return now_ms - now_ms % day_ms;
+    return offered_ms;
 }
 
 static enum fc_exit build_certificate(struct fc_cli *cli, struct fc_certificate *certificate,

@@ -34,9 +34,9 @@ struct fc_duplicates {
     void *values; /* search tree of struct trait_entry */
 };
 
-/* Case, accents, spaces and punctuation are dropped, as is "and", which is often written "&".
- * "ue" becomes "u", and so on, because umlauts are often written out. */
-/* The forms in which names and URLs are compared. Both append. */
+/* Appends a name in the form in which names are compared. Case, accents, spaces and punctuation are
+ * dropped, as is "and", which is often written "&". "ue" becomes "u", and so on, because umlauts
+ * are often written out. */
 static void fold_name(struct fc_span name, struct fc_buf *out)
 {
     struct fc_word_reader reader = fc_word_reader(name);
@@ -51,16 +51,20 @@ static void fold_name(struct fc_span name, struct fc_buf *out)
 
     if (joined.len == 0)
         fc_buf_append(out, name.data, name.len);
-    for (size_t i = 0; i < joined.len; i++)
-        if (i == 0 || joined.data[i] != 'e' || !strchr("aou", joined.data[i - 1]))
+    for (size_t i = 0; i < joined.len; i++) {
+        const bool ends_umlaut =
+            i > 0 && joined.data[i] == 'e' && strchr("aou", joined.data[i - 1]);
+        if (!ends_umlaut)
             fc_buf_append(out, joined.data + i, 1);
+    }
     fc_buf_finish(&joined);
 }
 
 static bool skip_prefix(char **text, const char *prefix)
 {
     bool found = strncmp(*text, prefix, strlen(prefix)) == 0;
-    *text += found ? strlen(prefix) : 0;
+    if (found)
+        *text += strlen(prefix);
     return found;
 }
 
@@ -168,10 +172,13 @@ static bool insert_trait(struct fc_duplicates *index, struct fc_hash hash,
     if (found && *found == value)
         return true;
     free(value);
-    if (found && !(*found)->holders[1].role &&
-        !fc_hash_eq(&(*found)->holders[0].participant, &holder->participant))
-        (*found)->holders[1] = *holder;
-    return found != NULL;
+    if (!found)
+        return false;
+
+    struct holder *holders = (*found)->holders;
+    if (!holders[1].role && !fc_hash_eq(&holders[0].participant, &holder->participant))
+        holders[1] = *holder;
+    return true;
 }
 
 static bool insert_traits(struct fc_duplicates *index, const struct fc_certificate *certificate,
@@ -383,7 +390,8 @@ enum fc_exit fc_duplicates_confirm(struct fc_cli *cli, const struct fc_ledger *l
 
     bool has_duplicates = false;
     for (size_t i = 0; i < file->count && err == FC_OK; i++)
-        has_duplicates = warn_if_duplicate(cli, index, &file->records[i]) || has_duplicates;
+        if (warn_if_duplicate(cli, index, &file->records[i]))
+            has_duplicates = true;
     fc_duplicates_destroy(index);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot check for duplicates");

@@ -34,7 +34,8 @@ static enum fc_err count_stale(struct survey *survey, struct fc_group_owner *own
         err = fc_group_owner_load(owner, &owner->index.members[i].participant, &group, &is_stale);
         if (err == FC_OK) {
             err = fc_roster_update(&survey->roster, &owner->participant, &group, &change);
-            *count += is_stale || change != FC_ROSTER_SAME;
+            if (is_stale || change != FC_ROSTER_SAME)
+                (*count)++;
         }
         fc_restricted_group_finish(&group);
     }
@@ -55,7 +56,10 @@ static enum fc_err check_provider(struct survey *survey, const struct fc_hash *p
     bool is_sealed = key && key->sealed, can_sign = key && !is_sealed;
     enum fc_err err = fc_group_owner_open(survey->context, participant, &owner);
     bool can_decrypt = owner.has_key && owner.locked != FC_E_DENIED;
-    if (err == FC_OK && (can_sign ? !can_decrypt : is_sealed || can_decrypt)) {
+
+    const bool has_a_key_here = key || can_decrypt;
+    const bool can_update = can_sign && can_decrypt;
+    if (err == FC_OK && has_a_key_here && !can_update) {
         err = count_stale(survey, &owner, &stale_count);
         struct fc_unattended_groups groups = {participant, certificate->name,
                                               FC_UNATTENDED_NO_READING_KEY, stale_count};

@@ -93,6 +93,12 @@ static bool belongs_to(const struct fc_label_alert *alert, const struct finding 
            fc_span_eq(fc_span_str(alert->issuer), finding->issuer);
 }
 
+/* An end time of 0 means "never". */
+static bool ends_earlier(uint64_t a_ms, uint64_t b_ms)
+{
+    return a_ms != 0 && (b_ms == 0 || a_ms < b_ms);
+}
+
 /* Counts a finding in the alert that it belongs to. Each alert names the offer that ends first; if
  * that is now this finding's, returns the alert so that the caller sets its key. Otherwise returns
  * NULL. */
@@ -118,7 +124,7 @@ static struct fc_label_alert *add_finding(struct fc_label_alerts *alerts,
         alerts->count++;
     }
     alert->count += finding->count;
-    if (!is_new && finding->until_ms - 1 >= alert->until_ms - 1) /* no end wraps to the latest */
+    if (!is_new && !ends_earlier(finding->until_ms, alert->until_ms))
         return NULL;
     alert->until_ms = finding->until_ms;
     return alert;
@@ -160,9 +166,12 @@ static enum fc_err collect_attestation(struct collector *collector,
 
     finding.issuer = fc_span_str(attestation->issuer_name);
     struct fc_label_alert *alert = add_finding(collector->alerts, &finding);
+    if (!alert)
+        return FC_OK;
+
     const char *key = NULL;
-    const enum fc_err err = alert ? fc_scanned_key(scanned, &key) : FC_OK;
-    if (alert && err == FC_OK)
+    const enum fc_err err = fc_scanned_key(scanned, &key);
+    if (err == FC_OK)
         copy_text(alert->key, sizeof alert->key, fc_span_str(key));
     return err;
 }
@@ -221,9 +230,12 @@ static void unpack_alert(struct fc_label_alerts *alerts, struct fc_unpack *in)
     finding.count = fc_unpack_uint(in, UINT64_MAX);
     finding.until_ms = fc_unpack_uint(in, UINT64_MAX);
     const struct fc_span key = fc_unpack_bin(in, FC_KEY_BYTES_MAX);
-    if (!finding.scheme) /* of a later release */
+
+    if (!finding.scheme) { /* only a later release knows it */
         alerts->others += finding.count;
-    struct fc_label_alert *alert = finding.scheme ? add_finding(alerts, &finding) : NULL;
+        return;
+    }
+    struct fc_label_alert *alert = add_finding(alerts, &finding);
     if (alert)
         copy_text(alert->key, sizeof alert->key, key);
 }

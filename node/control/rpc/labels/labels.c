@@ -80,7 +80,9 @@ enum fc_err fc_service_labels(struct fc_call *call)
     if (!call->views && scan.position == 0)
         fc_service_refresh_offers(call->service);
     err = fc_attested_scan_run(&scan, call->views ? call->views[listing.view] : call->replica);
-    const size_t next = listing.view + (scan.count == 0);
+    const bool is_source_done = scan.count == 0;
+    const size_t next = is_source_done ? listing.view + 1 : listing.view;
+
     fc_pack_array(&call->body, 4);
     fc_pack_array(&call->body, listing.count);
     fc_buf_append(&call->body, listing.items.data, listing.items.len);
@@ -152,8 +154,11 @@ enum fc_err fc_service_label_alerts(struct fc_call *call)
     const uint32_t position = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
     struct fc_buf local = {0};
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK || ids.len > 0)
-        return err == FC_OK ? put_alerts(call, ids, position) : err;
+    if (err != FC_OK)
+        return err;
+    if (ids.len > 0)
+        return put_alerts(call, ids, position);
+
     refresh_if_labelled(call->service);
     err = fc_service_label_holders(call->service, &local);
     if (err == FC_OK)
