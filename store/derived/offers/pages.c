@@ -5,8 +5,8 @@
 
 struct change {
     struct fc_index_key key;
-    uint32_t place; /* in the page */
-    size_t at, len; /* in the writer's bytes */
+    uint32_t slot;      /* in the page */
+    size_t offset, len; /* in the writer's bytes */
 };
 
 static struct fc_index_key key_of(const struct fc_page_table *table, uint32_t doc)
@@ -58,36 +58,38 @@ static int compare_changes(const void *a, const void *b)
     const int order = compare_pages(left, right);
     if (order != 0)
         return order;
-    if (left->place != right->place)
-        return left->place < right->place ? -1 : 1;
-    return (left->at > right->at) - (left->at < right->at);
+    if (left->slot != right->slot)
+        return left->slot < right->slot ? -1 : 1;
+    return (left->offset > right->offset) - (left->offset < right->offset);
 }
 
-static void append_head(struct fc_buf *row, uint32_t place, size_t len)
+static void append_record_header(struct fc_buf *row, uint32_t slot, size_t len)
 {
     uint8_t head[4];
     assert(len <= FC_PAGE_RECORD_BYTES_MAX);
-    fc_put_be32(head, place << 16 | (uint32_t)len);
+    fc_put_be32(head, slot << 16 | (uint32_t)len);
     fc_buf_append(row, head, sizeof head);
 }
 
-/* Appends the record of the first change's document. Returns the first change of another. */
+/* Joins the consecutive changes of one document into its record, and appends that. Returns the
+ * first change of the next document. */
 static const struct change *append_changed(const struct fc_page_writer *writer,
                                            const struct change *first, const struct change *end,
                                            struct fc_buf *row)
 {
     const struct change *next = first;
     size_t len = 0;
-    for (; next < end && next->place == first->place; next++)
+    for (; next < end && next->slot == first->slot; next++)
         len += next->len;
     if (len == 0)
         return next;
-    append_head(row, first->place, len);
+    append_record_header(row, first->slot, len);
     for (; first < next; first++)
-        fc_buf_append(row, writer->bytes.data + first->at, first->len);
+        fc_buf_append(row, writer->bytes.data + first->offset, first->len);
     return next;
 }
 
+/* Merges the sorted changes from `next` to `end` into their page. `row` is scratch space. */
 static enum fc_err write_page(const struct fc_page_writer *writer, struct fc_index *index,
                               const struct change *next, const struct change *end,
                               struct fc_buf *row)
@@ -98,15 +100,16 @@ static enum fc_err write_page(const struct fc_page_writer *writer, struct fc_ind
     struct fc_page_reader old = {.rest = stored};
     if (err != FC_OK)
         return err;
+
     fc_buf_clear(row);
     while (fc_page_next(&old)) {
         bool replaced = false;
-        while (next < end && next->place <= old.doc) {
-            replaced = next->place == old.doc;
+        while (next < end && next->slot <= old.doc) {
+            replaced = next->slot == old.doc;
             next = append_changed(writer, next, end, row);
         }
         if (!replaced) {
-            append_head(row, old.doc, old.record.len);
+            append_record_header(row, old.doc, old.record.len);
             fc_buf_append(row, old.record.data, old.record.len);
         }
     }

@@ -14,18 +14,19 @@ struct fc_page_table {
 };
 
 struct fc_page_reader {
-    struct fc_span rest; /* of the row; not empty at the end if it is malformed */
-    uint32_t first;      /* document of the page */
+    struct fc_span rest; /* unread bytes; any left at the end mean a malformed row */
+    uint32_t first;      /* the number of the page's first document */
     uint32_t doc;        /* these two are set when fc_page_next returns true */
     struct fc_span record;
 };
-/* `key` ends in the page's number. */
+/* Starts reading a row, which stays borrowed. `key` ends in the page's number. */
 static inline struct fc_page_reader fc_page_reader(struct fc_span key, struct fc_span row,
                                                    unsigned bits)
 {
     return (struct fc_page_reader){.rest = row,
                                    .first = fc_get_be32(key.data + key.len - 4) << bits};
 }
+/* Advances to the next record. Returns false at the end. */
 static inline bool fc_page_next(struct fc_page_reader *reader)
 {
     if (reader->rest.len < 4)
@@ -48,10 +49,11 @@ struct fc_page_writer {
     struct fc_buf changes, bytes;
 };
 void fc_page_writer_finish(struct fc_page_writer *writer);
-/* Replaces the document's stored record with all that is added for it, which may be nothing. */
+/* Appends `bytes` to the document's new record, which replaces the stored one at the flush. If only
+ * empty spans are added, the record is deleted. */
 void fc_page_writer_add(struct fc_page_writer *writer, const struct fc_page_table *table,
                         uint32_t doc, struct fc_span bytes);
-/* Needs the write transaction. */
+/* Writes the changed pages. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_page_writer_flush(struct fc_page_writer *writer, struct fc_index *index);
 
 #endif

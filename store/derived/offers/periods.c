@@ -1,10 +1,12 @@
-/* A record is one or more periods: the first second, and the first that is not included. */
+/* Each scheme has a table of pages (pages.h). A document's record there is a list of periods, each
+ * a start and an exclusive end in 32-bit Unix seconds. */
 #include "store/derived/offers/periods.h"
 
 enum { PAGE_BITS = 9, PERIOD_BYTES = 8 };
 
-/* A document is in the counted list under its scheme without the edition, and in the other one
- * under the edition and the family. */
+/* Returns the key prefix of one of four lists. A `counted` list, which facets count, has a document
+ * under its scheme without the edition. The other list has it under the edition and the family, for
+ * filtering only. */
 static struct fc_index_key list_key(bool of_provider, bool counted)
 {
     struct fc_index_key key = fc_offer_key(FC_OFFER_ROW_PERIODS);
@@ -28,17 +30,18 @@ void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
                       struct fc_attestations attestations, bool remove)
 {
     for (uint32_t i = 0; i < attestations.count; i++) {
-        const struct fc_attestation *one = &attestations.items[i];
+        const struct fc_attestation *attestation = &attestations.items[i];
         uint8_t period[PERIOD_BYTES];
-        if (one->problem != FC_PROBLEM_NONE)
+        if (attestation->problem != FC_PROBLEM_NONE)
             continue;
-        fc_put_be32(period, seconds_of(one->from_ms));
-        fc_put_be32(period + 4, one->until_ms > 0 ? seconds_of(one->until_ms) : UINT32_MAX);
-        for (const struct fc_code *code = one->scheme; code;
+        fc_put_be32(period, seconds_of(attestation->from_ms));
+        fc_put_be32(period + 4,
+                    attestation->until_ms > 0 ? seconds_of(attestation->until_ms) : UINT32_MAX);
+        for (const struct fc_code *code = attestation->scheme; code;
              code = fc_code_broader(FC_CODES_SCHEME, code)) {
             const struct fc_page_table table =
-                table_of(one->kind == FC_ATTESTATION_PROVIDER,
-                         code == fc_code_without_edition(one->scheme), code);
+                table_of(attestation->kind == FC_ATTESTATION_PROVIDER,
+                         code == fc_code_without_edition(attestation->scheme), code);
             fc_page_writer_add(writer, &table, doc, fc_span(period, remove ? 0 : sizeof period));
         }
     }
@@ -46,12 +49,12 @@ void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
 
 struct collector {
     uint32_t now, chunk;
-    uint32_t to_next;         /* seconds from the one after `now` to the next start or end */
-    struct fc_docs_bits bits; /* of `chunk`, and not in `docs` yet */
+    uint32_t seconds_to_change; /* from `now` + 1 to the next start or end */
+    struct fc_docs_bits bits;   /* the matches in `chunk` that are not yet in `docs` */
     struct fc_docs *docs;
 };
 
-static enum fc_err flush(struct collector *collector, uint32_t next_chunk)
+static enum fc_err flush_chunk(struct collector *collector, uint32_t next_chunk)
 {
     enum fc_err err = FC_OK;
     if (collector->bits.count > 0) {
@@ -62,52 +65,57 @@ static enum fc_err flush(struct collector *collector, uint32_t next_chunk)
     return err;
 }
 
+/* Sets the bit of each document with a period that contains `now`. This is a search's inner loop,
+ * so it avoids branches. */
 static enum fc_err collect_page(struct collector *collector, struct fc_span key, struct fc_span row)
 {
     struct fc_page_reader reader = fc_page_reader(key, row, PAGE_BITS);
     const uint32_t chunk = reader.first >> FC_DOCS_CHUNK_BITS, now = collector->now;
-    const enum fc_err err = chunk == collector->chunk ? FC_OK : flush(collector, chunk);
+    const enum fc_err err = chunk == collector->chunk ? FC_OK : flush_chunk(collector, chunk);
     while (fc_page_next(&reader)) {
         uint64_t valid = 0;
         for (size_t at = 0; at + PERIOD_BYTES <= reader.record.len; at += PERIOD_BYTES) {
             const uint32_t from = fc_get_be32(reader.record.data + at);
             const uint32_t until = fc_get_be32(reader.record.data + at + 4);
-            const uint32_t wait = (from > now ? from : until) - now - 1; /* large if it is over */
+            /* For a period that has ended, the subtraction wraps round to a large number. */
+            const uint32_t wait = (from > now ? from : until) - now - 1;
             valid |= from <= now && now < until;
-            collector->to_next = wait < collector->to_next ? wait : collector->to_next;
+            collector->seconds_to_change =
+                wait < collector->seconds_to_change ? wait : collector->seconds_to_change;
         }
         collector->bits.words[reader.doc % FC_DOCS_CHUNK / 64] |= valid << (reader.doc % 64);
     }
-    collector->bits.count = 1;
+    collector->bits.count = 1; /* only marks the bitmap as needing a flush */
     return reader.rest.len > 0 ? FC_E_CORRUPT : err;
 }
 
-static enum fc_err collect(const struct fc_periods_query *query, bool counted,
-                           const struct fc_code *scheme, struct fc_docs *docs)
+static enum fc_err collect_attested(const struct fc_periods_query *query, bool counted,
+                                    const struct fc_code *scheme, struct fc_docs *docs)
 {
     const struct fc_page_table table = table_of(query->of_provider, counted, scheme);
     struct collector collector = {.now = query->now_ms > 0 ? seconds_of(query->now_ms)
                                                            : UINT32_MAX - 1,
-                                  .to_next = UINT32_MAX,
+                                  .seconds_to_change = UINT32_MAX,
                                   .docs = docs};
     struct fc_kv_scan scan = fc_kv_scan(query->txn, FC_TABLE_INDEX, fc_index_span(&table.prefix));
     while (fc_kv_scan_next(&scan))
         scan.err = collect_page(&collector, scan.key, scan.value);
     const enum fc_err err = fc_kv_scan_end(&scan);
-    const uint64_t next_ms = ((uint64_t)collector.now + 1 + collector.to_next) * 1000;
+
+    const uint64_t next_ms = ((uint64_t)collector.now + 1 + collector.seconds_to_change) * 1000;
     if (next_ms < *query->next_change_ms)
         *query->next_change_ms = next_ms;
-    return err == FC_OK ? flush(&collector, 0) : err;
+    return err == FC_OK ? flush_chunk(&collector, 0) : err;
 }
 
 enum fc_err fc_periods_attested(const struct fc_periods_query *query, const struct fc_code *scheme,
                                 struct fc_docs *docs)
 {
-    const enum fc_err err = collect(query, true, scheme, docs);
-    return err == FC_OK ? collect(query, false, scheme, docs) : err;
+    const enum fc_err err = collect_attested(query, true, scheme, docs);
+    return err == FC_OK ? collect_attested(query, false, scheme, docs) : err;
 }
 
-/* The first scheme whose rows are at or after `from`; NULL: there is none. */
+/* Finds the first scheme whose rows are at or after `from`, or NULL if there is none. */
 static enum fc_err next_scheme(struct fc_kv_cursor *cursor, const struct fc_index_key *from,
                                size_t prefix_len, const struct fc_code **scheme)
 {
@@ -117,6 +125,7 @@ static enum fc_err next_scheme(struct fc_kv_cursor *cursor, const struct fc_inde
     *scheme = NULL;
     if (err != FC_OK || !fc_span_begins(key, fc_span(from->b, prefix_len)))
         return err == FC_E_MISSING ? FC_OK : err;
+
     if (key.len <= prefix_len + AFTER_CODE)
         return FC_E_CORRUPT;
     const struct fc_span code = fc_span(key.data + prefix_len, key.len - prefix_len - AFTER_CODE);
@@ -140,12 +149,12 @@ enum fc_err fc_periods_each(const struct fc_periods_query *query,
         if (err != FC_OK || !scheme)
             break;
         struct fc_docs *docs = fc_docs_create();
-        err = docs ? collect(query, true, scheme, docs) : FC_E_NOMEM;
+        err = docs ? collect_attested(query, true, scheme, docs) : FC_E_NOMEM;
         if (err == FC_OK)
             err = each(ctx, scheme, docs);
         fc_docs_destroy(docs);
         from = table_of(query->of_provider, true, scheme).prefix;
-        from.b[from.len - 1] = 1;
+        from.b[from.len - 1] = 1; /* replaces the code's NUL, to seek past the scheme's rows */
     }
     if (cursor)
         fc_kv_cursor_close(cursor);

@@ -11,9 +11,9 @@ void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
                       struct fc_attestations attestations, bool remove);
 
 struct fc_periods_query {
-    struct fc_txn *txn; /* as the index sees it */
-    bool of_provider;   /* else of the offer itself */
-    uint64_t now_ms;    /* 0: only what has no end counts */
+    struct fc_txn *txn; /* from fc_index_view */
+    bool of_provider;   /* selects attestations of the provider instead of the offer */
+    uint64_t now_ms;    /* if 0, only attestations without an end count */
     /* Lowered to the next start or end among the periods that were read. */
     uint64_t *next_change_ms;
 };
@@ -21,7 +21,8 @@ struct fc_periods_query {
  * may be gone or hidden. */
 FC_MUST_USE enum fc_err fc_periods_attested(const struct fc_periods_query *query,
                                             const struct fc_code *scheme, struct fc_docs *docs);
-/* The same for each scheme that documents are counted under. An error of `each` is returned. */
+/* Calls `each` with the attested documents of every scheme that facets count, which is a scheme
+ * without its edition. An error from `each` stops the iteration and is returned. */
 FC_MUST_USE enum fc_err fc_periods_each(const struct fc_periods_query *query,
                                         enum fc_err (*each)(void *ctx, const struct fc_code *scheme,
                                                             const struct fc_docs *docs),

@@ -41,6 +41,7 @@ void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out
     write_member(out, "validFrom", row->valid_from);
     write_member(out, "expires", row->valid_until);
     write_member(out, "certificationStatus", row->withdrawn ? INACTIVE : ACTIVE);
+
     fc_buf_text(out, ",\"about\":{\"@type\":\"Organization\"");
     write_member(out, "identifier", fc_hex_of(&row->holder));
     write_member(out, "name", row->holder_name);
@@ -55,7 +56,7 @@ void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out
     fc_buf_text(out, "}}\n");
 }
 
-/* False: the member is there, but is no text within the limit. */
+/* Reads an optional text. Returns false if the member exists, but is not a text or is too long. */
 static bool read_text(const struct fc_json_view *object, const char *name, const char **out)
 {
     const struct fc_json_view *value = fc_json_view_get(object, name);

@@ -10,7 +10,7 @@ enum { FC_REGISTER_OFFERS_MAX = 1000, FC_REGISTER_TEXT_BYTES_MAX = 2000 };
 
 struct fc_register_offer {
     const char *key;       /* in the holder's feed */
-    struct fc_hash sha256; /* of its document when it was listed; zero: unknown */
+    struct fc_hash sha256; /* of its document when it was listed, or zero if unknown */
 };
 struct fc_register_row { /* texts are NUL-terminated, and NULL if they are not stated */
     const char *key;     /* of its entry; required */
@@ -20,17 +20,18 @@ struct fc_register_row { /* texts are NUL-terminated, and NULL if they are not s
     const char *service, *scope, *number, *url;
     const char *valid_from, *valid_until; /* days as 2027-03-31, both included */
     bool withdrawn;
-    const struct fc_register_offer *offers; /* none: it is about the holder */
+    const struct fc_register_offer *offers; /* if there are none, the row is about the holder */
     uint32_t offer_count;
 };
 
-/* Appends the document. */
+/* Appends the row's JSON document to `out`. */
 void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out);
-/* Reads the document of the entry with this key into the arena. FC_E_FORMAT: it is no such row, it
- * has another id, or this release does not know its scheme. FC_E_NOMEM. */
+/* Parses the document of the entry with this key into the arena. Returns FC_E_FORMAT if it is not a
+ * register row, its id is not `key`, or this release does not know its scheme. May also return
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_register_row_read(struct fc_span key, struct fc_span document,
                                              struct fc_arena *arena, struct fc_register_row *out);
-/* Its dates as in struct fc_attestation. */
+/* Converts the row's dates to Unix times. The end is exclusive, and 0 means unbounded. */
 void fc_register_row_period(const struct fc_register_row *row, uint64_t *from_ms,
                             uint64_t *until_ms);
 

@@ -107,7 +107,7 @@ void fc_offer_sets_finish(struct fc_offer_sets *sets)
 }
 
 static enum fc_err patch_chunk(struct fc_index *index, unsigned set, uint32_t chunk,
-                               const struct fc_docs *docs, bool on)
+                               const struct fc_docs *docs, bool add)
 {
     const size_t count = (size_t)fc_docs_count_chunk(docs, chunk);
     uint32_t *list = malloc(count * sizeof *list);
@@ -116,14 +116,14 @@ static enum fc_err patch_chunk(struct fc_index *index, unsigned set, uint32_t ch
         return FC_E_NOMEM;
     fc_offer_key_append(&key, (const uint8_t[]){(uint8_t)(chunk >> 8), (uint8_t)chunk}, 2);
     (void)fc_docs_up(docs, chunk << FC_DOCS_CHUNK_BITS, list, count);
-    const enum fc_err err = fc_index_docs_patch(index, &key, list, count, on);
+    const enum fc_err err = fc_index_docs_patch(index, &key, list, count, add);
     free(list);
     return err;
 }
 
 /* Adds or removes those of `docs` that are not in `except`. */
-static enum fc_err patch(struct fc_index *index, unsigned set, const struct fc_docs *docs,
-                         const struct fc_docs *except, bool on)
+static enum fc_err patch_set(struct fc_index *index, unsigned set, const struct fc_docs *docs,
+                             const struct fc_docs *except, bool add)
 {
     struct fc_docs *changed = fc_docs_copy(docs);
     enum fc_err err = changed ? FC_OK : FC_E_NOMEM;
@@ -131,7 +131,7 @@ static enum fc_err patch(struct fc_index *index, unsigned set, const struct fc_d
         fc_docs_minus(changed, except);
     for (uint32_t chunk = fc_docs_chunk(changed, 0); chunk != UINT32_MAX && err == FC_OK;
          chunk = fc_docs_chunk(changed, chunk + 1))
-        err = patch_chunk(index, set, chunk, changed, on);
+        err = patch_chunk(index, set, chunk, changed, add);
     fc_docs_destroy(changed);
     return err;
 }
@@ -141,9 +141,9 @@ enum fc_err fc_offer_sets_write(struct fc_index *index, const struct fc_offer_se
 {
     enum fc_err err = FC_OK;
     for (unsigned set = 0; set < FC_OFFER_SETS && err == FC_OK; set++) {
-        err = patch(index, set, before->of[set], after->of[set], false);
+        err = patch_set(index, set, before->of[set], after->of[set], false);
         if (err == FC_OK)
-            err = patch(index, set, after->of[set], before->of[set], true);
+            err = patch_set(index, set, after->of[set], before->of[set], true);
     }
     return err;
 }

@@ -1,15 +1,15 @@
-/* The index rows of this folder (README.md). They are keyed by document number, so a rebuilt index
- * starts without them.
+/* The index rows that store the results of offer jobs (README.md). They are keyed by document
+ * number, so a rebuilt index starts without them. After 'E', the keys are:
  *
- * 'E' 'k' set, chunk -> documents
- * 'E' 'f' -> the facts that the last batch saw: a name and a value each, by name
- * 'E' 'w' page -> for each document, the names that its job looked up
- * 'E' 'x' document -> the evidence that it has
- * 'E' 'e' scope, identifier, digest, document -> the rest of that evidence
- * 'E' 'r' document -> its attestations
- * 'E' 'a' list, scheme, 0, page -> for each document, the periods in which it is attested
- * 'E' 'n' serial -> the documents whose facts or attestations a batch changed
- * 'E' 's' -> struct fc_offer_counters */
+ * 'k' set, chunk -> documents (enum fc_offer_set)
+ * 'f' -> the facts that the last batch saw, sorted by name (facts.h)
+ * 'w' page -> for each document, the names that its job looked up (pages.h)
+ * 'x' document -> the list of evidence that it carries
+ * 'e' name, digest, document -> one piece of that evidence (evidence.h)
+ * 'r' document -> its attestations
+ * 'a' list, scheme, 0, page -> for each document, when it is attested (periods.h)
+ * 'n' serial -> the documents whose facts or attestations a batch changed
+ * 's' -> struct fc_offer_counters */
 #ifndef FC_STORE_DERIVED_OFFERS_ROWS_H
 #define FC_STORE_DERIVED_OFFERS_ROWS_H
 
@@ -39,7 +39,7 @@ FC_MUST_USE enum fc_err fc_offer_rows_exist(struct fc_txn *txn, struct fc_index_
                                             bool *exist);
 
 struct fc_offer_counters {
-    uint32_t evidence; /* batches that changed any */
+    uint32_t evidence; /* the number of batches that changed evidence */
     uint32_t changes;  /* the serial of the last row of changes */
 };
 FC_MUST_USE enum fc_err fc_offer_counters_get(struct fc_txn *txn, struct fc_offer_counters *out);
@@ -49,32 +49,33 @@ FC_MUST_USE enum fc_err fc_offer_counters_put(struct fc_index *index,
 /* -- sets of documents ------------------------------------------------------------------------- */
 
 enum fc_offer_set {
-    FC_OFFERS_SEEN,    /* visible when the last batch looked */
-    FC_OFFERS_ACTIVE,  /* of those, with that status */
-    FC_OFFERS_TRACKED, /* have rows here */
+    FC_OFFERS_SEEN,    /* visible at the last batch */
+    FC_OFFERS_ACTIVE,  /* visible and active at the last batch */
+    FC_OFFERS_TRACKED, /* have stored results of a job */
     FC_OFFERS_DUE,     /* need a job */
-    FC_OFFERS_URGENT,  /* of those, because an attestation came or ended */
-    FC_OFFERS_FRESH,   /* of those, because they are new */
+    FC_OFFERS_URGENT,  /* due because an attestation began or ended */
+    FC_OFFERS_FRESH,   /* due because they are new */
 };
 enum { FC_OFFER_SETS = FC_OFFERS_FRESH + 1 };
 struct fc_offer_sets { /* all zero: not read */
     struct fc_docs *of[FC_OFFER_SETS];
 };
-/* After an error, finish them all the same. */
+/* Reading and copying both create sets that the caller must finish, even after a failure. */
 FC_MUST_USE enum fc_err fc_offer_sets_read(struct fc_txn *txn, struct fc_offer_sets *out);
 FC_MUST_USE enum fc_err fc_offer_sets_copy(const struct fc_offer_sets *sets,
                                            struct fc_offer_sets *out);
 void fc_offer_sets_finish(struct fc_offer_sets *sets);
-/* Writes the difference to the stored sets, which are `before`. */
+/* Changes the stored sets from `before` to `after`, writing only the difference. */
 FC_MUST_USE enum fc_err fc_offer_sets_write(struct fc_index *index,
                                             const struct fc_offer_sets *before,
                                             const struct fc_offer_sets *after);
 
-/* Iterates over a set that does not change meanwhile, in ascending order. */
+/* Iterates over a set in ascending order. Set `docs` and zero the rest. The set must not change
+ * meanwhile. */
 struct fc_doc_walk {
     const struct fc_docs *docs;
-    uint32_t doc; /* set when fc_doc_walk_next returns true */
-    uint32_t list[256], count, at;
+    uint32_t doc;                  /* set when fc_doc_walk_next returns true */
+    uint32_t list[256], count, at; /* private: documents that were read ahead */
 };
 bool fc_doc_walk_next(struct fc_doc_walk *walk);
 

@@ -4,6 +4,9 @@
 #include "store/util/splitmix.h"
 
 enum { SCOPE_DOC = 1, SCOPE_LABELLED, SCOPE_ISSUER, SCOPE_PUBLIC };
+/* Names about a participant itself have these ids, and the complement of its feed's scope, so that
+ * they differ from the names of entries. A status list's bits use the complement in the same
+ * way. */
 enum { ID_HOLDER, ID_FEED };
 enum { WATCHED_PAGE_BITS = 6 };
 
@@ -79,12 +82,12 @@ uint32_t fc_name_hash(struct fc_offer_name name)
 enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *replica,
                               const struct fc_issuer_checks *checks)
 {
-    struct fc_offer_news *news = &run->news;
+    struct fc_offer_news *triggers = &run->news;
     *run = (struct fc_offer_run){
         .layer_count = replica->derived ? 2 : 1,
         .checks = checks,
         .news = {fc_docs_create(), fc_docs_create(), fc_docs_create(), fc_docs_create()}};
-    if (!news->names || !news->urgent_names || !news->docs || !news->urgent_docs)
+    if (!triggers->names || !triggers->urgent_names || !triggers->docs || !triggers->urgent_docs)
         return FC_E_NOMEM;
     enum fc_err err = fc_layer_open(&run->layers[0], replica);
     if (err == FC_OK && replica->derived)

@@ -1,4 +1,5 @@
-/* What the parts of a batch share (README.md). Private to this folder. */
+/* The state of one run over a snapshot, and of its jobs. A job computes one document's supplement,
+ * evidence and attestations (README.md). Private to this folder. */
 #ifndef FC_STORE_DERIVED_OFFERS_RUN_H
 #define FC_STORE_DERIVED_OFFERS_RUN_H
 
@@ -9,23 +10,29 @@
 
 /* -- names ------------------------------------------------------------------------------------- */
 
-/* Something that a job can look up. Its scope is a feed, a status list, or one of the constants.
- * Both parts are hashes, so what is found by a name has to be compared. */
+/* Identifies something that a job can depend on. Its scope is a feed, a status list, or a constant.
+ * Both parts are hashes, so whatever is found under a name must still be checked. */
 struct fc_offer_name {
     uint64_t scope;
     uint32_t id;
 };
+/* These three name an entry of a feed: by the 32-bit hash of its key or subject, by its key, and by
+ * its subject. */
 struct fc_offer_name fc_name_in_feed(const struct fc_hash *participant, uint32_t id);
 struct fc_offer_name fc_name_of_key(const struct fc_hash *participant, const char *key);
 struct fc_offer_name fc_name_of_subject(const struct fc_hash *participant, const char *subject);
-struct fc_offer_name fc_name_of_holder(const struct fc_hash *participant); /* in registers */
+/* Names the register rows that are about a participant itself. */
+struct fc_offer_name fc_name_of_holder(const struct fc_hash *participant);
 bool fc_name_is_holder(struct fc_offer_name name);
-struct fc_offer_name fc_name_of_feed(const struct fc_hash *participant); /* a fact */
-struct fc_offer_name fc_name_of_issuer(const char *id);                  /* a fact */
-struct fc_offer_name fc_name_of_public_evidence(void);                   /* a fact */
+/* These three name facts (facts.h). */
+struct fc_offer_name fc_name_of_feed(const struct fc_hash *participant);
+struct fc_offer_name fc_name_of_issuer(const char *id);
+struct fc_offer_name fc_name_of_public_evidence(void);
+/* Names a document number, which changes when the document vanishes. */
 struct fc_offer_name fc_name_of_doc(uint32_t doc);
-/* Of a credential that a trusted label lists, from fc_key_hash of its id. */
+/* Names a credential that a trusted label lists. `id_hash` is fc_key_hash of its id. */
 struct fc_offer_name fc_name_of_labelled(const struct fc_hash *id_hash);
+/* These two name a status list, and one bit of it. */
 struct fc_offer_name fc_name_of_list(const char *issuer, const char *list);
 struct fc_offer_name fc_name_of_bit(struct fc_offer_name list, uint32_t index);
 /* The short form in which jobs record names. A collision costs a needless job. */
@@ -40,18 +47,19 @@ struct fc_offer_news {
 };
 
 struct fc_offer_run {
-    struct fc_offer_layer
-        layers[2]; /* the first is written to; of a view, the public one follows */
+    /* Results are written to the first layer. If that is a private view, the second is the public
+     * replica. */
+    struct fc_offer_layer layers[2];
     uint32_t layer_count;
     const struct fc_issuer_checks *checks;
     struct fc_issuers issuers;
     struct fc_offer_news news;
-    struct fc_desc_cache *meanings; /* may be NULL */
-    struct fc_arena arena;          /* for the two caches */
-    struct fc_hash_map links, lists;
+    struct fc_desc_cache *meanings;  /* may be NULL */
+    struct fc_arena arena;           /* backs `links` and `lists` */
+    struct fc_hash_map links, lists; /* caches of resolved links and of status lists */
 };
-/* `replica` is a public one, or an attached view; its index is ready. Close the run also after an
- * error. `checks` is NULL if no job will run. */
+/* Opens a run on a public replica or an attached view, whose index must be ready. `checks` may be
+ * NULL if no job will run. Close the run even after a failure. */
 FC_MUST_USE enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *replica,
                                           const struct fc_issuer_checks *checks);
 void fc_offer_run_close(struct fc_offer_run *run);
@@ -59,7 +67,7 @@ static inline struct fc_offer_layer *fc_run_public_layer(struct fc_offer_run *ru
 {
     return &run->layers[run->layer_count - 1];
 }
-/* NULL: it is no member. */
+/* Returns a participant's certificate, borrowed from the ledger, or NULL if it is not a member. */
 const struct fc_certificate *fc_offer_run_certificate(const struct fc_offer_run *run,
                                                       const struct fc_hash *participant);
 /* Whether a participant's register counts: it is a member, and neither frozen nor contested. */
@@ -75,10 +83,12 @@ struct fc_offer_job {
     struct fc_buf evidence;     /* evidence.h */
     struct fc_buf kept_lists;   /* kept_lists.h */
     bool reassembled;           /* the supplement differs from the stored one */
-    bool reattested, evidence_changed;
+    bool reattested, evidence_changed; /* likewise for the attestations and the evidence */
 };
+/* Adds a name to the job's watch list, so that the job runs again when what it names changes. */
 void fc_offer_job_watch(struct fc_offer_job *job, struct fc_offer_name name);
 void fc_offer_job_finish(struct fc_offer_job *job);
+/* Returns the table that stores the jobs' watch lists. */
 struct fc_page_table fc_watched_table(void);
 
 #endif

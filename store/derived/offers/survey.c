@@ -29,14 +29,14 @@ static enum fc_err compare_documents(const struct fc_offer_layer *layer,
     out->appeared = difference(layer->seen, stored[FC_OFFERS_SEEN]);
     out->vanished = difference(stored[FC_OFFERS_SEEN], layer->seen);
     out->restated = difference(layer->active, stored[FC_OFFERS_ACTIVE]);
-    const bool has_memory = ended && out->appeared && out->vanished && out->restated;
-    if (has_memory) {
+    const bool allocated = ended && out->appeared && out->vanished && out->restated;
+    if (allocated) {
         fc_docs_or(out->restated, ended);
         fc_docs_minus(out->restated, out->appeared);
         fc_docs_minus(out->restated, out->vanished);
     }
     fc_docs_destroy(ended);
-    return has_memory ? FC_OK : FC_E_NOMEM;
+    return allocated ? FC_OK : FC_E_NOMEM;
 }
 
 enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_survey *out)
@@ -51,6 +51,7 @@ enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_surve
         err = fc_evidence_exists(run, NULL, &out->watchful);
     if (err != FC_OK)
         return err;
+
     out->watchful |= fc_docs_count(out->stored.of[FC_OFFERS_TRACKED]) > 0 ||
                      fc_docs_count_and(out->appeared, layer->follow_up) > 0;
     if (!out->watchful)
@@ -74,14 +75,15 @@ uint64_t fc_offer_survey_pending(const struct fc_offer_run *run,
 
 /* -- from changes to names --------------------------------------------------------------------- */
 
-struct reader {
+struct change_scan {
     struct fc_offer_run *run;
     bool has_watchers, has_evidence;
-    uint32_t generation; /* of the last document, and whether a register lists its feed's owner */
-    bool is_holder;
+    uint32_t generation; /* the generation of the previous document */
+    bool is_holder;      /* a register lists the owner of that generation's feed */
 };
 
-static enum fc_err has_evidence(struct reader *reader, const struct fc_stored_entry *stored,
+/* Sets `*found` if evidence is filed under any name of this entry. */
+static enum fc_err has_evidence(struct change_scan *scan, const struct fc_stored_entry *stored,
                                 uint32_t subject, bool *found)
 {
     const struct fc_hash *participant = &stored->participant;
@@ -91,58 +93,64 @@ static enum fc_err has_evidence(struct reader *reader, const struct fc_stored_en
         fc_name_in_feed(participant, fc_get_be32(stored->entry.key_hash.b)),
         fc_name_in_feed(participant, subject)};
     enum fc_err err = FC_OK;
-    if (reader->generation != stored->generation)
-        err = fc_evidence_exists(reader->run, &holder, &reader->is_holder);
-    reader->generation = stored->generation;
-    *found = reader->is_holder && !fc_docs_has(reader->run->layers[0].supporting, stored->doc);
+    if (scan->generation != stored->generation)
+        err = fc_evidence_exists(scan->run, &holder, &scan->is_holder);
+    scan->generation = stored->generation;
+    *found = scan->is_holder && !fc_docs_has(scan->run->layers[0].supporting, stored->doc);
     for (size_t i = 0; i < (subject ? 3U : 2U) && err == FC_OK && !*found; i++)
-        err = fc_evidence_exists(reader->run, &names[i], found);
+        err = fc_evidence_exists(scan->run, &names[i], found);
     return err;
 }
 
-/* Those who look for the document are due and, if evidence waits for it, so is the document. */
-static enum fc_err note_document(struct reader *reader, uint32_t doc, struct fc_docs *due)
+/* Reports a changed document's names, so that its watchers become due. The document itself is due
+ * if there is evidence for it. */
+static enum fc_err record_changed_document(struct change_scan *scan, uint32_t doc,
+                                           struct fc_docs *due)
 {
-    struct fc_offer_run *run = reader->run;
+    struct fc_offer_run *run = scan->run;
     struct fc_stored_entry stored;
     uint32_t subject = 0;
     bool found = false;
     enum fc_err err = fc_layer_locate(run->layers, doc, &stored);
     if (err == FC_OK)
         err = fc_layer_subject(run->layers, doc, &subject);
-    if (err == FC_OK && reader->has_watchers) {
+
+    if (err == FC_OK && scan->has_watchers) {
         const uint32_t key = fc_get_be32(stored.entry.key_hash.b);
         fc_docs_add(run->news.names, fc_name_hash(fc_name_in_feed(&stored.participant, key)));
         if (subject)
             fc_docs_add(run->news.names,
                         fc_name_hash(fc_name_in_feed(&stored.participant, subject)));
     }
-    if (err == FC_OK && reader->has_evidence && !fc_docs_has(due, doc))
-        err = has_evidence(reader, &stored, subject, &found);
+    if (err == FC_OK && scan->has_evidence && !fc_docs_has(due, doc))
+        err = has_evidence(scan, &stored, subject, &found);
     if (found)
         fc_docs_add(due, doc);
     return err;
 }
 
-static enum fc_err note_documents(struct fc_offer_run *run, const struct fc_offer_survey *survey,
-                                  struct fc_docs *due)
+static enum fc_err record_changed_documents(struct fc_offer_run *run,
+                                            const struct fc_offer_survey *survey,
+                                            struct fc_docs *due)
 {
-    struct reader reader = {
+    struct change_scan scan = {
         .run = run, .has_watchers = fc_docs_count(survey->stored.of[FC_OFFERS_TRACKED]) > 0};
     const struct fc_docs *const changed[] = {survey->appeared, survey->restated};
-    enum fc_err err = fc_evidence_exists(run, NULL, &reader.has_evidence);
-    if (!reader.has_watchers && !reader.has_evidence)
+    enum fc_err err = fc_evidence_exists(run, NULL, &scan.has_evidence);
+    if (!scan.has_watchers && !scan.has_evidence)
         return err;
+
     for (size_t i = 0; i < sizeof changed / sizeof changed[0]; i++)
         for (struct fc_doc_walk walk = {.docs = changed[i]};
              err == FC_OK && fc_doc_walk_next(&walk);)
-            err = note_document(&reader, walk.doc, due);
+            err = record_changed_document(&scan, walk.doc, due);
     for (struct fc_doc_walk walk = {.docs = survey->vanished}; fc_doc_walk_next(&walk);)
         fc_docs_add(run->news.names, fc_name_hash(fc_name_of_doc(walk.doc)));
     return err;
 }
 
-static enum fc_err note_facts(struct fc_offer_run *run, const struct fc_offer_survey *survey)
+static enum fc_err record_changed_facts(struct fc_offer_run *run,
+                                        const struct fc_offer_survey *survey)
 {
     struct fc_span before;
     const enum fc_err err =
@@ -163,7 +171,7 @@ static enum fc_err add_common(struct fc_docs *to, const struct fc_docs *a, const
     return both ? FC_OK : FC_E_NOMEM;
 }
 
-static void replace(struct fc_docs *docs, const struct fc_docs *with)
+static void assign_set(struct fc_docs *docs, const struct fc_docs *with)
 {
     fc_docs_and(docs, NULL);
     fc_docs_or(docs, with);
@@ -174,19 +182,20 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
 {
     const struct fc_offer_layer *layer = run->layers;
     struct fc_docs *due = sets->of[FC_OFFERS_DUE];
-    replace(sets->of[FC_OFFERS_SEEN], layer->seen);
-    replace(sets->of[FC_OFFERS_ACTIVE], layer->active);
+    assign_set(sets->of[FC_OFFERS_SEEN], layer->seen);
+    assign_set(sets->of[FC_OFFERS_ACTIVE], layer->active);
     if (!survey->watchful)
         return FC_OK;
+
     enum fc_err err = add_common(due, survey->appeared, layer->follow_up);
     if (err == FC_OK)
         err = add_common(due, survey->restated, layer->follow_up);
     if (err == FC_OK)
         err = add_common(due, survey->vanished, sets->of[FC_OFFERS_TRACKED]);
     if (err == FC_OK && survey->facts_changed)
-        err = note_facts(run, survey);
+        err = record_changed_facts(run, survey);
     if (err == FC_OK)
-        err = note_documents(run, survey, due);
+        err = record_changed_documents(run, survey, due);
     if (err == FC_OK)
         err = fc_offer_news_spread(run, NULL, 0, sets);
     return err == FC_OK ? add_common(sets->of[FC_OFFERS_FRESH], survey->appeared, due) : err;
@@ -194,15 +203,16 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
 
 /* -- from names to documents ------------------------------------------------------------------- */
 
-/* Most names are not news, and one bit tells that faster than the set does. */
+/* Most names have not changed, and a bit filter rules them out faster than the set does. */
 enum { FILTER_BITS = 1 << 16 };
 struct matcher {
     struct fc_offer_news *news;
     uint64_t filter[FILTER_BITS / 64];
 };
 
-/* The first name is the document's own. */
-static void match(struct matcher *matcher, uint32_t doc, struct fc_span watched)
+/* Triggers the document if a name on its watch list has changed. The first name is its own, and is
+ * skipped. */
+static void match_watch_list(struct matcher *matcher, uint32_t doc, struct fc_span watched)
 {
     struct fc_offer_news *news = matcher->news;
     for (size_t at = sizeof(uint32_t); at + sizeof(uint32_t) <= watched.len;
@@ -223,7 +233,7 @@ static enum fc_err match_stored(struct matcher *matcher, struct fc_txn *txn)
     while (fc_kv_scan_next(&scan)) {
         struct fc_page_reader reader = fc_page_reader(scan.key, scan.value, table.bits);
         while (fc_page_next(&reader))
-            match(matcher, reader.doc, reader.record);
+            match_watch_list(matcher, reader.doc, reader.record);
         if (reader.rest.len > 0)
             scan.err = FC_E_CORRUPT;
     }
@@ -242,10 +252,13 @@ enum fc_err fc_offer_news_spread(struct fc_offer_run *run, const struct fc_offer
     if (fc_docs_count(news->names) > 0)
         err = match_stored(&matcher, run->layers[0].txn);
     for (size_t i = 0; i < count; i++)
-        match(&matcher, jobs[i].doc, fc_buf_span(&jobs[i].watched));
+        match_watch_list(&matcher, jobs[i].doc, fc_buf_span(&jobs[i].watched));
+
     fc_docs_or(sets->of[FC_OFFERS_DUE], news->docs);
     fc_docs_or(sets->of[FC_OFFERS_DUE], news->urgent_docs);
     fc_docs_or(sets->of[FC_OFFERS_URGENT], news->urgent_docs);
+
+    /* Intersecting with NULL empties a set. */
     fc_docs_and(news->names, NULL);
     fc_docs_and(news->urgent_names, NULL);
     fc_docs_and(news->docs, NULL);

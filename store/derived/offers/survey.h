@@ -5,27 +5,27 @@
 
 #include "store/derived/offers/run.h"
 
-struct fc_offer_survey { /* all zero is empty */
-    struct fc_offer_sets stored;
+struct fc_offer_survey {         /* all zero is empty */
+    struct fc_offer_sets stored; /* as the last batch left them */
     struct fc_docs *appeared, *vanished;
     struct fc_docs *restated; /* visible then and now, with another status */
-    bool watchful;            /* any change may concern a document that did not change */
-    struct fc_buf facts;      /* as they are now, if it is watchful */
+    bool watchful;       /* there are links or evidence, so a change may affect other documents */
+    struct fc_buf facts; /* the current facts; read only if there are links or evidence */
     bool facts_changed;
 };
-/* Finish it also after an error. */
+/* Compares the run's snapshot with the stored sets. Finish `out` even after a failure. */
 FC_MUST_USE enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_survey *out);
 void fc_offer_survey_finish(struct fc_offer_survey *survey);
-/* About how many jobs are to come; 0 exactly if the stored rows are up to date. */
+/* Estimates the number of jobs to come. It is 0 if and only if the stored rows are up to date. */
 uint64_t fc_offer_survey_pending(const struct fc_offer_run *run,
                                  const struct fc_offer_survey *survey);
-/* Makes `sets`, a copy of the stored ones, those of the present. */
+/* Brings `sets`, a copy of the stored ones, up to date, and marks the affected documents as due. */
 FC_MUST_USE enum fc_err fc_offer_survey_apply(struct fc_offer_run *run,
                                               const struct fc_offer_survey *survey,
                                               struct fc_offer_sets *sets);
 
-/* Makes the documents due that the run's news concern, by the stored names and by those of `jobs`,
- * and forgets the news. */
+/* Marks as due the documents that the run's triggers affect, according to the stored watch lists
+ * and those of `jobs`. Then clears the triggers. */
 FC_MUST_USE enum fc_err fc_offer_news_spread(struct fc_offer_run *run,
                                              const struct fc_offer_job *jobs, size_t count,
                                              struct fc_offer_sets *sets);

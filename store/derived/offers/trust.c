@@ -5,7 +5,7 @@
 #include "store/derived/offers/evidence.h"
 #include "store/derived/offers/kept_lists.h"
 
-static const struct fc_hash anyone;
+static const struct fc_hash no_preferred_feed;
 
 enum fc_err fc_trust_check(const struct fc_offer_run *run,
                            const struct fc_signed_credential *credential, struct fc_trust *out)
@@ -28,15 +28,17 @@ enum fc_err fc_trust_check(const struct fc_offer_run *run,
 
 /* -- status lists ------------------------------------------------------------------------------ */
 
+/* Accumulates the newest versions of one status list. */
 struct versions {
     struct fc_offer_run *run;
     struct fc_arena arena;
-    bool any;
+    bool has_version;
     uint64_t from_ms, until_ms;
     struct fc_buf bits, revoked, suspended;
 };
 
-static void combine(struct fc_buf *all, struct fc_span bits)
+/* ORs `bits` into `all`, which grows if it is shorter. */
+static void merge_bits(struct fc_buf *all, struct fc_span bits)
 {
     const size_t common = all->len < bits.len ? all->len : bits.len;
     for (size_t i = 0; i < common; i++)
@@ -45,9 +47,9 @@ static void combine(struct fc_buf *all, struct fc_span bits)
 }
 
 /* Finds the list with this digest in a document. Unless it is trusted, `trust` has a problem. */
-static enum fc_err find_trusted(struct fc_offer_run *run, struct fc_span document,
-                                const struct fc_hash *digest, struct fc_arena *arena,
-                                struct fc_list_credential *list, struct fc_trust *trust)
+static enum fc_err find_trusted_list(struct fc_offer_run *run, struct fc_span document,
+                                     const struct fc_hash *digest, struct fc_arena *arena,
+                                     struct fc_list_credential *list, struct fc_trust *trust)
 {
     struct fc_signed_credentials all;
     enum fc_err err = fc_signed_credentials_read(document, arena, &all);
@@ -59,36 +61,40 @@ static enum fc_err find_trusted(struct fc_offer_run *run, struct fc_span documen
     return err;
 }
 
+/* Adds a version if it is trusted. A newer one replaces those so far, one of the same date is
+ * merged with them, and an older one is ignored. */
 static enum fc_err add_version(struct versions *versions, struct fc_span document,
                                const struct fc_hash *digest)
 {
     struct fc_list_credential list = {0};
     struct fc_trust trust;
     enum fc_err err =
-        find_trusted(versions->run, document, digest, &versions->arena, &list, &trust);
+        find_trusted_list(versions->run, document, digest, &versions->arena, &list, &trust);
     if (err != FC_OK || trust.problem != FC_PROBLEM_NONE ||
-        (versions->any && trust.from_ms < versions->from_ms))
+        (versions->has_version && trust.from_ms < versions->from_ms))
         return err;
+
     fc_buf_clear(&versions->bits);
     err = versions->run->checks->decode_list(list.encoded, &versions->bits);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
-    if (!versions->any || trust.from_ms > versions->from_ms) {
+
+    if (!versions->has_version || trust.from_ms > versions->from_ms) {
         versions->revoked.len = versions->suspended.len = 0;
         versions->until_ms = 0;
     }
     if (trust.until_ms > 0 && (versions->until_ms == 0 || trust.until_ms < versions->until_ms))
         versions->until_ms = trust.until_ms;
-    versions->any = true;
+    versions->has_version = true;
     versions->from_ms = trust.from_ms;
     if (list.revocation)
-        combine(&versions->revoked, fc_buf_span(&versions->bits));
+        merge_bits(&versions->revoked, fc_buf_span(&versions->bits));
     if (list.suspension)
-        combine(&versions->suspended, fc_buf_span(&versions->bits));
+        merge_bits(&versions->suspended, fc_buf_span(&versions->bits));
     return FC_OK;
 }
 
-static int newest_first(const void *a, const void *b)
+static int compare_newest_first(const void *a, const void *b)
 {
     const struct fc_evidence_row *left = a, *right = b;
     return (left->from_ms < right->from_ms) - (left->from_ms > right->from_ms);
@@ -97,14 +103,14 @@ static int newest_first(const void *a, const void *b)
 static enum fc_err add_carried(struct versions *versions, struct fc_offer_name name)
 {
     struct fc_buf found = {0};
-    enum fc_err err = fc_evidence_find(versions->run, name, &anyone, SIZE_MAX, &found);
+    enum fc_err err = fc_evidence_find(versions->run, name, &no_preferred_feed, SIZE_MAX, &found);
     struct fc_evidence_row *rows = (struct fc_evidence_row *)(void *)found.data;
     const size_t count = found.len / sizeof *rows;
     if (count > 0)
-        qsort(rows, count, sizeof *rows, newest_first);
+        qsort(rows, count, sizeof *rows, compare_newest_first);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_stored_entry stored;
-        if (versions->any && rows[i].from_ms < versions->from_ms)
+        if (versions->has_version && rows[i].from_ms < versions->from_ms)
             break;
         fc_arena_clear(&versions->arena);
         err = fc_layer_read(rows[i].layer, rows[i].doc, SIZE_MAX, &versions->arena, &stored);
@@ -124,15 +130,15 @@ static enum fc_err add_kept(struct versions *versions, struct fc_offer_name name
     const struct fc_kept_list *lists = (const struct fc_kept_list *)(void *)found.data;
     for (size_t i = 0; i < found.len / sizeof *lists && err == FC_OK; i++) {
         fc_arena_clear(&versions->arena);
-        if (!versions->any || lists[i].from_ms >= versions->from_ms)
+        if (!versions->has_version || lists[i].from_ms >= versions->from_ms)
             err = add_version(versions, lists[i].credential, &lists[i].digest);
     }
     fc_buf_finish(&found);
     return err;
 }
 
-static enum fc_err keep_bits(struct fc_offer_run *run, const struct fc_buf *bits,
-                             struct fc_span *out)
+static enum fc_err copy_bits_to_run(struct fc_offer_run *run, const struct fc_buf *bits,
+                                    struct fc_span *out)
 {
     if (bits->len > 0)
         *out = fc_span(fc_arena_copy(&run->arena, fc_buf_span(bits)), bits->len);
@@ -144,22 +150,24 @@ enum fc_err fc_newest_list_find(struct fc_offer_run *run, struct fc_offer_name n
 {
     const uint64_t parts[] = {name.scope, name.id};
     const struct fc_span key = fc_span(parts, sizeof parts);
-    const struct fc_newest_list *known = fc_hash_map_get(&run->lists, key);
-    if (known) {
-        *out = *known;
+    const struct fc_newest_list *cached = fc_hash_map_get(&run->lists, key);
+    if (cached) {
+        *out = *cached;
         return FC_OK;
     }
+
     struct versions versions = {.run = run};
     enum fc_err err = add_carried(&versions, name);
     if (err == FC_OK)
         err = add_kept(&versions, name);
     *out = (struct fc_newest_list){.from_ms = versions.from_ms, .until_ms = versions.until_ms};
     if (err == FC_OK)
-        err = keep_bits(run, &versions.revoked, &out->revoked);
+        err = copy_bits_to_run(run, &versions.revoked, &out->revoked);
     if (err == FC_OK)
-        err = keep_bits(run, &versions.suspended, &out->suspended);
+        err = copy_bits_to_run(run, &versions.suspended, &out->suspended);
     if (err == FC_OK)
         err = fc_hash_map_add(&run->lists, key, out, sizeof *out);
+
     fc_buf_finish(&versions.bits);
     fc_buf_finish(&versions.revoked);
     fc_buf_finish(&versions.suspended);
@@ -167,16 +175,17 @@ enum fc_err fc_newest_list_find(struct fc_offer_run *run, struct fc_offer_name n
     return err;
 }
 
-/* `*covered`: a feed carries this version of the list, or a later one. */
-static enum fc_err is_covered(struct fc_offer_run *run, const struct fc_kept_list *kept,
-                              bool *covered)
+/* Sets `*is_carried` if a feed carries this version of the list, or a later one. */
+static enum fc_err check_carried(struct fc_offer_run *run, const struct fc_kept_list *kept,
+                                 bool *is_carried)
 {
     struct fc_buf found = {0};
-    const enum fc_err err = fc_evidence_find(run, kept->name, &anyone, SIZE_MAX, &found);
+    const enum fc_err err = fc_evidence_find(run, kept->name, &no_preferred_feed, SIZE_MAX, &found);
     const struct fc_evidence_row *rows = (const struct fc_evidence_row *)(void *)found.data;
-    *covered = false;
+    *is_carried = false;
     for (size_t i = 0; i < found.len / sizeof *rows; i++)
-        *covered |= rows[i].from_ms > kept->from_ms || fc_hash_eq(&rows[i].digest, &kept->digest);
+        *is_carried |=
+            rows[i].from_ms > kept->from_ms || fc_hash_eq(&rows[i].digest, &kept->digest);
     fc_buf_finish(&found);
     return err;
 }
@@ -187,11 +196,11 @@ static enum fc_err append_if_uncarried(struct fc_offer_run *run, const struct fc
     struct fc_arena arena = {0};
     struct fc_list_credential list;
     struct fc_trust trust;
-    bool covered;
-    enum fc_err err = is_covered(run, kept, &covered);
-    if (err != FC_OK || covered)
+    bool is_carried;
+    enum fc_err err = check_carried(run, kept, &is_carried);
+    if (err != FC_OK || is_carried)
         return err;
-    err = find_trusted(run, kept->credential, &kept->digest, &arena, &list, &trust);
+    err = find_trusted_list(run, kept->credential, &kept->digest, &arena, &list, &trust);
     if (err == FC_OK && trust.problem == FC_PROBLEM_NONE)
         fc_buf_append(out, kept->credential.data, kept->credential.len);
     fc_arena_finish(&arena);
