@@ -115,10 +115,14 @@ static enum fc_err write_page(const struct fc_page_writer *writer, struct fc_ind
     }
     while (next < end)
         next = append_changed(writer, next, end, row);
-    if (old.rest.len > 0 || row->failed)
-        return row->failed ? FC_E_NOMEM : FC_E_CORRUPT;
-    return fc_span_eq(stored, fc_buf_span(row)) ? FC_OK
-                                                : fc_offer_row_put(index, key, fc_buf_span(row));
+
+    if (row->failed)
+        return FC_E_NOMEM;
+    if (old.rest.len > 0)
+        return FC_E_CORRUPT;
+    if (fc_span_eq(stored, fc_buf_span(row)))
+        return FC_OK;
+    return fc_offer_row_put(index, key, fc_buf_span(row));
 }
 
 enum fc_err fc_page_writer_flush(struct fc_page_writer *writer, struct fc_index *index)

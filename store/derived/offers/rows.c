@@ -33,7 +33,9 @@ enum fc_err fc_offer_row_get(struct fc_txn *txn, struct fc_index_key key, struct
 
 enum fc_err fc_offer_row_put(struct fc_index *index, struct fc_index_key key, struct fc_span row)
 {
-    return row.len > 0 ? fc_index_row_put(index, &key, row) : fc_index_row_del(index, &key);
+    if (row.len == 0)
+        return fc_index_row_del(index, &key);
+    return fc_index_row_put(index, &key, row);
 }
 
 enum fc_err fc_offer_rows_exist(struct fc_txn *txn, struct fc_index_key prefix, bool *exist)

@@ -70,7 +70,9 @@ uint64_t fc_offer_survey_pending(const struct fc_offer_run *run,
                            fc_docs_count_and(survey->appeared, run->layers[0].follow_up);
     const bool changed = survey->facts_changed || fc_docs_count(survey->appeared) > 0 ||
                          fc_docs_count(survey->vanished) > 0 || fc_docs_count(survey->restated) > 0;
-    return known == 0 && survey->watchful && changed ? 1 : known;
+    if (known == 0 && survey->watchful && changed)
+        return 1; /* the changes may make jobs due */
+    return known;
 }
 
 /* -- from changes to names --------------------------------------------------------------------- */
@@ -97,7 +99,8 @@ static enum fc_err has_evidence(struct change_scan *scan, const struct fc_stored
         err = fc_evidence_exists(scan->run, &holder, &scan->is_holder);
     scan->generation = stored->generation;
     *found = scan->is_holder && !fc_docs_has(scan->run->layers[0].supporting, stored->doc);
-    for (size_t i = 0; i < (subject ? 3U : 2U) && err == FC_OK && !*found; i++)
+    const size_t name_count = subject ? 3 : 2;
+    for (size_t i = 0; i < name_count && err == FC_OK && !*found; i++)
         err = fc_evidence_exists(scan->run, &names[i], found);
     return err;
 }
@@ -219,8 +222,8 @@ static void match_watch_list(struct matcher *matcher, uint32_t doc, struct fc_sp
          at += sizeof(uint32_t)) {
         uint32_t name;
         memcpy(&name, watched.data + at, sizeof name);
-        if (!(matcher->filter[name % FILTER_BITS / 64] >> (name % 64) & 1) ||
-            !fc_docs_has(news->names, name))
+        const bool may_have_changed = (matcher->filter[name % FILTER_BITS / 64] >> (name % 64)) & 1;
+        if (!may_have_changed || !fc_docs_has(news->names, name))
             continue;
         fc_docs_add(fc_docs_has(news->urgent_names, name) ? news->urgent_docs : news->docs, doc);
     }
