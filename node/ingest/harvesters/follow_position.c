@@ -12,6 +12,7 @@
 
 enum { STATE_BYTES_MAX = 8192 };
 
+/* Sets `position->path`, named after a hash of what is followed, and creates its folder. */
 static enum fc_err find_path(struct fc_follow_position *position, const struct fc_home *home)
 {
     struct fc_hasher hasher;
@@ -24,6 +25,7 @@ static enum fc_err find_path(struct fc_follow_position *position, const struct f
     fc_hasher_add(&hasher, fc_span(position->participant->b, 32));
     struct fc_hash hash = fc_hasher_end(&hasher);
     fc_hex(hash.b, 16, digits);
+
     enum fc_err err = folder ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
         err = fc_file_error(errno);
@@ -48,19 +50,20 @@ static bool get_id(const struct fc_json_value *value, const char *key,
 static enum fc_err read_fields(struct fc_follow_position *position,
                                const struct fc_json_value *value, unsigned options)
 {
-    uint64_t lacking = 0;
+    uint64_t missing_options = 0;
     if (!get_id(value, "lastReceivedID", position->last))
         return FC_E_FORMAT;
     if (fc_json_get_uint(value, "waitingSince", &position->waiting_ms) != FC_OK)
         position->waiting_ms = 0;
     if (!get_id(value, "leftOutAfter", position->left) ||
-        fc_json_get_uint(value, "lacking", &lacking) != FC_OK)
+        fc_json_get_uint(value, "lacking", &missing_options) != FC_OK)
         return FC_OK;
-    if (lacking & options) { /* options that are still lacking are found again on the way */
+    /* Rewind. Reading on from there records again any option that is still missing. */
+    if (missing_options & options) {
         memcpy(position->last, position->left, sizeof position->last);
         position->waiting_ms = 0;
     } else {
-        position->lacking = (unsigned)lacking;
+        position->lacking = (unsigned)missing_options;
     }
     return FC_OK;
 }

@@ -10,13 +10,15 @@ enum { FC_FOLLOW_POINTERS = 1, FC_FOLLOW_ANY_ADDRESS = 2 }; /* options, as saved
 
 struct fc_follow_position {
     /* What is followed; set by the caller. */
-    const char *url, *type; /* NULL: events of any type */
+    const char *url, *type; /* `type` is NULL for events of any type */
     const struct fc_hash *participant;
 
     char *path;
     char last[FC_FOLLOW_ID_BYTES_MAX + 1]; /* the last event that was read; "": none */
     uint64_t waiting_ms; /* since when the next page has waited for a document; 0: it has not */
-    unsigned lacking;    /* options without which events were skipped, after the event `left` */
+    /* If events were skipped because an option was not given: those options, and the last event
+     * before the first skipped one. */
+    unsigned lacking;
     char left[FC_FOLLOW_ID_BYTES_MAX + 1];
 };
 /* Loads the position, and rewinds it to the events that were skipped for lack of one of the

@@ -10,16 +10,16 @@ const struct fc_harvester *const fc_harvesters[] = {
 
 const struct fc_harvester *fc_harvester(const char *name)
 {
-    for (const struct fc_harvester *const *kind = fc_harvesters; *kind; kind++)
-        if (strcmp((*kind)->name, name) == 0)
-            return *kind;
+    for (const struct fc_harvester *const *harvester = fc_harvesters; *harvester; harvester++)
+        if (strcmp((*harvester)->name, name) == 0)
+            return *harvester;
     return name[0] ? NULL : &fc_dcat_harvester;
 }
 
 const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page)
 {
-    for (const struct fc_harvester *const *kind = fc_harvesters; *kind; kind++)
-        if ((*kind)->is(page))
-            return *kind;
+    for (const struct fc_harvester *const *harvester = fc_harvesters; *harvester; harvester++)
+        if ((*harvester)->is(page))
+            return *harvester;
     return NULL;
 }

@@ -7,7 +7,7 @@
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/ingest/harvesters/ldes_state.h"
 
-static const char *const places[] = {NULL}; /* no conventional paths */
+static const char *const conventional_paths[] = {NULL}; /* no conventional paths */
 
 /* A name with the media type's file extension, for servers whose URLs have none. */
 static const char *name_of(const struct fc_source_page *page)
@@ -23,7 +23,7 @@ static const char *name_of(const struct fc_source_page *page)
     return page->from;
 }
 
-static bool is(const struct fc_source_page *page)
+static bool recognises(const struct fc_source_page *page)
 {
     return fc_span_contains(page->body, "w3id.org/ldes#") &&
            fc_span_contains(page->body, "EventStream") &&
@@ -33,40 +33,40 @@ static bool is(const struct fc_source_page *page)
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              struct fc_error *fault)
 {
-    struct fc_error found = {0};
+    struct fc_error parse_error = {0};
     enum fc_rdf_syntax syntax = fc_rdf_guess(name_of(page), page->body);
     if (!syntax)
         return fc_error_set(fault, FC_E_FORMAT, "the response is not a page of an event stream");
     enum fc_err err =
-        fc_catalogue_add(catalogue, page->url, syntax, page->body, page->from, &found);
-    if (err != FC_OK && found.line)
-        fc_error_set(fault, err, "line %u: %s", found.line, found.text);
-    else if (err != FC_OK && found.text[0])
-        fc_error_set(fault, err, "%s", found.text);
+        fc_catalogue_add(catalogue, page->url, syntax, page->body, page->from, &parse_error);
+    if (err != FC_OK && parse_error.line)
+        fc_error_set(fault, err, "line %u: %s", parse_error.line, parse_error.text);
+    else if (err != FC_OK && parse_error.text[0])
+        fc_error_set(fault, err, "%s", parse_error.text);
     return err;
 }
 
 /* Follows links down the tree, or from the stream's description to the tree's root. */
-static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads)
+static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                       const struct fc_source_leads *leads)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(catalogue->rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(catalogue->rdf, &count);
     fc_rdf_id view = fc_rdf_find_iri(catalogue->rdf, FC_TREE "view");
-    bool begun = fc_rdf_find_iri(catalogue->rdf, FC_TREE "relation") != FC_RDF_NONE ||
-                 fc_rdf_find_iri(catalogue->rdf, FC_TREE "member") != FC_RDF_NONE;
+    bool is_tree_node = fc_rdf_find_iri(catalogue->rdf, FC_TREE "relation") != FC_RDF_NONE ||
+                        fc_rdf_find_iri(catalogue->rdf, FC_TREE "member") != FC_RDF_NONE;
     fc_dcat_pages_next(catalogue->rdf, leads->ctx, leads->add);
-    for (size_t i = 0; i < count && !begun && view != FC_RDF_NONE; i++) {
-        struct fc_rdf_term to = fc_rdf_term(catalogue->rdf, all[i].o);
-        if (all[i].p == view && to.kind == FC_RDF_IRI &&
-            !fc_span_eq(to.text, fc_span_str(page->from)))
-            leads->add(leads->ctx, (const char *)to.text.data);
+    for (size_t i = 0; i < count && !is_tree_node && view != FC_RDF_NONE; i++) {
+        struct fc_rdf_term target = fc_rdf_term(catalogue->rdf, triples[i].o);
+        if (triples[i].p == view && target.kind == FC_RDF_IRI &&
+            !fc_span_eq(target.text, fc_span_str(page->from)))
+            leads->add(leads->ctx, (const char *)target.text.data);
     }
     if (page->next[0])
         leads->add(leads->ctx, page->next);
 }
 
-static enum fc_err settle(struct fc_catalogue *catalogue)
+static enum fc_err reduce_to_state(struct fc_catalogue *catalogue)
 {
     struct fc_rdf *state = NULL;
     enum fc_err err =
@@ -79,10 +79,10 @@ static enum fc_err settle(struct fc_catalogue *catalogue)
 }
 
 const struct fc_harvester fc_ldes_kind = {.name = "ldes",
-                                          .places = places,
-                                          .is = is,
+                                          .places = conventional_paths,
+                                          .is = recognises,
                                           .read = read_page,
-                                          .next = next,
-                                          .settle = settle,
+                                          .next = next_pages,
+                                          .settle = reduce_to_state,
                                           .pages_expire = true,
                                           .keeps_pages = true};

@@ -11,20 +11,23 @@
 enum { PATHS_MAX = 8 }; /* a source may have several streams */
 
 /* The state of a term as a stream member. */
-enum fate { NO_MEMBER, LAST, SUPERSEDED, DELETED };
+enum member_status { NO_MEMBER, NEWEST, SUPERSEDED, DELETED };
 
+/* A small set of terms. */
 struct paths {
     fc_rdf_id list[PATHS_MAX];
     size_t count;
 };
-struct settling {
+struct builder {
     struct fc_rdf *stream, *state;
-    struct paths times, things, deletions;
-    uint8_t *fates;     /* per term */
-    fc_rdf_id *thing;   /* per member: the resource it is about */
-    fc_rdf_id *last;    /* per resource: its newest member so far, or FC_RDF_NONE */
-    bool *graphs;       /* whether a graph has this name */
-    fc_rdf_id *renamed; /* ids in the new graph; FC_RDF_NONE: not copied yet */
+    /* The properties that give a member's time and its resource, and the types that mark a
+     * deletion. */
+    struct paths times, version_paths, deletion_types;
+    uint8_t *statuses;        /* an enum member_status for each term */
+    fc_rdf_id *resource;      /* per member: the resource it is about */
+    fc_rdf_id *newest_member; /* per resource: its newest member so far, or FC_RDF_NONE */
+    bool *names_graph;        /* whether a graph has this name */
+    fc_rdf_id *new_ids;       /* ids in the new graph; FC_RDF_NONE: not copied yet */
 };
 
 /* -- finding the newest member ----------------------------------------------------------------- */
@@ -46,202 +49,217 @@ static bool has_path(const struct paths *paths, fc_rdf_id id)
     return false;
 }
 
-static fc_rdf_id object_of(const struct settling *s, fc_rdf_id member, const struct paths *paths)
+static fc_rdf_id object_of(const struct builder *builder, fc_rdf_id member,
+                           const struct paths *paths)
 {
     size_t count;
-    const struct fc_rdf_triple *of = fc_rdf_of(s->stream, member, &count);
+    const struct fc_rdf_triple *properties = fc_rdf_of(builder->stream, member, &count);
     for (size_t i = 0; i < count; i++)
-        if (has_path(paths, of[i].p))
-            return of[i].o;
+        if (has_path(paths, properties[i].p))
+            return properties[i].o;
     return FC_RDF_NONE;
 }
 
-static bool is_deletion(const struct settling *s, fc_rdf_id member)
+static bool is_deletion(const struct builder *builder, fc_rdf_id member)
 {
     size_t count;
-    const struct fc_rdf_triple *of = fc_rdf_of(s->stream, member, &count);
+    const struct fc_rdf_triple *properties = fc_rdf_of(builder->stream, member, &count);
     for (size_t i = 0; i < count; i++)
-        if (fc_rdf_is(s->stream, of[i].p, FC_RDF_TYPE) && has_path(&s->deletions, of[i].o))
+        if (fc_rdf_is(builder->stream, properties[i].p, FC_RDF_TYPE) &&
+            has_path(&builder->deletion_types, properties[i].o))
             return true;
     return false;
 }
 
 /* Compares by time, and by lexical form if the times are equal to the millisecond. */
-static int compare_times(const struct settling *s, fc_rdf_id a, fc_rdf_id b)
+static int compare_times(const struct builder *builder, fc_rdf_id a, fc_rdf_id b)
 {
     uint64_t a_ms = 0, b_ms = 0;
-    fc_rdf_id times[2] = {object_of(s, a, &s->times), object_of(s, b, &s->times)};
+    fc_rdf_id times[2] = {object_of(builder, a, &builder->times),
+                          object_of(builder, b, &builder->times)};
     const char *texts[2] = {"", ""};
     for (size_t i = 0; i < 2; i++)
         if (times[i] != FC_RDF_NONE)
-            texts[i] = (const char *)fc_rdf_term(s->stream, times[i]).text.data;
-    bool read = fc_time_read(texts[0], &a_ms) && fc_time_read(texts[1], &b_ms);
-    return read && a_ms != b_ms ? (a_ms < b_ms ? -1 : 1) : strcmp(texts[0], texts[1]);
+            texts[i] = (const char *)fc_rdf_term(builder->stream, times[i]).text.data;
+    bool both_parsed = fc_time_read(texts[0], &a_ms) && fc_time_read(texts[1], &b_ms);
+    return both_parsed && a_ms != b_ms ? (a_ms < b_ms ? -1 : 1) : strcmp(texts[0], texts[1]);
 }
 
-static void take_member(struct settling *s, fc_rdf_id member)
+static void add_member(struct builder *builder, fc_rdf_id member)
 {
-    fc_rdf_id thing = object_of(s, member, &s->things);
-    if (s->fates[member] != NO_MEMBER) /* repeated on several pages */
+    fc_rdf_id resource = object_of(builder, member, &builder->version_paths);
+    if (builder->statuses[member] != NO_MEMBER) /* repeated on several pages */
         return;
-    if (thing == FC_RDF_NONE || fc_rdf_term(s->stream, thing).kind == FC_RDF_LITERAL)
-        thing = member;
-    fc_rdf_id before = s->last[thing];
-    bool newest = before == FC_RDF_NONE || compare_times(s, before, member) <= 0;
-    s->thing[member] = thing;
-    s->fates[member] = !newest ? SUPERSEDED : is_deletion(s, member) ? DELETED : LAST;
+    if (resource == FC_RDF_NONE || fc_rdf_term(builder->stream, resource).kind == FC_RDF_LITERAL)
+        resource = member;
+
+    fc_rdf_id before = builder->newest_member[resource];
+    bool newest = before == FC_RDF_NONE || compare_times(builder, before, member) <= 0;
+    builder->resource[member] = resource;
+    builder->statuses[member] = !newest                        ? SUPERSEDED
+                                : is_deletion(builder, member) ? DELETED
+                                                               : NEWEST;
     if (newest && before != FC_RDF_NONE)
-        s->fates[before] = SUPERSEDED;
+        builder->statuses[before] = SUPERSEDED;
     if (newest)
-        s->last[thing] = member;
+        builder->newest_member[resource] = member;
 }
 
-static void take_members(struct settling *s)
+static void find_newest_members(struct builder *builder)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(s->stream, &count);
-    add_path(&s->deletions, fc_rdf_find_iri(s->stream, FC_AS "Delete"));
+    const struct fc_rdf_triple *triples = fc_rdf_all(builder->stream, &count);
+    add_path(&builder->deletion_types, fc_rdf_find_iri(builder->stream, FC_AS "Delete"));
     for (size_t i = 0; i < count; i++)
-        if (fc_rdf_is(s->stream, all[i].p, FC_LDES "timestampPath"))
-            add_path(&s->times, all[i].o);
-        else if (fc_rdf_is(s->stream, all[i].p, FC_LDES "versionOfPath"))
-            add_path(&s->things, all[i].o);
-        else if (fc_rdf_is(s->stream, all[i].p, FC_LDES "versionDeleteObject"))
-            add_path(&s->deletions, all[i].o);
-    fc_rdf_id link = fc_rdf_find_iri(s->stream, FC_TREE "member");
+        if (fc_rdf_is(builder->stream, triples[i].p, FC_LDES "timestampPath"))
+            add_path(&builder->times, triples[i].o);
+        else if (fc_rdf_is(builder->stream, triples[i].p, FC_LDES "versionOfPath"))
+            add_path(&builder->version_paths, triples[i].o);
+        else if (fc_rdf_is(builder->stream, triples[i].p, FC_LDES "versionDeleteObject"))
+            add_path(&builder->deletion_types, triples[i].o);
+
+    fc_rdf_id link = fc_rdf_find_iri(builder->stream, FC_TREE "member");
     for (size_t i = 0; i < count && link != FC_RDF_NONE; i++)
-        if (all[i].p == link)
-            take_member(s, all[i].o);
+        if (triples[i].p == link)
+            add_member(builder, triples[i].o);
 }
 
 /* -- copying statements ------------------------------------------------------------------------ */
 
 /* A member without its own graph is a version of the resource, and takes the resource's IRI. */
-static enum fc_err copy_term(struct settling *s, fc_rdf_id id, fc_rdf_id *out)
+static enum fc_err copy_term(struct builder *builder, fc_rdf_id id, fc_rdf_id *out)
 {
-    if (s->fates[id] == LAST && !s->graphs[id])
-        id = s->thing[id];
-    if (s->renamed[id] == FC_RDF_NONE) {
-        struct fc_rdf_term term = fc_rdf_term(s->stream, id);
-        enum fc_err err = fc_rdf_intern(s->state, &term, &s->renamed[id]);
+    if (builder->statuses[id] == NEWEST && !builder->names_graph[id])
+        id = builder->resource[id];
+    if (builder->new_ids[id] == FC_RDF_NONE) {
+        struct fc_rdf_term term = fc_rdf_term(builder->stream, id);
+        enum fc_err err = fc_rdf_intern(builder->state, &term, &builder->new_ids[id]);
         if (err != FC_OK)
             return err;
     }
-    *out = s->renamed[id];
+    *out = builder->new_ids[id];
     return FC_OK;
 }
 
-static enum fc_err copy(struct settling *s, const struct fc_rdf_triple *triple)
+static enum fc_err copy_triple(struct builder *builder, const struct fc_rdf_triple *triple)
 {
     fc_rdf_id subject, predicate, object;
-    enum fc_err err = copy_term(s, triple->s, &subject);
+    enum fc_err err = copy_term(builder, triple->s, &subject);
     if (err == FC_OK)
-        err = copy_term(s, triple->p, &predicate);
+        err = copy_term(builder, triple->p, &predicate);
     if (err == FC_OK)
-        err = copy_term(s, triple->o, &object);
-    return err == FC_OK ? fc_rdf_add_ids(s->state, subject, predicate, object) : err;
+        err = copy_term(builder, triple->o, &object);
+    return err == FC_OK ? fc_rdf_add_ids(builder->state, subject, predicate, object) : err;
 }
 
-static bool is_of(const struct settling *s, fc_rdf_id id, const char *ns)
+static bool is_in_namespace(const struct builder *builder, fc_rdf_id id, const char *ns)
 {
-    struct fc_rdf_term term = fc_rdf_term(s->stream, id);
+    struct fc_rdf_term term = fc_rdf_term(builder->stream, id);
     return term.kind == FC_RDF_IRI && fc_span_begins(term.text, fc_span_str(ns));
 }
 
 /* Whether a statement is metadata of the stream or of its members. */
-static bool is_frame(const struct settling *s, const struct fc_rdf_triple *triple)
+static bool is_stream_metadata(const struct builder *builder, const struct fc_rdf_triple *triple)
 {
-    uint8_t fate = s->fates[triple->s];
-    if (fate == SUPERSEDED || fate == DELETED || (fate == LAST && s->graphs[triple->s]))
+    uint8_t status = builder->statuses[triple->s];
+    if (status == SUPERSEDED || status == DELETED ||
+        (status == NEWEST && builder->names_graph[triple->s]))
         return true;
-    if (fate == LAST && has_path(&s->things, triple->p))
+    if (status == NEWEST && has_path(&builder->version_paths, triple->p))
         return true;
-    fc_rdf_id word = fc_rdf_is(s->stream, triple->p, FC_RDF_TYPE) ? triple->o : triple->p;
-    return is_of(s, word, FC_TREE) || is_of(s, word, FC_LDES);
+    fc_rdf_id term = fc_rdf_is(builder->stream, triple->p, FC_RDF_TYPE) ? triple->o : triple->p;
+    return is_in_namespace(builder, term, FC_TREE) || is_in_namespace(builder, term, FC_LDES);
 }
 
 /* Only a resource's own member may state its origins. */
-static bool is_foreign_origin(const struct settling *s, const struct fc_rdf_quad *quad)
+static bool is_foreign_origin(const struct builder *builder, const struct fc_rdf_quad *quad)
 {
-    return s->fates[quad->graph] == LAST && quad->triple.s != s->thing[quad->graph] &&
-           fc_dcat_is_origin(s->stream, &quad->triple);
+    return builder->statuses[quad->graph] == NEWEST &&
+           quad->triple.s != builder->resource[quad->graph] &&
+           fc_dcat_is_origin(builder->stream, &quad->triple);
 }
 
 /* Resources inherit the origin of their stream. */
-static enum fc_err copy_origins(struct settling *s)
+static enum fc_err copy_origins(struct builder *builder)
 {
-    size_t count, about;
-    const struct fc_rdf_triple *all = fc_rdf_all(s->stream, &count);
-    fc_rdf_id link = fc_rdf_find_iri(s->stream, FC_TREE "member");
+    size_t count, property_count;
+    const struct fc_rdf_triple *triples = fc_rdf_all(builder->stream, &count);
+    fc_rdf_id link = fc_rdf_find_iri(builder->stream, FC_TREE "member");
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && link != FC_RDF_NONE && err == FC_OK; i++) {
-        if (all[i].p != link || s->fates[all[i].o] != LAST)
+        if (triples[i].p != link || builder->statuses[triples[i].o] != NEWEST)
             continue;
-        const struct fc_rdf_triple *of = fc_rdf_of(s->stream, all[i].s, &about);
-        for (size_t k = 0; k < about && err == FC_OK; k++) {
-            struct fc_rdf_triple origin = {s->thing[all[i].o], of[k].p, of[k].o};
-            if (fc_dcat_is_origin(s->stream, &of[k]))
-                err = copy(s, &origin);
+        const struct fc_rdf_triple *properties =
+            fc_rdf_of(builder->stream, triples[i].s, &property_count);
+        for (size_t k = 0; k < property_count && err == FC_OK; k++) {
+            struct fc_rdf_triple origin = {builder->resource[triples[i].o], properties[k].p,
+                                           properties[k].o};
+            if (fc_dcat_is_origin(builder->stream, &properties[k]))
+                err = copy_triple(builder, &origin);
         }
     }
     return err;
 }
 
-static enum fc_err copy_all(struct settling *s)
+static enum fc_err copy_all(struct builder *builder)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(s->stream, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(builder->stream, &count);
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        if (!is_frame(s, &all[i]))
-            err = copy(s, &all[i]);
-    const struct fc_rdf_quad *named = fc_rdf_named(s->stream, &count);
+        if (!is_stream_metadata(builder, &triples[i]))
+            err = copy_triple(builder, &triples[i]);
+    const struct fc_rdf_quad *named = fc_rdf_named(builder->stream, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        uint8_t fate = s->fates[named[i].graph];
-        if ((fate == NO_MEMBER || fate == LAST) && !is_foreign_origin(s, &named[i]))
-            err = copy(s, &named[i].triple);
+        uint8_t status = builder->statuses[named[i].graph];
+        if ((status == NO_MEMBER || status == NEWEST) && !is_foreign_origin(builder, &named[i]))
+            err = copy_triple(builder, &named[i].triple);
     }
-    return err == FC_OK ? copy_origins(s) : err;
+    return err == FC_OK ? copy_origins(builder) : err;
 }
 
-static void report_deletions(const struct settling *s, struct fc_inventory *inventory)
+static void report_deletions(const struct builder *builder, struct fc_inventory *inventory)
 {
-    for (fc_rdf_id member = 0; member < fc_rdf_term_count(s->stream); member++)
-        if (s->fates[member] == DELETED)
-            fc_inventory_deleted(inventory,
-                                 (const char *)fc_rdf_term(s->stream, s->thing[member]).text.data);
+    for (fc_rdf_id member = 0; member < fc_rdf_term_count(builder->stream); member++)
+        if (builder->statuses[member] == DELETED)
+            fc_inventory_deleted(
+                inventory,
+                (const char *)fc_rdf_term(builder->stream, builder->resource[member]).text.data);
 }
 
 enum fc_err fc_ldes_state(struct fc_rdf *stream, struct fc_rdf **state,
                           struct fc_inventory *inventory)
 {
     size_t terms = (size_t)fc_rdf_term_count(stream) + 1, count;
-    struct settling s = {.stream = stream,
-                         .fates = calloc(terms, sizeof *s.fates),
-                         .thing = malloc(terms * sizeof *s.thing),
-                         .last = malloc(terms * sizeof *s.last),
-                         .graphs = calloc(terms, sizeof *s.graphs),
-                         .renamed = malloc(terms * sizeof *s.renamed)};
-    bool room = s.fates && s.thing && s.last && s.graphs && s.renamed;
-    enum fc_err err = room ? fc_rdf_create(&s.state) : FC_E_NOMEM;
+    struct builder builder = {.stream = stream,
+                              .statuses = calloc(terms, sizeof *builder.statuses),
+                              .resource = malloc(terms * sizeof *builder.resource),
+                              .newest_member = malloc(terms * sizeof *builder.newest_member),
+                              .names_graph = calloc(terms, sizeof *builder.names_graph),
+                              .new_ids = malloc(terms * sizeof *builder.new_ids)};
+    bool allocated = builder.statuses && builder.resource && builder.newest_member &&
+                     builder.names_graph && builder.new_ids;
+    enum fc_err err = allocated ? fc_rdf_create(&builder.state) : FC_E_NOMEM;
     if (err == FC_OK) {
-        memset(s.last, 0xff, terms * sizeof *s.last); /* FC_RDF_NONE */
-        memset(s.renamed, 0xff, terms * sizeof *s.renamed);
+        memset(builder.newest_member, 0xff,
+               terms * sizeof *builder.newest_member); /* FC_RDF_NONE */
+        memset(builder.new_ids, 0xff, terms * sizeof *builder.new_ids);
         fc_rdf_sort(stream);
         const struct fc_rdf_quad *named = fc_rdf_named(stream, &count);
         for (size_t i = 0; i < count; i++)
-            s.graphs[named[i].graph] = true;
-        take_members(&s);
-        report_deletions(&s, inventory);
-        err = copy_all(&s);
+            builder.names_graph[named[i].graph] = true;
+        find_newest_members(&builder);
+        report_deletions(&builder, inventory);
+        err = copy_all(&builder);
     }
-    free(s.fates);
-    free(s.thing);
-    free(s.last);
-    free(s.graphs);
-    free(s.renamed);
+
+    free(builder.statuses);
+    free(builder.resource);
+    free(builder.newest_member);
+    free(builder.names_graph);
+    free(builder.new_ids);
     if (err != FC_OK)
-        fc_rdf_destroy(s.state);
-    *state = err == FC_OK ? s.state : NULL;
+        fc_rdf_destroy(builder.state);
+    *state = err == FC_OK ? builder.state : NULL;
     return err;
 }

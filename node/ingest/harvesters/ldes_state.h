@@ -9,7 +9,8 @@
 
 /* Builds a default graph from the statements of all pages: each resource gets the statements of its
  * newest member under its own IRI, and deleted resources are reported in `inventory`. A member that
- * names no resource is one itself. Sorts `stream`. FC_E_NOMEM, FC_E_BOUND. */
+ * names no resource is one itself. Sorts `stream`. The caller destroys `*state`. Fails with
+ * FC_E_NOMEM or FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_ldes_state(struct fc_rdf *stream, struct fc_rdf **state,
                                       struct fc_inventory *inventory);
 

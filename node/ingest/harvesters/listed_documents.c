@@ -9,22 +9,33 @@
 #define LDP       "http://www.w3.org/ns/ldp#"
 #define DESCRIBES "urn:fedcat:describes" /* from a document to its dataset, until it is settled */
 
-enum { DESCRIBED = 1, DONE = 2, CONTAINER = 4, LEVEL = 8, REPLACED = 16, DISTRIBUTION = 32 };
+/* What is known about each term:
+ * - DESCRIBED: it has a property other than a type.
+ * - REPORTED: its URL has been handled.
+ * - CONTAINER: it is an LDP container.
+ * - NESTED: it is a nested catalogue.
+ * - REPLACED: it is a listed URL whose dataset has another name.
+ * - DISTRIBUTION: it is a dcat:Distribution. */
+enum { DESCRIBED = 1, REPORTED = 2, CONTAINER = 4, NESTED = 8, REPLACED = 16, DISTRIBUTION = 32 };
 
 /* The properties that lead to datasets, and to nested catalogues. */
 static const char *const listings[] = {FC_DCAT "dataset", FC_DCAT "service", FC_DCAT "resource",
                                        "http://schema.org/dataset", "https://schema.org/dataset"};
-static const char *const levels[] = {FC_DCAT "catalog",
-                                     "https://w3id.org/fdp/fdp-o#metadataCatalog",
-                                     "http://www.re3data.org/schema/3-0#dataCatalog"};
-enum { LISTINGS = sizeof listings / sizeof *listings, LEVELS = sizeof levels / sizeof *levels };
+static const char *const nestings[] = {FC_DCAT "catalog",
+                                       "https://w3id.org/fdp/fdp-o#metadataCatalog",
+                                       "http://www.re3data.org/schema/3-0#dataCatalog"};
+enum {
+    LISTINGS = sizeof listings / sizeof *listings,
+    NESTINGS = sizeof nestings / sizeof *nestings
+};
 
 struct listing {
     const struct fc_rdf *rdf;
-    fc_rdf_id listings[LISTINGS], levels[LEVELS], type, contains, membership, describes, resource;
-    uint8_t *marks; /* for each term */
-    size_t terms, count;
-    bool has_datasets; /* it describes a dataset, or something that it lists */
+    fc_rdf_id listings[LISTINGS], nestings[NESTINGS], type, contains, membership, describes,
+        resource;
+    uint8_t *marks;      /* for each term */
+    size_t terms, count; /* the numbers of terms and of statements */
+    bool has_datasets;   /* it describes a dataset, or something that it lists */
 };
 
 bool fc_listing_is_document(const char *url)
@@ -57,37 +68,43 @@ static bool is_one_of(const fc_rdf_id *ids, size_t count, fc_rdf_id id)
     return count > 0;
 }
 
-/* A class alone does not count as a description. False: out of memory. */
-static bool listing_init(struct listing *l, const struct fc_rdf *rdf)
+/* Looks up the vocabulary and marks the terms. Returns false if memory runs out. */
+static bool listing_init(struct listing *listing, const struct fc_rdf *rdf)
 {
     const struct fc_listing_size size = fc_listing_size(rdf);
     const fc_rdf_id dataset = fc_rdf_find_iri(rdf, FC_DCAT "Dataset");
     const fc_rdf_id distribution = fc_rdf_find_iri(rdf, FC_DCAT "Distribution");
-    *l = (struct listing){.rdf = rdf,
-                          .type = fc_rdf_find_iri(rdf, FC_RDF_TYPE),
-                          .contains = fc_rdf_find_iri(rdf, LDP "contains"),
-                          .membership = fc_rdf_find_iri(rdf, LDP "membershipResource"),
-                          .describes = fc_rdf_find_iri(rdf, DESCRIBES),
-                          .resource = fc_rdf_find_iri(rdf, FC_DCAT "Resource"),
-                          .terms = (size_t)fc_rdf_term_count(rdf) + 1,
-                          .count = size.plain + size.named};
+    *listing = (struct listing){.rdf = rdf,
+                                .type = fc_rdf_find_iri(rdf, FC_RDF_TYPE),
+                                .contains = fc_rdf_find_iri(rdf, LDP "contains"),
+                                .membership = fc_rdf_find_iri(rdf, LDP "membershipResource"),
+                                .describes = fc_rdf_find_iri(rdf, DESCRIBES),
+                                .resource = fc_rdf_find_iri(rdf, FC_DCAT "Resource"),
+                                .terms = (size_t)fc_rdf_term_count(rdf) + 1,
+                                .count = size.plain + size.named};
     for (size_t i = 0; i < LISTINGS; i++)
-        l->listings[i] = fc_rdf_find_iri(rdf, listings[i]);
-    for (size_t i = 0; i < LEVELS; i++)
-        l->levels[i] = fc_rdf_find_iri(rdf, levels[i]);
-    l->marks = fc_spill_alloc(l->terms);
-    for (size_t i = 0; i < l->count && l->marks; i++) {
-        const struct fc_rdf_triple t = triple_at(rdf, i);
-        l->marks[t.s] |= t.p != l->type ? DESCRIBED : t.o == distribution ? DISTRIBUTION : 0;
-        l->marks[t.s] |= t.p == l->membership ? CONTAINER : 0;
-        l->marks[t.o] |= is_one_of(l->levels, LEVELS, t.p) ? LEVEL : 0;
+        listing->listings[i] = fc_rdf_find_iri(rdf, listings[i]);
+    for (size_t i = 0; i < NESTINGS; i++)
+        listing->nestings[i] = fc_rdf_find_iri(rdf, nestings[i]);
+
+    listing->marks = fc_spill_alloc(listing->terms);
+    for (size_t i = 0; i < listing->count && listing->marks; i++) {
+        const struct fc_rdf_triple triple = triple_at(rdf, i);
+        listing->marks[triple.s] |= triple.p != listing->type  ? DESCRIBED
+                                    : triple.o == distribution ? DISTRIBUTION
+                                                               : 0;
+        listing->marks[triple.s] |= triple.p == listing->membership ? CONTAINER : 0;
+        listing->marks[triple.o] |= is_one_of(listing->nestings, NESTINGS, triple.p) ? NESTED : 0;
     }
-    for (size_t i = 0; i < l->count && l->marks && !l->has_datasets; i++) {
-        const struct fc_rdf_triple t = triple_at(rdf, i);
-        l->has_datasets = (t.p == l->type && t.o == dataset && l->marks[t.s] & DESCRIBED) ||
-                          (is_one_of(l->listings, LISTINGS, t.p) && l->marks[t.o] & DESCRIBED);
+
+    for (size_t i = 0; i < listing->count && listing->marks && !listing->has_datasets; i++) {
+        const struct fc_rdf_triple triple = triple_at(rdf, i);
+        listing->has_datasets = (triple.p == listing->type && triple.o == dataset &&
+                                 listing->marks[triple.s] & DESCRIBED) ||
+                                (is_one_of(listing->listings, LISTINGS, triple.p) &&
+                                 listing->marks[triple.o] & DESCRIBED);
     }
-    return l->marks != NULL;
+    return listing->marks != NULL;
 }
 
 /* The URL of the page for a listed term; false if the term is not a web address. */
@@ -107,116 +124,124 @@ static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
 void fc_listing_documents(const struct fc_rdf *rdf, const struct fc_source_page *page, bool paged,
                           const struct fc_source_leads *leads)
 {
-    struct listing l;
+    struct listing listing;
     char url[FC_FETCH_URL_BYTES + 1];
     const bool catalogue = !fc_listing_is_document(page->url);
-    const bool ready = listing_init(&l, rdf);
-    for (size_t i = 0; i < l.count && ready; i++) {
-        const struct fc_rdf_triple t = triple_at(rdf, i);
-        if (l.marks[t.o] & (DESCRIBED | DONE))
+    const bool ready = listing_init(&listing, rdf);
+    for (size_t i = 0; i < listing.count && ready; i++) {
+        const struct fc_rdf_triple triple = triple_at(rdf, i);
+        if (listing.marks[triple.o] & (DESCRIBED | REPORTED))
             continue;
-        bool level = catalogue && !l.has_datasets && l.marks[t.o] & LEVEL;
-        bool member = t.p == l.contains && l.marks[t.s] & CONTAINER;
-        bool listed =
-            catalogue && is_one_of(l.listings, LISTINGS, t.p) && !(l.has_datasets && paged);
-        if (!(level || member || listed) || !url_of(rdf, t.o, !level, url))
+        bool nested = catalogue && !listing.has_datasets && listing.marks[triple.o] & NESTED;
+        bool member = triple.p == listing.contains && listing.marks[triple.s] & CONTAINER;
+        bool listed = catalogue && is_one_of(listing.listings, LISTINGS, triple.p) &&
+                      !(listing.has_datasets && paged);
+        if (!(nested || member || listed) || !url_of(rdf, triple.o, !nested, url))
             continue;
-        l.marks[t.o] |= DONE;
-        if (!l.has_datasets || member || fc_fetch_is_same_server(page->from, url))
+        listing.marks[triple.o] |= REPORTED;
+        if (!listing.has_datasets || member || fc_fetch_is_same_server(page->from, url))
             leads->add(leads->ctx, url);
     }
-    fc_spill_free(l.marks, l.terms);
+    fc_spill_free(listing.marks, listing.terms);
 }
 
 /* How likely the subject is what a document is about; 0: not at all. */
-static unsigned weight_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *t)
+static unsigned weight_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
 {
-    if (!fc_rdf_is(rdf, t->p, FC_RDF_TYPE))
+    if (!fc_rdf_is(rdf, triple->p, FC_RDF_TYPE))
         return 0;
-    if (fc_rdf_is(rdf, t->o, FC_DCAT "Dataset") || fc_schema_org_is_dataset(rdf, t))
+    if (fc_rdf_is(rdf, triple->o, FC_DCAT "Dataset") || fc_schema_org_is_dataset(rdf, triple))
         return 2;
-    return fc_rdf_is(rdf, t->o, FC_DCAT "DatasetSeries") ||
-           fc_rdf_is(rdf, t->o, FC_DCAT "DataService");
+    return fc_rdf_is(rdf, triple->o, FC_DCAT "DatasetSeries") ||
+           fc_rdf_is(rdf, triple->o, FC_DCAT "DataService");
 }
 
 enum fc_err fc_listing_note(struct fc_rdf *rdf, struct fc_listing_size before, const char *url)
 {
     const struct fc_listing_size now = fc_listing_size(rdf);
     const size_t plain = now.plain - before.plain, count = plain + now.named - before.named;
-    struct fc_rdf_triple note = {.o = FC_RDF_NONE};
-    unsigned most = 0;
+    struct fc_rdf_triple link = {.o = FC_RDF_NONE};
+    unsigned best_weight = 0;
+    /* Finds the best subject among the added statements, in the default graph and then the named
+     * ones. */
     for (size_t i = 0; i < count; i++) {
-        const struct fc_rdf_triple t =
+        const struct fc_rdf_triple triple =
             triple_at(rdf, i < plain ? before.plain + i : now.plain + before.named + i - plain);
-        unsigned weight = weight_of(rdf, &t);
-        if (weight > most) {
-            most = weight;
-            note.o = t.s;
-        } else if (weight == most && t.s != note.o) {
-            note.o = FC_RDF_NONE; /* it has several */
+        unsigned weight = weight_of(rdf, &triple);
+        if (weight > best_weight) {
+            best_weight = weight;
+            link.o = triple.s;
+        } else if (weight == best_weight && triple.s != link.o) {
+            link.o = FC_RDF_NONE; /* it has several */
         }
     }
-    if (note.o == FC_RDF_NONE || !fc_rdf_iri_ok(fc_span_str(url)))
+
+    if (link.o == FC_RDF_NONE || !fc_rdf_iri_ok(fc_span_str(url)))
         return count > 0 ? FC_OK : FC_E_FORMAT;
-    enum fc_err err = fc_rdf_intern_iri(rdf, url, &note.s);
-    err = err == FC_OK ? fc_rdf_intern_iri(rdf, DESCRIBES, &note.p) : err;
-    return err == FC_OK ? fc_rdf_add_ids(rdf, note.s, note.p, note.o) : err;
+    enum fc_err err = fc_rdf_intern_iri(rdf, url, &link.s);
+    err = err == FC_OK ? fc_rdf_intern_iri(rdf, DESCRIBES, &link.p) : err;
+    return err == FC_OK ? fc_rdf_add_ids(rdf, link.s, link.p, link.o) : err;
 }
 
 /* A FAIR Data Point gives its distributions the class dcat:Resource too, but they are no entries.
  */
-static bool is_kept(void *ctx, const struct fc_rdf_triple *t)
+static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
-    const struct listing *l = ctx;
-    bool resource = l->membership != FC_RDF_NONE && t->p == l->type && t->o == l->resource &&
-                    l->marks[t->s] & DISTRIBUTION;
-    return t->p != l->describes && !resource && !(l->marks[t->s] & REPLACED) &&
-           !(l->marks[t->o] & REPLACED && is_one_of(l->listings, LISTINGS, t->p));
+    const struct listing *listing = ctx;
+    bool resource = listing->membership != FC_RDF_NONE && triple->p == listing->type &&
+                    triple->o == listing->resource && listing->marks[triple->s] & DISTRIBUTION;
+    return triple->p != listing->describes && !resource &&
+           !(listing->marks[triple->s] & REPLACED) &&
+           !(listing->marks[triple->o] & REPLACED &&
+             is_one_of(listing->listings, LISTINGS, triple->p));
 }
 
 /* Sets `datasets[id]` for each listed term whose document describes another node. */
-static void find_datasets(const struct listing *l, fc_rdf_id *datasets)
+static void find_datasets(const struct listing *listing, fc_rdf_id *datasets)
 {
     char url[FC_FETCH_URL_BYTES + 1];
-    for (size_t i = 0; i < l->count; i++) {
-        const struct fc_rdf_triple t = triple_at(l->rdf, i);
-        if (!is_one_of(l->listings, LISTINGS, t.p) || l->marks[t.o] & DESCRIBED ||
-            !url_of(l->rdf, t.o, true, url)) {
+    for (size_t i = 0; i < listing->count; i++) {
+        const struct fc_rdf_triple triple = triple_at(listing->rdf, i);
+        if (!is_one_of(listing->listings, LISTINGS, triple.p) ||
+            listing->marks[triple.o] & DESCRIBED || !url_of(listing->rdf, triple.o, true, url)) {
             continue;
         }
-        fc_rdf_id document = fc_rdf_find_iri(l->rdf, url);
+        fc_rdf_id document = fc_rdf_find_iri(listing->rdf, url);
         fc_rdf_id dataset =
-            document == FC_RDF_NONE ? document : fc_rdf_object(l->rdf, document, DESCRIBES);
-        datasets[t.o] = dataset == t.o ? FC_RDF_NONE : dataset;
+            document == FC_RDF_NONE ? document : fc_rdf_object(listing->rdf, document, DESCRIBES);
+        datasets[triple.o] = dataset == triple.o ? FC_RDF_NONE : dataset;
     }
 }
 
-/* Lists those nodes, and turns `names` into the new names of the blank ones. */
-static enum fc_err relist(struct fc_rdf *rdf, const struct listing *l, fc_rdf_id *names)
+/* Lists each dataset that find_datasets put in `names` in place of its document's URL. Afterwards,
+ * `names` maps each blank dataset to that URL, and nothing else. */
+static enum fc_err relist(struct fc_rdf *rdf, const struct listing *listing, fc_rdf_id *names)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < l->count && err == FC_OK; i++) {
-        const struct fc_rdf_triple t = triple_at(rdf, i);
-        const fc_rdf_id dataset = names[t.o];
-        if (dataset == FC_RDF_NONE || !is_one_of(l->listings, LISTINGS, t.p) ||
-            fc_rdf_kind(rdf, t.o) == FC_RDF_BLANK) {
+    for (size_t i = 0; i < listing->count && err == FC_OK; i++) {
+        const struct fc_rdf_triple triple = triple_at(rdf, i);
+        const fc_rdf_id dataset = names[triple.o];
+        if (dataset == FC_RDF_NONE || !is_one_of(listing->listings, LISTINGS, triple.p) ||
+            fc_rdf_kind(rdf, triple.o) == FC_RDF_BLANK) {
             continue;
         }
-        const struct fc_rdf_term url = {.kind = FC_RDF_IRI, .text = fc_rdf_term(rdf, t.o).text};
-        l->marks[t.o] |= REPLACED;
-        err = fc_rdf_add_ids(rdf, t.s, t.p, dataset);
+        const struct fc_rdf_term url = {.kind = FC_RDF_IRI,
+                                        .text = fc_rdf_term(rdf, triple.o).text};
+        listing->marks[triple.o] |= REPLACED;
+        err = fc_rdf_add_ids(rdf, triple.s, triple.p, dataset);
         if (err == FC_OK && fc_rdf_kind(rdf, dataset) == FC_RDF_BLANK && fc_rdf_iri_ok(url.text))
             err = fc_rdf_intern(rdf, &url, &names[dataset]);
     }
-    for (size_t id = 0; id < l->terms; id++)
-        names[id] = l->marks[id] & REPLACED ? FC_RDF_NONE : names[id];
+
+    for (size_t id = 0; id < listing->terms; id++)
+        names[id] = listing->marks[id] & REPLACED ? FC_RDF_NONE : names[id];
     return err;
 }
 
 enum fc_err fc_listing_settle(struct fc_catalogue *catalogue)
 {
     struct fc_rdf *rdf = catalogue->rdf;
-    struct listing l = {0};
+    struct listing listing = {0};
     if (!rdf || fc_rdf_find_iri(rdf, DESCRIBES) == FC_RDF_NONE)
         return FC_OK;
     const size_t capacity = 2 * ((size_t)fc_rdf_term_count(rdf) + 1); /* a term may get an IRI */
@@ -224,18 +249,18 @@ enum fc_err fc_listing_settle(struct fc_catalogue *catalogue)
     enum fc_err err = names ? fc_rdf_join_graphs(rdf) : FC_E_NOMEM;
     if (err == FC_OK) {
         fc_rdf_sort(rdf);
-        err = listing_init(&l, rdf) ? FC_OK : FC_E_NOMEM;
+        err = listing_init(&listing, rdf) ? FC_OK : FC_E_NOMEM;
     }
     if (err == FC_OK) {
         memset(names, 0xff, capacity * sizeof *names); /* FC_RDF_NONE */
-        find_datasets(&l, names);
-        err = relist(rdf, &l, names);
+        find_datasets(&listing, names);
+        err = relist(rdf, &listing, names);
     }
     if (err == FC_OK) {
-        fc_rdf_filter(rdf, is_kept, &l);
+        fc_rdf_filter(rdf, is_kept, &listing);
         fc_rdf_rename(rdf, names);
     }
-    fc_spill_free(l.marks, l.terms);
+    fc_spill_free(listing.marks, listing.terms);
     fc_spill_free(names, capacity * sizeof *names);
     return err;
 }

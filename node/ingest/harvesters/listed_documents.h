@@ -9,7 +9,7 @@
 
 bool fc_listing_is_document(const char *url);
 /* Reports the documents and nested catalogues that a page lists without describing them. `rdf` has
- * only that page. `paged`: other pages follow. */
+ * only that page, and `paged` says whether the catalogue has others. */
 void fc_listing_documents(const struct fc_rdf *rdf, const struct fc_source_page *page, bool paged,
                           const struct fc_source_leads *leads);
 

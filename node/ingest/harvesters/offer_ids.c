@@ -19,22 +19,23 @@ struct ids { /* sorted, and so also by their stable prefix */
     size_t count, cap;
 };
 
-/* The stable prefix is "MQ==:MQ==:", before a UUID in Base64. */
+/* For example, the stable prefix is "MQ==:MQ==:" if a UUID in Base64 follows it. */
 size_t fc_offer_id_lasts(struct fc_span id)
 {
     const uint8_t *first = id.len ? memchr(id.data, ':', id.len) : NULL;
     const uint8_t *last = first ? memrchr(id.data, ':', id.len) : NULL;
-    struct fc_buf made_up = {0};
+    struct fc_buf suffix = {0};
     if (!last || last == first) /* three parts, optionally after "urn:" */
         return 0;
-    size_t lasts = (size_t)(last - id.data) + 1;
-    bool is = fc_base64_decode(fc_span(id.data + lasts, id.len - lasts), &made_up) == FC_OK &&
-              made_up.len == UUID_CHARACTERS && made_up.data[8] == '-' && made_up.data[23] == '-';
-    fc_buf_finish(&made_up);
-    return is ? lasts : 0;
+    size_t stable_len = (size_t)(last - id.data) + 1;
+    bool is_uuid =
+        fc_base64_decode(fc_span(id.data + stable_len, id.len - stable_len), &suffix) == FC_OK &&
+        suffix.len == UUID_CHARACTERS && suffix.data[8] == '-' && suffix.data[23] == '-';
+    fc_buf_finish(&suffix);
+    return is_uuid ? stable_len : 0;
 }
 
-static enum fc_err add(struct ids *ids, struct fc_span id)
+static enum fc_err add_id(struct ids *ids, struct fc_span id)
 {
     if (!fc_list_room(ids->list, ids->count, ids->cap))
         return FC_E_NOMEM;
@@ -42,17 +43,17 @@ static enum fc_err add(struct ids *ids, struct fc_span id)
     return FC_OK;
 }
 
-static void sort(struct ids *ids)
+static void sort_ids(struct ids *ids)
 {
     if (ids->count > 1)
         qsort(ids->list, ids->count, sizeof *ids->list, fc_compare_spans);
 }
 
 /* Finds the id with this prefix. */
-static const struct fc_span *find(const struct ids *ids, struct fc_span begins)
+static const struct fc_span *find_by_prefix(const struct ids *ids, struct fc_span prefix)
 {
-    size_t low = fc_lower_bound(i, ids->count, fc_span_cmp(ids->list[i], begins) < 0);
-    return low < ids->count && fc_span_begins(ids->list[low], begins) ? &ids->list[low] : NULL;
+    size_t low = fc_lower_bound(i, ids->count, fc_span_cmp(ids->list[i], prefix) < 0);
+    return low < ids->count && fc_span_begins(ids->list[low], prefix) ? &ids->list[low] : NULL;
 }
 
 /* `ids` borrows from `text`. */
@@ -63,21 +64,22 @@ static enum fc_err read_ids(const char *folder, const char *name, struct fc_buf 
     enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, text) : FC_E_NOMEM;
     struct fc_span left = fc_buf_span(text);
     while (err == FC_OK && left.len > 0)
-        err = add(ids, fc_span_take(&left, '\n'));
-    sort(ids);
+        err = add_id(ids, fc_span_take(&left, '\n'));
+    sort_ids(ids);
     free(path);
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
 }
 
-/* The replacement for an offer's id; FC_RDF_NONE: it is unchanged. */
-static enum fc_err rename_one(struct fc_rdf *rdf, const struct ids *ids, fc_rdf_id id,
-                              fc_rdf_id *name)
+/* Sets `*name` to the stored id of the same offer, if there is one. */
+static enum fc_err find_replacement(struct fc_rdf *rdf, const struct ids *ids, fc_rdf_id id,
+                                    fc_rdf_id *name)
 {
     struct fc_span text = fc_rdf_term(rdf, id).text;
-    size_t lasts = fc_offer_id_lasts(text);
-    const struct fc_span *had = lasts ? find(ids, fc_span(text.data, lasts)) : NULL;
-    const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = had ? *had : text};
-    return had ? fc_rdf_intern(rdf, &term, name) : FC_OK;
+    size_t stable_len = fc_offer_id_lasts(text);
+    const struct fc_span *stored =
+        stable_len ? find_by_prefix(ids, fc_span(text.data, stable_len)) : NULL;
+    const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = stored ? *stored : text};
+    return stored ? fc_rdf_intern(rdf, &term, name) : FC_OK;
 }
 
 enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
@@ -92,11 +94,12 @@ enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
     fc_rdf_id *names = calloc((size_t)terms + count + 1, sizeof *names);
     err = err == FC_OK && !names ? FC_E_NOMEM : err;
     if (names)
-        memset(names, 0xff, ((size_t)terms + count + 1) * sizeof *names);
+        memset(names, 0xff, ((size_t)terms + count + 1) * sizeof *names); /* FC_RDF_NONE */
+
     for (size_t i = 0; i < count && err == FC_OK && ids.count > 0; i++) {
         const struct fc_rdf_triple triple = fc_rdf_all(rdf, &count)[i];
         if (triple.p == uid)
-            err = rename_one(rdf, &ids, triple.o, &names[triple.o]);
+            err = find_replacement(rdf, &ids, triple.o, &names[triple.o]);
     }
     if (err == FC_OK)
         fc_rdf_rename(rdf, names);
@@ -106,28 +109,29 @@ enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
     return err;
 }
 
-static enum fc_err collect(const struct fc_rdf *rdf, struct ids *ids)
+static enum fc_err collect_ids(const struct fc_rdf *rdf, struct ids *ids)
 {
     fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid");
     enum fc_err err = FC_OK;
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        struct fc_span id = fc_rdf_term(rdf, all[i].o).text;
-        if (all[i].p == uid && fc_offer_id_lasts(id) > 0)
-            err = add(ids, id);
+        struct fc_span id = fc_rdf_term(rdf, triples[i].o).text;
+        if (triples[i].p == uid && fc_offer_id_lasts(id) > 0)
+            err = add_id(ids, id);
     }
-    sort(ids);
+    sort_ids(ids);
     return err;
 }
 
-static enum fc_err write_ids(const char *folder, const struct ids *ids, const struct ids *more)
+/* Writes `ids`, and those of `earlier` that belong to other offers. */
+static enum fc_err write_ids(const char *folder, const struct ids *ids, const struct ids *earlier)
 {
     struct fc_buf text = {0};
     char *path = fc_path_join(folder, "offers");
-    for (size_t i = 0; i < ids->count + more->count; i++) {
-        const struct fc_span *id = i < ids->count ? &ids->list[i] : &more->list[i - ids->count];
-        if (i >= ids->count && find(ids, fc_span(id->data, fc_offer_id_lasts(*id))))
+    for (size_t i = 0; i < ids->count + earlier->count; i++) {
+        const struct fc_span *id = i < ids->count ? &ids->list[i] : &earlier->list[i - ids->count];
+        if (i >= ids->count && find_by_prefix(ids, fc_span(id->data, fc_offer_id_lasts(*id))))
             continue;
         fc_buf_append(&text, id->data, id->len);
         fc_buf_append(&text, "\n", 1);
@@ -140,12 +144,12 @@ static enum fc_err write_ids(const char *folder, const struct ids *ids, const st
     return err;
 }
 
-enum fc_err fc_offer_ids_remember(const struct fc_rdf *rdf, const char *folder, bool whole)
+enum fc_err fc_offer_ids_remember(const struct fc_rdf *rdf, const char *folder, bool forget_others)
 {
     struct fc_buf text = {0};
     struct ids ids = {.count = 0}, before = {.count = 0};
-    enum fc_err err = collect(rdf, &ids);
-    if (err == FC_OK && !whole)
+    enum fc_err err = collect_ids(rdf, &ids);
+    if (err == FC_OK && !forget_others)
         err = read_ids(folder, "offers", &text, &before);
     if (err == FC_OK)
         err = write_ids(folder, &ids, &before);
@@ -155,28 +159,33 @@ enum fc_err fc_offer_ids_remember(const struct fc_rdf *rdf, const char *folder, 
     return err;
 }
 
-/* A line is the hash of the stable prefix in hexadecimal, and the rest of the id. */
+/* Like find_replacement, for the hashed file, and appends the id to `lines`. A line is the hash of
+ * the stable prefix in hexadecimal, and the rest of the id. */
 static enum fc_err keep_hashed(struct fc_rdf *rdf, const struct ids *before, fc_rdf_id id,
                                fc_rdf_id *name, struct fc_buf *lines)
 {
     const struct fc_span text = fc_rdf_term(rdf, id).text;
-    const size_t lasts = fc_offer_id_lasts(text);
+    const size_t stable_len = fc_offer_id_lasts(text);
     struct fc_buf kept = {0};
-    if (lasts == 0)
+    if (stable_len == 0)
         return FC_OK;
-    const struct fc_hash hash = fc_hash("fedcat.offer.id", fc_span(text.data, lasts));
+
+    const struct fc_hash hash = fc_hash("fedcat.offer.id", fc_span(text.data, stable_len));
     const char *hex = fc_hex_of(&hash);
-    const struct fc_span *had = find(before, fc_span_str(hex));
-    const struct fc_span rest = had ? fc_span(had->data + strlen(hex), had->len - strlen(hex))
-                                    : fc_span(text.data + lasts, text.len - lasts);
+    const struct fc_span *stored = find_by_prefix(before, fc_span_str(hex));
+    const struct fc_span rest = stored
+                                    ? fc_span(stored->data + strlen(hex), stored->len - strlen(hex))
+                                    : fc_span(text.data + stable_len, text.len - stable_len);
+
     fc_buf_append(lines, hex, strlen(hex));
     fc_buf_append(lines, rest.data, rest.len);
     fc_buf_append(lines, "\n", 1);
-    fc_buf_append(&kept, text.data, lasts);
+
+    fc_buf_append(&kept, text.data, stable_len);
     fc_buf_append(&kept, rest.data, rest.len);
     const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = fc_buf_span(&kept)};
     enum fc_err err = fc_buf_check(&kept);
-    if (err == FC_OK && had)
+    if (err == FC_OK && stored)
         err = fc_rdf_intern(rdf, &term, name);
     fc_buf_finish(&kept);
     return err;
@@ -196,6 +205,7 @@ enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, boo
     enum fc_err err = names && path ? read_ids(folder, file, &text, &before) : FC_E_NOMEM;
     if (names)
         memset(names, 0xff, bytes); /* FC_RDF_NONE */
+
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         const struct fc_rdf_triple triple = fc_rdf_all(rdf, &count)[i];
         if (triple.p == uid)
@@ -208,6 +218,7 @@ enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, boo
     }
     if (err == FC_OK && save)
         err = fc_file_write(path, fc_buf_span(&lines), 0600, false);
+
     free(path);
     free(names);
     free(before.list);

@@ -9,13 +9,14 @@
 
 /* Restores the earlier ids of the offers in a graph. File errors. */
 FC_MUST_USE enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder);
-/* Saves the ids. `whole`: forget those that are not in the graph; otherwise they may return. */
+/* Saves the graph's ids. Stored ids that it lacks are kept in case their offers return, unless
+ * `forget_others` is set. */
 FC_MUST_USE enum fc_err fc_offer_ids_remember(const struct fc_rdf *rdf, const char *folder,
-                                              bool whole);
+                                              bool forget_others);
 /* The length of an id's stable prefix; 0 if the whole id is stable. Exposed for tests. */
 size_t fc_offer_id_lasts(struct fc_span id);
-/* Recalls and, with `save`, remembers the ids of restricted offers. Their stable prefixes name the
- * assets, so the file has only hashes of them. The graph is sorted afterwards. */
+/* Restores the ids of restricted offers, and saves them if `save` is set. Their stable prefixes
+ * name the assets, so the file has only hashes of them. The graph is sorted afterwards. */
 FC_MUST_USE enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, bool save);
 
 #endif

@@ -14,7 +14,7 @@
 
 #define CATALOGUE "http://www.opengis.net/def/rel/ogc/1.0/ogc-catalog"
 #define UPDATED   "updated >= '"
-#define EVER      UPDATED "1000-01-01T00:00:00Z'"
+#define MATCH_ALL UPDATED "1000-01-01T00:00:00Z'"
 #define COUNTING  "limit=1&offset=0&f=json" /* ends the URL of a page that is read for its total */
 #define LIMIT     "200"                     /* a server may return fewer */
 
@@ -61,7 +61,7 @@ static bool lists_records(struct fc_span body)
 }
 
 /* The URL up to "/items"; empty if it is not that of a collection's items. */
-static struct fc_span items_of(const char *url)
+static struct fc_span items_url_of(const char *url)
 {
     size_t len = strcspn(url, "?#");
     len -= len > 0 && url[len - 1] == '/';
@@ -70,12 +70,12 @@ static struct fc_span items_of(const char *url)
                                                               : fc_span(NULL, 0);
 }
 
-static bool is(const struct fc_source_page *page)
+static bool recognises(const struct fc_source_page *page)
 {
     char url[FC_FETCH_URL_BYTES];
     if (fc_json_skim_member(page->body, "features").len == 0)
         return lists_records(page->body);
-    return (items_of(page->url).len > 0 || find_link(page->body, "next", url)) &&
+    return (items_url_of(page->url).len > 0 || find_link(page->body, "next", url)) &&
            fc_ogc_records_converter.is(page->body);
 }
 
@@ -91,6 +91,8 @@ static bool asks_for_changes(const char *url, char filter[FC_FETCH_URL_BYTES])
            fc_span_begins(fc_span_str(filter), fc_span_str(UPDATED));
 }
 
+/* Records the page's total and time. A complete list sets `complete_only`, and the probe that
+ * follows it clears that if the filter matched every record. */
 static void read_totals(struct fc_inventory *inventory, const struct fc_source_page *page)
 {
     char text[FC_FETCH_URL_BYTES];
@@ -121,7 +123,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     struct fc_span text;
     bool items = fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"));
     if (!fc_json_skim_is_whole(page->body) ||
-        (!items && (items_of(page->url).len > 0 || !lists_records(page->body)))) {
+        (!items && (items_url_of(page->url).len > 0 || !lists_records(page->body)))) {
         return fc_error_set(fault, FC_E_FORMAT,
                             "it is not a complete response of OGC API - Records");
     }
@@ -131,7 +133,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     while (!is_counting(page->url) && map.err == FC_OK && fc_json_skim_next(&skim, NULL, &text)) {
         const struct fc_json_view *record = fc_json_sequence_load(&sequence, &map, text);
         if (record)
-            fc_ogc_record_add(&map, items_of(page->url), record);
+            fc_ogc_record_add(&map, items_url_of(page->url), record);
     }
     return fc_json_map_finish(&map);
 }
@@ -167,22 +169,23 @@ static void descend_to_items(const struct fc_source_page *page, const struct fc_
     }
 }
 
-/* After the last page of changes: the size of the collection. After that of all: the probe. */
-static void count_records(const char *last, const struct fc_source_leads *leads)
+/* After the last page of changes, requests the size of the collection. After that of a complete
+ * list, requests the probe, unless the operator's URL has its own filter. */
+static void request_count(const char *last_url, const struct fc_source_leads *leads)
 {
     static const char *const replaced[] = {"f", "limit", "offset", "startindex", "filter", NULL};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
-    bool changes = asks_for_changes(last, filter);
-    fc_url_query_without(last, replaced, url);
-    if ((changes || (!filter[0] && fc_url_query_add(url, "filter", EVER))) &&
+    bool was_changes = asks_for_changes(last_url, filter);
+    fc_url_query_without(last_url, replaced, url);
+    if ((was_changes || (!filter[0] && fc_url_query_add(url, "filter", MATCH_ALL))) &&
         fc_url_query_add(url, "limit", "1") && fc_url_query_add(url, "offset", "0") &&
         fc_url_query_add(url, "f", "json")) {
         leads->add(leads->ctx, url);
     }
 }
 
-static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads)
+static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                       const struct fc_source_leads *leads)
 {
     char link[FC_FETCH_URL_BYTES], format[FC_FETCH_URL_BYTES];
     struct fc_json_skim skim;
@@ -201,18 +204,18 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
     } else if (page->next[0]) {
         leads->add(leads->ctx, page->next);
     } else if (fc_json_skim_member(page->body, "numberMatched").len > 0) {
-        count_records(page->url, leads);
+        request_count(page->url, leads);
     }
 }
 
-static enum fc_source_lack without(const char *url)
+static enum fc_source_lack impact_of_loss(const char *url)
 {
     char filter[FC_FETCH_URL_BYTES];
     bool probe = is_counting(url) && asks_for_changes(url, filter);
     return probe ? FC_SOURCE_LACKS_ITSELF : FC_SOURCE_LACKS_PART;
 }
 
-static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
+static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
 {
     static const char *const none[] = {NULL};
     char since[FC_DATE_TEXT_BYTES], filter[FC_FETCH_URL_BYTES];
@@ -238,15 +241,15 @@ static bool is_filtered(const char *url)
     return strchr(rest + strcspn(rest, "?"), '=') != NULL;
 }
 
-static const char *const places[] = {"collections?f=json", NULL};
+static const char *const conventional_paths[] = {"collections?f=json", NULL};
 
 const struct fc_harvester fc_ogc_records_harvester = {.name = "ogc-records",
-                                                      .places = places,
-                                                      .is = is,
+                                                      .places = conventional_paths,
+                                                      .is = recognises,
                                                       .read = read_page,
-                                                      .next = next,
-                                                      .without = without,
+                                                      .next = next_pages,
+                                                      .without = impact_of_loss,
                                                       .may_cap_total = true,
-                                                      .changes = changes,
+                                                      .changes = changes_url,
                                                       .is_live = is_live,
                                                       .is_filtered = is_filtered};

@@ -13,7 +13,7 @@
  * is that segment; it replaces the end of the path, or all of it if it starts with a slash. */
 static const struct rule {
     const char *page, *catalogue;
-    bool may_fail; /* the address is that of an API, where nothing need answer */
+    bool may_fail; /* the address is that of an API, which need not answer with 200 */
 } rules[] = {
     {"/organization/#", CKAN "&fq=owner_org:%22*%22", false},
     {"/organization/*", CKAN "&fq=organization:%22*%22", false},
@@ -51,8 +51,9 @@ static bool is_uuid(struct fc_span text)
     return text.len == 36 && strspn((const char *)text.data, "0123456789abcdef-") >= 36;
 }
 
-/* Removes the pattern from the end of the path; false if it is not there. */
-static bool match(const char *pattern, struct fc_span *path, struct fc_span *name)
+/* Removes the pattern from the end of the path, segment by segment, or returns false if it is not
+ * there. `name` receives the segment that a wildcard matched. */
+static bool strip_pattern(const char *pattern, struct fc_span *path, struct fc_span *name)
 {
     for (size_t left = strlen(pattern); left > 0;) {
         const char *wanted = memrchr(pattern, '/', left);
@@ -85,14 +86,14 @@ static bool strip_language(struct fc_span *path)
            fc_ascii_letter(slash[2]);
 }
 
-static bool apply(const struct rule *rule, const char *url, bool translated,
-                  char out[FC_FETCH_URL_BYTES])
+static bool apply_rule(const struct rule *rule, const char *url, bool without_language,
+                       char out[FC_FETCH_URL_BYTES])
 {
     const char *start = fc_url_path(url);
     const char *target = rule->catalogue + (rule->catalogue[0] == '/');
     struct fc_span path = fc_span_str(start), name = fc_span_str("");
     path.len -= path.len > 0 && start[path.len - 1] == '/';
-    if (!match(rule->page, &path, &name) || (translated && !strip_language(&path)))
+    if (!strip_pattern(rule->page, &path, &name) || (without_language && !strip_language(&path)))
         return false;
     size_t kept = (size_t)(start - url) + (rule->catalogue[0] == '/' ? 0 : path.len);
     size_t star = strcspn(target, "*");
@@ -112,8 +113,8 @@ bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
      * without the page's language, which would otherwise become part of every key. */
     while (!strchr(url, '?') && *cursor < 2 * (size_t)RULES) {
         const struct rule *rule = &rules[*cursor / 2];
-        bool translated = (*cursor)++ % 2 == 0;
-        if ((exists || rule->may_fail) && apply(rule, url, translated, out))
+        bool without_language = (*cursor)++ % 2 == 0;
+        if ((exists || rule->may_fail) && apply_rule(rule, url, without_language, out))
             return true;
     }
     return false;
