@@ -83,7 +83,9 @@ enum fc_err fc_follow_position_load(struct fc_follow_position *position, const s
         err = read_fields(position, value, options);
     fc_json_free(value);
     fc_buf_finish(&text);
-    return err == FC_E_MISSING ? FC_OK : err == FC_E_JSON || err == FC_E_BOUND ? FC_E_FORMAT : err;
+    if (err == FC_E_MISSING)
+        return FC_OK;
+    return err == FC_E_JSON || err == FC_E_BOUND ? FC_E_FORMAT : err;
 }
 
 enum fc_err fc_follow_position_save(const struct fc_follow_position *position)

@@ -82,7 +82,9 @@ static int compare_times(const struct builder *builder, fc_rdf_id a, fc_rdf_id b
         if (times[i] != FC_RDF_NONE)
             texts[i] = (const char *)fc_rdf_term(builder->stream, times[i]).text.data;
     bool both_parsed = fc_time_read(texts[0], &a_ms) && fc_time_read(texts[1], &b_ms);
-    return both_parsed && a_ms != b_ms ? (a_ms < b_ms ? -1 : 1) : strcmp(texts[0], texts[1]);
+    if (both_parsed && a_ms != b_ms)
+        return a_ms < b_ms ? -1 : 1;
+    return strcmp(texts[0], texts[1]);
 }
 
 static void add_member(struct builder *builder, fc_rdf_id member)
@@ -96,13 +98,14 @@ static void add_member(struct builder *builder, fc_rdf_id member)
     fc_rdf_id before = builder->newest_member[resource];
     bool newest = before == FC_RDF_NONE || compare_times(builder, before, member) <= 0;
     builder->resource[member] = resource;
-    builder->statuses[member] = !newest                        ? SUPERSEDED
-                                : is_deletion(builder, member) ? DELETED
-                                                               : NEWEST;
-    if (newest && before != FC_RDF_NONE)
+    if (!newest) {
+        builder->statuses[member] = SUPERSEDED;
+        return;
+    }
+    builder->statuses[member] = is_deletion(builder, member) ? DELETED : NEWEST;
+    if (before != FC_RDF_NONE)
         builder->statuses[before] = SUPERSEDED;
-    if (newest)
-        builder->newest_member[resource] = member;
+    builder->newest_member[resource] = member;
 }
 
 static void find_newest_members(struct builder *builder)

@@ -90,19 +90,22 @@ static bool listing_init(struct listing *listing, const struct fc_rdf *rdf)
     listing->marks = fc_spill_alloc(listing->terms);
     for (size_t i = 0; i < listing->count && listing->marks; i++) {
         const struct fc_rdf_triple triple = triple_at(rdf, i);
-        listing->marks[triple.s] |= triple.p != listing->type  ? DESCRIBED
-                                    : triple.o == distribution ? DISTRIBUTION
-                                                               : 0;
-        listing->marks[triple.s] |= triple.p == listing->membership ? CONTAINER : 0;
-        listing->marks[triple.o] |= is_one_of(listing->nestings, NESTINGS, triple.p) ? NESTED : 0;
+        if (triple.p != listing->type)
+            listing->marks[triple.s] |= DESCRIBED;
+        else if (triple.o == distribution)
+            listing->marks[triple.s] |= DISTRIBUTION;
+        if (triple.p == listing->membership)
+            listing->marks[triple.s] |= CONTAINER;
+        if (is_one_of(listing->nestings, NESTINGS, triple.p))
+            listing->marks[triple.o] |= NESTED;
     }
 
     for (size_t i = 0; i < listing->count && listing->marks && !listing->has_datasets; i++) {
         const struct fc_rdf_triple triple = triple_at(rdf, i);
-        listing->has_datasets = (triple.p == listing->type && triple.o == dataset &&
-                                 listing->marks[triple.s] & DESCRIBED) ||
-                                (is_one_of(listing->listings, LISTINGS, triple.p) &&
-                                 listing->marks[triple.o] & DESCRIBED);
+        if (triple.p == listing->type && triple.o == dataset)
+            listing->has_datasets = listing->marks[triple.s] & DESCRIBED;
+        else if (is_one_of(listing->listings, LISTINGS, triple.p))
+            listing->has_datasets = listing->marks[triple.o] & DESCRIBED;
     }
     return listing->marks != NULL;
 }
@@ -115,7 +118,8 @@ static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
     bool web = fc_url_is_web(text);
     if (!web || !fc_fetch_resolve("http://localhost/", (const char *)text.data, url))
         return false;
-    memcpy(url + strlen(url), "#", document ? 2 : 0);
+    if (document)
+        memcpy(url + strlen(url), "#", sizeof "#");
     return true;
 }
 
@@ -152,8 +156,10 @@ static unsigned weight_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *
         return 0;
     if (fc_rdf_is(rdf, triple->o, FC_DCAT "Dataset") || fc_schema_org_is_dataset(rdf, triple))
         return 2;
-    return fc_rdf_is(rdf, triple->o, FC_DCAT "DatasetSeries") ||
-           fc_rdf_is(rdf, triple->o, FC_DCAT "DataService");
+    if (fc_rdf_is(rdf, triple->o, FC_DCAT "DatasetSeries") ||
+        fc_rdf_is(rdf, triple->o, FC_DCAT "DataService"))
+        return 1;
+    return 0;
 }
 
 enum fc_err fc_listing_note(struct fc_rdf *rdf, struct fc_listing_size before, const char *url)
@@ -190,10 +196,11 @@ static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
     const struct listing *listing = ctx;
     bool resource = listing->membership != FC_RDF_NONE && triple->p == listing->type &&
                     triple->o == listing->resource && listing->marks[triple->s] & DISTRIBUTION;
-    return triple->p != listing->describes && !resource &&
-           !(listing->marks[triple->s] & REPLACED) &&
-           !(listing->marks[triple->o] & REPLACED &&
-             is_one_of(listing->listings, LISTINGS, triple->p));
+    if (resource || triple->p == listing->describes || (listing->marks[triple->s] & REPLACED))
+        return false;
+    bool lists_replaced =
+        (listing->marks[triple->o] & REPLACED) && is_one_of(listing->listings, LISTINGS, triple->p);
+    return !lists_replaced;
 }
 
 /* Sets `datasets[id]` for each listed term whose document describes another node. */

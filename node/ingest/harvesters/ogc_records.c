@@ -63,11 +63,13 @@ static bool lists_records(struct fc_span body)
 /* The URL up to "/items"; empty if it is not that of a collection's items. */
 static struct fc_span items_url_of(const char *url)
 {
-    size_t len = strcspn(url, "?#");
-    len -= len > 0 && url[len - 1] == '/';
-    len -= len > 5 && memcmp(url + len - 5, ".json", 5) == 0 ? 5 : 0;
-    return len > 6 && memcmp(url + len - 6, "/items", 6) == 0 ? fc_span(url, len)
-                                                              : fc_span(NULL, 0);
+    struct fc_span path = fc_span(url, strcspn(url, "?#"));
+    if (fc_span_ends(path, "/"))
+        path.len--;
+    if (fc_span_ends(path, ".json"))
+        path.len -= strlen(".json");
+    bool is_items = path.len > strlen("/items") && fc_span_ends(path, "/items");
+    return is_items ? path : fc_span(NULL, 0);
 }
 
 static bool recognises(const struct fc_source_page *page)
@@ -145,10 +147,12 @@ static void descend(const struct fc_source_page *page, const char *link, bool it
     static const char *const replaced[] = {"f", "limit", NULL};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
     fc_url_query_without(link, replaced, url);
-    if ((!asks_for_changes(page->url, filter) || fc_url_query_add(url, "filter", filter)) &&
-        (!items || fc_url_query_add(url, "limit", LIMIT)) && fc_url_query_add(url, "f", "json")) {
+    if (asks_for_changes(page->url, filter) && !fc_url_query_add(url, "filter", filter))
+        return;
+    if (items && !fc_url_query_add(url, "limit", LIMIT))
+        return;
+    if (fc_url_query_add(url, "f", "json"))
         leads->add(leads->ctx, url);
-    }
 }
 
 static void descend_to_items(const struct fc_source_page *page, const struct fc_source_leads *leads)
@@ -177,8 +181,9 @@ static void request_count(const char *last_url, const struct fc_source_leads *le
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
     bool was_changes = asks_for_changes(last_url, filter);
     fc_url_query_without(last_url, replaced, url);
-    if ((was_changes || (!filter[0] && fc_url_query_add(url, "filter", MATCH_ALL))) &&
-        fc_url_query_add(url, "limit", "1") && fc_url_query_add(url, "offset", "0") &&
+    if (!was_changes && (filter[0] || !fc_url_query_add(url, "filter", MATCH_ALL)))
+        return;
+    if (fc_url_query_add(url, "limit", "1") && fc_url_query_add(url, "offset", "0") &&
         fc_url_query_add(url, "f", "json")) {
         leads->add(leads->ctx, url);
     }

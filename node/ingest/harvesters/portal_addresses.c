@@ -90,16 +90,26 @@ static bool apply_rule(const struct rule *rule, const char *url, bool without_la
                        char out[FC_FETCH_URL_BYTES])
 {
     const char *start = fc_url_path(url);
-    const char *target = rule->catalogue + (rule->catalogue[0] == '/');
     struct fc_span path = fc_span_str(start), name = fc_span_str("");
-    path.len -= path.len > 0 && start[path.len - 1] == '/';
+    if (path.len > 0 && start[path.len - 1] == '/')
+        path.len--;
     if (!strip_pattern(rule->page, &path, &name) || (without_language && !strip_language(&path)))
         return false;
-    size_t kept = (size_t)(start - url) + (rule->catalogue[0] == '/' ? 0 : path.len);
-    size_t star = strcspn(target, "*");
-    return snprintf(out, FC_FETCH_URL_BYTES, "%.*s/%.*s%.*s%s", (int)kept, url, (int)star, target,
-                    target[star] ? (int)name.len : 0, (const char *)name.data,
-                    target + star + (target[star] != 0)) < FC_FETCH_URL_BYTES;
+
+    const char *target = rule->catalogue;
+    size_t kept = (size_t)(start - url);
+    if (target[0] == '/')
+        target++;
+    else
+        kept += path.len;
+
+    const char *star = strchr(target, '*');
+    if (!star)
+        return snprintf(out, FC_FETCH_URL_BYTES, "%.*s/%s", (int)kept, url, target) <
+               FC_FETCH_URL_BYTES;
+    return snprintf(out, FC_FETCH_URL_BYTES, "%.*s/%.*s%.*s%s", (int)kept, url,
+                    (int)(star - target), target, (int)name.len, (const char *)name.data,
+                    star + 1) < FC_FETCH_URL_BYTES;
 }
 
 bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
@@ -113,7 +123,8 @@ bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
      * without the page's language, which would otherwise become part of every key. */
     while (!strchr(url, '?') && *cursor < 2 * (size_t)RULES) {
         const struct rule *rule = &rules[*cursor / 2];
-        bool without_language = (*cursor)++ % 2 == 0;
+        bool without_language = *cursor % 2 == 0;
+        (*cursor)++;
         if ((exists || rule->may_fail) && apply_rule(rule, url, without_language, out))
             return true;
     }
