@@ -13,14 +13,14 @@
 #include "store/util/os/spill.h"
 #include "store/util/pack.h"
 
-struct unpacking {
+struct unpacker {
     enum fc_err (*each)(void *ctx, const struct fc_unpacked *file);
     void *ctx;
     struct fc_error *fault;
     uint64_t bytes, bytes_max, files;
 };
-struct filling {
-    struct unpacking *unpacking;
+struct output {
+    struct unpacker *unpacker;
     struct fc_spill_text text;
 };
 
@@ -32,17 +32,18 @@ static bool is_gzip(struct fc_span bytes)
 /* Office documents are zip files too, which their first member shows. */
 static bool is_zip(struct fc_span bytes)
 {
-    enum { FIRST_NAME = 30 };
+    enum { FIRST_NAME_OFFSET = 30 };
     return (fc_span_has_at(bytes, 0, "PK\x03\x04") || fc_span_has_at(bytes, 0, "PK\x05\x06")) &&
-           !fc_span_has_at(bytes, FIRST_NAME, "[Content_Types].xml") &&
-           !fc_span_has_at(bytes, FIRST_NAME, "mimetypeapplication/vnd.oasis");
+           !fc_span_has_at(bytes, FIRST_NAME_OFFSET, "[Content_Types].xml") &&
+           !fc_span_has_at(bytes, FIRST_NAME_OFFSET, "mimetypeapplication/vnd.oasis");
 }
 
+/* A text could have the magic word there too, but it has no NUL bytes unless it is UTF-16. */
 static bool is_tar(struct fc_span bytes)
 {
-    enum { MAGIC = 257 };
-    return bytes.len > MAGIC && fc_span_has_at(bytes, MAGIC, "ustar") &&
-           memchr(bytes.data, 0, MAGIC) && !fc_span_begins(bytes, fc_span("\xff\xfe", 2));
+    enum { MAGIC_OFFSET = 257 };
+    return bytes.len > MAGIC_OFFSET && fc_span_has_at(bytes, MAGIC_OFFSET, "ustar") &&
+           memchr(bytes.data, 0, MAGIC_OFFSET) && !fc_span_begins(bytes, fc_span("\xff\xfe", 2));
 }
 
 bool fc_packed_is(struct fc_span bytes)
@@ -50,51 +51,51 @@ bool fc_packed_is(struct fc_span bytes)
     return is_gzip(bytes) || is_zip(bytes) || is_tar(bytes);
 }
 
-static enum fc_err fill(void *ctx, struct fc_span bytes)
+static enum fc_err append_output(void *ctx, struct fc_span bytes)
 {
-    struct filling *filling = ctx;
-    struct unpacking *unpacking = filling->unpacking;
-    unpacking->bytes += bytes.len;
-    if (unpacking->bytes <= unpacking->bytes_max)
-        return fc_spill_text_add(&filling->text, bytes);
-    fc_rdf_say(unpacking->fault, 0, 0,
+    struct output *output = ctx;
+    struct unpacker *unpacker = output->unpacker;
+    unpacker->bytes += bytes.len;
+    if (unpacker->bytes <= unpacker->bytes_max)
+        return fc_spill_text_add(&output->text, bytes);
+    fc_rdf_say(unpacker->fault, 0, 0,
                "it unpacks to more than the limit of %d MiB plus %d times its size: if that is "
                "intended, unpack it and import the result",
                FC_UNPACKED_BYTES_MAX >> 20, FC_UNPACKED_FACTOR_MAX);
     return FC_E_BOUND;
 }
 
-static enum fc_err unpack(struct unpacking *unpacking, const struct fc_unpacked *file,
+static enum fc_err unpack(struct unpacker *unpacker, const struct fc_unpacked *file,
                           unsigned depth);
 
-static enum fc_err read_gzip(struct unpacking *unpacking, const struct fc_unpacked *file,
+static enum fc_err read_gzip(struct unpacker *unpacker, const struct fc_unpacked *file,
                              unsigned depth)
 {
-    struct filling filling = {unpacking, {0}};
+    struct output output = {unpacker, {0}};
     size_t len = strlen(file->name);
     bool suffix = len > 3 && fc_ascii_eq(fc_span(file->name + len - 3, 3), ".gz");
     char *name = strndup(file->name, suffix ? len - 3 : len);
-    enum fc_err err = name ? fc_gzip_stream(file->bytes, fill, &filling) : FC_E_NOMEM;
+    enum fc_err err = name ? fc_gzip_stream(file->bytes, append_output, &output) : FC_E_NOMEM;
     if (err == FC_E_FORMAT)
-        fc_rdf_say(unpacking->fault, 0, 0,
+        fc_rdf_say(unpacker->fault, 0, 0,
                    "the gzip data is damaged or incomplete: download the file again");
-    const struct fc_unpacked plain = {name, fc_spill_text_span(&filling.text), file->member};
+    const struct fc_unpacked plain = {name, fc_spill_text_span(&output.text), file->member};
     if (err == FC_OK)
-        err = unpack(unpacking, &plain, depth + 1);
-    fc_spill_text_finish(&filling.text);
+        err = unpack(unpacker, &plain, depth + 1);
+    fc_spill_text_finish(&output.text);
     free(name);
     return err;
 }
 
-static enum fc_err fail(struct unpacking *unpacking, struct archive *archive)
+static enum fc_err report_archive_error(struct unpacker *unpacker, struct archive *archive)
 {
     const char *reason = archive_error_string(archive);
     /* The second call crashes if no format was recognised. */
     if (archive_format(archive) != 0 && archive_read_has_encrypted_entries(archive) > 0)
-        fc_rdf_say(unpacking->fault, 0, 0,
+        fc_rdf_say(unpacker->fault, 0, 0,
                    "the archive is encrypted: unpack it with its password and import the result");
     else
-        fc_rdf_say(unpacking->fault, 0, 0,
+        fc_rdf_say(unpacker->fault, 0, 0,
                    "the archive is damaged or incomplete (%.*s): download it again, or unpack it "
                    "and import the result",
                    reason ? (int)strcspn(reason, "\n") : 7, reason ? reason : "no data");
@@ -109,31 +110,32 @@ static char *member_name(const char *archive, struct archive_entry *entry)
     path = path ? path : archive_entry_pathname_utf8(entry);
     if (asprintf(&name, "%s/%.200s", archive, path ? path : "?") < 0)
         return NULL;
-    char *own = name + strlen(archive);
-    bool valid = fc_utf8_valid(fc_span_str(own));
-    for (; *own; own++)
-        if ((uint8_t)*own < ' ' || (!valid && (uint8_t)*own > '~'))
-            *own = '?';
+    char *member_path = name + strlen(archive);
+    bool valid = fc_utf8_valid(fc_span_str(member_path));
+    for (; *member_path; member_path++)
+        if ((uint8_t)*member_path < ' ' || (!valid && (uint8_t)*member_path > '~'))
+            *member_path = '?';
     return name;
 }
 
-static enum fc_err read_member(struct unpacking *unpacking, struct archive *archive,
-                               const char *name, unsigned depth)
+static enum fc_err read_member(struct unpacker *unpacker, struct archive *archive, const char *name,
+                               unsigned depth)
 {
-    struct filling filling = {unpacking, {0}};
+    struct output output = {unpacker, {0}};
     uint8_t block[16 * 1024];
     la_ssize_t got = 0;
     enum fc_err err = FC_OK;
     while (err == FC_OK && (got = archive_read_data(archive, block, sizeof block)) > 0)
-        err = fill(&filling, fc_span(block, (size_t)got));
-    const struct fc_unpacked member = {name, fc_spill_text_span(&filling.text), true};
+        err = append_output(&output, fc_span(block, (size_t)got));
+    const struct fc_unpacked member = {name, fc_spill_text_span(&output.text), true};
     if (err == FC_OK)
-        err = got < 0 ? fail(unpacking, archive) : unpack(unpacking, &member, depth + 1);
-    fc_spill_text_finish(&filling.text);
+        err = got < 0 ? report_archive_error(unpacker, archive)
+                      : unpack(unpacker, &member, depth + 1);
+    fc_spill_text_finish(&output.text);
     return err;
 }
 
-static enum fc_err read_members(struct unpacking *unpacking, struct archive *archive,
+static enum fc_err read_members(struct unpacker *unpacker, struct archive *archive,
                                 const char *archive_name, unsigned depth)
 {
     enum fc_err err = FC_OK;
@@ -143,22 +145,22 @@ static enum fc_err read_members(struct unpacking *unpacking, struct archive *arc
         if (status == ARCHIVE_EOF)
             break;
         if (status != ARCHIVE_OK && status != ARCHIVE_WARN) /* a warning is about the name */
-            return fail(unpacking, archive);
-        if (++unpacking->files > FC_UNPACKED_FILES_MAX) {
-            fc_rdf_say(unpacking->fault, 0, 0, "it has more than the limit of %d files: split it",
+            return report_archive_error(unpacker, archive);
+        if (++unpacker->files > FC_UNPACKED_FILES_MAX) {
+            fc_rdf_say(unpacker->fault, 0, 0, "it has more than the limit of %d files: split it",
                        FC_UNPACKED_FILES_MAX);
             return FC_E_BOUND;
         }
         if (archive_entry_filetype(entry) != AE_IFREG || archive_entry_hardlink(entry))
             continue;
         char *name = member_name(archive_name, entry);
-        err = name ? read_member(unpacking, archive, name, depth) : FC_E_NOMEM;
+        err = name ? read_member(unpacker, archive, name, depth) : FC_E_NOMEM;
         free(name);
     }
     return err;
 }
 
-static enum fc_err read_archive(struct unpacking *unpacking, const struct fc_unpacked *file,
+static enum fc_err read_archive(struct unpacker *unpacker, const struct fc_unpacked *file,
                                 unsigned depth)
 {
     struct archive *archive = archive_read_new();
@@ -168,37 +170,36 @@ static enum fc_err read_archive(struct unpacking *unpacking, const struct fc_unp
                                      : archive_read_support_format_tar(archive);
     if (status == ARCHIVE_OK)
         status = archive_read_open_memory(archive, file->bytes.data, file->bytes.len);
-    enum fc_err err = status == ARCHIVE_OK ? read_members(unpacking, archive, file->name, depth)
-                                           : fail(unpacking, archive);
+    enum fc_err err = status == ARCHIVE_OK ? read_members(unpacker, archive, file->name, depth)
+                                           : report_archive_error(unpacker, archive);
     archive_read_free(archive);
     return err;
 }
 
-static enum fc_err unpack(struct unpacking *unpacking, const struct fc_unpacked *file,
-                          unsigned depth)
+static enum fc_err unpack(struct unpacker *unpacker, const struct fc_unpacked *file, unsigned depth)
 {
     if (!fc_packed_is(file->bytes))
-        return unpacking->each(unpacking->ctx, file);
+        return unpacker->each(unpacker->ctx, file);
     if (depth == FC_UNPACKED_DEPTH_MAX) {
-        fc_rdf_say(unpacking->fault, 0, 0,
+        fc_rdf_say(unpacker->fault, 0, 0,
                    "it has archives inside archives, beyond the limit of %d levels: unpack it and "
                    "import the result",
                    FC_UNPACKED_DEPTH_MAX);
         return FC_E_BOUND;
     }
-    return (is_gzip(file->bytes) ? read_gzip : read_archive)(unpacking, file, depth);
+    return (is_gzip(file->bytes) ? read_gzip : read_archive)(unpacker, file, depth);
 }
 
 enum fc_err fc_packed_read(const char *name, struct fc_span bytes,
                            enum fc_err (*each)(void *ctx, const struct fc_unpacked *file),
                            void *ctx, struct fc_error *fault)
 {
-    struct unpacking unpacking = {.each = each,
-                                  .ctx = ctx,
-                                  .fault = fault,
-                                  .bytes_max = FC_UNPACKED_BYTES_MAX +
-                                               (uint64_t)FC_UNPACKED_FACTOR_MAX * bytes.len};
+    struct unpacker unpacker = {.each = each,
+                                .ctx = ctx,
+                                .fault = fault,
+                                .bytes_max = FC_UNPACKED_BYTES_MAX +
+                                             (uint64_t)FC_UNPACKED_FACTOR_MAX * bytes.len};
     const struct fc_unpacked file = {name, bytes, false};
     fc_error_clear(fault);
-    return unpack(&unpacking, &file, 0);
+    return unpack(&unpacker, &file, 0);
 }

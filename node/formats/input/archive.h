@@ -5,8 +5,8 @@
 #include "store/rdf/graph/parse_error.h"
 #include "store/util/bytes.h"
 
-/* Against decompression bombs: an archive may unpack to so many bytes, plus so many times its size.
- * Archives inside it count towards the same limits. */
+/* Limits against decompression bombs: an archive may unpack to FC_UNPACKED_BYTES_MAX plus
+ * FC_UNPACKED_FACTOR_MAX times its size. Archives inside it count towards the same limits. */
 enum {
     FC_UNPACKED_BYTES_MAX = 256 * 1024 * 1024,
     FC_UNPACKED_FACTOR_MAX = 200,
@@ -14,15 +14,16 @@ enum {
     FC_UNPACKED_DEPTH_MAX = 3,
 };
 
+/* An unpacked file, valid only during the callback. */
 struct fc_unpacked {
     const char *name; /* "all.zip/folder/file.xml"; for "file.ttl.gz", "file.ttl" */
     struct fc_span bytes;
     bool member; /* of a zip or tar file; else it is all that a gzip file has */
 };
-/* Whether a file starts like one of them. */
+/* Whether the bytes start like a zip, tar or gzip file. */
 bool fc_packed_is(struct fc_span bytes);
-/* Calls back with each regular file; an error from `each` stops it and is returned. FC_E_FORMAT
- * (damaged, encrypted) and FC_E_BOUND with the fault; FC_E_NOMEM. */
+/* Calls back with each regular file; an error from `each` stops it and is returned. May return
+ * FC_E_FORMAT (damaged or encrypted) or FC_E_BOUND, with details in `fault`, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_packed_read(const char *name, struct fc_span bytes,
                                        enum fc_err (*each)(void *ctx,
                                                            const struct fc_unpacked *file),

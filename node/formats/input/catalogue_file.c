@@ -41,12 +41,12 @@ static const struct fc_converter *converter_of(struct fc_span text)
 
 bool fc_catalogue_file_is_converted(struct fc_span bytes)
 {
-    struct fc_buf held = {0};
+    struct fc_buf decode_buffer = {0};
     struct fc_span text;
-    bool is =
-        fc_packed_is(bytes) || (fc_decode(bytes, &held, &text) == FC_OK && converter_of(text));
-    fc_buf_finish(&held);
-    return is;
+    bool is_converted = fc_packed_is(bytes) ||
+                        (fc_decode(bytes, &decode_buffer, &text) == FC_OK && converter_of(text));
+    fc_buf_finish(&decode_buffer);
+    return is_converted;
 }
 
 static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_converter *converter,
@@ -86,54 +86,56 @@ static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_cata
 static enum fc_err add_plain(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                              const struct fc_file_format *format, struct fc_error *fault)
 {
-    struct fc_buf held = {0};
+    struct fc_buf decode_buffer = {0};
     struct fc_catalogue_file decoded = *file;
     const struct fc_converter *converter = format->converter;
-    enum fc_err err = fc_decode(file->bytes, &held, &decoded.bytes);
+    enum fc_err err = fc_decode(file->bytes, &decode_buffer, &decoded.bytes);
     if (err == FC_OK && !format->syntax && !converter)
         converter = converter_of(decoded.bytes);
     if (err == FC_OK)
         err = converter ? convert(catalogue, converter, &decoded, fault)
                         : read_rdf(catalogue, file, decoded.bytes, format, fault);
-    fc_buf_finish(&held);
+    fc_buf_finish(&decode_buffer);
     return err;
 }
 
-struct unpacking {
+struct archive_import {
     struct fc_catalogue *catalogue;
-    const struct fc_catalogue_file *packed;
+    const struct fc_catalogue_file *archive;
     struct fc_file_format format;
     struct fc_error *fault;
-    uint64_t read;
-    struct fc_error first; /* why a member was not read */
+    uint64_t files_read;
+    struct fc_error first_problem; /* why a member was not read */
     bool first_is_error;
 };
 
-static void note_unread(struct unpacking *unpacking, const char *name, const struct fc_error *fault,
-                        bool is_error)
+/* Reports a member of the archive that was not read, either because it is invalid (`is_error`) or
+ * because it is not a catalogue. */
+static void report_unread(struct archive_import *import, const char *name,
+                          const struct fc_error *fault, bool is_error)
 {
-    struct fc_rdf_diagnostics *odds = &unpacking->catalogue->odds;
-    size_t outer = strlen(unpacking->packed->name);
-    const char *slash = strlen(name) > outer ? name + outer : name;
-    const char *own = slash + (*slash == '/');
-    char why[sizeof fault->text + 32], line[24] = "";
+    struct fc_rdf_diagnostics *diagnostics = &import->catalogue->odds;
+    size_t archive_name_len = strlen(import->archive->name);
+    const char *slash = strlen(name) > archive_name_len ? name + archive_name_len : name;
+    const char *member = slash + (*slash == '/');
+    char reason[sizeof fault->text + 32], line[24] = "";
     if (fault->line)
         fc_rdf_format(line, sizeof line, "line %u: ", fault->line);
-    fc_rdf_format(why, sizeof why, "%s%s", line, fault->text[0] ? fault->text : "unknown format");
-    if (!unpacking->first.text[0] || (is_error && !unpacking->first_is_error)) {
-        fc_error_set(&unpacking->first, FC_E_FORMAT,
-                     "none of its files is a readable catalogue. %.40s: %s", own, why);
-        unpacking->first_is_error = is_error;
+    fc_rdf_format(reason, sizeof reason, "%s%s", line,
+                  fault->text[0] ? fault->text : "unknown format");
+    if (!import->first_problem.text[0] || (is_error && !import->first_is_error)) {
+        fc_error_set(&import->first_problem, FC_E_FORMAT,
+                     "none of its files is a readable catalogue. %.40s: %s", member, reason);
+        import->first_is_error = is_error;
     }
-    odds->file = unpacking->packed->name;
-    unpacking->catalogue->unread_files += is_error;
-    if (is_error || !unpacking->catalogue->strict)
-        (void)fc_rdf_diagnostics_add(
-            odds, is_error ? FC_RDF_DIAGNOSTIC_UNREAD : FC_RDF_DIAGNOSTIC_SKIPPED, fc_span_str(own),
-            fc_span_str(is_error ? why : ""));
-}
 
-/* Decides which files of an archive belong to the catalogue. */
+    diagnostics->file = import->archive->name;
+    import->catalogue->unread_files += is_error;
+    if (is_error || !import->catalogue->strict)
+        (void)fc_rdf_diagnostics_add(
+            diagnostics, is_error ? FC_RDF_DIAGNOSTIC_UNREAD : FC_RDF_DIAGNOSTIC_SKIPPED,
+            fc_span_str(member), fc_span_str(is_error ? reason : ""));
+}
 
 /* Whether it is a hidden file, such as those that macOS adds. */
 static bool member_is_hidden(const char *name)
@@ -157,47 +159,48 @@ static bool member_is_catalogue(const char *name, struct fc_span text)
 }
 
 /* A parser that fails leaves some statements behind, so a member is first read on its own. */
-static enum fc_err try_member(struct unpacking *unpacking, const struct fc_catalogue_file *file,
-                              bool *fine)
+static enum fc_err try_member(struct archive_import *import, const struct fc_catalogue_file *file,
+                              bool *usable)
 {
-    struct fc_catalogue alone = {.contexts = unpacking->catalogue->contexts};
+    struct fc_catalogue trial = {.contexts = import->catalogue->contexts};
     struct fc_error fault = {0};
-    struct fc_buf held = {0};
+    struct fc_buf decode_buffer = {0};
     struct fc_span text;
-    enum fc_err err = fc_decode(file->bytes, &held, &text);
+    enum fc_err err = fc_decode(file->bytes, &decode_buffer, &text);
+
     /* Tables in an archive are far more often its data than its catalogue. */
     const struct fc_converter *converter = err == FC_OK ? converter_of(text) : NULL;
-    *fine = err == FC_OK && ((converter && converter != &fc_sheet_converter) ||
-                             member_is_catalogue(file->name, text));
-    if (*fine) {
-        err = add_plain(&alone, file, &unpacking->format, &fault);
+    *usable = err == FC_OK && ((converter && converter != &fc_sheet_converter) ||
+                               member_is_catalogue(file->name, text));
+    if (*usable) {
+        err = add_plain(&trial, file, &import->format, &fault);
         if (err == FC_OK && text.len == 0)
             fc_rdf_say(&fault, 0, 0, "it is empty");
-        *fine = err == FC_OK && text.len > 0;
-        if (!*fine && err != FC_E_NOMEM)
-            note_unread(unpacking, file->name, &fault, true);
+        *usable = err == FC_OK && text.len > 0;
+        if (!*usable && err != FC_E_NOMEM)
+            report_unread(import, file->name, &fault, true);
     } else if (err == FC_OK) {
         (void)(fc_cause_not_rdf(text, &fault) || fc_cause_unparsed(text, &fault));
-        note_unread(unpacking, file->name, &fault, false);
+        report_unread(import, file->name, &fault, false);
     }
-    fc_buf_finish(&held);
-    fc_catalogue_finish(&alone);
+    fc_buf_finish(&decode_buffer);
+    fc_catalogue_finish(&trial);
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
 static enum fc_err add_unpacked(void *ctx, const struct fc_unpacked *unpacked)
 {
-    struct unpacking *unpacking = ctx;
-    char *name = fc_arena_copy(&unpacking->catalogue->file_names, fc_span_str(unpacked->name));
+    struct archive_import *import = ctx;
+    char *name = fc_arena_copy(&import->catalogue->file_names, fc_span_str(unpacked->name));
     if (!name)
         return FC_E_NOMEM;
-    const struct fc_catalogue_file file = {name, unpacking->packed->base, unpacked->bytes};
-    bool fine = !unpacked->member || !member_is_hidden(name);
-    enum fc_err err = fine && unpacked->member ? try_member(unpacking, &file, &fine) : FC_OK;
-    if (err != FC_OK || !fine)
+    const struct fc_catalogue_file file = {name, import->archive->base, unpacked->bytes};
+    bool usable = !unpacked->member || !member_is_hidden(name);
+    enum fc_err err = usable && unpacked->member ? try_member(import, &file, &usable) : FC_OK;
+    if (err != FC_OK || !usable)
         return err;
-    unpacking->read++;
-    return add_plain(unpacking->catalogue, &file, &unpacking->format, unpacking->fault);
+    import->files_read++;
+    return add_plain(import->catalogue, &file, &import->format, import->fault);
 }
 
 enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
@@ -208,16 +211,18 @@ enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
         return convert(catalogue, &fc_sheet_converter, file, fault);
     if (!fc_packed_is(file->bytes))
         return add_plain(catalogue, file, format, fault);
-    struct unpacking unpacking = {.catalogue = catalogue,
-                                  .packed = file,
-                                  .format = {.syntax = format->syntax,
-                                             .converter = format->converter,
-                                             .connectors = format->connectors},
-                                  .fault = fault};
-    enum fc_err err = fc_packed_read(file->name, file->bytes, add_unpacked, &unpacking, fault);
-    if (err == FC_OK && unpacking.read == 0) {
+
+    struct archive_import import = {.catalogue = catalogue,
+                                    .archive = file,
+                                    .format = {.syntax = format->syntax,
+                                               .converter = format->converter,
+                                               .connectors = format->connectors},
+                                    .fault = fault};
+    enum fc_err err = fc_packed_read(file->name, file->bytes, add_unpacked, &import, fault);
+    if (err == FC_OK && import.files_read == 0) {
         fc_rdf_say(fault, 0, 0, "%s",
-                   unpacking.first.text[0] ? unpacking.first.text : "the archive is empty");
+                   import.first_problem.text[0] ? import.first_problem.text
+                                                : "the archive is empty");
         return FC_E_FORMAT;
     }
     return err == FC_OK && catalogue->strict && catalogue->unread_files > 0 ? FC_E_FORMAT : err;

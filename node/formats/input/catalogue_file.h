@@ -5,13 +5,15 @@
 
 #include "node/formats/convert/converter.h"
 
-struct fc_file_format { /* all zero: detect it */
+/* The format in which to read a file. A zeroed struct asks for it to be detected. */
+struct fc_file_format {
     enum fc_rdf_syntax syntax;
     const struct fc_converter *converter;
-    enum fc_rdf_syntax otherwise; /* if it is detected to be RDF; 0: by its name and content */
-    bool connectors;              /* read a connector's saved catalogue as its harvester does */
+    /* The syntax to use if the file is detected to be RDF; 0 to go by its name and content. */
+    enum fc_rdf_syntax otherwise;
+    bool connectors; /* read a connector's saved catalogue as its harvester does */
 };
-/* Looks up an RDF syntax or a converter by name. False: there is none. */
+/* Looks up an RDF syntax or a converter by name. Returns false if there is none. */
 bool fc_file_format_named(const char *name, struct fc_file_format *format);
 /* Writes all names, as "a, b or c"; returns `out`. */
 char *fc_file_format_names(char *out, size_t size);

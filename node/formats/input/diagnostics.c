@@ -9,10 +9,10 @@
 #include "store/util/pack.h"
 #include "store/util/text/yaml.h"
 
-#define GET_DCAT    "use the portal's DCAT export, or give its address to fedcat source add"
-#define UNPACK      ": unpack it first (gzip, zip and tar are read directly)"
-#define MAKE_DCAT   "use the headings of fedcat import --template, or the portal's DCAT export"
-#define BYTES(text) {(const uint8_t *)(text), sizeof(text) - 1}
+#define HINT_EXPORT   "use the portal's DCAT export, or give its address to fedcat source add"
+#define HINT_UNPACK   ": unpack it first (gzip, zip and tar are read directly)"
+#define HINT_TEMPLATE "use the headings of fedcat import --template, or the portal's DCAT export"
+#define BYTES(text)   {(const uint8_t *)(text), sizeof(text) - 1}
 
 enum { HEAD_BYTES = 64 * 1024, ERROR_BYTES = 8 * 1024, QUOTE_BYTES = 80 };
 
@@ -20,15 +20,16 @@ static const struct {
     struct fc_span start;
     const char *text;
 } signatures[] = {
-    {BYTES("%PDF-"), "it is a PDF document, not a catalogue: " GET_DCAT},
-    {BYTES("PK\x03\x04"), "it is a spreadsheet or office document, not a catalogue: " MAKE_DCAT},
+    {BYTES("%PDF-"), "it is a PDF document, not a catalogue: " HINT_EXPORT},
+    {BYTES("PK\x03\x04"),
+     "it is a spreadsheet or office document, not a catalogue: " HINT_TEMPLATE},
     {BYTES("\xd0\xcf\x11\xe0"),
-     "it is a spreadsheet or office document, not a catalogue: " MAKE_DCAT},
-    {BYTES("BZh9"), "it is compressed with bzip2" UNPACK},
-    {BYTES("\xfd\x37zXZ"), "it is compressed with xz" UNPACK},
-    {BYTES("\x28\xb5\x2f\xfd"), "it is compressed with zstd" UNPACK},
-    {BYTES("7z\xbc\xaf"), "it is a 7-Zip archive" UNPACK},
-    {BYTES("Rar!"), "it is a RAR archive" UNPACK},
+     "it is a spreadsheet or office document, not a catalogue: " HINT_TEMPLATE},
+    {BYTES("BZh9"), "it is compressed with bzip2" HINT_UNPACK},
+    {BYTES("\xfd\x37zXZ"), "it is compressed with xz" HINT_UNPACK},
+    {BYTES("\x28\xb5\x2f\xfd"), "it is compressed with zstd" HINT_UNPACK},
+    {BYTES("7z\xbc\xaf"), "it is a 7-Zip archive" HINT_UNPACK},
+    {BYTES("Rar!"), "it is a RAR archive" HINT_UNPACK},
     {BYTES("HTTP/"), "it starts with HTTP headers: download it again without them (omit curl -i)"},
     {BYTES("version https://git-lfs"),
      "it is a Git LFS pointer, not the file itself: run git lfs pull"},
@@ -43,13 +44,13 @@ static const struct {
     {"GetRecordsResponse", "a CSW response without ISO or DCAT records"},
 };
 
-static struct fc_span after(struct fc_span text, const char *word)
+static struct fc_span text_after(struct fc_span text, const char *word)
 {
     const uint8_t *at = text.len > 0 ? memmem(text.data, text.len, word, strlen(word)) : NULL;
     return at ? fc_span_from(text, (size_t)(at - text.data) + strlen(word)) : fc_span("", 0);
 }
 
-static struct fc_span until(struct fc_span text, const char *ends)
+static struct fc_span text_until(struct fc_span text, const char *ends)
 {
     size_t len = 0;
     while (len < text.len && !strchr(ends, text.data[len]))
@@ -64,14 +65,14 @@ static struct fc_span skip_space(struct fc_span text)
     return text;
 }
 
-/* The start of a text as one line of valid UTF-8; `markup`: without its tags. */
-static const char *quote(struct fc_span text, bool markup, char out[QUOTE_BYTES])
+/* Writes the start of a text as one line of valid UTF-8, and returns `out`. */
+static const char *make_excerpt(struct fc_span text, bool strip_tags, char out[QUOTE_BYTES])
 {
     size_t len = 0;
     bool in_tag = false;
     for (size_t i = 0; i < text.len && len < QUOTE_BYTES - 1; i++) {
         uint8_t c = text.data[i];
-        in_tag = in_tag || (markup && c == '<');
+        in_tag = in_tag || (strip_tags && c == '<');
         if (!in_tag && c > ' ' && c != 0x7f)
             out[len++] = (char)c;
         else if (len > 0 && out[len - 1] != ' ')
@@ -84,13 +85,13 @@ static const char *quote(struct fc_span text, bool markup, char out[QUOTE_BYTES]
     return out;
 }
 
-static bool say_error_response(struct fc_span text, bool markup, struct fc_error *fault)
+static bool explain_error_response(struct fc_span text, bool strip_tags, struct fc_error *fault)
 {
-    char words[QUOTE_BYTES];
+    char excerpt[QUOTE_BYTES];
     fc_rdf_say(fault, 0, 0,
                "it is a server's error response (%s), not a catalogue: check the URL and download "
                "it again",
-               quote(text, markup, words));
+               make_excerpt(text, strip_tags, excerpt));
     return true;
 }
 
@@ -98,11 +99,11 @@ static bool say_error_response(struct fc_span text, bool markup, struct fc_error
 static struct fc_span root_of(struct fc_span text)
 {
     while (fc_ascii_begins(text, "<?") || fc_ascii_begins(text, "<!"))
-        text = skip_space(after(text, fc_ascii_begins(text, "<!--") ? "-->" : ">"));
-    struct fc_span name = until(fc_span_from(text, 1), " \t\r\n>");
+        text = skip_space(text_after(text, fc_ascii_begins(text, "<!--") ? "-->" : ">"));
+    struct fc_span name = text_until(fc_span_from(text, 1), " \t\r\n>");
     if (!fc_ascii_begins(text, "<") || fc_span_contains(name, "/") || fc_span_contains(name, "#"))
         return fc_span("", 0);
-    return fc_span_contains(name, ":") ? after(name, ":") : name;
+    return fc_span_contains(name, ":") ? text_after(name, ":") : name;
 }
 
 static bool is_web_page(struct fc_span head)
@@ -113,6 +114,7 @@ static bool is_web_page(struct fc_span head)
 static bool is_xml_error(struct fc_span head)
 {
     struct fc_span root = root_of(head);
+    /* "rror" matches both "Error" and "error". */
     return fc_span_contains(root, "Exception") || fc_span_contains(root, "rror") ||
            (fc_ascii_eq(root, "OAI-PMH") && fc_span_contains(head, "<error "));
 }
@@ -144,20 +146,22 @@ const char *fc_cause_bot_check(struct fc_span text)
     return NULL;
 }
 
-static bool is_other_xml(struct fc_span head, struct fc_error *fault)
+/* Sets the explanation and returns true if the text is HTML, or XML that is not RDF. */
+static bool explain_other_xml(struct fc_span head, struct fc_error *fault)
 {
-    char words[QUOTE_BYTES];
+    char excerpt[QUOTE_BYTES];
     struct fc_span root = root_of(head);
     if (is_web_page(head) && fc_cause_bot_check(head)) {
         fc_rdf_say(fault, 0, 0, "%s", fc_cause_bot_check(head));
         return true;
     }
     if (is_web_page(head)) {
-        quote(until(after(head, "<title>"), "<"), false, words);
-        fc_rdf_say(fault, 0, 0, "it is a web page%s%.60s%s, not a catalogue: " GET_DCAT,
-                   words[0] ? " (\"" : "", words, words[0] ? "\")" : "");
+        make_excerpt(text_until(text_after(head, "<title>"), "<"), false, excerpt);
+        fc_rdf_say(fault, 0, 0, "it is a web page%s%.60s%s, not a catalogue: " HINT_EXPORT,
+                   excerpt[0] ? " (\"" : "", excerpt, excerpt[0] ? "\")" : "");
         return true;
     }
+
     bool xml = fc_ascii_begins(head, "<?xml") ||
                (fc_span_contains(head, "</") && !fc_span_contains(head, "> ."));
     bool rdf = fc_span_contains(head, "rdf-syntax-ns") || fc_span_contains(head, "rdf:") ||
@@ -165,20 +169,23 @@ static bool is_other_xml(struct fc_span head, struct fc_error *fault)
     if (!xml || root.len == 0 || (rdf && !fc_ascii_eq(root, "OAI-PMH")))
         return false;
     if (is_xml_error(head))
-        return say_error_response(head, true, fault);
+        return explain_error_response(head, true, fault);
+
+    /* The first message that is set stays, so the general one below is only a fallback. */
     for (size_t i = 0; i < sizeof services / sizeof services[0]; i++)
         if (fc_ascii_eq(root, services[i].root))
             fc_rdf_say(fault, 0, 0, "it is %s: give the service's address to fedcat source add",
                        services[i].text);
     fc_rdf_say(fault, 0, 0,
                "it is XML with the root element <%.40s>, which is neither RDF nor a supported "
-               "metadata format: " GET_DCAT,
-               quote(root, false, words));
+               "metadata format: " HINT_EXPORT,
+               make_excerpt(root, false, excerpt));
     return true;
 }
 
-/* JSON-LD has keywords or IRIs as keys. An empty list is a valid page. */
-static bool is_other_json(struct fc_span text, struct fc_error *fault)
+/* Sets the explanation and returns true if the text is JSON but not JSON-LD, which has keywords or
+ * IRIs as keys. An empty list is a valid page. */
+static bool explain_other_json(struct fc_span text, struct fc_error *fault)
 {
     struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(fc_span_from(text, 1)) : text;
     if (!fc_ascii_begins(first, "{") ||
@@ -187,7 +194,7 @@ static bool is_other_json(struct fc_span text, struct fc_error *fault)
         fc_span_contains(text, "ns/dcat#"))
         return false;
     if (is_json_error(text))
-        return say_error_response(text, false, fault);
+        return explain_error_response(text, false, fault);
     fc_rdf_say(fault, 0, 0,
                "it is JSON without an @context, and not a supported catalogue format: use the "
                "portal's DCAT export, or fedcat publish for a single description");
@@ -203,8 +210,8 @@ bool fc_cause_not_rdf(struct fc_span text, struct fc_error *fault)
     text = skip_space(text);
     if (fc_yaml_is(text))
         fc_rdf_say(&found, 0, 0, FC_YAML_REFUSAL);
-    if (!found.text[0] && !is_other_xml(fc_span_head(text, HEAD_BYTES), &found) &&
-        !is_other_json(text, &found))
+    if (!found.text[0] && !explain_other_xml(fc_span_head(text, HEAD_BYTES), &found) &&
+        !explain_other_json(text, &found))
         return false;
     *fault = found;
     return true;
@@ -228,55 +235,58 @@ static size_t count_of(struct fc_span line, char separator)
 bool fc_cause_unparsed(struct fc_span text, struct fc_error *fault)
 {
     struct fc_span head = fc_span_head(skip_space(text), HEAD_BYTES);
-    struct fc_span line = until(head, "\r\n"), rest = skip_space(fc_span_from(head, line.len));
+    struct fc_span line = text_until(head, "\r\n"), rest = skip_space(fc_span_from(head, line.len));
     if (line.len == 0 || strchr("<@#{[", line.data[0]) || fc_span_contains(line, "<") ||
-        fc_span_contains(until(line, " \t,;"), ":") || memchr(head.data, 0, head.len))
+        fc_span_contains(text_until(line, " \t,;"), ":") || memchr(head.data, 0, head.len))
         return false;
+
     for (const char *separator = ",;\t|"; *separator; separator++) {
         if (count_of(line, *separator) > 0 && count_of(rest, *separator) > 0) {
             fc_error_clear(fault);
-            fc_rdf_say(fault, 0, 0, "it is a table (CSV), not a catalogue: " MAKE_DCAT);
+            fc_rdf_say(fault, 0, 0, "it is a table (CSV), not a catalogue: " HINT_TEMPLATE);
             return true;
         }
     }
-    char words[QUOTE_BYTES];
+
+    char excerpt[QUOTE_BYTES];
     fc_error_clear(fault);
     fc_rdf_say(fault, 0, 0,
                "it is plain text (\"%s\"), not a catalogue: if that is an error message, download "
                "the file again",
-               quote(head, false, words));
+               make_excerpt(head, false, excerpt));
     return true;
 }
 
-/* The class with the most instances, other than dcat:Catalog; FC_RDF_NONE. */
+/* Returns the class with the most instances, other than dcat:Catalog, or FC_RDF_NONE. */
 static fc_rdf_id commonest_class(const struct fc_rdf *rdf)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE), best = FC_RDF_NONE;
     fc_rdf_id catalogue = fc_rdf_find_iri(rdf, FC_DCAT "Catalog");
     uint32_t *uses = calloc((size_t)fc_rdf_term_count(rdf) + 1, sizeof *uses);
     for (size_t i = 0; i < count && uses; i++) {
-        if (all[i].p != type || all[i].o == catalogue || fc_rdf_kind(rdf, all[i].o) != FC_RDF_IRI)
+        if (triples[i].p != type || triples[i].o == catalogue ||
+            fc_rdf_kind(rdf, triples[i].o) != FC_RDF_IRI)
             continue;
-        uses[all[i].o]++;
-        if (best == FC_RDF_NONE || uses[all[i].o] > uses[best])
-            best = all[i].o;
+        uses[triples[i].o]++;
+        if (best == FC_RDF_NONE || uses[triples[i].o] > uses[best])
+            best = triples[i].o;
     }
     free(uses);
     return best;
 }
 
-/* An IRI that was meant to be dcat:Dataset; NULL. */
+/* Returns an IRI that was meant to be dcat:Dataset, or NULL. */
 static const char *misspelt_class(const struct fc_rdf *rdf)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE);
     for (size_t i = 0; i < count; i++) {
-        struct fc_span name = fc_rdf_term(rdf, all[i].o).text;
-        if (all[i].p == type && fc_span_contains(name, "dcat") &&
-            !fc_rdf_is(rdf, all[i].o, FC_DCAT "Dataset") &&
+        struct fc_span name = fc_rdf_term(rdf, triples[i].o).text;
+        if (triples[i].p == type && fc_span_contains(name, "dcat") &&
+            !fc_rdf_is(rdf, triples[i].o, FC_DCAT "Dataset") &&
             fc_ascii_eq(fc_span_from(name, name.len - strlen("dataset")), "dataset"))
             return (const char *)name.data;
     }
@@ -291,9 +301,9 @@ char *fc_cause_no_entries(const struct fc_catalogue *catalogue, char *out, size_
     const char *misspelt = misspelt_class(rdf);
     fc_rdf_id class = commonest_class(rdf);
     size_t count, listed = 0;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t i = 0; i < count; i++)
-        listed += fc_dcat_lists(&lists, &all[i]);
+        listed += fc_dcat_lists(&lists, &triples[i]);
     if (fc_catalogue_lacks_context(catalogue))
         fc_rdf_format(out, size,
                       "%s that could be read: the JSON-LD context %.120s is unavailable; save it "

@@ -5,7 +5,8 @@
 #include "node/formats/dcat_import/catalogue.h"
 
 /* Whether a decoded file that no converter recognises is certainly not RDF either: a web page, an
- * error response, a binary file, YAML, other XML or JSON. If so, the fault is replaced. */
+ * error response, a binary file, YAML, other XML or JSON. If so, `fault` is replaced with the
+ * explanation. */
 bool fc_cause_not_rdf(struct fc_span text, struct fc_error *fault);
 /* The same for a file that could not be parsed: a table, or a plain-text error message. */
 bool fc_cause_unparsed(struct fc_span text, struct fc_error *fault);

@@ -7,11 +7,11 @@
 
 size_t fc_elements_skip_blanks(struct fc_span text, size_t pos)
 {
-    static const char mark[] = "\xef\xbb\xbf";
+    static const char byte_order_mark[] = "\xef\xbb\xbf";
     while (pos < text.len)
         if (fc_ascii_space(text.data[pos]))
             pos++;
-        else if (text.len - pos >= 3 && memcmp(text.data + pos, mark, 3) == 0)
+        else if (text.len - pos >= 3 && memcmp(text.data + pos, byte_order_mark, 3) == 0)
             pos += 3;
         else
             break;
@@ -55,12 +55,13 @@ size_t fc_elements_value_end(struct fc_span text, size_t pos)
                 open[depth] = c == '{' ? '}' : ']';
             depth++;
         } else if (c == '}' || c == ']') {
-            size_t to = depth;
-            while (to > 0 && to <= OPEN_MAX && open[to - 1] != c)
-                to--;
-            if (to == 0 && c == ']')
+            /* Find the depth of the innermost bracket that this one closes; 0 if there is none. */
+            size_t matching = depth;
+            while (matching > 0 && matching <= OPEN_MAX && open[matching - 1] != c)
+                matching--;
+            if (matching == 0 && c == ']')
                 return pos; /* closes an enclosing array */
-            depth = to > 0 ? to - 1 : depth;
+            depth = matching > 0 ? matching - 1 : depth;
         }
         pos++;
         if (depth == 0)
@@ -86,10 +87,11 @@ bool fc_elements_next(struct fc_elements *elements, struct fc_span *element)
               : c == '"'           ? string_end(text, pos)
                                    : pos + 1;
     }
-    bool first = text.data[elements->pos] == '[';
+
+    bool is_first = text.data[elements->pos] == '[';
     elements->pos = pos;
     elements->ended = pos < text.len && text.data[pos] == ']';
     *element = fc_elements_trim(fc_span(text.data + start, pos - start));
-    bool none = element->len == 0 && (elements->ended ? first : elements->pos == text.len);
+    bool none = element->len == 0 && (elements->ended ? is_first : elements->pos == text.len);
     return !none;
 }

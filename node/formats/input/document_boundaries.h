@@ -16,11 +16,12 @@ size_t fc_elements_value_end(struct fc_span text, size_t pos);
 /* Iterator over the raw elements of an array, even a malformed one. */
 struct fc_elements {
     struct fc_span text;
-    size_t pos;
+    size_t pos; /* of the "[" or "," before the next element */
     bool ended; /* its closing bracket was found */
 };
 struct fc_elements fc_elements_of(struct fc_span array);
-/* False at the end. An extra comma yields an empty element. */
+/* Finds the next element, which points into the text. Returns false at the end. An extra comma
+ * yields an empty element. */
 bool fc_elements_next(struct fc_elements *elements, struct fc_span *element);
 
 #endif

@@ -7,7 +7,7 @@
 #include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 
-/* NULL: it has none, like standard input. */
+/* Returns the file: URL of a path, or NULL if it has none, like standard input. */
 static const char *file_url(struct fc_shape_paths *out, const char *path)
 {
     char *real = strcmp(path, "-") == 0 ? NULL : realpath(path, NULL);
@@ -47,14 +47,14 @@ static enum fc_err add_file(struct fc_shape_paths *out, struct fc_shape_file fil
 /* An IRI may contain "=", so the last one separates it from the file. */
 static enum fc_err add_mapped(struct fc_shape_paths *out, const char *mapping)
 {
-    const char *sign = strrchr(mapping, '=');
-    if (!sign || sign == mapping || !sign[1]) {
+    const char *equals = strrchr(mapping, '=');
+    if (!equals || equals == mapping || !equals[1]) {
         out->loaded.failed = mapping;
         fc_rdf_say(&out->loaded.fault, 0, 0, "expected IRI=FILE");
         return FC_E_ARG;
     }
-    const char *iri = fc_arena_copy(&out->memory, fc_span(mapping, (size_t)(sign - mapping)));
-    const struct fc_shape_file file = {.name = sign + 1, .iri = iri, .optional = true};
+    const char *iri = fc_arena_copy(&out->memory, fc_span(mapping, (size_t)(equals - mapping)));
+    const struct fc_shape_file file = {.name = equals + 1, .iri = iri, .optional = true};
     return iri ? add_file(out, file) : FC_E_NOMEM;
 }
 
@@ -75,11 +75,11 @@ static bool has_rdf_extension(const char *path)
 /* A file that cannot be read, or is too large, is no candidate. */
 static enum fc_err add_candidate(struct fc_shape_paths *out, const char *path, size_t *bytes_left)
 {
-    struct stat about;
-    if (!has_rdf_extension(path) || is_listed(out, path) || stat(path, &about) != 0 ||
-        !S_ISREG(about.st_mode) || (uint64_t)about.st_size > *bytes_left)
+    struct stat status;
+    if (!has_rdf_extension(path) || is_listed(out, path) || stat(path, &status) != 0 ||
+        !S_ISREG(status.st_mode) || (uint64_t)status.st_size > *bytes_left)
         return FC_OK;
-    *bytes_left -= (size_t)about.st_size;
+    *bytes_left -= (size_t)status.st_size;
     enum fc_err err = add_file(out, (struct fc_shape_file){.name = path, .optional = true});
     return err == FC_E_NOMEM ? err : FC_OK;
 }
@@ -124,6 +124,8 @@ enum fc_err fc_shape_paths_load(const struct fc_shape_request *request, struct f
         err = add_file(out, (struct fc_shape_file){request->paths[i], request->base});
     for (size_t i = 0; i < request->mapping_count && err == FC_OK; i++)
         err = add_mapped(out, request->mappings[i]);
+
+    /* Load again for as long as the search for missing imports turns up new files. */
     for (size_t tried = 0; err == FC_OK && tried < out->count;) {
         tried = out->count;
         fc_shape_files_finish(&out->loaded);

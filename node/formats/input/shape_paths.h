@@ -20,7 +20,7 @@ struct fc_shape_request {
     const struct fc_contexts *contexts;
 };
 struct fc_shape_paths {          /* all zero is empty */
-    struct fc_shape_file *files; /* see their `used` */
+    struct fc_shape_file *files; /* all that were read; `used` marks those that were loaded */
     size_t count;
     struct fc_shape_files loaded;
     struct fc_arena memory;

@@ -1,4 +1,5 @@
-/* Path queries on record trees; xml_tree.h has the syntax. */
+/* Path queries on record trees; xml_tree.h has the syntax. Paths are interpreted directly from
+ * their text. Like a visitor, walk_step and continue_path return false to stop the whole query. */
 #include "node/formats/convert/xml_map/xml_tree.h"
 #include "store/util/ascii.h"
 
@@ -15,26 +16,30 @@ static const char *skip_to(const char *text, const char *marks)
     return text;
 }
 
-/* Compares a name with those at the start of a path. Returns their end, or NULL if it is none. */
-static const char *match(const char *name, const char *names)
+/* Compares a name with the alternatives, "a|b", at the start of a path. Returns the end of the
+ * alternatives if one matches, and otherwise NULL. */
+static const char *match_name(const char *name, const char *names)
 {
-    static const bool ends[256] = {[0] = true,   ['|'] = true, ['/'] = true, [','] = true,
-                                   ['['] = true, [']'] = true, ['='] = true};
+    static const bool ends_name[256] = {[0] = true,   ['|'] = true, ['/'] = true, [','] = true,
+                                        ['['] = true, [']'] = true, ['='] = true};
     for (bool found = false;; names++) {
         const char *rest = name;
         for (; *rest && *rest == *names; rest++)
             names++;
-        found = found || (!*rest && ends[(uint8_t)*names]);
-        while (!ends[(uint8_t)*names])
+        found = found || (!*rest && ends_name[(uint8_t)*names]);
+        while (!ends_name[(uint8_t)*names])
             names++;
         if (*names != '|')
             return found ? names : NULL;
     }
 }
 
-static bool walk(const struct fc_xml_node *node, const char *path, const struct visitor *to);
+static bool walk_step(const struct fc_xml_node *node, const char *path,
+                      const struct visitor *visitor);
 
-static bool differs(void *ctx, const struct fc_xml_node *node)
+/* A visitor that stops at a node whose text is one of the values "v|w" in `ctx`, or at any node if
+ * there are no values. */
+static bool has_other_value(void *ctx, const struct fc_xml_node *node)
 {
     struct fc_span values = *(const struct fc_span *)ctx;
     bool same = values.len == 0;
@@ -43,38 +48,43 @@ static bool differs(void *ctx, const struct fc_xml_node *node)
     return !same;
 }
 
-static bool holds(const struct fc_xml_node *node, const char *condition)
+/* Evaluates the condition after a "[". */
+static bool condition_holds(const struct fc_xml_node *node, const char *condition)
 {
     const bool negated = *condition == '!';
     condition += negated;
     struct fc_span values = fc_span(condition, strcspn(condition, "]"));
     const struct fc_span operand = fc_span_take(&values, '=');
+    /* For a path, a walk that was stopped has found a match. */
     bool found = memchr(operand.data, '/', operand.len) &&
-                 !walk(node, condition, &(struct visitor){differs, &values});
+                 !walk_step(node, condition, &(struct visitor){has_other_value, &values});
     for (const struct fc_xml_node *at = node->attributes; at && !found; at = at->next)
-        found = match(at->name, condition) && !differs(&values, at);
+        found = match_name(at->name, condition) && !has_other_value(&values, at);
     return found != negated;
 }
 
-/* Goes on from a node whose name fits a step; `rest` is the path after the step's names. */
-static bool follow(const struct fc_xml_node *node, const char *rest, const struct visitor *to)
+/* Continues from a node whose name fits a step; `rest` is the path after the step's names. */
+static bool continue_path(const struct fc_xml_node *node, const char *rest,
+                          const struct visitor *visitor)
 {
     for (; *rest == '['; rest = strchr(rest, ']') + 1)
-        if (!holds(node, rest + 1))
+        if (!condition_holds(node, rest + 1))
             return true;
-    return *rest == '/' ? walk(node, rest + 1, to) : to->visit(to->ctx, node);
+    return *rest == '/' ? walk_step(node, rest + 1, visitor) : visitor->visit(visitor->ctx, node);
 }
 
-static bool walk(const struct fc_xml_node *node, const char *path, const struct visitor *to)
+/* Applies the path's first step to a node, and the rest to each match. */
+static bool walk_step(const struct fc_xml_node *node, const char *path,
+                      const struct visitor *visitor)
 {
     if (path[0] == '.')
-        return follow(node, path + 1, to);
+        return continue_path(node, path + 1, visitor);
     const bool any = path[0] == '*', deep = any && path[1] == '*', attribute = path[0] == '@';
-    bool going = !deep || follow(node, path + 2, to);
+    bool going = !deep || continue_path(node, path + 2, visitor);
     for (const struct fc_xml_node *at = attribute ? node->attributes : node->children; at && going;
          at = at->next) {
-        const char *rest = any ? path + 1 : match(at->name, path + attribute);
-        going = deep ? walk(at, path, to) : !rest || follow(at, rest, to);
+        const char *rest = any ? path + 1 : match_name(at->name, path + attribute);
+        going = deep ? walk_step(at, path, visitor) : !rest || continue_path(at, rest, visitor);
     }
     return going;
 }
@@ -82,16 +92,16 @@ static bool walk(const struct fc_xml_node *node, const char *path, const struct 
 bool fc_xml_each(const struct fc_xml_node *node, const char *path,
                  bool (*visit)(void *ctx, const struct fc_xml_node *match), void *ctx)
 {
-    const struct visitor to = {visit, ctx};
+    const struct visitor visitor = {visit, ctx};
     for (; node && *path; path += *path == ',') {
-        if (!walk(node, path, &to))
+        if (!walk_step(node, path, &visitor))
             return false;
         path = skip_to(path, ",[");
     }
     return true;
 }
 
-static bool keep_node(void *ctx, const struct fc_xml_node *node)
+static bool stop_at_node(void *ctx, const struct fc_xml_node *node)
 {
     *(const struct fc_xml_node **)ctx = node;
     return false;
@@ -100,11 +110,11 @@ static bool keep_node(void *ctx, const struct fc_xml_node *node)
 const struct fc_xml_node *fc_xml_first(const struct fc_xml_node *node, const char *path)
 {
     const struct fc_xml_node *first = NULL;
-    (void)fc_xml_each(node, path, keep_node, (void *)&first);
+    (void)fc_xml_each(node, path, stop_at_node, (void *)&first);
     return first;
 }
 
-static bool keep_text(void *ctx, const struct fc_xml_node *node)
+static bool stop_at_text(void *ctx, const struct fc_xml_node *node)
 {
     *(const char **)ctx = node->text;
     return !node->text[0];
@@ -113,6 +123,6 @@ static bool keep_text(void *ctx, const struct fc_xml_node *node)
 const char *fc_xml_text(const struct fc_xml_node *node, const char *path)
 {
     const char *text = "";
-    (void)fc_xml_each(node, path, keep_text, (void *)&text);
+    (void)fc_xml_each(node, path, stop_at_text, (void *)&text);
     return text;
 }

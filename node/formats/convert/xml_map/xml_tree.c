@@ -5,151 +5,155 @@
 
 enum { TREE_DEPTH = 100, TREE_BYTES = 48 * 1024 * 1024 };
 
-struct reading {
+struct reader {
     struct fc_xml_records *records;
-    struct fc_rdf_diagnostics *odds;
+    struct fc_rdf_diagnostics *diagnostics;
     struct fc_arena arena;
-    struct fc_buf text; /* of all open elements, outermost first */
-    unsigned outside;   /* open elements around the record */
-    unsigned depth;     /* open elements of the record */
-    uint64_t number;    /* of the record, from 1 */
+    struct fc_buf text;   /* of all open elements, outermost first */
+    unsigned outer_depth; /* open elements around the record */
+    unsigned depth;       /* open elements of the record */
+    uint64_t number;      /* of the record, from 1 */
     bool too_large;
     struct {
         struct fc_xml_node *node, *last_child;
-        size_t text_at;
+        size_t text_at; /* where its text starts in `text` */
     } open[TREE_DEPTH];
 };
 
-static const char *copy_trimmed(struct reading *r, struct fc_span text)
+static const char *copy_trimmed(struct reader *reader, struct fc_span text)
 {
     text = fc_ascii_strip(text);
-    return text.len > 0 ? fc_arena_copy(&r->arena, text) : "";
+    return text.len > 0 ? fc_arena_copy(&reader->arena, text) : "";
 }
 
-static struct fc_xml_node *new_node(struct reading *r, const char *name, const char *text,
+static struct fc_xml_node *new_node(struct reader *reader, const char *name, const char *text,
                                     struct fc_xml_node *parent)
 {
-    struct fc_xml_node *node = fc_arena_take(&r->arena, sizeof *node);
+    struct fc_xml_node *node = fc_arena_take(&reader->arena, sizeof *node);
     if (!node)
         return NULL;
     *node = (struct fc_xml_node){.parent = parent};
-    node->name = copy_trimmed(r, fc_span_str(fc_xml_local_name(name)));
-    node->text = copy_trimmed(r, fc_span_str(text));
+    node->name = copy_trimmed(reader, fc_span_str(fc_xml_local_name(name)));
+    node->text = copy_trimmed(reader, fc_span_str(text));
     return node->name && node->text ? node : NULL;
 }
 
-static enum fc_err allocation_failed(struct reading *r)
+/* Reaching the arena's limit only skips the record; running out of memory is an error. */
+static enum fc_err allocation_failed(struct reader *reader)
 {
-    r->too_large = true;
-    return r->arena.full ? FC_OK : FC_E_NOMEM;
+    reader->too_large = true;
+    return reader->arena.full ? FC_OK : FC_E_NOMEM;
 }
 
-static enum fc_err open_element(struct reading *r, const char *name, const char **attributes)
+static enum fc_err open_element(struct reader *reader, const char *name, const char **attributes)
 {
-    unsigned at = r->depth - 1;
-    struct fc_xml_node *node = new_node(r, name, "", at > 0 ? r->open[at - 1].node : NULL);
+    unsigned level = reader->depth - 1;
+    struct fc_xml_node *node =
+        new_node(reader, name, "", level > 0 ? reader->open[level - 1].node : NULL);
     if (!node)
-        return allocation_failed(r);
+        return allocation_failed(reader);
     for (struct fc_xml_node **link = &node->attributes; attributes[0]; attributes += 2) {
         if (strncmp(attributes[0], "xmlns", 5) == 0)
             continue;
-        *link = new_node(r, attributes[0], attributes[1], node);
+        *link = new_node(reader, attributes[0], attributes[1], node);
         if (!*link)
-            return allocation_failed(r);
+            return allocation_failed(reader);
         link = &(*link)->next;
     }
-    if (at > 0) {
-        struct fc_xml_node *last = r->open[at - 1].last_child;
+    if (level > 0) {
+        struct fc_xml_node *last = reader->open[level - 1].last_child;
         *(last ? &last->next : &node->parent->children) = node;
-        r->open[at - 1].last_child = node;
+        reader->open[level - 1].last_child = node;
     }
-    r->open[at].node = node;
-    r->open[at].last_child = NULL;
-    r->open[at].text_at = r->text.len;
+    reader->open[level].node = node;
+    reader->open[level].last_child = NULL;
+    reader->open[level].text_at = reader->text.len;
     return FC_OK;
 }
 
 static enum fc_err on_start(void *ctx, const char *name, const char **attributes,
                             struct fc_span tag)
 {
-    struct reading *r = ctx;
-    const struct fc_xml_records *records = r->records;
+    struct reader *reader = ctx;
+    const struct fc_xml_records *records = reader->records;
     (void)tag;
-    if (r->depth == 0 && records->is_record &&
-        !records->is_record(records->ctx, fc_xml_local_name(name), attributes, r->outside)) {
-        r->outside++;
+    if (reader->depth == 0 && records->is_record &&
+        !records->is_record(records->ctx, fc_xml_local_name(name), attributes,
+                            reader->outer_depth)) {
+        reader->outer_depth++;
         return FC_OK;
     }
-    r->depth++;
-    r->too_large = r->too_large || r->depth > TREE_DEPTH;
-    return r->too_large ? FC_OK : open_element(r, name, attributes);
+    reader->depth++;
+    reader->too_large = reader->too_large || reader->depth > TREE_DEPTH;
+    return reader->too_large ? FC_OK : open_element(reader, name, attributes);
 }
 
-static enum fc_err end_record(struct reading *r)
+static enum fc_err end_record(struct reader *reader)
 {
     enum fc_err err = FC_OK;
-    r->number++;
-    if (r->too_large) {
-        char which[40];
-        fc_rdf_format(which, sizeof which, "record %llu", (unsigned long long)r->number);
-        (void)fc_rdf_diagnostics_add(r->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(which),
+    reader->number++;
+    if (reader->too_large) {
+        char place[40];
+        fc_rdf_format(place, sizeof place, "record %llu", (unsigned long long)reader->number);
+        (void)fc_rdf_diagnostics_add(reader->diagnostics, FC_RDF_DIAGNOSTIC_PLACE,
+                                     fc_span_str(place),
                                      fc_span_str("skipped: it is too large or too deeply nested"));
-        r->records->skipped++;
+        reader->records->skipped++;
     } else {
-        err = r->records->each(r->records->ctx, r->open[0].node);
+        err = reader->records->each(reader->records->ctx, reader->open[0].node);
     }
-    fc_arena_clear(&r->arena);
-    fc_buf_clear(&r->text);
-    r->too_large = r->arena.full = false;
+    fc_arena_clear(&reader->arena);
+    fc_buf_clear(&reader->text);
+    reader->too_large = reader->arena.full = false;
     return err;
 }
 
 static enum fc_err on_end(void *ctx, const char *name, struct fc_span tag)
 {
-    struct reading *r = ctx;
+    struct reader *reader = ctx;
     enum fc_err err = FC_OK;
     (void)name, (void)tag;
-    if (r->depth == 0) {
-        r->outside--;
+    if (reader->depth == 0) {
+        reader->outer_depth--;
         return FC_OK;
     }
-    r->depth--;
-    if (!r->too_large && r->text.len > r->open[r->depth].text_at) {
-        size_t at = r->open[r->depth].text_at;
-        const char *text = copy_trimmed(r, fc_span(r->text.data + at, r->text.len - at));
-        r->open[r->depth].node->text = text;
-        r->text.len = at;
-        err = text ? FC_OK : allocation_failed(r);
+    reader->depth--;
+    if (!reader->too_large && reader->text.len > reader->open[reader->depth].text_at) {
+        size_t at = reader->open[reader->depth].text_at;
+        const char *text =
+            copy_trimmed(reader, fc_span(reader->text.data + at, reader->text.len - at));
+        reader->open[reader->depth].node->text = text;
+        reader->text.len = at;
+        err = text ? FC_OK : allocation_failed(reader);
     }
-    return err == FC_OK && r->depth == 0 ? end_record(r) : err;
+    return err == FC_OK && reader->depth == 0 ? end_record(reader) : err;
 }
 
 static enum fc_err on_text(void *ctx, struct fc_span piece)
 {
-    struct reading *r = ctx;
-    if (r->depth > 0 && !r->too_large) {
-        fc_buf_append(&r->text, piece.data, piece.len);
-        r->too_large = r->text.len > TREE_BYTES;
+    struct reader *reader = ctx;
+    if (reader->depth > 0 && !reader->too_large) {
+        fc_buf_append(&reader->text, piece.data, piece.len);
+        reader->too_large = reader->text.len > TREE_BYTES;
     }
-    return fc_buf_check(&r->text);
+    return fc_buf_check(&reader->text);
 }
 
 enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_records *records,
-                                struct fc_rdf_diagnostics *odds, struct fc_error *fault)
+                                struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
 {
-    struct reading r = {.records = records, .odds = odds, .arena = {.bound = TREE_BYTES}};
-    const struct fc_xml_events events = {&r, on_start, on_end, on_text};
-    enum fc_err err = fc_xml_events_read(bytes, &events, odds, fault);
-    fc_arena_finish(&r.arena);
-    fc_buf_finish(&r.text);
+    struct reader reader = {
+        .records = records, .diagnostics = diagnostics, .arena = {.bound = TREE_BYTES}};
+    const struct fc_xml_events events = {&reader, on_start, on_end, on_text};
+    enum fc_err err = fc_xml_events_read(bytes, &events, diagnostics, fault);
+    fc_arena_finish(&reader.arena);
+    fc_buf_finish(&reader.text);
     return err;
 }
 
-/* -- xml sniff --------------------------------------------------------------------------------- */
-
 bool fc_xml_begins(struct fc_span text)
 {
-    size_t at = fc_ascii_begins(text, "\xef\xbb\xbf") ? 3 : 0;
+    size_t at = fc_ascii_begins(text, "\xef\xbb\xbf") ? 3 : 0; /* a byte order mark */
     while (at < text.len && fc_ascii_space(text.data[at]))
         at++;
     if (at == text.len || text.data[at] != '<')

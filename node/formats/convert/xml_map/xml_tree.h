@@ -19,11 +19,12 @@ struct fc_xml_records {
     bool (*is_record)(void *ctx, const char *name, const char **attributes, unsigned depth);
     /* The tree is valid during the call. A result other than FC_OK stops the reader. */
     enum fc_err (*each)(void *ctx, const struct fc_xml_node *record);
-    uint64_t skipped; /* result: records too large or too deep; they are reported in `odds` */
+    /* Set by the reader: how many records were too large or too deep. They are reported too. */
+    uint64_t skipped;
 };
-/* Errors: those of fc_xml_events_read and of `each`. */
+/* Calls `records->each` for every record. Returns its errors, and those of fc_xml_events_read. */
 FC_MUST_USE enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_records *records,
-                                            struct fc_rdf_diagnostics *odds,
+                                            struct fc_rdf_diagnostics *diagnostics,
                                             struct fc_error *fault);
 
 /* Paths are constants in a small subset of XPath, with steps separated by "/":
@@ -36,12 +37,10 @@ FC_MUST_USE enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_
 /* Visits the matches until `visit` returns false, and returns whether it never did. */
 bool fc_xml_each(const struct fc_xml_node *node, const char *path,
                  bool (*visit)(void *ctx, const struct fc_xml_node *match), void *ctx);
-/* These two accept a NULL node. The first match, or NULL; the first text that is not empty, or "".
- */
+/* Returns the first match, or NULL. `node` may be NULL. */
 const struct fc_xml_node *fc_xml_first(const struct fc_xml_node *node, const char *path);
+/* Returns the first text among the matches that is not empty, or "". `node` may be NULL. */
 const char *fc_xml_text(const struct fc_xml_node *node, const char *path);
-
-/* Looks at the first element names of a text without parsing it, to recognise its format. */
 
 enum { FC_XML_NAME_BYTES = 64 };
 
