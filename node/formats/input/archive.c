@@ -90,6 +90,8 @@ static enum fc_err read_gzip(struct unpacker *unpacker, const struct fc_unpacked
 static enum fc_err report_archive_error(struct unpacker *unpacker, struct archive *archive)
 {
     const char *reason = archive_error_string(archive);
+    if (!reason)
+        reason = "no data";
     /* The second call crashes if no format was recognised. */
     if (archive_format(archive) != 0 && archive_read_has_encrypted_entries(archive) > 0)
         fc_rdf_say(unpacker->fault, 0, 0,
@@ -98,7 +100,7 @@ static enum fc_err report_archive_error(struct unpacker *unpacker, struct archiv
         fc_rdf_say(unpacker->fault, 0, 0,
                    "the archive is damaged or incomplete (%.*s): download it again, or unpack it "
                    "and import the result",
-                   reason ? (int)strcspn(reason, "\n") : 7, reason ? reason : "no data");
+                   (int)strcspn(reason, "\n"), reason);
     return FC_E_FORMAT;
 }
 
@@ -123,14 +125,19 @@ static enum fc_err read_member(struct unpacker *unpacker, struct archive *archiv
 {
     struct output output = {unpacker, {0}};
     uint8_t block[16 * 1024];
-    la_ssize_t got = 0;
     enum fc_err err = FC_OK;
-    while (err == FC_OK && (got = archive_read_data(archive, block, sizeof block)) > 0)
-        err = append_output(&output, fc_span(block, (size_t)got));
+    while (err == FC_OK) {
+        la_ssize_t got = archive_read_data(archive, block, sizeof block);
+        if (got == 0)
+            break;
+        if (got < 0)
+            err = report_archive_error(unpacker, archive);
+        else
+            err = append_output(&output, fc_span(block, (size_t)got));
+    }
     const struct fc_unpacked member = {name, fc_spill_text_span(&output.text), true};
     if (err == FC_OK)
-        err = got < 0 ? report_archive_error(unpacker, archive)
-                      : unpack(unpacker, &member, depth + 1);
+        err = unpack(unpacker, &member, depth + 1);
     fc_spill_text_finish(&output.text);
     return err;
 }
@@ -166,12 +173,19 @@ static enum fc_err read_archive(struct unpacker *unpacker, const struct fc_unpac
     struct archive *archive = archive_read_new();
     if (!archive)
         return FC_E_NOMEM;
-    int status = is_zip(file->bytes) ? archive_read_support_format_zip_seekable(archive)
-                                     : archive_read_support_format_tar(archive);
+    int status;
+    if (is_zip(file->bytes))
+        status = archive_read_support_format_zip_seekable(archive);
+    else
+        status = archive_read_support_format_tar(archive);
     if (status == ARCHIVE_OK)
         status = archive_read_open_memory(archive, file->bytes.data, file->bytes.len);
-    enum fc_err err = status == ARCHIVE_OK ? read_members(unpacker, archive, file->name, depth)
-                                           : report_archive_error(unpacker, archive);
+
+    enum fc_err err;
+    if (status == ARCHIVE_OK)
+        err = read_members(unpacker, archive, file->name, depth);
+    else
+        err = report_archive_error(unpacker, archive);
     archive_read_free(archive);
     return err;
 }
@@ -187,7 +201,9 @@ static enum fc_err unpack(struct unpacker *unpacker, const struct fc_unpacked *f
                    FC_UNPACKED_DEPTH_MAX);
         return FC_E_BOUND;
     }
-    return (is_gzip(file->bytes) ? read_gzip : read_archive)(unpacker, file, depth);
+    if (is_gzip(file->bytes))
+        return read_gzip(unpacker, file, depth);
+    return read_archive(unpacker, file, depth);
 }
 
 enum fc_err fc_packed_read(const char *name, struct fc_span bytes,

@@ -61,9 +61,9 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_conve
     fc_rdf_lines_begin(catalogue->lines, catalogue->rdf, file->name);
     err = converter->convert(catalogue, file, fault);
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, 0);
-    return err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds)
-               ? FC_E_FORMAT
-               : err;
+    if (err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds))
+        return FC_E_FORMAT;
+    return err;
 }
 
 static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
@@ -80,7 +80,9 @@ static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_cata
     enum fc_err err =
         fc_catalogue_add(catalogue, file->name, syntax, file->bytes, file->base, fault);
     bool at_start = err == FC_E_ARG || (err == FC_E_FORMAT && fault->line <= 1);
-    return at_start && fc_cause_unparsed(text, fault) ? FC_E_FORMAT : err;
+    if (at_start && fc_cause_unparsed(text, fault))
+        return FC_E_FORMAT;
+    return err;
 }
 
 static enum fc_err add_plain(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
@@ -92,9 +94,10 @@ static enum fc_err add_plain(struct fc_catalogue *catalogue, const struct fc_cat
     enum fc_err err = fc_decode(file->bytes, &decode_buffer, &decoded.bytes);
     if (err == FC_OK && !format->syntax && !converter)
         converter = converter_of(decoded.bytes);
-    if (err == FC_OK)
-        err = converter ? convert(catalogue, converter, &decoded, fault)
-                        : read_rdf(catalogue, file, decoded.bytes, format, fault);
+    if (err == FC_OK && converter)
+        err = convert(catalogue, converter, &decoded, fault);
+    else if (err == FC_OK)
+        err = read_rdf(catalogue, file, decoded.bytes, format, fault);
     fc_buf_finish(&decode_buffer);
     return err;
 }
@@ -116,8 +119,10 @@ static void report_unread(struct archive_import *import, const char *name,
 {
     struct fc_rdf_diagnostics *diagnostics = &import->catalogue->odds;
     size_t archive_name_len = strlen(import->archive->name);
-    const char *slash = strlen(name) > archive_name_len ? name + archive_name_len : name;
-    const char *member = slash + (*slash == '/');
+    const char *member = strlen(name) > archive_name_len ? name + archive_name_len : name;
+    if (*member == '/')
+        member++;
+
     char reason[sizeof fault->text + 32], line[24] = "";
     if (fault->line)
         fc_rdf_format(line, sizeof line, "line %u: ", fault->line);
@@ -130,11 +135,14 @@ static void report_unread(struct archive_import *import, const char *name,
     }
 
     diagnostics->file = import->archive->name;
-    import->catalogue->unread_files += is_error;
-    if (is_error || !import->catalogue->strict)
-        (void)fc_rdf_diagnostics_add(
-            diagnostics, is_error ? FC_RDF_DIAGNOSTIC_UNREAD : FC_RDF_DIAGNOSTIC_SKIPPED,
-            fc_span_str(member), fc_span_str(is_error ? reason : ""));
+    if (is_error) {
+        import->catalogue->unread_files++;
+        (void)fc_rdf_diagnostics_add(diagnostics, FC_RDF_DIAGNOSTIC_UNREAD, fc_span_str(member),
+                                     fc_span_str(reason));
+    } else if (!import->catalogue->strict) {
+        (void)fc_rdf_diagnostics_add(diagnostics, FC_RDF_DIAGNOSTIC_SKIPPED, fc_span_str(member),
+                                     fc_span_str(""));
+    }
 }
 
 /* Whether it is a hidden file, such as those that macOS adds. */
@@ -180,7 +188,8 @@ static enum fc_err try_member(struct archive_import *import, const struct fc_cat
         if (!*usable && err != FC_E_NOMEM)
             report_unread(import, file->name, &fault, true);
     } else if (err == FC_OK) {
-        (void)(fc_cause_not_rdf(text, &fault) || fc_cause_unparsed(text, &fault));
+        if (!fc_cause_not_rdf(text, &fault))
+            (void)fc_cause_unparsed(text, &fault);
         report_unread(import, file->name, &fault, false);
     }
     fc_buf_finish(&decode_buffer);
@@ -195,10 +204,14 @@ static enum fc_err add_unpacked(void *ctx, const struct fc_unpacked *unpacked)
     if (!name)
         return FC_E_NOMEM;
     const struct fc_catalogue_file file = {name, import->archive->base, unpacked->bytes};
-    bool usable = !unpacked->member || !member_is_hidden(name);
-    enum fc_err err = usable && unpacked->member ? try_member(import, &file, &usable) : FC_OK;
-    if (err != FC_OK || !usable)
-        return err;
+    if (unpacked->member) {
+        if (member_is_hidden(name))
+            return FC_OK;
+        bool usable;
+        enum fc_err err = try_member(import, &file, &usable);
+        if (err != FC_OK || !usable)
+            return err;
+    }
     import->files_read++;
     return add_plain(import->catalogue, &file, &import->format, import->fault);
 }

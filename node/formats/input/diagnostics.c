@@ -188,9 +188,9 @@ static bool explain_other_xml(struct fc_span head, struct fc_error *fault)
 static bool explain_other_json(struct fc_span text, struct fc_error *fault)
 {
     struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(fc_span_from(text, 1)) : text;
-    if (!fc_ascii_begins(first, "{") ||
-        !fc_ascii_begins(skip_space(fc_span_from(first, 1)), "\"") ||
-        fc_span_contains(text, "\"@") || fc_span_contains(text, "\\u0040") ||
+    if (!fc_ascii_begins(first, "{") || !fc_ascii_begins(skip_space(fc_span_from(first, 1)), "\""))
+        return false;
+    if (fc_span_contains(text, "\"@") || fc_span_contains(text, "\\u0040") ||
         fc_span_contains(text, "ns/dcat#"))
         return false;
     if (is_json_error(text))
@@ -228,7 +228,8 @@ static size_t count_of(struct fc_span line, char separator)
 {
     size_t count = 0;
     for (size_t i = 0; i < line.len; i++)
-        count += line.data[i] == (uint8_t)separator;
+        if (line.data[i] == (uint8_t)separator)
+            count++;
     return count;
 }
 
@@ -236,8 +237,11 @@ bool fc_cause_unparsed(struct fc_span text, struct fc_error *fault)
 {
     struct fc_span head = fc_span_head(skip_space(text), HEAD_BYTES);
     struct fc_span line = text_until(head, "\r\n"), rest = skip_space(fc_span_from(head, line.len));
-    if (line.len == 0 || strchr("<@#{[", line.data[0]) || fc_span_contains(line, "<") ||
-        fc_span_contains(text_until(line, " \t,;"), ":") || memchr(head.data, 0, head.len))
+    if (line.len == 0 || memchr(head.data, 0, head.len)) /* empty or binary */
+        return false;
+    const bool may_be_rdf = strchr("<@#{[", line.data[0]) || fc_span_contains(line, "<") ||
+                            fc_span_contains(text_until(line, " \t,;"), ":");
+    if (may_be_rdf)
         return false;
 
     for (const char *separator = ",;\t|"; *separator; separator++) {
@@ -303,7 +307,9 @@ char *fc_cause_no_entries(const struct fc_catalogue *catalogue, char *out, size_
     size_t count, listed = 0;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t i = 0; i < count; i++)
-        listed += fc_dcat_lists(&lists, &triples[i]);
+        if (fc_dcat_lists(&lists, &triples[i]))
+            listed++;
+
     if (fc_catalogue_lacks_context(catalogue))
         fc_rdf_format(out, size,
                       "%s that could be read: the JSON-LD context %.120s is unavailable; save it "

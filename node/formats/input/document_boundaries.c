@@ -29,12 +29,14 @@ struct fc_span fc_elements_trim(struct fc_span text)
  * document. */
 static size_t string_end(struct fc_span text, size_t pos)
 {
-    for (pos++; pos < text.len; pos += 1 + (text.data[pos] == '\\')) {
+    for (pos++; pos < text.len; pos++) {
         pos = (size_t)(fc_json_mark(text.data + pos, text.data + text.len) - text.data);
         if (pos == text.len || text.data[pos] == '\n')
             return pos;
         if (text.data[pos] == '"')
             return pos + 1;
+        if (text.data[pos] == '\\') /* skip the escaped character too */
+            pos++;
     }
     return text.len;
 }
@@ -83,15 +85,23 @@ bool fc_elements_next(struct fc_elements *elements, struct fc_span *element)
         return false;
     while (pos < text.len && text.data[pos] != ',' && text.data[pos] != ']') {
         uint8_t c = text.data[pos];
-        pos = c == '{' || c == '[' ? fc_elements_value_end(text, pos)
-              : c == '"'           ? string_end(text, pos)
-                                   : pos + 1;
+        if (c == '{' || c == '[')
+            pos = fc_elements_value_end(text, pos);
+        else if (c == '"')
+            pos = string_end(text, pos);
+        else
+            pos++;
     }
 
     bool is_first = text.data[elements->pos] == '[';
     elements->pos = pos;
     elements->ended = pos < text.len && text.data[pos] == ']';
     *element = fc_elements_trim(fc_span(text.data + start, pos - start));
-    bool none = element->len == 0 && (elements->ended ? is_first : elements->pos == text.len);
-    return !none;
+    if (element->len > 0)
+        return true;
+
+    /* Neither "[]" nor the end of a truncated array has an empty element. */
+    if (elements->ended)
+        return !is_first;
+    return elements->pos != text.len;
 }

@@ -89,10 +89,13 @@ static enum fc_err add_neighbours(struct fc_shape_paths *out, const char *path, 
     const char *slash = strrchr(path, '/');
     const char *folder =
         fc_arena_copy(&out->memory, fc_span(path, slash ? (size_t)(slash - path) + 1 : 0));
+    if (!folder)
+        return FC_E_NOMEM;
+
     struct fc_directory files = {0};
-    enum fc_err err =
-        folder ? fc_directory_list(slash ? folder : ".", FC_DIRECTORY_VISIBLE, &files) : FC_E_NOMEM;
-    err = err == FC_E_NOMEM ? err : FC_OK;
+    enum fc_err err = fc_directory_list(slash ? folder : ".", FC_DIRECTORY_VISIBLE, &files);
+    if (err != FC_E_NOMEM) /* a folder that cannot be read is not an error */
+        err = FC_OK;
     for (size_t i = 0; i < files.count && err == FC_OK; i++)
         err = add_candidate(out, slash ? files.entries[i].path : files.entries[i].name, bytes_left);
     fc_directory_finish(&files);

@@ -7,8 +7,8 @@
 
 enum {
     FC_SHAPE_FILE_BYTES_MAX = 256 * 1024 * 1024,
-    FC_SHAPE_NEIGHBOUR_BYTES_MAX =
-        64 * 1024 * 1024, /* of all files that are searched for imports */
+    /* The total size of the files that are searched for imports. */
+    FC_SHAPE_NEIGHBOUR_BYTES_MAX = 64 * 1024 * 1024,
 };
 
 struct fc_shape_request {

@@ -11,8 +11,11 @@ struct visitor {
 /* The first of the marks outside brackets, or the end of the text. `marks` includes "[". */
 static const char *skip_to(const char *text, const char *marks)
 {
-    while (*(text += strcspn(text, marks)) == '[')
+    text += strcspn(text, marks);
+    while (*text == '[') {
         text = strchr(text, ']') + 1;
+        text += strcspn(text, marks);
+    }
     return text;
 }
 
@@ -52,7 +55,8 @@ static bool has_other_value(void *ctx, const struct fc_xml_node *node)
 static bool condition_holds(const struct fc_xml_node *node, const char *condition)
 {
     const bool negated = *condition == '!';
-    condition += negated;
+    if (negated)
+        condition++;
     struct fc_span values = fc_span(condition, strcspn(condition, "]"));
     const struct fc_span operand = fc_span_take(&values, '=');
     /* For a path, a walk that was stopped has found a match. */
@@ -70,7 +74,9 @@ static bool continue_path(const struct fc_xml_node *node, const char *rest,
     for (; *rest == '['; rest = strchr(rest, ']') + 1)
         if (!condition_holds(node, rest + 1))
             return true;
-    return *rest == '/' ? walk_step(node, rest + 1, visitor) : visitor->visit(visitor->ctx, node);
+    if (*rest == '/')
+        return walk_step(node, rest + 1, visitor);
+    return visitor->visit(visitor->ctx, node);
 }
 
 /* Applies the path's first step to a node, and the rest to each match. */
@@ -79,24 +85,40 @@ static bool walk_step(const struct fc_xml_node *node, const char *path,
 {
     if (path[0] == '.')
         return continue_path(node, path + 1, visitor);
-    const bool any = path[0] == '*', deep = any && path[1] == '*', attribute = path[0] == '@';
-    bool going = !deep || continue_path(node, path + 2, visitor);
-    for (const struct fc_xml_node *at = attribute ? node->attributes : node->children; at && going;
-         at = at->next) {
-        const char *rest = any ? path + 1 : match_name(at->name, path + attribute);
-        going = deep ? walk_step(at, path, visitor) : !rest || continue_path(at, rest, visitor);
+
+    if (path[0] == '*' && path[1] == '*') { /* the node itself, then its descendants */
+        if (!continue_path(node, path + 2, visitor))
+            return false;
+        for (const struct fc_xml_node *child = node->children; child; child = child->next)
+            if (!walk_step(child, path, visitor))
+                return false;
+        return true;
     }
-    return going;
+
+    const bool is_wildcard = path[0] == '*';
+    const struct fc_xml_node *candidate = node->children;
+    if (path[0] == '@') {
+        candidate = node->attributes;
+        path++;
+    }
+    for (; candidate; candidate = candidate->next) {
+        const char *rest = is_wildcard ? path + 1 : match_name(candidate->name, path);
+        if (rest && !continue_path(candidate, rest, visitor))
+            return false;
+    }
+    return true;
 }
 
 bool fc_xml_each(const struct fc_xml_node *node, const char *path,
                  bool (*visit)(void *ctx, const struct fc_xml_node *match), void *ctx)
 {
     const struct visitor visitor = {visit, ctx};
-    for (; node && *path; path += *path == ',') {
+    while (node && *path) {
         if (!walk_step(node, path, &visitor))
             return false;
         path = skip_to(path, ",[");
+        if (*path == ',')
+            path++;
     }
     return true;
 }

@@ -62,7 +62,10 @@ static enum fc_err open_element(struct reader *reader, const char *name, const c
     }
     if (level > 0) {
         struct fc_xml_node *last = reader->open[level - 1].last_child;
-        *(last ? &last->next : &node->parent->children) = node;
+        if (last)
+            last->next = node;
+        else
+            node->parent->children = node;
         reader->open[level - 1].last_child = node;
     }
     reader->open[level].node = node;
@@ -85,7 +88,9 @@ static enum fc_err on_start(void *ctx, const char *name, const char **attributes
     }
     reader->depth++;
     reader->too_large = reader->too_large || reader->depth > TREE_DEPTH;
-    return reader->too_large ? FC_OK : open_element(reader, name, attributes);
+    if (reader->too_large)
+        return FC_OK;
+    return open_element(reader, name, attributes);
 }
 
 static enum fc_err end_record(struct reader *reader)
@@ -124,9 +129,12 @@ static enum fc_err on_end(void *ctx, const char *name, struct fc_span tag)
             copy_trimmed(reader, fc_span(reader->text.data + at, reader->text.len - at));
         reader->open[reader->depth].node->text = text;
         reader->text.len = at;
-        err = text ? FC_OK : allocation_failed(reader);
+        if (!text)
+            err = allocation_failed(reader);
     }
-    return err == FC_OK && reader->depth == 0 ? end_record(reader) : err;
+    if (err == FC_OK && reader->depth == 0)
+        return end_record(reader);
+    return err;
 }
 
 static enum fc_err on_text(void *ctx, struct fc_span piece)
@@ -177,7 +185,10 @@ bool fc_xml_next_name(struct fc_span *text, char name[FC_XML_NAME_BYTES])
             size_t len = 0;
             for (at++; at < text->len && !memchr(" \t\r\n/>", data[at], 6); at++) {
                 name[len] = (char)data[at];
-                len = data[at] == ':' ? 0 : len + (len + 1 < FC_XML_NAME_BYTES);
+                if (data[at] == ':') /* drop the prefix */
+                    len = 0;
+                else if (len + 1 < FC_XML_NAME_BYTES)
+                    len++;
             }
             name[len] = 0;
             *text = fc_span(data + at, text->len - at);
