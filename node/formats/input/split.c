@@ -12,7 +12,7 @@
 
 /* -- positions --------------------------------------------------------------------------------- */
 
-struct splitting {
+struct splitter {
     const struct fc_split *split;
     struct fc_span text;
     const uint8_t *at; /* the position of line and column */
@@ -20,26 +20,26 @@ struct splitting {
 };
 
 /* Advances line and column; columns count characters, not bytes. */
-static void count_to(struct splitting *s, const uint8_t *to)
+static void advance_position(struct splitter *splitter, const uint8_t *to)
 {
-    if (to < s->at) {
-        s->at = s->text.data;
-        s->line = s->column = 1;
+    if (to < splitter->at) {
+        splitter->at = splitter->text.data;
+        splitter->line = splitter->column = 1;
     }
-    for (; s->at < to; s->at++) {
-        if (*s->at == '\n') {
-            s->line++;
-            s->column = 1;
+    for (; splitter->at < to; splitter->at++) {
+        if (*splitter->at == '\n') {
+            splitter->line++;
+            splitter->column = 1;
         } else {
-            s->column += (*s->at & 0xc0) != 0x80;
+            splitter->column += (*splitter->at & 0xc0) != 0x80;
         }
     }
 }
 
-static void tell(struct splitting *s, const uint8_t *at, const char *text)
+static void report_error(struct splitter *splitter, const uint8_t *at, const char *text)
 {
-    count_to(s, at);
-    s->split->fault(s->split->ctx, s->line, s->column, text);
+    advance_position(splitter, at);
+    splitter->split->fault(splitter->split->ctx, splitter->line, splitter->column, text);
 }
 
 /* -- documents --------------------------------------------------------------------------------- */
@@ -58,40 +58,44 @@ static struct fc_span unquoted(struct fc_span document)
     return fc_jwt_split(inside, &jwt) ? inside : document;
 }
 
-static enum fc_err give(struct splitting *s, const uint8_t *begins, struct fc_span document)
+static enum fc_err emit_document(struct splitter *splitter, const uint8_t *begins,
+                                 struct fc_span document)
 {
-    if (document.data == s->text.data && document.len == s->text.len)
-        return s->split->each(s->split->ctx, 0, 0, unquoted(document));
-    count_to(s, begins);
-    return s->split->each(s->split->ctx, s->line, s->column, unquoted(document));
+    if (document.data == splitter->text.data && document.len == splitter->text.len)
+        return splitter->split->each(splitter->split->ctx, 0, 0, unquoted(document));
+    advance_position(splitter, begins);
+    return splitter->split->each(splitter->split->ctx, splitter->line, splitter->column,
+                                 unquoted(document));
 }
 
-/* Splitter for expanded JSON-LD: an array of nodes that refer to one another. Each unreferenced
- * node is the subject of a document that includes the nodes it reaches. */
+/* -- expanded JSON-LD -------------------------------------------------------------------------- */
 
 enum { STEPS_MAX = 1 << 20 }; /* references followed, over all subjects */
 
 struct node {
     struct fc_span text;
     const struct fc_json_view *tree;
-    const char *id;       /* NULL: it has none */
-    uint32_t mark;        /* number of the last subject that reached it */
-    bool referred, given; /* referenced by another node; already emitted */
+    const char *id;         /* NULL: it has none */
+    uint32_t mark;          /* number of the last subject that reached it */
+    bool referred, emitted; /* referenced by another node; already emitted */
 };
+/* Expanded JSON-LD is an array of nodes that refer to one another. Each unreferenced node is the
+ * subject of a document that includes the nodes it reaches. */
 struct graph {
     struct node *nodes, **by_id;
     size_t count, id_count;
     struct node **found; /* the nodes of the current subject */
     size_t found_count;
-    uint32_t subject, steps;
+    uint32_t subject, steps; /* the current subject's number; references followed so far */
 };
 
 /* Whether all member names are keywords or IRIs; any other would need a context. */
 static bool is_expanded(const struct fc_json_view *node)
 {
     bool expanded = fc_json_view_is_object(node) && !fc_json_view_get(node, "@context");
-    for (const struct fc_json_view *m = expanded ? node->first : NULL; m && expanded; m = m->next) {
-        const char *name = (const char *)m->name.data;
+    for (const struct fc_json_view *member = expanded ? node->first : NULL; member && expanded;
+         member = member->next) {
+        const char *name = (const char *)member->name.data;
         expanded = name[0] == '@' || strchr(name, ':');
     }
     return expanded;
@@ -103,13 +107,14 @@ static int by_id(const void *a, const void *b)
     return strcmp(left->id, right->id);
 }
 
+/* Indexes the array's nodes. Returns false if one of them is not expanded JSON-LD. */
 static bool read_nodes(struct graph *graph, struct fc_span array, const struct fc_json_view *root)
 {
     struct fc_elements elements = fc_elements_of(array);
     struct node *node = graph->nodes;
-    for (const struct fc_json_view *v = fc_json_view_first(root); v;
-         v = fc_json_view_after(root, v), node++) {
-        node->tree = v;
+    for (const struct fc_json_view *item = fc_json_view_first(root); item;
+         item = fc_json_view_after(root, item), node++) {
+        node->tree = item;
         node->id = fc_member_id(node->tree);
         if (!is_expanded(node->tree) || !fc_elements_next(&elements, &node->text))
             return false;
@@ -120,35 +125,34 @@ static bool read_nodes(struct graph *graph, struct fc_span array, const struct f
     return true;
 }
 
-/* -- references -------------------------------------------------------------------------------- */
+typedef void reference_visitor(struct graph *graph, const struct node *from, struct node *to);
 
-typedef void step(struct graph *graph, const struct node *from, struct node *to);
-
-static void refer(struct graph *graph, const struct node *from, const char *id, step *each)
+static void visit_nodes_with_id(struct graph *graph, const struct node *from, const char *id,
+                                reference_visitor *each)
 {
     size_t low = fc_lower_bound(i, graph->id_count, strcmp(graph->by_id[i]->id, id) < 0);
     for (; low < graph->id_count && strcmp(graph->by_id[low]->id, id) == 0; low++)
         each(graph, from, graph->by_id[low]);
 }
 
-static void walk(struct graph *graph, const struct node *from, const struct fc_json_view *value,
-                 step *each)
+static void visit_references(struct graph *graph, const struct node *from,
+                             const struct fc_json_view *value, reference_visitor *each)
 {
     const bool nested = fc_json_view_is_object(value) || fc_json_view_is_array(value);
     const char *id = fc_json_view_is_object(value) ? fc_member_id(value) : NULL;
     if (id)
-        refer(graph, from, id, each);
+        visit_nodes_with_id(graph, from, id, each);
     for (const struct fc_json_view *part = nested ? value->first : NULL; part; part = part->next)
-        walk(graph, from, part, each);
+        visit_references(graph, from, part, each);
 }
 
-static void note(struct graph *graph, const struct node *from, struct node *to)
+static void mark_referred(struct graph *graph, const struct node *from, struct node *to)
 {
     (void)graph;
     to->referred = to->referred || to != from;
 }
 
-static void gather(struct graph *graph, const struct node *from, struct node *to)
+static void collect_node(struct graph *graph, const struct node *from, struct node *to)
 {
     (void)from;
     graph->steps++;
@@ -158,71 +162,73 @@ static void gather(struct graph *graph, const struct node *from, struct node *to
     }
 }
 
-/* -- documents --------------------------------------------------------------------------------- */
-
-static int by_place(const void *a, const void *b)
+static int by_position(const void *a, const void *b)
 {
     const struct node *left = *(struct node *const *)a, *right = *(struct node *const *)b;
     return (left > right) - (left < right);
 }
 
 /* Joins a subject's nodes in their order; a single node needs no array. */
-static enum fc_err join(struct graph *graph, struct fc_buf *out)
+static enum fc_err join_nodes(struct graph *graph, struct fc_buf *out)
 {
     size_t bracket = graph->found_count > 1;
     fc_buf_clear(out);
-    qsort(graph->found, graph->found_count, sizeof(struct node *), by_place);
+    qsort(graph->found, graph->found_count, sizeof(struct node *), by_position);
     for (size_t i = 0; i < graph->found_count; i++) {
         fc_buf_append(out, i ? "," : "[", bracket);
         fc_buf_append(out, graph->found[i]->text.data, graph->found[i]->text.len);
-        graph->found[i]->given = true;
+        graph->found[i]->emitted = true;
     }
     fc_buf_append(out, "]", bracket);
     return fc_buf_check(out);
 }
 
-static enum fc_err give_subject(struct graph *graph, struct node *subject, struct fc_span array,
-                                struct splitting *s)
+static enum fc_err emit_subject(struct graph *graph, struct node *subject, struct fc_span array,
+                                struct splitter *splitter)
 {
     struct fc_buf joined = {0};
     graph->subject++;
     graph->found_count = 0;
-    gather(graph, subject, subject);
+    collect_node(graph, subject, subject);
     for (size_t i = 0; i < graph->found_count && graph->steps < STEPS_MAX; i++)
-        walk(graph, graph->found[i], graph->found[i]->tree, gather);
+        visit_references(graph, graph->found[i], graph->found[i]->tree, collect_node);
     if (graph->steps >= STEPS_MAX)
         return FC_E_BOUND;
-    bool whole = graph->found_count == graph->count;
-    enum fc_err err = join(graph, &joined);
+    bool has_all_nodes = graph->found_count == graph->count;
+    enum fc_err err = join_nodes(graph, &joined);
     if (err == FC_OK)
-        err = give(s, subject->text.data, whole ? array : fc_buf_span(&joined));
+        err = emit_document(splitter, subject->text.data,
+                            has_all_nodes ? array : fc_buf_span(&joined));
     fc_buf_finish(&joined);
     return err;
 }
 
-static enum fc_err give_subjects(struct graph *graph, struct fc_span array, struct splitting *s)
+static enum fc_err emit_subjects(struct graph *graph, struct fc_span array,
+                                 struct splitter *splitter)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < graph->count; i++)
-        walk(graph, &graph->nodes[i], graph->nodes[i].tree, note);
-    /* In a reference cycle, the first node becomes the subject. */
-    for (unsigned circles = 0; circles < 2; circles++) {
+        visit_references(graph, &graph->nodes[i], graph->nodes[i].tree, mark_referred);
+    /* The first pass takes the unreferenced nodes. What remains hangs on reference cycles, where
+     * the first node becomes the subject. */
+    for (unsigned pass = 0; pass < 2; pass++) {
         for (size_t i = 0; i < graph->count && err == FC_OK; i++) {
             struct node *node = &graph->nodes[i];
-            if (!node->given && (circles || !node->referred))
-                err = give_subject(graph, node, array, s);
+            if (!node->emitted && (pass || !node->referred))
+                err = emit_subject(graph, node, array, splitter);
         }
     }
     return err;
 }
 
-/* If all elements are nodes of expanded JSON-LD, emits a document per subject; otherwise `*taken`
- * is false. FC_E_BOUND: too many references to follow; FC_E_NOMEM, or the error from `each`. */
-static enum fc_err split_graph(struct fc_span array, struct splitting *s, bool *taken)
+/* If all elements are nodes of expanded JSON-LD, sets `*is_graph` and emits a document per subject.
+ * Returns FC_E_BOUND if there are too many references to follow, FC_E_NOMEM, or the error from
+ * `each`. */
+static enum fc_err split_graph(struct fc_span array, struct splitter *splitter, bool *is_graph)
 {
     struct fc_arena arena = {0};
     const struct fc_json_view *root = NULL;
-    *taken = false;
+    *is_graph = false;
     if (array.len > FC_CONTENT_BYTES_MAX)
         return FC_OK;
     enum fc_err err = fc_json_view_load(&arena, array, true, &root, NULL);
@@ -230,6 +236,7 @@ static enum fc_err split_graph(struct fc_span array, struct splitting *s, bool *
         fc_arena_finish(&arena);
         return err == FC_E_NOMEM ? err : FC_OK;
     }
+
     struct graph graph = {.count = fc_json_view_count(root)};
     graph.nodes = calloc(graph.count, sizeof *graph.nodes);
     graph.by_id = calloc(graph.count, sizeof(struct node *));
@@ -237,8 +244,8 @@ static enum fc_err split_graph(struct fc_span array, struct splitting *s, bool *
     if (!graph.nodes || !graph.by_id || !graph.found) {
         err = FC_E_NOMEM;
     } else if (read_nodes(&graph, array, root)) {
-        *taken = true;
-        err = give_subjects(&graph, array, s);
+        *is_graph = true;
+        err = emit_subjects(&graph, array, splitter);
     }
     free(graph.nodes);
     free(graph.by_id);
@@ -247,53 +254,61 @@ static enum fc_err split_graph(struct fc_span array, struct splitting *s, bool *
     return err;
 }
 
-static enum fc_err split_array(struct splitting *s, struct fc_span array)
+static enum fc_err split_array(struct splitter *splitter, struct fc_span array)
 {
     struct fc_elements elements = fc_elements_of(array);
     struct fc_span element;
-    bool graph = false;
-    enum fc_err err = split_graph(array, s, &graph);
-    if (err == FC_E_BOUND && graph) {
-        tell(s, array.data,
-             "its nodes refer to one another too often (the limit is 1,048,576 references "
-             "followed): see fedcat import");
+    bool is_graph = false;
+    enum fc_err err = split_graph(array, splitter, &is_graph);
+    if (err == FC_E_BOUND && is_graph) {
+        report_error(splitter, array.data,
+                     "its nodes refer to one another too often (the limit is 1,048,576 references "
+                     "followed): see fedcat import");
         return FC_OK;
     }
-    if (err != FC_OK || graph)
+    if (err != FC_OK || is_graph)
         return err;
+
     while (err == FC_OK && fc_elements_next(&elements, &element))
         if (element.len > 0)
-            err = give(s, element.data, element);
+            err = emit_document(splitter, element.data, element);
         else
-            tell(s, element.data, "extra comma or missing document");
-    size_t behind = fc_elements_skip_blanks(array, elements.pos + 1);
+            report_error(splitter, element.data, "extra comma or missing document");
+
+    size_t trailing = fc_elements_skip_blanks(array, elements.pos + 1);
     if (err == FC_OK && !elements.ended)
-        tell(s, array.data + array.len, "the array is not closed: the file may be truncated");
-    else if (err == FC_OK && behind < array.len)
-        tell(s, array.data + behind, "unexpected data after the end of the array");
+        report_error(splitter, array.data + array.len,
+                     "the array is not closed: the file may be truncated");
+    else if (err == FC_OK && trailing < array.len)
+        report_error(splitter, array.data + trailing, "unexpected data after the end of the array");
     return err;
 }
 
-static bool opens(struct fc_span text, size_t pos)
+static bool opens_container(struct fc_span text, size_t pos)
 {
     return pos < text.len && (text.data[pos] == '{' || text.data[pos] == '[');
 }
 
 enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text)
 {
-    struct splitting s = {.split = split, .text = text, .at = text.data, .line = 1, .column = 1};
+    struct splitter splitter = {
+        .split = split, .text = text, .at = text.data, .line = 1, .column = 1};
     size_t pos = fc_elements_skip_blanks(text, 0);
-    size_t next = opens(text, pos) ? fc_elements_skip_blanks(text, fc_elements_value_end(text, pos))
-                                   : text.len;
+    size_t next = opens_container(text, pos)
+                      ? fc_elements_skip_blanks(text, fc_elements_value_end(text, pos))
+                      : text.len;
     enum fc_err err = FC_OK;
-    if (next == text.len || !opens(text, next)) { /* a single value: keep the whole text */
-        return pos < text.len && text.data[pos] == '[' ? split_array(&s, text)
-                                                       : give(&s, text.data, text);
+    if (next == text.len ||
+        !opens_container(text, next)) { /* a single value: keep the whole text */
+        return pos < text.len && text.data[pos] == '[' ? split_array(&splitter, text)
+                                                       : emit_document(&splitter, text.data, text);
     }
+
     while (err == FC_OK && pos < text.len) {
-        size_t end = opens(text, pos) ? fc_elements_value_end(text, pos) : text.len;
+        size_t end = opens_container(text, pos) ? fc_elements_value_end(text, pos) : text.len;
         struct fc_span value = fc_span(text.data + pos, end - pos);
-        err = value.data[0] == '[' ? split_array(&s, value) : give(&s, value.data, value);
+        err = value.data[0] == '[' ? split_array(&splitter, value)
+                                   : emit_document(&splitter, value.data, value);
         pos = fc_elements_skip_blanks(text, end);
     }
     return err;

@@ -10,9 +10,10 @@ struct fc_split {
     /* Receives a document's exact bytes and start position; line 0 means the whole text. Any result
      * other than FC_OK stops the split and is returned. */
     enum fc_err (*each)(void *ctx, unsigned line, unsigned column, struct fc_span document);
+    /* Receives a syntax problem between documents; the split continues. */
     void (*fault)(void *ctx, unsigned line, unsigned column, const char *text);
 };
-/* `text` is UTF-8. FC_E_NOMEM, or the error from `each`. */
+/* Passes each document in a UTF-8 text to `each`. Returns its error, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text);
 
 #endif

@@ -3,14 +3,14 @@
 #include <string.h>
 
 static const char marker[] = "fedcat_restricted_export";
-enum { FORMAT = 1 };
+enum { FORMAT_VERSION = 1 };
 
 enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported, struct fc_buf *out)
 {
     const struct fc_restricted_offer *offer = &exported->offer;
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    fc_json_uint(json, marker, FORMAT);
+    fc_json_uint(json, marker, FORMAT_VERSION);
     fc_json_span(json, "key", offer->key);
     if (exported->error) {
         fc_json_text(json, "error", exported->error);
@@ -27,31 +27,31 @@ enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported, st
     return err == FC_OK ? fc_buf_check(out) : err;
 }
 
-static struct fc_span member(const struct fc_json_value *line, const char *name)
+static struct fc_span member_text(const struct fc_json_value *line, const char *name)
 {
     const char *text = fc_json_get_text(line, name);
     return fc_span_str(text ? text : "");
 }
 
-enum fc_err fc_exported_offer_read(struct fc_span line, struct fc_json_value **hold,
+enum fc_err fc_exported_offer_read(struct fc_span line, struct fc_json_value **tree,
                                    struct fc_exported_offer *out)
 {
-    *hold = NULL;
+    *tree = NULL;
     if (line.len == 0 || !memmem(line.data, line.len, marker, sizeof marker - 1))
         return FC_E_MISSING;
-    if (fc_json_parse(line, hold, NULL) == FC_E_NOMEM)
+    if (fc_json_parse(line, tree, NULL) == FC_E_NOMEM)
         return FC_E_NOMEM;
-    const struct fc_json_value *format = fc_json_get(*hold, marker);
+    const struct fc_json_value *format = fc_json_get(*tree, marker);
     if (!format)
         return FC_E_MISSING;
     *out = (struct fc_exported_offer){
-        .offer = {member(*hold, "key"), member(*hold, "media_type"),
-                  fc_status_of(member(*hold, "status")), member(*hold, "document")},
-        .group = fc_json_get_text(*hold, "group"),
+        .offer = {member_text(*tree, "key"), member_text(*tree, "media_type"),
+                  fc_status_of(member_text(*tree, "status")), member_text(*tree, "document")},
+        .group = fc_json_get_text(*tree, "group"),
     };
-    if (fc_json_get(*hold, "error"))
+    if (fc_json_get(*tree, "error"))
         out->error = "the export could not decrypt this offer: see the line's \"error\"";
-    else if (fc_json_as_int(format) != FORMAT)
+    else if (fc_json_as_int(format) != FORMAT_VERSION)
         out->error = "the export is in an unknown format: upgrade fedcat";
     else if (!out->group || !out->offer.status || out->offer.media_type.len == 0 ||
              out->offer.key.len == 0 || fc_restricted_is(out->offer.key))

@@ -1,3 +1,7 @@
+/* After the common fields (plaintext.h), a group's plaintext has two: the group's keys, and the
+ * provider's part. That part holds the name, the naming secret and the members, and is encrypted
+ * again under a key that only the provider can derive. Everything is padded to a number of slots,
+ * which hides the exact number of members and keys. */
 #include "node/formats/restricted/group.h"
 
 #include <stdlib.h>
@@ -8,8 +12,8 @@
 
 enum {
     FIELDS = 2,
-    OWNER_FIELDS = 3,
-    FIRST_SLOTS = 16,
+    PROVIDER_FIELDS = 3,
+    SLOTS_MIN = 16,
     KEY_BYTES = sizeof(struct fc_group_key),
     MEMBER_BYTES = sizeof(struct fc_restricted_member),
     SALT_BYTES = sizeof(struct fc_hash),
@@ -24,10 +28,10 @@ _Static_assert(LARGEST_BYTES / 3 * 4 + FC_RESTRICTED_MEMBERS_MAX * RECIPIENT_BYT
                    FC_CONTENT_BYTES_MAX,
                "a group fits an entry");
 
-/* 16, 64, 256, 1,024 or 4,096. */
+/* Rounds a count up to 16, 64, 256, 1,024 or 4,096. */
 static size_t slots_for(size_t count)
 {
-    size_t slots = FIRST_SLOTS;
+    size_t slots = SLOTS_MIN;
     while (slots < count)
         slots *= 4;
     return slots;
@@ -40,9 +44,9 @@ static struct fc_span keys_of(const struct fc_restricted_group *group)
 
 /* The provider's part is: salt, tag, ciphertext. Its key is used once, so the IV is zero. It covers
  * the place and the group's keys, so nobody else can combine the part with keys of their own. */
-static void derive_owner_key(const struct fc_box_key *provider, const uint8_t salt[SALT_BYTES],
-                             const struct fc_restricted_place *place, struct fc_span keys,
-                             struct fc_jwa_key *key)
+static void derive_part_key(const struct fc_box_key *provider, const uint8_t salt[SALT_BYTES],
+                            const struct fc_restricted_place *place, struct fc_span keys,
+                            struct fc_jwa_key *key)
 {
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.r-owner.1");
@@ -66,25 +70,26 @@ struct sealing {
     size_t slots;
 };
 
-static enum fc_err write_owner_part(const struct sealing *sealing, struct fc_buf *part)
+static enum fc_err write_provider_part(const struct sealing *sealing, struct fc_buf *part)
 {
     const struct fc_restricted_group *group = sealing->group;
     size_t len = FIELD_BYTES + sealing->slots * MEMBER_BYTES;
     fc_plaintext_reserve(part, PREFIX_BYTES + len);
     (void)fc_buf_extend(part, PREFIX_BYTES);
-    fc_pack_array(part, OWNER_FIELDS);
+    fc_pack_array(part, PROVIDER_FIELDS);
     fc_pack_str(part, fc_span_str(group->name));
     fc_pack_bin(part, fc_span(group->naming_secret.b, sizeof group->naming_secret.b));
     fc_pack_bin(part, fc_span(group->members, group->member_count * MEMBER_BYTES));
     enum fc_err err = fc_plaintext_pad(part, PREFIX_BYTES + len);
     if (err != FC_OK)
         return err;
+
     struct fc_jwa_key key;
     struct fc_jwa_gcm gcm = {0};
     struct fc_hash salt =
         fc_hash2("fedcat.r-salt.1", fc_span(sealing->seed->b, sizeof sealing->seed->b),
                  fc_span(part->data + PREFIX_BYTES, len));
-    derive_owner_key(sealing->provider, salt.b, sealing->place, keys_of(group), &key);
+    derive_part_key(sealing->provider, salt.b, sealing->place, keys_of(group), &key);
     err = fc_jwa_encrypt(&key, &gcm, part->data + PREFIX_BYTES, len);
     fc_wipe(&key, sizeof key);
     memcpy(part->data, salt.b, SALT_BYTES);
@@ -92,17 +97,18 @@ static enum fc_err write_owner_part(const struct sealing *sealing, struct fc_buf
     return err;
 }
 
-static enum fc_err read_owner_fields(struct fc_span plain, struct fc_restricted_group *group)
+static enum fc_err read_provider_fields(struct fc_span plain, struct fc_restricted_group *group)
 {
     struct fc_unpack in;
     fc_unpack_init(&in, plain);
-    fc_unpack_array(&in, OWNER_FIELDS, OWNER_FIELDS);
+    fc_unpack_array(&in, PROVIDER_FIELDS, PROVIDER_FIELDS);
     struct fc_span name = fc_unpack_str(&in, FC_RESTRICTED_NAME_BYTES_MAX);
     fc_unpack_fixed(&in, group->naming_secret.b, sizeof group->naming_secret.b);
     struct fc_span members = fc_unpack_bin(&in, (size_t)FC_RESTRICTED_MEMBERS_MAX * MEMBER_BYTES);
     if (fc_plaintext_leave(&in) != FC_OK || members.len % MEMBER_BYTES != 0 ||
         !fc_text_valid(name, 1, FC_RESTRICTED_NAME_BYTES_MAX))
         return FC_E_FORMAT;
+
     memcpy(group->name, name.data, name.len);
     if (members.len == 0)
         return FC_OK;
@@ -114,23 +120,24 @@ static enum fc_err read_owner_fields(struct fc_span plain, struct fc_restricted_
     return FC_OK;
 }
 
-static enum fc_err read_owner_part(struct fc_span part, const struct fc_restricted_place *place,
-                                   const struct fc_box_key *provider,
-                                   struct fc_restricted_group *group)
+static enum fc_err read_provider_part(struct fc_span part, const struct fc_restricted_place *place,
+                                      const struct fc_box_key *provider,
+                                      struct fc_restricted_group *group)
 {
     struct fc_buf plain = {0};
     struct fc_jwa_key key;
     struct fc_jwa_gcm gcm = {0};
     if (part.len <= PREFIX_BYTES)
         return FC_E_FORMAT;
+
     memcpy(gcm.tag, part.data + SALT_BYTES, sizeof gcm.tag);
     fc_buf_append(&plain, part.data + PREFIX_BYTES, part.len - PREFIX_BYTES);
-    derive_owner_key(provider, part.data, place, keys_of(group), &key);
+    derive_part_key(provider, part.data, place, keys_of(group), &key);
     enum fc_err err = fc_buf_check(&plain);
     if (err == FC_OK)
         err = fc_jwa_decrypt(&key, &gcm, plain.data, plain.len);
     if (err == FC_OK)
-        err = read_owner_fields(fc_buf_span(&plain), group);
+        err = read_provider_fields(fc_buf_span(&plain), group);
     fc_wipe(&key, sizeof key);
     fc_jwe_plain_finish(&plain);
     return err == FC_E_SIGNATURE ? FC_E_DENIED : err;
@@ -141,7 +148,7 @@ static enum fc_err write_plaintext(const struct sealing *sealing, struct fc_buf 
     struct fc_buf part = {0};
     size_t len = 2 * (size_t)FIELD_BYTES + slots_for(sealing->group->key_count) * KEY_BYTES +
                  sealing->slots * MEMBER_BYTES;
-    enum fc_err err = write_owner_part(sealing, &part);
+    enum fc_err err = write_provider_part(sealing, &part);
     if (err == FC_OK) {
         fc_plaintext_reserve(plain, len);
         fc_plaintext_begin(plain, sealing->place, FIELDS);
@@ -182,6 +189,7 @@ static bool is_provider(const struct sealing *sealing, const struct fc_restricte
                : fc_key_eq(&member->reading_key, &sealing->provider_key);
 }
 
+/* Counts the members, including the provider even if it is not listed. */
 static size_t count_members(const struct sealing *sealing)
 {
     const struct fc_restricted_group *group = sealing->group;
@@ -235,6 +243,7 @@ static enum fc_err write_jwe(const struct sealing *sealing, struct fc_buf *plain
         if (!fc_key_is_zero(&member->reading_key) && !is_provider(sealing, member))
             readers[count++] = member->reading_key;
     }
+
     fc_jwe_secrets_derive(sealing->seed->b, fc_buf_span(plain), &secrets);
     const struct fc_jwe_message message = {sealing->place->key, &secrets, plain};
     enum fc_err err = fc_jwe_write_ecdh(&message, readers, count, sealing->slots, out);
@@ -257,6 +266,7 @@ enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
     enum fc_err err = check_group(group, members, fault);
     if (err != FC_OK)
         return err;
+
     sealing.slots = slots_for(members);
     err = write_plaintext(&sealing, &plain);
     if (err == FC_OK)
@@ -282,9 +292,10 @@ static enum fc_err open_group(struct fc_span document, const struct fc_restricte
     if (err == FC_OK)
         err = read_plaintext(fc_buf_span(&plain), place, group, &part);
     if (err == FC_OK && as_provider)
-        err = read_owner_part(part, place, reader, group);
+        err = read_provider_part(part, place, reader, group);
     if (err != FC_OK)
         fc_restricted_group_finish(group);
+
     fc_jwe_plain_finish(&plain);
     fc_wipe(&kek, sizeof kek);
     fc_jwe_finish(&jwe);

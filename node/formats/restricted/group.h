@@ -20,9 +20,10 @@ struct fc_restricted_group {
     size_t member_count;
 };
 
-/* Appends the entry's document. The provider is always a reader, whether or not `members` lists its
- * key, and counts towards the limit. FC_E_BOUND; FC_E_ARG (no key, no name, an unusable reading
- * key, a place that is not a group's); FC_E_NOMEM. */
+/* Encrypts the group and appends the entry's document. The provider is always a reader, whether or
+ * not `members` lists its key, and counts towards the limit. Returns FC_E_BOUND for too many
+ * members or keys; FC_E_ARG for a missing key or name, an unusable reading key, or a place that is
+ * not a group's; or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
                                                  const struct fc_restricted_place *place,
                                                  const struct fc_box_key *provider,

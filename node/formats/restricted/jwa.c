@@ -75,19 +75,19 @@ void fc_jwa_derive(const struct fc_jwa_key *shared, const struct fc_jwa_kdf *kdf
 }
 
 /* Freeing a context wipes its key. */
-static void end(EVP_CIPHER_CTX *ctx)
+static void free_cipher(EVP_CIPHER_CTX *ctx)
 {
     EVP_CIPHER_CTX_free(ctx);
     ERR_clear_error(); /* the queue belongs to the thread */
 }
 
-static EVP_CIPHER_CTX *begin(const EVP_CIPHER *cipher, const uint8_t *key, const uint8_t *iv,
-                             bool encrypt)
+static EVP_CIPHER_CTX *create_cipher(const EVP_CIPHER *cipher, const uint8_t *key,
+                                     const uint8_t *iv, bool encrypt)
 {
     EVP_CIPHER_CTX *ctx = EVP_CIPHER_CTX_new();
     if (ctx && EVP_CipherInit_ex2(ctx, cipher, key, iv, encrypt, NULL) == 1)
         return ctx;
-    end(ctx);
+    free_cipher(ctx);
     return NULL;
 }
 
@@ -95,10 +95,10 @@ enum fc_err fc_jwa_wrap(const uint8_t kek[FC_JWA_KEY_BYTES], const struct fc_jwa
                         struct fc_jwa_wrapped *wrapped)
 {
     int len = 0;
-    EVP_CIPHER_CTX *ctx = begin(EVP_aes_256_wrap(), kek, NULL, true);
+    EVP_CIPHER_CTX *ctx = create_cipher(EVP_aes_256_wrap(), kek, NULL, true);
     bool done = ctx && EVP_CipherUpdate(ctx, wrapped->b, &len, key->b, sizeof key->b) == 1 &&
                 len == sizeof wrapped->b;
-    end(ctx);
+    free_cipher(ctx);
     return done ? FC_OK : FC_E_NOMEM;
 }
 
@@ -106,7 +106,7 @@ enum fc_err fc_jwa_unwrap(const uint8_t kek[FC_JWA_KEY_BYTES], const struct fc_j
                           size_t count, struct fc_jwa_key *key)
 {
     uint8_t plain[sizeof wrapped->b + 8]; /* OpenSSL asks for the input's size plus a block */
-    EVP_CIPHER_CTX *ctx = begin(EVP_aes_256_wrap(), kek, NULL, false);
+    EVP_CIPHER_CTX *ctx = create_cipher(EVP_aes_256_wrap(), kek, NULL, false);
     enum fc_err err = ctx ? FC_E_DENIED : FC_E_NOMEM;
     for (size_t i = 0; i < count && err == FC_E_DENIED; i++) {
         int len = 0;
@@ -117,7 +117,7 @@ enum fc_err fc_jwa_unwrap(const uint8_t kek[FC_JWA_KEY_BYTES], const struct fc_j
         }
     }
     fc_wipe(plain, sizeof plain);
-    end(ctx);
+    free_cipher(ctx);
     return err;
 }
 
@@ -140,10 +140,10 @@ static bool finish_gcm(EVP_CIPHER_CTX *ctx)
 enum fc_err fc_jwa_encrypt(const struct fc_jwa_key *key, struct fc_jwa_gcm *gcm, uint8_t *data,
                            size_t len)
 {
-    EVP_CIPHER_CTX *ctx = begin(EVP_aes_256_gcm(), key->b, gcm->iv, true);
+    EVP_CIPHER_CTX *ctx = create_cipher(EVP_aes_256_gcm(), key->b, gcm->iv, true);
     bool done = run_gcm(ctx, gcm->aad, data, len) && finish_gcm(ctx) &&
                 EVP_CIPHER_CTX_ctrl(ctx, EVP_CTRL_AEAD_GET_TAG, sizeof gcm->tag, gcm->tag) == 1;
-    end(ctx);
+    free_cipher(ctx);
     return done ? FC_OK : FC_E_NOMEM;
 }
 
@@ -153,11 +153,11 @@ enum fc_err fc_jwa_decrypt(const struct fc_jwa_key *key, const struct fc_jwa_gcm
     enum fc_err err = FC_E_NOMEM;
     uint8_t tag[sizeof gcm->tag];
     memcpy(tag, gcm->tag, sizeof tag);
-    EVP_CIPHER_CTX *ctx = begin(EVP_aes_256_gcm(), key->b, gcm->iv, false);
+    EVP_CIPHER_CTX *ctx = create_cipher(EVP_aes_256_gcm(), key->b, gcm->iv, false);
     if (run_gcm(ctx, gcm->aad, data, len) &&
         EVP_CIPHER_CTX_ctrl(ctx, EVP_CTRL_AEAD_SET_TAG, sizeof tag, tag) == 1)
         err = finish_gcm(ctx) ? FC_OK : FC_E_SIGNATURE;
-    end(ctx);
+    free_cipher(ctx);
     if (err != FC_OK && len > 0)
         fc_wipe(data, len);
     return err;

@@ -15,7 +15,7 @@ static const char *const alg_names[] = {
 };
 
 /* Fills `out`, at most 32 bytes, with the value number `index` of a seed. */
-static void expand(const struct fc_hash *seed, uint32_t index, uint8_t *out, size_t len)
+static void expand_seed(const struct fc_hash *seed, uint32_t index, uint8_t *out, size_t len)
 {
     uint8_t number[4];
     fc_put_be32(number, index);
@@ -35,10 +35,10 @@ void fc_jwe_secrets_derive(const uint8_t seed[32], struct fc_span plain,
                            struct fc_jwe_secrets *secrets)
 {
     struct fc_hash root = fc_hash2("fedcat.jwe.1", fc_span(seed, 32), plain);
-    expand(&root, 0, secrets->content_key.b, sizeof secrets->content_key.b);
-    expand(&root, 1, secrets->iv, sizeof secrets->iv);
-    expand(&root, 2, secrets->ephemeral.b, sizeof secrets->ephemeral.b);
-    expand(&root, 3, secrets->filler.b, sizeof secrets->filler.b);
+    expand_seed(&root, 0, secrets->content_key.b, sizeof secrets->content_key.b);
+    expand_seed(&root, 1, secrets->iv, sizeof secrets->iv);
+    expand_seed(&root, 2, secrets->ephemeral.b, sizeof secrets->ephemeral.b);
+    expand_seed(&root, 3, secrets->filler.b, sizeof secrets->filler.b);
     secrets->content_key_hash = hash_of(&secrets->content_key);
     fc_wipe(&root, sizeof root);
 }
@@ -91,6 +91,7 @@ static enum fc_err write_jwe(const struct fc_jwe_message *message, const struct 
     if (!header->failed && !encoded.failed)
         err = fc_jwa_encrypt(&message->secrets->content_key, &gcm, message->plain->data,
                              message->plain->len);
+
     if (err == FC_OK) {
         fc_buf_text(out, "{\"id\":\"");
         fc_buf_put(out, message->id);
@@ -142,8 +143,8 @@ static void hide_readers(const struct fc_hash *filler, struct fc_jwa_wrapped *re
     enum { HALF = sizeof recipients->b / 2 };
     size_t distinct = fc_sort_unique(recipients, count, sizeof *recipients, compare_wrapped);
     for (size_t i = distinct; i < slots; i++) {
-        expand(filler, (uint32_t)(2 * i), recipients[i].b, HALF);
-        expand(filler, (uint32_t)(2 * i + 1), recipients[i].b + HALF, HALF);
+        expand_seed(filler, (uint32_t)(2 * i), recipients[i].b, HALF);
+        expand_seed(filler, (uint32_t)(2 * i + 1), recipients[i].b + HALF, HALF);
     }
     qsort(recipients, slots, sizeof *recipients, compare_wrapped);
 }
@@ -163,6 +164,7 @@ enum fc_err fc_jwe_write_ecdh(const struct fc_jwe_message *message, const struct
             err = fc_jwa_wrap(kek.b, &secrets->content_key, &recipients[i]);
     }
     fc_wipe(&kek, sizeof kek);
+
     if (err == FC_OK) {
         struct fc_key epk = fc_box_key_public(&secrets->ephemeral);
         hide_readers(&secrets->filler, recipients, count, slots);
@@ -177,6 +179,7 @@ enum fc_err fc_jwe_write_ecdh(const struct fc_jwe_message *message, const struct
     return err;
 }
 
+/* Whether the value is an object with exactly `count` members. */
 static bool has_members(const struct fc_json_view *value, uint32_t count)
 {
     return value && value->kind == FC_JSON_OBJECT && value->count == count;
@@ -210,10 +213,12 @@ static bool read_parameters(const struct fc_json_view *header, enum fc_jwe_alg a
     if (alg == FC_JWE_A256KW)
         return fc_jwk_bytes_read(header, "kid", jwe->kid, sizeof jwe->kid);
     const struct fc_json_view *epk = fc_json_view_get(header, "epk");
+    /* Its members are kty, crv and x. */
     return has_members(epk, 3) && fc_jwk_x25519_read(epk, &jwe->epk);
 }
 
-/* Any further parameter, such as `zip`, `crit` or `apu`, could make another implementation read
+/* The header must have exactly four parameters: alg, enc, ckh (the content key's hash), and kid or
+ * epk. Any further one, such as `zip`, `crit` or `apu`, could make another implementation read
  * something else. */
 static enum fc_err read_header(enum fc_jwe_alg alg, struct fc_jwe *jwe)
 {
@@ -251,6 +256,7 @@ enum fc_err fc_jwe_parse(struct fc_span text, enum fc_jwe_alg alg, size_t recipi
     *jwe = (struct fc_jwe){0};
     if (text.len == 0 || text.len > FC_CONTENT_BYTES_MAX)
         return FC_E_FORMAT;
+    /* Exactly the six members that are read below. */
     enum fc_err err = read_object(&jwe->arena, text, 6, &top);
     if (err != FC_OK)
         return err;
@@ -298,8 +304,6 @@ void fc_jwe_plain_finish(struct fc_buf *plain)
     fc_buf_finish(plain);
 }
 
-/* -- jwk --------------------------------------------------------------------------------------- */
-
 void fc_jwk_bytes_write(const char *name, struct fc_span bytes, struct fc_buf *out)
 {
     fc_buf_text(out, "\"");
@@ -312,15 +316,15 @@ void fc_jwk_bytes_write(const char *name, struct fc_span bytes, struct fc_buf *o
 bool fc_jwk_bytes_read(const struct fc_json_view *object, const char *name, uint8_t *out,
                        size_t len)
 {
-    uint8_t room[64];
-    struct fc_buf bytes = {.data = room,
-                           .cap = sizeof room}; /* never grows: the length is checked */
-    assert(len <= sizeof room);
+    uint8_t buffer[64];
+    /* This never grows, because the base64url length is checked first. */
+    struct fc_buf bytes = {.data = buffer, .cap = sizeof buffer};
+    assert(len <= sizeof buffer);
     const struct fc_json_view *member = fc_json_view_get(object, name);
     if (!member || member->kind != FC_JSON_TEXT || member->text.len != (4 * len + 2) / 3 ||
         fc_base64url_decode(member->text, &bytes) != FC_OK)
         return false;
-    memcpy(out, room, len);
+    memcpy(out, buffer, len);
     return true;
 }
 

@@ -17,9 +17,10 @@ struct fc_jwe_secrets {
     struct fc_hash content_key_hash;
     uint8_t iv[FC_JWA_IV_BYTES];
     struct fc_box_key ephemeral;
-    struct fc_hash filler; /* the seed of the recipients that stand for nobody */
+    struct fc_hash filler; /* the seed of the dummy recipients */
 };
-/* They depend on the plaintext too, so a repeated seed does not repeat a key and its IV. */
+/* Derives the secrets from the seed and the plaintext, so that a repeated seed does not repeat a
+ * key and its IV. */
 void fc_jwe_secrets_derive(const uint8_t seed[32], struct fc_span plain,
                            struct fc_jwe_secrets *secrets);
 
@@ -28,13 +29,14 @@ struct fc_jwe_message {
     const struct fc_jwe_secrets *secrets;
     struct fc_buf *plain; /* overwritten by the ciphertext */
 };
-/* Both append the JWE, or nothing. FC_E_NOMEM. */
+/* Appends a JWE for one recipient with the key-encryption key `kek`. After FC_E_NOMEM, nothing has
+ * been appended. */
 FC_MUST_USE enum fc_err fc_jwe_write_a256kw(const struct fc_jwe_message *message,
                                             const uint8_t kek[FC_JWA_KEY_BYTES],
                                             const uint8_t kid[FC_JWE_KID_BYTES],
                                             struct fc_buf *out);
-/* Writes `slots` recipients, at least `count`, in an order that tells nothing. FC_E_ARG for a key
- * that is not valid. */
+/* Like fc_jwe_write_a256kw, for `count` public keys. Dummy recipients fill the list up to `slots`,
+ * and its order reveals nothing. Returns FC_E_ARG for a key that is not valid. */
 FC_MUST_USE enum fc_err fc_jwe_write_ecdh(const struct fc_jwe_message *message,
                                           const struct fc_key *readers, size_t count, size_t slots,
                                           struct fc_buf *out);
@@ -51,7 +53,7 @@ struct fc_jwe {
     struct fc_span ciphertext; /* still in base64url */
     struct fc_arena arena;
 };
-/* FC_E_FORMAT, FC_E_NOMEM. Call fc_jwe_finish in any case. */
+/* May return FC_E_FORMAT or FC_E_NOMEM. Call fc_jwe_finish in any case. */
 FC_MUST_USE enum fc_err fc_jwe_parse(struct fc_span text, enum fc_jwe_alg alg,
                                      size_t recipients_max, struct fc_jwe *jwe);
 void fc_jwe_finish(struct fc_jwe *jwe);
@@ -66,8 +68,6 @@ FC_MUST_USE enum fc_err fc_jwe_decrypt(const struct fc_jwe *jwe,
                                        const uint8_t kek[FC_JWA_KEY_BYTES], struct fc_buf *plain);
 /* Wipes and frees a buffer. */
 void fc_jwe_plain_finish(struct fc_buf *plain);
-
-/* X25519 public keys as JSON Web Keys (RFC 8037), and JSON members that hold base64url. */
 
 /* Appends `"name":"BASE64URL"`. */
 void fc_jwk_bytes_write(const char *name, struct fc_span bytes, struct fc_buf *out);

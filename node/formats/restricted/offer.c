@@ -23,7 +23,8 @@ static size_t padded_size(size_t len)
     return size < FC_RESTRICTED_DOCUMENT_BYTES_MAX ? size : LARGEST_BYTES;
 }
 
-/* It differs for every version of every offer, so nothing links the offers of a group. */
+/* The JWE's key id. It differs for every version of every offer, so nothing links the offers of a
+ * group. */
 static struct fc_sip128 kid_of(const struct fc_group_key *key,
                                const struct fc_hash *content_key_hash)
 {
@@ -110,9 +111,10 @@ enum fc_err fc_restricted_offer_seal(const struct fc_restricted_offer *offer,
 }
 
 /* Parses the JWE and finds the key that its `kid` names. */
-static enum fc_err identify(struct fc_span document, const struct fc_restricted_place *place,
-                            const struct fc_group_key *keys, size_t key_count, struct fc_jwe *jwe,
-                            size_t *key_index)
+static enum fc_err parse_and_find_key(struct fc_span document,
+                                      const struct fc_restricted_place *place,
+                                      const struct fc_group_key *keys, size_t key_count,
+                                      struct fc_jwe *jwe, size_t *key_index)
 {
     enum fc_err err = fc_plaintext_parse_jwe(document, place, FC_RESTRICTED_OFFER, jwe);
     if (err != FC_OK)
@@ -133,7 +135,7 @@ enum fc_err fc_restricted_offer_find_key(struct fc_span document,
                                          size_t *key_index)
 {
     struct fc_jwe jwe;
-    enum fc_err err = identify(document, place, keys, key_count, &jwe, key_index);
+    enum fc_err err = parse_and_find_key(document, place, keys, key_count, &jwe, key_index);
     fc_jwe_finish(&jwe);
     return err;
 }
@@ -145,7 +147,8 @@ enum fc_err fc_restricted_offer_open(struct fc_span document,
 {
     struct fc_jwe jwe;
     *opened = (struct fc_restricted_opened){0};
-    enum fc_err err = identify(document, place, keys, key_count, &jwe, &opened->key_index);
+    enum fc_err err =
+        parse_and_find_key(document, place, keys, key_count, &jwe, &opened->key_index);
     if (err == FC_OK) {
         err = fc_jwe_decrypt(&jwe, keys[opened->key_index].wrap, &opened->plain);
         if (err == FC_E_DENIED) /* its `kid` names this key */
