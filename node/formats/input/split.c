@@ -30,8 +30,8 @@ static void advance_position(struct splitter *splitter, const uint8_t *to)
         if (*splitter->at == '\n') {
             splitter->line++;
             splitter->column = 1;
-        } else {
-            splitter->column += (*splitter->at & 0xc0) != 0x80;
+        } else if ((*splitter->at & 0xc0) != 0x80) { /* not a UTF-8 continuation byte */
+            splitter->column++;
         }
     }
 }
@@ -92,13 +92,14 @@ struct graph {
 /* Whether all member names are keywords or IRIs; any other would need a context. */
 static bool is_expanded(const struct fc_json_view *node)
 {
-    bool expanded = fc_json_view_is_object(node) && !fc_json_view_get(node, "@context");
-    for (const struct fc_json_view *member = expanded ? node->first : NULL; member && expanded;
-         member = member->next) {
+    if (!fc_json_view_is_object(node) || fc_json_view_get(node, "@context"))
+        return false;
+    for (const struct fc_json_view *member = node->first; member; member = member->next) {
         const char *name = (const char *)member->name.data;
-        expanded = name[0] == '@' || strchr(name, ':');
+        if (name[0] != '@' && !strchr(name, ':'))
+            return false;
     }
-    return expanded;
+    return true;
 }
 
 static int by_id(const void *a, const void *b)
@@ -171,15 +172,17 @@ static int by_position(const void *a, const void *b)
 /* Joins a subject's nodes in their order; a single node needs no array. */
 static enum fc_err join_nodes(struct graph *graph, struct fc_buf *out)
 {
-    size_t bracket = graph->found_count > 1;
+    const bool needs_array = graph->found_count > 1;
     fc_buf_clear(out);
     qsort(graph->found, graph->found_count, sizeof(struct node *), by_position);
     for (size_t i = 0; i < graph->found_count; i++) {
-        fc_buf_append(out, i ? "," : "[", bracket);
+        if (needs_array)
+            fc_buf_append(out, i ? "," : "[", 1);
         fc_buf_append(out, graph->found[i]->text.data, graph->found[i]->text.len);
         graph->found[i]->emitted = true;
     }
-    fc_buf_append(out, "]", bracket);
+    if (needs_array)
+        fc_buf_append(out, "]", 1);
     return fc_buf_check(out);
 }
 
@@ -214,7 +217,7 @@ static enum fc_err emit_subjects(struct graph *graph, struct fc_span array,
     for (unsigned pass = 0; pass < 2; pass++) {
         for (size_t i = 0; i < graph->count && err == FC_OK; i++) {
             struct node *node = &graph->nodes[i];
-            if (!node->emitted && (pass || !node->referred))
+            if (!node->emitted && (pass == 1 || !node->referred))
                 err = emit_subject(graph, node, array, splitter);
         }
     }
@@ -253,6 +256,8 @@ static enum fc_err split_graph(struct fc_span array, struct splitter *splitter, 
     fc_arena_finish(&arena);
     return err;
 }
+
+/* -- arrays and concatenated values ------------------------------------------------------------ */
 
 static enum fc_err split_array(struct splitter *splitter, struct fc_span array)
 {
@@ -300,15 +305,18 @@ enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text)
     enum fc_err err = FC_OK;
     if (next == text.len ||
         !opens_container(text, next)) { /* a single value: keep the whole text */
-        return pos < text.len && text.data[pos] == '[' ? split_array(&splitter, text)
-                                                       : emit_document(&splitter, text.data, text);
+        if (pos < text.len && text.data[pos] == '[')
+            return split_array(&splitter, text);
+        return emit_document(&splitter, text.data, text);
     }
 
     while (err == FC_OK && pos < text.len) {
         size_t end = opens_container(text, pos) ? fc_elements_value_end(text, pos) : text.len;
         struct fc_span value = fc_span(text.data + pos, end - pos);
-        err = value.data[0] == '[' ? split_array(&splitter, value)
-                                   : emit_document(&splitter, value.data, value);
+        if (value.data[0] == '[')
+            err = split_array(&splitter, value);
+        else
+            err = emit_document(&splitter, value.data, value);
         pos = fc_elements_skip_blanks(text, end);
     }
     return err;
