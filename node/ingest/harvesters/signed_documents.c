@@ -10,15 +10,15 @@ enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, str
 {
     struct fc_document document = {0};
     struct fc_error fault = {0};
-    struct fc_buf hold = {0};
-    struct fc_span one;
+    struct fc_buf storage = {0};
+    struct fc_span content;
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     if (err == FC_OK)
-        err = fc_documents_single(bytes, &hold, &one, &fault);
+        err = fc_documents_single(bytes, &storage, &content, &fault);
     if (err == FC_OK)
-        err = fc_document_identify(one, &document, &fault);
+        err = fc_document_identify(content, &document, &fault);
     if (err == FC_OK)
-        err = fc_newest_put(catalogue->rdf, document.key, one);
+        err = fc_newest_put(catalogue->rdf, document.key, content);
     if (err == FC_E_JSON || err == FC_E_SUBJECT || err == FC_E_FORMAT ||
         (err == FC_E_BOUND && fault.text[0])) {
         const char *why = fault.text[0] ? fault.text : fc_err_text(err);
@@ -27,70 +27,72 @@ enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, str
         err = FC_OK;
     }
     fc_document_finish(&document);
-    fc_buf_finish(&hold);
+    fc_buf_finish(&storage);
     return err;
 }
 
 /* -- publishing -------------------------------------------------------------------------------- */
 
-struct running {
+struct publish_run {
     const struct fc_harvest *harvest;
     struct fc_harvest_counts *counts;
-    struct fc_harvest_keys given; /* the source's current keys */
+    struct fc_harvest_keys listed; /* the source's current keys */
     struct fc_batch *batch;
     uint64_t done;
 };
 
-static enum fc_err note_given(void *ctx, const char *key, struct fc_span bytes)
+static enum fc_err collect_key(void *ctx, const char *key, struct fc_span bytes)
 {
-    struct running *run = ctx;
+    struct publish_run *run = ctx;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     (void)bytes;
-    return fc_harvest_keys_add(&run->given, &key_hash);
+    return fc_harvest_keys_add(&run->listed, &key_hash);
 }
 
-static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
+/* Counts the source's entries in the feed, and records those that it no longer lists. */
+static enum fc_err check_feed_entry(void *ctx, const struct fc_message_entry *entry)
 {
-    struct running *run = ctx;
+    struct publish_run *run = ctx;
     const struct fc_hash *key_hash = &entry->entry.key_hash;
     if (!fc_harvest_keys_have(run->harvest->mine, key_hash))
         return FC_OK;
     run->counts->held++;
-    if (fc_harvest_keys_have(&run->given, key_hash))
+    if (fc_harvest_keys_have(&run->listed, key_hash))
         return FC_OK;
     run->counts->gone++;
     return fc_harvest_keys_add(run->harvest->absent, key_hash);
 }
 
 /* The document was counted when it entered the batch, but was not published. */
-static void tell(void *ctx, const char *key, const char *text)
+static void on_rejected(void *ctx, const char *key, const char *text)
 {
-    struct running *run = ctx;
+    struct publish_run *run = ctx;
     const struct fc_publisher *publisher = run->harvest->publisher;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf held = {0};
+    struct fc_buf existing = {0};
     run->harvest->fault(run->harvest->ctx, key, text); /* before the client reuses `text` */
     run->counts->failed++;
-    bool known = fc_held_content(publisher, &key_hash, &held) != FC_E_MISSING;
+    bool known = fc_held_content(publisher, &key_hash, &existing) != FC_E_MISSING;
     known ? run->counts->changed-- : run->counts->fresh--;
-    fc_buf_finish(&held);
+    fc_buf_finish(&existing);
 }
 
-static enum fc_err put(void *ctx, const char *key, struct fc_span bytes)
+static enum fc_err publish_document(void *ctx, const char *key, struct fc_span bytes)
 {
-    struct running *run = ctx;
+    struct publish_run *run = ctx;
     const struct fc_harvest *harvest = run->harvest;
     const struct fc_publisher *publisher = harvest->publisher;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf held = {0};
-    fc_report_step(&publisher->reporter, ++run->done, run->given.count);
+    struct fc_buf existing = {0};
+    fc_report_step(&publisher->reporter, ++run->done, run->listed.count);
     if (fc_harvest_keys_have(harvest->others, &key_hash)) {
         run->counts->elsewhere++;
         return FC_OK;
     }
-    enum fc_err err = fc_held_content(publisher, &key_hash, &held);
-    bool known = err == FC_OK, same = known && fc_span_eq(fc_buf_span(&held), bytes);
-    fc_buf_finish(&held);
+
+    enum fc_err err = fc_held_content(publisher, &key_hash, &existing);
+    bool known = err == FC_OK, same = known && fc_span_eq(fc_buf_span(&existing), bytes);
+    fc_buf_finish(&existing);
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         return err;
     *(same ? &run->counts->unchanged : known ? &run->counts->changed : &run->counts->fresh) += 1;
@@ -100,15 +102,15 @@ static enum fc_err put(void *ctx, const char *key, struct fc_span bytes)
     return err == FC_OK && harvest->now ? fc_harvest_keys_add(harvest->now, &key_hash) : err;
 }
 
-static enum fc_err put_all(struct running *run, const struct fc_rdf *rdf)
+static enum fc_err publish_all(struct publish_run *run, const struct fc_rdf *rdf)
 {
     const struct fc_batch_config config = {.ops_max = run->harvest->publisher->ops_max,
                                            .publisher = run->harvest->publisher,
                                            .ctx = run,
-                                           .fault = tell};
+                                           .fault = on_rejected};
     enum fc_err err = fc_batch_create(&config, &run->batch);
     if (err == FC_OK)
-        err = fc_newest_each(rdf, run, put);
+        err = fc_newest_each(rdf, run, publish_document);
     if (err == FC_OK)
         err = fc_batch_flush(run->batch);
     fc_batch_destroy(run->batch);
@@ -116,7 +118,7 @@ static enum fc_err put_all(struct running *run, const struct fc_rdf *rdf)
 }
 
 /* Absent entries belong to this source until they are deleted. */
-static enum fc_err note_kept(struct running *run)
+static enum fc_err keep_earlier_keys(struct publish_run *run)
 {
     const struct fc_harvest *harvest = run->harvest;
     enum fc_err err = FC_OK;
@@ -130,20 +132,20 @@ static enum fc_err note_kept(struct running *run)
 enum fc_err fc_signed_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
                           struct fc_harvest_counts *counts)
 {
-    struct running run = {.harvest = harvest, .counts = counts};
+    struct publish_run run = {.harvest = harvest, .counts = counts};
     const struct fc_publisher *publisher = harvest->publisher;
     *counts = (struct fc_harvest_counts){0};
-    enum fc_err err = fc_newest_each(rdf, &run, note_given);
-    fc_harvest_keys_sort(&run.given);
+    enum fc_err err = fc_newest_each(rdf, &run, collect_key);
+    fc_harvest_keys_sort(&run.listed);
     if (err == FC_OK)
-        err = fc_held_entries(publisher, look_at, &run);
+        err = fc_held_entries(publisher, check_feed_entry, &run);
     if (err == FC_E_MISSING) /* nothing was published yet */
         err = FC_OK;
     fc_harvest_keys_sort(harvest->absent);
     if (err == FC_OK)
-        err = put_all(&run, rdf);
+        err = publish_all(&run, rdf);
     if (err == FC_OK)
-        err = note_kept(&run);
-    free(run.given.list);
+        err = keep_earlier_keys(&run);
+    free(run.listed.list);
     return err;
 }

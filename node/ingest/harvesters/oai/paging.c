@@ -8,14 +8,14 @@
 #include "store/util/url.h"
 
 enum { DAY_MS = 24 * 60 * 60 * 1000 };
-/* In place of the spare formats of a ListSets request: the set had no records. */
+/* A ListSets request carries this in place of its fallback formats if the set had no records. */
 static const char empty_set[] = "empty";
 
-struct planning {
+struct planner {
     struct fc_oai_step *step;
-    struct fc_oai_request next;
+    struct fc_oai_request next; /* the state for the next request */
     struct fc_catalogue sample; /* records, while the format is on trial */
-    uint64_t live;
+    uint64_t live_records;
     struct fc_error *fault;
 };
 
@@ -24,93 +24,94 @@ static bool has_error(const struct fc_oai_step *step, const char *code)
     return strcmp(step->answer.error, code) == 0;
 }
 
-static enum fc_err refuse(struct planning *p, const char *why)
+static enum fc_err refuse(struct planner *planner, const char *why)
 {
-    return fc_error_set(p->fault, FC_E_FORMAT, "%s", why);
+    return fc_error_set(planner->fault, FC_E_FORMAT, "%s", why);
 }
 
-static enum fc_err report_error(struct planning *p)
+static enum fc_err report_error(struct planner *planner)
 {
-    const struct fc_oai_response *answer = &p->step->answer;
-    const struct fc_oai_request *request = &p->step->request;
-    bool stale = has_error(p->step, "badResumptionToken");
-    bool set = !stale && p->step->set[0] && fc_oai_request_is(request, "ListRecords");
-    return fc_error_set(p->fault, stale ? FC_E_STALE : FC_E_FORMAT,
-                        "the repository reports %s%s%s%s%s%s", answer->error,
-                        set ? " for the set " : "", set ? p->step->set : "",
-                        answer->reason[0] ? ": " : "", answer->reason,
+    const struct fc_oai_response *response = &planner->step->answer;
+    const struct fc_oai_request *request = &planner->step->request;
+    bool stale = has_error(planner->step, "badResumptionToken");
+    bool set = !stale && planner->step->set[0] && fc_oai_request_is(request, "ListRecords");
+    return fc_error_set(planner->fault, stale ? FC_E_STALE : FC_E_FORMAT,
+                        "the repository reports %s%s%s%s%s%s", response->error,
+                        set ? " for the set " : "", set ? planner->step->set : "",
+                        response->reason[0] ? ": " : "", response->reason,
                         stale ? "; the next harvest restarts from the beginning" : "");
 }
 
-static enum fc_err ask(struct planning *p, const char *verb, const char *token)
+static enum fc_err request_next(struct planner *planner, const char *verb, const char *token)
 {
-    return fc_oai_request_url(&p->next, verb, token, p->step->next)
+    return fc_oai_request_url(&planner->next, verb, token, planner->step->next)
                ? FC_OK
-               : refuse(p, "the URL of its next page is too long");
+               : refuse(planner, "the URL of its next page is too long");
 }
 
 /* -- formats ----------------------------------------------------------------------------------- */
 
-static enum fc_err try_next_format(struct planning *p)
+static enum fc_err try_next_format(struct planner *planner)
 {
-    char *spares = p->next.spares;
+    char *spares = planner->next.spares;
     size_t len = strcspn(spares, ";");
-    fc_rdf_format(p->next.format, sizeof p->next.format, "%.*s", (int)len, spares);
+    fc_rdf_format(planner->next.format, sizeof planner->next.format, "%.*s", (int)len, spares);
     len += spares[len] == ';';
     memmove(spares, spares + len, strlen(spares + len) + 1);
-    p->next.next[0] = 0;
-    return ask(p, "ListRecords", "");
+    planner->next.next[0] = 0;
+    return request_next(planner, "ListRecords", "");
 }
 
 /* Dublin Core is mandatory, so it is tried even if it is not listed. */
-static enum fc_err choose_format(struct planning *p)
+static enum fc_err choose_format(struct planner *planner)
 {
     for (size_t i = 0; i <= FC_OAI_DUBLIN_CORE; i++) {
-        const char *prefix = i < FC_OAI_DUBLIN_CORE ? p->step->answer.formats[i] : "oai_dc";
-        size_t len = strlen(p->next.spares);
-        if (prefix[0] && len + strlen(prefix) + sizeof ";;oai_dc" <= sizeof p->next.spares) {
-            fc_rdf_format(p->next.spares + len, sizeof p->next.spares - len, "%s%s",
+        const char *prefix = i < FC_OAI_DUBLIN_CORE ? planner->step->answer.formats[i] : "oai_dc";
+        size_t len = strlen(planner->next.spares);
+        if (prefix[0] && len + strlen(prefix) + sizeof ";;oai_dc" <= sizeof planner->next.spares) {
+            fc_rdf_format(planner->next.spares + len, sizeof planner->next.spares - len, "%s%s",
                           len > 0 ? ";" : "", prefix);
         }
     }
-    return try_next_format(p);
+    return try_next_format(planner);
 }
 
-static enum fc_err take_sample(void *ctx, const struct fc_oai_record *record)
+static enum fc_err add_to_sample(void *ctx, const struct fc_oai_record *record)
 {
-    struct planning *p = ctx;
-    p->live += !record->deleted;
+    struct planner *planner = ctx;
+    planner->live_records += !record->deleted;
     return record->metadata.len > 0
-               ? fc_oai_record_add(&p->sample, "urn:fedcat:sample", "", record->metadata)
+               ? fc_oai_record_add(&planner->sample, "urn:fedcat:sample", "", record->metadata)
                : FC_OK;
 }
 
-/* RDF names its own datasets, so another format means other keys: an error, which may pass, is no
- * reason to give it up. Records without a dataset are, as in EPrints. */
-static enum fc_err judge_format(struct planning *p, bool *useless)
+/* Sets `*useless` if the next format should be tried. RDF names its own datasets, so changing from
+ * it changes the keys. It is therefore not given up after an error, which may be temporary, but
+ * only if its records have no dataset, as in EPrints. */
+static enum fc_err assess_format(struct planner *planner, bool *useless)
 {
-    const struct fc_oai_step *step = p->step;
+    const struct fc_oai_step *step = planner->step;
     bool rdf = fc_oai_format_of(step->request.format, "") <= FC_OAI_RDF;
-    if (p->live == 0) {
+    if (planner->live_records == 0) {
         *useless =
             !rdf && step->answer.records == 0 &&
             fc_oai_parameter(step->request.url, "resumptionToken").len == 0 &&
             (has_error(step, "cannotDisseminateFormat") || has_error(step, "noRecordsMatch"));
         return FC_OK;
     }
-    enum fc_err err = fc_catalogue_close(&p->sample);
-    *useless = err == FC_OK && fc_dcat_count(p->sample.rdf) == 0;
+    enum fc_err err = fc_catalogue_close(&planner->sample);
+    *useless = err == FC_OK && fc_dcat_count(planner->sample.rdf) == 0;
     if (!*useless)
-        p->next.spares[0] = 0;
+        planner->next.spares[0] = 0;
     return err;
 }
 
 /* -- sets -------------------------------------------------------------------------------------- */
 
 /* Servers answer an unknown set like an empty one, or ignore it. */
-static void verify_set(struct planning *p)
+static void verify_set(struct planner *planner)
 {
-    struct fc_oai_step *step = p->step;
+    struct fc_oai_step *step = planner->step;
     struct fc_oai_request request = {.url = step->request.url};
     memcpy(request.selection, step->request.selection, sizeof request.selection);
     if (step->answer.records == 0)
@@ -119,36 +120,37 @@ static void verify_set(struct planning *p)
         (void)fc_oai_request_url(&request, "ListSets", "", step->sets);
 }
 
-static enum fc_err follow_sets(struct planning *p)
+static enum fc_err follow_sets(struct planner *planner)
 {
-    struct fc_oai_step *step = p->step;
+    struct fc_oai_step *step = planner->step;
     if (step->answer.has_set || (step->answer.error[0] && !has_error(step, "noSetHierarchy")))
         return FC_OK;
     if (step->answer.token[0])
-        return ask(p, "ListSets", step->answer.token);
+        return request_next(planner, "ListSets", step->answer.token);
     if (strcmp(step->request.spares, empty_set) != 0) {
         step->set_unlisted = true;
         return FC_OK;
     }
-    return fc_error_set(p->fault, FC_E_FORMAT,
+    return fc_error_set(planner->fault, FC_E_FORMAT,
                         "the repository has no set \"%s\": fedcat source check lists its sets",
                         step->set);
 }
 
 /* -- records ----------------------------------------------------------------------------------- */
 
-/* Repeats a refused request in the form that some servers want. */
-static enum fc_err rephrase(struct planning *p, struct fc_span token)
+/* Repeats a refused request in the form that some servers want: a token with all the other
+ * arguments, or a day with a time. Each form is tried once. */
+static enum fc_err rephrase(struct planner *planner, struct fc_span token)
 {
     struct fc_buf decoded = {0};
-    if (token.len > 0 ? p->next.repeats : p->next.seconds || !p->next.from[0])
-        return report_error(p);
-    p->next.repeats |= token.len > 0;
-    p->next.seconds |= token.len == 0;
+    if (token.len > 0 ? planner->next.repeats : planner->next.seconds || !planner->next.from[0])
+        return report_error(planner);
+    planner->next.repeats |= token.len > 0;
+    planner->next.seconds |= token.len == 0;
     enum fc_err err = fc_percent_decode(token, false, &decoded);
     fc_buf_append(&decoded, "", 1);
     err = err == FC_OK ? fc_buf_check(&decoded) : err;
-    err = err == FC_OK ? ask(p, "ListRecords", (const char *)decoded.data) : err;
+    err = err == FC_OK ? request_next(planner, "ListRecords", (const char *)decoded.data) : err;
     fc_buf_finish(&decoded);
     return err;
 }
@@ -169,80 +171,84 @@ static bool is_past(const struct fc_oai_request *request)
 }
 
 /* Asks for the next page of the list, and at its end for the changes since it began. */
-static enum fc_err follow_list(struct planning *p, bool continued)
+static enum fc_err follow_list(struct planner *planner, bool continued)
 {
-    struct fc_oai_step *step = p->step;
-    const struct fc_oai_response *answer = &step->answer;
+    struct fc_oai_step *step = planner->step;
+    const struct fc_oai_response *response = &step->answer;
     /* Some servers end a list with CSW's nextRecord="0". */
-    bool ended = !answer->token[0] ||
-                 (strcmp(answer->token, "0") == 0 &&
-                  (p->next.repeats || (answer->total > 0 && answer->records >= answer->total)));
-    if (!p->next.next[0])
-        day_before(answer->date, p->next.next);
+    bool ended =
+        !response->token[0] ||
+        (strcmp(response->token, "0") == 0 &&
+         (planner->next.repeats || (response->total > 0 && response->records >= response->total)));
+
+    if (!planner->next.next[0])
+        day_before(response->date, planner->next.next);
     step->counts = true;
-    step->final = is_past(&p->next) && (continued || answer->records > 0);
+    step->final = is_past(&planner->next) && (continued || response->records > 0);
     if (!ended) {
-        enum fc_err err = ask(p, "ListRecords", answer->token);
+        enum fc_err err = request_next(planner, "ListRecords", response->token);
         return err == FC_OK && strcmp(step->next, step->request.url) == 0
-                   ? refuse(p,
+                   ? refuse(planner,
                             "the repository repeats its resumption token, so its list has no end")
                    : err;
     }
-    if (!p->next.history || !p->next.next[0] || (!continued && answer->records == 0))
+
+    if (!planner->next.history || !planner->next.next[0] || (!continued && response->records == 0))
         return FC_OK;
-    memcpy(p->next.from, p->next.next, sizeof p->next.from);
-    p->next.next[0] = p->next.spares[0] = 0;
-    return ask(p, "ListRecords", "");
+    memcpy(planner->next.from, planner->next.next, sizeof planner->next.from);
+    planner->next.next[0] = planner->next.spares[0] = 0;
+    return request_next(planner, "ListRecords", "");
 }
 
-static enum fc_err follow_records(struct planning *p)
+static enum fc_err follow_records(struct planner *planner)
 {
-    struct fc_oai_step *step = p->step;
+    struct fc_oai_step *step = planner->step;
     struct fc_span token = fc_oai_parameter(step->request.url, "resumptionToken");
     bool useless = false;
-    enum fc_err err = step->request.spares[0] ? judge_format(p, &useless) : FC_OK;
+    enum fc_err err = step->request.spares[0] ? assess_format(planner, &useless) : FC_OK;
     if (err != FC_OK || useless) {
-        step->final = step->request.history && p->live > 0;
-        return err == FC_OK ? try_next_format(p) : err;
+        step->final = step->request.history && planner->live_records > 0;
+        return err == FC_OK ? try_next_format(planner) : err;
     }
+
     if (has_error(step, "badArgument")) {
         step->final = token.len > 0 && is_past(&step->request);
-        return rephrase(p, token);
+        return rephrase(planner, token);
     }
     if (step->answer.error[0] && !has_error(step, "noRecordsMatch"))
-        return report_error(p);
+        return report_error(planner);
     if (!step->answer.error[0] && strcmp(step->answer.verb, "ListRecords") != 0)
-        return refuse(p, "the response has neither a list of records nor an error");
+        return refuse(planner, "the response has neither a list of records nor an error");
     if (token.len == 0 && !step->request.from[0])
-        verify_set(p);
-    return follow_list(p, token.len > 0);
+        verify_set(planner);
+    return follow_list(planner, token.len > 0);
 }
 
 /* -- any response ------------------------------------------------------------------------------ */
 
-static enum fc_err plan(struct planning *p)
+static enum fc_err plan_next_request(struct planner *planner)
 {
-    struct fc_oai_step *step = p->step;
+    struct fc_oai_step *step = planner->step;
     const struct fc_oai_request *request = &step->request;
     if (request->first && step->answer.records > 0 &&
         fc_oai_parameter(request->url, "verb").len == 0) {
-        return follow_list(p, false); /* a saved response */
+        return follow_list(planner, false); /* a saved response */
     }
     if (request->first && strcmp(step->answer.verb, "Identify") != 0)
-        return ask(p, "Identify", "");
+        return request_next(planner, "Identify", "");
     if (fc_oai_request_is(request, "ListRecords") && !request->first)
-        return follow_records(p);
+        return follow_records(planner);
     if (fc_oai_request_is(request, "ListSets"))
-        return follow_sets(p);
+        return follow_sets(planner);
     if (step->answer.error[0])
-        return report_error(p);
+        return report_error(planner);
     if (fc_oai_request_is(request, "ListMetadataFormats"))
-        return choose_format(p);
+        return choose_format(planner);
     /* Changes move records out of a range of dates without notice. */
-    p->next.history = strcmp(step->answer.deleted, "persistent") == 0 &&
-                      fc_oai_parameter(request->selection, "from").len == 0 &&
-                      fc_oai_parameter(request->selection, "until").len == 0;
-    return ask(p, request->format[0] ? "ListRecords" : "ListMetadataFormats", "");
+    planner->next.history = strcmp(step->answer.deleted, "persistent") == 0 &&
+                            fc_oai_parameter(request->selection, "from").len == 0 &&
+                            fc_oai_parameter(request->selection, "until").len == 0;
+    return request_next(planner, request->format[0] ? "ListRecords" : "ListMetadataFormats", "");
 }
 
 static void decode_set(struct fc_oai_step *step)
@@ -258,9 +264,9 @@ static void decode_set(struct fc_oai_step *step)
 enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step,
                         struct fc_error *fault)
 {
-    struct planning p = {.step = step, .fault = fault};
-    struct fc_rdf_diagnostics odds = {0};
-    struct fc_error found = {0};
+    struct planner planner = {.step = step, .fault = fault};
+    struct fc_rdf_diagnostics diagnostics = {0};
+    struct fc_error parse_error = {0};
     memset(step, 0, sizeof *step);
     if (!fc_oai_is_answer(page->body)) {
         return fc_error_set(
@@ -268,20 +274,21 @@ enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *s
             "the server sent %s instead of an OAI-PMH response: is it under maintenance?",
             strstr(page->type, "html") ? "a web page" : "something else");
     }
+
     fc_oai_request_read(page->url, &step->request);
     decode_set(step);
-    p.next = step->request;
+    planner.next = step->request;
     step->answer.wanted_set = step->set;
-    step->answer.ctx = &p;
-    step->answer.record = step->request.spares[0] ? take_sample : NULL;
-    enum fc_err err = fc_oai_response_read(page->body, &step->answer, &odds, &found);
+    step->answer.ctx = &planner;
+    step->answer.record = step->request.spares[0] ? add_to_sample : NULL;
+    enum fc_err err = fc_oai_response_read(page->body, &step->answer, &diagnostics, &parse_error);
     if (err == FC_E_FORMAT) {
-        fc_error_set(fault, err, "not a valid OAI-PMH response: line %u: %s", found.line,
-                     found.text);
+        fc_error_set(fault, err, "not a valid OAI-PMH response: line %u: %s", parse_error.line,
+                     parse_error.text);
     }
-    err = err == FC_OK ? plan(&p) : err;
+    err = err == FC_OK ? plan_next_request(&planner) : err;
     step->answer.ctx = NULL;
-    fc_rdf_diagnostics_finish(&odds);
-    fc_catalogue_finish(&p.sample);
+    fc_rdf_diagnostics_finish(&diagnostics);
+    fc_catalogue_finish(&planner.sample);
     return err;
 }

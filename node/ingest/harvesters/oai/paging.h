@@ -19,7 +19,8 @@ struct fc_oai_step { /* a response, and what follows from it */
     bool final;                       /* it need not be requested again */
     bool set_unlisted;                /* the set has records, but ListSets lacks it */
 };
-/* FC_E_FORMAT, and FC_E_STALE for an expired token, with a message in `fault`; FC_E_NOMEM. */
+/* Parses a response and decides what to request next. Fails with FC_E_FORMAT, or FC_E_STALE for an
+ * expired token, each with a message in `fault`; or with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step,
                                     struct fc_error *fault);
 

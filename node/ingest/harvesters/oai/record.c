@@ -10,13 +10,15 @@
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 
+/* Whether the root element has this name, with any prefix. `metadata` starts with its '<'. */
 static bool has_root(struct fc_span metadata, const char *name)
 {
-    size_t from = 1, to = 1;
-    for (; to < metadata.len && !memchr(" \t\r\n/>", metadata.data[to], 6); to++)
-        from = metadata.data[to] == ':' ? to + 1 : from;
+    size_t name_start = 1, name_end = 1;
+    for (; name_end < metadata.len && !memchr(" \t\r\n/>", metadata.data[name_end], 6); name_end++)
+        name_start = metadata.data[name_end] == ':' ? name_end + 1 : name_start;
     return metadata.len > 0 &&
-           fc_span_eq(fc_span(metadata.data + from, to - from), fc_span_str(name));
+           fc_span_eq(fc_span(metadata.data + name_start, name_end - name_start),
+                      fc_span_str(name));
 }
 
 /* Checks the root element first, because unused RDF namespace declarations are common. */
@@ -47,10 +49,10 @@ void fc_oai_record_skip(struct fc_catalogue *catalogue, const char *key, const c
 static void list_entries(struct fc_inventory *inventory, const char *key, const struct fc_rdf *rdf)
 {
     size_t count, before = inventory->records.count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     for (size_t i = 0; i < count; i++) {
-        const struct fc_rdf_term subject = fc_rdf_term(rdf, all[i].s);
-        if ((i == 0 || all[i].s != all[i - 1].s) && subject.kind == FC_RDF_IRI &&
+        const struct fc_rdf_term subject = fc_rdf_term(rdf, triples[i].s);
+        if ((i == 0 || triples[i].s != triples[i - 1].s) && subject.kind == FC_RDF_IRI &&
             fc_dcat_has(rdf, (const char *)subject.text.data))
             fc_inventory_record(inventory, key, (const char *)subject.text.data);
     }

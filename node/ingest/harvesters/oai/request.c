@@ -9,9 +9,9 @@
 struct fc_span fc_oai_parameter(const char *url, const char *name)
 {
     struct fc_span query = url[0] == '&' ? fc_span_str(url) : fc_url_query(url);
-    for (struct fc_url_parameter it; fc_url_next_parameter(&query, &it);)
-        if (it.value.data && fc_ascii_eq(it.name, name))
-            return it.value;
+    for (struct fc_url_parameter parameter; fc_url_next_parameter(&query, &parameter);)
+        if (parameter.value.data && fc_ascii_eq(parameter.name, name))
+            return parameter.value;
     return fc_span("", 0);
 }
 
@@ -50,7 +50,7 @@ static void read_operator_url(struct fc_oai_request *request)
 
 void fc_oai_request_read(const char *url, struct fc_oai_request *request)
 {
-    char habits[4] = "";
+    char quirks[4] = "";
     const struct {
         char *out;
         size_t size;
@@ -58,38 +58,40 @@ void fc_oai_request_read(const char *url, struct fc_oai_request *request)
                   {request->next, sizeof request->next},
                   {request->from, sizeof request->from},
                   {request->selection, sizeof request->selection},
-                  {habits, sizeof habits},
+                  {quirks, sizeof quirks},
                   {request->spares, sizeof request->spares}};
-    const char *mark = url + strcspn(url, "#");
+
+    const char *fragment = url + strcspn(url, "#");
     memset(request, 0, sizeof *request);
     request->url = url;
-    request->history = fc_ascii_begins(fc_span_str(mark), "#history,");
-    if (!request->history && !fc_ascii_begins(fc_span_str(mark), "#whole,")) {
+    request->history = fc_ascii_begins(fc_span_str(fragment), "#history,");
+    if (!request->history && !fc_ascii_begins(fc_span_str(fragment), "#whole,")) {
         read_operator_url(request);
         return;
     }
-    mark = strchr(mark, ',');
-    for (size_t i = 0; mark && i < sizeof fields / sizeof fields[0]; i++) {
-        size_t len = strcspn(mark + 1, ",");
+
+    fragment = strchr(fragment, ',');
+    for (size_t i = 0; fragment && i < sizeof fields / sizeof fields[0]; i++) {
+        size_t len = strcspn(fragment + 1, ",");
         if (len < fields[i].size)
-            memcpy(fields[i].out, mark + 1, len); /* the rest is zero */
-        mark = strchr(mark + 1, ',');
+            memcpy(fields[i].out, fragment + 1, len); /* the rest is zero */
+        fragment = strchr(fragment + 1, ',');
     }
-    request->repeats = strchr(habits, 'r') != NULL;
-    request->seconds = strchr(habits, 's') != NULL;
+    request->repeats = strchr(quirks, 'r') != NULL;
+    request->seconds = strchr(quirks, 's') != NULL;
 }
 
 /* Writes the URL without the protocol's own arguments, and then the verb. */
 static void put_base(struct fc_buf *out, const char *url, const char *verb)
 {
-    static const char *const own[] = {"verb",  "metadataPrefix",  "set",        "from",
-                                      "until", "resumptionToken", "identifier", NULL};
+    static const char *const protocol_arguments[] = {
+        "verb", "metadataPrefix", "set", "from", "until", "resumptionToken", "identifier", NULL};
     struct fc_span query = fc_url_query(url);
     fc_buf_append(out, url, (size_t)((const char *)query.data - url));
     fc_buf_text(out, "?");
-    for (struct fc_url_parameter it; fc_url_next_parameter(&query, &it);) {
-        if (!it.value.data || !fc_ascii_is_one_of(it.name, own)) {
-            fc_buf_append(out, it.whole.data, it.whole.len);
+    for (struct fc_url_parameter parameter; fc_url_next_parameter(&query, &parameter);) {
+        if (!parameter.value.data || !fc_ascii_is_one_of(parameter.name, protocol_arguments)) {
+            fc_buf_append(out, parameter.whole.data, parameter.whole.len);
             fc_buf_text(out, "&");
         }
     }
@@ -112,12 +114,12 @@ static void put_list_arguments(struct fc_buf *out, const struct fc_oai_request *
 /* The last three fields are optional, so that the stored pages of a plain list keep their URLs. */
 static void put_state(struct fc_buf *out, const struct fc_oai_request *request)
 {
-    static const char *const habits[2][2] = {{"", "s"}, {"r", "rs"}};
+    static const char *const quirks[2][2] = {{"", "s"}, {"r", "rs"}};
     const char *fields[] = {request->format,
                             request->next,
                             request->from,
                             request->selection,
-                            habits[request->repeats][request->seconds],
+                            quirks[request->repeats][request->seconds],
                             request->spares};
     size_t count = fields[3][0] || fields[4][0] || fields[5][0] ? 6 : 3;
     fc_buf_text(out, request->history ? "#history" : "#whole");

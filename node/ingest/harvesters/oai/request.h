@@ -1,5 +1,10 @@
 /* OAI-PMH requests. The crawler knows a page only by its URL, so what later requests need is kept
- * in the fragment, which is not sent: #history|whole,format,next,from[,selection,habits,spares] */
+ * in the fragment, which is not sent:
+ *
+ * #history|whole,FORMAT,NEXT_FROM,FROM[,SELECTION,QUIRKS,FALLBACK_FORMATS]
+ *
+ * QUIRKS has "r" if the server wants its arguments repeated, and "s" if it wants a time in
+ * seconds. */
 #ifndef FC_NODE_INGEST_HARVESTERS_OAI_REQUEST_H
 #define FC_NODE_INGEST_HARVESTERS_OAI_REQUEST_H
 

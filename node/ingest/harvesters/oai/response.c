@@ -16,20 +16,23 @@ struct declaration { /* a namespace declared by an enclosing element */
     char *text; /* xmlns:dc="..." with a leading space */
     size_t name_len;
 };
-struct reading {
-    struct fc_oai_response *answer;
+/* `depth` is 1 in the root element, 2 in the verb's, 3 in an item such as a record, and 4 in its
+ * header or metadata. */
+struct parser {
+    struct fc_oai_response *response;
     unsigned depth;
     struct declaration *declared;
     size_t declared_count, declared_cap;
     struct fc_buf text; /* of the current element */
     struct fc_error *fault;
     uint64_t delivered; /* records that an earlier attempt passed on */
-    char prefix[FC_OAI_TEXT_BYTES], space[FC_OAI_TEXT_BYTES]; /* the current format */
-    char spec[FC_OAI_TOKEN_BYTES], name[FC_OAI_TOKEN_BYTES];  /* the current set */
+    char prefix[FC_OAI_TEXT_BYTES], namespace_iri[FC_OAI_TEXT_BYTES]; /* the current format */
+    char spec[FC_OAI_TOKEN_BYTES], name[FC_OAI_TOKEN_BYTES];          /* the current set */
     /* The current record. */
     char malformed[FC_OAI_TEXT_BYTES];
+    /* Whether its header or its metadata element is open, and whether it is deleted. */
     bool header, metadata, deleted;
-    bool naming; /* in the element that stands in for a missing identifier */
+    bool in_fallback_id; /* in the element that stands in for a missing identifier */
     char id[FC_OAI_TOKEN_BYTES];
     struct fc_buf document;
     unsigned roots;               /* elements in its metadata */
@@ -37,7 +40,8 @@ struct reading {
     const uint8_t *document_rest; /* just after the root's start tag */
 };
 
-static void copy(char *out, size_t size, struct fc_span text)
+/* Copies the text without surrounding blanks, or "" if it does not fit. */
+static void copy_trimmed(char *out, size_t size, struct fc_span text)
 {
     text = fc_ascii_strip(text);
     size_t len = text.len < size ? text.len : 0;
@@ -47,234 +51,247 @@ static void copy(char *out, size_t size, struct fc_span text)
 
 /* -- a record's metadata as a document --------------------------------------------------------- */
 
-static enum fc_err declare(struct reading *r, const char **attributes)
+static enum fc_err push_namespaces(struct parser *parser, const char **attributes)
 {
     for (; attributes[0] && attributes[1]; attributes += 2) {
-        struct declaration one = {r->depth, NULL, strlen(attributes[0])};
+        struct declaration declaration = {parser->depth, NULL, strlen(attributes[0])};
         if (strncmp(attributes[0], "xmlns", 5) != 0 || strpbrk(attributes[1], "\"<&"))
             continue;
-        if (!fc_list_room(r->declared, r->declared_count, r->declared_cap) ||
-            asprintf(&one.text, " %s=\"%s\"", attributes[0], attributes[1]) < 0)
+        if (!fc_list_room(parser->declared, parser->declared_count, parser->declared_cap) ||
+            asprintf(&declaration.text, " %s=\"%s\"", attributes[0], attributes[1]) < 0)
             return FC_E_NOMEM;
-        r->declared[r->declared_count++] = one;
+        parser->declared[parser->declared_count++] = declaration;
     }
     return FC_OK;
 }
 
-static void leave(struct reading *r)
+static void pop_namespaces(struct parser *parser)
 {
-    while (r->declared_count > 0 && r->declared[r->declared_count - 1].depth == r->depth)
-        free(r->declared[--r->declared_count].text);
+    while (parser->declared_count > 0 &&
+           parser->declared[parser->declared_count - 1].depth == parser->depth)
+        free(parser->declared[--parser->declared_count].text);
 }
 
 /* Whether an inner declaration shadows this one. */
-static bool is_hidden(const struct reading *r, size_t index, const char **attributes)
+static bool is_shadowed(const struct parser *parser, size_t index, const char **attributes)
 {
-    const struct declaration *one = &r->declared[index];
+    const struct declaration *declaration = &parser->declared[index];
     for (; attributes[0] && attributes[1]; attributes += 2)
-        if (strlen(attributes[0]) == one->name_len &&
-            memcmp(attributes[0], one->text + 1, one->name_len) == 0)
+        if (strlen(attributes[0]) == declaration->name_len &&
+            memcmp(attributes[0], declaration->text + 1, declaration->name_len) == 0)
             return true;
-    for (size_t i = index + 1; i < r->declared_count; i++)
-        if (r->declared[i].name_len == one->name_len &&
-            memcmp(r->declared[i].text, one->text, one->name_len + 1) == 0)
+    for (size_t i = index + 1; i < parser->declared_count; i++)
+        if (parser->declared[i].name_len == declaration->name_len &&
+            memcmp(parser->declared[i].text, declaration->text, declaration->name_len + 1) == 0)
             return true;
     return false;
 }
 
 /* Writes the root element with the namespace declarations that it inherits. */
-static enum fc_err begin_document(struct reading *r, const char **attributes, struct fc_span tag)
+static enum fc_err begin_document(struct parser *parser, const char **attributes,
+                                  struct fc_span tag)
 {
     size_t end = tag.len > 0 ? tag.len - 1 : 0;
     end -= end > 0 && tag.data[end - 1] == '/';
-    r->roots++;
-    fc_buf_append(&r->document, tag.data, end);
-    for (size_t i = 0; i < r->declared_count; i++)
-        if (!is_hidden(r, i, attributes))
-            fc_buf_append(&r->document, r->declared[i].text, strlen(r->declared[i].text));
-    fc_buf_append(&r->document, tag.data + end, tag.len - end);
-    r->document_depth = r->depth;
-    r->document_rest = tag.data + tag.len;
-    return fc_buf_check(&r->document);
+    parser->roots++;
+    fc_buf_append(&parser->document, tag.data, end);
+    for (size_t i = 0; i < parser->declared_count; i++)
+        if (!is_shadowed(parser, i, attributes))
+            fc_buf_append(&parser->document, parser->declared[i].text,
+                          strlen(parser->declared[i].text));
+    fc_buf_append(&parser->document, tag.data + end, tag.len - end);
+    parser->document_depth = parser->depth;
+    parser->document_rest = tag.data + tag.len;
+    return fc_buf_check(&parser->document);
 }
 
-static enum fc_err end_document(struct reading *r, struct fc_span tag)
+static enum fc_err end_document(struct parser *parser, struct fc_span tag)
 {
     const uint8_t *end = tag.data + tag.len;
     if (tag.len > 0)
-        fc_buf_append(&r->document, r->document_rest, (size_t)(end - r->document_rest));
-    r->document_depth = 0;
-    return fc_buf_check(&r->document);
+        fc_buf_append(&parser->document, parser->document_rest,
+                      (size_t)(end - parser->document_rest));
+    parser->document_depth = 0;
+    return fc_buf_check(&parser->document);
 }
 
 /* -- elements ---------------------------------------------------------------------------------- */
 
-static enum fc_err start(void *ctx, const char *name, const char **attributes, struct fc_span tag)
+static enum fc_err on_start(void *ctx, const char *name, const char **attributes,
+                            struct fc_span tag)
 {
-    struct reading *r = ctx;
-    const char *word = fc_xml_local_name(name);
-    r->depth++;
+    struct parser *parser = ctx;
+    const char *local_name = fc_xml_local_name(name);
+    parser->depth++;
     /* pycsw leaves the headers of ISO records empty. */
-    if (r->document_depth > 0 && r->depth == r->document_depth + 1 && !r->id[0]) {
-        r->naming = strcmp(word, "fileIdentifier") == 0;
-        r->text.len = 0;
+    if (parser->document_depth > 0 && parser->depth == parser->document_depth + 1 &&
+        !parser->id[0]) {
+        parser->in_fallback_id = strcmp(local_name, "fileIdentifier") == 0;
+        parser->text.len = 0;
     }
-    if (r->document_depth > 0)
+    if (parser->document_depth > 0)
         return FC_OK;
-    if (r->metadata)
-        return begin_document(r, attributes, tag);
-    r->text.len = 0;
-    if (r->depth == 3 && strcmp(word, "record") == 0) {
-        r->id[0] = 0;
-        r->deleted = false;
-        r->roots = 0;
+    if (parser->metadata)
+        return begin_document(parser, attributes, tag);
+
+    parser->text.len = 0;
+    if (parser->depth == 3 && strcmp(local_name, "record") == 0) {
+        parser->id[0] = 0;
+        parser->deleted = false;
+        parser->roots = 0;
         const char *malformed = fc_xml_attribute_of(attributes, "malformed", "");
-        copy(r->malformed, sizeof r->malformed, fc_span_str(malformed));
-        fc_buf_clear(&r->document);
-    } else if (r->depth == 4 && strcmp(word, "header") == 0) {
-        r->header = true;
-        r->deleted = strcmp(fc_xml_attribute_of(attributes, "status", ""), "deleted") == 0;
-    } else if (strcmp(word, "resumptionToken") == 0) {
+        copy_trimmed(parser->malformed, sizeof parser->malformed, fc_span_str(malformed));
+        fc_buf_clear(&parser->document);
+    } else if (parser->depth == 4 && strcmp(local_name, "header") == 0) {
+        parser->header = true;
+        parser->deleted = strcmp(fc_xml_attribute_of(attributes, "status", ""), "deleted") == 0;
+    } else if (strcmp(local_name, "resumptionToken") == 0) {
         const char *total = fc_xml_attribute_of(attributes, "completeListSize", "");
-        r->answer->total = total[0] != '-' ? strtoull(total, NULL, 10) : 0;
-    } else if (r->depth == 2 && word[0] >= 'A' && word[0] <= 'Z') {
-        copy(r->answer->verb, sizeof r->answer->verb, fc_span_str(word));
-    } else if (r->depth == 2 && strcmp(word, "error") == 0) {
+        parser->response->total = total[0] != '-' ? strtoull(total, NULL, 10) : 0;
+    } else if (parser->depth == 2 && local_name[0] >= 'A' && local_name[0] <= 'Z') {
+        copy_trimmed(parser->response->verb, sizeof parser->response->verb,
+                     fc_span_str(local_name));
+    } else if (parser->depth == 2 && strcmp(local_name, "error") == 0) {
         const char *code = fc_xml_attribute_of(attributes, "code", "unknown");
-        copy(r->answer->error, sizeof r->answer->error, fc_span_str(code));
+        copy_trimmed(parser->response->error, sizeof parser->response->error, fc_span_str(code));
     }
-    r->metadata = r->depth == 4 && strcmp(word, "metadata") == 0;
-    return declare(r, attributes);
+    parser->metadata = parser->depth == 4 && strcmp(local_name, "metadata") == 0;
+    return push_namespaces(parser, attributes);
 }
 
-enum fc_oai_format fc_oai_format_of(const char *prefix, const char *space)
+enum fc_oai_format fc_oai_format_of(const char *prefix, const char *namespace_iri)
 {
-    if (strcasestr(prefix, "dcat") || strstr(space, "w3.org/ns/dcat"))
+    if (strcasestr(prefix, "dcat") || strstr(namespace_iri, "w3.org/ns/dcat"))
         return FC_OAI_DCAT;
     if (strcmp(prefix, "rdf") == 0) /* DSpace's, in this namespace, is Dublin Core in a wrapper */
-        return strstr(space, "openarchives.org/OAI/2.0/rdf") ? FC_OAI_FORMATS : FC_OAI_RDF;
-    if (strstr(space, "isotc211.org/2005/gm") || strstr(space, "iso/19115/-3/mdb") ||
-        strncmp(prefix, "iso19139", 8) == 0)
+        return strstr(namespace_iri, "openarchives.org/OAI/2.0/rdf") ? FC_OAI_FORMATS : FC_OAI_RDF;
+    if (strstr(namespace_iri, "isotc211.org/2005/gm") ||
+        strstr(namespace_iri, "iso/19115/-3/mdb") || strncmp(prefix, "iso19139", 8) == 0)
         return FC_OAI_ISO;
-    if (strstr(space, "datacite.org/schema/kernel-4") || strcasestr(prefix, "datacite4"))
+    if (strstr(namespace_iri, "datacite.org/schema/kernel-4") || strcasestr(prefix, "datacite4"))
         return FC_OAI_DATACITE_4;
-    if (strcasestr(prefix, "datacite") || strstr(space, "datacite.org/") ||
-        strstr(space, "openaire.eu/schema/oaire") || strcmp(prefix, "oai_openaire") == 0)
+    if (strcasestr(prefix, "datacite") || strstr(namespace_iri, "datacite.org/") ||
+        strstr(namespace_iri, "openaire.eu/schema/oaire") || strcmp(prefix, "oai_openaire") == 0)
         return FC_OAI_DATACITE;
     return strcmp(prefix, "oai_dc") == 0 ? FC_OAI_DUBLIN_CORE : FC_OAI_FORMATS;
 }
 
 /* Stores the text of a leaf element. */
-static void take_text(struct reading *r, const char *word)
+static void store_text(struct parser *parser, const char *local_name)
 {
-    struct fc_oai_response *answer = r->answer;
+    struct fc_oai_response *response = parser->response;
     const struct {
-        const char *word;
+        const char *local_name;
         unsigned depth; /* 0: any */
         char *out;
         size_t size;
-    } texts[] = {{"responseDate", 2, answer->date, sizeof answer->date},
-                 {"error", 2, answer->reason, sizeof answer->reason},
-                 {"deletedRecord", 3, answer->deleted, sizeof answer->deleted},
-                 {"resumptionToken", 0, answer->token, sizeof answer->token},
-                 {"metadataPrefix", 4, r->prefix, sizeof r->prefix},
-                 {"metadataNamespace", 4, r->space, sizeof r->space},
-                 {"setSpec", 0, r->spec, sizeof r->spec},
-                 {"setName", 4, r->name, sizeof r->name}};
-    if (r->header && strcmp(word, "identifier") == 0)
-        copy(r->id, sizeof r->id, fc_buf_span(&r->text));
+    } texts[] = {{"responseDate", 2, response->date, sizeof response->date},
+                 {"error", 2, response->reason, sizeof response->reason},
+                 {"deletedRecord", 3, response->deleted, sizeof response->deleted},
+                 {"resumptionToken", 0, response->token, sizeof response->token},
+                 {"metadataPrefix", 4, parser->prefix, sizeof parser->prefix},
+                 {"metadataNamespace", 4, parser->namespace_iri, sizeof parser->namespace_iri},
+                 {"setSpec", 0, parser->spec, sizeof parser->spec},
+                 {"setName", 4, parser->name, sizeof parser->name}};
+
+    if (parser->header && strcmp(local_name, "identifier") == 0)
+        copy_trimmed(parser->id, sizeof parser->id, fc_buf_span(&parser->text));
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
-        if ((texts[i].depth == 0 || texts[i].depth == r->depth) && strcmp(word, texts[i].word) == 0)
-            copy(texts[i].out, texts[i].size, fc_buf_span(&r->text));
-    if (answer->wanted_set && strcmp(word, "setSpec") == 0) {
-        size_t len = strlen(answer->wanted_set);
-        answer->has_set |= strncmp(r->spec, answer->wanted_set, len) == 0 &&
-                           (r->spec[len] == 0 || r->spec[len] == ':');
+        if ((texts[i].depth == 0 || texts[i].depth == parser->depth) &&
+            strcmp(local_name, texts[i].local_name) == 0)
+            copy_trimmed(texts[i].out, texts[i].size, fc_buf_span(&parser->text));
+    if (response->wanted_set && strcmp(local_name, "setSpec") == 0) {
+        size_t len = strlen(response->wanted_set);
+        response->has_set |= strncmp(parser->spec, response->wanted_set, len) == 0 &&
+                             (parser->spec[len] == 0 || parser->spec[len] == ':');
     }
 }
 
 /* Some servers send Dublin Core elements without their container. */
-static enum fc_err wrap_document(struct reading *r)
+static enum fc_err wrap_document(struct parser *parser)
 {
     struct fc_buf wrapped = {0};
     fc_buf_append(&wrapped, "<dc>", 4);
-    fc_buf_append(&wrapped, r->document.data, r->document.len);
+    fc_buf_append(&wrapped, parser->document.data, parser->document.len);
     fc_buf_append(&wrapped, "</dc>", 5);
-    fc_buf_finish(&r->document);
-    r->document = wrapped;
+    fc_buf_finish(&parser->document);
+    parser->document = wrapped;
     return fc_buf_check(&wrapped);
 }
 
-static enum fc_err end_record(struct reading *r)
+static enum fc_err end_record(struct parser *parser)
 {
-    struct fc_oai_response *answer = r->answer;
-    struct fc_oai_record record = {.id = r->id, .deleted = r->deleted};
-    if (++answer->records <= r->delivered || !answer->record)
+    struct fc_oai_response *response = parser->response;
+    struct fc_oai_record record = {.id = parser->id, .deleted = parser->deleted};
+    if (++response->records <= parser->delivered || !response->record)
         return FC_OK;
-    if (r->roots > 1 && wrap_document(r) != FC_OK)
+    if (parser->roots > 1 && wrap_document(parser) != FC_OK)
         return FC_E_NOMEM;
-    if (!r->id[0])
+    if (!parser->id[0])
         record.problem = "it has no usable identifier";
-    else if (!r->deleted && r->malformed[0])
-        record.problem = r->malformed;
-    else if (!r->deleted && r->document.len == 0)
+    else if (!parser->deleted && parser->malformed[0])
+        record.problem = parser->malformed;
+    else if (!parser->deleted && parser->document.len == 0)
         record.problem = "it has no metadata";
-    else if (!r->deleted)
-        record.metadata = fc_buf_span(&r->document);
-    return answer->record(answer->ctx, &record);
+    else if (!parser->deleted)
+        record.metadata = fc_buf_span(&parser->document);
+    return response->record(response->ctx, &record);
 }
 
 /* Ends an item of a list, or the list's token. */
-static enum fc_err end_item(struct reading *r, const char *word)
+static enum fc_err end_item(struct parser *parser, const char *local_name)
 {
-    struct fc_oai_response *answer = r->answer;
+    struct fc_oai_response *response = parser->response;
     enum fc_err err = FC_OK;
-    if (strcmp(word, "record") == 0) {
-        err = end_record(r);
-    } else if (strcmp(word, "set") == 0 && answer->set && r->spec[0]) {
-        err = answer->set(answer->ctx, r->spec, r->name);
-    } else if (strcmp(word, "metadataFormat") == 0) {
-        enum fc_oai_format format = fc_oai_format_of(r->prefix, r->space);
-        if (format < FC_OAI_FORMATS && !answer->formats[format][0] && !strpbrk(r->prefix, " ,;&#"))
-            memcpy(answer->formats[format], r->prefix, sizeof r->prefix);
-    } else if (strcmp(word, "resumptionToken") == 0 && r->text.len >= sizeof answer->token) {
-        fc_rdf_say(r->fault, 0, 0, "its resumption token is too long for a URL");
+    if (strcmp(local_name, "record") == 0) {
+        err = end_record(parser);
+    } else if (strcmp(local_name, "set") == 0 && response->set && parser->spec[0]) {
+        err = response->set(response->ctx, parser->spec, parser->name);
+    } else if (strcmp(local_name, "metadataFormat") == 0) {
+        enum fc_oai_format format = fc_oai_format_of(parser->prefix, parser->namespace_iri);
+        if (format < FC_OAI_FORMATS && !response->formats[format][0] &&
+            !strpbrk(parser->prefix, " ,;&#"))
+            memcpy(response->formats[format], parser->prefix, sizeof parser->prefix);
+    } else if (strcmp(local_name, "resumptionToken") == 0 &&
+               parser->text.len >= sizeof response->token) {
+        fc_rdf_say(parser->fault, 0, 0, "its resumption token is too long for a URL");
         err = FC_E_FORMAT;
     }
-    r->prefix[0] = r->space[0] = r->spec[0] = r->name[0] = 0;
+    parser->prefix[0] = parser->namespace_iri[0] = parser->spec[0] = parser->name[0] = 0;
     return err;
 }
 
-static enum fc_err end(void *ctx, const char *name, struct fc_span tag)
+static enum fc_err on_end(void *ctx, const char *name, struct fc_span tag)
 {
-    struct reading *r = ctx;
-    const char *word = fc_xml_local_name(name);
+    struct parser *parser = ctx;
+    const char *local_name = fc_xml_local_name(name);
     enum fc_err err = FC_OK;
-    if (r->document_depth > 0) {
-        if (r->naming && r->depth == r->document_depth + 1) {
-            copy(r->id, sizeof r->id, fc_buf_span(&r->text));
-            r->naming = false;
+    if (parser->document_depth > 0) {
+        if (parser->in_fallback_id && parser->depth == parser->document_depth + 1) {
+            copy_trimmed(parser->id, sizeof parser->id, fc_buf_span(&parser->text));
+            parser->in_fallback_id = false;
         }
-        err = r->depth == r->document_depth ? end_document(r, tag) : FC_OK;
+        err = parser->depth == parser->document_depth ? end_document(parser, tag) : FC_OK;
     } else {
-        take_text(r, word);
-        leave(r);
-        r->header = r->header && strcmp(word, "header") != 0;
-        r->metadata = r->metadata && strcmp(word, "metadata") != 0;
-        err = r->depth == 3 ? end_item(r, word) : FC_OK;
-        r->text.len = 0;
+        store_text(parser, local_name);
+        pop_namespaces(parser);
+        parser->header = parser->header && strcmp(local_name, "header") != 0;
+        parser->metadata = parser->metadata && strcmp(local_name, "metadata") != 0;
+        err = parser->depth == 3 ? end_item(parser, local_name) : FC_OK;
+        parser->text.len = 0;
     }
-    r->depth--;
+    parser->depth--;
     return err;
 }
 
 static enum fc_err text(void *ctx, struct fc_span piece)
 {
-    struct reading *r = ctx;
-    if ((r->document_depth > 0 && !r->naming) || r->text.len >= FC_OAI_TOKEN_BYTES)
+    struct parser *parser = ctx;
+    if ((parser->document_depth > 0 && !parser->in_fallback_id) ||
+        parser->text.len >= FC_OAI_TOKEN_BYTES)
         return FC_OK;
-    fc_buf_append(&r->text, piece.data, piece.len);
-    return fc_buf_check(&r->text);
+    fc_buf_append(&parser->text, piece.data, piece.len);
+    return fc_buf_check(&parser->text);
 }
 
 bool fc_oai_is_answer(struct fc_span bytes)
@@ -283,23 +300,20 @@ bool fc_oai_is_answer(struct fc_span bytes)
     return fc_span_contains(head, "OAI-PMH") && fc_span_contains(head, "openarchives.org/OAI/2.0/");
 }
 
-static enum fc_err parse(struct fc_span bytes, struct fc_oai_response *answer,
-                         struct fc_rdf_diagnostics *odds, struct fc_error *fault)
+static enum fc_err parse(struct fc_span bytes, struct fc_oai_response *response,
+                         struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
 {
-    struct reading r = {.answer = answer, .fault = fault, .delivered = answer->records};
-    const struct fc_xml_events events = {&r, start, end, text};
-    answer->records = 0;
-    enum fc_err err = fc_xml_events_read(bytes, &events, odds, fault);
-    while (r.declared_count > 0)
-        free(r.declared[--r.declared_count].text);
-    free(r.declared);
-    fc_buf_finish(&r.text);
-    fc_buf_finish(&r.document);
+    struct parser parser = {.response = response, .fault = fault, .delivered = response->records};
+    const struct fc_xml_events events = {&parser, on_start, on_end, text};
+    response->records = 0;
+    enum fc_err err = fc_xml_events_read(bytes, &events, diagnostics, fault);
+    while (parser.declared_count > 0)
+        free(parser.declared[--parser.declared_count].text);
+    free(parser.declared);
+    fc_buf_finish(&parser.text);
+    fc_buf_finish(&parser.document);
     return err;
 }
-
-/* Repair of an OAI-PMH response that is not well-formed. Servers paste stored XML into their
- * responses, so one record can spoil a page, and PHP prints warnings around it. */
 
 static struct fc_span between(const uint8_t *from, const uint8_t *to)
 {
@@ -310,11 +324,11 @@ static struct fc_span between(const uint8_t *from, const uint8_t *to)
 static bool is_tag(const uint8_t *at, const uint8_t *end, const char *name)
 {
     bool closing = end - at > 1 && at[1] == '/';
-    const uint8_t *word = at + 1 + closing, *stop = word;
+    const uint8_t *local_name = at + 1 + closing, *stop = local_name;
     for (; stop < end && !strchr(" \t\r\n/<>", *stop); stop++)
-        word = *stop == ':' ? stop + 1 : word;
+        local_name = *stop == ':' ? stop + 1 : local_name;
     return closing == (name[0] == '/') &&
-           fc_span_eq(between(word, stop), fc_span_str(name + closing));
+           fc_span_eq(between(local_name, stop), fc_span_str(name + closing));
 }
 
 /* The first such tag; `end` if there is none. NULL asks for any tag. */
@@ -354,9 +368,9 @@ static const uint8_t *find_record(const uint8_t *at, const uint8_t *end)
 
 static bool is_well_formed(struct fc_span element, struct fc_error *fault)
 {
-    struct fc_rdf_diagnostics odds = {0};
-    enum fc_err err = fc_xml_events_read(element, NULL, &odds, fault);
-    fc_rdf_diagnostics_finish(&odds);
+    struct fc_rdf_diagnostics diagnostics = {0};
+    enum fc_err err = fc_xml_events_read(element, NULL, &diagnostics, fault);
+    fc_rdf_diagnostics_finish(&diagnostics);
     return err == FC_OK;
 }
 
@@ -377,11 +391,13 @@ static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end
     put_without_declarations(out, at, end);
     if (out->failed || is_well_formed(fc_span(out->data + start, out->len - start), &fault))
         return;
+
     out->len = start;
     fc_buf_text(out, "<record malformed=\"");
     for (const char *c = fault.text; *c; c++)
         fc_buf_append(out, *c < ' ' || *c > '~' || strchr("\"<&", *c) ? "'" : c, 1);
     fc_buf_text(out, "\">");
+
     at = find_tag(at, end, "header");
     struct fc_span header = between(at, after_tag(find_tag(at, end, "/header"), end));
     if (is_well_formed(header, &fault))
@@ -392,12 +408,13 @@ static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end
 /* Appends the root element without XML declarations inside records. A record that is still
  * malformed is reduced to its header, with the reason in the attribute "malformed". FC_E_FORMAT:
  * the response is truncated; FC_E_NOMEM. */
-static enum fc_err oai_salvage(struct fc_span response, struct fc_buf *out)
+static enum fc_err oai_salvage(struct fc_span bytes, struct fc_buf *out)
 {
-    const uint8_t *at = find_tag(response.data, response.data + response.len, "OAI-PMH");
-    const uint8_t *end = after_last(at, response.data + response.len, "/OAI-PMH");
+    const uint8_t *at = find_tag(bytes.data, bytes.data + bytes.len, "OAI-PMH");
+    const uint8_t *end = after_last(at, bytes.data + bytes.len, "/OAI-PMH");
     if (!end)
         return FC_E_FORMAT;
+
     const uint8_t *record = find_record(at, end);
     fc_buf_put(out, between(at, record));
     at = record;
@@ -413,32 +430,33 @@ static enum fc_err oai_salvage(struct fc_span response, struct fc_buf *out)
     return fc_buf_check(out);
 }
 
-/* The first attempt has reported the repairs of characters, and keeps its error message. */
-static enum fc_err parse_salvaged(struct fc_span bytes, struct fc_oai_response *answer)
+/* Parses a repaired copy. Its diagnostics and error message are dropped, because the first attempt
+ * has reported them. */
+static enum fc_err parse_salvaged(struct fc_span bytes, struct fc_oai_response *response)
 {
     struct fc_buf salvaged = {0};
-    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_diagnostics diagnostics = {0};
     struct fc_error fault = {0};
     enum fc_err err = oai_salvage(bytes, &salvaged);
     if (err == FC_OK)
-        err = parse(fc_buf_span(&salvaged), answer, &odds, &fault);
-    fc_rdf_diagnostics_finish(&odds);
+        err = parse(fc_buf_span(&salvaged), response, &diagnostics, &fault);
+    fc_rdf_diagnostics_finish(&diagnostics);
     fc_buf_finish(&salvaged);
     return err;
 }
 
-enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *answer,
-                                 struct fc_rdf_diagnostics *odds, struct fc_error *fault)
+enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *response,
+                                 struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
 {
     struct fc_spill_text converted = {0};
     enum fc_err err = bytes.len > 0 ? fc_xml_text_from_latin(bytes, &converted) : FC_OK;
     if (converted.len > 0)
         bytes = fc_spill_text_span(&converted);
-    answer->records = 0;
+    response->records = 0;
     if (err == FC_OK)
-        err = parse(bytes, answer, odds, fault);
+        err = parse(bytes, response, diagnostics, fault);
     if (err == FC_E_FORMAT && bytes.len > 0)
-        err = parse_salvaged(bytes, answer);
+        err = parse_salvaged(bytes, response);
     fc_spill_text_finish(&converted);
     return err;
 }

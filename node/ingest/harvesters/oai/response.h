@@ -6,17 +6,19 @@
 
 enum { FC_OAI_TEXT_BYTES = 200, FC_OAI_SPARES_BYTES = 600, FC_OAI_TOKEN_BYTES = 2048 };
 
-enum fc_oai_format { /* the best first */
-                     FC_OAI_DCAT,
-                     FC_OAI_RDF,
-                     FC_OAI_ISO,
-                     FC_OAI_DATACITE_4,
-                     FC_OAI_DATACITE,
-                     FC_OAI_DUBLIN_CORE,
-                     FC_OAI_FORMATS
+/* Metadata formats, the best first. */
+enum fc_oai_format {
+    FC_OAI_DCAT,
+    FC_OAI_RDF,
+    FC_OAI_ISO,
+    FC_OAI_DATACITE_4,
+    FC_OAI_DATACITE,
+    FC_OAI_DUBLIN_CORE,
+    FC_OAI_FORMATS
 };
-/* By a format's prefix and namespace; FC_OAI_FORMATS: it is not supported. */
-enum fc_oai_format fc_oai_format_of(const char *prefix, const char *space);
+/* Classifies a format by its prefix and namespace. Returns FC_OAI_FORMATS if it is not
+ * supported. */
+enum fc_oai_format fc_oai_format_of(const char *prefix, const char *namespace_iri);
 
 struct fc_oai_record {
     const char *id; /* "": it has none */
@@ -43,8 +45,8 @@ struct fc_oai_response {          /* absent values are empty strings */
 bool fc_oai_is_answer(struct fc_span bytes);
 /* A record that is not well-formed is passed on as unusable. Errors as for fc_xml_events_read, or
  * the error from a callback. */
-FC_MUST_USE enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *answer,
-                                             struct fc_rdf_diagnostics *odds,
+FC_MUST_USE enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *response,
+                                             struct fc_rdf_diagnostics *diagnostics,
                                              struct fc_error *fault);
 
 #endif
