@@ -73,7 +73,10 @@ static void on_rejected(void *ctx, const char *key, const char *text)
     run->harvest->fault(run->harvest->ctx, key, text); /* before the client reuses `text` */
     run->counts->failed++;
     bool known = fc_held_content(publisher, &key_hash, &existing) != FC_E_MISSING;
-    known ? run->counts->changed-- : run->counts->fresh--;
+    if (known)
+        run->counts->changed--;
+    else
+        run->counts->fresh--;
     fc_buf_finish(&existing);
 }
 
@@ -95,11 +98,22 @@ static enum fc_err publish_document(void *ctx, const char *key, struct fc_span b
     fc_buf_finish(&existing);
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         return err;
-    *(same ? &run->counts->unchanged : known ? &run->counts->changed : &run->counts->fresh) += 1;
+
+    if (same)
+        run->counts->unchanged++;
+    else if (known)
+        run->counts->changed++;
+    else
+        run->counts->fresh++;
+
     if (harvest->dry_run && known && !same)
         fc_label_warnings_preview(harvest->publisher, key, bytes);
-    err = same || harvest->dry_run ? FC_OK : fc_batch_add(run->batch, key, bytes);
-    return err == FC_OK && harvest->now ? fc_harvest_keys_add(harvest->now, &key_hash) : err;
+    err = FC_OK;
+    if (!same && !harvest->dry_run)
+        err = fc_batch_add(run->batch, key, bytes);
+    if (err == FC_OK && harvest->now)
+        err = fc_harvest_keys_add(harvest->now, &key_hash);
+    return err;
 }
 
 static enum fc_err publish_all(struct publish_run *run, const struct fc_rdf *rdf)

@@ -218,9 +218,12 @@ static void check_total(struct fc_inventory *inventory, const struct fc_rdf *his
     for (size_t i = 0; i < count; i++) {
         bool first = i == 0 || triples[i].s != triples[i - 1].s;
         bool complete = fc_rdf_term(history, triples[i].o).text.data[1] == COMPLETE_LIST;
-        listed += first && complete;
-        later += first && !complete;
-        repeated += !first && complete;
+        if (first && complete)
+            listed++;
+        else if (first)
+            later++;
+        else if (complete)
+            repeated++;
     }
     if (inventory->has_total) {
         inventory->complete_only = listed < inventory->total_max &&
@@ -252,8 +255,10 @@ static enum fc_err oai_history_settle(struct fc_catalogue *catalogue)
 static enum fc_err store_record(void *ctx, const struct fc_oai_record *record)
 {
     struct reader *reader = ctx;
-    reader->catalogue->inventory.unidentified += !record->id[0];
-    return oai_history_add(reader->catalogue, reader->request, record, ++reader->records);
+    if (!record->id[0])
+        reader->catalogue->inventory.unidentified++;
+    reader->records++;
+    return oai_history_add(reader->catalogue, reader->request, record, reader->records);
 }
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,

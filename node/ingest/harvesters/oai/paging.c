@@ -44,9 +44,9 @@ static enum fc_err report_error(struct planner *planner)
 
 static enum fc_err request_next(struct planner *planner, const char *verb, const char *token)
 {
-    return fc_oai_request_url(&planner->next, verb, token, planner->step->next)
-               ? FC_OK
-               : refuse(planner, "the URL of its next page is too long");
+    if (!fc_oai_request_url(&planner->next, verb, token, planner->step->next))
+        return refuse(planner, "the URL of its next page is too long");
+    return FC_OK;
 }
 
 /* -- formats ----------------------------------------------------------------------------------- */
@@ -56,7 +56,8 @@ static enum fc_err try_next_format(struct planner *planner)
     char *spares = planner->next.spares;
     size_t len = strcspn(spares, ";");
     fc_rdf_format(planner->next.format, sizeof planner->next.format, "%.*s", (int)len, spares);
-    len += spares[len] == ';';
+    if (spares[len] == ';')
+        len++;
     memmove(spares, spares + len, strlen(spares + len) + 1);
     planner->next.next[0] = 0;
     return request_next(planner, "ListRecords", "");
@@ -79,10 +80,11 @@ static enum fc_err choose_format(struct planner *planner)
 static enum fc_err add_to_sample(void *ctx, const struct fc_oai_record *record)
 {
     struct planner *planner = ctx;
-    planner->live_records += !record->deleted;
-    return record->metadata.len > 0
-               ? fc_oai_record_add(&planner->sample, "urn:fedcat:sample", "", record->metadata)
-               : FC_OK;
+    if (!record->deleted)
+        planner->live_records++;
+    if (record->metadata.len == 0)
+        return FC_OK;
+    return fc_oai_record_add(&planner->sample, "urn:fedcat:sample", "", record->metadata);
 }
 
 /* Sets `*useless` if the next format should be tried. RDF names its own datasets, so changing from
@@ -143,10 +145,13 @@ static enum fc_err follow_sets(struct planner *planner)
 static enum fc_err rephrase(struct planner *planner, struct fc_span token)
 {
     struct fc_buf decoded = {0};
-    if (token.len > 0 ? planner->next.repeats : planner->next.seconds || !planner->next.from[0])
+    if (token.len > 0 && !planner->next.repeats)
+        planner->next.repeats = true;
+    else if (token.len == 0 && !planner->next.seconds && planner->next.from[0])
+        planner->next.seconds = true;
+    else
         return report_error(planner);
-    planner->next.repeats |= token.len > 0;
-    planner->next.seconds |= token.len == 0;
+
     enum fc_err err = fc_percent_decode(token, false, &decoded);
     fc_buf_append(&decoded, "", 1);
     err = err == FC_OK ? fc_buf_check(&decoded) : err;
@@ -176,10 +181,9 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
     struct fc_oai_step *step = planner->step;
     const struct fc_oai_response *response = &step->answer;
     /* Some servers end a list with CSW's nextRecord="0". */
-    bool ended =
-        !response->token[0] ||
-        (strcmp(response->token, "0") == 0 &&
-         (planner->next.repeats || (response->total > 0 && response->records >= response->total)));
+    bool zero_means_end =
+        planner->next.repeats || (response->total > 0 && response->records >= response->total);
+    bool ended = !response->token[0] || (zero_means_end && strcmp(response->token, "0") == 0);
 
     if (!planner->next.next[0])
         day_before(response->date, planner->next.next);
@@ -187,10 +191,10 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
     step->final = is_past(&planner->next) && (continued || response->records > 0);
     if (!ended) {
         enum fc_err err = request_next(planner, "ListRecords", response->token);
-        return err == FC_OK && strcmp(step->next, step->request.url) == 0
-                   ? refuse(planner,
-                            "the repository repeats its resumption token, so its list has no end")
-                   : err;
+        if (err == FC_OK && strcmp(step->next, step->request.url) == 0)
+            return refuse(planner,
+                          "the repository repeats its resumption token, so its list has no end");
+        return err;
     }
 
     if (!planner->next.history || !planner->next.next[0] || (!continued && response->records == 0))

@@ -25,9 +25,12 @@ static void add_to_field(char *field, size_t size, struct fc_span text)
 {
     size_t len = strlen(field);
     for (size_t i = 0; i < text.len && len + sizeof "%2C" <= size; i++) {
-        bool comma = text.data[i] == ',';
-        memcpy(field + len, comma ? (const uint8_t *)"%2C" : text.data + i, comma ? 3 : 1);
-        len += comma ? 3 : 1;
+        if (text.data[i] == ',') {
+            memcpy(field + len, "%2C", sizeof "%2C");
+            len += strlen("%2C");
+        } else {
+            field[len++] = (char)text.data[i];
+        }
     }
     field[len] = 0;
 }
@@ -121,7 +124,10 @@ static void put_state(struct fc_buf *out, const struct fc_oai_request *request)
                             request->selection,
                             quirks[request->repeats][request->seconds],
                             request->spares};
-    size_t count = fields[3][0] || fields[4][0] || fields[5][0] ? 6 : 3;
+    enum { REQUIRED_FIELDS = 3, ALL_FIELDS = sizeof fields / sizeof fields[0] };
+    bool has_optional =
+        request->selection[0] || request->repeats || request->seconds || request->spares[0];
+    size_t count = has_optional ? ALL_FIELDS : REQUIRED_FIELDS;
     fc_buf_text(out, request->history ? "#history" : "#whole");
     for (size_t i = 0; i < count; i++) {
         fc_buf_text(out, ",");

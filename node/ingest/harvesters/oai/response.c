@@ -92,7 +92,8 @@ static enum fc_err begin_document(struct parser *parser, const char **attributes
                                   struct fc_span tag)
 {
     size_t end = tag.len > 0 ? tag.len - 1 : 0;
-    end -= end > 0 && tag.data[end - 1] == '/';
+    if (end > 0 && tag.data[end - 1] == '/')
+        end--;
     parser->roots++;
     fc_buf_append(&parser->document, tag.data, end);
     for (size_t i = 0; i < parser->declared_count; i++)
@@ -223,7 +224,8 @@ static enum fc_err end_record(struct parser *parser)
 {
     struct fc_oai_response *response = parser->response;
     struct fc_oai_record record = {.id = parser->id, .deleted = parser->deleted};
-    if (++response->records <= parser->delivered || !response->record)
+    response->records++;
+    if (response->records <= parser->delivered || !response->record)
         return FC_OK;
     if (parser->roots > 1 && wrap_document(parser) != FC_OK)
         return FC_E_NOMEM;
@@ -284,7 +286,7 @@ static enum fc_err on_end(void *ctx, const char *name, struct fc_span tag)
     return err;
 }
 
-static enum fc_err text(void *ctx, struct fc_span piece)
+static enum fc_err on_text(void *ctx, struct fc_span piece)
 {
     struct parser *parser = ctx;
     if ((parser->document_depth > 0 && !parser->in_fallback_id) ||
@@ -304,7 +306,7 @@ static enum fc_err parse(struct fc_span bytes, struct fc_oai_response *response,
                          struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
 {
     struct parser parser = {.response = response, .fault = fault, .delivered = response->records};
-    const struct fc_xml_events events = {&parser, on_start, on_end, text};
+    const struct fc_xml_events events = {&parser, on_start, on_end, on_text};
     response->records = 0;
     enum fc_err err = fc_xml_events_read(bytes, &events, diagnostics, fault);
     while (parser.declared_count > 0)
@@ -324,11 +326,17 @@ static struct fc_span between(const uint8_t *from, const uint8_t *to)
 static bool is_tag(const uint8_t *at, const uint8_t *end, const char *name)
 {
     bool closing = end - at > 1 && at[1] == '/';
-    const uint8_t *local_name = at + 1 + closing, *stop = local_name;
+    if (closing != (name[0] == '/'))
+        return false;
+    if (closing) {
+        at++;
+        name++;
+    }
+    const uint8_t *local_name = at + 1, *stop = local_name;
     for (; stop < end && !strchr(" \t\r\n/<>", *stop); stop++)
-        local_name = *stop == ':' ? stop + 1 : local_name;
-    return closing == (name[0] == '/') &&
-           fc_span_eq(between(local_name, stop), fc_span_str(name + closing));
+        if (*stop == ':')
+            local_name = stop + 1;
+    return fc_span_eq(between(local_name, stop), fc_span_str(name));
 }
 
 /* The first such tag; `end` if there is none. NULL asks for any tag. */
@@ -376,8 +384,10 @@ static bool is_well_formed(struct fc_span element, struct fc_error *fault)
 
 static void put_without_declarations(struct fc_buf *out, const uint8_t *at, const uint8_t *end)
 {
-    const uint8_t *found;
-    while ((found = memmem(at, (size_t)(end - at), "<?xml ", 6))) {
+    for (;;) {
+        const uint8_t *found = memmem(at, (size_t)(end - at), "<?xml ", 6);
+        if (!found)
+            break;
         fc_buf_put(out, between(at, found));
         at = after_tag(found, end);
     }
@@ -394,8 +404,10 @@ static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end
 
     out->len = start;
     fc_buf_text(out, "<record malformed=\"");
-    for (const char *c = fault.text; *c; c++)
-        fc_buf_append(out, *c < ' ' || *c > '~' || strchr("\"<&", *c) ? "'" : c, 1);
+    for (const char *c = fault.text; *c; c++) {
+        bool is_unsafe = *c < ' ' || *c > '~' || strchr("\"<&", *c);
+        fc_buf_append(out, is_unsafe ? "'" : c, 1);
+    }
     fc_buf_text(out, "\">");
 
     at = find_tag(at, end, "header");
