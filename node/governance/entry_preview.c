@@ -31,12 +31,12 @@ static enum fc_err print_key(void *ctx, const struct fc_message_entry *entry)
 }
 
 static void print_document(struct fc_client *client, const struct fc_takedown *takedown,
-                           bool section, FILE *out)
+                           bool is_section, FILE *out)
 {
     struct fc_buf content = {0};
     enum fc_err err =
-        section ? fc_client_section(client, &takedown->commitment, &content)
-                : fc_client_content(client, &takedown->participant, &takedown->key, &content);
+        is_section ? fc_client_section(client, &takedown->commitment, &content)
+                   : fc_client_content(client, &takedown->participant, &takedown->key, &content);
     fputs("    document: ", out);
     if (err == FC_OK) {
         size_t shown = fc_utf8_fit(fc_buf_span(&content), PREVIEW_BYTES);
@@ -55,13 +55,14 @@ static void print_preview(struct fc_client *client, const struct fc_takedown *ta
     struct preview preview = {.out = out};
     struct fc_rule rule;
     fc_rule_shown(takedown, &rule);
-    bool on;
-    if (fc_privacy_rule_is(takedown, &on)) {
-        fputs(on ? "    this makes the federation private: nodes will require a sign-in for all "
-                   "reading.\n"
-                   "    fedcat nodes shows which of them do not know this rule, or override it\n"
-                 : "    this makes the federation PUBLIC: anyone can then read all but restricted "
-                   "offers\n",
+    bool is_private;
+    if (fc_privacy_rule_is(takedown, &is_private)) {
+        fputs(is_private
+                  ? "    this makes the federation private: nodes will require a sign-in for all "
+                    "reading.\n"
+                    "    fedcat nodes shows which of them do not know this rule, or override it\n"
+                  : "    this makes the federation PUBLIC: anyone can then read all but restricted "
+                    "offers\n",
               out);
         return;
     }
@@ -86,11 +87,13 @@ static void print_preview(struct fc_client *client, const struct fc_takedown *ta
     print_document(client, takedown, false, out);
 }
 
-/* NULL if there is no node to ask, which does not fail the command. `own` is a copy of the cli. */
-static struct fc_client *open_client(struct fc_cli *own)
+/* Returns NULL if there is no node to ask. It takes a copy of the cli, so that a failure does not
+ * set the command's exit status. */
+static struct fc_client *open_client(struct fc_cli *cli_copy)
 {
     struct fc_client *client = NULL;
-    if (fc_home_has(&own->home, "store/data.mdb") && fc_client_open(own, &client) != FC_OK)
+    if (fc_home_has(&cli_copy->home, "store/data.mdb") &&
+        fc_client_open(cli_copy, &client) != FC_OK)
         client = NULL;
     return client;
 }
@@ -98,12 +101,12 @@ static struct fc_client *open_client(struct fc_cli *own)
 void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *record, FILE *out)
 {
     struct fc_takedown takedown;
-    struct fc_cli own = *cli;
+    struct fc_cli cli_copy = *cli;
     if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
         return;
-    struct fc_client *client = open_client(&own);
+    struct fc_client *client = open_client(&cli_copy);
     if (fc_proposal_is_issuers(&takedown))
-        fc_issuers_proposal_print(&own, client, &takedown.commitment, out);
+        fc_issuers_proposal_print(&cli_copy, client, &takedown.commitment, out);
     else
         print_preview(client, &takedown, out);
     fc_client_close(client);
@@ -131,22 +134,23 @@ void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *rec
 {
     struct fc_takedown takedown;
     struct fc_rule rule;
-    struct fc_cli own = *cli;
+    struct fc_cli cli_copy = *cli;
     struct fc_buf content = {0};
     if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
         return;
     fc_rule_shown(&takedown, &rule);
     struct json_preview preview = {json, &takedown, rule.kind == FC_RULE_LIFT, false};
-    struct fc_client *client = open_client(&own);
+    struct fc_client *client = open_client(&cli_copy);
     enum fc_err err = FC_E_MISSING;
+
     fc_json_object(json, "preview");
     if (rule.kind == FC_RULE_SECTION)
         fc_json_span(json, "section", rule.section);
-    bool on;
+    bool is_private;
     if (fc_proposal_is_issuers(&takedown))
-        fc_issuers_proposal_json(&own, client, &takedown.commitment, json);
-    else if (fc_privacy_rule_is(&takedown, &on))
-        fc_json_bool(json, "private", on);
+        fc_issuers_proposal_json(&cli_copy, client, &takedown.commitment, json);
+    else if (fc_privacy_rule_is(&takedown, &is_private))
+        fc_json_bool(json, "private", is_private);
     else if (fc_proposal_is_ruleset(&takedown))
         fc_proposal_json(client, &takedown.commitment, json);
     else if (client && rule.kind == FC_RULE_SECTION)
@@ -156,6 +160,7 @@ void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *rec
                                put_key, &preview) == FC_OK &&
              preview.found)
         err = fc_client_content(client, &takedown.participant, &takedown.key, &content);
+
     if (err == FC_OK) {
         struct fc_span start =
             fc_span(content.data, fc_utf8_fit(fc_buf_span(&content), PREVIEW_BYTES));
@@ -172,13 +177,13 @@ void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *rec
 bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *record)
 {
     struct fc_takedown takedown;
-    struct fc_cli own = *cli;
+    struct fc_cli cli_copy = *cli;
     if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
         return true;
     const bool is_issuers = fc_proposal_is_issuers(&takedown);
     if (!is_issuers && !fc_proposal_is_ruleset(&takedown))
         return true;
-    struct fc_client *client = open_client(&own);
+    struct fc_client *client = open_client(&cli_copy);
     bool allowed = is_issuers ? fc_issuers_proposal_may_sign(cli, client, &takedown.commitment)
                               : fc_proposal_may_sign(cli, client, &takedown.commitment);
     fc_client_close(client);

@@ -1,4 +1,5 @@
-/* Shows a governor the entry that a takedown names, before they sign it. */
+/* Shows a governor what a takedown record is about before they sign it: an entry or, since rules
+ * are takedown records too, a section of the rules. */
 #ifndef FC_NODE_GOVERNANCE_ENTRY_PREVIEW_H
 #define FC_NODE_GOVERNANCE_ENTRY_PREVIEW_H
 
@@ -7,11 +8,11 @@
 /* Prints the key and the start of the document from this home's node, or why they are not
  * available. Prints nothing for a record that is not a takedown. */
 void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *record, FILE *out);
-/* The same as the member "preview" of an open object, without what is not available. */
+/* Adds the same information to an open object as "preview", omitting what is not available. */
 void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *record,
                            struct fc_json *json);
-/* False, with the reason printed, if the record names a rule set or a list of issuers that this
- * node cannot load. */
+/* Whether the record may be signed. Prints why not if it names a rule set or a list of issuers that
+ * this node cannot load. */
 bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *record);
 
 #endif

@@ -4,12 +4,12 @@
 
 #include "node/governance/governance.h"
 
-static int by_key(const void *a, const void *b)
+static int compare_governor_keys(const void *a, const void *b)
 {
     return fc_key_cmp(&((const struct fc_governor *)a)->key, &((const struct fc_governor *)b)->key);
 }
 
-static void fill_in(struct fc_charter *charter, const struct fc_founding *terms)
+static void apply_terms(struct fc_charter *charter, const struct fc_founding *terms)
 {
     charter->version = 1;
     charter->name = fc_span_str(terms->name);
@@ -30,12 +30,13 @@ enum fc_exit fc_founding_body(struct fc_cli *cli, const struct fc_founding *term
     struct fc_charter *charter = calloc(1, sizeof *charter);
     if (!charter)
         return fc_cli_fail(cli, FC_E_NOMEM, "charter");
-    fill_in(charter, terms);
+    apply_terms(charter, terms);
     enum fc_exit status = fc_governance_text(cli, "--name", terms->name);
     for (uint32_t i = 0; i < terms->governor_count && status == FC_EXIT_OK; i++)
         status = fc_governance_governor(cli, terms->governors[i], &charter->governors[i]);
     if (status == FC_EXIT_OK) {
-        qsort(charter->governors, charter->governor_count, sizeof charter->governors[0], by_key);
+        qsort(charter->governors, charter->governor_count, sizeof charter->governors[0],
+              compare_governor_keys);
         status = fc_governance_terms(cli, charter);
     }
     enum fc_err err = status == FC_EXIT_OK ? fc_charter_body(charter, body) : FC_OK;

@@ -15,9 +15,9 @@ struct fc_key fc_identity_key(const struct fc_home *home, const char *kind, cons
 
 bool fc_identity_has_key(const struct fc_home *home, const char *kind, const char *name)
 {
-    struct stat about;
+    struct stat info;
     char *path = NULL;
-    bool exists = fc_home_key_path(home, kind, name, &path) == FC_OK && lstat(path, &about) == 0;
+    bool exists = fc_home_key_path(home, kind, name, &path) == FC_OK && lstat(path, &info) == 0;
     free(path);
     return exists;
 }
@@ -27,15 +27,15 @@ bool fc_identity_by_keys(const struct fc_ledger *ledger, const struct fc_key *fe
 {
     int best = 0;
     for (size_t i = 0; ledger && i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
-        const struct fc_certificate *certificate = &one.certificate->certificate;
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        const struct fc_certificate *certificate = &member.certificate->certificate;
         int score = 4 * fc_key_eq(&certificate->recovery_key, recovery) +
                     2 * fc_key_eq(&certificate->feed_key, feed);
-        score += score > 0 && !one.revocation;
+        score += score > 0 && !member.revocation;
         if (score > best) {
             best = score;
-            *out = one;
+            *out = member;
         }
     }
     return best > 0;

@@ -14,7 +14,7 @@ bool fc_identity_has_key(const struct fc_home *home, const char *kind, const cha
  * `ledger` may be NULL, and a key may be zero. */
 bool fc_identity_by_keys(const struct fc_ledger *ledger, const struct fc_key *feed,
                          const struct fc_key *recovery, struct fc_participant *out);
-/* The same for the feed key and recovery key called `name` in keys/. */
+/* Like fc_identity_by_keys, with the feed key and recovery key called `name` in keys/. */
 bool fc_identity_by_name(const struct fc_ledger *ledger, const struct fc_home *home,
                          const char *name, struct fc_participant *out);
 /* Finds the operator of a node. `ledger` may be NULL. `home` is that node's own, or else NULL. */

@@ -19,9 +19,10 @@ bool fc_proposal_is_issuers(const struct fc_takedown *takedown)
            fc_hash_eq(&takedown->key, &name);
 }
 
-/* Returns whether the proposed list is ready. */
-static bool load(struct fc_cli *cli, struct fc_client *client, const struct fc_hash *hash,
-                 struct proposal *proposal)
+/* Fetches the proposed list and the one in force, and returns whether the former is ready. The
+ * caller finishes `proposal` in any case. */
+static bool load_proposal(struct fc_cli *cli, struct fc_client *client, const struct fc_hash *hash,
+                          struct proposal *proposal)
 {
     struct fc_error ignored;
     *proposal = (struct proposal){
@@ -36,7 +37,7 @@ static bool load(struct fc_cli *cli, struct fc_client *client, const struct fc_h
     return proposal->after.state == FC_ISSUERS_READY;
 }
 
-static void finish(struct proposal *proposal)
+static void finish_proposal(struct proposal *proposal)
 {
     fc_issuers_finish(&proposal->before);
     fc_issuers_finish(&proposal->after);
@@ -44,10 +45,11 @@ static void finish(struct proposal *proposal)
 }
 
 /* `before` is NULL for an added issuer, and `after` for a removed one. */
-typedef void on_change(void *ctx, const struct fc_issuer *before, const struct fc_issuer *after);
+typedef void change_visitor(void *ctx, const struct fc_issuer *before,
+                            const struct fc_issuer *after);
 
 /* Returns the number of issuers that stay as they are. */
-static uint32_t each_change(const struct proposal *proposal, on_change *each, void *ctx)
+static uint32_t each_change(const struct proposal *proposal, change_visitor *each, void *ctx)
 {
     uint32_t unchanged = 0;
     for (uint32_t i = 0; i < proposal->after.count; i++) {
@@ -89,7 +91,7 @@ void fc_issuers_proposal_print(struct fc_cli *cli, struct fc_client *client,
                                const struct fc_hash *hash, FILE *out)
 {
     struct proposal proposal;
-    if (load(cli, client, hash, &proposal)) {
+    if (load_proposal(cli, client, hash, &proposal)) {
         fputs("    a new list of trusted issuers:\n", out);
         const uint32_t unchanged = each_change(&proposal, print_change, out);
         if (unchanged > 0)
@@ -100,7 +102,7 @@ void fc_issuers_proposal_print(struct fc_cli *cli, struct fc_client *client,
     } else {
         fc_issuer_print_warning(out, fc_span_str(proposal.fault.text));
     }
-    finish(&proposal);
+    finish_proposal(&proposal);
 }
 
 static void change_json(void *json, const struct fc_issuer *before, const struct fc_issuer *after)
@@ -126,7 +128,7 @@ static void warning_json(void *json, struct fc_span sentence)
     fc_json_span(json, NULL, sentence);
 }
 
-/* The states have the names that a proposed rule set's have. */
+/* Uses the same state names as the preview of a rule set. */
 static const char *state_name(enum fc_issuers_state state)
 {
     if (state == FC_ISSUERS_READY)
@@ -138,7 +140,7 @@ void fc_issuers_proposal_json(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_hash *hash, struct fc_json *json)
 {
     struct proposal proposal;
-    const bool ready = load(cli, client, hash, &proposal);
+    const bool ready = load_proposal(cli, client, hash, &proposal);
     fc_json_object(json, "issuers");
     fc_json_text(json, "state", state_name(proposal.after.state));
     fc_json_text(json, "problem", ready ? NULL : proposal.fault.text);
@@ -151,7 +153,7 @@ void fc_issuers_proposal_json(struct fc_cli *cli, struct fc_client *client,
         each_warning(&proposal, warning_json, json);
     fc_json_end(json);
     fc_json_end(json);
-    finish(&proposal);
+    finish_proposal(&proposal);
 }
 
 bool fc_issuers_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,

@@ -4,17 +4,19 @@
 
 #include "node/control/cli/issuers_client.h"
 
-/* Whether the takedown is a rule that names a list of issuers. Its hash is the commitment. */
+/* Whether the takedown is a rule that names a list of issuers. If so, its `commitment` is the
+ * list's hash. */
 bool fc_proposal_is_issuers(const struct fc_takedown *takedown);
 
-/* These compare the list that has this hash with the one in force. `client` is NULL for a governor
- * without a node. */
+/* Prints how the list with this hash differs from the one in force. Here and below, `client` is
+ * NULL for a governor without a node. */
 void fc_issuers_proposal_print(struct fc_cli *cli, struct fc_client *client,
                                const struct fc_hash *hash, FILE *out);
-/* Writes the member "issuers". */
+/* Adds the same comparison to an open object, as "issuers". */
 void fc_issuers_proposal_json(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_hash *hash, struct fc_json *json);
-/* Prints why it must not be signed. Without a node it only warns. */
+/* Whether the list can be read, and so may be signed; prints why not. Without a node it warns and
+ * returns true. */
 bool fc_issuers_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,
                                   const struct fc_hash *hash);
 

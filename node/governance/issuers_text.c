@@ -22,13 +22,13 @@ static bool has_key(const struct fc_issuer *issuer, const char *fingerprint)
     return false;
 }
 
-static bool includes(const struct fc_issuer *whole, const struct fc_issuer *part)
+static bool includes(const struct fc_issuer *superset, const struct fc_issuer *subset)
 {
-    for (uint32_t i = 0; i < part->scheme_count; i++)
-        if (!has_scheme(whole, part->schemes[i]))
+    for (uint32_t i = 0; i < subset->scheme_count; i++)
+        if (!has_scheme(superset, subset->schemes[i]))
             return false;
-    for (uint32_t i = 0; i < part->key_count; i++)
-        if (!has_key(whole, part->keys[i].fingerprint))
+    for (uint32_t i = 0; i < subset->key_count; i++)
+        if (!has_key(superset, subset->keys[i].fingerprint))
             return false;
     return true;
 }
@@ -106,8 +106,8 @@ void fc_issuer_json(const struct fc_issuer *issuer, struct fc_json *json)
 }
 
 /* Appends nothing if all is well. */
-static void participant_problem(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
-                                struct fc_buf *out)
+static void append_participant_problem(const struct fc_issuer *issuer,
+                                       const struct fc_ledger *ledger, struct fc_buf *out)
 {
     struct fc_participant member;
     if (fc_ledger_participant(ledger, &issuer->participant, &member) != FC_OK) {
@@ -122,7 +122,7 @@ static void participant_problem(const struct fc_issuer *issuer, const struct fc_
                       (int)certified.len, (const char *)certified.data);
 }
 
-static void flush(struct fc_buf *sentence, fc_issuer_warn *warn, void *ctx)
+static void flush_warning(struct fc_buf *sentence, fc_issuer_warn *warn, void *ctx)
 {
     if (sentence->len > 0)
         warn(ctx, fc_buf_span(sentence));
@@ -134,20 +134,20 @@ void fc_issuer_warnings(const struct fc_issuer *issuer, const struct fc_ledger *
 {
     struct fc_buf sentence = {0};
     if (issuer->is_participant)
-        participant_problem(issuer, ledger, &sentence);
-    flush(&sentence, warn, ctx);
+        append_participant_problem(issuer, ledger, &sentence);
+    flush_warning(&sentence, warn, ctx);
     for (uint32_t i = 0; i < issuer->scheme_count; i++) {
         const char *code = issuer->schemes[i];
         const struct fc_code *known = fc_code_find(FC_CODES_SCHEME, fc_span_str(code));
         if (!known || strcmp(known->code, code) != 0)
             fc_buf_format(&sentence, "this release has no scheme with the code \"%s\"", code);
-        flush(&sentence, warn, ctx);
+        flush_warning(&sentence, warn, ctx);
     }
     for (uint32_t i = 0; i < issuer->key_count; i++) {
         if (!fc_public_key_is_usable(issuer->keys[i].jwk))
             fc_buf_format(&sentence, "this release cannot use the key %s",
                           issuer->keys[i].fingerprint);
-        flush(&sentence, warn, ctx);
+        flush_warning(&sentence, warn, ctx);
     }
     fc_buf_finish(&sentence);
 }

@@ -15,9 +15,10 @@ void fc_issuer_json(const struct fc_issuer *issuer, struct fc_json *json);
 /* Whether name, schemes and keys are the same, in any order. */
 bool fc_issuer_equals(const struct fc_issuer *a, const struct fc_issuer *b);
 
-/* Gives a sentence, not yet escaped, for each thing about the issuer that may not work as it seems
- * to: an unknown scheme, an unusable key, a participant that is no member or has another name. */
+/* Receives one warning, which is not escaped. */
 typedef void fc_issuer_warn(void *ctx, struct fc_span sentence);
+/* Calls `warn` for each thing about the issuer that may not work as it seems to: an unknown scheme,
+ * an unusable key, or a participant that is not a member or has another name. */
 void fc_issuer_warnings(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
                         fc_issuer_warn *warn, void *ctx);
 /* Prints a warning, indented, on the FILE `out`. */

@@ -9,28 +9,30 @@
 
 enum { PAGE_RECORDS = 1000 };
 
-/* Adds records until nothing more is taken: a file may hold them in any order. */
-static enum fc_err fill(struct fc_ledger *ledger, const struct fc_record_file *file)
+/* Adds a file's records in repeated passes until no more are accepted, because they may be in any
+ * order. */
+static enum fc_err add_file_records(struct fc_ledger *ledger, const struct fc_record_file *file)
 {
-    bool *taken = calloc(file->count + 1, 1);
-    bool again = taken != NULL;
-    enum fc_err err = taken ? FC_OK : FC_E_NOMEM;
-    while (again) {
-        again = false;
+    bool *accepted = calloc(file->count + 1, 1);
+    bool made_progress = accepted != NULL;
+    enum fc_err err = accepted ? FC_OK : FC_E_NOMEM;
+    while (made_progress) {
+        made_progress = false;
         for (size_t i = 0; i < file->count; i++) {
             struct fc_ledger_change change = {0};
             const struct fc_record *record = &file->records[i];
-            if (taken[i] || record->type == FC_RECORD_HEAD || record->type == FC_RECORD_APPLICATION)
+            if (accepted[i] || record->type == FC_RECORD_HEAD ||
+                record->type == FC_RECORD_APPLICATION)
                 continue;
-            enum fc_err added = fc_ledger_add(ledger, record, &change);
+            enum fc_err add_err = fc_ledger_add(ledger, record, &change);
             fc_buf_finish(&change.evidence);
-            taken[i] = added == FC_OK;
-            again = again || taken[i];
-            if (added == FC_E_NOMEM)
-                err = added;
+            accepted[i] = add_err == FC_OK;
+            made_progress = made_progress || accepted[i];
+            if (add_err == FC_E_NOMEM)
+                err = add_err;
         }
     }
-    free(taken);
+    free(accepted);
     return err;
 }
 
@@ -46,7 +48,7 @@ enum fc_err fc_governance_load(const struct fc_record_file *file, struct fc_ledg
     if (fc_hash_is_zero(&federation))
         return FC_E_UNKNOWN;
     enum fc_err err = fc_ledger_create(&federation, fc_verifier_plain(), ledger);
-    return err == FC_OK ? fill(*ledger, file) : err;
+    return err == FC_OK ? add_file_records(*ledger, file) : err;
 }
 
 /* The charters in force come first, so that no flood of rivals keeps them out. */
@@ -72,21 +74,23 @@ static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
 enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_record_file *file,
                                  const struct fc_hash *charter)
 {
-    struct fc_hash at = *charter;
+    struct fc_hash current = *charter;
     enum fc_err err = FC_OK;
     while (err == FC_OK) {
-        const struct fc_held *held = fc_ledger_find(ledger, &at);
+        const struct fc_held *held = fc_ledger_find(ledger, &current);
         if (!held || held->record.type != FC_RECORD_CHARTER || held->charter.version == 1)
             break;
-        struct fc_hash before = held->charter.previous;
-        err = fc_ledger_pin(ledger, &at);
-        at = before;
+        struct fc_hash previous = held->charter.previous;
+        err = fc_ledger_pin(ledger, &current);
+        current = previous;
     }
-    /* Records that did not count may have found no room. */
-    return err == FC_OK || err == FC_E_MISSING ? fill(ledger, file) : err;
+    /* Add the records again: the ledger may have had no capacity for those that did not count
+     * before. */
+    return err == FC_OK || err == FC_E_MISSING ? add_file_records(ledger, file) : err;
 }
 
-/* What this node's operators settled between rival charters shows in the one in force there. */
+/* Resolves a dispute between rival charters as the node has: by pinning the charter in force there,
+ * and its ancestors. */
 static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledger)
 {
     struct fc_buf charter = {0};
@@ -137,14 +141,14 @@ static enum fc_err add_page(struct download *download, struct fc_unpack *in, boo
     return err == FC_OK ? fc_unpack_end(in) : err;
 }
 
-static uint32_t types_in(enum fc_ledger_scope scope)
+static uint32_t record_type_mask(enum fc_ledger_scope scope)
 {
-    uint32_t left_out = 1U << FC_RECORD_HEAD;
+    uint32_t excluded = 1U << FC_RECORD_HEAD;
     if (scope < FC_LEDGER_WHOLE)
-        left_out |= 1U << FC_RECORD_CHECKPOINT;
+        excluded |= 1U << FC_RECORD_CHECKPOINT;
     if (scope < FC_LEDGER_NODES)
-        left_out |= 1U << FC_RECORD_DESCRIPTOR;
-    return ~left_out;
+        excluded |= 1U << FC_RECORD_DESCRIPTOR;
+    return ~excluded;
 }
 
 static enum fc_err add_records(struct fc_client *client, enum fc_ledger_scope scope,
@@ -157,7 +161,7 @@ static enum fc_err add_records(struct fc_client *client, enum fc_ledger_scope sc
         fc_pack_array(&arguments, 3);
         fc_pack_uint(&arguments, download->last_index);
         fc_pack_uint(&arguments, PAGE_RECORDS);
-        fc_pack_uint(&arguments, types_in(scope));
+        fc_pack_uint(&arguments, record_type_mask(scope));
         err = fc_client_call(client, FC_VERB_RECORDS, &arguments, &in);
         if (err == FC_E_FORMAT) /* a node of release 0.4 or earlier cannot select types */
             return fc_client_records(client, add_record, download);
@@ -177,7 +181,7 @@ static enum fc_err download_records(struct fc_client *client, enum fc_ledger_sco
     if (err == FC_OK && download.refused.bytes.len > 0)
         err = fc_record_file_split(&download.refused);
     if (err == FC_OK)
-        err = fill(ledger, &download.refused);
+        err = add_file_records(ledger, &download.refused);
     fc_record_file_finish(&download.refused);
     return err;
 }

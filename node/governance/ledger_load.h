@@ -11,9 +11,12 @@ enum fc_ledger_scope {
     FC_LEDGER_NODES,     /* descriptors */
     FC_LEDGER_WHOLE,     /* checkpoints */
 };
-/* Like fc_governance_from and fc_governance_of_node. The caller destroys the ledger. */
+/* Loads the records of this scope through an open client. Prints any error. The caller destroys the
+ * ledger. */
 enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
                                  enum fc_ledger_scope scope, struct fc_ledger **ledger);
+/* Like fc_ledger_load_from, but connects to this home's node itself. With `optional`, a node
+ * without a charter is not an error, and `*ledger` is left unchanged. */
 enum fc_exit fc_ledger_load_of_node(struct fc_cli *cli, bool optional, enum fc_ledger_scope scope,
                                     struct fc_ledger **ledger);
 

@@ -14,15 +14,15 @@
 enum {
     TIMEOUT_MS = 30 * 1000,
     NODES_WANTED = 16,
-    RESPONSE_BYTES = 32 * 1024 * 1024,
-    LOG_PAGES = 10000
+    RESPONSE_BYTES_MAX = 32 * 1024 * 1024,
+    LOG_PAGES_MAX = 10000
 };
 
 struct fc_member_client {
     struct fc_cli *cli;
     struct fc_fetch *fetch;
     char *base;                  /* without a trailing slash */
-    struct fc_buf authorization; /* that header's value with a NUL, or empty */
+    struct fc_buf authorization; /* the NUL-terminated Authorization header value, or empty */
 };
 
 bool fc_member_is_url(const char *text)
@@ -43,13 +43,14 @@ void fc_member_close(struct fc_member_client *member)
 enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member_client **out)
 {
     static const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
-                                                .bytes_max = RESPONSE_BYTES,
+                                                .bytes_max = RESPONSE_BYTES_MAX,
                                                 .accept = "*/*",
                                                 .public_redirects = true};
     *out = NULL;
     struct fc_member_client *member = calloc(1, sizeof *member);
     if (!member)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", url);
+
     fc_config_apply_outbound(&cli->home);
     member->cli = cli;
     member->base = strdup(url);
@@ -58,6 +59,7 @@ enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_membe
         fc_member_close(member);
         return fc_cli_fail(cli, err, "%s", url);
     }
+
     for (size_t len = strlen(member->base); len > 0 && member->base[len - 1] == '/'; len--)
         member->base[len - 1] = 0;
     *out = member;
@@ -68,8 +70,8 @@ enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_membe
 }
 
 /* Prints the node's error message, or else what the HTTP status means for an applicant. */
-static enum fc_exit refuse(const struct fc_member_client *member, const char *path, unsigned status,
-                           const struct fc_buf *body)
+static enum fc_exit report_http_error(const struct fc_member_client *member, const char *path,
+                                      unsigned status, const struct fc_buf *body)
 {
     struct fc_json_value *problem = NULL;
     enum fc_err err = fc_json_parse(fc_buf_span(body), &problem, NULL);
@@ -86,14 +88,15 @@ static enum fc_exit refuse(const struct fc_member_client *member, const char *pa
 }
 
 /* Sends a GET request, or a POST if there is a `body`. */
-static enum fc_exit ask(struct fc_member_client *member, const char *path,
-                        const struct fc_span *body, struct fc_buf *out)
+static enum fc_exit send_request(struct fc_member_client *member, const char *path,
+                                 const struct fc_span *body, struct fc_buf *out)
 {
     char *url = NULL;
     struct fc_error fault = {0};
     unsigned status = 0;
     if (asprintf(&url, "%s%s", member->base, path) < 0)
         return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", member->base);
+
     struct fc_fetch_head head;
     const struct fc_fetch_request request = {
         .url = url,
@@ -115,15 +118,15 @@ static enum fc_exit ask(struct fc_member_client *member, const char *path,
                     member->base, path);
         return FC_EXIT_USAGE;
     }
-    return status / 100 == 2 ? FC_EXIT_OK : refuse(member, path, status, out);
+    return status / 100 == 2 ? FC_EXIT_OK : report_http_error(member, path, status, out);
 }
 
-static enum fc_exit ask_json(struct fc_member_client *member, const char *path,
+static enum fc_exit get_json(struct fc_member_client *member, const char *path,
                              struct fc_json_value **value)
 {
     struct fc_buf body = {0};
     *value = NULL;
-    enum fc_exit status = ask(member, path, NULL, &body);
+    enum fc_exit status = send_request(member, path, NULL, &body);
     if (status == FC_EXIT_OK && fc_json_parse(fc_buf_span(&body), value, NULL) != FC_OK) {
         fc_cli_warn(member->cli, "%s%s: not a fedcat node", member->base, path);
         status = FC_EXIT_USAGE;
@@ -139,20 +142,21 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
     char path[96] = "/v1/records/";
     struct fc_error fault = {0};
     *out = (struct fc_bootfile){0};
-    enum fc_exit status = ask_json(member, "/v1/charter", &charter);
+    enum fc_exit status = get_json(member, "/v1/charter", &charter);
     if (status == FC_EXIT_OK &&
         fc_json_get_hex32(charter, "federation", out->federation.b) != FC_OK) {
         fc_cli_warn(member->cli, "%s: not a fedcat node", member->base);
         status = FC_EXIT_USAGE;
     }
     fc_json_free(charter);
-    struct fc_hash said = out->federation;
-    fc_hex(said.b, 32, path + strlen(path));
+
+    struct fc_hash claimed_id = out->federation;
+    fc_hex(claimed_id.b, 32, path + strlen(path));
     if (status == FC_EXIT_OK)
-        status = ask(member, path, NULL, &record);
+        status = send_request(member, path, NULL, &record);
     if (status == FC_EXIT_OK) {
         enum fc_err err = fc_bootfile_parse(fc_buf_span(&record), out, &fault);
-        if (err != FC_OK || !fc_hash_eq(&said, &out->federation)) {
+        if (err != FC_OK || !fc_hash_eq(&claimed_id, &out->federation)) {
             fc_cli_warn(member->cli, "%s: invalid first charter: %s", member->base,
                         fault.text[0] ? fault.text : "it belongs to another federation");
             status = FC_EXIT_REFUSED;
@@ -171,7 +175,7 @@ static bool prepend_charter(struct fc_member_client *member, struct fc_hash *has
     struct fc_record record;
     struct fc_charter charter;
     fc_hex(hash->b, 32, path + strlen(path));
-    const bool valid = ask(member, path, NULL, &bytes) == FC_EXIT_OK &&
+    const bool valid = send_request(member, path, NULL, &bytes) == FC_EXIT_OK &&
                        fc_record_parse(fc_buf_span(&bytes), &record) == FC_OK &&
                        record.type == FC_RECORD_CHARTER && fc_hash_eq(&record.hash, hash) &&
                        fc_charter_parse(&record, &charter) == FC_OK;
@@ -185,25 +189,26 @@ static bool prepend_charter(struct fc_member_client *member, struct fc_hash *has
 
 bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out)
 {
-    struct fc_json_value *answer = NULL;
+    struct fc_json_value *response = NULL;
     struct fc_hash hash;
     bool valid = true;
-    const bool is_told = ask_json(member, "/v1/charter", &answer) == FC_EXIT_OK &&
-                         fc_json_get_hex32(answer, "hash", hash.b) == FC_OK;
-    const bool is_disputed = fc_json_as_bool(fc_json_get(answer, "disputed"));
-    fc_json_free(answer);
-    while (is_told && valid && !fc_hash_eq(&hash, &out->federation))
+    const bool has_hash = get_json(member, "/v1/charter", &response) == FC_EXIT_OK &&
+                          fc_json_get_hex32(response, "hash", hash.b) == FC_OK;
+    const bool is_disputed = fc_json_as_bool(fc_json_get(response, "disputed"));
+    fc_json_free(response);
+
+    while (has_hash && valid && !fc_hash_eq(&hash, &out->federation))
         valid = prepend_charter(member, &hash, &out->charters);
     if (!valid) {
         fc_cli_warn(member->cli, "%s: cannot get its charters; going on without them",
                     member->base);
         fc_buf_finish(&out->charters);
     }
-    return is_told && valid && !is_disputed;
+    return has_hash && valid && !is_disputed;
 }
 
 /* Adds the nodes that have a public endpoint, up to the limit. */
-static void take_nodes(const struct fc_json_value *page, struct fc_bootfile *out)
+static void add_nodes(const struct fc_json_value *page, struct fc_bootfile *out)
 {
     const struct fc_json_value *nodes = fc_json_get(page, "nodes");
     for (size_t i = 0; i < fc_json_count(nodes) && out->node_count < NODES_WANTED; i++) {
@@ -226,8 +231,8 @@ enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_ke
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < 2 && status == FC_EXIT_OK && out->node_count < NODES_WANTED; i++) {
         struct fc_json_value *page = NULL;
-        status = ask_json(member, paths[i], &page);
-        take_nodes(page, out);
+        status = get_json(member, paths[i], &page);
+        add_nodes(page, out);
         fc_json_free(page);
     }
     if (status == FC_EXIT_OK && out->node_count == 0) {
@@ -238,9 +243,10 @@ enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_ke
     return status;
 }
 
-/* The first release lists only the hash of each record. */
-static enum fc_exit take_record(struct fc_member_client *member, const struct fc_json_value *change,
-                                struct fc_buf *out)
+/* Appends the record of one item of /v1/changes. A node of the first release lists only the hash,
+ * so the record is then fetched separately. */
+static enum fc_exit append_record(struct fc_member_client *member,
+                                  const struct fc_json_value *change, struct fc_buf *out)
 {
     const char *type = fc_json_get_text(change, "type");
     const char *bytes = fc_json_get_text(fc_json_get(change, "as_signed"), "record");
@@ -254,7 +260,7 @@ static enum fc_exit take_record(struct fc_member_client *member, const struct fc
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_OK && !bytes) {
         fc_hex(hash, 32, path + strlen(path));
-        status = ask(member, path, NULL, &record);
+        status = send_request(member, path, NULL, &record);
     }
     fc_buf_append(out, record.data, record.len);
     fc_buf_finish(&record);
@@ -288,12 +294,12 @@ static enum fc_exit use_token(struct fc_member_client *member, const char *token
 static enum fc_exit read_records(struct fc_member_client *member, struct fc_buf *out)
 {
     char path[128] = "/v1/changes?signed=1&limit=1000";
-    for (int pages = 0; pages < LOG_PAGES; pages++) {
+    for (int pages = 0; pages < LOG_PAGES_MAX; pages++) {
         struct fc_json_value *page = NULL;
-        enum fc_exit status = ask_json(member, path, &page);
+        enum fc_exit status = get_json(member, path, &page);
         const struct fc_json_value *changes = fc_json_get(page, "changes");
         for (size_t i = 0; i < fc_json_count(changes) && status == FC_EXIT_OK; i++)
-            status = take_record(member, fc_json_at(changes, i), out);
+            status = append_record(member, fc_json_at(changes, i), out);
         const char *cursor = fc_json_get_text(page, "cursor");
         bool more = cursor && fc_json_as_bool(fc_json_get(page, "more"));
         if (more)
@@ -309,38 +315,39 @@ static enum fc_exit read_records(struct fc_member_client *member, struct fc_buf 
 enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
                                struct fc_buf *out, struct fc_hash *charter)
 {
-    struct fc_json_value *answer = NULL;
+    struct fc_json_value *response = NULL;
     enum fc_exit status = token_file ? use_token(member, token_file) : FC_EXIT_OK;
     if (status == FC_EXIT_OK)
         status = read_records(member, out);
     if (status == FC_EXIT_OK && charter)
-        status = ask_json(member, "/v1/charter", &answer);
-    if (answer && fc_json_get_hex32(answer, "hash", charter->b) != FC_OK)
+        status = get_json(member, "/v1/charter", &response);
+    if (response && fc_json_get_hex32(response, "hash", charter->b) != FC_OK)
         *charter = (struct fc_hash){{0}};
-    fc_json_free(answer);
+    fc_json_free(response);
     fc_buf_finish(&member->authorization);
     return status;
 }
 
-static enum fc_exit give(struct fc_member_client *member, const char *path, struct fc_span record)
+static enum fc_exit post_record(struct fc_member_client *member, const char *path,
+                                struct fc_span record)
 {
-    struct fc_buf answer = {0};
-    enum fc_exit status = ask(member, path, &record, &answer);
-    fc_buf_finish(&answer);
+    struct fc_buf response = {0};
+    enum fc_exit status = send_request(member, path, &record, &response);
+    fc_buf_finish(&response);
     return status;
 }
 
 enum fc_exit fc_member_hand_in(struct fc_member_client *member, struct fc_span record)
 {
-    return give(member, "/v1/applications", record);
+    return post_record(member, "/v1/applications", record);
 }
 
 enum fc_exit fc_member_propose_charter(struct fc_member_client *member, struct fc_span records)
 {
-    return give(member, "/v1/charter/drafts", records);
+    return post_record(member, "/v1/charter/drafts", records);
 }
 
 enum fc_exit fc_member_submit(struct fc_member_client *member, struct fc_span record)
 {
-    return give(member, "/v1/records", record);
+    return post_record(member, "/v1/records", record);
 }

@@ -7,7 +7,8 @@
 #include "node/state/config/bootfile.h"
 
 struct fc_member_client;
-/* `url` is the node's base URL: "https://node.example". All these functions print their errors. */
+/* `url` is the node's base URL, such as "https://node.example". Close `*out` even after a failure.
+ * All functions in this header print their errors. */
 enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member_client **out);
 void fc_member_close(struct fc_member_client *member); /* accepts NULL */
 /* Whether the string is a URL rather than a file name. */
@@ -19,9 +20,9 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
  * nodes do not all dial the same ones. */
 enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_key *from,
                              struct fc_bootfile *out);
-/* Appends all records that the node holds, except heads. They are not verified. A private
- * node gets the token in `token_file`, which may be NULL. `charter`, unless it is NULL, gets the
- * one in force there. */
+/* Appends all records that the node holds, except heads. They are not verified. `token_file` holds
+ * the token for a private node, or is NULL. If `charter` is not NULL, it receives the hash of the
+ * charter in force there. */
 enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
                                struct fc_buf *out, struct fc_hash *charter);
 /* Submits an application, or a record that lacks signatures, for governors to review. */
@@ -30,8 +31,9 @@ enum fc_exit fc_member_hand_in(struct fc_member_client *member, struct fc_span r
 enum fc_exit fc_member_propose_charter(struct fc_member_client *member, struct fc_span records);
 /* Submits a fully signed record, which the node broadcasts. */
 enum fc_exit fc_member_submit(struct fc_member_client *member, struct fc_span record);
-/* Adds the charters after the first to `out`, which names the federation. False if they may not be
- * all: the node is private or in dispute, or the request failed, which is only a warning. */
+/* Adds the charters after the first to `out`, whose `federation` must be set. Returns false if some
+ * may be missing: the node is private or in dispute, or a request failed, which is only a
+ * warning. */
 bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out);
 
 #endif
