@@ -34,9 +34,12 @@ static void print_document(struct fc_client *client, const struct fc_takedown *t
                            bool is_section, FILE *out)
 {
     struct fc_buf content = {0};
-    enum fc_err err =
-        is_section ? fc_client_section(client, &takedown->commitment, &content)
-                   : fc_client_content(client, &takedown->participant, &takedown->key, &content);
+    enum fc_err err;
+    if (is_section)
+        err = fc_client_section(client, &takedown->commitment, &content);
+    else
+        err = fc_client_content(client, &takedown->participant, &takedown->key, &content);
+
     fputs("    document: ", out);
     if (err == FC_OK) {
         size_t shown = fc_utf8_fit(fc_buf_span(&content), PREVIEW_BYTES);
@@ -74,9 +77,11 @@ static void print_preview(struct fc_client *client, const struct fc_takedown *ta
         print_document(client, takedown, true, out);
         return;
     }
-    enum fc_err err = client ? fc_client_covered(client, &takedown->participant, &takedown->key,
-                                                 FC_COVERED_ENTRY, print_key, &preview)
-                             : FC_E_MISSING;
+
+    enum fc_err err = FC_E_MISSING;
+    if (client)
+        err = fc_client_covered(client, &takedown->participant, &takedown->key, FC_COVERED_ENTRY,
+                                print_key, &preview);
     if (err != FC_OK || !preview.found) {
         fputs("    entry: not available here; to see it, run fedcat show on a node that has it\n",
               out);

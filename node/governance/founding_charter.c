@@ -39,9 +39,11 @@ enum fc_exit fc_founding_body(struct fc_cli *cli, const struct fc_founding *term
               compare_governor_keys);
         status = fc_governance_terms(cli, charter);
     }
-    enum fc_err err = status == FC_EXIT_OK ? fc_charter_body(charter, body) : FC_OK;
-    if (err != FC_OK)
-        status = fc_cli_fail(cli, err, "charter");
+    if (status == FC_EXIT_OK) {
+        const enum fc_err err = fc_charter_body(charter, body);
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "charter");
+    }
     free(charter);
     return status;
 }

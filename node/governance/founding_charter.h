@@ -8,8 +8,10 @@ struct fc_founding {
     const char *name;
     char *const *governors; /* "NAME,COUNTRY,KEY" each; split in place */
     uint32_t governor_count;
-    uint64_t quorum, admit; /* 0: more than half, and the quorum, respectively */
-    uint64_t heartbeat_ms, entries, bytes, ops, nodes;
+    uint64_t quorum; /* signatures for the next charter; 0 means more than half of the governors */
+    uint64_t admit;  /* signatures for an admission; 0 means the same as `quorum` */
+    uint64_t heartbeat_ms;
+    uint64_t entries, bytes, ops, nodes; /* the default quotas */
 };
 #define FC_FOUNDING_HEARTBEAT_MS ((uint64_t)6 * 3600 * 1000)
 #define FC_FOUNDING_BYTES        ((uint64_t)16 << 30)

@@ -9,7 +9,8 @@
 #include "node/governance/identity.h"
 #include "store/model/document/country.h"
 
-enum { COLUMNS = 3, ERRORS_SHOWN = 20 };
+enum { NAME_COLUMN, COUNTRY_COLUMN, URL_COLUMN, COLUMNS };
+enum { ERRORS_SHOWN = 20 };
 
 /* The required columns, in any order. */
 static const char *const column_names[COLUMNS] = {"name", "country", "url"};
@@ -61,7 +62,7 @@ static int heading_score(const char *text, size_t column)
     if (!fc_heading_find(text, &heading) ||
         (heading.field != fields[column][0] && heading.field != fields[column][1]))
         return 0;
-    return 1 + heading.synonym; /* "Name" and "Land" are synonyms of "Titel" and "Ort" */
+    return heading.synonym ? 2 : 1; /* "Name" and "Land" are synonyms of "Titel" and "Ort" */
 }
 
 /* Returns a bit for each column that the row names. */
@@ -99,12 +100,13 @@ static enum fc_exit find_columns(struct reader *reader)
             best = __builtin_popcount(found) > __builtin_popcount(best) ? found : best;
         }
     }
+
+    size_t missing = NAME_COLUMN;
+    while (missing < URL_COLUMN && (best & (1u << missing)))
+        missing++;
     fc_cli_warn(reader->cli,
                 "%s: the header row has no column \"%s\"; name, country and url are required",
-                reader->path,
-                column_names[!(best & 1)   ? 0
-                             : !(best & 2) ? 1
-                                           : 2]);
+                reader->path, column_names[missing]);
     return FC_EXIT_USAGE;
 }
 
@@ -115,8 +117,8 @@ static const char *cell_text(const struct reader *reader, size_t row, size_t col
     const struct fc_cell *cell = fc_workbook_cell(reader->table, row, reader->columns[column]);
     const char *text =
         cell && cell->kind != FC_CELL_ERROR ? fc_workbook_text(reader->table, cell->text) : "";
-    const char *country = column == 1 ? fc_country_find(fc_span_str(text)) : NULL;
-    if (column == 2 && cell && cell->link && !strchr(text, ':'))
+    const char *country = column == COUNTRY_COLUMN ? fc_country_find(fc_span_str(text)) : NULL;
+    if (column == URL_COLUMN && cell && cell->link && !strchr(text, ':'))
         return fc_workbook_text(reader->table, cell->link);
     return country ? country : text;
 }
@@ -127,16 +129,17 @@ static void check_cells(struct reader *reader, const struct fc_hosted *item)
     char one_line[64];
     snprintf(one_line, sizeof one_line, "must be one line of at most %d bytes", FC_TEXT_BYTES_MAX);
     if (!fc_text_valid(fc_span_str(item->name), 1, FC_TEXT_BYTES_MAX))
-        report_error(reader, item, 0, item->name[0] ? one_line : "is empty");
+        report_error(reader, item, NAME_COLUMN, item->name[0] ? one_line : "is empty");
     if (strlen(country) != 2 || country[0] < 'A' || country[0] > 'Z' || country[1] < 'A' ||
         country[1] > 'Z')
-        report_error(reader, item, 1, "must be a country's name or code, such as Germany or DE");
+        report_error(reader, item, COUNTRY_COLUMN,
+                     "must be a country's name or code, such as Germany or DE");
     if (strlen(item->url) > FC_TEXT_BYTES_MAX)
-        report_error(reader, item, 2, one_line);
+        report_error(reader, item, URL_COLUMN, one_line);
     else if (!fc_text_valid(fc_span_str(item->url), 1, FC_TEXT_BYTES_MAX) || !item->key[0])
-        report_error(reader, item, 2, "must be a URL or a DID");
+        report_error(reader, item, URL_COLUMN, "must be a URL or a DID");
     else if (!item->member && !strstr(item->url, "://") && strncmp(item->url, "did:", 4) != 0)
-        report_error(reader, item, 2, "must start with https://, http:// or did:");
+        report_error(reader, item, URL_COLUMN, "must start with https://, http:// or did:");
 }
 
 static int by_key_name(const void *a, const void *b)
@@ -152,7 +155,7 @@ static bool check_duplicate_row(struct reader *reader, const struct fc_hosted *i
     const struct fc_hosted *const *first = tsearch(item, &reader->rows_by_key, by_key_name);
     if (first && *first != item && item->key[0]) {
         snprintf(text, sizeof text, "duplicate of row %zu", (*first)->row);
-        report_error(reader, item, 2, text);
+        report_error(reader, item, URL_COLUMN, text);
     }
     return first != NULL;
 }
@@ -197,7 +200,8 @@ static bool index_members(struct reader *reader)
         same = tsearch(member, &reader->members_by_url, by_url);
         if (!same)
             return false;
-        (*same)->shares_url = (*same)->shares_url || by_recovery_key(*same, member) != 0;
+        if (by_recovery_key(*same, member) != 0)
+            (*same)->shares_url = true;
     }
     return reader->members != NULL;
 }
@@ -227,7 +231,7 @@ static void check_key_pair(struct reader *reader, const struct fc_hosted *item)
              "not admitted yet, and keys/%s-%s.key is missing: put it back, or leave the row out "
              "until it is admitted",
              feed ? "recovery" : "feed", item->key);
-    report_error(reader, item, 2, text);
+    report_error(reader, item, URL_COLUMN, text);
 }
 
 /* Marks a row that is already a participant, by either of its keys. If neither is on this node,
@@ -248,7 +252,8 @@ static void find_member(struct reader *reader, struct fc_hosted *item)
     }
     found = tfind(&row, &reader->members_by_url, by_url);
     if (found && ((*found)->shares_url || by_recovery_key(*found, &row) != 0))
-        report_error(reader, item, 2, "already a participant, with keys that are not on this node");
+        report_error(reader, item, URL_COLUMN,
+                     "already a participant, with keys that are not on this node");
     else if (!item->member)
         check_key_pair(reader, item);
 }
@@ -272,9 +277,9 @@ enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct f
         }
         struct fc_hosted *item = &list->items[list->count];
         *item = (struct fc_hosted){.row = table->rows[i].number,
-                                   .name = cell_text(&reader, i, 0),
-                                   .country = cell_text(&reader, i, 1),
-                                   .url = cell_text(&reader, i, 2)};
+                                   .name = cell_text(&reader, i, NAME_COLUMN),
+                                   .country = cell_text(&reader, i, COUNTRY_COLUMN),
+                                   .url = cell_text(&reader, i, URL_COLUMN)};
         fc_hosted_key(item->url, item->key);
         has_memory = check_duplicate_row(&reader, item);
         find_member(&reader, item);

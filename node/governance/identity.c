@@ -22,6 +22,22 @@ bool fc_identity_has_key(const struct fc_home *home, const char *kind, const cha
     return exists;
 }
 
+/* Ranks a participant, with 0 for no match. Each criterion outweighs all of the later ones. */
+static int match_score(const struct fc_participant *member, const struct fc_key *feed,
+                       const struct fc_key *recovery)
+{
+    enum { SAME_RECOVERY_KEY = 4, SAME_FEED_KEY = 2, NOT_REVOKED = 1 };
+    const struct fc_certificate *certificate = &member->certificate->certificate;
+    int score = 0;
+    if (fc_key_eq(&certificate->recovery_key, recovery))
+        score += SAME_RECOVERY_KEY;
+    if (fc_key_eq(&certificate->feed_key, feed))
+        score += SAME_FEED_KEY;
+    if (score > 0 && !member->revocation)
+        score += NOT_REVOKED;
+    return score;
+}
+
 bool fc_identity_by_keys(const struct fc_ledger *ledger, const struct fc_key *feed,
                          const struct fc_key *recovery, struct fc_participant *out)
 {
@@ -29,10 +45,7 @@ bool fc_identity_by_keys(const struct fc_ledger *ledger, const struct fc_key *fe
     for (size_t i = 0; ledger && i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
-        const struct fc_certificate *certificate = &member.certificate->certificate;
-        int score = 4 * fc_key_eq(&certificate->recovery_key, recovery) +
-                    2 * fc_key_eq(&certificate->feed_key, feed);
-        score += score > 0 && !member.revocation;
+        const int score = match_score(&member, feed, recovery);
         if (score > best) {
             best = score;
             *out = member;

@@ -145,7 +145,9 @@ void fc_issuers_proposal_json(struct fc_cli *cli, struct fc_client *client,
     fc_json_text(json, "state", state_name(proposal.after.state));
     fc_json_text(json, "problem", ready ? NULL : proposal.fault.text);
     fc_json_array(json, "changes");
-    const uint32_t unchanged = ready ? each_change(&proposal, change_json, json) : 0;
+    uint32_t unchanged = 0;
+    if (ready)
+        unchanged = each_change(&proposal, change_json, json);
     fc_json_end(json);
     fc_json_uint(json, "unchanged", unchanged);
     fc_json_array(json, "warnings");

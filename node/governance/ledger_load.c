@@ -14,8 +14,11 @@ enum { PAGE_RECORDS = 1000 };
 static enum fc_err add_file_records(struct fc_ledger *ledger, const struct fc_record_file *file)
 {
     bool *accepted = calloc(file->count + 1, 1);
-    bool made_progress = accepted != NULL;
-    enum fc_err err = accepted ? FC_OK : FC_E_NOMEM;
+    if (!accepted)
+        return FC_E_NOMEM;
+
+    bool made_progress = true;
+    enum fc_err err = FC_OK;
     while (made_progress) {
         made_progress = false;
         for (size_t i = 0; i < file->count; i++) {
@@ -86,7 +89,9 @@ enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_recor
     }
     /* Add the records again: the ledger may have had no capacity for those that did not count
      * before. */
-    return err == FC_OK || err == FC_E_MISSING ? add_file_records(ledger, file) : err;
+    if (err == FC_OK || err == FC_E_MISSING)
+        err = add_file_records(ledger, file);
+    return err;
 }
 
 /* Resolves a dispute between rival charters as the node has: by pinning the charter in force there,
@@ -231,8 +236,9 @@ enum fc_exit fc_ledger_load_of_node(struct fc_cli *cli, bool optional, enum fc_l
     struct fc_buf charter = {0};
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
-    bool none = optional && fc_client_charter(client, 1, &charter, NULL) == FC_E_MISSING;
-    enum fc_exit status = none ? FC_EXIT_OK : fc_ledger_load_from(cli, client, scope, ledger);
+    enum fc_exit status = FC_EXIT_OK;
+    if (!optional || fc_client_charter(client, 1, &charter, NULL) != FC_E_MISSING)
+        status = fc_ledger_load_from(cli, client, scope, ledger);
     fc_buf_finish(&charter);
     fc_client_close(client);
     return status;

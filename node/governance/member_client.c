@@ -112,13 +112,15 @@ static enum fc_exit send_request(struct fc_member_client *member, const char *pa
                     err == FC_E_DENIED ? ": specify that node's own URL if this is intended" : "");
         return fc_cli_exit(err);
     }
-    if (body && status / 100 == 2 &&
-        strcmp(head.type, "text/html") == 0) { /* a proxy's login page */
+
+    if (status / 100 != 2)
+        return report_http_error(member, path, status, out);
+    if (body && strcmp(head.type, "text/html") == 0) { /* a proxy's login page */
         fc_cli_warn(member->cli, "%s%s: not a fedcat node; check the URL and its proxy",
                     member->base, path);
         return FC_EXIT_USAGE;
     }
-    return status / 100 == 2 ? FC_EXIT_OK : report_http_error(member, path, status, out);
+    return FC_EXIT_OK;
 }
 
 static enum fc_exit get_json(struct fc_member_client *member, const char *path,
@@ -215,9 +217,10 @@ static void add_nodes(const struct fc_json_value *page, struct fc_bootfile *out)
         const struct fc_json_value *node = fc_json_at(nodes, i);
         const char *endpoint = fc_json_as_text(fc_json_at(fc_json_get(node, "endpoints"), 0));
         struct fc_key key;
-        if (endpoint && fc_config_endpoint_fits(endpoint) &&
-            fc_json_get_hex32(node, "key", key.b) == FC_OK &&
-            fc_bootfile_add(out, &key, fc_span_str(endpoint)) != FC_OK)
+        if (!endpoint || !fc_config_endpoint_fits(endpoint) ||
+            fc_json_get_hex32(node, "key", key.b) != FC_OK)
+            continue;
+        if (fc_bootfile_add(out, &key, fc_span_str(endpoint)) != FC_OK)
             return;
     }
 }
@@ -255,8 +258,12 @@ static enum fc_exit append_record(struct fc_member_client *member,
     struct fc_buf record = {0};
     if (type && (strcmp(type, "head") == 0 || (!bytes && strcmp(type, "checkpoint") == 0)))
         return FC_EXIT_OK;
-    enum fc_err err = bytes ? fc_base64_decode(fc_span_str(bytes), &record)
-                            : fc_json_get_hex32(change, "record", hash);
+
+    enum fc_err err;
+    if (bytes)
+        err = fc_base64_decode(fc_span_str(bytes), &record);
+    else
+        err = fc_json_get_hex32(change, "record", hash);
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_OK && !bytes) {
         fc_hex(hash, 32, path + strlen(path));
@@ -316,7 +323,9 @@ enum fc_exit fc_member_records(struct fc_member_client *member, const char *toke
                                struct fc_buf *out, struct fc_hash *charter)
 {
     struct fc_json_value *response = NULL;
-    enum fc_exit status = token_file ? use_token(member, token_file) : FC_EXIT_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    if (token_file)
+        status = use_token(member, token_file);
     if (status == FC_EXIT_OK)
         status = read_records(member, out);
     if (status == FC_EXIT_OK && charter)
