@@ -14,7 +14,7 @@ enum fc_err fc_reading_key_entry_write(const struct fc_key *key, struct fc_buf *
 
 static bool read_key(const struct fc_json_view *jwk, struct fc_key *key)
 {
-    /* With `d`, the secret half is public, and so would be all that is encrypted to it. */
+    /* A JWK with `d` discloses its private key, and with it everything that is encrypted to it. */
     return fc_json_view_is(fc_json_view_get(jwk, "id"), FC_READING_KEY_ENTRY) &&
            !fc_json_view_get(jwk, "d") && fc_jwk_x25519_read(jwk, key);
 }

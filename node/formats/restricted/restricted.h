@@ -33,7 +33,7 @@ struct fc_group_key {
     uint8_t hint[16]; /* for `kid` */
 };
 
-/* Where an encrypted entry is stored. It opens nowhere else. */
+/* Where an encrypted entry is stored. A copy of it in any other place cannot be opened. */
 struct fc_restricted_place {
     struct fc_hash participant;
     struct fc_span key;
@@ -43,9 +43,9 @@ struct fc_restricted_place {
 struct fc_restricted_id {
     char text[sizeof FC_RESTRICTED_OFFER_PREFIX + FC_RESTRICTED_ID_CHARS];
 };
-/* Stable, and random to anybody without the secret. A provider that uses one secret for all its
- * groups replaces an offer when it publishes it again for another group. `key_hash` is the 32
- * bytes of fc_key_hash(real key). */
+/* Derives an entry's key, which is stable but looks random to anybody without the secret. A
+ * provider that uses one secret for all its groups replaces an offer when it publishes it again for
+ * another group. `key_hash` is the 32 bytes of fc_key_hash(real key). */
 struct fc_restricted_id fc_restricted_offer_id(const struct fc_naming_secret *secret,
                                                struct fc_span key_hash);
 struct fc_restricted_id fc_restricted_group_id(const struct fc_naming_secret *secret,

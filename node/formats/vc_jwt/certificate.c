@@ -32,15 +32,15 @@ struct fc_roots {
 
 enum fc_err fc_roots_create(struct fc_roots **roots)
 {
-    struct fc_roots *made = *roots = calloc(1, sizeof *made);
-    X509_STORE *store = made ? X509_STORE_new() : NULL;
+    struct fc_roots *created = *roots = calloc(1, sizeof *created);
+    X509_STORE *store = created ? X509_STORE_new() : NULL;
     if (store) {
         /* An operator may trust only an intermediate authority. */
         X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
-        made->store = store;
+        created->store = store;
         return FC_OK;
     }
-    free(made);
+    free(created);
     *roots = NULL;
     return FC_E_NOMEM;
 }
@@ -85,9 +85,9 @@ bool fc_certificates_read(const struct fc_json_view *holder, struct fc_certifica
     fc_verdict_copy(out->address, sizeof out->address,
                     fc_json_view_text(fc_json_view_get(holder, "x5u")));
     out->unreadable = fc_json_view_count(list) > FC_CHAIN_MAX;
-    for (const struct fc_json_view *v = fc_json_view_first(list); v && !out->unreadable;
-         v = fc_json_view_after(list, v)) {
-        const char *text = fc_json_view_text(v);
+    for (const struct fc_json_view *item = fc_json_view_first(list); item && !out->unreadable;
+         item = fc_json_view_after(list, item)) {
+        const char *text = fc_json_view_text(item);
         out->unreadable = !text || strlen(text) > DER_BYTES_MAX / 3 * 4 ||
                           fc_base64_any_decode(text, &out->ders[out->count]) != FC_OK;
         out->count++;
@@ -107,17 +107,17 @@ void fc_certificates_finish(struct fc_certificates *certificates)
 static void print_subject(X509 *certificate, char *subject, size_t size)
 {
     BIO *text = BIO_new(BIO_s_mem());
-    char whole[1024];
+    char name[1024];
     int len = 0;
     if (text && X509_NAME_print_ex(text, X509_get_subject_name(certificate), 0,
                                    XN_FLAG_RFC2253 & ~(unsigned long)ASN1_STRFLGS_ESC_MSB) >= 0)
-        len = BIO_read(text, whole, sizeof whole - 1);
-    whole[len > 0 ? len : 0] = '\0';
-    fc_verdict_copy(subject, size, whole);
+        len = BIO_read(text, name, sizeof name - 1);
+    name[len > 0 ? len : 0] = '\0';
+    fc_verdict_copy(subject, size, name);
     BIO_free(text);
 }
 
-static bool is_of(X509 *certificate, const struct fc_jose_key *key)
+static bool certifies_key(X509 *certificate, const struct fc_jose_key *key)
 {
     unsigned char *der = NULL;
     int len = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(certificate), &der);
@@ -126,8 +126,8 @@ static bool is_of(X509 *certificate, const struct fc_jose_key *key)
     return same;
 }
 
-static enum fc_chain_state verify(STACK_OF(X509) * chain, const struct fc_roots *roots,
-                                  uint64_t now_ms)
+static enum fc_chain_state verify_chain(STACK_OF(X509) * chain, const struct fc_roots *roots,
+                                        uint64_t now_ms)
 {
     X509_STORE_CTX *ctx = X509_STORE_CTX_new();
     enum fc_chain_state state = FC_CHAIN_UNTRUSTED;
@@ -143,17 +143,17 @@ static enum fc_chain_state verify(STACK_OF(X509) * chain, const struct fc_roots 
     return state;
 }
 
-/* False: one of them is not a valid certificate. */
-static bool read_all(const struct fc_certificates *certificates, STACK_OF(X509) * chain,
-                     struct fc_chain *out)
+/* Returns false if one of the certificates cannot be parsed. */
+static bool parse_chain(const struct fc_certificates *certificates, STACK_OF(X509) * chain,
+                        struct fc_chain *out)
 {
     for (uint32_t i = 0; i < certificates->count; i++) {
-        X509 *one = read_der(fc_buf_span(&certificates->ders[i]));
-        if (!one || sk_X509_push(chain, one) <= 0) {
-            X509_free(one);
+        X509 *certificate = read_der(fc_buf_span(&certificates->ders[i]));
+        if (!certificate || sk_X509_push(chain, certificate) <= 0) {
+            X509_free(certificate);
             return false;
         }
-        print_subject(one, out->subjects[i], sizeof out->subjects[i]);
+        print_subject(certificate, out->subjects[i], sizeof out->subjects[i]);
         out->count++;
     }
     return !certificates->unreadable;
@@ -168,12 +168,12 @@ void fc_certificates_judge(const struct fc_certificates *certificates,
     if (certificates->count == 0 && !certificates->unreadable)
         return;
     STACK_OF(X509) *chain = sk_X509_new_null();
-    if (!chain || !read_all(certificates, chain, out))
+    if (!chain || !parse_chain(certificates, chain, out))
         out->state = FC_CHAIN_UNREADABLE;
-    else if (!is_of(sk_X509_value(chain, 0), key))
+    else if (!certifies_key(sk_X509_value(chain, 0), key))
         out->state = FC_CHAIN_OTHER_KEY;
     else
-        out->state = roots ? verify(chain, roots, now_ms) : FC_CHAIN_UNJUDGED;
+        out->state = roots ? verify_chain(chain, roots, now_ms) : FC_CHAIN_UNJUDGED;
     if (out->state == FC_CHAIN_UNREADABLE || out->state == FC_CHAIN_OTHER_KEY)
         out->count = 0; /* they do not identify the signer */
     sk_X509_pop_free(chain, X509_free);

@@ -8,6 +8,7 @@
 #include "node/formats/vc_jwt/jose.h"
 #include "store/model/document/json_members.h"
 
+/* Creates an empty set of trusted root certificates. */
 FC_MUST_USE enum fc_err fc_roots_create(struct fc_roots **roots);
 void fc_roots_destroy(struct fc_roots *roots); /* NULL is fine */
 /* Adds the certificates in a file: any number in PEM, or one in DER. FC_E_FORMAT: it has none;
@@ -17,13 +18,14 @@ FC_MUST_USE enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file
 struct fc_certificates { /* as attached to a key or signature */
     struct fc_buf ders[FC_CHAIN_MAX];
     uint32_t count;
-    bool unreadable;
-    char address[FC_CHAIN_ADDRESS_BYTES];
+    bool unreadable;                      /* the chain is too long or malformed */
+    char address[FC_CHAIN_ADDRESS_BYTES]; /* the "x5u" URL, or "" */
 };
-/* `holder` is a JWK or a JWS header. False: it has neither certificates nor a URL for them. */
+/* Reads the chain of `holder`, a JWK or a JWS header. Returns false if it has neither certificates
+ * nor a URL for them. */
 bool fc_certificates_read(const struct fc_json_view *holder, struct fc_certificates *out);
 void fc_certificates_finish(struct fc_certificates *certificates);
-/* The first certificate must be for exactly this key. `roots` may be NULL. */
+/* Verifies the chain, whose first certificate must be for exactly this key. `roots` may be NULL. */
 void fc_certificates_judge(const struct fc_certificates *certificates,
                            const struct fc_jose_key *key, const struct fc_roots *roots,
                            uint64_t now_ms, struct fc_chain *out);

@@ -25,7 +25,8 @@ typedef void fc_data_model_report(void *ctx, const struct fc_data_model_problem 
 FC_MUST_USE enum fc_err fc_data_model_check(struct fc_span bytes, fc_data_model_report *report,
                                             void *ctx);
 
-/* Parses a credential's date and time to Unix milliseconds. False: it is none, or before 1970. */
+/* Parses a credential's date and time to Unix milliseconds. Returns false if it is invalid or
+ * before 1970. */
 bool fc_data_model_time(const char *text, uint64_t *ms);
 
 #endif

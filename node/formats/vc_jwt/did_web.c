@@ -10,7 +10,7 @@
 enum { HTTPS_PORT = 443, HOST_BYTES_MAX = 253 };
 
 /* The location of a DID document, normalised for comparison. */
-struct place {
+struct location {
     char host[HOST_BYTES_MAX + 1];
     uint32_t port;
     char path[FC_KEY_BYTES_MAX + sizeof "/.well-known/did.json"];
@@ -19,26 +19,26 @@ struct place {
 
 /* Rejects a trailing dot and IP addresses (which the method forbids); international names must be
  * A-labels. */
-static bool read_host(struct fc_span text, struct place *out)
+static bool read_host(struct fc_span text, struct location *out)
 {
-    size_t label = 0;
+    size_t label_start = 0;
     if (text.len == 0 || text.len > HOST_BYTES_MAX)
         return false;
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
-        if (c == '.' && i == label)
+        if (c == '.' && i == label_start)
             return false;
         if (c == '.')
-            label = i + 1;
+            label_start = i + 1;
         else if (!fc_ascii_letter(c) && !fc_ascii_digit(c) && c != '-' && c != '_')
             return false;
-        out->host[i] = (char)(fc_ascii_letter(c) ? c | 0x20 : c);
+        out->host[i] = (char)(fc_ascii_letter(c) ? c | 0x20 : c); /* lower case */
     }
     out->host[text.len] = '\0';
-    return label < text.len && !fc_ascii_digit(text.data[label]);
+    return label_start < text.len && !fc_ascii_digit(text.data[label_start]);
 }
 
-static bool read_port(struct fc_span text, struct place *out)
+static bool read_port(struct fc_span text, struct location *out)
 {
     out->port = 0;
     if (text.len == 0 || text.len > 5 || text.data[0] == '0')
@@ -52,7 +52,7 @@ static bool read_port(struct fc_span text, struct place *out)
 }
 
 /* `colon` is the spelling of the port separator. */
-static bool read_authority(struct fc_span text, const char *colon, struct place *out)
+static bool read_authority(struct fc_span text, const char *colon, struct location *out)
 {
     size_t len = strlen(colon);
     out->port = HTTPS_PORT;
@@ -79,7 +79,7 @@ static bool take_encoded(struct fc_span *rest, uint8_t *c)
 /* Normalises as in RFC 3986, section 6.2.2: unreserved characters are literal and all others are
  * encoded. An unencoded reserved character is rejected: it makes a different URL than the encoded
  * form, which is what a DID has. */
-static bool add_segment(struct fc_span text, struct place *out)
+static bool add_segment(struct fc_span text, struct location *out)
 {
     static const char digits[] = "0123456789ABCDEF";
     size_t start = out->len;
@@ -107,101 +107,101 @@ static bool add_segment(struct fc_span text, struct place *out)
     return !fc_span_eq(added, fc_span_str("/.")) && !fc_span_eq(added, fc_span_str("/.."));
 }
 
-/* Reads the remaining segments, each preceded by `before`. */
-static bool read_segments(struct fc_span text, uint8_t before, struct place *out)
+/* Reads the remaining segments, each preceded by `separator`. */
+static bool read_segments(struct fc_span text, uint8_t separator, struct location *out)
 {
     while (text.len > 0) {
         size_t end = 1;
-        while (end < text.len && text.data[end] != before)
+        while (end < text.len && text.data[end] != separator)
             end++;
-        if (text.data[0] != before || !add_segment(fc_span(text.data + 1, end - 1), out))
+        if (text.data[0] != separator || !add_segment(fc_span(text.data + 1, end - 1), out))
             return false;
         text = fc_span(text.data + end, text.len - end);
     }
     return true;
 }
 
-static void add(struct place *out, const char *text)
+static void append_path(struct location *out, const char *text)
 {
     while (*text)
         out->path[out->len++] = *text++;
 }
 
-static bool ends_with(const struct place *place, const char *text)
+static bool ends_with(const struct location *location, const char *text)
 {
     size_t len = strlen(text);
-    return place->len >= len && memcmp(place->path + place->len - len, text, len) == 0;
+    return location->len >= len && memcmp(location->path + location->len - len, text, len) == 0;
 }
 
-static struct fc_span cut(struct fc_span *text, uint8_t before)
+static struct fc_span take_until(struct fc_span *text, uint8_t separator)
 {
     size_t len = 0;
-    while (len < text->len && text->data[len] != before)
+    while (len < text->len && text->data[len] != separator)
         len++;
     struct fc_span front = fc_span(text->data, len);
     *text = fc_span(text->data + len, text->len - len);
     return front;
 }
 
-static bool read_did(struct fc_span text, struct place *out)
+static bool read_did(struct fc_span text, struct location *out)
 {
     static const char method[] = "did:web:";
-    *out = (struct place){0};
+    *out = (struct location){0};
     if (!fc_span_begins(text, fc_span_str(method)))
         return false;
     text = fc_span(text.data + strlen(method), text.len - strlen(method));
-    if (!read_authority(cut(&text, ':'), "%3a", out) || !read_segments(text, ':', out))
+    if (!read_authority(take_until(&text, ':'), "%3a", out) || !read_segments(text, ':', out))
         return false;
-    add(out, out->len > 0 ? "/did.json" : "/.well-known/did.json");
+    append_path(out, out->len > 0 ? "/did.json" : "/.well-known/did.json");
     return true;
 }
 
-/* `*whole`: the URL has only a host and no path. */
-static bool read_url(struct fc_span text, struct place *out, bool *whole)
+/* Sets `*covers_host` if the URL has only a host and no path. */
+static bool read_url(struct fc_span text, struct location *out, bool *covers_host)
 {
     static const char scheme[] = "https://";
-    *out = (struct place){0};
-    *whole = false;
+    *out = (struct location){0};
+    *covers_host = false;
     if (text.len < strlen(scheme) ||
         strncasecmp((const char *)text.data, scheme, strlen(scheme)) != 0)
         return false;
     text = fc_span(text.data + strlen(scheme), text.len - strlen(scheme));
-    if (!read_authority(cut(&text, '/'), ":", out))
+    if (!read_authority(take_until(&text, '/'), ":", out))
         return false;
     if (text.len > 0 && text.data[text.len - 1] == '/')
         text.len--;
     if (!read_segments(text, '/', out))
         return false;
-    *whole = out->len == 0;
+    *covers_host = out->len == 0;
     if (!ends_with(out, "/did.json"))
-        add(out, "/did.json");
+        append_path(out, "/did.json");
     return true;
 }
 
 bool fc_did_web_scope(struct fc_span url, struct fc_did_web_scope *out)
 {
-    struct place place;
-    bool whole = false;
-    char text[sizeof place.host + sizeof ":65535" + sizeof place.path];
+    struct location location;
+    bool covers_host = false;
+    char text[sizeof location.host + sizeof ":65535" + sizeof location.path];
     *out = (struct fc_did_web_scope){0};
-    if (!read_did(url, &place) && !read_url(url, &place, &whole))
+    if (!read_did(url, &location) && !read_url(url, &location, &covers_host))
         return false;
-    const size_t host = (size_t)snprintf(text, sizeof text, "%s:%u", place.host, place.port);
-    memcpy(text + host, place.path, place.len);
+    const size_t host = (size_t)snprintf(text, sizeof text, "%s:%u", location.host, location.port);
+    memcpy(text + host, location.path, location.len);
     out->host = fc_sha256(fc_span(text, host));
-    if (!whole)
-        out->document = fc_sha256(fc_span(text, host + place.len));
+    if (!covers_host)
+        out->document = fc_sha256(fc_span(text, host + location.len));
     return true;
 }
 
 bool fc_did_web_is_vouched(const char *did, struct fc_span url)
 {
-    struct place named, vouched;
-    bool whole = false;
+    struct location named, vouched;
+    bool covers_host = false;
     if (!read_did(fc_span_str(did), &named) ||
-        (!read_did(url, &vouched) && !read_url(url, &vouched, &whole)))
+        (!read_did(url, &vouched) && !read_url(url, &vouched, &covers_host)))
         return false;
     return named.port == vouched.port && strcmp(named.host, vouched.host) == 0 &&
-           (whole ||
+           (covers_host ||
             fc_span_eq(fc_span(named.path, named.len), fc_span(vouched.path, vouched.len)));
 }

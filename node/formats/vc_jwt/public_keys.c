@@ -91,9 +91,9 @@ static bool write_members(const EVP_PKEY *pkey, struct fc_buf *out)
     return true;
 }
 
-/* Every key is written anew, so that it has one fingerprint in whatever form it came. `pkey` may be
+/* Every key is re-encoded, so that it has one fingerprint in whatever form it came. `pkey` may be
  * NULL. */
-static enum fc_err give_pkey(const struct fc_public_keys *keys, const EVP_PKEY *pkey)
+static enum fc_err emit_pkey(const struct fc_public_keys *keys, const EVP_PKEY *pkey)
 {
     struct fc_buf text = {0};
     const struct fc_json_view *jwk = NULL;
@@ -111,23 +111,23 @@ static enum fc_err give_pkey(const struct fc_public_keys *keys, const EVP_PKEY *
 }
 
 /* `der` is a SubjectPublicKeyInfo (RFC 5280). */
-static enum fc_err give_der(const struct fc_public_keys *keys, struct fc_span der)
+static enum fc_err emit_der(const struct fc_public_keys *keys, struct fc_span der)
 {
     const unsigned char *at = der.data;
     EVP_PKEY *pkey = d2i_PUBKEY(NULL, &at, (long)der.len);
-    const enum fc_err err = give_pkey(keys, pkey);
+    const enum fc_err err = emit_pkey(keys, pkey);
     EVP_PKEY_free(pkey);
     return err;
 }
 
-/* `err` is the result of reading the key, which this finishes. */
-static enum fc_err give_key(const struct fc_public_keys *keys, enum fc_err err,
-                            struct fc_did_key *key)
+/* Emits and frees `key`, or explains `err`, which is the result of reading it. */
+static enum fc_err emit_did_key(const struct fc_public_keys *keys, enum fc_err err,
+                                struct fc_did_key *key)
 {
     struct fc_buf der = {0};
     if (err == FC_OK)
         err = fc_jose_key_write_der(key->key, &der);
-    err = err == FC_OK ? give_der(keys, fc_buf_span(&der)) : refuse_key(keys, err);
+    err = err == FC_OK ? emit_der(keys, fc_buf_span(&der)) : refuse_key(keys, err);
     fc_buf_finish(&der);
     fc_did_key_finish(key);
     return err;
@@ -137,7 +137,7 @@ enum fc_err fc_public_keys_of_did(const struct fc_public_keys *keys, const char 
 {
     struct fc_did_key key;
     const enum fc_err err = fc_did_self_key(did, NULL, &key);
-    return give_key(keys, err, &key);
+    return emit_did_key(keys, err, &key);
 }
 
 /* -- PEM --------------------------------------------------------------------------------------- */
@@ -151,7 +151,7 @@ static enum fc_err read_certificate(const struct fc_public_keys *keys, struct fc
 {
     const unsigned char *at = der.data;
     X509 *certificate = d2i_X509(NULL, &at, (long)der.len);
-    const enum fc_err err = give_pkey(keys, certificate ? X509_get0_pubkey(certificate) : NULL);
+    const enum fc_err err = emit_pkey(keys, certificate ? X509_get0_pubkey(certificate) : NULL);
     X509_free(certificate);
     return err;
 }
@@ -167,19 +167,19 @@ static enum fc_err read_pem(const struct fc_public_keys *keys, struct fc_span fi
     char *type = NULL, *header = NULL;
     unsigned char *der = NULL;
     long len = 0;
-    bool any = false, in_chain = false;
+    bool has_block = false, in_chain = false;
     while (err == FC_OK && !in_chain && PEM_read_bio(bio, &type, &header, &der, &len) == 1) {
         const struct fc_span bytes = fc_span(der, (size_t)len);
-        any = true;
+        has_block = true;
         in_chain = strcmp(type, PEM_STRING_X509) == 0;
-        err = in_chain ? read_certificate(keys, bytes) : give_der(keys, bytes);
+        err = in_chain ? read_certificate(keys, bytes) : emit_der(keys, bytes);
         OPENSSL_free(type);
         OPENSSL_free(header);
         OPENSSL_free(der);
     }
     BIO_free(bio);
     ERR_clear_error();
-    if (err == FC_OK && !any)
+    if (err == FC_OK && !has_block)
         return fc_error_set(keys->fault, FC_E_FORMAT, "its PEM is damaged: get a new copy");
     return err;
 }
@@ -190,7 +190,7 @@ static enum fc_err read_jwk(const struct fc_public_keys *keys, const struct fc_j
 {
     struct fc_did_key key = {0};
     const enum fc_err err = fc_did_jwk_key(jwk, &key);
-    return give_key(keys, err, &key);
+    return emit_did_key(keys, err, &key);
 }
 
 static enum fc_err read_jwk_set(const struct fc_public_keys *keys, const struct fc_json_view *list)
@@ -234,7 +234,7 @@ static enum fc_err read_methods(const struct fc_public_keys *keys, const struct 
                                               FC_DID_ASSERTION, &key);
         if (err == FC_E_DENIED || err == FC_E_ARG)
             continue;
-        err = give_key(keys, err, &key);
+        err = emit_did_key(keys, err, &key);
         if (err != FC_OK)
             return err;
         document->key_count++;

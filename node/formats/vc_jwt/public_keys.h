@@ -1,5 +1,6 @@
-/* Reads public keys from files and self-contained DIDs, and gives each as a JWK with only the
- * members of its thumbprint (RFC 7638). Only keys that fc_did_jwk_key accepts are given. */
+/* Reads public keys from files and self-contained DIDs, and passes each to a callback as a JWK with
+ * only the members of its thumbprint (RFC 7638). Only keys that fc_did_jwk_key accepts are passed.
+ * The readers return FC_E_FORMAT with details in `fault`, FC_E_NOMEM, or the callback's error. */
 #ifndef FC_NODE_FORMATS_VC_JWT_PUBLIC_KEYS_H
 #define FC_NODE_FORMATS_VC_JWT_PUBLIC_KEYS_H
 
@@ -11,8 +12,6 @@ struct fc_public_keys {
     void *ctx;
     struct fc_error *fault;
 };
-
-/* Both return FC_E_FORMAT with the fault, FC_E_NOMEM, or the callback's error. */
 
 /* The file is the DID document of `did`, whose assertion keys are taken; a JWK; a JWK set; or in
  * PEM, public keys or a certificate chain, of which the first certificate counts. A file with a
