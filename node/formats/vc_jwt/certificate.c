@@ -32,7 +32,8 @@ struct fc_roots {
 
 enum fc_err fc_roots_create(struct fc_roots **roots)
 {
-    struct fc_roots *created = *roots = calloc(1, sizeof *created);
+    struct fc_roots *created = calloc(1, sizeof *created);
+    *roots = created;
     X509_STORE *store = created ? X509_STORE_new() : NULL;
     if (store) {
         /* An operator may trust only an intermediate authority. */

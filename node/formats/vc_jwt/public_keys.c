@@ -107,7 +107,9 @@ static enum fc_err emit_pkey(const struct fc_public_keys *keys, const EVP_PKEY *
         err = FC_E_FORMAT;
     fc_buf_finish(&text);
     ERR_clear_error();
-    return err == FC_OK ? keys->each(keys->ctx, jwk) : refuse_key(keys, err);
+    if (err != FC_OK)
+        return refuse_key(keys, err);
+    return keys->each(keys->ctx, jwk);
 }
 
 /* `der` is a SubjectPublicKeyInfo (RFC 5280). */
@@ -127,7 +129,10 @@ static enum fc_err emit_did_key(const struct fc_public_keys *keys, enum fc_err e
     struct fc_buf der = {0};
     if (err == FC_OK)
         err = fc_jose_key_write_der(key->key, &der);
-    err = err == FC_OK ? emit_der(keys, fc_buf_span(&der)) : refuse_key(keys, err);
+    if (err == FC_OK)
+        err = emit_der(keys, fc_buf_span(&der));
+    else
+        err = refuse_key(keys, err);
     fc_buf_finish(&der);
     fc_did_key_finish(key);
     return err;
@@ -172,7 +177,10 @@ static enum fc_err read_pem(const struct fc_public_keys *keys, struct fc_span fi
         const struct fc_span bytes = fc_span(der, (size_t)len);
         has_block = true;
         in_chain = strcmp(type, PEM_STRING_X509) == 0;
-        err = in_chain ? read_certificate(keys, bytes) : emit_der(keys, bytes);
+        if (in_chain)
+            err = read_certificate(keys, bytes);
+        else
+            err = emit_der(keys, bytes);
         OPENSSL_free(type);
         OPENSSL_free(header);
         OPENSSL_free(der);
