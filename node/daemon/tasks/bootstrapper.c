@@ -3,94 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/daemon/tasks/seed_poller.h"
 #include "node/state/home/revocation.h"
 
 enum { INTERVAL_US = 200 * 1000 };
-
-enum {
-    RETRY_DOUBLINGS = 6, /* from one second */
-    REFRESH_SHORTEST_SECONDS = 60,
-    REFRESH_LONGEST_SECONDS = 3600,
-    ABANDON_SECONDS = 600, /* long, because an abandoned lookup keeps its thread */
-};
-static const uint64_t second_us = 1000000;
-
-static uint64_t interval_seconds(const struct fc_seed_poller *seed, bool isolated)
-{
-    if (isolated || seed->state != FC_SEED_RESOLVED)
-        return 1u << (seed->retries > 0 ? seed->retries - 1 : 0);
-    if (seed->ttl_seconds < REFRESH_SHORTEST_SECONDS)
-        return REFRESH_SHORTEST_SECONDS;
-    return seed->ttl_seconds < REFRESH_LONGEST_SECONDS ? seed->ttl_seconds
-                                                       : REFRESH_LONGEST_SECONDS;
-}
-
-/* Records the outcome of a lookup, and logs it if it is new. Returns whether there is a new list.
- */
-static bool record_outcome(struct fc_seed_poller *seed, const struct fc_dns_answer *answer,
-                           const struct fc_hash *federation, const struct fc_log *log)
-{
-    struct fc_seed_listing listing;
-    _Static_assert(sizeof seed->summary == sizeof listing.summary, "it is copied whole");
-    fc_seed_listing_read(answer, federation, &listing);
-    seed->state = listing.peers.node_count > 0 ? FC_SEED_RESOLVED : FC_SEED_FAILED;
-    if (strcmp(seed->summary, listing.summary) != 0)
-        fc_log_say(log, seed->state == FC_SEED_FAILED ? FC_LOG_WARNING : FC_LOG_INFO, "seed %s: %s",
-                   seed->address.text, listing.summary);
-    memcpy(seed->summary, listing.summary, sizeof seed->summary);
-    if (!answer || answer->result == FC_DNS_FAILED)
-        return false;
-    fc_bootfile_finish(&seed->peers);
-    seed->peers = listing.peers;
-    seed->ttl_seconds = answer->ttl_seconds;
-    return true;
-}
-
-/* Starts a lookup if one is due, or collects its answer. An `isolated` node has no peers, and asks
- * again sooner. Returns whether `peers` was replaced. */
-static bool seed_poller_run(struct fc_seed_poller *seed, const struct fc_hash *federation,
-                            bool isolated, const struct fc_log *log, uint64_t now_us)
-{
-    uint64_t elapsed_us = now_us - seed->started_us;
-    if (seed->lookup) {
-        const struct fc_dns_answer *answer = fc_dns_poll(seed->lookup);
-        if (!answer && elapsed_us < FC_SEED_TIMEOUT_MS * 1000ull)
-            return false;
-        bool replaced = record_outcome(seed, answer, federation, log);
-        if (answer || elapsed_us >= ABANDON_SECONDS * second_us) {
-            fc_dns_release(seed->lookup);
-            seed->lookup = NULL;
-        }
-        return replaced;
-    }
-
-    if (!isolated && seed->state == FC_SEED_RESOLVED)
-        seed->retries = 0;
-    if (seed->started_us && elapsed_us < interval_seconds(seed, isolated) * second_us)
-        return false;
-    seed->started_us = now_us;
-    if (seed->retries <= RETRY_DOUBLINGS)
-        seed->retries++;
-    seed->lookup = fc_dns_start(&seed->address.query);
-    if (!seed->lookup)
-        return record_outcome(seed, NULL, federation, log);
-    return false;
-}
-
-/* Abandons any lookup in progress, and makes the next one due at once. */
-static void seed_poller_restart(struct fc_seed_poller *seed)
-{
-    fc_dns_release(seed->lookup);
-    seed->lookup = NULL;
-    seed->started_us = 0;
-    seed->retries = 0;
-}
-
-static void seed_poller_finish(struct fc_seed_poller *seed)
-{
-    seed_poller_restart(seed);
-    fc_bootfile_finish(&seed->peers);
-}
 
 const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *boot, uint32_t index,
                                                  const char **name)
@@ -139,7 +55,7 @@ static struct fc_seed_poller *find_seed(struct fc_seed_poller *seeds, uint32_t c
 static void free_seeds(struct fc_bootstrapper *boot)
 {
     for (uint32_t i = 0; i < boot->seed_count; i++)
-        seed_poller_finish(&boot->seeds[i]);
+        fc_seed_poller_finish(&boot->seeds[i]);
     free(boot->seeds);
 }
 
@@ -161,7 +77,7 @@ static enum fc_err update_seeds(struct fc_bootstrapper *boot)
             seeds[count] = *old;
             *old = (struct fc_seed_poller){0};
         }
-        seed_poller_restart(&seeds[count++]);
+        fc_seed_poller_restart(&seeds[count++]);
     }
     free_seeds(boot);
     boot->seeds = seeds;
@@ -258,7 +174,7 @@ void fc_bootstrapper_run(struct fc_bootstrapper *boot, uint64_t now_us)
         reread_file(boot);
     refresh_stale_lists(boot);
     for (uint32_t i = 0; i < boot->seed_count; i++)
-        if (seed_poller_run(&boot->seeds[i], &federation, status.open == 0, boot->log, now_us))
+        if (fc_seed_poller_run(&boot->seeds[i], &federation, status.open == 0, boot->log, now_us))
             boot->list_stale = true;
     refresh_stale_lists(boot);
 }

@@ -9,17 +9,6 @@
 #include "node/state/config/log.h"
 #include "node/state/config/seed_record.h"
 
-/* Set `address` and zero the rest; the first lookup is then due at once. */
-struct fc_seed_poller {
-    struct fc_seed_address address;
-    struct fc_bootfile peers; /* of the last answer; kept while the DNS server fails */
-    enum fc_seed_state { FC_SEED_PENDING, FC_SEED_RESOLVED, FC_SEED_FAILED } state;
-    char summary[200];
-    struct fc_dns_lookup *lookup; /* in progress, or NULL */
-    uint64_t started_us;          /* of the last lookup; 0: the next is due at once */
-    uint32_t ttl_seconds, retries;
-};
-
 struct fc_bootstrapper { /* set `service` and `log`, and leave the rest zero */
     const struct fc_service *service;
     const struct fc_log *log;
@@ -57,5 +46,7 @@ void fc_bootstrapper_finish(struct fc_bootstrapper *boot);
 void fc_bootstrap_report_json(const void *ctx, struct fc_json *json);
 /* Logs a new problem, and changes to it at most once a minute. */
 void fc_bootstrap_report_log(struct fc_bootstrapper *boot, uint64_t now_us);
+
+#include "node/daemon/tasks/seed_poller.h" /* until its users include it */
 
 #endif
