@@ -1,0 +1,13 @@
+/* Repair of an OAI-PMH response that is not well-formed. Servers paste stored XML into their
+ * responses, so one record can spoil a page, and PHP prints warnings around it. */
+#ifndef FC_NODE_INGEST_HARVESTERS_OAI_SALVAGE_H
+#define FC_NODE_INGEST_HARVESTERS_OAI_SALVAGE_H
+
+#include "store/util/bytes.h"
+
+/* Appends the root element without XML declarations inside records. A record that is still
+ * malformed is reduced to its header, with the reason in the attribute "malformed". FC_E_FORMAT:
+ * the response is truncated; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_oai_salvage(struct fc_span bytes, struct fc_buf *out);
+
+#endif
