@@ -1,5 +1,6 @@
 /* Announcing a replacement node. Peers accept a node only after its operator's feed key has signed
- * for it, but a new feed key needs a floor, which is known only after catching up from those peers.
+ * for it. But a new feed key needs a floor, the last of the old key's versions that stays valid,
+ * and that is known only after catching up from those peers.
  *
  * A provisional recovery breaks the circle. Its floor is so high that it rolls nothing back, and
  * its key signs only descriptors: one for the new node, and one that retires the dead node. The key
@@ -25,11 +26,12 @@ struct plan {
     const struct fc_announcement *announcement;
     const struct fc_ledger *ledger;
     const struct fc_config *config;
-    const struct fc_owner *host; /* the operator */
-    struct fc_key dead;
-    bool retires;
+    const struct fc_owner *node_owner; /* the owner that operates the new node */
+    struct fc_key dead;                /* the key of the node that is replaced */
+    bool retires_dead_node;
 };
 
+/* Returns the owner that runs this node, or NULL. */
 static const struct fc_owner *owner_of(const struct plan *plan, const struct fc_key *node_key)
 {
     struct fc_node node;
@@ -44,14 +46,16 @@ static void list_nodes(const struct plan *plan)
         struct fc_node node;
         fc_ledger_node_at(plan->ledger, i, &node);
         const char *hex = fc_hex_of(&node.key);
-        struct fc_span place =
+        struct fc_span endpoint =
             node.endpoint_count ? node.endpoints[0] : fc_span_str("outgoing only");
         if (owner_of(plan, &node.key))
-            (void)fprintf(stderr, "  %s  %.*s\n", hex, (int)place.len, (const char *)place.data);
+            (void)fprintf(stderr, "  %s  %.*s\n", hex, (int)endpoint.len,
+                          (const char *)endpoint.data);
     }
 }
 
-/* An owner whose nodes are all retired, as after an interrupted run; otherwise the first. */
+/* Chooses the operator when no owner has a node, as after an interrupted run: one that once had a
+ * node, or else the first that was identified. */
 static const struct fc_owner *former_operator(const struct plan *plan)
 {
     const struct fc_owners *owners = plan->announcement->owners;
@@ -69,46 +73,53 @@ static const struct fc_owner *former_operator(const struct plan *plan)
     return &owners->list[first];
 }
 
-/* The dead node is the one that --replaces or the backup names, or else the owners' only node. */
-static enum fc_exit find_dead(struct plan *plan)
+/* Decides which node to retire and who operates the new one. The dead node is the one that
+ * --replaces or the backup names, or else the owners' only node. */
+static enum fc_exit find_dead_node(struct plan *plan)
 {
-    const struct fc_announcement *given = plan->announcement;
-    bool none = given->replaces && strcmp(given->replaces, "none") == 0;
-    bool named = given->replaces
-                     ? !none && fc_cli_key(given->replaces, &plan->dead) == FC_OK
-                     : fc_json_get_hex32(given->inventory, "node_key", plan->dead.b) == FC_OK;
-    plan->host = named ? owner_of(plan, &plan->dead) : NULL;
-    plan->retires = plan->host != NULL;
-    if (plan->retires)
+    const struct fc_announcement *announcement = plan->announcement;
+    bool replaces_none = announcement->replaces && strcmp(announcement->replaces, "none") == 0;
+    bool has_named_node =
+        announcement->replaces
+            ? !replaces_none && fc_cli_key(announcement->replaces, &plan->dead) == FC_OK
+            : fc_json_get_hex32(announcement->inventory, "node_key", plan->dead.b) == FC_OK;
+    plan->node_owner = has_named_node ? owner_of(plan, &plan->dead) : NULL;
+    plan->retires_dead_node = plan->node_owner != NULL;
+    if (plan->retires_dead_node)
         return FC_EXIT_OK;
+
     size_t count = 0;
     struct fc_node node;
-    if (named && !given->replaces && fc_ledger_node(plan->ledger, &plan->dead, &node) == FC_OK) {
+    if (has_named_node && !announcement->replaces &&
+        fc_ledger_node(plan->ledger, &plan->dead, &node) == FC_OK) {
         fc_cli_warn(plan->cli, "the recovery key of the backed-up node's operator is missing: add "
                                "it with --recovery");
         return FC_EXIT_USAGE;
     }
+
     for (size_t i = 0; i < fc_ledger_node_count(plan->ledger); i++) {
         fc_ledger_node_at(plan->ledger, i, &node);
         const struct fc_owner *owner = owner_of(plan, &node.key);
         if (owner && count++ == 0) {
-            plan->host = owner;
+            plan->node_owner = owner;
             plan->dead = node.key;
         }
     }
+
     if (count == 0)
-        plan->host = former_operator(plan);
-    plan->retires = count == 1 && !named && !given->replaces;
-    if (none || plan->retires || (count == 0 && !given->replaces))
+        plan->node_owner = former_operator(plan);
+    plan->retires_dead_node = count == 1 && !has_named_node && !announcement->replaces;
+    if (replaces_none || plan->retires_dead_node || (count == 0 && !announcement->replaces))
         return FC_EXIT_OK;
+
     fc_cli_warn(plan->cli, "which node does this one replace? Add --replaces NODE-KEY with one of "
                            "these, or --replaces none:");
     list_nodes(plan);
     return FC_EXIT_USAGE;
 }
 
-static struct fc_key derive_key(const struct fc_owner *owner, uint16_t incarnation,
-                                struct fc_sign_key *secret)
+static struct fc_key derive_provisional_key(const struct fc_owner *owner, uint16_t incarnation,
+                                            struct fc_sign_key *secret)
 {
     uint8_t material[sizeof owner->recovery.sign.b + 2];
     struct fc_key public_key;
@@ -134,28 +145,31 @@ void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *
             descriptor->endpoints[descriptor->endpoint_count++] = fc_span_str(list[i]);
 }
 
-static enum fc_exit sign_records(const struct plan *plan, const struct fc_certificate *standing,
+static enum fc_exit sign_records(const struct plan *plan, const struct fc_certificate *in_force,
                                  struct fc_buf *records)
 {
-    struct fc_certificate provisional = *standing;
+    struct fc_certificate provisional = *in_force;
     struct fc_sign_key key;
     enum fc_exit status = FC_EXIT_OK;
-    if (standing->floor != FC_PROVISIONAL_FLOOR)
+    if (in_force->floor != FC_PROVISIONAL_FLOOR)
         status =
-            fc_recovery_draft(plan->cli, plan->ledger, &plan->host->id, 0,
+            fc_recovery_draft(plan->cli, plan->ledger, &plan->node_owner->id, 0,
                               plan->announcement->current ? 0 : UNKNOWN_RECOVERIES, &provisional);
     if (status != FC_EXIT_OK)
         return status;
+
     provisional.floor = FC_PROVISIONAL_FLOOR;
-    provisional.feed_key = derive_key(plan->host, provisional.incarnation, &key);
-    if (!fc_key_eq(&provisional.feed_key, &standing->feed_key))
-        status = fc_recovery_sign(plan->cli, &provisional, &plan->host->recovery, records);
+    provisional.feed_key = derive_provisional_key(plan->node_owner, provisional.incarnation, &key);
+    if (!fc_key_eq(&provisional.feed_key, &in_force->feed_key))
+        status = fc_recovery_sign(plan->cli, &provisional, &plan->node_owner->recovery, records);
+
     struct fc_descriptor self = {.node_key = plan->announcement->node_key};
     struct fc_descriptor dead = {
         .node_key = plan->dead, .region = fc_span_str(""), .retired = true};
     fc_announce_describe(plan->config, &self);
-    /* The retirement comes first: a run that finds its own node takes it as done. */
-    enum fc_err err = plan->retires
+    /* The retirement comes first, because a repeated run that finds its own node assumes it was
+     * done. */
+    enum fc_err err = plan->retires_dead_node
                           ? fc_descriptor_sign(plan->ledger, &provisional, &dead, &key, records)
                           : FC_OK;
     if (err == FC_OK)
@@ -164,43 +178,47 @@ static enum fc_exit sign_records(const struct plan *plan, const struct fc_certif
     return err == FC_OK ? status : fc_cli_fail(plan->cli, err, "cannot sign the descriptors");
 }
 
-/* A node that the ledger already has is described again only while the provisional key is in force,
- * in case its address was corrected. */
+/* Signs and stores the announcement. A node that the ledger already has is described again only
+ * while the provisional key is in force, in case its address was corrected. */
 static enum fc_exit add_records(struct plan *plan)
 {
     struct fc_participant found;
     struct fc_node self;
     struct fc_buf records = {0};
     bool known = fc_ledger_node(plan->ledger, &plan->announcement->node_key, &self) == FC_OK;
-    enum fc_exit status = known ? FC_EXIT_OK : find_dead(plan);
+    enum fc_exit status = known ? FC_EXIT_OK : find_dead_node(plan);
     if (known)
-        plan->host = owner_of(plan, &self.key);
-    if (status != FC_EXIT_OK || !plan->host ||
-        fc_ledger_participant(plan->ledger, &plan->host->id, &found) != FC_OK)
+        plan->node_owner = owner_of(plan, &self.key);
+    if (status != FC_EXIT_OK || !plan->node_owner ||
+        fc_ledger_participant(plan->ledger, &plan->node_owner->id, &found) != FC_OK)
         return status;
-    const struct fc_certificate *standing = &found.certificate->certificate;
-    if (known && standing->floor != FC_PROVISIONAL_FLOOR)
+
+    const struct fc_certificate *in_force = &found.certificate->certificate;
+    if (known && in_force->floor != FC_PROVISIONAL_FLOOR)
         return FC_EXIT_OK;
-    if (!known && fc_ledger_participant_node_count(plan->ledger, &found.id) - plan->retires >=
-                      standing->quota_nodes) {
+    if (!known &&
+        fc_ledger_participant_node_count(plan->ledger, &found.id) - plan->retires_dead_node >=
+            in_force->quota_nodes) {
         fc_cli_warn(plan->cli,
                     "the certificate allows %u nodes: name one to retire with --replaces, or ask "
                     "the governors for more (fedcat review --quota-nodes)",
-                    standing->quota_nodes);
+                    in_force->quota_nodes);
         return FC_EXIT_REFUSED;
     }
-    status = sign_records(plan, standing, &records);
+
+    status = sign_records(plan, in_force, &records);
     if (status == FC_EXIT_OK)
         status = fc_governance_submit(plan->cli, fc_buf_span(&records), NULL);
-    if (status == FC_EXIT_OK && plan->retires)
+    if (status == FC_EXIT_OK && plan->retires_dead_node)
         fc_cli_note(plan->cli, "retired the old node %.16s...", fc_hex_of(&plan->dead));
     fc_buf_finish(&records);
     return status;
 }
 
-/* The recovery that certifies the signer of this node's descriptor, the retirements by that signer,
- * and the descriptor itself. */
-static void collect(const struct fc_ledger *ledger, const struct fc_node *self, struct fc_buf *out)
+/* Appends the recovery that certifies the signer of this node's descriptor, the retirements by that
+ * signer, and the descriptor itself. */
+static void collect_announcement(const struct fc_ledger *ledger, const struct fc_node *self,
+                                 struct fc_buf *out)
 {
     const struct fc_certificate *signer = NULL;
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
@@ -212,6 +230,7 @@ static void collect(const struct fc_ledger *ledger, const struct fc_node *self, 
             fc_buf_put(out, held->record.bytes);
         }
     }
+
     for (size_t i = 0; signer && i < fc_ledger_record_count(ledger); i++) {
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         if (held->record.type == FC_RECORD_DESCRIPTOR && held->descriptor.retired &&
@@ -232,6 +251,7 @@ enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *
     enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
+
     enum fc_exit status = fc_governance_open(cli, NULL, &ledger);
     struct plan plan = {
         .cli = cli, .announcement = announcement, .ledger = ledger, .config = config};
@@ -239,12 +259,14 @@ enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *
         status = add_records(&plan);
     fc_ledger_destroy(ledger);
     fc_config_free(config);
+
+    /* Reload the ledger, which now has the new records. */
     if (status == FC_EXIT_OK)
         status = fc_governance_open(cli, NULL, &ledger);
     if (status != FC_EXIT_OK)
         return status;
     if (fc_ledger_node(ledger, &announcement->node_key, &self) == FC_OK && self.descriptor)
-        collect(ledger, &self, records);
+        collect_announcement(ledger, &self, records);
     fc_ledger_destroy(ledger);
     err = fc_buf_check(records);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot collect the records");

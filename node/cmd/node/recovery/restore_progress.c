@@ -25,16 +25,17 @@ enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id)
     *id = (struct fc_hash){{0}};
     if (!file)
         return err;
-    for (size_t got = CHUNK_BYTES; got == CHUNK_BYTES;) {
-        got = fread(block + sizeof id->b, 1, CHUNK_BYTES, file);
+    for (size_t bytes_read = CHUNK_BYTES; bytes_read == CHUNK_BYTES;) {
+        bytes_read = fread(block + sizeof id->b, 1, CHUNK_BYTES, file);
         memcpy(block, id->b, sizeof id->b);
-        *id = fc_hash("fedcat.backup.1", fc_span(block, sizeof id->b + got));
+        *id = fc_hash("fedcat.backup.1", fc_span(block, sizeof id->b + bytes_read));
     }
     err = ferror(file) ? FC_E_IO : FC_OK;
     (void)fclose(file);
     return err;
 }
 
+/* Formats the file's only line: the backup's id, with a suffix for a guided restore. */
 static struct fc_span format_line(const struct fc_hash *id, bool guided, char line[LINE_BYTES])
 {
     (void)snprintf(line, LINE_BYTES, "%s%s\n", fc_hex_of(id), guided ? FC_RESTORING_KEYS : "");

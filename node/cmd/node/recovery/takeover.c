@@ -23,10 +23,12 @@
 #include "store/util/date.h"
 #include "store/util/os/file.h"
 
-/* HOME/taken-over has a line "NODE-KEY FEED-KEY" for each key that a takeover created here. It
- * tells them from keys that were copied from another machine, which must never sign. */
+/* HOME/taken-over has a line "NODE-KEY FEED-KEY", in hexadecimal, for each key that a takeover
+ * created here. It distinguishes them from keys that were copied from another machine, which must
+ * never sign. */
 enum { LINE_BYTES = 2 * 65, LIST_BYTES = 64 * 1024 * 1024 };
-enum { HAND_OVER_MS = 30 * 1000 }; /* beyond --wait, which may be too short for two comparisons */
+/* Added to --wait, which may be too short for the two comparisons that confirm replication. */
+enum { REPLICATION_GRACE_MS = 30 * 1000 };
 
 struct session {
     struct fc_cli *cli;
@@ -35,13 +37,14 @@ struct session {
     struct fc_ledger *ledger;
     struct fc_key node_key;
     struct fc_hash operator_id;
-    char *list_path;
+    char *taken_path;
+    /* The contents of HOME/taken-over, and the result of fc_key_report_fetch. */
     struct fc_buf list, key_report;
     struct fc_json *json;
 };
 
-static void list_line(const struct session *session, const struct fc_key *key,
-                      char line[LINE_BYTES])
+static void format_taken_line(const struct session *session, const struct fc_key *key,
+                              char line[LINE_BYTES])
 {
     fc_hex(session->node_key.b, 32, line);
     fc_hex(key->b, 32, line + 65);
@@ -49,23 +52,23 @@ static void list_line(const struct session *session, const struct fc_key *key,
     line[LINE_BYTES - 1] = '\n';
 }
 
-static bool is_listed(const struct session *session, const struct fc_key *key)
+static bool was_created_here(const struct session *session, const struct fc_key *key)
 {
     char line[LINE_BYTES];
-    list_line(session, key, line);
+    format_taken_line(session, key, line);
     return session->list.len > 0 &&
            memmem(session->list.data, session->list.len, line, sizeof line) != NULL;
 }
 
-static enum fc_exit add_to_list(struct session *session, const struct fc_key *key)
+static enum fc_exit record_created_key(struct session *session, const struct fc_key *key)
 {
     char line[LINE_BYTES];
-    list_line(session, key, line);
+    format_taken_line(session, key, line);
     fc_buf_append(&session->list, line, sizeof line);
     enum fc_err err = fc_buf_check(&session->list);
     if (err == FC_OK)
-        err = fc_file_write(session->list_path, fc_buf_span(&session->list), 0600, false);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(session->cli, err, "%s", session->list_path);
+        err = fc_file_write(session->taken_path, fc_buf_span(&session->list), 0600, false);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(session->cli, err, "%s", session->taken_path);
 }
 
 /* An empty version proves that the key can sign, and outranks all that the old key signs. */
@@ -77,7 +80,9 @@ static enum fc_err sign_heartbeat(const struct session *session, const struct fc
     return fc_client_call(session->client, verb, &arguments, NULL);
 }
 
-static enum fc_exit recover(struct session *session, const struct fc_owner *owner, fc_version held)
+/* Gives the feed a new key, keeping the versions up to `held`. */
+static enum fc_exit recover_feed(struct session *session, const struct fc_owner *owner,
+                                 fc_version held)
 {
     struct fc_cli *cli = session->cli;
     struct fc_certificate next = {0};
@@ -90,9 +95,10 @@ static enum fc_exit recover(struct session *session, const struct fc_owner *owne
     if (status == FC_EXIT_OK)
         status = fc_recovery_key_create(cli, owner->name, next.incarnation, false, &next.feed_key);
     if (status == FC_EXIT_OK)
-        status = add_to_list(session, &next.feed_key);
+        status = record_created_key(session, &next.feed_key);
     if (status == FC_EXIT_OK)
         status = fc_recovery_sign(cli, &next, &owner->recovery, &record);
+
     /* The key moves first, because a running node signs with it as soon as it is certified. */
     if (status == FC_EXIT_OK)
         status = fc_recovery_key_install(cli, owner->name, next.incarnation);
@@ -106,55 +112,60 @@ static enum fc_exit recover(struct session *session, const struct fc_owner *owne
     return err == FC_OK ? status : fc_client_fail(cli, session->client, err, owner->path);
 }
 
-static void report(const struct session *session, const struct fc_owner *owner, struct fc_span name,
-                   const struct fc_feed *kept)
+/* `kept` is the feed's state at its recovery, or NULL if an earlier run has taken it over. */
+static void report_feed(const struct session *session, const struct fc_owner *owner,
+                        struct fc_span name, const struct fc_feed *kept)
 {
     char version[FC_VERSION_TEXT_BYTES], date[FC_DATE_TEXT_BYTES];
-    bool any = kept && kept->version != 0;
+    bool has_version = kept && kept->version != 0;
     fc_json_object(session->json, NULL);
     fc_json_hash(session->json, "participant", &owner->id);
     fc_json_span(session->json, "name", name);
     fc_json_text(session->json, "key", owner->name);
     fc_json_bool(session->json, "recovered", kept != NULL);
-    fc_json_text(session->json, "kept", any ? fc_version_text(kept->version, version) : NULL);
-    fc_json_time(session->json, "kept_signed", any ? kept->time_ms : 0);
+    fc_json_text(session->json, "kept",
+                 has_version ? fc_version_text(kept->version, version) : NULL);
+    fc_json_time(session->json, "kept_signed", has_version ? kept->time_ms : 0);
     fc_json_end(session->json);
+
     if (session->cli->json)
         return;
     fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
     if (!kept)
         puts(": already publishes from this node");
-    else if (!any)
+    else if (!has_version)
         puts(": now publishes from this node. No earlier version was found");
     else
         printf(": now publishes from this node. Kept up to version %s of %s\n", version,
                fc_date_text(kept->time_ms, date));
-    if (any && kept->missing > 0)
+    if (has_version && kept->missing > 0)
         printf("  %" PRIu64 " of its documents have not arrived from any peer yet\n",
                kept->missing);
 }
 
-static enum fc_exit take_feed(struct session *session, const struct fc_owner *owner)
+/* Recovers the feed, unless it already has a working key that a takeover created here. */
+static enum fc_exit take_over_feed(struct session *session, const struct fc_owner *owner)
 {
-    struct fc_participant standing;
-    struct fc_message_participant now;
-    enum fc_err err = fc_ledger_participant(session->ledger, &owner->id, &standing);
+    struct fc_participant member;
+    struct fc_message_participant stored;
+    enum fc_err err = fc_ledger_participant(session->ledger, &owner->id, &member);
     if (err != FC_OK)
         return fc_cli_fail(session->cli, err, "%s", owner->path);
-    const struct fc_certificate *certificate = &standing.certificate->certificate;
-    if (is_listed(session, &certificate->feed_key)) {
+    const struct fc_certificate *certificate = &member.certificate->certificate;
+    if (was_created_here(session, &certificate->feed_key)) {
         err = sign_heartbeat(session, &owner->id);
         if (err == FC_OK || err == FC_E_PASSPHRASE) {
-            report(session, owner, certificate->name, NULL);
+            report_feed(session, owner, certificate->name, NULL);
             return FC_EXIT_OK;
         }
     }
-    err = fc_client_participant(session->client, &owner->id, &now);
+
+    err = fc_client_participant(session->client, &owner->id, &stored);
     if (err != FC_OK)
         return fc_client_fail(session->cli, session->client, err, owner->path);
-    enum fc_exit status = recover(session, owner, now.feed.version);
+    enum fc_exit status = recover_feed(session, owner, stored.feed.version);
     if (status == FC_EXIT_OK)
-        report(session, owner, certificate->name, &now.feed);
+        report_feed(session, owner, certificate->name, &stored.feed);
     return status;
 }
 
@@ -165,15 +176,15 @@ static bool may_have_moved(void *ctx, const struct fc_owner *owner)
 {
     const struct session *session = ctx;
     const struct fc_json_value *feed_keys = fc_json_get(session->takeover->inventory, "feed_keys");
-    struct fc_participant standing;
+    struct fc_participant member;
     if (!feed_keys || fc_hash_eq(&owner->id, &session->operator_id) ||
-        fc_ledger_participant(session->ledger, &owner->id, &standing) != FC_OK)
+        fc_ledger_participant(session->ledger, &owner->id, &member) != FC_OK)
         return false;
     if (session->takeover->stolen &&
         fc_mark_find(&session->cli->home, FC_MARK_MOVED, owner->id.b) != FC_OK)
         return false;
-    const struct fc_certificate *certificate = &standing.certificate->certificate;
-    return certificate->incarnation > 1 && !is_listed(session, &certificate->feed_key) &&
+    const struct fc_certificate *certificate = &member.certificate->certificate;
+    return certificate->incarnation > 1 && !was_created_here(session, &certificate->feed_key) &&
            !fc_json_get(feed_keys, fc_hex_of(&certificate->feed_key));
 }
 
@@ -184,15 +195,18 @@ static enum fc_exit open_session(struct session *session)
     struct fc_keyfile key;
     struct fc_node self = {0};
     char *key_path = fc_home_path(&cli->home, "keys/node.key");
-    session->list_path = fc_home_path(&cli->home, "taken-over");
-    enum fc_err err = key_path && session->list_path ? fc_keyfile_read(key_path, &key) : FC_E_NOMEM;
+    session->taken_path = fc_home_path(&cli->home, "taken-over");
+    enum fc_err err =
+        key_path && session->taken_path ? fc_keyfile_read(key_path, &key) : FC_E_NOMEM;
     free(key_path);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/keys/node.key", cli->home.path);
     session->node_key = key.public_key;
-    err = fc_file_read(session->list_path, LIST_BYTES, &session->list);
+
+    err = fc_file_read(session->taken_path, LIST_BYTES, &session->list);
     if (err != FC_OK && err != FC_E_MISSING)
-        return fc_cli_fail(cli, err, "%s", session->list_path);
+        return fc_cli_fail(cli, err, "%s", session->taken_path);
+
     if (fc_client_open(cli, &session->client) != FC_OK)
         return cli->status;
     enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
@@ -200,11 +214,13 @@ static enum fc_exit open_session(struct session *session)
         status = fc_owners_identify(cli, session->ledger, true, takeover->owners);
     if (status != FC_EXIT_OK)
         return status;
+
     if (fc_ledger_node(session->ledger, &session->node_key, &self) != FC_OK) {
         fc_cli_warn(cli, "this node is not a member's node, so peers refuse it: add it with fedcat "
                          "node add, or run fedcat restore --recovery KEY");
         return FC_EXIT_REFUSED;
     }
+
     fc_key_report_fetch(session->client, &session->key_report);
     session->operator_id = self.participant;
     fc_owners_leave_out(cli, takeover->owners, may_have_moved, session,
@@ -214,11 +230,11 @@ static enum fc_exit open_session(struct session *session)
                           takeover->owners);
 }
 
-static bool was_taken(const struct session *session, const struct fc_owner *owner)
+static bool was_taken_over(const struct session *session, const struct fc_owner *owner)
 {
-    struct fc_participant standing;
-    return fc_ledger_participant(session->ledger, &owner->id, &standing) == FC_OK &&
-           is_listed(session, &standing.certificate->certificate.feed_key);
+    struct fc_participant member;
+    return fc_ledger_participant(session->ledger, &owner->id, &member) == FC_OK &&
+           was_created_here(session, &member.certificate->certificate.feed_key);
 }
 
 static enum fc_exit keep_nodes(const struct session *session, const struct fc_config *config,
@@ -241,14 +257,15 @@ static enum fc_exit keep_nodes(const struct session *session, const struct fc_co
     return status;
 }
 
-/* Ends the old keys' remaining power. Reading keys are imported only now, so that a stolen one has
- * been withdrawn first. */
+/* Cuts off the old feed keys from adding nodes, and resumes groups and sources. Reading keys are
+ * imported only now, so that a stolen one has been withdrawn first. */
 static enum fc_exit finish_feeds(struct session *session)
 {
     struct fc_cli *cli = session->cli;
     const struct fc_owners *owners = session->takeover->owners;
     struct fc_config *config = NULL;
     struct fc_error fault = {0};
+
     fc_ledger_destroy(session->ledger);
     enum fc_exit status = fc_governance_from(cli, session->client, &session->ledger);
     if (status != FC_EXIT_OK)
@@ -256,15 +273,17 @@ static enum fc_exit finish_feeds(struct session *session)
     enum fc_err err = fc_config_load(&cli->home, &config, &fault);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/fedcat.yaml: %s", cli->home.path, fault.text);
+
     status = fc_owners_import_reading_keys(cli, owners);
     for (size_t i = 0; i < owners->count; i++) {
         const struct fc_owner *owner = &owners->list[i];
         const struct fc_publisher_options key = {.as = owner->name};
-        if (was_taken(session, owner) &&
+        if (was_taken_over(session, owner) &&
             (keep_nodes(session, config, owner) != FC_EXIT_OK ||
              fc_groups_resume(cli, session->client, &owner->id, &key) != FC_EXIT_OK))
             status = FC_EXIT_PARTLY;
     }
+
     if (fc_backup_sources_compare(cli, session->client, session->ledger) != FC_EXIT_OK)
         status = FC_EXIT_PARTLY;
     fc_config_free(config);
@@ -272,8 +291,8 @@ static enum fc_exit finish_feeds(struct session *session)
     return status;
 }
 
-/* Whether the key was already the published one when the backup was made. Without peers it was,
- * unless an earlier attempt of this restore has made it. */
+/* Whether the published reading key dates from the backup. If no peer was asked it must, unless an
+ * earlier attempt of this restore created it. */
 static bool is_from_backup(const struct session *session, const struct fc_hash *participant,
                            const struct fc_key *key)
 {
@@ -311,7 +330,7 @@ static bool is_reading_key_outdated(const struct session *session, const struct 
     return false;
 }
 
-static enum fc_exit take_feeds(struct session *session)
+static enum fc_exit take_over_feeds(struct session *session)
 {
     const struct fc_takeover *takeover = session->takeover;
     enum fc_exit status = FC_EXIT_OK;
@@ -324,15 +343,18 @@ static enum fc_exit take_feeds(struct session *session)
             takeover->stolen
                 ? fc_foreign_heads_adopt(&session->cli->home, session->ledger, &owner->id)
                 : FC_OK;
-        enum fc_exit one = err == FC_OK ? take_feed(session, owner)
-                                        : fc_cli_fail(session->cli, err, "cannot write to marks/");
-        taken += one == FC_EXIT_OK;
-        if (one == FC_EXIT_OK && (takeover->stolen || is_reading_key_outdated(session, owner)))
-            one = fc_groups_withdraw_key(session->cli, session->client, &owner->id, &key);
-        status = status == FC_EXIT_OK ? one : status;
+        enum fc_exit feed_status = err == FC_OK
+                                       ? take_over_feed(session, owner)
+                                       : fc_cli_fail(session->cli, err, "cannot write to marks/");
+        taken += feed_status == FC_EXIT_OK;
+        if (feed_status == FC_EXIT_OK &&
+            (takeover->stolen || is_reading_key_outdated(session, owner)))
+            feed_status = fc_groups_withdraw_key(session->cli, session->client, &owner->id, &key);
+        status = status == FC_EXIT_OK ? feed_status : status;
     }
     fc_json_end(session->json);
     (void)fflush(stdout);
+
     if (taken == 0)
         return status;
     return finish_feeds(session) == FC_EXIT_OK && status == FC_EXIT_OK ? status : FC_EXIT_PARTLY;
@@ -345,11 +367,13 @@ static void advise_pin(struct fc_cli *cli)
                      "--full), then run this command again");
 }
 
-/* Keeps the node up until a peer has the new keys. The operator's other nodes may be a thief's. */
-static enum fc_exit hand_over(const struct session *session, const struct fc_catch_up *run)
+/* Keeps the node up until a peer has the new keys. The operator's other nodes may be a thief's, so
+ * they do not count if another member's node is up to date. */
+static enum fc_exit wait_for_replication(const struct session *session,
+                                         const struct fc_catch_up *run)
 {
     struct fc_peer_wait wait = {.client = session->client,
-                                .timeout_ms = session->takeover->wait_ms + HAND_OVER_MS};
+                                .timeout_ms = session->takeover->wait_ms + REPLICATION_GRACE_MS};
     for (uint32_t i = 0; i < run->count; i++)
         if (!run->nodes[i].own && run->nodes[i].state == FC_SURVEY_CURRENT)
             wait.except = session->operator_id;
@@ -357,13 +381,14 @@ static enum fc_exit hand_over(const struct session *session, const struct fc_cat
         return FC_EXIT_OK;
     fc_cli_warn(session->cli, "no peer has confirmed that it has the new keys%s",
                 run->disputed ? "" : "; run this command again when one is back");
-    if (run->disputed) /* it may keep a feed under a key that the peers have replaced */
+    /* In a dispute, this node may keep a feed under a key that the peers have replaced. */
+    if (run->disputed)
         advise_pin(session->cli);
     return FC_EXIT_PARTLY;
 }
 
-static enum fc_exit hear_peers(struct fc_cli *cli, struct fc_takeover *takeover,
-                               struct fc_catch_up *run)
+static enum fc_exit catch_up_with_peers(struct fc_cli *cli, struct fc_takeover *takeover,
+                                        struct fc_catch_up *run)
 {
     fc_cli_note(cli, "asking the other nodes for newer versions");
     enum fc_exit status = fc_catch_up_start(cli, run);
@@ -371,6 +396,7 @@ static enum fc_exit hear_peers(struct fc_cli *cli, struct fc_takeover *takeover,
         status = fc_catch_up_wait(cli, run, takeover->owners, takeover->wait_ms);
     if (status != FC_EXIT_OK)
         return status;
+
     if (run->result < FC_SURVEY_MAJORITY) {
         fc_catch_up_name_unheard(cli, run, "cannot go on safely without these nodes");
         if (run->needs_pin) {
@@ -381,6 +407,7 @@ static enum fc_exit hear_peers(struct fc_cli *cli, struct fc_takeover *takeover,
         }
         return FC_EXIT_FAILED;
     }
+
     enum fc_err err = fc_restored_clear(&cli->home);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/restored", cli->home.path);
 }
@@ -403,24 +430,28 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
 {
     struct fc_catch_up run = {0};
     struct session session = {.cli = cli, .takeover = takeover, .json = fc_json_create()};
-    enum fc_exit status = takeover->caught_up ? FC_EXIT_OK : hear_peers(cli, takeover, &run);
+    enum fc_exit status =
+        takeover->caught_up ? FC_EXIT_OK : catch_up_with_peers(cli, takeover, &run);
     fc_json_object(session.json, NULL);
     fc_json_uint(session.json, "peers", run.peers);
     fc_catch_up_json(&run, session.json);
     if (status == FC_EXIT_OK)
         status = open_session(&session);
     if (status == FC_EXIT_OK)
-        status = take_feeds(&session);
+        status = take_over_feeds(&session);
     fc_json_end(session.json);
+
     bool taken = status == FC_EXIT_OK || status == FC_EXIT_PARTLY;
-    if (taken && run.peers > 0 && hand_over(&session, &run) != FC_EXIT_OK)
+    if (taken && run.peers > 0 && wait_for_replication(&session, &run) != FC_EXIT_OK)
         status = FC_EXIT_PARTLY;
+
     fc_ledger_destroy(session.ledger);
     fc_client_close(session.client);
     fc_buf_finish(&session.list);
     fc_buf_finish(&session.key_report);
-    free(session.list_path);
+    free(session.taken_path);
     fc_catch_up_stop(&run);
+
     enum fc_err err = status == FC_EXIT_OK ? fc_restoring_end(&cli->home) : FC_OK;
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
@@ -428,6 +459,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
         fc_inventory_report(cli, takeover->inventory, takeover->owners, takeover->stolen);
         report_losses(&session, &run);
     }
+
     if (status == FC_EXIT_OK)
         fc_cli_note(cli, "%s. %s the recovery keys off this machine again",
                     run.peers > 0 ? "the node is in sync, and peers accept it"
@@ -438,6 +470,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
                          "run fedcat takeover with that key");
         status = FC_EXIT_PARTLY;
     }
+
     if (taken && cli->json)
         return fc_cli_print_json(cli, session.json) == FC_EXIT_OK ? status : FC_EXIT_FAILED;
     fc_json_destroy(session.json);

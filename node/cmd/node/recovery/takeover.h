@@ -8,10 +8,11 @@
 struct fc_takeover {
     struct fc_owners *owners;
     uint64_t wait_ms;
-    bool caught_up;                        /* the operator says so: no peer is needed */
+    bool caught_up;                        /* --caught-up: do not ask any peer */
     const struct fc_json_value *inventory; /* or NULL */
-    bool stolen;
-    /* Results: too few nodes answered, or none, so nothing was recovered. The caller explains. */
+    bool stolen;                           /* --stolen: the old machine's keys are compromised */
+    /* Set if nothing was recovered because too few nodes answered, or none. The caller prints the
+     * explanation. */
     bool too_few, no_peer;
 };
 

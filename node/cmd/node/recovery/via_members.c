@@ -1,5 +1,5 @@
-/* Members' pages during a restore: the way to the federation for a node that peers still refuse.
- * With no URL, every function does nothing. All print their errors. */
+/* Reaches the federation over members' HTTP APIs during a restore, while peers still refuse the new
+ * node. If no URL was given, the functions do nothing. All print their errors. */
 #include "node/cmd/node/recovery/internal.h"
 
 #include <stdlib.h>
@@ -32,10 +32,12 @@ static enum fc_exit store_records(struct fc_cli *cli, struct fc_record_file *fil
         return fc_cli_fail(cli, err, "cannot read the member's records");
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
-    for (size_t before = SIZE_MAX; file->count < before && err == FC_OK;) {
-        before = file->count;
+
+    /* Each pass keeps only the deferred records in `file`. Stop when a pass resolves none. */
+    for (size_t pending = SIZE_MAX; file->count < pending && err == FC_OK;) {
+        pending = file->count;
         file->count = 0;
-        for (size_t i = 0; i < before && err == FC_OK; i++) {
+        for (size_t i = 0; i < pending && err == FC_OK; i++) {
             struct fc_hash hash;
             err = fc_client_submit_record(client, file->records[i].bytes, &hash);
             if (err == FC_E_UNKNOWN)
@@ -44,6 +46,7 @@ static enum fc_exit store_records(struct fc_cli *cli, struct fc_record_file *fil
                 err = FC_OK;
         }
     }
+
     enum fc_exit status =
         err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "cannot store the records");
     fc_client_close(client);
@@ -55,19 +58,20 @@ enum fc_exit fc_members_fetch(struct fc_recovery_members *members)
     struct fc_join_request *join = &members->join;
     if (join->count == 0)
         return FC_EXIT_OK;
-    enum fc_exit status = fc_join_enter(join), last = FC_EXIT_OK;
+    enum fc_exit status = fc_join_enter(join), fetch_status = FC_EXIT_OK;
     bool fetched = false;
     for (size_t i = 0; i < join->count && status == FC_EXIT_OK; i++) {
         struct fc_record_file file = {0};
         if (join->addresses[i].status != FC_EXIT_OK)
             continue;
-        last = fc_member_records(join->addresses[i].member, members->token_file, &file.bytes, NULL);
-        if (last == FC_EXIT_OK)
+        fetch_status =
+            fc_member_records(join->addresses[i].member, members->token_file, &file.bytes, NULL);
+        if (fetch_status == FC_EXIT_OK)
             status = store_records(join->cli, &file);
-        fetched = fetched || last == FC_EXIT_OK;
+        fetched = fetched || fetch_status == FC_EXIT_OK;
         fc_record_file_finish(&file);
     }
-    return status != FC_EXIT_OK || fetched ? status : last;
+    return status != FC_EXIT_OK || fetched ? status : fetch_status;
 }
 
 bool fc_members_submit(struct fc_recovery_members *members, struct fc_span records)

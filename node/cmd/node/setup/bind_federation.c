@@ -39,6 +39,7 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
                                        .create = true,
                                        .observer = &fc_search_index};
     struct fc_replica *replica = NULL;
+
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_kv_lmdb_open(&kv_config, &config.kv);
@@ -48,6 +49,7 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
         err = add_charter(replica, fc_buf_span(&boot->charter));
     fc_replica_close(replica);
     free(path);
+
     if (err == FC_OK)
         return FC_EXIT_OK;
     if (fc_journal_error_print(cli, err, &damage))
@@ -64,7 +66,7 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
     return fc_cli_fail(cli, err, "%s/store", cli->home.path);
 }
 
-static enum fc_exit save(struct fc_cli *cli, struct fc_bootfile *boot)
+static enum fc_exit save_bootfile(struct fc_cli *cli, struct fc_bootfile *boot)
 {
     enum fc_err err = fc_bootfile_save(&cli->home, boot);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/bootstrap.json", cli->home.path);
@@ -73,12 +75,13 @@ static enum fc_exit save(struct fc_cli *cli, struct fc_bootfile *boot)
 enum fc_exit fc_enter(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
 {
     enum fc_exit status = make_store(cli, source, boot);
-    return status == FC_EXIT_OK ? save(cli, boot) : status;
+    return status == FC_EXIT_OK ? save_bootfile(cli, boot) : status;
 }
 
 /* The node rereads bootstrap.json by itself, unless it is of a release without bootstrap reports.
  */
-static enum fc_exit update(struct fc_cli *cli, struct fc_client *client, struct fc_bootfile *boot)
+static enum fc_exit update_running_node(struct fc_cli *cli, struct fc_client *client,
+                                        struct fc_bootfile *boot)
 {
     struct fc_unpack in;
     enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
@@ -88,9 +91,10 @@ static enum fc_exit update(struct fc_cli *cli, struct fc_client *client, struct 
     struct fc_hash federation = fc_message_get_hash(&in);
     if (!fc_hash_eq(&federation, &boot->federation))
         return refuse_other_federation(cli);
+
     if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, NULL) == FC_E_FORMAT)
         fc_cli_note(cli, "The node runs an older release: restart it to use new peers.");
-    return save(cli, boot);
+    return save_bootfile(cli, boot);
 }
 
 enum fc_exit fc_enter_or_update(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
@@ -98,8 +102,9 @@ enum fc_exit fc_enter_or_update(struct fc_cli *cli, const char *source, struct f
     struct fc_client *client = NULL;
     if (!fc_client_node_runs(cli))
         return fc_enter(cli, source, boot);
-    enum fc_exit status =
-        fc_client_open(cli, &client) == FC_OK ? update(cli, client, boot) : cli->status;
+    enum fc_exit status = fc_client_open(cli, &client) == FC_OK
+                              ? update_running_node(cli, client, boot)
+                              : cli->status;
     fc_client_close(client);
     return status;
 }

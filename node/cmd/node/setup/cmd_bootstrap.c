@@ -41,6 +41,8 @@ static void check(struct argp_state *state)
         argp_error(state, "--seed is for a bootstrap file, and cannot be used with --txt");
 }
 
+/* Unpacks the node's reply: [federation, [[node key, [endpoint...]]...], [first charter, if
+ * any]]. */
 static enum fc_err read_bootstrap(struct fc_unpack *in, struct fc_bootfile *boot)
 {
     enum fc_err err = FC_OK;
@@ -55,6 +57,7 @@ static enum fc_err read_bootstrap(struct fc_unpack *in, struct fc_bootfile *boot
         for (uint32_t j = 0; j < endpoints && in->err == FC_OK && err == FC_OK; j++)
             err = fc_bootfile_add(boot, &key, fc_unpack_str(in, FC_TEXT_BYTES_MAX));
     }
+
     uint32_t records = fc_unpack_array(in, 0, 1);
     if (records == 1) {
         struct fc_span charter = fc_unpack_bin(in, FC_RECORD_BYTES_MAX);
@@ -70,9 +73,10 @@ static enum fc_exit add_seeds(struct fc_cli *cli, const struct input *input,
                               const struct fc_config *config, struct fc_bootfile *boot)
 {
     struct fc_bootfile joined;
-    enum fc_err loaded = fc_bootfile_load(&cli->home, &joined), err = FC_OK;
-    if (loaded != FC_OK && loaded != FC_E_MISSING)
-        return fc_cli_fail(cli, loaded, "%s/bootstrap.json", cli->home.path);
+    enum fc_err load_err = fc_bootfile_load(&cli->home, &joined), err = FC_OK;
+    if (load_err != FC_OK && load_err != FC_E_MISSING)
+        return fc_cli_fail(cli, load_err, "%s/bootstrap.json", cli->home.path);
+
     for (uint32_t i = 0; i < input->seed_count && err == FC_OK; i++)
         err = fc_bootfile_add_seed(boot, input->seeds[i]);
     for (uint32_t i = 0; i < config->bootstrap.seeds_count && err == FC_OK; i++)
@@ -96,7 +100,8 @@ static void print_zone_line(FILE *out, const char *name, struct fc_span text)
     fputc('\n', out);
 }
 
-/* This node's own records get the URL of its page, if it has a public one. */
+/* Prints a TXT record for each endpoint. This node's own records also get `url`, its public
+ * page. */
 static enum fc_err print_records(const struct fc_cli *cli, const char *name, const char *url,
                                  const struct fc_key *self, const struct fc_bootfile *boot,
                                  FILE *out)
@@ -105,6 +110,7 @@ static enum fc_err print_records(const struct fc_cli *cli, const char *name, con
     struct fc_buf text = {0};
     if (!fc_seed_address_parse(name, &seed))
         return FC_E_ARG;
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "name", seed.query.name);
@@ -142,6 +148,7 @@ static void note_unconnected(struct fc_cli *cli, struct fc_client *client,
                     "This node is not running, so it cannot tell which of these nodes are up.");
         return;
     }
+
     uint32_t count = fc_unpack_array(&in, 0, UINT16_MAX);
     for (uint32_t i = 0; i < count && in.err == FC_OK; i++) {
         struct fc_message_peer peer;
@@ -150,6 +157,7 @@ static void note_unconnected(struct fc_cli *cli, struct fc_client *client,
             if (peer.info.state == FC_PEER_OPEN && fc_key_eq(&peer.info.key, &boot->nodes[j].key))
                 connected[j] = true;
     }
+
     for (uint32_t i = 0; i < boot->node_count; i++)
         if (!connected[i] && !fc_key_eq(&boot->nodes[i].key, self))
             fc_cli_note(cli,
@@ -166,16 +174,18 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
     enum fc_err err = input->txt ? fc_client_status(client, &status) : FC_OK;
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "status");
+
     err = input->out ? fc_output_keep(cli, NULL, input->out, fc_span_str("")) : FC_OK;
     if (err == FC_OK)
         err = fc_file_draft_open(input->out ? input->out : "-", &draft);
     if (err == FC_OK) {
-        enum fc_err printed = input->txt ? print_records(cli, input->txt, config->http.public_url,
-                                                         &status.node_key, boot, draft.stream)
-                                         : fc_bootfile_print(boot, draft.stream);
-        err = fc_file_draft_close(&draft, 0644, printed == FC_OK);
-        err = printed == FC_OK ? err : printed;
+        enum fc_err print_err = input->txt ? print_records(cli, input->txt, config->http.public_url,
+                                                           &status.node_key, boot, draft.stream)
+                                           : fc_bootfile_print(boot, draft.stream);
+        err = fc_file_draft_close(&draft, 0644, print_err == FC_OK);
+        err = print_err == FC_OK ? err : print_err;
     }
+
     if (err == FC_OK && input->txt)
         note_unconnected(cli, client, &status.node_key, boot);
     if (boot->node_count == 0)

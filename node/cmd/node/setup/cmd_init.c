@@ -1,3 +1,4 @@
+/* `fedcat init`: creates a node's home, keys and configuration, without joining a federation. */
 #include "node/cmd/node/setup/new_node.h"
 #include "node/control/cli/cli.h"
 #include "node/control/render/show.h"
@@ -51,7 +52,8 @@ static void check(struct argp_state *state)
     check_endpoints(state, &fc_config_form_announce, input->announce, input->announce_count);
 }
 
-/* A member keeps its id when its keys are replaced or moved away. */
+/* Writes the participant's id. The ledger takes precedence over the id computed from the keys,
+ * because a member keeps its id when its keys are replaced or moved away. */
 static void participant_json(struct fc_cli *cli, struct fc_json *json,
                              const struct fc_new_node_keys *keys)
 {
@@ -85,6 +87,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
+
     printf("Node initialised in %s\n", cli->home.path);
     for (int i = 0; i < 3; i++) {
         printf("  %-13s %s\n", shown[i].name,
