@@ -102,9 +102,11 @@ enum fc_exit fc_enter_or_update(struct fc_cli *cli, const char *source, struct f
     struct fc_client *client = NULL;
     if (!fc_client_node_runs(cli))
         return fc_enter(cli, source, boot);
-    enum fc_exit status = fc_client_open(cli, &client) == FC_OK
-                              ? update_running_node(cli, client, boot)
-                              : cli->status;
+    enum fc_exit status;
+    if (fc_client_open(cli, &client) == FC_OK)
+        status = update_running_node(cli, client, boot);
+    else
+        status = cli->status;
     fc_client_close(client);
     return status;
 }

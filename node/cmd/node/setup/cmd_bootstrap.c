@@ -179,9 +179,12 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
     if (err == FC_OK)
         err = fc_file_draft_open(input->out ? input->out : "-", &draft);
     if (err == FC_OK) {
-        enum fc_err print_err = input->txt ? print_records(cli, input->txt, config->http.public_url,
-                                                           &status.node_key, boot, draft.stream)
-                                           : fc_bootfile_print(boot, draft.stream);
+        enum fc_err print_err;
+        if (input->txt)
+            print_err = print_records(cli, input->txt, config->http.public_url, &status.node_key,
+                                      boot, draft.stream);
+        else
+            print_err = fc_bootfile_print(boot, draft.stream);
         err = fc_file_draft_close(&draft, 0644, print_err == FC_OK);
         err = print_err == FC_OK ? err : print_err;
     }
@@ -207,8 +210,12 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
         err = read_bootstrap(&in, &boot);
     if (err == FC_OK && !input->txt)
         err = fc_newcomer_charters_write(cli, client, &boot);
-    enum fc_exit status = err == FC_OK ? add_seeds(cli, input, config, &boot)
-                                       : fc_client_fail(cli, client, err, "bootstrap");
+
+    enum fc_exit status;
+    if (err == FC_OK)
+        status = add_seeds(cli, input, config, &boot);
+    else
+        status = fc_client_fail(cli, client, err, "bootstrap");
     if (status == FC_EXIT_OK && input->txt && boot.node_count == 0) {
         fc_cli_warn(cli, "no node has a public endpoint: set \"announce\" and start this node");
         status = FC_EXIT_MISSING;
