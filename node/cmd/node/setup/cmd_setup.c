@@ -20,6 +20,7 @@
 #include "store/core/proof/proof.h"
 
 struct input {
+    /* `copy` is the FILE argument: a copy of the draft that other governors have signed. */
     const char *federation, *governor, *key, *copy;
     char *others[FC_GOVERNORS_MAX - 1];
     uint32_t other_count;
@@ -53,6 +54,7 @@ static void ask_governors(struct fc_ask *ask, struct input *input)
     const struct fc_question self = {"--governor-name", "Your name as a governor",
                                      input->operator.name, fc_governance_text};
     fc_ask_text(ask, &self, &input->governor);
+
     bool given = input->other_count > 0;
     while (ask->terminal && !given && ask->status == FC_EXIT_OK &&
            input->other_count < FC_GOVERNORS_MAX - 1) {
@@ -99,6 +101,7 @@ static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input,
     enum fc_err err = fc_keyfile_read(key, &own);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", key);
+
     const struct fc_founding terms = {.name = input->federation,
                                       .governors = governors,
                                       .governor_count = input->other_count + 1,
@@ -120,7 +123,7 @@ static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input,
 }
 
 /* Finds the governor key: the one given with --key, else one named like the operator's keys. */
-static enum fc_exit find_key(struct fc_cli *cli, const struct input *input, char **path)
+static enum fc_exit find_governor_key(struct fc_cli *cli, const struct input *input, char **path)
 {
     struct fc_key public_key;
     const char *name = input->key ? input->key : "operator";
@@ -139,56 +142,55 @@ static enum fc_exit find_key(struct fc_cli *cli, const struct input *input, char
     return status == FC_EXIT_OK ? fc_cli_key_path(cli, "governor", name, path) : status;
 }
 
-/* Founding draft: a federation's first charter and its first operator's certificate, in one file
- * for governors to sign. It is kept in the node's home as founding.fcr. */
-
-struct fc_draft {
+struct fc_founding_draft {
     struct fc_record_file file;
     const struct fc_record *charter, *certificate; /* point into the file */
-    struct fc_charter *terms;
-    struct fc_certificate *operator;
+    struct fc_charter *terms;                      /* the parsed `charter`; owned */
+    struct fc_certificate *operator_certificate;   /* the parsed `certificate`; owned */
     struct fc_signature_tally charter_tally, certificate_tally;
 };
 
-static void draft_finish(struct fc_draft *draft)
+static void draft_finish(struct fc_founding_draft *draft)
 {
     fc_record_file_finish(&draft->file);
     free(draft->terms);
-    free(draft->operator);
-    *draft = (struct fc_draft){0};
+    free(draft->operator_certificate);
+    *draft = (struct fc_founding_draft){0};
 }
 
-static enum fc_err parse(struct fc_draft *draft)
+/* Returns FC_E_ARG if the file is not a first charter with a certificate under it. */
+static enum fc_err parse_draft(struct fc_founding_draft *draft)
 {
     draft->charter = fc_record_file_last(&draft->file, FC_RECORD_CHARTER);
     draft->certificate = fc_record_file_last(&draft->file, FC_RECORD_CERTIFICATE);
     draft->terms = calloc(1, sizeof *draft->terms);
-    draft->operator= calloc(1, sizeof *draft->operator);
-    if (!draft->terms || !draft->operator)
+    draft->operator_certificate = calloc(1, sizeof *draft->operator_certificate);
+    if (!draft->terms || !draft->operator_certificate)
         return FC_E_NOMEM;
     if (!draft->charter || !draft->certificate)
         return FC_E_ARG;
     enum fc_err err = fc_charter_parse(draft->charter, draft->terms);
     if (err == FC_OK)
-        err = fc_certificate_parse(draft->certificate, draft->operator);
+        err = fc_certificate_parse(draft->certificate, draft->operator_certificate);
     if (err == FC_OK && (draft->terms->version != 1 ||
-                         !fc_hash_eq(&draft->operator->charter, &draft->charter->hash)))
+                         !fc_hash_eq(&draft->operator_certificate->charter, &draft->charter->hash)))
         err = FC_E_ARG;
     return err;
 }
 
-/* Prints an error if the file is not a valid draft. */
-static enum fc_exit draft_read(struct fc_cli *cli, const char *path, struct fc_draft *out)
+/* Reads a draft, which the caller finishes on success. Prints an error if the file is not valid. */
+static enum fc_exit draft_read(struct fc_cli *cli, const char *path, struct fc_founding_draft *out)
 {
-    *out = (struct fc_draft){0};
+    *out = (struct fc_founding_draft){0};
     enum fc_err err = fc_record_file_read(path, &out->file);
     if (err == FC_OK)
-        err = parse(out);
+        err = parse_draft(out);
     if (err == FC_OK) {
         out->charter_tally = fc_tally_of(out->charter, NULL, &out->file);
         out->certificate_tally = fc_tally_of(out->certificate, NULL, &out->file);
         return FC_EXIT_OK;
     }
+
     draft_finish(out);
     if (err != FC_E_ARG) {
         enum fc_exit status = fc_governance_unread(cli, err, path);
@@ -202,25 +204,27 @@ static enum fc_exit draft_read(struct fc_cli *cli, const char *path, struct fc_d
     return FC_EXIT_USAGE;
 }
 
-static bool draft_complete(const struct fc_draft *draft)
+/* Whether both records have enough signatures. */
+static bool draft_complete(const struct fc_founding_draft *draft)
 {
     return fc_tally_complete(&draft->charter_tally) && fc_tally_complete(&draft->certificate_tally);
 }
 
 /* Writes both records unsigned. */
-static enum fc_exit write_bare(struct fc_cli *cli, struct fc_span charter_body,
-                               struct fc_span application, struct fc_record_file *out)
+static enum fc_exit write_unsigned(struct fc_cli *cli, struct fc_span charter_body,
+                                   struct fc_span application, struct fc_record_file *out)
 {
-    struct fc_record charter, asked;
+    struct fc_record charter, application_record;
     enum fc_err err = fc_record_write(FC_RECORD_CHARTER, charter_body, NULL, 0, &out->bytes);
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&out->bytes), &charter);
     if (err == FC_OK)
-        err = fc_record_parse(application, &asked);
+        err = fc_record_parse(application, &application_record);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot create the charter");
+
     struct fc_buf certificate = {0};
-    enum fc_exit status = fc_admission_first(cli, &asked, &charter, &certificate);
+    enum fc_exit status = fc_admission_first(cli, &application_record, &charter, &certificate);
     if (status == FC_EXIT_OK) {
         fc_buf_append(&out->bytes, certificate.data, certificate.len);
         err = fc_record_file_split(out);
@@ -230,7 +234,7 @@ static enum fc_exit write_bare(struct fc_cli *cli, struct fc_span charter_body,
     return status;
 }
 
-static enum fc_exit save(struct fc_cli *cli, const char *path, const struct fc_buf *bytes)
+static enum fc_exit save_records(struct fc_cli *cli, const char *path, const struct fc_buf *bytes)
 {
     enum fc_err err = fc_buf_check(bytes);
     if (err == FC_OK)
@@ -243,56 +247,57 @@ static enum fc_exit draft_write(struct fc_cli *cli, const char *path, struct fc_
                                 struct fc_span application, const char *key,
                                 enum fc_key_choice choice)
 {
-    struct fc_record_file bare = {0};
+    struct fc_record_file unsigned_records = {0};
     struct fc_buf signed_records = {0};
     struct fc_signing signing = {0};
-    enum fc_exit status = write_bare(cli, charter_body, application, &bare);
+    enum fc_exit status = write_unsigned(cli, charter_body, application, &unsigned_records);
     if (status == FC_EXIT_OK)
         status = fc_signing_open(cli, &key, 1, choice, &signing);
-    for (size_t i = 0; i < bare.count && status == FC_EXIT_OK; i++)
-        status = fc_signing_add(cli, &signing, &bare.records[i], &signed_records);
+    for (size_t i = 0; i < unsigned_records.count && status == FC_EXIT_OK; i++)
+        status = fc_signing_add(cli, &signing, &unsigned_records.records[i], &signed_records);
     if (status == FC_EXIT_OK)
-        status = save(cli, path, &signed_records);
+        status = save_records(cli, path, &signed_records);
     fc_signing_close(&signing);
     fc_buf_finish(&signed_records);
-    fc_record_file_finish(&bare);
+    fc_record_file_finish(&unsigned_records);
     return status;
 }
 
 /* Merges the signatures of a circulated copy into the file at `path`. */
 static enum fc_exit draft_gather(struct fc_cli *cli, const char *path, const char *copy)
 {
-    struct fc_draft ours, theirs;
-    struct fc_buf both = {0};
+    struct fc_founding_draft ours, theirs;
+    struct fc_buf merged = {0};
     enum fc_exit status = draft_read(cli, path, &ours);
     if (status != FC_EXIT_OK)
         return status;
     status = draft_read(cli, copy, &theirs);
     if (status == FC_EXIT_OK) {
-        enum fc_err err = fc_cosigned_merge(ours.charter, theirs.charter, &both);
+        enum fc_err err = fc_cosigned_merge(ours.charter, theirs.charter, &merged);
         if (err == FC_OK)
-            err = fc_cosigned_merge(ours.certificate, theirs.certificate, &both);
+            err = fc_cosigned_merge(ours.certificate, theirs.certificate, &merged);
         if (err == FC_E_ARG) {
             fc_cli_warn(cli, "%s founds a different federation from %s", copy, path);
             status = FC_EXIT_REFUSED;
         } else {
-            status = err == FC_OK ? save(cli, path, &both) : fc_cli_fail(cli, err, "%s", copy);
+            status =
+                err == FC_OK ? save_records(cli, path, &merged) : fc_cli_fail(cli, err, "%s", copy);
         }
         draft_finish(&theirs);
     }
-    fc_buf_finish(&both);
+    fc_buf_finish(&merged);
     draft_finish(&ours);
     return status;
 }
 
-static enum fc_exit begin(struct fc_cli *cli, struct input *input, const char *draft)
+static enum fc_exit create_draft(struct fc_cli *cli, struct input *input, const char *draft_path)
 {
     struct fc_buf charter = {0}, application = {0};
     struct fc_hash participant;
     char *key = NULL;
     enum fc_exit status = fc_operator_make(cli, &input->operator);
     if (status == FC_EXIT_OK)
-        status = find_key(cli, input, &key);
+        status = find_governor_key(cli, input, &key);
     if (status == FC_EXIT_OK)
         status = write_charter(cli, input, key, &charter);
     if (status == FC_EXIT_OK) {
@@ -300,7 +305,7 @@ static enum fc_exit begin(struct fc_cli *cli, struct input *input, const char *d
         status = fc_operator_apply(cli, &input->operator, & federation, &application, &participant);
     }
     if (status == FC_EXIT_OK)
-        status = draft_write(cli, draft, fc_buf_span(&charter), fc_buf_span(&application), key,
+        status = draft_write(cli, draft_path, fc_buf_span(&charter), fc_buf_span(&application), key,
                              input->key ? FC_KEY_BY_OPTION : FC_KEY_BY_DEFAULT);
     fc_buf_finish(&charter);
     fc_buf_finish(&application);
@@ -309,7 +314,8 @@ static enum fc_exit begin(struct fc_cli *cli, struct input *input, const char *d
 }
 
 /* Enters the node into its federation with the fully signed records. */
-static enum fc_exit enter(struct fc_cli *cli, const char *path, const struct fc_draft *draft)
+static enum fc_exit enter_federation(struct fc_cli *cli, const char *path,
+                                     const struct fc_founding_draft *draft)
 {
     struct fc_bootfile boot = {.federation = draft->charter->hash};
     fc_buf_append(&boot.charter, draft->charter->bytes.data, draft->charter->bytes.len);
@@ -326,14 +332,15 @@ static enum fc_exit enter(struct fc_cli *cli, const char *path, const struct fc_
 
 /* -- output ------------------------------------------------------------------------------------ */
 
-static enum fc_exit report_json(struct fc_cli *cli, const char *path, const struct fc_draft *draft)
+static enum fc_exit report_json(struct fc_cli *cli, const char *path,
+                                const struct fc_founding_draft *draft)
 {
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "home", cli->home.path);
     fc_json_hash(json, "federation", &draft->charter->hash);
     fc_json_span(json, "name", draft->terms->name);
-    fc_json_hash(json, "participant", &draft->operator->participant);
+    fc_json_hash(json, "participant", &draft->operator_certificate->participant);
     fc_json_bool(json, "complete", draft_complete(draft));
     fc_json_text(json, "file", path);
     fc_json_uint(json, "signatures", draft->charter_tally.have);
@@ -342,7 +349,7 @@ static enum fc_exit report_json(struct fc_cli *cli, const char *path, const stru
     return fc_cli_print_json(cli, json);
 }
 
-static void report_waiting(const char *path, const struct fc_draft *draft)
+static void report_waiting(const char *path, const struct fc_founding_draft *draft)
 {
     const struct fc_charter *terms = draft->terms;
     uint32_t charter = fc_tally_missing(&draft->charter_tally);
@@ -359,20 +366,21 @@ static void report_waiting(const char *path, const struct fc_draft *draft)
            path, name, name);
 }
 
-static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, bool runs)
+static void report_founded(struct fc_cli *cli, const struct fc_founding_draft *draft,
+                           bool is_running)
 {
-    const struct fc_certificate *operator= draft->operator;
+    const struct fc_certificate *operator_certificate = draft->operator_certificate;
     printf("%.*s is founded, and this is its first node.\n  federation  %s\n"
            "  operator    %.*s (%.*s)\n  keys        %s/keys\n",
            (int)draft->terms->name.len, (const char *)draft->terms->name.data,
-           fc_hex_of(&draft->charter->hash), (int)operator->name.len,
-           (const char *)operator->name.data, (int)operator->country.len,
-           (const char *)operator->country.data, cli->home.path);
-    fc_next_start(cli, runs);
+           fc_hex_of(&draft->charter->hash), (int)operator_certificate->name.len,
+           (const char *)operator_certificate->name.data, (int)operator_certificate->country.len,
+           (const char *)operator_certificate->country.data, cli->home.path);
+    fc_next_start(cli, is_running);
     fc_next_line("publish offers/", "publish entries");
     fc_next_line("bootstrap -o join.json", "write the file that new nodes join with");
     fc_next_line("review", "admit applicants");
-    if (!runs)
+    if (!is_running)
         fc_next_line("status", "see what is left to do, such as backups");
     if (draft->terms->governor_count > 1)
         puts("\nOnce other governors run nodes, list their URLs under governance.forward_to in\n"
@@ -382,19 +390,20 @@ static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, boo
                 "you need them to admit participants and to replace a lost or stolen feed key.");
 }
 
-static enum fc_exit go_on(struct fc_cli *cli, const char *path)
+/* Enters the federation if the draft has enough signatures, and reports the state either way. */
+static enum fc_exit finish_if_signed(struct fc_cli *cli, const char *path)
 {
-    struct fc_draft draft;
+    struct fc_founding_draft draft;
     enum fc_exit status = draft_read(cli, path, &draft);
     if (status != FC_EXIT_OK)
         return status;
-    bool complete = draft_complete(&draft), runs = fc_client_node_runs(cli);
-    if (complete && !runs)
-        status = enter(cli, path, &draft);
+    bool complete = draft_complete(&draft), is_running = fc_client_node_runs(cli);
+    if (complete && !is_running)
+        status = enter_federation(cli, path, &draft);
     if (status == FC_EXIT_OK && cli->json)
         status = report_json(cli, path, &draft);
     else if (status == FC_EXIT_OK && complete)
-        report_founded(cli, &draft, runs);
+        report_founded(cli, &draft, is_running);
     else if (status == FC_EXIT_OK)
         report_waiting(path, &draft);
     draft_finish(&draft);
@@ -406,13 +415,14 @@ static enum fc_exit go_on(struct fc_cli *cli, const char *path)
 /* A resumed setup keeps its charter, so another --key would be ignored. */
 static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input, const char *path)
 {
-    struct fc_draft draft;
+    struct fc_founding_draft draft;
     struct fc_keyfile key;
     char *key_path = NULL;
     enum fc_exit status = draft_read(cli, path, &draft);
     if (status != FC_EXIT_OK)
         return status;
-    if (find_key(cli, input, &key_path) == FC_EXIT_OK && fc_keyfile_read(key_path, &key) == FC_OK &&
+    if (find_governor_key(cli, input, &key_path) == FC_EXIT_OK &&
+        fc_keyfile_read(key_path, &key) == FC_OK &&
         !fc_proof_governs(draft.terms, &key.public_key)) {
         fc_cli_warn(cli,
                     "%s is not a governor's key in the charter that this setup began with. To "
@@ -425,36 +435,38 @@ static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input
     return status;
 }
 
-static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *draft)
+static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *draft_path)
 {
     struct fc_ask ask;
-    bool begun = access(draft, F_OK) == 0;
-    if (!begun && fc_home_has(&cli->home, "bootstrap.json")) {
+    bool has_draft = access(draft_path, F_OK) == 0;
+    if (!has_draft && fc_home_has(&cli->home, "bootstrap.json")) {
         fc_cli_warn(cli,
                     "%s: this node already belongs to a federation (see fedcat status); use a "
                     "different --home for a new one",
                     cli->home.path);
         return FC_EXIT_REFUSED;
     }
-    if (!begun && input->copy) {
+    if (!has_draft && input->copy) {
         fc_cli_warn(cli,
                     "%s: no federation is being founded in %s; name the founder's home with --home",
                     input->copy, cli->home.path);
         return FC_EXIT_MISSING;
     }
-    enum fc_exit status = begun && input->key ? check_same_key(cli, input, draft) : FC_EXIT_OK;
+
+    enum fc_exit status =
+        has_draft && input->key ? check_same_key(cli, input, draft_path) : FC_EXIT_OK;
     if (status != FC_EXIT_OK)
         return status;
-    if (!begun) {
+    if (!has_draft) {
         fc_ask_begin(&ask, cli);
         status = ask_all(&ask, input);
         if (status == FC_EXIT_OK)
-            status = begin(cli, input, draft);
+            status = create_draft(cli, input, draft_path);
         fc_ask_finish(&ask);
     } else if (input->copy) {
-        status = draft_gather(cli, draft, input->copy);
+        status = draft_gather(cli, draft_path, input->copy);
     }
-    return status == FC_EXIT_OK ? go_on(cli, draft) : status;
+    return status == FC_EXIT_OK ? finish_if_signed(cli, draft_path) : status;
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
@@ -464,13 +476,13 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
-    char *draft = fc_home_path(&cli->home, "founding.fcr");
-    if (!draft)
+    char *draft_path = fc_home_path(&cli->home, "founding.fcr");
+    if (!draft_path)
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
     fc_passphrase_keep(cli, &passphrase);
-    status = set_up(cli, &input, draft);
+    status = set_up(cli, &input, draft_path);
     fc_passphrase_forget(cli);
-    free(draft);
+    free(draft_path);
     return status;
 }
 

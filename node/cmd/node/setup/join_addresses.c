@@ -24,7 +24,7 @@ enum fc_join_kind fc_join_kind_of(const char *text)
 }
 
 /* FC_EXIT_OK while any address is left; otherwise the status of the first. */
-static enum fc_exit outcome(const struct fc_join_request *join)
+static enum fc_exit overall_status(const struct fc_join_request *join)
 {
     for (size_t i = 0; i < join->count; i++)
         if (join->addresses[i].status == FC_EXIT_OK)
@@ -100,8 +100,8 @@ static enum fc_exit read_address(struct fc_cli *cli, struct fc_join_address *add
 }
 
 /* Adopts the federation of the first address, and refuses any other. */
-static enum fc_exit agree(struct fc_join_request *join, const char *text,
-                          const struct fc_hash *federation)
+static enum fc_exit check_same_federation(struct fc_join_request *join, const char *text,
+                                          const struct fc_hash *federation)
 {
     if (!join->source) {
         join->source = text;
@@ -115,19 +115,24 @@ static enum fc_exit agree(struct fc_join_request *join, const char *text,
     return FC_EXIT_REFUSED;
 }
 
-static void look_up(const struct fc_join_request *join, const struct fc_seed_address *seed,
-                    struct fc_seed_listing *out)
+/* Looks up a DNS seed. If the federation is known from another address, --federation or the home,
+ * only its peers are listed. */
+static void look_up_seed(const struct fc_join_request *join, const struct fc_seed_address *seed,
+                         struct fc_seed_listing *out)
 {
     struct fc_hash federation = join->boot.federation;
-    bool known = join->source || (join->expected ? fc_cli_hash(join->expected, &federation) == FC_OK
-                                                 : home_federation(join->cli, &federation));
+    bool knows_federation =
+        join->source || (join->expected ? fc_cli_hash(join->expected, &federation) == FC_OK
+                                        : home_federation(join->cli, &federation));
     uint64_t deadline_us = fc_clock_mono_us() + FC_SEED_TIMEOUT_MS * 1000ull;
     struct fc_dns_lookup *lookup = fc_dns_start(&seed->query);
     while (lookup && !fc_dns_poll(lookup) && fc_clock_mono_us() < deadline_us)
         usleep(2000);
-    fc_seed_listing_read(lookup ? fc_dns_poll(lookup) : NULL, known ? &federation : NULL, out);
+    fc_seed_listing_read(lookup ? fc_dns_poll(lookup) : NULL, knows_federation ? &federation : NULL,
+                         out);
     fc_dns_release(lookup);
-    if (!known && out->foreign > 0) {
+
+    if (!knows_federation && out->foreign > 0) {
         fc_bootfile_finish(&out->peers);
         snprintf(out->summary, sizeof out->summary,
                  "lists several federations; choose one with --federation");
@@ -144,16 +149,16 @@ static enum fc_exit resolve_seeds(struct fc_join_request *join, struct fc_join_a
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < address->boot.seed_count; i++) {
         struct fc_seed_listing listing;
-        look_up(join, &address->boot.seeds[i], &listing);
+        look_up_seed(join, &address->boot.seeds[i], &listing);
         if (listing.peers.node_count > 0) {
-            status = agree(join, address->text, &listing.peers.federation);
+            status = check_same_federation(join, address->text, &listing.peers.federation);
             fc_bootfile_merge(&address->boot, &listing.peers);
             if (!join->url[0])
                 memcpy(join->url, listing.url, sizeof join->url);
         } else if (address->kind == FC_JOIN_SEED) {
             address->status = listing.foreign > 0 ? FC_EXIT_REFUSED : FC_EXIT_MISSING;
             if (listing.foreign > 0 && join->source)
-                status = agree(join, address->text, &listing.foreign_federation);
+                status = check_same_federation(join, address->text, &listing.foreign_federation);
             else if (listing.foreign > 0)
                 status = FC_EXIT_REFUSED;
         }
@@ -173,6 +178,7 @@ enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char
                     charter);
         return FC_EXIT_USAGE;
     }
+
     join->addresses = calloc(count, sizeof *join->addresses);
     if (!join->addresses)
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
@@ -185,13 +191,14 @@ enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char
         if (address->status != FC_EXIT_OK)
             fc_bootfile_finish(&address->boot);
         else if (address->kind != FC_JOIN_SEED)
-            status = agree(join, address->text, &address->boot.federation);
+            status = check_same_federation(join, address->text, &address->boot.federation);
         if (join->boot.charter.len == 0)
             fc_buf_put(&join->boot.charter, fc_buf_span(&address->boot.charter));
     }
+
     for (size_t i = 0; i < count && status == FC_EXIT_OK; i++)
         status = resolve_seeds(join, &join->addresses[i]);
-    return status == FC_EXIT_OK ? outcome(join) : status;
+    return status == FC_EXIT_OK ? overall_status(join) : status;
 }
 
 /* The name is as trustworthy as the id, because the charter hashes to the id. */
@@ -234,6 +241,7 @@ enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *
     }
     if (join->expected ? fc_hash_eq(&expected, &join->boot.federation) : is_trusted(join))
         return FC_EXIT_OK;
+
     show_federation(&join->boot, join->source);
     if (join->expected) {
         fc_cli_warn(cli, "refused: this federation does not match --federation");
@@ -267,7 +275,7 @@ static enum fc_exit fetch_peers(struct fc_cli *cli, struct fc_join_address *addr
 
 /* Takes one entry from each address in turn, so that none can crowd out the others. A seed that is
  * down now is kept, because the node retries it. */
-static void merge(struct fc_join_request *join)
+static void merge_peers(struct fc_join_request *join)
 {
     uint32_t dropped = 0;
     for (uint32_t rank = 0; rank < FC_BOOTFILE_NODES_MAX; rank++) {
@@ -280,6 +288,7 @@ static void merge(struct fc_join_request *join)
                 dropped += fc_bootfile_add_seed(&join->boot, from->seeds[rank].text) != FC_OK;
         }
     }
+
     for (size_t i = 0; i < join->count; i++) {
         const struct fc_join_address *address = &join->addresses[i];
         if (address->status != FC_EXIT_OK && address->boot.seed_count > 0)
@@ -291,7 +300,9 @@ static void merge(struct fc_join_request *join)
                     FC_BOOTFILE_NODES_MAX, FC_BOOTFILE_SEEDS_MAX);
 }
 
-/* Asks the URLs for their charters, and compares all with --charter. A file may just be old. */
+/* Asks the URLs for their charters, and looks for --charter among those of all addresses. Its
+ * absence is an error only if every address gave its current list, because a file may just be
+ * old. */
 static enum fc_exit check_charters(struct fc_join_request *join)
 {
     const char *source = NULL;
@@ -306,6 +317,7 @@ static enum fc_exit check_charters(struct fc_join_request *join)
         is_found = is_found || fc_newcomer_charters_have(&address->boot, &join->charter, &last);
         source = address->text;
     }
+
     if (is_found)
         return FC_EXIT_OK;
     if (!are_complete) {
@@ -341,17 +353,19 @@ enum fc_exit fc_join_enter(struct fc_join_request *join)
         if (address->kind == FC_JOIN_URL && address->status == FC_EXIT_OK)
             address->status = fetch_peers(join->cli, address);
     }
-    if (outcome(join) != FC_EXIT_OK)
-        return outcome(join);
-    const bool is_first =
+    if (overall_status(join) != FC_EXIT_OK)
+        return overall_status(join);
+
+    const bool is_new_store =
         !fc_home_has(&join->cli->home, "store/data.mdb") || fc_restored_pending(&join->cli->home);
     enum fc_exit status =
-        is_first || !fc_hash_is_zero(&join->charter) ? check_charters(join) : FC_EXIT_OK;
+        is_new_store || !fc_hash_is_zero(&join->charter) ? check_charters(join) : FC_EXIT_OK;
     if (status != FC_EXIT_OK)
         return status;
-    merge(join);
+
+    merge_peers(join);
     status = fc_enter_or_update(join->cli, join->source, &join->boot);
-    if (status == FC_EXIT_OK && is_first)
+    if (status == FC_EXIT_OK && is_new_store)
         status = store_charters(join);
     if (status == FC_EXIT_OK && !fc_hash_is_zero(&join->charter))
         status = fc_newcomer_charters_pin(join->cli, &join->charter);
@@ -365,7 +379,7 @@ enum fc_exit fc_join_submit(struct fc_join_request *join, struct fc_span applica
         if (address->kind == FC_JOIN_URL && address->status == FC_EXIT_OK)
             address->status = fc_member_hand_in(address->member, application);
     }
-    return outcome(join);
+    return overall_status(join);
 }
 
 void fc_join_json(const struct fc_join_request *join, struct fc_json *json)

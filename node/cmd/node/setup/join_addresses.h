@@ -14,7 +14,7 @@ struct fc_join_address {
     enum fc_join_kind kind;
     enum fc_exit status; /* FC_EXIT_OK until it fails */
     struct fc_bootfile boot;
-    struct fc_member_client *member; /* of a URL */
+    struct fc_member_client *member; /* the connection to a URL; otherwise NULL */
 };
 struct fc_join_request {
     struct fc_cli *cli;
@@ -31,7 +31,8 @@ struct fc_join_request {
     {"charter", 0, "HASH", "Pin this charter, whose hash you obtained through another channel",    \
      FC_TEXT(charter)}
 
-/* Reads or asks each address. Refuses addresses of different federations. Finish it either way. */
+/* Reads or queries each address, and refuses addresses of different federations. The strings are
+ * borrowed. Call fc_join_close even on failure. */
 enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char *const *texts,
                           size_t count, const char *expected, const char *charter);
 /* Checks the federation's id against --federation, or has the user confirm one that only came over

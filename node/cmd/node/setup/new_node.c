@@ -41,10 +41,12 @@ static enum fc_exit write_config(struct fc_cli *cli, const struct fc_new_node *p
         config->http.listen_given = true;
         err = config->http.listen ? FC_OK : FC_E_NOMEM;
     }
+
     if (err == FC_OK)
         err = fc_config_write(config, &text);
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&text), 0600, true);
+
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_E_KNOWN)
         fc_cli_note(cli, "%s already exists and was not changed", path);
@@ -93,16 +95,19 @@ enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan
                               struct fc_new_node_keys *keys)
 {
     const char *name = plan->operator_name;
-    bool fresh = !had_keys(&cli->home, name);
+    bool is_new_operator = !had_keys(&cli->home, name);
     enum fc_exit status = FC_EXIT_OK;
     *keys = (struct fc_new_node_keys){0};
     enum fc_err err = fc_home_create(&cli->home);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", cli->home.path);
-    /* First the key that may need a passphrase: if that fails, no half identity is left. */
-    if ((fresh && !plan->recovery_elsewhere) || fc_identity_has_key(&cli->home, "recovery", name))
+
+    /* Create the key that may need a passphrase first, so that a failure leaves no partial
+     * identity. */
+    if ((is_new_operator && !plan->recovery_elsewhere) ||
+        fc_identity_has_key(&cli->home, "recovery", name))
         status = fc_new_node_key(cli, FC_KEY_RECOVERY, name, plan->sealed, &keys->recovery);
-    if (status == FC_EXIT_OK && (fresh || fc_identity_has_key(&cli->home, "feed", name)))
+    if (status == FC_EXIT_OK && (is_new_operator || fc_identity_has_key(&cli->home, "feed", name)))
         status = fc_new_node_key(cli, FC_KEY_FEED, name, false, &keys->feed);
     if (status == FC_EXIT_OK)
         status = fc_new_node_key(cli, FC_KEY_NODE, "", false, &keys->node);

@@ -37,7 +37,8 @@ bool fc_newcomer_charters_have(const struct fc_bootfile *boot, const struct fc_h
     return fc_hash_eq(last, charter);
 }
 
-/* Any "on" that the node receives replaces this one, and an "off" after it ends it. */
+/* Saves a placeholder "private on" rule, unless the node has a privacy state already. Any real "on"
+ * rule replaces it, and a later "off" rule ends it. */
 static enum fc_exit stay_private(struct fc_cli *cli)
 {
     struct fc_privacy_state state;

@@ -1,16 +1,16 @@
-/* The charters and the privacy rule on their way from a member to a new node.
+/* Passes the charters and the privacy rule from a member to a new node.
  *
- * The new node stores the charters like any others, so that it cannot be shown only a rival. It
- * does not pin them on one member's word: a rival makes a dispute until the user gives their hash,
- * or the node's own period is over. Nor does it take a member's word that the federation is public.
- */
+ * The new node stores the member's charters, so that nobody can later show it only a rival charter.
+ * It does not pin them on one member's word: a rival causes a dispute until the user confirms the
+ * hash, or the node's own settling period ends. Nor does it trust a member's claim that the
+ * federation is public. */
 #ifndef FC_NODE_CMD_NODE_SETUP_NEWCOMER_CHARTERS_H
 #define FC_NODE_CMD_NODE_SETUP_NEWCOMER_CHARTERS_H
 
 #include "node/control/cli/client.h"
 #include "node/state/config/bootfile.h"
 
-/* Adds this node's charters and privacy rule to a bootstrap file. Errors of the client. */
+/* Adds this node's charters and privacy rule to a bootstrap file. Returns the client's errors. */
 FC_MUST_USE enum fc_err fc_newcomer_charters_write(struct fc_cli *cli, struct fc_client *client,
                                                    struct fc_bootfile *boot);
 /* Whether the file has that charter. If not, `*last` is its latest. */
@@ -21,7 +21,8 @@ bool fc_newcomer_charters_have(const struct fc_bootfile *boot, const struct fc_h
  */
 enum fc_exit fc_newcomer_charters_store(struct fc_cli *cli, const char *source,
                                         const struct fc_bootfile *boot, bool confirmed);
-/* Pins the charter that the user has named, now or when it arrives. */
+/* Pins the charter that the user has named, now or when it arrives. The home must have a store.
+ * Prints its errors. */
 enum fc_exit fc_newcomer_charters_pin(struct fc_cli *cli, const struct fc_hash *charter);
 
 #endif

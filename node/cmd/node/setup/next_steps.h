@@ -5,8 +5,8 @@
 #include "node/control/cli/cli.h"
 
 /* Prints "Next:" and, unless the node is running, how to start it. */
-void fc_next_start(const struct fc_cli *cli, bool runs);
-/* "  fedcat COMMAND   what it does" */
-void fc_next_line(const char *command, const char *what);
+void fc_next_start(const struct fc_cli *cli, bool is_running);
+/* Prints one step: "fedcat COMMAND", followed by its description. */
+void fc_next_line(const char *command, const char *description);
 
 #endif

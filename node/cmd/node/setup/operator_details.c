@@ -11,27 +11,28 @@
 #include "node/state/config/config_validators.h"
 #include "node/state/config/public_address.h"
 
-static const char port[] = ":7400";
+static const char default_port[] = ":7400";
 
 bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYTES])
 {
-    bool whole = strncmp(address, "tcp://", 6) == 0;
-    const char *host = whole ? address + 6 : address;
-    const char *last = strrchr(host, ':'), *bracket = strrchr(host, ']');
-    bool has_port = last && (!bracket || last > bracket);
-    int len = snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://%s%s", host, has_port ? "" : port);
+    bool has_scheme = strncmp(address, "tcp://", 6) == 0;
+    const char *host = has_scheme ? address + 6 : address;
+    const char *last_colon = strrchr(host, ':'), *bracket = strrchr(host, ']');
+    bool has_port = last_colon && (!bracket || last_colon > bracket);
+    int len =
+        snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://%s%s", host, has_port ? "" : default_port);
     return len > 0 && len < FC_OPERATOR_ENDPOINT_BYTES && strcspn(host, " /") == strlen(host) &&
-           (host[0] == '[' || strchr(host, ':') == last) && fc_config_endpoint_fits(out) &&
+           (host[0] == '[' || strchr(host, ':') == last_colon) && fc_config_endpoint_fits(out) &&
            fc_endpoint_is_public(fc_span_str(out));
 }
 
-static enum fc_exit check_country(struct fc_cli *cli, const char *what, const char *text)
+static enum fc_exit check_country(struct fc_cli *cli, const char *option, const char *text)
 {
-    (void)what;
+    (void)option;
     return fc_governance_country(cli, text);
 }
 
-static enum fc_exit check_address(struct fc_cli *cli, const char *what, const char *text)
+static enum fc_exit check_address(struct fc_cli *cli, const char *option, const char *text)
 {
     char endpoint[FC_OPERATOR_ENDPOINT_BYTES];
     if (fc_address_is_none(text) || fc_operator_endpoint(text, endpoint))
@@ -39,7 +40,7 @@ static enum fc_exit check_address(struct fc_cli *cli, const char *what, const ch
     fc_cli_warn(cli,
                 "%s: invalid address \"%.80s\"; example: node.example.org or "
                 "node.example.org:7400, or none",
-                what, text);
+                option, text);
     return FC_EXIT_USAGE;
 }
 
@@ -73,7 +74,7 @@ static enum fc_exit check_http(struct fc_cli *cli, const char *text)
     return FC_EXIT_USAGE;
 }
 
-void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reachable)
+void fc_operator_ask(struct fc_ask *ask, struct fc_operator *details, bool needs_address)
 {
     static const struct fc_question name = {"--name", "Legal name of your company or authority",
                                             NULL, fc_governance_text};
@@ -82,29 +83,31 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reac
     static const struct fc_question url = {"--url", "Its website or DID", NULL, fc_governance_text};
     struct fc_question address = {
         "--address",
-        reachable ? "Public address of this node, such as node.example.org"
-                  : "Public address of this node (Enter: none, outgoing connections only)",
-        reachable && !operator->listen ? NULL : "", check_address};
-    if (operator->listen && fc_address_is_none(operator->listen))
-        operator->listen = NULL;
+        needs_address ? "Public address of this node, such as node.example.org"
+                      : "Public address of this node (Enter: none, outgoing connections only)",
+        needs_address && !details->listen ? NULL : "", check_address};
+
+    if (details->listen && fc_address_is_none(details->listen))
+        details->listen = NULL;
     if (ask->status == FC_EXIT_OK)
-        ask->status = check_listen(ask->cli, operator->listen);
+        ask->status = check_listen(ask->cli, details->listen);
     if (ask->status == FC_EXIT_OK)
-        ask->status = check_http(ask->cli, operator->http);
-    fc_ask_text(ask, &name, &operator->name);
-    fc_ask_text(ask, &country, &operator->country);
-    fc_ask_text(ask, &url, &operator->url);
-    if (operator->address || !fc_home_has(&ask->cli->home, "fedcat.yaml"))
-        fc_ask_text(ask, &address, &operator->address);
+        ask->status = check_http(ask->cli, details->http);
+
+    fc_ask_text(ask, &name, &details->name);
+    fc_ask_text(ask, &country, &details->country);
+    fc_ask_text(ask, &url, &details->url);
+    if (details->address || !fc_home_has(&ask->cli->home, "fedcat.yaml"))
+        fc_ask_text(ask, &address, &details->address);
 }
 
 /* Listens on all interfaces, at the announced port. */
-static void listen_for(const char *announced, char out[FC_OPERATOR_ENDPOINT_BYTES])
+static void default_listen_endpoint(const char *announced, char out[FC_OPERATOR_ENDPOINT_BYTES])
 {
     snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://0.0.0.0%s", strrchr(announced, ':'));
 }
 
-enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *operator)
+enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *details)
 {
     char announced[FC_OPERATOR_ENDPOINT_BYTES] = "", listening[FC_OPERATOR_ENDPOINT_BYTES] = "";
     const char *announce = announced, *listen = listening;
@@ -112,35 +115,39 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *oper
     struct fc_config *config = NULL;
     if (fc_cli_config(cli, &config) != FC_OK)
         return cli->status;
-    bool reached = operator->address && fc_operator_endpoint(operator->address, announced);
+
+    bool has_address = details->address && fc_operator_endpoint(details->address, announced);
     const char *configured = config->announce_count > 0 ? config->announce[0] : "";
-    if (operator->address && fc_home_has(&cli->home, "fedcat.yaml") &&
-        strcmp(configured, reached ? announced : "") != 0)
+    if (details->address && fc_home_has(&cli->home, "fedcat.yaml") &&
+        strcmp(configured, has_address ? announced : "") != 0)
         fc_cli_warn(
             cli, "--address is ignored because the node exists: change announce in %s/fedcat.yaml",
             cli->home.path);
+
     char http[FC_OPERATOR_ENDPOINT_BYTES];
-    const bool has_http = operator->http && http_address(operator->http, http);
+    const bool has_http = details->http && http_address(details->http, http);
     if (has_http && fc_home_has(&cli->home, "fedcat.yaml") &&
         strcmp(config->http.listen, http) != 0)
         fc_cli_warn(
             cli, "--http is ignored because the node exists: change http.listen in %s/fedcat.yaml",
             cli->home.path);
-    if (reached)
-        listen_for(announced, listening);
-    if (operator->listen)
-        listen = operator->listen;
+
+    if (has_address)
+        default_listen_endpoint(announced, listening);
+    if (details->listen)
+        listen = details->listen;
     const struct fc_new_node plan = {
         .listen = &listen,
         .listen_count = listen[0] != 0,
         .announce = &announce,
-        .announce_count = reached,
+        .announce_count = has_address,
         .http = has_http ? http : NULL,
-        .region = operator->region,
+        .region = details->region,
         .operator_name = config->operator_name,
-        .recovery_elsewhere = operator->recovery != NULL,
-        .sealed = operator->sealed,
+        .recovery_elsewhere = details->recovery != NULL,
+        .sealed = details->sealed,
     };
+
     bool quiet = cli->quiet;
     cli->quiet = true; /* an existing configuration is expected */
     enum fc_exit status = fc_new_node_make(cli, &plan, &keys);
@@ -162,8 +169,8 @@ static enum fc_exit read_node_key(struct fc_cli *cli, struct fc_key *key)
     return status;
 }
 
-enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *operator,
-                               const struct fc_hash * federation, struct fc_buf *record,
+enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *details,
+                               const struct fc_hash *federation, struct fc_buf *record,
                                struct fc_hash *participant)
 {
     struct fc_config *config = NULL;
@@ -172,16 +179,17 @@ enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *ope
     struct fc_ledger *ledger = NULL;
     fc_governance_try(cli, NULL, &ledger);
     struct fc_applicant applicant = {
-        .name = operator->name,
-        .country = operator->country,
-        .url = operator->url,
+        .name = details->name,
+        .country = details->country,
+        .url = details->url,
         .endpoints = (const char *const *)config->announce,
         .endpoint_count =
             config->announce_count < FC_ENDPOINTS_MAX ? config->announce_count : FC_ENDPOINTS_MAX,
         .federation = *federation,
         .feed = config->operator_name,
-        .recovery = operator->recovery ? operator->recovery : config->operator_name,
-        .ledger = ledger, };
+        .recovery = details->recovery ? details->recovery : config->operator_name,
+        .ledger = ledger,
+    };
     enum fc_exit status = read_node_key(cli, &applicant.node_key);
     if (status == FC_EXIT_OK)
         status = fc_applicant_check(cli, &applicant);
