@@ -64,9 +64,11 @@ static void ask_governors(struct fc_ask *ask, struct input *input)
             break;
         char *copy = strdup(text); /* parsing modifies it */
         struct fc_governor governor;
-        if (copy && fc_governance_governor(ask->cli, copy, &governor) == FC_EXIT_OK)
-            input->others[input->other_count++] =
-                ask->answers[ask->count - 1] + (text - ask->answers[ask->count - 1]);
+        if (copy && fc_governance_governor(ask->cli, copy, &governor) == FC_EXIT_OK) {
+            /* `text` points into the last answer; derive a writable pointer to it. */
+            char *answer = ask->answers[ask->count - 1];
+            input->others[input->other_count++] = answer + (text - answer);
+        }
         free(copy);
     }
 }

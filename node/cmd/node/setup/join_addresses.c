@@ -121,9 +121,14 @@ static void look_up_seed(const struct fc_join_request *join, const struct fc_see
                          struct fc_seed_listing *out)
 {
     struct fc_hash federation = join->boot.federation;
-    bool knows_federation =
-        join->source || (join->expected ? fc_cli_hash(join->expected, &federation) == FC_OK
-                                        : home_federation(join->cli, &federation));
+    bool knows_federation;
+    if (join->source)
+        knows_federation = true;
+    else if (join->expected)
+        knows_federation = fc_cli_hash(join->expected, &federation) == FC_OK;
+    else
+        knows_federation = home_federation(join->cli, &federation);
+
     uint64_t deadline_us = fc_clock_mono_us() + FC_SEED_TIMEOUT_MS * 1000ull;
     struct fc_dns_lookup *lookup = fc_dns_start(&seed->query);
     while (lookup && !fc_dns_poll(lookup) && fc_clock_mono_us() < deadline_us)
@@ -265,9 +270,11 @@ static enum fc_exit fetch_peers(struct fc_cli *cli, struct fc_join_address *addr
     struct fc_keyfile key;
     char *path = fc_home_path(&cli->home, "keys/node.key");
     enum fc_err err = path ? fc_keyfile_read(path, &key) : FC_E_NOMEM;
-    enum fc_exit status = err == FC_OK
-                              ? fc_member_nodes(address->member, &key.public_key, &address->boot)
-                              : fc_cli_fail(cli, err, "%s", path);
+    enum fc_exit status;
+    if (err == FC_OK)
+        status = fc_member_nodes(address->member, &key.public_key, &address->boot);
+    else
+        status = fc_cli_fail(cli, err, "%s", path);
     fc_keyfile_wipe(&key);
     free(path);
     return status;
@@ -281,11 +288,13 @@ static void merge_peers(struct fc_join_request *join)
     for (uint32_t rank = 0; rank < FC_BOOTFILE_NODES_MAX; rank++) {
         for (size_t i = 0; i < join->count; i++) {
             const struct fc_bootfile *from = &join->addresses[i].boot;
-            if (rank < from->node_count)
-                dropped += fc_bootfile_add(&join->boot, &from->nodes[rank].key,
-                                           fc_span_str(from->nodes[rank].endpoint)) != FC_OK;
-            if (rank < from->seed_count)
-                dropped += fc_bootfile_add_seed(&join->boot, from->seeds[rank].text) != FC_OK;
+            if (rank < from->node_count &&
+                fc_bootfile_add(&join->boot, &from->nodes[rank].key,
+                                fc_span_str(from->nodes[rank].endpoint)) != FC_OK)
+                dropped++;
+            if (rank < from->seed_count &&
+                fc_bootfile_add_seed(&join->boot, from->seeds[rank].text) != FC_OK)
+                dropped++;
         }
     }
 
@@ -358,8 +367,9 @@ enum fc_exit fc_join_enter(struct fc_join_request *join)
 
     const bool is_new_store =
         !fc_home_has(&join->cli->home, "store/data.mdb") || fc_restored_pending(&join->cli->home);
-    enum fc_exit status =
-        is_new_store || !fc_hash_is_zero(&join->charter) ? check_charters(join) : FC_EXIT_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    if (is_new_store || !fc_hash_is_zero(&join->charter))
+        status = check_charters(join);
     if (status != FC_EXIT_OK)
         return status;
 

@@ -21,8 +21,11 @@ bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYT
     bool has_port = last_colon && (!bracket || last_colon > bracket);
     int len =
         snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://%s%s", host, has_port ? "" : default_port);
-    return len > 0 && len < FC_OPERATOR_ENDPOINT_BYTES && strcspn(host, " /") == strlen(host) &&
-           (host[0] == '[' || strchr(host, ':') == last_colon) && fc_config_endpoint_fits(out) &&
+    if (len <= 0 || len >= FC_OPERATOR_ENDPOINT_BYTES || strpbrk(host, " /"))
+        return false;
+
+    const bool is_unbracketed_ipv6 = host[0] != '[' && strchr(host, ':') != last_colon;
+    return !is_unbracketed_ipv6 && fc_config_endpoint_fits(out) &&
            fc_endpoint_is_public(fc_span_str(out));
 }
 
@@ -138,9 +141,9 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *deta
         listen = details->listen;
     const struct fc_new_node plan = {
         .listen = &listen,
-        .listen_count = listen[0] != 0,
+        .listen_count = listen[0] ? 1 : 0,
         .announce = &announce,
-        .announce_count = has_address,
+        .announce_count = has_address ? 1 : 0,
         .http = has_http ? http : NULL,
         .region = details->region,
         .operator_name = config->operator_name,

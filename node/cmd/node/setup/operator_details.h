@@ -42,14 +42,18 @@ struct fc_operator {
 void fc_operator_ask(struct fc_ask *ask, struct fc_operator *details, bool needs_address);
 /* Creates the node in its home; existing files are kept. */
 enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *details);
+
+struct fc_hash;
+
 /* Appends the operator's application, with the endpoints that the configuration announces. If the
  * node knows the operator as a member, it is a renewal. */
-struct fc_hash;
 enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *details,
                                const struct fc_hash *federation, struct fc_buf *record,
                                struct fc_hash *participant);
-/* Turns HOST, HOST:PORT or tcp://HOST:PORT into the last form. Returns false for anything else. */
+
 enum { FC_OPERATOR_ENDPOINT_BYTES = FC_TEXT_BYTES_MAX + 1 };
+
+/* Turns HOST, HOST:PORT or tcp://HOST:PORT into the last form. Returns false for anything else. */
 bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYTES]);
 
 #endif
