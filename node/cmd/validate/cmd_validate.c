@@ -1,19 +1,17 @@
 /* `fedcat validate`: parses the options, loads the shapes or the federation's rules, and runs the
  * validation. */
-#include <inttypes.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/validate/internal.h"
 #include "node/cmd/validate/report.h"
+#include "node/cmd/validate/scheduler.h"
 #include "node/control/cli/rules_client.h"
-#include "node/formats/input/archive.h"
 #include "node/formats/input/shape_paths.h"
 #include "store/derived/rules/ruleset.h"
 #include "store/model/document/text.h"
 #include "store/rdf/shacl/report/shape_mistakes.h"
-#include "store/util/thread_pool.h"
 
 enum { OPTION_FILES = 256 }; /* given with --shapes, and with --import */
 
@@ -151,220 +149,6 @@ static const char *data_base(const struct input *input, const struct fc_shape_pa
     return same ? paths->files[0].base : input->base;
 }
 
-/* What to validate, and against what. Everything is borrowed. */
-struct fc_validate_plan {
-    char *const *paths;
-    size_t path_count;
-    bool merge; /* all inputs form one graph */
-    struct fc_validate_reading reading;
-    struct fc_validate_shapes shapes;
-    struct fc_ruleset *rules; /* used instead of the shapes, unless NULL */
-};
-
-enum {
-    SMALL_BYTES = 256 * 1024,
-    WAITING_BYTES = 8 * 1024 * 1024, /* of inputs, and again of their findings */
-};
-
-/* One thread's validator. Exactly one member is set. */
-struct tools {
-    struct fc_shacl_validator *validator;
-    struct fc_judge *judge;
-};
-struct job {
-    struct fc_validate_unit unit; /* its file and bytes follow the struct */
-    struct fc_validate_outcome outcome;
-};
-struct scheduler {
-    const struct fc_validate_plan *plan;
-    struct fc_validate_report *report;
-    struct fc_thread_pool *pool;
-    struct tools *tools; /* for large units */
-    size_t waiting_bytes;
-    uint64_t units;
-    struct fc_validate_data merged;
-    bool merge_failed;
-};
-
-static void destroy_tools(void *ctx, void *arg)
-{
-    struct tools *tools = arg;
-    (void)ctx;
-    if (!tools)
-        return;
-    fc_shacl_validator_destroy(tools->validator);
-    fc_judge_destroy(tools->judge);
-    free(tools);
-}
-
-static void *create_tools(void *ctx)
-{
-    const struct fc_validate_plan *plan = ((const struct scheduler *)ctx)->plan;
-    struct tools *tools = calloc(1, sizeof *tools);
-    if (!tools)
-        return NULL;
-    enum fc_err err;
-    if (plan->rules)
-        err = fc_judge_create(plan->rules, &tools->judge);
-    else
-        err = fc_shacl_validator_create(plan->shapes.shapes, &tools->validator);
-    if (err == FC_OK)
-        return tools;
-    destroy_tools(ctx, tools);
-    return NULL;
-}
-
-static void validate_unit(const struct fc_validate_plan *plan, const struct tools *tools,
-                          const struct fc_validate_unit *unit, struct fc_validate_outcome *outcome)
-{
-    struct fc_validate_data data = {.name = NULL};
-    if (plan->rules) {
-        fc_validate_unit_with_rules(tools->judge, &plan->reading, unit, outcome);
-        return;
-    }
-    fc_validate_credentials(unit, outcome);
-    if (fc_validate_data_read(&data, fc_validate_data_add(&data, &plan->reading, unit), outcome))
-        fc_validate_with_shapes(&plan->shapes, tools->validator, &data, outcome);
-    fc_validate_data_finish(&data);
-}
-
-/* Runs on a pool thread. Returns the bytes that the job's findings hold. */
-static size_t run_job(void *ctx, void *tools, void *arg)
-{
-    struct job *job = arg;
-    validate_unit(((const struct scheduler *)ctx)->plan, tools, &job->unit, &job->outcome);
-    return job->outcome.arena.held;
-}
-
-/* Reports the oldest jobs: all of them, or until there is room for another. */
-static enum fc_err report_finished_jobs(struct scheduler *scheduler, bool all)
-{
-    enum fc_err err = FC_OK;
-    while (all || fc_thread_pool_full(scheduler->pool) ||
-           scheduler->waiting_bytes > WAITING_BYTES) {
-        struct job *job = fc_thread_pool_take(scheduler->pool);
-        if (!job)
-            break;
-        scheduler->waiting_bytes -= job->unit.bytes.len;
-        err = fc_validate_report_take(scheduler->report, &job->outcome);
-        free(job);
-    }
-    return err;
-}
-
-/* An outcome whose findings go straight to the report. */
-static struct fc_validate_outcome direct_outcome(struct scheduler *scheduler)
-{
-    return (struct fc_validate_outcome){.direct = fc_validate_report_finding,
-                                        .ctx = scheduler->report,
-                                        .number = ++scheduler->units};
-}
-
-static enum fc_err validate_on_this_thread(struct scheduler *scheduler,
-                                           const struct fc_validate_unit *unit)
-{
-    enum fc_err err = report_finished_jobs(scheduler, true);
-    struct fc_validate_outcome outcome = direct_outcome(scheduler);
-    if (err != FC_OK)
-        return err;
-    if (scheduler->plan->merge) {
-        fc_validate_credentials(unit, &outcome);
-        err = fc_validate_data_add(&scheduler->merged, &scheduler->plan->reading, unit);
-        if (!fc_validate_data_read(&scheduler->merged, err, &outcome))
-            scheduler->merge_failed = true;
-    } else {
-        validate_unit(scheduler->plan, scheduler->tools, unit, &outcome);
-    }
-    return fc_validate_report_take(scheduler->report, &outcome);
-}
-
-static enum fc_err schedule_unit(void *ctx, const struct fc_validate_unit *unit)
-{
-    struct scheduler *scheduler = ctx;
-    if (scheduler->plan->merge || unit->bytes.len > SMALL_BYTES || fc_packed_is(unit->bytes))
-        return validate_on_this_thread(scheduler, unit);
-    const size_t name_size = strlen(unit->file) + 1;
-    enum fc_err err = report_finished_jobs(scheduler, false);
-    if (err != FC_OK)
-        return err;
-
-    struct job *job = calloc(1, sizeof *job + name_size + unit->bytes.len);
-    if (!job)
-        return FC_E_NOMEM;
-    char *name = memcpy(job + 1, unit->file, name_size);
-    if (unit->bytes.len > 0)
-        memcpy(name + name_size, unit->bytes.data, unit->bytes.len);
-    job->unit =
-        (struct fc_validate_unit){name, fc_span(name + name_size, unit->bytes.len), unit->line};
-    job->outcome.number = ++scheduler->units;
-    scheduler->waiting_bytes += unit->bytes.len;
-    fc_thread_pool_put(scheduler->pool, job);
-    return FC_OK;
-}
-
-static enum fc_err report_unreadable(void *ctx, const char *place, const char *text)
-{
-    struct scheduler *scheduler = ctx;
-    struct fc_validate_outcome outcome = {0};
-    fc_validate_notice(&outcome, FC_VALIDATE_UNREADABLE, "%s: %s", place, text);
-    fc_validate_fail(&outcome, report_finished_jobs(scheduler, true));
-    return fc_validate_report_take(scheduler->report, &outcome);
-}
-
-static enum fc_err validate_merged(struct scheduler *scheduler)
-{
-    struct fc_validate_outcome outcome = direct_outcome(scheduler);
-    if (!scheduler->merged.name || scheduler->merge_failed)
-        return FC_OK;
-    if (scheduler->plan->rules)
-        fc_validate_with_rules(scheduler->tools->judge, &scheduler->merged, &outcome);
-    else
-        fc_validate_with_shapes(&scheduler->plan->shapes, scheduler->tools->validator,
-                                &scheduler->merged, &outcome);
-    return fc_validate_report_take(scheduler->report, &outcome);
-}
-
-/* Validates the plan's inputs, prints the report, and returns the command's exit status. */
-static enum fc_exit validate_run(const struct fc_validate_plan *plan,
-                                 struct fc_validate_report *report)
-{
-    struct scheduler scheduler = {.plan = plan, .report = report};
-    const struct fc_thread_pool_plan pool = {.ctx = &scheduler,
-                                             .bytes_max = WAITING_BYTES,
-                                             .equip = create_tools,
-                                             .put_away = destroy_tools,
-                                             .work = run_job};
-    struct fc_validate_inputs inputs = {.ctx = &scheduler,
-                                        .detect = !plan->reading.format.syntax &&
-                                                  !plan->reading.format.converter,
-                                        .each = schedule_unit,
-                                        .fault = report_unreadable};
-
-    scheduler.tools = create_tools(&scheduler);
-    enum fc_err err = FC_E_NOMEM;
-    if (scheduler.tools)
-        err = fc_thread_pool_create(&pool, &scheduler.pool);
-    for (size_t i = 0; i < plan->path_count && err == FC_OK; i++)
-        err = fc_validate_inputs_read(&inputs, plan->paths[i]);
-    if (scheduler.pool) {
-        const enum fc_err report_err = report_finished_jobs(&scheduler, true);
-        if (err == FC_OK)
-            err = report_err;
-    }
-    if (err == FC_OK)
-        err = validate_merged(&scheduler);
-
-    fc_validate_data_finish(&scheduler.merged);
-    fc_thread_pool_destroy(scheduler.pool);
-    destroy_tools(&scheduler, scheduler.tools);
-    if (err != FC_OK)
-        return fc_cli_fail(report->cli, err, "validation stopped");
-    if (inputs.skipped > 0)
-        fc_cli_note(report->cli, "files skipped in folders because of their extension: %" PRIu64,
-                    inputs.skipped);
-    return fc_validate_report_end(report, inputs.files);
-}
-
 static enum fc_exit run_with_shapes(const struct input *input, struct fc_validate_plan *plan,
                                     struct fc_validate_report *report)
 {
@@ -388,7 +172,7 @@ static enum fc_exit run_with_shapes(const struct input *input, struct fc_validat
         plan->reading.base = data_base(input, &paths);
         plan->shapes = (struct fc_validate_shapes){shapes, &paths.loaded.names,
                                                    report->format == FC_VALIDATE_TURTLE};
-        status = validate_run(plan, report);
+        status = fc_validate_run(plan, report);
     }
     fc_shacl_shapes_destroy(shapes);
     fc_shape_paths_finish(&paths);
@@ -418,7 +202,7 @@ static enum fc_exit run_with_rules(struct fc_validate_plan *plan, struct fc_vali
     err = fc_validate_report_take(report, &outcome);
     enum fc_exit status;
     if (err == FC_OK)
-        status = validate_run(plan, report);
+        status = fc_validate_run(plan, report);
     else
         status = fc_cli_fail(cli, err, "the rules");
     fc_ruleset_release(plan->rules);

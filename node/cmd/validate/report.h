@@ -3,22 +3,12 @@
 #ifndef FC_NODE_CMD_VALIDATE_REPORT_H
 #define FC_NODE_CMD_VALIDATE_REPORT_H
 
+#include "node/cmd/validate/frequent.h"
 #include "node/cmd/validate/outcome.h"
 #include "node/control/cli/cli.h"
 #include "store/rdf/shacl/report/phrases.h"
 #include "store/rdf/shacl/report/violation.h"
 #include "store/util/hash_table.h"
-
-/* A zeroed struct is empty. */
-struct fc_validate_frequent {
-    struct fc_validate_kind {
-        char *text;
-        uint64_t count;
-    } *kinds;
-    size_t count;
-    struct fc_hash_table table; /* maps a text's hash to its index in `kinds` */
-    struct fc_buf text;         /* scratch space */
-};
 
 enum fc_validate_format { FC_VALIDATE_TEXT, FC_VALIDATE_TURTLE, FC_VALIDATE_JSON };
 

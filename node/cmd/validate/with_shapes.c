@@ -2,8 +2,8 @@
 #include <stdlib.h>
 
 #include "node/cmd/validate/internal.h"
+#include "node/cmd/validate/owners.h"
 #include "node/formats/convert/schema_org.h"
-#include "node/formats/dcat_import/kinds.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/rdf.h"
 #include "store/rdf/shacl/form_fields.h"
@@ -56,93 +56,12 @@ static void set_bit(uint8_t *bits, fc_rdf_id id)
         bits[id / 8] |= (uint8_t)(1u << (id % 8));
 }
 
-struct fc_validate_owners {
-    fc_rdf_id *of; /* for each term; FC_RDF_NONE: it belongs to no other node */
-    size_t count;
-};
-
-/* Flags in `kinds`, beside those of fc_dcat_kinds. REFERRED marks the object of some statement. No
- * other node can own a TOP_LEVEL one. */
-enum { REFERRED = 128, TOP_LEVEL = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
-
-struct search {
-    const struct fc_rdf *rdf;
-    uint8_t *kinds;
-    fc_rdf_id *owners, *queue, type;
-    size_t terms, queued, done;
-};
-
-/* Breadth-first search from all nodes without an owner that have one of the `wanted` flags and none
- * of the `unwanted`. */
-static void assign_owners(struct search *search, uint8_t wanted, uint8_t unwanted)
-{
-    for (fc_rdf_id id = 0; id < search->terms; id++)
-        if (search->owners[id] == FC_RDF_NONE && (search->kinds[id] & wanted) &&
-            !(search->kinds[id] & unwanted))
-            search->queue[search->queued++] = search->owners[id] = id;
-    for (; search->done < search->queued; search->done++) {
-        size_t count;
-        const struct fc_rdf_triple *triples =
-            fc_rdf_of(search->rdf, search->queue[search->done], &count);
-        for (size_t i = 0; i < count; i++) {
-            const fc_rdf_id object = triples[i].o;
-            if (search->owners[object] != FC_RDF_NONE || triples[i].p == search->type ||
-                (search->kinds[object] & TOP_LEVEL))
-                continue;
-            search->owners[object] = search->owners[triples[i].s];
-            if (search->kinds[object] & FC_DCAT_IS_DESCRIBED)
-                search->queue[search->queued++] = object;
-        }
-    }
-}
-
-/* Marks every object as REFERRED, and the subjects of credentials as entries. */
-static void mark_objects(struct search *search)
-{
-    size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(search->rdf, &count);
-    const fc_rdf_id subject =
-        fc_rdf_find_iri(search->rdf, "https://www.w3.org/2018/credentials#credentialSubject");
-    for (size_t i = 0; i < count; i++)
-        search->kinds[all[i].o] |= REFERRED | (all[i].p == subject ? FC_DCAT_IS_ENTRY : 0);
-}
-
-/* Datasets, services and the subjects of credentials own what they lead to, and a shared node goes
- * to the nearest. What is left goes to catalogues and their records, and then to the nodes that
- * nothing refers to. The graph must be sorted. Finish `out` even if this fails, with FC_E_NOMEM. */
-static enum fc_err validate_owners_find(const struct fc_rdf *rdf, struct fc_validate_owners *out)
-{
-    const size_t terms = fc_rdf_term_count(rdf), bytes = (terms + 1) * sizeof(fc_rdf_id);
-    struct search search = {.rdf = rdf, .terms = terms, .type = fc_rdf_find_iri(rdf, FC_RDF_TYPE)};
-    search.kinds = fc_dcat_kinds(rdf);
-    search.queue = fc_spill_alloc(bytes);
-    search.owners = fc_spill_alloc(bytes);
-    *out = (struct fc_validate_owners){search.owners, terms};
-    const bool allocated = search.kinds && search.queue && search.owners;
-    if (allocated) {
-        memset(search.owners, 0xff, bytes); /* all FC_RDF_NONE */
-        mark_objects(&search);
-        assign_owners(&search, FC_DCAT_IS_ENTRY, 0);
-        assign_owners(&search, TOP_LEVEL, 0);
-        assign_owners(&search, FC_DCAT_IS_DESCRIBED, REFERRED);
-    }
-    fc_spill_free(search.queue, bytes);
-    fc_spill_free(search.kinds, terms + 1);
-    return allocated ? FC_OK : FC_E_NOMEM;
-}
-
-static void validate_owners_finish(struct fc_validate_owners *owners)
-{
-    fc_spill_free(owners->of, (owners->count + 1) * sizeof *owners->of);
-    *owners = (struct fc_validate_owners){0};
-}
-
 /* Finds each result's entry and line, and sorts by them. */
 static enum fc_err locate_results(struct fc_validate_data *data, struct located_result *list,
                                   size_t count)
 {
     struct fc_validate_owners owners;
-    enum fc_err err = validate_owners_find(data->catalogue.rdf, &owners);
+    enum fc_err err = fc_validate_owners_find(data->catalogue.rdf, &owners);
     uint8_t *subjects = err == FC_OK ? calloc(owners.count / 8 + 1, 1) : NULL;
     for (size_t i = 0; i < count && subjects; i++) {
         const fc_rdf_id focus = list[i].result->focus_id;
@@ -151,7 +70,7 @@ static enum fc_err locate_results(struct fc_validate_data *data, struct located_
         set_bit(subjects, focus);
         set_bit(subjects, list[i].entry);
     }
-    validate_owners_finish(&owners);
+    fc_validate_owners_finish(&owners);
 
     err = subjects ? fc_rdf_lines_select(&data->lines, subjects) : FC_E_NOMEM;
     free(subjects);
