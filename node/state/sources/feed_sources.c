@@ -29,8 +29,8 @@ static enum fc_err find_key_name(const struct fc_home *home, const struct fc_key
     return err;
 }
 
-/* A source without a key name publishes as the operator. */
-static enum fc_err keep_own(const struct fc_home *home, struct fc_feed_sources *sources)
+/* Drops the sources that publish with another key. One without a key name uses the operator's. */
+static enum fc_err filter_by_key_name(const struct fc_home *home, struct fc_feed_sources *sources)
 {
     struct fc_config *config = NULL;
     size_t kept = 0;
@@ -69,7 +69,7 @@ enum fc_err fc_feed_sources_read(const struct fc_home *home, const struct fc_key
     if (err == FC_OK && sources->key_name[0])
         err = fc_source_list(home, &sources->list, &sources->count);
     if (err == FC_OK)
-        err = keep_own(home, sources);
+        err = filter_by_key_name(home, sources);
     if (err == FC_OK && with_keys)
         err = read_keys(home, sources);
     if (err != FC_OK)

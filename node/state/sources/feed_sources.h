@@ -5,17 +5,21 @@
 #include "node/state/sources/source.h"
 
 struct fc_feed_sources {
-    char key_name[FC_HOME_NAME_BYTES_MAX + 1]; /* of the feed key in keys/; "": it is not here */
-    struct fc_source *list;                    /* by name */
+    /* The name of the feed key in keys/; empty if the key is not on this node. */
+    char key_name[FC_HOME_NAME_BYTES_MAX + 1];
+    struct fc_source *list; /* sorted by name */
     size_t count;
-    struct fc_buf *keys; /* for each source the sorted hashes of its keys; NULL: not read */
+    /* For each source, the sorted key hashes of its entries. NULL unless read `with_keys`. */
+    struct fc_buf *keys;
 };
-/* After an error it is empty. FC_E_NOMEM, and errors of files. */
+/* Lists the sources that publish with `feed_key`. Finish `sources` after use; after an error it is
+ * empty. Fails with FC_E_NOMEM or the error from reading a file. */
 FC_MUST_USE enum fc_err fc_feed_sources_read(const struct fc_home *home,
                                              const struct fc_key *feed_key, bool with_keys,
                                              struct fc_feed_sources *sources);
 void fc_feed_sources_finish(struct fc_feed_sources *sources);
-/* The source that published this entry and would overwrite a change; NULL: none. */
+/* Returns the source that published this entry and would overwrite a change to it, or NULL. The
+ * sources must have been read `with_keys`. */
 const struct fc_source *fc_feed_sources_owner(const struct fc_feed_sources *sources,
                                               const struct fc_hash *key_hash);
 

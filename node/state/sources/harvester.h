@@ -18,17 +18,18 @@ struct fc_source_leads {
 struct fc_source_page {
     const char *url;  /* the requested URL */
     const char *from; /* the URL after redirects: the base for relative references */
-    const char *type; /* media type, lower case, without parameters; "": none */
-    const char *next; /* target of the Link header; "": none */
+    const char *type; /* media type in lower case, without parameters; may be empty */
+    const char *next; /* target of the Link header; may be empty */
     struct fc_span body;
-    const struct fc_source_leads *leads; /* set during the crawl; see the harvester's `next` */
-    const char *given; /* the URL from which the source was discovered; NULL: unknown */
+    const struct fc_source_leads *leads; /* set during the crawl; see `find_next_pages` */
+    const char *given;                   /* the URL from which the source was discovered, or NULL */
 };
 
+/* What it means for a harvest if a page is unavailable. */
 enum fc_source_lack {
     FC_SOURCE_LACKS_ALL,  /* the harvest fails without it */
-    FC_SOURCE_LACKS_PART, /* the rest is usable */
-    FC_SOURCE_LACKS_NONE, /* its existence was only a guess */
+    FC_SOURCE_LACKS_PART, /* the rest of the catalogue is usable */
+    FC_SOURCE_LACKS_NONE, /* nothing is missing: the page's existence was only a guess */
     /* One document among others: if it is gone it is deleted, and while it is unavailable or
      * invalid its entry is left unchanged. */
     FC_SOURCE_LACKS_ITSELF,
@@ -53,29 +54,32 @@ struct fc_harvester {
      * everything again; those of fc_catalogue_add. */
     enum fc_err (*read)(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                         struct fc_error *fault);
-    /* Reports the next pages. `catalogue` contains only this page's statements. NULL: `read`
-     * reports them if the page has `leads`. It then only validates the page, may list records
-     * in the inventory, and is called again after the crawl to convert them. */
+    /* Reports the URLs of the next pages. `catalogue` contains only this page's statements.
+     *
+     * If this is NULL, `read` is called twice for each page. During the crawl, the page's
+     * `link_sink` is set: `read` reports the next pages to it, validates the page, and may list
+     * records in the inventory. After the crawl it is called again to convert them. */
     void (*next)(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads);
     /* For pages that form a history: reduces them to the current state, after all were read and
-     * before their graphs are merged. NULL: the pages already are the catalogue. Errors:
-     * FC_E_BOUND, FC_E_NOMEM. */
+     * before their graphs are merged. NULL if the pages already are the catalogue. Fails with
+     * FC_E_BOUND or FC_E_NOMEM. */
     enum fc_err (*settle)(struct fc_catalogue *catalogue);
 
-    /* -- optional; NULL if the harvester does not need it -- */
+    /* The remaining members are optional. */
 
     /* Cache page bodies in the source's folder: only changed pages are downloaded again, and those
      * marked "immutable" are never requested again. For histories, which only grow. */
     bool keeps_pages;
     /* A later page that answers 410 was removed by a retention policy, and is not missing. */
     bool pages_expire;
-    /* A response with status 400, 404 or 422 that `is` recognises is a page, and names its error.
-     */
+    /* A response with status 400, 404 or 422 that the harvester recognises is read as a page,
+     * because its body explains the error. */
     bool reads_errors;
     /* Some of its servers count and list at most FC_HARVESTER_CAPPED_TOTAL records. */
     bool may_cap_total;
-    /* The text before a response's time, which differs each time and changes no entry. */
+    /* The text that precedes a response's timestamp. The timestamp differs each time, and does not
+     * count as a change. */
     const char *stamp;
     /* Whether a page is immutable even though its server does not mark it so. */
     bool (*is_finished)(const struct fc_source_page *page);
@@ -83,27 +87,32 @@ struct fc_harvester {
      * not statements. */
     bool documents;
     /* Appends the POST body for a page's URL; if it appends nothing, the page is fetched with GET.
-     * URLs from `next` then keep their fragment, which is not sent but distinguishes pages that
-     * share a URL. */
+     * With this function, the URLs of next pages keep their fragment, which is not sent but
+     * distinguishes pages that share a URL. */
     enum fc_err (*ask)(const char *url, struct fc_buf *body);
-    /* What it means if a page after the first is unavailable. NULL: a part is missing. */
+    /* Says what it means if a page after the first is unavailable. By default, part of the
+     * catalogue is missing and the rest is usable. */
     enum fc_source_lack (*without)(const char *url);
-    /* `recall` loads the state saved in the source's folder. `remember` saves it before entries are
-     * published, and again with `whole` once the whole catalogue is published. */
+    /* Loads the harvester's state from the source's folder. */
     enum fc_err (*recall)(struct fc_catalogue *catalogue, const char *folder);
+    /* Saves that state before entries are published, and again with `is_complete` once the whole
+     * catalogue is published. */
     enum fc_err (*remember)(const struct fc_catalogue *catalogue, const char *folder, bool whole);
-    /* Writes the first URL of a harvest of only the records changed since `since_ms` (Unix time,
-     * with an hour of overlap), given the source's URL; false if there is none. Such a harvest must
-     * announce the source's size, or report deletions, in the inventory. The first harvest is
-     * complete, as is one a day and any while entries are missing. Not with `keeps_pages`. */
+    /* For incremental harvests: given the source's URL, writes the first URL of a harvest of only
+     * the records changed since `since_ms` (Unix time, with an hour of overlap). Returns false if
+     * there is no such URL. Such a harvest must announce the source's size, or report deletions, in
+     * the inventory. A full harvest still runs the first time, once a day, and while entries are
+     * missing. Cannot be combined with `keeps_pages`. */
     bool (*changes)(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES]);
-    /* Writes the URL at which the source answers a GET for an entry's record with 200, or with 404
-     * or 410 once it is gone; false if there is none. It is used only on the source's own host.
-     * NULL: the entry's key. */
+    /* Writes the URL of an entry's record, which answers a GET with 200, or with 404 or 410 once
+     * the record is gone. Returns false if there is none. The URL is used only if it is on the
+     * source's own host. By default, it is the entry's key. */
     bool (*address)(const char *url, const char *key, char out[FC_FETCH_URL_BYTES]);
-    /* Whether the response from `address` says that the record is gone, in place of its status. */
+    /* Whether the response from a record's URL says that it is gone. Replaces the check of the
+     * status. */
     bool (*is_gone)(const struct fc_source_page *page);
-    /* Whether a successful response from `address` holds the live record. A web page never does. */
+    /* Whether a successful response from a record's URL holds the live record. A web page never
+     * does. */
     bool (*is_live)(const struct fc_source_page *page);
     /* Required with `is_live`: whether the source's URL selects records, so that a live one may
      * have left it. */

@@ -22,11 +22,13 @@ void fc_source_missing_print(const struct fc_home *home, const struct fc_source 
     uint64_t count = source->counts.missing;
     if (count == 0)
         return;
+
     if (fc_source_load_report(home, source->name, &report) != FC_OK)
         report = NULL;
     const struct fc_json_value *last = fc_json_at(fc_json_get(report, "harvests"), 0);
     const struct fc_json_value *keys = fc_json_get(last, "missing_entries");
     const char *reason = fc_json_get_text(last, "missing_reason");
+
     (void)fprintf(out, "%s%" PRIu64 " %s missing from the source but kept%s%s\n", prefix, count,
                   count == 1 ? "entry is" : "entries are", reason ? ": " : "",
                   reason ? reason : "");

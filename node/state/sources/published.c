@@ -40,25 +40,26 @@ enum fc_err fc_source_keys_remove(const struct fc_home *home, const char *name, 
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static bool is_named(const struct fc_participant *who, const char *name)
+static bool is_named(const struct fc_participant *member, const char *name)
 {
     return (strlen(name) >= ID_PREFIX_DIGITS &&
-            strncasecmp(fc_hex_of(&who->id), name, strlen(name)) == 0) ||
-           fc_span_eq(who->certificate->certificate.name, fc_span_str(name));
+            strncasecmp(fc_hex_of(&member->id), name, strlen(name)) == 0) ||
+           fc_span_eq(member->certificate->certificate.name, fc_span_str(name));
 }
 
-/* As for --as: a key's name, else a participant's id or name. */
-static enum fc_err find(const struct fc_home *home, const char *name,
-                        const struct fc_ledger *ledger, struct fc_hash *id)
+/* Resolves `name` as the option --as does: as a key's name, or else as a participant's id or
+ * name. */
+static enum fc_err find_participant(const struct fc_home *home, const char *name,
+                                    const struct fc_ledger *ledger, struct fc_hash *id)
 {
-    struct fc_participant who;
+    struct fc_participant member;
     struct fc_keyfile key;
     bool has_key = fc_home_key_read(home, "feed", name, &key) == FC_OK;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        fc_ledger_participant_at(ledger, i, &who);
-        if (has_key ? fc_key_eq(&who.certificate->certificate.feed_key, &key.public_key)
-                    : is_named(&who, name)) {
-            *id = who.id;
+        fc_ledger_participant_at(ledger, i, &member);
+        if (has_key ? fc_key_eq(&member.certificate->certificate.feed_key, &key.public_key)
+                    : is_named(&member, name)) {
+            *id = member.id;
             return FC_OK;
         }
     }
@@ -71,7 +72,7 @@ enum fc_err fc_source_participant(const struct fc_home *home, const struct fc_so
     struct fc_config *config = NULL;
     enum fc_err err = source->as[0] ? FC_OK : fc_config_load(home, &config, NULL);
     if (err == FC_OK)
-        err = find(home, config ? config->operator_name : source->as, ledger, id);
+        err = find_participant(home, config ? config->operator_name : source->as, ledger, id);
     fc_config_free(config);
     return err;
 }

@@ -5,7 +5,7 @@
 #include "node/state/sources/source.h"
 #include "store/core/ledger/ledger.h"
 
-/* Files in a source's folder that list H(key) of entries. */
+/* Files in a source's folder. Each lists the key hashes of some entries, 32 bytes each. */
 #define FC_SOURCE_KEYS            "keys"            /* those that it published to everyone */
 #define FC_SOURCE_RESTRICTED_KEYS "restricted_keys" /* those that it published to its group */
 #define FC_SOURCE_CLAIMED_KEYS    "claimed_keys"    /* see node/ingest/harvest/ownership.h */
@@ -14,17 +14,18 @@
     "backup_keys" /* those that it may have had at the time of a backup                            \
                    */
 
-/* Appends the hashes; nothing if there is no such file. FC_E_IO, FC_E_NOMEM; FC_E_FORMAT: the file
- * is damaged. */
+/* Appends the hashes in one of the files above, for the source called `name`. A missing file is
+ * empty. Returns FC_E_FORMAT if the file is damaged; also fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_keys_read(const struct fc_home *home, const char *name,
                                             const char *file, struct fc_buf *hashes);
-/* Errors of fc_file_write. */
+/* Replaces one of those files. Returns the errors of fc_file_write. */
 FC_MUST_USE enum fc_err fc_source_keys_write(const struct fc_home *home, const char *name,
                                              const char *file, struct fc_span hashes);
-/* A missing file is no error. Errors of fc_file_remove. */
+/* Deletes one of those files, if it exists. Returns the errors of fc_file_remove. */
 FC_MUST_USE enum fc_err fc_source_keys_remove(const struct fc_home *home, const char *name,
                                               const char *file);
-/* FC_E_MISSING: no participant has the source's key, id or name. Errors of the configuration. */
+/* Finds the participant that the source publishes as. Returns FC_E_MISSING if none has the key, id
+ * or name in `source->as`, or an error of fc_config_load. */
 FC_MUST_USE enum fc_err fc_source_participant(const struct fc_home *home,
                                               const struct fc_source *source,
                                               const struct fc_ledger *ledger, struct fc_hash *id);

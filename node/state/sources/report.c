@@ -23,8 +23,8 @@ enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
     return fc_state_file_load(fc_source_path(home, name, file_name), REPORT_BYTES_MAX, report);
 }
 
-/* Writes a harvest's counts without its lists. With `erased`, the lists are written empty, and
- * `*erased` is set if one of them had items. */
+/* Copies a harvest's members other than its lists. If `erased` is not NULL, the lists are written
+ * empty instead of being left out, and `*erased` is set if one of them had items. */
 static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *harvest,
                               bool *erased)
 {
@@ -33,12 +33,13 @@ static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *
     void *cursor = NULL;
     bool had_items = false;
     enum fc_err err = FC_OK;
+
     fc_json_object(json, NULL);
     while (err == FC_OK && (key = fc_json_next(harvest, &cursor, &value))) {
         struct fc_buf text = {0};
         if (fc_json_kind(value) != FC_JSON_ARRAY) {
             err = fc_json_dump(value, &text);
-            fc_json_made(json, key, fc_buf_span(&text));
+            fc_json_made(json, key, fc_buf_span(&text)); /* inserts serialised JSON */
         } else if (erased) {
             had_items = had_items || fc_json_count(value) > 0;
             fc_json_array(json, key);
@@ -62,6 +63,7 @@ enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
     enum fc_err err = fc_source_load_report(home, name, &value);
     if (err == FC_E_MISSING || err == FC_E_BOUND || err == FC_E_JSON)
         err = FC_OK;
+
     const struct fc_json_value *list = fc_json_get(value, "harvests");
     fc_json_object(json, NULL);
     fc_json_array(json, "harvests");
@@ -71,6 +73,7 @@ enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
     fc_json_end(json);
     fc_json_end(json);
     fc_json_free(value);
+
     if (err == FC_OK)
         return fc_state_file_save(fc_source_path(home, name, file_name), json, 0600);
     fc_json_destroy(json);
@@ -82,12 +85,13 @@ enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name,
     struct fc_json_value *value;
     enum fc_err err = fc_source_load_report(home, name, &value);
     *changed = err == FC_E_JSON || err == FC_E_BOUND;
-    if (*changed) {
+    if (*changed) { /* the report is unreadable */
         char *path = fc_source_path(home, name, file_name);
         err = path ? fc_directory_remove(path) : FC_E_NOMEM;
         free(path);
         return err;
     }
+
     const struct fc_json_value *list = fc_json_get(value, "harvests");
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
@@ -97,6 +101,7 @@ enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name,
     fc_json_end(json);
     fc_json_end(json);
     fc_json_free(value);
+
     if (err == FC_OK && *changed)
         return fc_state_file_save(fc_source_path(home, name, file_name), json, 0600);
     fc_json_destroy(json);

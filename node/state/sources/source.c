@@ -16,16 +16,16 @@
 enum {
     FILE_BYTES_MAX = 64 * 1024,
     RETRY_MS = 5 * 60 * 1000, /* after the first failure; doubles with each further one */
-    RARELY_MS = 24 * 60 * 60 * 1000,
+    RETRY_MS_MAX = 24 * 60 * 60 * 1000,
 };
 
-static const char *const ends[] = {
+static const char *const outcome_names[] = {
 #define END_NAME(id, name) name,
     FC_SOURCE_END_TABLE(END_NAME)
 #undef END_NAME
 };
 
-static const char *const accesses[] = {
+static const char *const access_names[] = {
 #define ACCESS_NAME(id, name) name,
     FC_SOURCE_ACCESS_TABLE(ACCESS_NAME)
 #undef ACCESS_NAME
@@ -33,13 +33,13 @@ static const char *const accesses[] = {
 
 const char *fc_source_end_name(enum fc_source_end end)
 {
-    return ends[end];
+    return outcome_names[end];
 }
 
-static enum fc_source_end end_of(const char *name)
+static enum fc_source_end parse_outcome(const char *name)
 {
-    for (size_t i = 0; name && i < sizeof ends / sizeof ends[0]; i++)
-        if (strcmp(name, ends[i]) == 0)
+    for (size_t i = 0; name && i < sizeof outcome_names / sizeof outcome_names[0]; i++)
+        if (strcmp(name, outcome_names[i]) == 0)
             return (enum fc_source_end)i;
     return FC_SOURCE_NEVER;
 }
@@ -60,6 +60,7 @@ static enum fc_err read_json(const struct fc_home *home, const char *name, const
     return err == FC_E_MISSING ? FC_OK : err == FC_E_JSON || err == FC_E_BOUND ? FC_E_FORMAT : err;
 }
 
+/* Copies a string member. If it is missing or too long, makes `out` empty and returns false. */
 static bool get_text(const struct fc_json_value *value, const char *key, char *out, size_t size)
 {
     const char *text = fc_json_get_text(value, key);
@@ -68,18 +69,16 @@ static bool get_text(const struct fc_json_value *value, const char *key, char *o
     return fits;
 }
 
-/* Configuration. */
-
-static enum fc_err make_folder(const struct fc_home *home, const char *name, bool fresh)
+static enum fc_err make_folder(const struct fc_home *home, const char *name, bool is_new)
 {
-    char *all = fc_home_path(home, "sources"), *own = fc_source_path(home, name, "");
-    enum fc_err err = all && own ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && mkdir(all, 0700) != 0 && errno != EEXIST)
+    char *parent = fc_home_path(home, "sources"), *folder = fc_source_path(home, name, "");
+    enum fc_err err = parent && folder ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && mkdir(parent, 0700) != 0 && errno != EEXIST)
         err = fc_file_error(errno);
-    if (err == FC_OK && mkdir(own, 0700) != 0 && (fresh || errno != EEXIST))
+    if (err == FC_OK && mkdir(folder, 0700) != 0 && (is_new || errno != EEXIST))
         err = fc_file_error(errno);
-    free(all);
-    free(own);
+    free(parent);
+    free(folder);
     return err;
 }
 
@@ -91,7 +90,8 @@ static enum fc_err count_sources(const struct fc_home *home, size_t *count)
     return err;
 }
 
-/* Earlier releases know no groups. They refuse a kind that they do not know, and keep it when they
+/* A source with a group is stored with this kind, and its real kind in the member "restricted".
+ * Earlier releases, which know no groups, then refuse to harvest it, and keep the kind when they
  * rewrite the file. */
 static const char restricted_kind[] = "restricted";
 
@@ -121,8 +121,9 @@ static void read_group(const struct fc_json_value *value, struct fc_source *sour
 
 const char *fc_source_group(const struct fc_source *source)
 {
-    bool uses = source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
-    return uses && source->group[0] ? source->group : NULL;
+    bool uses_group =
+        source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
+    return uses_group && source->group[0] ? source->group : NULL;
 }
 
 bool fc_source_publishes_all(const struct fc_source *source)
@@ -183,24 +184,26 @@ void fc_source_confirm_audience(struct fc_source *source, bool is_public)
 {
     if (!source->restored.needs_check)
         return;
+    /* The operator's statement replaces any earlier one about the audience. */
     source->restored.accepted &= FC_RISK_DELETED;
     source->restored.accepted |= is_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP;
     if (source->restored.pause_reason[0])
         end_restore_pause(source);
 }
 
-enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source, bool fresh)
+enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source, bool is_new)
 {
     size_t count = 0;
     if (!fc_home_name_fits(source->name) || !source->url[0])
         return FC_E_ARG;
-    enum fc_err err = fresh ? count_sources(home, &count) : FC_OK;
+    enum fc_err err = is_new ? count_sources(home, &count) : FC_OK;
     if (err == FC_OK && count >= FC_SOURCES_MAX)
         err = FC_E_BOUND;
     if (err == FC_OK)
-        err = make_folder(home, source->name, fresh);
+        err = make_folder(home, source->name, is_new);
     if (err != FC_OK)
         return err;
+
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "url", source->url);
@@ -228,23 +231,27 @@ bool fc_source_has_credential(const struct fc_source *source)
     return source->token_file[0] || source->login[0] || fc_token_supply_is_set(&source->token);
 }
 
+/* Reads the credential, and derives the access mode from it. */
 static void read_credential(const struct fc_json_value *value, struct fc_source *source)
 {
     (void)get_text(value, "login", source->login, sizeof source->login);
     (void)get_text(value, "token_file", source->token_file, sizeof source->token_file);
-    bool published = source->token_file[0] || fc_login_in(source->catalogue).data;
+    /* Releases without --public stored credentials in these two places, and published all that they
+     * gave access to. */
+    bool has_legacy_credential = source->token_file[0] || fc_login_in(source->catalogue).data;
     if (!source->token_file[0])
         (void)get_text(value, "private_token_file", source->token_file, sizeof source->token_file);
     fc_token_supply_read(value, &source->token);
-    if (!published && !fc_source_has_credential(source))
+
+    if (!has_legacy_credential && !fc_source_has_credential(source))
         source->access = FC_SOURCE_ANONYMOUS;
     else if (fc_json_as_bool(fc_json_get(value, "public")))
         source->access = FC_SOURCE_PUBLIC;
     else
-        source->access = published ? FC_SOURCE_UNCONFIRMED : FC_SOURCE_FILTERED;
+        source->access = has_legacy_credential ? FC_SOURCE_UNCONFIRMED : FC_SOURCE_FILTERED;
 }
 
-static enum fc_err read_source(const struct fc_home *home, struct fc_source *source)
+static enum fc_err read_configuration(const struct fc_home *home, struct fc_source *source)
 {
     struct fc_json_value *value;
     enum fc_err err = read_json(home, source->name, "source.json", &value);
@@ -269,8 +276,6 @@ static enum fc_err read_source(const struct fc_home *home, struct fc_source *sou
     fc_json_free(value);
     return err;
 }
-
-/* Harvest state. */
 
 enum fc_err fc_source_write_state(const struct fc_home *home, const struct fc_source *source)
 {
@@ -300,7 +305,7 @@ static enum fc_err read_state(const struct fc_home *home, struct fc_source *sour
     source->next_ms = fc_state_file_number(value, "next_ms");
     source->failures = fc_state_file_number(value, "failures");
     (void)get_text(value, "text", source->text, sizeof source->text);
-    source->end = end_of(fc_json_get_text(value, "end"));
+    source->end = parse_outcome(fc_json_get_text(value, "end"));
 #define GET_COUNT(id, name) source->counts.id = fc_state_file_number(value, name);
     FC_SOURCE_COUNT_TABLE(GET_COUNT)
 #undef GET_COUNT
@@ -316,7 +321,7 @@ void fc_source_reading_mark(int fd)
 }
 
 /* Takes no lock, so it never keeps a harvest from starting. */
-static bool is_being_read(const char *path)
+static bool is_being_harvested(const char *path)
 {
     struct flock mark = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
     int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -327,16 +332,18 @@ static bool is_being_read(const char *path)
     return marked;
 }
 
-/* A harvest is stored as failed until it ends, in case it crashes. While it runs, it is not. */
+/* A harvest is stored as a failure when it starts, in case it crashes. If it is still running, that
+ * failure is not counted. */
 static enum fc_err read_current_state(const struct fc_home *home, struct fc_source *source)
 {
     enum fc_err err = read_state(home, source);
     if (err != FC_OK || source->started_ms <= source->ended_ms)
         return err;
+
     char *path = fc_source_path(home, source->name, "lock");
     if (!path)
         return FC_E_NOMEM;
-    source->reading = is_being_read(path);
+    source->reading = is_being_harvested(path);
     free(path);
     if (!source->reading)
         return read_state(home, source); /* it may have ended a moment ago */
@@ -346,13 +353,14 @@ static enum fc_err read_current_state(const struct fc_home *home, struct fc_sour
 
 /* -- lists ------------------------------------------------------------------------------------- */
 
-static enum fc_err read_one(const struct fc_home *home, const char *name, struct fc_source *source)
+static enum fc_err load_source(const struct fc_home *home, const char *name,
+                               struct fc_source *source)
 {
     *source = (struct fc_source){.paused = false};
     if (!fc_home_name_fits(name))
         return FC_E_MISSING;
     snprintf(source->name, sizeof source->name, "%s", name);
-    enum fc_err err = read_source(home, source);
+    enum fc_err err = read_configuration(home, source);
     return err == FC_OK ? read_current_state(home, source) : err;
 }
 
@@ -364,7 +372,7 @@ enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **source
     *count = 0;
     for (size_t i = 0, cap = 0; i < folders.count && err == FC_OK; i++) {
         enum fc_err read = fc_list_room(list, *count, cap)
-                               ? read_one(home, folders.entries[i].name, &list[*count])
+                               ? load_source(home, folders.entries[i].name, &list[*count])
                                : FC_E_NOMEM;
         *count += read == FC_OK;
         err = read == FC_E_NOMEM ? read : FC_OK;
@@ -389,9 +397,10 @@ enum fc_err fc_source_find(const struct fc_home *home, const char *text, struct 
 {
     struct fc_source *list;
     size_t count;
-    enum fc_err err = read_one(home, text, source);
+    enum fc_err err = load_source(home, text, source);
     if (err != FC_E_MISSING)
         return err;
+
     err = fc_source_list(home, &list, &count);
     if (err != FC_OK)
         return err;
@@ -419,19 +428,19 @@ static enum fc_err empty_folder(const char *path)
 
 enum fc_err fc_source_remove(const struct fc_home *home, const char *name)
 {
-    char *own = fc_source_path(home, name, ""), *pages = fc_source_path(home, name, "pages");
-    enum fc_err err = own && pages ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && access(own, F_OK) != 0)
+    char *folder = fc_source_path(home, name, ""), *pages = fc_source_path(home, name, "pages");
+    enum fc_err err = folder && pages ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && access(folder, F_OK) != 0)
         err = FC_E_MISSING;
     if (err == FC_OK)
         err = empty_folder(pages);
     if (err == FC_OK && rmdir(pages) != 0 && errno != ENOENT)
         err = fc_file_error(errno);
     if (err == FC_OK)
-        err = empty_folder(own);
-    if (err == FC_OK && rmdir(own) != 0)
+        err = empty_folder(folder);
+    if (err == FC_OK && rmdir(folder) != 0)
         err = fc_file_error(errno);
-    free(own);
+    free(folder);
     free(pages);
     return err;
 }
@@ -441,26 +450,29 @@ enum fc_err fc_source_remove(const struct fc_home *home, const char *name)
 enum fc_err fc_source_name(const struct fc_home *home, const char *url,
                            char name[FC_HOME_NAME_BYTES_MAX + 1])
 {
-    enum { ROOM = 6 }; /* for "-10000" */
-    char start[FC_HOME_NAME_BYTES_MAX + 1 - ROOM] = "";
+    enum { SUFFIX_BYTES = 6 }; /* for "-10000" */
+    char base[FC_HOME_NAME_BYTES_MAX + 1 - SUFFIX_BYTES] = "";
     struct fc_span host = fc_url_split_typed(url).host;
-    struct fc_source known;
+    struct fc_source existing;
     size_t len = 0;
-    for (size_t i = 0; i < host.len && len < sizeof start - 1; i++) {
+
+    /* Take those characters of the host that keep the name valid. */
+    for (size_t i = 0; i < host.len && len < sizeof base - 1; i++) {
         char byte = (char)host.data[i];
-        start[len] = byte;
-        start[len + 1] = 0;
-        if (fc_home_name_fits(start))
+        base[len] = byte;
+        base[len + 1] = 0;
+        if (fc_home_name_fits(base))
             len++;
         else
-            start[len] = 0;
+            base[len] = 0;
     }
     if (len == 0)
-        strcpy(start, "source");
+        strcpy(base, "source");
+
     enum fc_err err = FC_OK;
     for (unsigned i = 1; i <= FC_SOURCES_MAX && err == FC_OK; i++) {
-        snprintf(name, FC_HOME_NAME_BYTES_MAX + 1, i == 1 ? "%s" : "%s-%u", start, i);
-        err = read_one(home, name, &known);
+        snprintf(name, FC_HOME_NAME_BYTES_MAX + 1, i == 1 ? "%s" : "%s-%u", base, i);
+        err = load_source(home, name, &existing);
     }
     return err == FC_E_MISSING ? FC_OK : err == FC_OK ? FC_E_BOUND : err;
 }
@@ -470,19 +482,17 @@ uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint
     uint64_t wait_ms = source->every_ms;
     if (source->failures > 0) {
         uint64_t doublings = source->failures - 1 < 20 ? source->failures - 1 : 20;
-        uint64_t longest_ms = source->every_ms > RARELY_MS ? source->every_ms : RARELY_MS;
+        uint64_t longest_ms = source->every_ms > RETRY_MS_MAX ? source->every_ms : RETRY_MS_MAX;
         wait_ms = (uint64_t)RETRY_MS << doublings;
         if (doublings == 0 && wait_ms > source->every_ms)
             wait_ms = source->every_ms;
         if (wait_ms > longest_ms)
             wait_ms = longest_ms;
     }
-    if (retry_ms > RARELY_MS)
-        retry_ms = RARELY_MS;
+    if (retry_ms > RETRY_MS_MAX)
+        retry_ms = RETRY_MS_MAX;
     return now_ms + (retry_ms > wait_ms ? retry_ms : wait_ms);
 }
-
-/* -- output ------------------------------------------------------------------------------------ */
 
 const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1])
 {
@@ -546,7 +556,7 @@ static void put_members(struct fc_json *json, const struct fc_source *source)
     fc_json_text(json, "name", source->name);
     fc_json_text(json, "url", fc_source_url(source->url, url));
     fc_json_text(json, "catalogue", fc_source_url(source->catalogue, url));
-    fc_json_text(json, "access", accesses[source->access]);
+    fc_json_text(json, "access", access_names[source->access]);
     fc_json_text(json, "warning", fc_source_warning(source, warning));
     fc_json_text(json, "as", source->as[0] ? source->as : NULL);
     fc_json_uint(json, "every_seconds", source->every_ms / 1000);

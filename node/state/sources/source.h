@@ -39,7 +39,7 @@ const char *fc_source_end_name(enum fc_source_end end);
 /* Harvest counters and their names. */
 #define FC_SOURCE_COUNT_TABLE(X)                                                                   \
     X(entries, "entries") /* delivered or kept */                                                  \
-    X(fresh, "new")                                                                                \
+    X(is_new, "new")                                                                               \
     X(changed, "changed")                                                                          \
     X(unchanged, "unchanged")                                                                      \
     X(deleted, "deleted")       /* no longer in the catalogue */                                   \
@@ -77,47 +77,56 @@ enum fc_restore_risk {
     FC_RISK_DELETED = 4,     /* bring back deleted entries */
     FC_RISKS_ALL = 7,
 };
-struct fc_source_restored { /* all zero: the settings are not from a backup, or have been checked */
+/* All zero if the settings are not from a backup, or have been checked. */
+struct fc_source_restored {
     bool needs_check;
     bool resumes_itself; /* it is paused only until a harvest has found no risk */
     unsigned named;      /* the risks that `pause_reason` names */
     unsigned accepted;   /* the risks that the operator has accepted */
-    uint64_t version;    /* of its feed in the backup */
-    char pause_reason[FC_SOURCE_TEXT_BYTES]; /* empty: the restore has not paused it */
+    uint64_t version;    /* its feed's version in the backup */
+    char pause_reason[FC_SOURCE_TEXT_BYTES]; /* empty unless the restore has paused it */
 };
 
 struct fc_source {
     char name[FC_HOME_NAME_BYTES_MAX + 1];
+
     /* Configuration. */
     char url[FC_SOURCE_URL_BYTES_MAX + 1];       /* as entered by the operator */
     char catalogue[FC_SOURCE_URL_BYTES_MAX + 1]; /* the catalogue's URL, discovered from `url` */
-    char kind[16];                               /* node/state/sources/harvester.h; empty: DCAT */
-    char as[FC_HOME_NAME_BYTES_MAX + 1];         /* name of the feed key; empty: the operator's */
-    uint64_t every_ms;
+    /* The name of its harvester (harvester.h); empty for DCAT. */
+    char kind[16];
+    /* The name of the feed key that it publishes with; empty for the operator's. */
+    char as[FC_HOME_NAME_BYTES_MAX + 1];
+    uint64_t every_ms; /* the harvest interval */
     bool paused;
     bool any_address; /* it may be on this machine or in a private network */
     /* It was added in the browser (node/ingest/harvest/provider_source.c); while `kind` is empty,
      * its catalogue has not been found. */
     bool provider_added;
-    char token_file[FC_SOURCE_URL_BYTES_MAX + 1]; /* holds the access token; empty: none */
-    char login[FC_LOGIN_BYTES];   /* from its URL, as a header; used without a token file */
-    struct fc_token_supply token; /* used in place of both */
+    /* The path of a file with the access token, or empty. */
+    char token_file[FC_SOURCE_URL_BYTES_MAX + 1];
+    /* The Authorization header for the user and password in its URL. A token file takes
+     * precedence. */
+    char login[FC_LOGIN_BYTES];
+    struct fc_token_supply token; /* if set, takes precedence over both */
     enum fc_source_access access;
     bool publishes_marked_rows; /* --public: also a sheet's rows that are marked as restricted */
     char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* see fc_source_group */
     struct fc_source_restored restored;
+
     /* Harvest state. */
-    uint64_t started_ms, ended_ms; /* the last harvest; 0: none */
+    uint64_t started_ms, ended_ms; /* of the last harvest, or 0 */
     uint64_t good_ms;              /* the last complete harvest */
-    uint64_t next_ms;              /* when the next is due; 0: now */
-    uint64_t failures;             /* consecutive */
+    uint64_t next_ms;              /* when the next is due; 0 for at once */
+    uint64_t failures;             /* consecutive failed harvests */
     bool reading;                  /* a harvest has been running since `started_ms` */
     enum fc_source_end end;
-    char text[FC_SOURCE_TEXT_BYTES]; /* last error and remedy; empty: none */
+    char text[FC_SOURCE_TEXT_BYTES]; /* the last error and its remedy, or empty */
     struct fc_source_counts counts;
 };
 
-/* These three change only the struct. An operator's pause lasts until the source is resumed. */
+/* Pauses the source until it is resumed. This and the next two functions change only the struct,
+ * not the files. */
 void fc_source_pause(struct fc_source *source);
 /* If a restore has paused the source, this accepts the risks that were given as the reason. */
 void fc_source_resume(struct fc_source *source);
@@ -127,17 +136,18 @@ void fc_source_confirm_audience(struct fc_source *source, bool is_public);
 bool fc_source_has_credential(const struct fc_source *source);
 /* Whether all that a credential sees would be published to everyone. */
 bool fc_source_publishes_all(const struct fc_source *source);
-/* The group that gets its records that are not public; NULL: there are none, or they are withheld.
- */
+/* Returns the group that receives the source's non-public records, or NULL if there are no such
+ * records or they are withheld. */
 const char *fc_source_group(const struct fc_source *source);
-/* Whether anyone may know of it: not if a provider added it, or if it is restricted as a whole. */
+/* Whether the source may be shown to anyone. It may not if a provider added it, or if it is
+ * restricted as a whole. */
 bool fc_source_is_listed(const struct fc_source *source);
 
-/* Writes the configuration. Errors: with `fresh`, FC_E_KNOWN if the name is taken and FC_E_BOUND if
- * there are too many sources; FC_E_ARG if the name is invalid or a string is too long; FC_E_IO,
+/* Writes the configuration. Errors: with `is_new`, FC_E_KNOWN if the name is taken and FC_E_BOUND
+ * if there are too many sources; FC_E_ARG if the name is invalid or a string is too long; FC_E_IO,
  * FC_E_FULL, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source,
-                                        bool fresh);
+                                        bool is_new);
 /* Writes the harvest state. */
 FC_MUST_USE enum fc_err fc_source_write_state(const struct fc_home *home,
                                               const struct fc_source *source);
@@ -149,12 +159,14 @@ FC_MUST_USE enum fc_err fc_source_list(const struct fc_home *home, struct fc_sou
                                        size_t *count);
 /* Removes the source but not its entries. */
 FC_MUST_USE enum fc_err fc_source_remove(const struct fc_home *home, const char *name);
-/* The path of a file in a source's folder, allocated; NULL if out of memory. */
+/* Returns the path of a file in a source's folder, which the caller frees, or NULL if out of
+ * memory. */
 char *fc_source_path(const struct fc_home *home, const char *name, const char *file);
 
-/* Derives an unused source name from a URL: "data.example", "data.example-2". Names appear in logs
- * and metrics, so pass FC_SOURCE_UNNAMED in place of the URL of a restricted source. */
+/* Names appear in logs and metrics, so a restricted source is named after this in place of its
+ * URL. */
 #define FC_SOURCE_UNNAMED "restricted"
+/* Derives an unused source name from a URL, such as "data.example" or "data.example-2". */
 FC_MUST_USE enum fc_err fc_source_name(const struct fc_home *home, const char *url,
                                        char name[FC_HOME_NAME_BYTES_MAX + 1]);
 
@@ -163,37 +175,41 @@ FC_MUST_USE enum fc_err fc_source_name(const struct fc_home *home, const char *u
  * counts up to a day. */
 uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint64_t retry_ms);
 
-/* A source's URL as it may be shown: without a user name and password. */
+/* Copies a URL without its user name and password, so that it may be shown. Returns `out`. */
 const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1]);
-/* The warning for the operator of an FC_SOURCE_UNCONFIRMED source; NULL for others. */
+/* Writes the warning for the operator of an FC_SOURCE_UNCONFIRMED source, and returns `out`.
+ * Returns NULL for other sources. */
 const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
-/* Why a restore has paused the source, and what to do; NULL if it has not. */
 enum { FC_SOURCE_PAUSE_TEXT_BYTES = 3 * FC_SOURCE_TEXT_BYTES };
+/* Writes why a restore has paused the source, and what to do, and returns `out`. Returns NULL if no
+ * restore has paused it. */
 const char *fc_source_pause_text(const struct fc_source *source,
                                  char out[FC_SOURCE_PAUSE_TEXT_BYTES]);
-/* A sentence about what its last harvest held back; NULL if nothing. */
+/* Writes a sentence about what the last harvest held back, and returns `out`. Returns NULL if it
+ * held nothing back. */
 const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
 
 /* Writes one source as JSON, without private fields. */
 void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source);
-/* The same with its group, for its operator or provider. */
+/* Like fc_source_json, but with the group and the reason for a pause, for the source's operator or
+ * provider. */
 void fc_source_json_own(struct fc_json *json, const char *key, const struct fc_source *source);
 /* Prepends a harvest (one JSON object) to the report. */
 FC_MUST_USE enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
                                              struct fc_span harvest);
 /* Empties the lists in the report, which quote keys and values, and marks them with
- * "details_erased". An unreadable report is deleted. FC_E_MISSING: there is no report. */
+ * "details_erased". An unreadable report is deleted. Returns FC_E_MISSING if there is no report. */
 FC_MUST_USE enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name,
                                                bool *changed);
-/* Appends the report: {"harvests": [...]}. FC_E_MISSING: not harvested yet. */
+/* Appends the report's text, {"harvests": [...]}. Returns FC_E_MISSING before the first harvest. */
 FC_MUST_USE enum fc_err fc_source_report(const struct fc_home *home, const char *name,
                                          struct fc_buf *out);
-/* The same, parsed. The errors of fc_state_file_load. */
+/* Parses the report. The caller frees `*report`. Returns the errors of fc_state_file_load. */
 FC_MUST_USE enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
                                               struct fc_json_value **report);
 
-/* Marks the source whose lock file is open for writing as being harvested. The kernel removes the
- * mark when the file is closed, however the process ends. */
+/* Marks a source as being harvested. `fd` is its lock file, open for writing. The kernel removes
+ * the mark when the file is closed, however the process ends. */
 void fc_source_reading_mark(int fd);
 
 #endif

@@ -23,7 +23,7 @@ void fc_login_remove(char *url)
 }
 
 /* "user:password", percent-decoded, with the colon even if there is no password (RFC 7617). */
-static void decode(struct fc_span login, struct fc_buf *out)
+static void decode_login(struct fc_span login, struct fc_buf *out)
 {
     for (size_t i = 0; i < login.len; i++) {
         uint8_t byte = login.data[i];
@@ -45,7 +45,7 @@ enum fc_err fc_login_take(char *url, char header[FC_LOGIN_BYTES])
     struct fc_buf plain = {0}, encoded = {0};
     if (!login.data)
         return FC_OK;
-    decode(login, &plain);
+    decode_login(login, &plain);
     fc_base64_encode(fc_buf_span(&plain), &encoded);
     enum fc_err err = plain.failed || encoded.failed ? FC_E_NOMEM : FC_OK;
     if (err == FC_OK && snprintf(header, FC_LOGIN_BYTES, "Basic %.*s", (int)encoded.len,
@@ -57,14 +57,12 @@ enum fc_err fc_login_take(char *url, char header[FC_LOGIN_BYTES])
     return err;
 }
 
-/* -- token supply ------------------------------------------------------------------------------ */
-
 bool fc_token_supply_is_set(const struct fc_token_supply *supply)
 {
     return supply->command[0] || supply->url[0];
 }
 
-static void put(struct fc_json *json, const char *key, const char *text)
+static void write_setting(struct fc_json *json, const char *key, const char *text)
 {
     if (text[0])
         fc_json_text(json, key, text);
@@ -75,13 +73,13 @@ void fc_token_supply_write(struct fc_json *json, const struct fc_token_supply *s
     if (!fc_token_supply_is_set(supply))
         return;
     fc_json_object(json, "token");
-#define PUT(name, bytes_max) put(json, #name, supply->name);
+#define PUT(name, bytes_max) write_setting(json, #name, supply->name);
     FC_TOKEN_SUPPLY_TABLE(PUT)
 #undef PUT
     fc_json_end(json);
 }
 
-static void get(const struct fc_json_value *value, const char *key, char *out, size_t size)
+static void read_setting(const struct fc_json_value *value, const char *key, char *out, size_t size)
 {
     const char *text = fc_json_get_text(value, key);
     out[0] = 0;
@@ -92,7 +90,7 @@ static void get(const struct fc_json_value *value, const char *key, char *out, s
 void fc_token_supply_read(const struct fc_json_value *source, struct fc_token_supply *supply)
 {
     const struct fc_json_value *value = fc_json_get(source, "token");
-#define GET(name, bytes_max) get(value, #name, supply->name, sizeof supply->name);
+#define GET(name, bytes_max) read_setting(value, #name, supply->name, sizeof supply->name);
     FC_TOKEN_SUPPLY_TABLE(GET)
 #undef GET
 }

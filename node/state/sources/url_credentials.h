@@ -8,16 +8,14 @@
 
 enum { FC_LOGIN_BYTES = 2800 }; /* "Basic " and the Base64 of the longest URL */
 
-/* "user:password" of a URL; `data` is NULL if it has none. */
+/* Returns the "user:password" part of a URL, pointing into it. `data` is NULL if it has none. */
 struct fc_span fc_login_in(const char *url);
-/* Removes it from the URL. */
+/* Removes "user:password@" from the URL, in place. */
 void fc_login_remove(char *url);
-/* Removes it and writes it as the value of an Authorization header; leaves `header` as it is if
- * there is none. FC_E_BOUND: it is too long; FC_E_NOMEM. */
+/* Removes the user and password from the URL, and writes them as the value of an Authorization
+ * header. Leaves `header` unchanged if the URL has none. Returns FC_E_BOUND if they are too long,
+ * or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_login_take(char *url, char header[FC_LOGIN_BYTES]);
-
-/* Where a source gets a new access token for each request: from a command or a token service. These
- * settings are written only by `fedcat source add`, and the API never shows them. */
 
 enum { FC_TOKEN_SETTING_BYTES_MAX = 1000, FC_TOKEN_NAME_BYTES_MAX = 250 };
 
@@ -39,7 +37,7 @@ struct fc_token_supply {
 bool fc_token_supply_is_set(const struct fc_token_supply *supply);
 /* Writes the member "token" of source.json, if the supply is set. */
 void fc_token_supply_write(struct fc_json *json, const struct fc_token_supply *supply);
-/* Reads it from the value of source.json. */
+/* Reads the member "token" of `source`, the parsed source.json. */
 void fc_token_supply_read(const struct fc_json_value *source, struct fc_token_supply *supply);
 
 #endif
