@@ -34,7 +34,9 @@ static enum fc_err filter_by_key_name(const struct fc_home *home, struct fc_feed
 {
     struct fc_config *config = NULL;
     size_t kept = 0;
-    enum fc_err err = sources->count > 0 ? fc_config_load(home, &config, NULL) : FC_OK;
+    if (sources->count == 0)
+        return FC_OK;
+    enum fc_err err = fc_config_load(home, &config, NULL);
     for (size_t i = 0; i < sources->count && err == FC_OK; i++) {
         const char *as = sources->list[i].as;
         if (strcmp(as[0] ? as : config->operator_name, sources->key_name) == 0)

@@ -97,7 +97,8 @@ struct fc_harvester {
     enum fc_err (*recall)(struct fc_catalogue *catalogue, const char *folder);
     /* Saves that state before entries are published, and again with `is_complete` once the whole
      * catalogue is published. */
-    enum fc_err (*remember)(const struct fc_catalogue *catalogue, const char *folder, bool whole);
+    enum fc_err (*remember)(const struct fc_catalogue *catalogue, const char *folder,
+                            bool is_complete);
     /* For incremental harvests: given the source's URL, writes the first URL of a harvest of only
      * the records changed since `since_ms` (Unix time, with an hour of overlap). Returns false if
      * there is no such URL. Such a harvest must announce the source's size, or report deletions, in

@@ -14,9 +14,9 @@ enum fc_err fc_source_keys_read(const struct fc_home *home, const char *name, co
                                 struct fc_buf *hashes)
 {
     char *path = fc_source_path(home, name, file);
-    enum fc_err err = path
-                          ? fc_file_read(path, (size_t)ENTRIES_MAX * sizeof(struct fc_hash), hashes)
-                          : FC_E_NOMEM;
+    if (!path)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_file_read(path, (size_t)ENTRIES_MAX * sizeof(struct fc_hash), hashes);
     free(path);
     if (err == FC_OK && hashes->len % sizeof(struct fc_hash) != 0)
         return FC_E_FORMAT;
@@ -57,8 +57,10 @@ static enum fc_err find_participant(const struct fc_home *home, const char *name
     bool has_key = fc_home_key_read(home, "feed", name, &key) == FC_OK;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, &member);
-        if (has_key ? fc_key_eq(&member.certificate->certificate.feed_key, &key.public_key)
-                    : is_named(&member, name)) {
+        const struct fc_key *feed_key = &member.certificate->certificate.feed_key;
+        const bool matches =
+            has_key ? fc_key_eq(feed_key, &key.public_key) : is_named(&member, name);
+        if (matches) {
             *id = member.id;
             return FC_OK;
         }
@@ -69,10 +71,13 @@ static enum fc_err find_participant(const struct fc_home *home, const char *name
 enum fc_err fc_source_participant(const struct fc_home *home, const struct fc_source *source,
                                   const struct fc_ledger *ledger, struct fc_hash *id)
 {
+    if (source->as[0])
+        return find_participant(home, source->as, ledger, id);
+
     struct fc_config *config = NULL;
-    enum fc_err err = source->as[0] ? FC_OK : fc_config_load(home, &config, NULL);
+    enum fc_err err = fc_config_load(home, &config, NULL);
     if (err == FC_OK)
-        err = find_participant(home, config ? config->operator_name : source->as, ledger, id);
+        err = find_participant(home, config->operator_name, ledger, id);
     fc_config_free(config);
     return err;
 }

@@ -6,13 +6,12 @@
 #include "store/core/ledger/ledger.h"
 
 /* Files in a source's folder. Each lists the key hashes of some entries, 32 bytes each. */
-#define FC_SOURCE_KEYS            "keys"            /* those that it published to everyone */
-#define FC_SOURCE_RESTRICTED_KEYS "restricted_keys" /* those that it published to its group */
-#define FC_SOURCE_CLAIMED_KEYS    "claimed_keys"    /* see node/ingest/harvest/ownership.h */
-#define FC_SOURCE_FOREIGN_KEYS    "foreign_keys"    /* likewise */
-#define FC_SOURCE_BACKUP_KEYS                                                                      \
-    "backup_keys" /* those that it may have had at the time of a backup                            \
-                   */
+#define FC_SOURCE_KEYS            "keys"            /* published to everyone */
+#define FC_SOURCE_RESTRICTED_KEYS "restricted_keys" /* published to the source's group */
+#define FC_SOURCE_BACKUP_KEYS     "backup_keys" /* possibly the source's at the time of a backup */
+/* node/ingest/harvest/ownership.h explains these two. */
+#define FC_SOURCE_CLAIMED_KEYS "claimed_keys"
+#define FC_SOURCE_FOREIGN_KEYS "foreign_keys"
 
 /* Appends the hashes in one of the files above, for the source called `name`. A missing file is
  * empty. Returns FC_E_FORMAT if the file is damaged; also fails with FC_E_IO or FC_E_NOMEM. */

@@ -29,13 +29,15 @@ static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *
                               bool *erased)
 {
     const struct fc_json_value *value;
-    const char *key;
     void *cursor = NULL;
     bool had_items = false;
     enum fc_err err = FC_OK;
 
     fc_json_object(json, NULL);
-    while (err == FC_OK && (key = fc_json_next(harvest, &cursor, &value))) {
+    while (err == FC_OK) {
+        const char *key = fc_json_next(harvest, &cursor, &value);
+        if (!key)
+            break;
         struct fc_buf text = {0};
         if (fc_json_kind(value) != FC_JSON_ARRAY) {
             err = fc_json_dump(value, &text);

@@ -16,6 +16,7 @@
 enum {
     FILE_BYTES_MAX = 64 * 1024,
     RETRY_MS = 5 * 60 * 1000, /* after the first failure; doubles with each further one */
+    RETRY_DOUBLINGS_MAX = 20,
     RETRY_MS_MAX = 24 * 60 * 60 * 1000,
 };
 
@@ -57,7 +58,9 @@ static enum fc_err read_json(const struct fc_home *home, const char *name, const
                              struct fc_json_value **value)
 {
     enum fc_err err = fc_state_file_load(fc_source_path(home, name, file), FILE_BYTES_MAX, value);
-    return err == FC_E_MISSING ? FC_OK : err == FC_E_JSON || err == FC_E_BOUND ? FC_E_FORMAT : err;
+    if (err == FC_E_JSON || err == FC_E_BOUND)
+        return FC_E_FORMAT;
+    return err == FC_E_MISSING ? FC_OK : err;
 }
 
 /* Copies a string member. If it is missing or too long, makes `out` empty and returns false. */
@@ -196,7 +199,9 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     size_t count = 0;
     if (!fc_home_name_fits(source->name) || !source->url[0])
         return FC_E_ARG;
-    enum fc_err err = is_new ? count_sources(home, &count) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (is_new)
+        err = count_sources(home, &count);
     if (err == FC_OK && count >= FC_SOURCES_MAX)
         err = FC_E_BOUND;
     if (err == FC_OK)
@@ -347,7 +352,8 @@ static enum fc_err read_current_state(const struct fc_home *home, struct fc_sour
     free(path);
     if (!source->reading)
         return read_state(home, source); /* it may have ended a moment ago */
-    source->failures -= source->failures > 0;
+    if (source->failures > 0)
+        source->failures--;
     return FC_OK;
 }
 
@@ -371,11 +377,15 @@ enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **source
     enum fc_err err = fc_home_list(home, "sources", "*", &folders);
     *count = 0;
     for (size_t i = 0, cap = 0; i < folders.count && err == FC_OK; i++) {
-        enum fc_err read = fc_list_room(list, *count, cap)
-                               ? load_source(home, folders.entries[i].name, &list[*count])
-                               : FC_E_NOMEM;
-        *count += read == FC_OK;
-        err = read == FC_E_NOMEM ? read : FC_OK;
+        if (!fc_list_room(list, *count, cap)) {
+            err = FC_E_NOMEM;
+            break;
+        }
+        const enum fc_err load_err = load_source(home, folders.entries[i].name, &list[*count]);
+        if (load_err == FC_OK)
+            (*count)++;
+        else if (load_err == FC_E_NOMEM)
+            err = load_err;
     }
     fc_directory_finish(&folders);
     if (err != FC_OK) {
@@ -474,14 +484,18 @@ enum fc_err fc_source_name(const struct fc_home *home, const char *url,
         snprintf(name, FC_HOME_NAME_BYTES_MAX + 1, i == 1 ? "%s" : "%s-%u", base, i);
         err = load_source(home, name, &existing);
     }
-    return err == FC_E_MISSING ? FC_OK : err == FC_OK ? FC_E_BOUND : err;
+    if (err == FC_OK) /* every name is taken */
+        return FC_E_BOUND;
+    return err == FC_E_MISSING ? FC_OK : err;
 }
 
 uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint64_t retry_ms)
 {
     uint64_t wait_ms = source->every_ms;
     if (source->failures > 0) {
-        uint64_t doublings = source->failures - 1 < 20 ? source->failures - 1 : 20;
+        uint64_t doublings = source->failures - 1;
+        if (doublings > RETRY_DOUBLINGS_MAX)
+            doublings = RETRY_DOUBLINGS_MAX;
         uint64_t longest_ms = source->every_ms > RETRY_MS_MAX ? source->every_ms : RETRY_MS_MAX;
         wait_ms = (uint64_t)RETRY_MS << doublings;
         if (doublings == 0 && wait_ms > source->every_ms)
@@ -546,8 +560,8 @@ const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOUR
              "everything to everyone: fedcat source add %s --public",
              counts->held_back, counts->held_back == 1 ? "entry" : "entries", details,
              source->name);
-    return source->access == FC_SOURCE_FILTERED && counts->held_back + counts->reduced > 0 ? out
-                                                                                           : NULL;
+    const bool held_back_any = counts->held_back + counts->reduced > 0;
+    return source->access == FC_SOURCE_FILTERED && held_back_any ? out : NULL;
 }
 
 static void put_members(struct fc_json *json, const struct fc_source *source)

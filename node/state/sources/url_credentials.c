@@ -18,7 +18,8 @@ void fc_login_remove(char *url)
     struct fc_span login = fc_login_in(url);
     if (login.data) {
         char *start = url + ((const char *)login.data - url);
-        memmove(start, start + login.len + 1, strlen(start + login.len + 1) + 1);
+        const char *host = start + login.len + 1; /* after the '@' */
+        memmove(start, host, strlen(host) + 1);
     }
 }
 
