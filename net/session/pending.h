@@ -14,8 +14,8 @@ enum {
     FC_PENDING_BYTES_MAX = 8 * 1024 * 1024,
     FC_ORPHAN_US = 60 * FC_SECOND_US,
     FC_NEWS_US = 4 * FC_SECOND_US, /* wait for an announced record; then anti-entropy fetches it */
-    FC_PUSH_US =
-        3 * FC_SECOND_US, /* wait for a push of a record reported over a non-broadcast link */
+    /* How long to wait for the push of a record that was reported over a non-broadcast link. */
+    FC_PUSH_US = 3 * FC_SECOND_US,
 };
 
 enum fc_wait {
@@ -31,7 +31,7 @@ struct fc_pending {
     struct fc_hash hash;
     struct fc_hash participant; /* of a head */
     fc_version version;
-    uint64_t news; /* what was announced: see struct fc_spread_item */
+    uint64_t news; /* the id of an announced item (struct fc_spread_item) */
     uint64_t due_us;
     struct fc_span bytes; /* owned */
 };
@@ -43,22 +43,25 @@ struct fc_pending_source {
     uint32_t tag; /* of the push */
 };
 
-/* Records that wait for another do not count here, because they give way. */
+/* Whether more may be requested from this peer. Records that wait for another do not count, because
+ * they can be evicted. */
 bool fc_pending_has_room(const struct fc_session *session);
-/* False: the list is full, even without the records that waited for another. The cursor then stays
- * where it is, and the record is requested again. */
+/* Adds a copy of the record; `head` is NULL unless it is one. Returns false if the list is full,
+ * even after evicting the records that wait for another. The cursor then stays where it is, and the
+ * record is requested again. */
 bool fc_pending_add(struct fc_core *core, const struct fc_pending_source *from, enum fc_wait wait,
                     uint64_t index, const struct fc_record *record, const struct fc_head *head);
-/* The peer announced it, and it is not here. */
+/* The same for an item that the peer has announced, and that this node does not have. */
 bool fc_pending_add_news(struct fc_core *core, struct fc_session *session,
                          const struct fc_spread_item *item);
-/* Removes it from the list, for fc_pending_finish. Another record takes its position. */
+/* Removes and returns a record, which the caller frees with fc_pending_finish. Another record takes
+ * its position. */
 struct fc_pending fc_pending_take(struct fc_session *session, uint32_t at);
 void fc_pending_finish(struct fc_pending *taken);
-/* It or a newer record was accepted or refused: stop waiting for it. */
+/* Stops waiting for an announced item, because it or a newer one was accepted or refused. */
 void fc_pending_drop_news(struct fc_core *core, struct fc_session *session,
                           const struct fc_spread_item *item);
-/* Heads of this feed up to `version`, from all peers. */
+/* Drops all peers' pending heads of this feed up to `version`. */
 void fc_pending_drop_feed(struct fc_core *core, const struct fc_hash *participant,
                           fc_version version);
 /* Drops this peer's pending records of a feed, because the peer cannot serve them. */

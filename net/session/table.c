@@ -3,7 +3,7 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-static uint32_t link_place(const struct fc_core *core, fc_link link)
+static uint32_t link_position(const struct fc_core *core, fc_link link)
 {
     return (uint32_t)fc_lower_bound(i, core->session_count, core->by_link[i]->link < link);
 }
@@ -15,7 +15,8 @@ bool fc_sessions_add(struct fc_core *core, struct fc_session *session)
         !fc_list_room(core->by_link, count, core->by_link_cap) ||
         !fc_agenda_reserve(&core->agenda, count + 1))
         return false;
-    uint32_t at = link_place(core, session->link);
+
+    uint32_t at = link_position(core, session->link);
     memmove(core->by_link + at + 1, core->by_link + at, (count - at) * sizeof(*core->by_link));
     core->by_link[at] = session;
     core->sessions[core->session_count++] = session;
@@ -33,6 +34,7 @@ void fc_sessions_sweep(struct fc_core *core, void (*release)(struct fc_session *
     for (uint32_t i = 0; i < core->session_count; i++)
         if (core->by_link[i]->state != FC_SESSION_CLOSED)
             core->by_link[kept++] = core->by_link[i];
+
     kept = 0;
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_session *session = core->sessions[i];
@@ -58,7 +60,7 @@ void fc_sessions_finish(struct fc_core *core)
 
 struct fc_session *fc_session_find(struct fc_core *core, fc_link link)
 {
-    for (uint32_t i = link_place(core, link);
+    for (uint32_t i = link_position(core, link);
          i < core->session_count && core->by_link[i]->link == link; i++)
         if (core->by_link[i]->state != FC_SESSION_CLOSED)
             return core->by_link[i];
@@ -83,7 +85,9 @@ struct fc_session *fc_sessions_next_awake(struct fc_core *core, uint32_t place)
     return core->sessions[place];
 }
 
-static struct fc_agenda_entry entry_of(const struct fc_core *core, const struct fc_session *session)
+/* Computes a session's earliest timer, and whether it needs attention at every step. */
+static struct fc_agenda_entry agenda_entry_of(const struct fc_core *core,
+                                              const struct fc_session *session)
 {
     const struct fc_sync *sync = &session->sync;
     if (session->state != FC_SESSION_OPEN)
@@ -106,6 +110,6 @@ uint64_t fc_sessions_schedule(struct fc_core *core)
 {
     for (struct fc_session *session = fc_sessions_next_awake(core, 0); session;
          session = fc_sessions_next_awake(core, session->place + 1))
-        fc_agenda_set(&core->agenda, session->place, entry_of(core, session));
+        fc_agenda_set(&core->agenda, session->place, agenda_entry_of(core, session));
     return fc_agenda_deadline_us(&core->agenda);
 }

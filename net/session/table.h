@@ -8,7 +8,8 @@
 
 #include "net/session/session.h"
 
-bool fc_sessions_add(struct fc_core *core, struct fc_session *session); /* false: out of memory */
+/* Returns false if out of memory. */
+bool fc_sessions_add(struct fc_core *core, struct fc_session *session);
 /* Removes the closed sessions, and passes each to `release`. */
 void fc_sessions_sweep(struct fc_core *core, void (*release)(struct fc_session *session));
 void fc_sessions_finish(struct fc_core *core); /* frees the table, not the sessions */

@@ -1,14 +1,18 @@
+/* Plumtree's lazy push: an update is only announced over the links outside its tree, in batches. A
+ * link's queue is a bit in each recent update (recent.h). The host is told when an announcement is
+ * deferred, and when none is left (`settle`). */
 #include "net/spread/internal.h"
 
 void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link)
 {
-    struct fc_tree_link *to = &spread->links[link];
-    spread->host.defer(spread->host.ctx, &to->key);
+    struct fc_tree_link *peer = &spread->links[link];
+    spread->host.defer(spread->host.ctx, &peer->key);
     if (fc_recent_has(recent, FC_RECENT_ANNOUNCE, link))
         return;
     fc_recent_add(recent, FC_RECENT_ANNOUNCE, link);
-    uint64_t *at_us = link < FC_TREE_FEW_LINKS ? &to->flush_at_us : &spread->flush_many_at_us;
-    if (to->queued++ == 0 && *at_us == FC_TREE_NEVER)
+
+    uint64_t *at_us = link < FC_TREE_FEW_LINKS ? &peer->flush_at_us : &spread->flush_many_at_us;
+    if (peer->queued++ == 0 && *at_us == FC_TREE_NEVER)
         *at_us = spread->now_us + FC_TREE_BATCH_US +
                  spread->host.random(spread->host.ctx, FC_TREE_BATCH_US);
 }
@@ -17,16 +21,16 @@ void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint16_
 {
     if (!fc_recent_has(recent, FC_RECENT_ANNOUNCE, link))
         return;
-    struct fc_tree_link *to = &spread->links[link];
+    struct fc_tree_link *peer = &spread->links[link];
     fc_recent_remove(recent, FC_RECENT_ANNOUNCE, link);
-    if (--to->queued != 0)
+    if (--peer->queued != 0)
         return;
-    to->flush_at_us = FC_TREE_NEVER;
-    spread->host.settle(spread->host.ctx, &to->key, true);
+    peer->flush_at_us = FC_TREE_NEVER;
+    spread->host.settle(spread->host.ctx, &peer->key, true);
 }
 
 /* Too many announcements to queue: leave all of them to anti-entropy (net/exchange/sync.h). */
-static void give_up(struct fc_spread *spread, uint16_t link)
+static void abandon_queue(struct fc_spread *spread, uint16_t link)
 {
     struct fc_recent *recent = NULL;
     while ((recent = fc_recents_before(&spread->recents, recent)) != NULL)
@@ -42,6 +46,7 @@ void fc_tree_forget_wanted(struct fc_spread *spread, struct fc_recent *recent)
     recent->is_wanted = false;
 }
 
+/* Finds or adds the entry for an id. Evicting another abandons the queues that it is in. */
 struct fc_recent *fc_tree_recent(struct fc_spread *spread, uint64_t id)
 {
     struct fc_recent *recent = fc_recents_find(&spread->recents, id);
@@ -49,6 +54,7 @@ struct fc_recent *fc_tree_recent(struct fc_spread *spread, uint64_t id)
         fc_recents_touch(&spread->recents, recent);
         return recent;
     }
+
     struct fc_recent *victim = fc_recents_victim(&spread->recents, spread->now_us);
     if (victim) {
         if (fc_recent_is_pending(&spread->recents, victim))
@@ -56,15 +62,16 @@ struct fc_recent *fc_tree_recent(struct fc_spread *spread, uint64_t id)
         fc_tree_forget_wanted(spread, victim);
         for (uint32_t i = 0; i < spread->link_cap; i++)
             if (fc_recent_has(victim, FC_RECENT_ANNOUNCE, i))
-                give_up(spread, (uint16_t)i);
+                abandon_queue(spread, (uint16_t)i);
     }
+
     recent = fc_recents_add(&spread->recents, id, spread->now_us);
     if (recent)
         recent->from = recent->heard = recent->asked = FC_GROUP_NONE;
     return recent;
 }
 
-static struct fc_spread_news news_of(const struct fc_recent *recent)
+static struct fc_spread_news announcement_of(const struct fc_recent *recent)
 {
     uint32_t hops = recent->hops + 1u;
     if (recent->from == FC_RECENT_FETCHED)
@@ -74,19 +81,19 @@ static struct fc_spread_news news_of(const struct fc_recent *recent)
                                    .far = recent->far};
 }
 
-/* False: the link did not accept it. */
-static bool announce(struct fc_spread *spread, uint16_t link, struct fc_buf *items, uint32_t count,
-                     bool last)
+/* Sends and clears `items`. Returns false if the link did not accept them. */
+static bool send_batch(struct fc_spread *spread, uint16_t link, struct fc_buf *items,
+                       uint32_t count, bool last)
 {
     struct fc_spread_list list = {count, fc_buf_span(items)};
     struct fc_buf bytes = {0};
     fc_spread_encode_news(&list, &bytes);
-    bool fine = !items->failed && !bytes.failed && fc_tree_is_open(spread, link);
-    fine = fine && spread->host.announce(spread->host.ctx, &spread->links[link].key,
-                                         fc_buf_span(&bytes), last);
+    bool ok = !items->failed && !bytes.failed && fc_tree_is_open(spread, link);
+    ok = ok && spread->host.announce(spread->host.ctx, &spread->links[link].key,
+                                     fc_buf_span(&bytes), last);
     fc_buf_finish(&bytes);
     fc_buf_clear(items);
-    return fine;
+    return ok;
 }
 
 static void flush(struct fc_spread *spread, uint16_t link)
@@ -94,26 +101,28 @@ static void flush(struct fc_spread *spread, uint16_t link)
     struct fc_recent *recent = NULL;
     struct fc_buf items = {0};
     uint32_t count = 0;
-    bool fine = true;
-    struct fc_tree_link *to = &spread->links[link];
-    to->flush_at_us = FC_TREE_NEVER;
-    while (fine && to->queued != 0 &&
+    bool ok = true;
+    struct fc_tree_link *peer = &spread->links[link];
+
+    peer->flush_at_us = FC_TREE_NEVER;
+    while (ok && peer->queued != 0 &&
            (recent = fc_recents_before(&spread->recents, recent)) != NULL) {
         if (!fc_recent_has(recent, FC_RECENT_ANNOUNCE, link))
             continue;
-        struct fc_spread_news news = news_of(recent);
+        struct fc_spread_news news = announcement_of(recent);
         fc_recent_remove(recent, FC_RECENT_ANNOUNCE, link);
-        to->queued--;
+        peer->queued--;
         if (count == FC_SPREAD_NEWS_MAX) {
-            fine = announce(spread, link, &items, count, false);
+            ok = send_batch(spread, link, &items, count, false);
             count = 0;
         }
         fc_spread_put_news(&items, &news);
         count++;
     }
-    fine = fine && announce(spread, link, &items, count, true);
-    if (!fine && fc_tree_is_open(spread, link))
-        give_up(spread, link);
+
+    ok = ok && send_batch(spread, link, &items, count, true);
+    if (!ok && fc_tree_is_open(spread, link))
+        abandon_queue(spread, link);
     fc_buf_finish(&items);
 }
 
@@ -123,6 +132,7 @@ void fc_tree_flush_due(struct fc_spread *spread)
     for (uint32_t i = 0; i < fc_tree_few_links(spread); i++)
         if (spread->links[i].open && spread->links[i].flush_at_us <= spread->now_us)
             flush(spread, (uint16_t)i);
+
     if (spread->flush_many_at_us > spread->now_us)
         return;
     spread->flush_many_at_us = FC_TREE_NEVER;

@@ -1,7 +1,10 @@
 /* Borrowed trees. Building a tree takes one flood, which costs as much as five updates, and most
  * feeds publish rarely. A feed without a tree therefore sends its updates along the tree of the
  * nearest source that has one, the lender, in both directions of each branch. Each push names the
- * lender; relays keep no state for the feed and do not change the lender's tree. */
+ * lender; relays keep no state for the feed and do not change the lender's tree.
+ *
+ * A group (groups.h) is this node's state for one tree, and its `far` is the latency from the
+ * tree's source. */
 #include "net/spread/internal.h"
 
 enum {
@@ -43,7 +46,8 @@ static size_t extra_nodes(const struct fc_spread *spread)
     return nodes > SMALL_NODES ? nodes - SMALL_NODES : 0;
 }
 
-static bool needs_lender(const struct fc_spread *spread, uint32_t lenders)
+/* Whether a feed should build its own tree, because there are too few to borrow. */
+static bool should_become_lender(const struct fc_spread *spread, uint32_t lenders)
 {
     return lenders < FC_TREE_LENDERS_LEAST ||
            (lenders < FC_TREE_LENDERS_ENOUGH && extra_nodes(spread) != 0 &&
@@ -53,7 +57,7 @@ static bool needs_lender(const struct fc_spread *spread, uint32_t lenders)
 /* The detour by the lender's source is shorter if the update enters the tree in many places, so its
  * first hops go over all links. They may cost 2/5 of a push per node while lenders are few, and
  * therefore far, and 1/16 later. */
-static uint32_t wide_hops(const struct fc_spread *spread, uint32_t lenders)
+static uint32_t flood_hops(const struct fc_spread *spread, uint32_t lenders)
 {
     size_t nodes = extra_nodes(spread);
     size_t budget = lenders < FC_TREE_LENDERS_ENOUGH / 2 ? nodes * 2 / 5 : nodes / 16;
@@ -74,29 +78,30 @@ bool fc_tree_borrow(struct fc_spread *spread, struct fc_group *own, struct fc_tr
         if (!can_lend(spread, group))
             continue;
         lenders++;
+        /* A push names its lender by a short id, which must resolve to this group. */
         if ((!nearest || group->far < nearest->far) &&
             fc_groups_find_short(&spread->groups, fc_group_short_id(group->id)) == group)
             nearest = group;
     }
-    if (!nearest || needs_lender(spread, lenders))
+    if (!nearest || should_become_lender(spread, lenders))
         return false;
     own->borrowed++;
-    *loan = (struct fc_tree_loan){fc_group_short_id(nearest->id), wide_hops(spread, lenders)};
+    *loan = (struct fc_tree_loan){fc_group_short_id(nearest->id), flood_hops(spread, lenders)};
     return true;
 }
 
 bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_group *lender,
                               uint16_t link, uint32_t tag)
 {
-    const struct fc_tree_link *to = &spread->links[link];
+    const struct fc_tree_link *peer = &spread->links[link];
     if (spread->open_count <= 2 * USUAL_LINKS &&
         (fc_tree_wide_of(tag) != 0 ||
          (extra_nodes(spread) != 0 &&
           spread->host.random(spread->host.ctx, FC_TREE_SHORTCUT_ODDS) == 0)))
         return true;
     /* While the tree moves, the way to its source may still lead over the old links. */
-    if (to->leaving || (lender && link == lender->before))
+    if (peer->leaving || (lender && link == lender->before))
         return true;
-    return to->bypass_until_us > spread->now_us ||
-           (lender ? fc_group_is_eager(lender, link) : to->rest || link == spread->root);
+    return peer->bypass_until_us > spread->now_us ||
+           (lender ? fc_group_is_eager(lender, link) : peer->rest || link == spread->root);
 }

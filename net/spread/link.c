@@ -1,5 +1,9 @@
+/* Plumtree's table of links, their latencies, and sending over them. A link is an index into the
+ * table, or FC_GROUP_NONE. The first FC_TREE_FEW_LINKS are searched linearly, and a hub's further
+ * ones through a hash table. */
 #include "net/spread/internal.h"
 
+/* Fibonacci hashing of the key's first eight bytes. */
 static uint32_t hash_of(const struct fc_key *key)
 {
     uint64_t bits = fc_get_be64(key->b);
@@ -22,7 +26,7 @@ uint16_t fc_tree_link_of(const struct fc_spread *spread, const struct fc_key *ke
     return FC_GROUP_NONE;
 }
 
-static bool grow(struct fc_spread *spread)
+static bool grow_table(struct fc_spread *spread)
 {
     uint32_t cap = spread->link_cap ? 2 * spread->link_cap : 8;
     if (cap > FC_GROUPS_LINKS_MAX) {
@@ -45,7 +49,7 @@ uint16_t fc_tree_add_link(struct fc_spread *spread, const struct fc_key *key)
     uint16_t link = 0;
     while (fc_tree_is_open(spread, link))
         link++;
-    if (link == spread->link_cap && !grow(spread))
+    if (link == spread->link_cap && !grow_table(spread))
         return FC_GROUP_NONE;
     if (link >= FC_TREE_FEW_LINKS) {
         if (!spread->by_key)
@@ -68,6 +72,8 @@ void fc_tree_remove_link(struct fc_spread *spread, uint16_t link)
     spread->open_count--;
 }
 
+/* Makes a new group push over all links, or over those that asked for all unknown groups
+ * (`rest`). */
 void fc_tree_start_group(const struct fc_spread *spread, struct fc_group *group, bool all)
 {
     for (uint32_t i = 0; i < spread->link_cap; i++)
@@ -75,17 +81,19 @@ void fc_tree_start_group(const struct fc_spread *spread, struct fc_group *group,
             fc_group_set_eager(group, i);
 }
 
-/* Looked up once per event: one message can cover thousands of groups. */
+/* Returns the link's round-trip time, or 0 if it is not measured. It is looked up once per event,
+ * because one message can cover thousands of groups. */
 uint64_t fc_tree_round_us(struct fc_spread *spread, uint16_t link)
 {
-    struct fc_tree_link *of = &spread->links[link];
-    if (of->round_at_us != spread->now_us) {
-        of->round_us = spread->host.round_trip_us(spread->host.ctx, &of->key);
-        of->round_at_us = spread->now_us;
+    struct fc_tree_link *peer = &spread->links[link];
+    if (peer->round_at_us != spread->now_us) {
+        peer->round_us = spread->host.round_trip_us(spread->host.ctx, &peer->key);
+        peer->round_at_us = spread->now_us;
     }
-    return of->round_us;
+    return peer->round_us;
 }
 
+/* Returns the mean one-way latency of the measured links, which is cached for a second. */
 uint64_t fc_tree_hop_us(struct fc_spread *spread)
 {
     uint64_t sum_us = 0, count = 0;
@@ -101,13 +109,14 @@ uint64_t fc_tree_hop_us(struct fc_spread *spread)
     return spread->hop_us;
 }
 
-/* An unmeasured link is assumed to have the average latency of the others. */
+/* Returns the link's one-way latency in units of FC_SPREAD_FAR_US. An unmeasured link is assumed to
+ * have the average of the others. */
 uint32_t fc_tree_way(struct fc_spread *spread, uint16_t link)
 {
     uint64_t round_us = fc_tree_round_us(spread, link);
-    uint64_t way_us = round_us ? round_us / 2 : fc_tree_hop_us(spread);
-    uint64_t way = way_us / FC_SPREAD_FAR_US + 1; /* never 0: each hop is farther */
-    return way < FC_SPREAD_FAR_UNKNOWN ? (uint32_t)way : FC_SPREAD_FAR_UNKNOWN;
+    uint64_t one_way_us = round_us ? round_us / 2 : fc_tree_hop_us(spread);
+    uint64_t distance = one_way_us / FC_SPREAD_FAR_US + 1; /* never 0: each hop is farther */
+    return distance < FC_SPREAD_FAR_UNKNOWN ? (uint32_t)distance : FC_SPREAD_FAR_UNKNOWN;
 }
 
 void fc_tree_send(struct fc_spread *spread, uint16_t link, const struct fc_spread_message *message)

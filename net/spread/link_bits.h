@@ -18,12 +18,12 @@ static inline uint32_t fc_link_bit(uint32_t link)
     return 1u << link % FC_LINK_WORD_BITS;
 }
 
-/* Copies `count` rows into a new table of `room` longer rows, padded with zeros, and frees the old
- * table. NULL: out of memory, and the old table is unchanged. */
-static inline void *fc_link_rows_widen(void *rows, size_t count, size_t room, size_t old_bytes,
+/* Copies `count` rows into a new table of `cap` longer rows, padded with zeros, and frees the old
+ * table. Returns NULL, and leaves the old table unchanged, if out of memory. */
+static inline void *fc_link_rows_widen(void *rows, size_t count, size_t cap, size_t old_bytes,
                                        size_t new_bytes)
 {
-    uint8_t *wider = calloc(room ? room : 1, new_bytes);
+    uint8_t *wider = calloc(cap ? cap : 1, new_bytes);
     if (!wider)
         return NULL;
     for (size_t i = 0; i < count; i++)

@@ -15,13 +15,13 @@ enum {
     RETRY_MIN_MS = 1000 /* after a name was not found */
 };
 
-enum stage { RESTS, WAITS, UNDER_WAY };
+enum stage { IDLE, QUEUED, RESOLVING };
 
 struct name {
     char host[FC_HOST_BYTES_MAX + 1];
     struct fc_addresses known;
     enum stage stage;
-    bool unanswered; /* when it was last looked up, and no other was answered since */
+    bool unanswered; /* its last lookup got no answer, nor has any other since */
     uint64_t asked_ms, fresh_until_ms, used_ms;
 };
 struct fc_names {
@@ -45,8 +45,9 @@ enum fc_err fc_names_create(const struct fc_lookup *lookup, int wake_fd, struct 
     return FC_OK;
 }
 
-/* Called by the last user: the owner, or a thread that outlives it. */
-static void leave(struct fc_names *names)
+/* Releases the lock. The last user, which is the owner or a thread that outlives it, frees the
+ * resolver. */
+static void unlock_and_free_if_unused(struct fc_names *names)
 {
     bool last = names->wake_fd < 0 && names->threads == 0;
     pthread_mutex_unlock(&names->lock);
@@ -64,16 +65,14 @@ void fc_names_destroy(struct fc_names *names)
         return;
     pthread_mutex_lock(&names->lock);
     names->wake_fd = -1;
-    leave(names);
+    unlock_and_free_if_unused(names);
 }
-
-/* -- look-ups ---------------------------------------------------------------------------------- */
 
 /* Alternates the address families, starting with the preferred one. */
 static void interleave(const struct fc_address *found, size_t count, struct fc_addresses *out)
 {
     bool ipv6 = found[0].ipv6;
-    size_t next[2] = {0, 0};
+    size_t next[2] = {0, 0}; /* the positions in `found` for IPv4 and IPv6 */
     out->count = 0;
     while (out->count < FC_ADDRESSES_MAX && (next[0] < count || next[1] < count)) {
         size_t *at = &next[ipv6];
@@ -90,7 +89,7 @@ static struct name *next_waiting(struct fc_names *names)
     struct name *oldest = NULL;
     for (uint32_t i = 0; names->wake_fd >= 0 && i < names->count; i++) {
         struct name *name = names->list[i];
-        if (name->stage == WAITS && (!oldest || name->asked_ms < oldest->asked_ms))
+        if (name->stage == QUEUED && (!oldest || name->asked_ms < oldest->asked_ms))
             oldest = name;
     }
     return oldest;
@@ -99,12 +98,12 @@ static struct name *next_waiting(struct fc_names *names)
 /* A failure is cached for as long as the lookup took. So a name that never resolves occupies a
  * thread at most half of the time, and one that failed because the network was not up yet is
  * retried soon. */
-static void settle(struct fc_names *names, struct name *name, const struct fc_address *found,
-                   size_t count)
+static void store_result(struct fc_names *names, struct name *name, const struct fc_address *found,
+                         size_t count)
 {
-    uint64_t stands_ms = names->now_ms - name->asked_ms;
-    if (stands_ms < RETRY_MIN_MS)
-        stands_ms = RETRY_MIN_MS;
+    uint64_t ttl_ms = names->now_ms - name->asked_ms;
+    if (ttl_ms < RETRY_MIN_MS)
+        ttl_ms = RETRY_MIN_MS;
     name->unanswered = count == FC_LOOKUP_UNANSWERED;
     if (!name->unanswered) {
         names->answered_ms = names->now_ms;
@@ -113,80 +112,79 @@ static void settle(struct fc_names *names, struct name *name, const struct fc_ad
     }
     if (count > 0 && !name->unanswered) {
         interleave(found, count, &name->known);
-        stands_ms = FC_NAMES_FRESH_MS;
+        ttl_ms = FC_NAMES_FRESH_MS;
     }
-    name->stage = RESTS;
-    name->fresh_until_ms = names->now_ms + stands_ms;
+    name->stage = IDLE;
+    name->fresh_until_ms = names->now_ms + ttl_ms;
 }
 
-static void *look_up(void *arg)
+static void *resolver_main(void *arg)
 {
     struct fc_names *names = arg;
     struct fc_address found[FOUND_MAX];
     struct name *name;
     pthread_mutex_lock(&names->lock);
     while ((name = next_waiting(names)) != NULL) {
-        name->stage = UNDER_WAY; /* the entry does not move, and its host does not change */
+        name->stage = RESOLVING; /* the entry does not move, and its host does not change */
         pthread_mutex_unlock(&names->lock);
         size_t count = names->lookup.find(names->lookup.ctx, name->host, found, FOUND_MAX);
         pthread_mutex_lock(&names->lock);
-        settle(names, name, found, count);
+        store_result(names, name, found, count);
         if (names->wake_fd >= 0)
             (void)eventfd_write(names->wake_fd, 1); /* a full counter is readable too */
     }
     names->threads--;
-    leave(names);
+    unlock_and_free_if_unused(names);
     return NULL;
 }
 
 static void add_thread(struct fc_names *names)
 {
     if (names->threads < FC_LOOKUPS_MAX)
-        names->threads += fc_thread_start(NULL, "resolver", FC_THREAD_BLOCKING, look_up, names);
+        names->threads +=
+            fc_thread_start(NULL, "resolver", FC_THREAD_BLOCKING, resolver_main, names);
 }
 
-static void ask(struct fc_names *names, struct name *name)
+static void queue_lookup(struct fc_names *names, struct name *name)
 {
-    name->stage = WAITS;
+    name->stage = QUEUED;
     name->asked_ms = names->now_ms;
     add_thread(names);
 }
 
-/* -- what is known ----------------------------------------------------------------------------- */
-
-/* A slot for a new name, evicting the least recently used if needed. NULL: none. */
-static struct name **make_room(struct fc_names *names)
+/* Returns a free slot, or else that of the least recently used idle name, or NULL. */
+static struct name **find_slot(struct fc_names *names)
 {
     struct name **oldest = NULL;
     if (names->count < FC_NAMES_KEPT)
         return &names->list[names->count];
     for (uint32_t i = 0; i < names->count; i++) {
-        struct name **place = &names->list[i];
-        if ((*place)->stage == RESTS && (!oldest || (*place)->used_ms < (*oldest)->used_ms))
-            oldest = place;
+        struct name **slot = &names->list[i];
+        if ((*slot)->stage == IDLE && (!oldest || (*slot)->used_ms < (*oldest)->used_ms))
+            oldest = slot;
     }
     return oldest;
 }
 
-static struct name *name_of(struct fc_names *names, const char *host)
+static struct name *find_or_add_name(struct fc_names *names, const char *host)
 {
     for (uint32_t i = 0; i < names->count; i++)
         if (strcasecmp(names->list[i]->host, host) == 0)
             return names->list[i];
-    struct name **place = make_room(names);
-    struct name *name = place ? calloc(1, sizeof *name) : NULL;
+    struct name **slot = find_slot(names);
+    struct name *name = slot ? calloc(1, sizeof *name) : NULL;
     if (!name)
         return NULL;
     strncpy(name->host, host, FC_HOST_BYTES_MAX);
-    if (place == &names->list[names->count])
+    if (slot == &names->list[names->count])
         names->count++;
     else
-        free(*place);
-    *place = name;
+        free(*slot);
+    *slot = name;
     return name;
 }
 
-static bool is_number(const char *host, struct fc_addresses *out)
+static bool parse_numeric_host(const char *host, struct fc_addresses *out)
 {
     uint8_t bytes[16];
     bool ipv6 = strchr(host, ':') != NULL;
@@ -202,21 +200,21 @@ enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_
 {
     enum fc_err err = FC_E_MISSING;
     addresses->count = 0;
-    if (is_number(host, addresses))
+    if (parse_numeric_host(host, addresses))
         return FC_OK;
     if (strchr(host, ':') || strlen(host) > FC_HOST_BYTES_MAX)
         return FC_E_MISSING;
     pthread_mutex_lock(&names->lock);
     names->now_ms = now_ms;
-    struct name *name = name_of(names, host);
+    struct name *name = find_or_add_name(names, host);
     if (name) {
         name->used_ms = now_ms;
-        if (name->stage == RESTS && now_ms >= name->fresh_until_ms)
-            ask(names, name);
-        else if (name->stage == WAITS && names->threads == 0)
+        if (name->stage == IDLE && now_ms >= name->fresh_until_ms)
+            queue_lookup(names, name);
+        else if (name->stage == QUEUED && names->threads == 0)
             add_thread(names);
         *addresses = name->known;
-        if (name->stage != RESTS)
+        if (name->stage != IDLE)
             err = FC_E_AGAIN;
         else if (name->known.count > 0)
             err = FC_OK;
@@ -225,11 +223,12 @@ enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_
     return err;
 }
 
-/* It stays unanswered during the retry. */
+/* Whether a name is in use, and its last lookup got no answer or its current one is overdue. It
+ * stays unanswered during a retry. */
 static bool is_unanswered(const struct fc_names *names, const struct name *name)
 {
     return names->now_ms < name->used_ms + FC_NAMES_WANTED_MS &&
-           (name->unanswered || (name->stage != RESTS && name->asked_ms >= names->answered_ms &&
+           (name->unanswered || (name->stage != IDLE && name->asked_ms >= names->answered_ms &&
                                  names->now_ms >= name->asked_ms + FC_NAMES_PATIENCE_MS));
 }
 
@@ -250,13 +249,13 @@ uint32_t fc_names_unanswered(struct fc_names *names, char host[FC_HOST_BYTES_MAX
 
 /* Once peers have dialled us, nothing may look these names up again, and we would never learn that
  * DNS has recovered. */
-static void ask_again(struct fc_names *names)
+static void retry_unanswered(struct fc_names *names)
 {
     for (uint32_t i = 0; i < names->count; i++) {
         struct name *name = names->list[i];
-        if (name->stage == RESTS && name->unanswered && is_unanswered(names, name) &&
+        if (name->stage == IDLE && name->unanswered && is_unanswered(names, name) &&
             names->now_ms >= name->fresh_until_ms) {
-            ask(names, name);
+            queue_lookup(names, name);
             return;
         }
     }
@@ -266,13 +265,11 @@ void fc_names_tick(struct fc_names *names, uint64_t now_ms)
 {
     pthread_mutex_lock(&names->lock);
     names->now_ms = now_ms;
-    ask_again(names);
+    retry_unanswered(names);
     pthread_mutex_unlock(&names->lock);
 }
 
-/* -- lookup ------------------------------------------------------------------------------------ */
-
-/* False: neither IPv4 nor IPv6. */
+/* Returns false if the address is neither IPv4 nor IPv6. */
 static bool read_address(const struct sockaddr *from, struct fc_address *out)
 {
     const void *bytes = NULL;
@@ -284,22 +281,23 @@ static bool read_address(const struct sockaddr *from, struct fc_address *out)
     return bytes && inet_ntop(from->sa_family, bytes, out->text, sizeof out->text);
 }
 
-static size_t find(void *ctx, const char *host, struct fc_address *list, size_t max)
+static size_t lookup_with_getaddrinfo(void *ctx, const char *host, struct fc_address *list,
+                                      size_t max)
 {
     const struct addrinfo hints = {.ai_socktype = SOCK_STREAM};
     struct addrinfo *found = NULL;
     size_t count = 0;
     (void)ctx;
-    int fault = getaddrinfo(host, NULL, &hints, &found);
-    if (fault != 0)
-        return fault == EAI_AGAIN ? FC_LOOKUP_UNANSWERED : 0;
-    for (const struct addrinfo *one = found; one && count < max; one = one->ai_next)
-        count += read_address(one->ai_addr, &list[count]);
+    int status = getaddrinfo(host, NULL, &hints, &found);
+    if (status != 0)
+        return status == EAI_AGAIN ? FC_LOOKUP_UNANSWERED : 0;
+    for (const struct addrinfo *entry = found; entry && count < max; entry = entry->ai_next)
+        count += read_address(entry->ai_addr, &list[count]);
     freeaddrinfo(found);
     return count;
 }
 
-const struct fc_lookup fc_lookup_system = {.find = find};
+const struct fc_lookup fc_lookup_system = {.find = lookup_with_getaddrinfo};
 
 static bool is_link_local(const struct sockaddr *address)
 {
@@ -313,9 +311,10 @@ size_t fc_lookup_interface(const char *name, struct fc_address *list, size_t max
     size_t count = 0;
     if (getifaddrs(&all) != 0)
         return 0;
-    for (const struct ifaddrs *one = all; one && count < max; one = one->ifa_next)
-        if (one->ifa_addr && strcmp(one->ifa_name, name) == 0 && !is_link_local(one->ifa_addr))
-            count += read_address(one->ifa_addr, &list[count]);
+    for (const struct ifaddrs *entry = all; entry && count < max; entry = entry->ifa_next)
+        if (entry->ifa_addr && strcmp(entry->ifa_name, name) == 0 &&
+            !is_link_local(entry->ifa_addr))
+            count += read_address(entry->ifa_addr, &list[count]);
     freeifaddrs(all);
     return count;
 }

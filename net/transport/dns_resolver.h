@@ -10,8 +10,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Blocking host name lookup, through the system resolver or a test's replacement. */
-
 #define FC_LOOKUP_UNANSWERED SIZE_MAX
 
 struct fc_address {
@@ -36,7 +34,7 @@ enum {
     FC_NAMES_KEPT = 1024,
     FC_NAMES_FRESH_MS = 60 * 1000,
     FC_NAMES_PATIENCE_MS = 4 * 1000,    /* a slower answer counts as none */
-    FC_NAMES_WANTED_MS = 3 * 60 * 1000, /* a name counts for this long after its last use */
+    FC_NAMES_WANTED_MS = 3 * 60 * 1000, /* a name is in use for this long after a request */
 };
 
 struct fc_addresses { /* in the order in which to try them: RFC 8305, section 4 */
@@ -45,15 +43,17 @@ struct fc_addresses { /* in the order in which to try them: RFC 8305, section 4 
 };
 
 struct fc_names;
-/* `wake_fd`, an eventfd, is written when a look-up has ended; borrowed. FC_E_NOMEM. */
+/* Creates a resolver. `wake_fd` is a borrowed eventfd that is written when a lookup ends. Can fail
+ * with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_names_create(const struct fc_lookup *lookup, int wake_fd,
                                         struct fc_names **names);
 /* Does not block: lookups in progress end on their own. NULL is fine. */
 void fc_names_destroy(struct fc_names *names);
 
-/* FC_OK; FC_E_AGAIN: a lookup is in progress, and `addresses` has any earlier result; FC_E_MISSING:
- * the name has no address, or too many lookups are in progress. Numeric addresses are returned
- * directly. `now_ms` is from any monotonic clock. */
+/* Gets a host's addresses without blocking. Returns FC_E_AGAIN while a lookup is in progress, with
+ * any earlier result in `addresses`, and FC_E_MISSING if the name has no address or too many
+ * lookups are in progress. Numeric addresses are returned directly. `now_ms` is from any monotonic
+ * clock. */
 FC_MUST_USE enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_ms,
                                      struct fc_addresses *addresses);
 /* Call periodically while lookups may be in progress. */

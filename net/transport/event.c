@@ -1,3 +1,5 @@
+/* What the transport hands to its caller: the queue of link events, and received messages, whose
+ * structs are recycled through a free list (`spare`). */
 #include <assert.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -13,13 +15,16 @@ static size_t wire_bytes(size_t len)
     return boxed + (boxed > 255 ? 9 : 2);
 }
 
-void fc_transport_push(struct fc_transport *t, enum fc_event_kind kind,
+/* Queues an event, unless the caller has closed the link. */
+void fc_transport_push(struct fc_transport *transport, enum fc_event_kind kind,
                        const struct fc_transport_link *link)
 {
     if (link->leaving)
         return;
-    assert(t->event_count < t->event_cap);
-    struct fc_event *event = &t->events[(t->event_first + t->event_count++) % t->event_cap];
+    assert(transport->event_count < transport->event_cap);
+    struct fc_event *event =
+        &transport
+             ->events[(transport->event_first + transport->event_count++) % transport->event_cap];
     *event = (struct fc_event){.kind = kind,
                                .link = link->id,
                                .key = link->key,
@@ -27,12 +32,13 @@ void fc_transport_push(struct fc_transport *t, enum fc_event_kind kind,
                                .refused = link->refused};
 }
 
-struct fc_transport_message *fc_transport_message_take(struct fc_transport *t)
+/* Allocates a message, or returns NULL. */
+struct fc_transport_message *fc_transport_message_take(struct fc_transport *transport)
 {
-    struct fc_transport_message *message = t->spare;
+    struct fc_transport_message *message = transport->spare;
     if (message) {
-        t->spare = message->next;
-        t->spare_count--;
+        transport->spare = message->next;
+        transport->spare_count--;
     } else {
         message = malloc(sizeof *message);
     }
@@ -41,52 +47,54 @@ struct fc_transport_message *fc_transport_message_take(struct fc_transport *t)
     return message;
 }
 
-void fc_transport_message_give(struct fc_transport *t, struct fc_transport_message *message)
+/* Returns a message to the free list. */
+void fc_transport_message_give(struct fc_transport *transport, struct fc_transport_message *message)
 {
     if (!message)
         return;
     fc_frame_close(&message->frame);
-    if (t->spare_count == SPARE_MAX) {
+    if (transport->spare_count == SPARE_MAX) {
         free(message);
         return;
     }
-    message->next = t->spare;
-    t->spare = message;
-    t->spare_count++;
+    message->next = transport->spare;
+    transport->spare = message;
+    transport->spare_count++;
 }
 
-void fc_transport_hand_out(struct fc_transport *t, const struct fc_transport_link *link,
+/* Turns a message into an event. Its bytes stay valid until fc_transport_release. */
+void fc_transport_hand_out(struct fc_transport *transport, const struct fc_transport_link *link,
                            struct fc_transport_message *message, struct fc_event *event)
 {
-    message->next = t->held;
-    t->held = message;
+    message->next = transport->held;
+    transport->held = message;
     struct fc_span bytes = fc_frame_bytes(&message->frame);
-    t->stats.bytes_in += bytes.len;
-    *event = (struct fc_event){.kind = FC_EVENT_MESSAGE,
-                               .link = link->id,
-                               .key = link->key,
-                               .inbound = link->inbound,
-                               .bytes = bytes,
-                               .clear = fc_intake_is_clear(t->intake, link->watched),
-                               .crowded =
-                                   fc_intake_took(t->intake, link->watched, wire_bytes(bytes.len))};
+    transport->stats.bytes_in += bytes.len;
+    *event = (struct fc_event){
+        .kind = FC_EVENT_MESSAGE,
+        .link = link->id,
+        .key = link->key,
+        .inbound = link->inbound,
+        .bytes = bytes,
+        .clear = fc_intake_is_clear(transport->intake, link->watched),
+        .crowded = fc_intake_took(transport->intake, link->watched, wire_bytes(bytes.len))};
 }
 
-void fc_transport_release(struct fc_transport *t)
+void fc_transport_release(struct fc_transport *transport)
 {
-    while (t->held) {
-        struct fc_transport_message *message = t->held;
-        t->held = message->next;
-        fc_transport_message_give(t, message);
+    while (transport->held) {
+        struct fc_transport_message *message = transport->held;
+        transport->held = message->next;
+        fc_transport_message_give(transport, message);
     }
 }
 
-bool fc_transport_tick(struct fc_transport *t)
+bool fc_transport_tick(struct fc_transport *transport)
 {
     uint64_t count = 0;
-    if (read(t->timer_fd, &count, sizeof count) != (ssize_t)sizeof count)
+    if (read(transport->timer_fd, &count, sizeof count) != (ssize_t)sizeof count)
         return false;
-    t->now_ms += count * FC_TRANSPORT_TICK_MS;
-    fc_names_tick(t->names, t->now_ms);
+    transport->now_ms += count * FC_TRANSPORT_TICK_MS;
+    fc_names_tick(transport->names, transport->now_ms);
     return true;
 }

@@ -14,32 +14,33 @@
 #include "store/util/thread.h"
 
 enum {
-    LOOK_MS = 100,
-    HANDSHAKE_LOOK_MS = 10,
+    CHECK_MS = 100,
+    HANDSHAKE_CHECK_MS = 10,
     /* A CURVE server sends 234 bytes, or 246 with a refusal, before it sends READY to a client
      * whose key it has admitted. */
     SENT_BEFORE_READY_BYTES = 256,
-    EVENTS_PER_LOOK = 2048,
+    EVENTS_PER_CHECK = 2048,
 };
 
-struct watched {
+struct connection {
     int fd; /* -1: free */
     struct fc_far_end far;
-    uint64_t taken, unread; /* from the kernel's counters, as of the last check */
+    /* bytes that the owner has read, and the backlog at the last check */
+    uint64_t consumed, unread;
     bool authenticated;
 };
 struct fc_intake {
     struct fc_intake_bounds bounds;
     struct fc_thread thread;
     pthread_mutex_t lock; /* guards the fields below */
-    struct watched *list;
+    struct connection *list;
     uint32_t count, cap;
     uint32_t open;
-    bool hurries;  /* some connection is in its handshake */
-    void *monitor; /* or NULL */
+    bool has_handshakes; /* some connection is in its handshake */
+    void *monitor;       /* or NULL */
     int owner_wake_fd;
-    struct fc_intake_event *events; /* read from the monitor, oldest first */
-    size_t event_count, event_cap, waiting, waiting_max;
+    struct fc_intake_event *events;                      /* read from the monitor, oldest first */
+    size_t event_count, event_cap, waiting, waiting_max; /* `waiting` counts the ACCEPTED events */
     int wake_fd; /* written to request another check, or to stop the thread */
     bool stopping;
 };
@@ -52,7 +53,7 @@ struct fc_far_end fc_far_end_of(int fd)
     return far;
 }
 
-static bool is_still(int fd, const struct fc_far_end *far)
+static bool is_same_connection(int fd, const struct fc_far_end *far)
 {
     struct fc_far_end now = fc_far_end_of(fd);
     return now.len != 0 && now.len == far->len && memcmp(&now.peer, &far->peer, now.len) == 0;
@@ -60,7 +61,7 @@ static bool is_still(int fd, const struct fc_far_end *far)
 
 void fc_far_end_shut(int fd, const struct fc_far_end *far)
 {
-    if (is_still(fd, far))
+    if (is_same_connection(fd, far))
         shutdown(fd, SHUT_RDWR);
 }
 
@@ -71,7 +72,8 @@ static void wake(int fd)
 
 /* -- connections and events; the lock is held -------------------------------------------------- */
 
-static uint32_t watch(struct fc_intake *intake, int fd)
+/* Returns the connection's number, which is its index plus 1, or 0 if out of memory. */
+static uint32_t add_connection(struct fc_intake *intake, int fd)
 {
     uint32_t at = 0;
     while (at < intake->count && intake->list[at].fd >= 0)
@@ -79,19 +81,19 @@ static uint32_t watch(struct fc_intake *intake, int fd)
     if (at == intake->count && !fc_list_room(intake->list, intake->count, intake->cap))
         return 0;
     intake->count += at == intake->count;
-    intake->list[at] = (struct watched){.fd = fd, .far = fc_far_end_of(fd)};
+    intake->list[at] = (struct connection){.fd = fd, .far = fc_far_end_of(fd)};
     intake->open++;
-    if (!intake->hurries)
+    if (!intake->has_handshakes)
         wake(intake->wake_fd);
-    intake->hurries = true;
+    intake->has_handshakes = true;
     return at + 1;
 }
 
-static void leave(struct fc_intake *intake, uint32_t number)
+static void remove_connection(struct fc_intake *intake, uint32_t number)
 {
     if (number == 0)
         return;
-    intake->list[number - 1] = (struct watched){.fd = -1};
+    intake->list[number - 1] = (struct connection){.fd = -1};
     intake->open--;
 }
 
@@ -99,8 +101,8 @@ static struct fc_intake_event read_event(struct fc_intake *intake)
 {
     uint32_t fd = 0;
     enum fc_monitor_event kind = fc_monitor_next(intake->monitor, &fd);
-    return (struct fc_intake_event){kind, (int)fd,
-                                    kind == FC_MONITOR_ACCEPTED ? watch(intake, (int)fd) : 0};
+    return (struct fc_intake_event){
+        kind, (int)fd, kind == FC_MONITOR_ACCEPTED ? add_connection(intake, (int)fd) : 0};
 }
 
 static struct fc_intake_event take_event(struct fc_intake *intake, size_t at)
@@ -114,11 +116,11 @@ static struct fc_intake_event take_event(struct fc_intake *intake, size_t at)
 
 /* The owner takes all events before it admits a key, so a connection that it has not heard of
  * has delivered nothing and can be forgotten. The list has room for the event. */
-static void keep_event(struct fc_intake *intake, struct fc_intake_event event)
+static void queue_event(struct fc_intake *intake, struct fc_intake_event event)
 {
     for (size_t i = intake->event_count; event.kind == FC_MONITOR_ENDED && i-- > 0;) {
         if (intake->events[i].fd == event.fd && intake->events[i].kind == FC_MONITOR_ACCEPTED) {
-            leave(intake, take_event(intake, i).number);
+            remove_connection(intake, take_event(intake, i).number);
             return;
         }
     }
@@ -128,16 +130,16 @@ static void keep_event(struct fc_intake *intake, struct fc_intake_event event)
         fc_far_end_shut(event.fd, &intake->list[event.number - 1].far);
 }
 
-static void keep_events(struct fc_intake *intake)
+static void drain_monitor(struct fc_intake *intake)
 {
     unsigned count = 0;
-    for (; intake->monitor && count < EVENTS_PER_LOOK; count++) {
+    for (; intake->monitor && count < EVENTS_PER_CHECK; count++) {
         if (!fc_list_room(intake->events, intake->event_count, intake->event_cap))
             break;
         struct fc_intake_event event = read_event(intake);
         if (event.kind == FC_MONITOR_NOTHING)
             break;
-        keep_event(intake, event);
+        queue_event(intake, event);
     }
     if (count > 0)
         wake(intake->owner_wake_fd);
@@ -145,73 +147,76 @@ static void keep_events(struct fc_intake *intake)
 
 /* -- the thread -------------------------------------------------------------------------------- */
 
-/* False: the kernel does not provide this counter. */
-static bool counts(int fd, struct tcp_info *info)
+/* Returns false if the kernel does not provide the counters. */
+static bool read_tcp_info(int fd, struct tcp_info *info)
 {
     socklen_t len = sizeof *info;
     return getsockopt(fd, IPPROTO_TCP, TCP_INFO, info, &len) == 0 &&
            len >= offsetof(struct tcp_info, tcpi_notsent_bytes) + sizeof info->tcpi_notsent_bytes;
 }
 
-static uint64_t received(int fd)
+static uint64_t bytes_received(int fd)
 {
     struct tcp_info info;
-    return counts(fd, &info) ? info.tcpi_bytes_received : 0;
+    return read_tcp_info(fd, &info) ? info.tcpi_bytes_received : 0;
 }
 
-static void look_at_handshakes(struct fc_intake *intake)
+static void check_handshakes(struct fc_intake *intake)
 {
-    intake->hurries = false;
+    intake->has_handshakes = false;
     for (uint32_t i = 0; i < intake->count && intake->bounds.handshake > 0; i++) {
-        struct watched *one = &intake->list[i];
+        struct connection *conn = &intake->list[i];
         struct tcp_info info;
-        if (one->fd < 0 || one->authenticated || !counts(one->fd, &info))
+        if (conn->fd < 0 || conn->authenticated || !read_tcp_info(conn->fd, &info))
             continue;
-        one->authenticated = info.tcpi_bytes_acked > SENT_BEFORE_READY_BYTES;
-        if (!one->authenticated && info.tcpi_bytes_received > intake->bounds.handshake)
-            fc_far_end_shut(one->fd, &one->far);
-        intake->hurries = intake->hurries || !one->authenticated;
+        conn->authenticated = info.tcpi_bytes_acked > SENT_BEFORE_READY_BYTES;
+        if (!conn->authenticated && info.tcpi_bytes_received > intake->bounds.handshake)
+            fc_far_end_shut(conn->fd, &conn->far);
+        intake->has_handshakes = intake->has_handshakes || !conn->authenticated;
     }
 }
 
-static void look(struct fc_intake *intake)
+/* Closes each connection that is over its limit, and the largest if the total is. */
+static void check_backlogs(struct fc_intake *intake)
 {
-    struct watched *most = NULL;
-    uint64_t all = 0;
+    struct connection *largest = NULL;
+    uint64_t total = 0;
     for (uint32_t i = 0; i < intake->count; i++) {
-        struct watched *one = &intake->list[i];
-        uint64_t came = one->fd >= 0 ? received(one->fd) : 0;
-        one->unread = came > one->taken && is_still(one->fd, &one->far) ? came - one->taken : 0;
-        if (one->unread > intake->bounds.link)
-            fc_far_end_shut(one->fd, &one->far);
-        if (!most || one->unread > most->unread)
-            most = one;
-        all += one->unread;
+        struct connection *conn = &intake->list[i];
+        uint64_t arrived = conn->fd >= 0 ? bytes_received(conn->fd) : 0;
+        conn->unread = arrived > conn->consumed && is_same_connection(conn->fd, &conn->far)
+                           ? arrived - conn->consumed
+                           : 0;
+        if (conn->unread > intake->bounds.link)
+            fc_far_end_shut(conn->fd, &conn->far);
+        if (!largest || conn->unread > largest->unread)
+            largest = conn;
+        total += conn->unread;
     }
-    if (most && all > intake->bounds.all)
-        fc_far_end_shut(most->fd, &most->far);
+    if (largest && total > intake->bounds.all)
+        fc_far_end_shut(largest->fd, &largest->far);
 }
 
 static void *watch_main(void *arg)
 {
     struct fc_intake *intake = arg;
-    int wait_ms = -1, since_look_ms = 0;
+    int wait_ms = -1, since_check_ms = 0;
     bool stopping = false;
     while (!stopping) {
         struct pollfd polled = {.fd = intake->wake_fd, .events = POLLIN};
         uint64_t count;
         if (poll(&polled, 1, wait_ms) > 0 && read(intake->wake_fd, &count, sizeof count) < 0)
             continue;
-        since_look_ms += wait_ms < 0 ? LOOK_MS : wait_ms;
+        since_check_ms += wait_ms < 0 ? CHECK_MS : wait_ms;
         pthread_mutex_lock(&intake->lock);
-        keep_events(intake);
-        look_at_handshakes(intake);
-        if (since_look_ms >= LOOK_MS) {
-            look(intake);
-            since_look_ms = 0;
+        drain_monitor(intake);
+        check_handshakes(intake);
+        if (since_check_ms >= CHECK_MS) {
+            check_backlogs(intake);
+            since_check_ms = 0;
         }
-        wait_ms = intake->open > 0 || intake->monitor ? LOOK_MS : -1;
-        wait_ms = intake->hurries ? HANDSHAKE_LOOK_MS : wait_ms;
+        wait_ms = intake->open > 0 || intake->monitor ? CHECK_MS : -1;
+        wait_ms = intake->has_handshakes ? HANDSHAKE_CHECK_MS : wait_ms;
         stopping = intake->stopping;
         pthread_mutex_unlock(&intake->lock);
     }
@@ -222,21 +227,21 @@ static void *watch_main(void *arg)
 
 enum fc_err fc_intake_create(const struct fc_intake_bounds *bounds, struct fc_intake **intake)
 {
-    struct fc_intake *made = calloc(1, sizeof *made);
-    if (!made)
+    struct fc_intake *created = calloc(1, sizeof *created);
+    if (!created)
         return FC_E_NOMEM;
-    made->bounds = *bounds;
-    made->wake_fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-    pthread_mutex_init(&made->lock, NULL);
-    if (made->wake_fd >= 0 &&
-        fc_thread_start(&made->thread, "intake-monitor", FC_THREAD_MONITOR, watch_main, made)) {
-        *intake = made;
+    created->bounds = *bounds;
+    created->wake_fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
+    pthread_mutex_init(&created->lock, NULL);
+    if (created->wake_fd >= 0 && fc_thread_start(&created->thread, "intake-monitor",
+                                                 FC_THREAD_MONITOR, watch_main, created)) {
+        *intake = created;
         return FC_OK;
     }
-    if (made->wake_fd >= 0)
-        close(made->wake_fd);
-    pthread_mutex_destroy(&made->lock);
-    free(made);
+    if (created->wake_fd >= 0)
+        close(created->wake_fd);
+    pthread_mutex_destroy(&created->lock);
+    free(created);
     return FC_E_IO;
 }
 
@@ -286,7 +291,7 @@ bool fc_intake_has_events(struct fc_intake *intake)
 uint32_t fc_intake_watch(struct fc_intake *intake, int fd)
 {
     pthread_mutex_lock(&intake->lock);
-    uint32_t number = watch(intake, fd);
+    uint32_t number = add_connection(intake, fd);
     pthread_mutex_unlock(&intake->lock);
     return number;
 }
@@ -296,7 +301,7 @@ void fc_intake_leave(struct fc_intake *intake, uint32_t number)
     if (number == 0)
         return;
     pthread_mutex_lock(&intake->lock);
-    leave(intake, number);
+    remove_connection(intake, number);
     pthread_mutex_unlock(&intake->lock);
 }
 
@@ -305,10 +310,10 @@ bool fc_intake_took(struct fc_intake *intake, uint32_t number, size_t bytes)
     if (number == 0)
         return false;
     pthread_mutex_lock(&intake->lock);
-    struct watched *one = &intake->list[number - 1];
-    one->taken += bytes;
-    one->unread -= bytes < one->unread ? bytes : one->unread;
-    bool crowded = one->unread > intake->bounds.crowded;
+    struct connection *conn = &intake->list[number - 1];
+    conn->consumed += bytes;
+    conn->unread -= bytes < conn->unread ? bytes : conn->unread;
+    bool crowded = conn->unread > intake->bounds.crowded;
     pthread_mutex_unlock(&intake->lock);
     return crowded;
 }
@@ -319,9 +324,9 @@ bool fc_intake_is_clear(struct fc_intake *intake, uint32_t number)
     if (number == 0)
         return false;
     pthread_mutex_lock(&intake->lock);
-    const struct watched *one = &intake->list[number - 1];
-    bool clear = one->fd >= 0 && is_still(one->fd, &one->far) && counts(one->fd, &info) &&
-                 info.tcpi_notsent_bytes == 0;
+    const struct connection *conn = &intake->list[number - 1];
+    bool clear = conn->fd >= 0 && is_same_connection(conn->fd, &conn->far) &&
+                 read_tcp_info(conn->fd, &info) && info.tcpi_notsent_bytes == 0;
     pthread_mutex_unlock(&intake->lock);
     return clear;
 }

@@ -12,7 +12,8 @@
 
 #include "net/transport/socket.h"
 
-/* A connection. ZeroMQ closes descriptors itself, so this one may have been reused. */
+/* A connection's remote address. ZeroMQ closes descriptors itself, so this is used to detect that
+ * one has been reused. */
 struct fc_far_end {
     struct sockaddr_storage peer; /* zeroed beyond its length */
     socklen_t len;                /* 0: closed */
@@ -21,15 +22,18 @@ struct fc_far_end fc_far_end_of(int fd);
 /* Shuts the socket down if the descriptor still refers to it. */
 void fc_far_end_shut(int fd, const struct fc_far_end *far);
 
+/* Limits on unread bytes. */
 struct fc_intake_bounds {
-    uint64_t crowded; /* above this, fc_intake_took returns true */
-    uint64_t link, all;
+    uint64_t crowded;   /* above this, fc_intake_took returns true */
+    uint64_t link, all; /* per connection, and in total */
     uint64_t handshake; /* of a connection that has not authenticated; 0: as for a link */
 };
+/* The monitor and its thread. */
 struct fc_intake;
+/* Starts the thread. Can fail with FC_E_NOMEM or FC_E_IO. */
 FC_MUST_USE enum fc_err fc_intake_create(const struct fc_intake_bounds *bounds,
-                                         struct fc_intake **intake); /* FC_E_NOMEM, FC_E_IO */
-void fc_intake_destroy(struct fc_intake *intake);                    /* NULL is fine */
+                                         struct fc_intake **intake);
+void fc_intake_destroy(struct fc_intake *intake); /* NULL is fine */
 
 /* Takes over reading the monitor of a ROUTER, until it is called with NULL. Events that the thread
  * reads are announced on `wake_fd`. At most `waiting_max` connections wait for fc_intake_next. */
@@ -43,11 +47,12 @@ struct fc_intake_event {
 struct fc_intake_event fc_intake_next(struct fc_intake *intake);
 bool fc_intake_has_events(struct fc_intake *intake);
 
-/* Starts monitoring an open connection and returns its number. 0: out of memory; the functions
+/* Starts monitoring an open connection and returns its number, or 0 if out of memory. The functions
  * below ignore 0. */
 uint32_t fc_intake_watch(struct fc_intake *intake, int fd);
+/* Stops monitoring a connection. */
 void fc_intake_leave(struct fc_intake *intake, uint32_t number);
-/* Records that a message of this size was read. True: many more are waiting. */
+/* Records that a message of this size was read. Returns whether the backlog is above `crowded`. */
 bool fc_intake_took(struct fc_intake *intake, uint32_t number, size_t bytes);
 /* Whether the send queue is empty: the link has spare capacity. */
 bool fc_intake_is_clear(struct fc_intake *intake, uint32_t number);
