@@ -101,9 +101,8 @@ static struct fc_agenda_entry agenda_entry_of(const struct fc_core *core,
         deadline_us = fc_earlier(deadline_us, sync->overdue_us);
     if (sync->state != FC_SYNC_IDLE)
         deadline_us = fc_earlier(deadline_us, sync->deadline_us);
-    return (struct fc_agenda_entry){.deadline_us = deadline_us,
-                                    .busy =
-                                        sync->state != FC_SYNC_IDLE || sync->needed || sync->audit};
+    const bool busy = sync->state != FC_SYNC_IDLE || sync->needed || sync->audit;
+    return (struct fc_agenda_entry){.deadline_us = deadline_us, .busy = busy};
 }
 
 uint64_t fc_sessions_schedule(struct fc_core *core)

@@ -32,8 +32,8 @@ void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint16_
 /* Too many announcements to queue: leave all of them to anti-entropy (net/exchange/sync.h). */
 static void abandon_queue(struct fc_spread *spread, uint16_t link)
 {
-    struct fc_recent *recent = NULL;
-    while ((recent = fc_recents_before(&spread->recents, recent)) != NULL)
+    for (struct fc_recent *recent = fc_recents_before(&spread->recents, NULL); recent;
+         recent = fc_recents_before(&spread->recents, recent))
         fc_recent_remove(recent, FC_RECENT_ANNOUNCE, link);
     spread->links[link].queued = 0;
     spread->links[link].flush_at_us = FC_TREE_NEVER;
@@ -42,7 +42,8 @@ static void abandon_queue(struct fc_spread *spread, uint16_t link)
 
 void fc_tree_forget_wanted(struct fc_spread *spread, struct fc_recent *recent)
 {
-    spread->wanted -= recent->is_wanted;
+    if (recent->is_wanted)
+        spread->wanted--;
     recent->is_wanted = false;
 }
 
@@ -105,8 +106,10 @@ static void flush(struct fc_spread *spread, uint16_t link)
     struct fc_tree_link *peer = &spread->links[link];
 
     peer->flush_at_us = FC_TREE_NEVER;
-    while (ok && peer->queued != 0 &&
-           (recent = fc_recents_before(&spread->recents, recent)) != NULL) {
+    while (ok && peer->queued != 0) {
+        recent = fc_recents_before(&spread->recents, recent);
+        if (!recent)
+            break;
         if (!fc_recent_has(recent, FC_RECENT_ANNOUNCE, link))
             continue;
         struct fc_spread_news news = announcement_of(recent);

@@ -94,14 +94,21 @@ bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_gr
                               uint16_t link, uint32_t tag)
 {
     const struct fc_tree_link *peer = &spread->links[link];
-    if (spread->open_count <= 2 * USUAL_LINKS &&
-        (fc_tree_wide_of(tag) != 0 ||
-         (extra_nodes(spread) != 0 &&
-          spread->host.random(spread->host.ctx, FC_TREE_SHORTCUT_ODDS) == 0)))
-        return true;
+    /* Unless the node has many links, it floods the first hops and adds random shortcuts. */
+    if (spread->open_count <= 2 * USUAL_LINKS) {
+        if (fc_tree_wide_of(tag) != 0)
+            return true;
+        if (extra_nodes(spread) != 0 &&
+            spread->host.random(spread->host.ctx, FC_TREE_SHORTCUT_ODDS) == 0)
+            return true;
+    }
     /* While the tree moves, the way to its source may still lead over the old links. */
     if (peer->leaving || (lender && link == lender->before))
         return true;
-    return peer->bypass_until_us > spread->now_us ||
-           (lender ? fc_group_is_eager(lender, link) : peer->rest || link == spread->root);
+    if (peer->bypass_until_us > spread->now_us) /* it has sent a graft recently */
+        return true;
+    if (lender)
+        return fc_group_is_eager(lender, link);
+    /* The lender is unknown here: use the links that were grafted for all unknown groups. */
+    return peer->rest || link == spread->root;
 }

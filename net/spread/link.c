@@ -102,7 +102,8 @@ uint64_t fc_tree_hop_us(struct fc_spread *spread)
     for (uint32_t i = 0; i < spread->link_cap; i++) {
         uint64_t round_us = spread->links[i].open ? fc_tree_round_us(spread, (uint16_t)i) : 0;
         sum_us += round_us / 2;
-        count += round_us != 0;
+        if (round_us != 0)
+            count++;
     }
     spread->hop_us = count ? sum_us / count + 1 : FC_TREE_HOP_US;
     spread->hop_at_us = spread->now_us + 1000000;

@@ -140,9 +140,9 @@ static void *resolver_main(void *arg)
 
 static void add_thread(struct fc_names *names)
 {
-    if (names->threads < FC_LOOKUPS_MAX)
-        names->threads +=
-            fc_thread_start(NULL, "resolver", FC_THREAD_BLOCKING, resolver_main, names);
+    if (names->threads < FC_LOOKUPS_MAX &&
+        fc_thread_start(NULL, "resolver", FC_THREAD_BLOCKING, resolver_main, names))
+        names->threads++;
 }
 
 static void queue_lookup(struct fc_names *names, struct name *name)
@@ -227,9 +227,10 @@ enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_
  * stays unanswered during a retry. */
 static bool is_unanswered(const struct fc_names *names, const struct name *name)
 {
-    return names->now_ms < name->used_ms + FC_NAMES_WANTED_MS &&
-           (name->unanswered || (name->stage != IDLE && name->asked_ms >= names->answered_ms &&
-                                 names->now_ms >= name->asked_ms + FC_NAMES_PATIENCE_MS));
+    const bool in_use = names->now_ms < name->used_ms + FC_NAMES_WANTED_MS;
+    const bool overdue = name->stage != IDLE && name->asked_ms >= names->answered_ms &&
+                         names->now_ms >= name->asked_ms + FC_NAMES_PATIENCE_MS;
+    return in_use && (name->unanswered || overdue);
 }
 
 uint32_t fc_names_unanswered(struct fc_names *names, char host[FC_HOST_BYTES_MAX + 1])
@@ -292,7 +293,8 @@ static size_t lookup_with_getaddrinfo(void *ctx, const char *host, struct fc_add
     if (status != 0)
         return status == EAI_AGAIN ? FC_LOOKUP_UNANSWERED : 0;
     for (const struct addrinfo *entry = found; entry && count < max; entry = entry->ai_next)
-        count += read_address(entry->ai_addr, &list[count]);
+        if (read_address(entry->ai_addr, &list[count]))
+            count++;
     freeaddrinfo(found);
     return count;
 }
@@ -311,10 +313,13 @@ size_t fc_lookup_interface(const char *name, struct fc_address *list, size_t max
     size_t count = 0;
     if (getifaddrs(&all) != 0)
         return 0;
-    for (const struct ifaddrs *entry = all; entry && count < max; entry = entry->ifa_next)
-        if (entry->ifa_addr && strcmp(entry->ifa_name, name) == 0 &&
-            !is_link_local(entry->ifa_addr))
-            count += read_address(entry->ifa_addr, &list[count]);
+    for (const struct ifaddrs *entry = all; entry && count < max; entry = entry->ifa_next) {
+        if (!entry->ifa_addr || strcmp(entry->ifa_name, name) != 0 ||
+            is_link_local(entry->ifa_addr))
+            continue;
+        if (read_address(entry->ifa_addr, &list[count]))
+            count++;
+    }
     freeifaddrs(all);
     return count;
 }

@@ -11,8 +11,9 @@ enum { SPARE_MAX = 64 };
 /* Bytes on the wire: the frame header (ZMTP 3), and the CurveZMQ box around flags and message. */
 static size_t wire_bytes(size_t len)
 {
-    size_t boxed = len + 33;
-    return boxed + (boxed > 255 ? 9 : 2);
+    enum { BOX_BYTES = 33, SHORT_HEADER_BYTES = 2, LONG_HEADER_BYTES = 9 };
+    size_t boxed = len + BOX_BYTES;
+    return boxed + (boxed > UINT8_MAX ? LONG_HEADER_BYTES : SHORT_HEADER_BYTES);
 }
 
 /* Queues an event, unless the caller has closed the link. */

@@ -80,7 +80,8 @@ static uint32_t add_connection(struct fc_intake *intake, int fd)
         at++;
     if (at == intake->count && !fc_list_room(intake->list, intake->count, intake->cap))
         return 0;
-    intake->count += at == intake->count;
+    if (at == intake->count)
+        intake->count++;
     intake->list[at] = (struct connection){.fd = fd, .far = fc_far_end_of(fd)};
     intake->open++;
     if (!intake->has_handshakes)
@@ -101,16 +102,20 @@ static struct fc_intake_event read_event(struct fc_intake *intake)
 {
     uint32_t fd = 0;
     enum fc_monitor_event kind = fc_monitor_next(intake->monitor, &fd);
-    return (struct fc_intake_event){
-        kind, (int)fd, kind == FC_MONITOR_ACCEPTED ? add_connection(intake, (int)fd) : 0};
+    struct fc_intake_event event = {.kind = kind, .fd = (int)fd};
+    if (kind == FC_MONITOR_ACCEPTED)
+        event.number = add_connection(intake, event.fd);
+    return event;
 }
 
 static struct fc_intake_event take_event(struct fc_intake *intake, size_t at)
 {
     struct fc_intake_event event = intake->events[at];
+    intake->event_count--;
     memmove(&intake->events[at], &intake->events[at + 1],
-            (--intake->event_count - at) * sizeof event);
-    intake->waiting -= event.kind == FC_MONITOR_ACCEPTED;
+            (intake->event_count - at) * sizeof event);
+    if (event.kind == FC_MONITOR_ACCEPTED)
+        intake->waiting--;
     return event;
 }
 
@@ -125,8 +130,10 @@ static void queue_event(struct fc_intake *intake, struct fc_intake_event event)
         }
     }
     intake->events[intake->event_count++] = event;
-    if (event.kind == FC_MONITOR_ACCEPTED && ++intake->waiting > intake->waiting_max &&
-        event.number > 0)
+    if (event.kind != FC_MONITOR_ACCEPTED)
+        return;
+    intake->waiting++;
+    if (intake->waiting > intake->waiting_max && event.number > 0)
         fc_far_end_shut(event.fd, &intake->list[event.number - 1].far);
 }
 
