@@ -4,7 +4,8 @@
 
 #define SECOND_US UINT64_C(1000000)
 #define MINUTE_US (60 * SECOND_US)
-/* Visits start by the clock, not as others end, so peers that stall delay nobody. */
+/* The first BURST visits start at once, and the rest `spacing_us` apart. They do not wait for
+ * others to end, so peers that stall delay nobody. */
 enum { BURST = 16 };
 static const uint64_t spacing_us = SECOND_US / 4;
 static const uint64_t dial_us = 12 * SECOND_US;
@@ -16,11 +17,11 @@ enum state { WAITING, DIALLING, SYNCING };
 struct fc_visit {
     struct fc_key key;
     enum state state;
-    bool open;    /* there is a link, whoever wanted it */
-    bool dialled; /* for this visit */
-    bool failing; /* the last visit failed */
-    uint64_t due_us, until_us;
-    uint64_t listed_us, failing_us; /* since when */
+    bool open;                      /* there is a link, whoever wanted it */
+    bool dialled;                   /* for this visit */
+    bool failing;                   /* the last visit failed */
+    uint64_t due_us, until_us;      /* the next action, and the timeout of the dial or sync */
+    uint64_t listed_us, failing_us; /* when it was listed, and when its failures began */
 };
 
 void fc_visits_init(struct fc_visits *visits, const struct fc_view_host *host,
@@ -42,7 +43,7 @@ void fc_visits_relist(struct fc_visits *visits)
     visits->due_us = 0;
 }
 
-static struct fc_visit *find(const struct fc_visits *visits, const struct fc_key *key)
+static struct fc_visit *find_visit(const struct fc_visits *visits, const struct fc_key *key)
 {
     for (uint32_t i = 0; i < visits->count; i++)
         if (fc_key_eq(&visits->list[i].key, key))
@@ -57,8 +58,9 @@ static void schedule(struct fc_visits *visits, struct fc_visit *visit, uint64_t 
         visits->due_us = at_us;
 }
 
-/* Within the bounds, then ± 25 %. */
-static uint64_t draw_wait_us(const struct fc_visits *visits, uint64_t us, const uint64_t bounds[2])
+/* Clamps `us` to the bounds, and adds a jitter of ± 25 %. */
+static uint64_t jittered_wait_us(const struct fc_visits *visits, uint64_t us,
+                                 const uint64_t bounds[2])
 {
     us = us < bounds[0] ? bounds[0] : us;
     us = us > bounds[1] ? bounds[1] : us;
@@ -74,19 +76,21 @@ static void hang_up(struct fc_visits *visits, struct fc_visit *visit)
 }
 
 /* A peer that was down for some time is tried again within about a quarter of that time. */
-static void end(struct fc_visits *visits, struct fc_visit *visit, bool synced, uint64_t now_us)
+static void end_visit(struct fc_visits *visits, struct fc_visit *visit, bool synced,
+                      uint64_t now_us)
 {
     if (!visit->failing)
         visit->failing_us = now_us;
     visit->failing = !synced;
     visit->state = WAITING;
-    uint64_t wait_us = synced ? draw_wait_us(visits, 2 * (now_us - visit->listed_us), revisit_us)
-                              : draw_wait_us(visits, (now_us - visit->failing_us) / 4, retry_us);
+    uint64_t wait_us = synced
+                           ? jittered_wait_us(visits, 2 * (now_us - visit->listed_us), revisit_us)
+                           : jittered_wait_us(visits, (now_us - visit->failing_us) / 4, retry_us);
     schedule(visits, visit, now_us + wait_us);
     hang_up(visits, visit);
 }
 
-static void stay(struct fc_visits *visits, struct fc_visit *visit, uint64_t now_us)
+static void begin_sync(struct fc_visits *visits, struct fc_visit *visit, uint64_t now_us)
 {
     visit->state = SYNCING;
     visit->until_us = now_us + stay_us[1];
@@ -97,7 +101,7 @@ static void run_due(struct fc_visits *visits, struct fc_visit *visit, uint64_t n
 {
     const struct fc_view_host *host = visits->host;
     if (visit->state == WAITING && visit->open) {
-        stay(visits, visit, now_us);
+        begin_sync(visits, visit, now_us);
     } else if (visit->state == WAITING) {
         visit->state = DIALLING;
         visit->dialled = true;
@@ -107,14 +111,14 @@ static void run_due(struct fc_visits *visits, struct fc_visit *visit, uint64_t n
         /* A link that was open before the peer was listed is not `open` here. */
         bool synced = host->has_synced ? host->has_synced(host->ctx, &visit->key) : visit->open;
         if (synced || now_us >= visit->until_us)
-            end(visits, visit, synced, now_us);
+            end_visit(visits, visit, synced, now_us);
         else
             visit->due_us = now_us + stay_us[0];
     }
 }
 
-/* Takes over the host's list, from a random place on, so that the first lines of a long list are no
- * hot spot. False: out of memory. */
+/* Copies the host's list, starting at a random position so that the first peers of a long list are
+ * no hot spot. Returns false if out of memory. */
 static bool relist(struct fc_visits *visits, uint64_t now_us)
 {
     const struct fc_view_host *host = visits->host;
@@ -124,21 +128,23 @@ static bool relist(struct fc_visits *visits, uint64_t now_us)
     struct fc_visit *list = calloc((size_t)count + 1, sizeof *list);
     if (!list)
         return false;
+
     visits->list = list;
     visits->count = 0;
     uint64_t first = count > BURST ? host->random(host->ctx, count) : 0;
     for (uint32_t i = 0; i < count; i++) {
         const struct fc_key *key = &host->bootstrap[(first + i) % count].key;
-        const struct fc_visit *kept = find(&old, key);
-        if (fc_key_eq(key, &host->self) || find(visits, key))
+        const struct fc_visit *kept = find_visit(&old, key);
+        if (fc_key_eq(key, &host->self) || find_visit(visits, key))
             continue;
         added += !kept;
         uint64_t due_us = now_us + (added > BURST ? (added - BURST) * spacing_us : 0);
         list[visits->count++] =
             kept ? *kept : (struct fc_visit){.key = *key, .due_us = due_us, .listed_us = now_us};
     }
+
     for (uint32_t i = 0; i < old.count; i++)
-        if (!find(visits, &old.list[i].key))
+        if (!find_visit(visits, &old.list[i].key))
             hang_up(visits, &old.list[i]);
     free(old.list);
     return true;
@@ -160,27 +166,27 @@ void fc_visits_tick(struct fc_visits *visits, uint64_t now_us)
 
 void fc_visits_opened(struct fc_visits *visits, const struct fc_key *key, uint64_t now_us)
 {
-    struct fc_visit *visit = find(visits, key);
+    struct fc_visit *visit = find_visit(visits, key);
     if (!visit)
         return;
     visit->open = true;
     if (visit->state == DIALLING)
-        stay(visits, visit, now_us);
+        begin_sync(visits, visit, now_us);
 }
 
 void fc_visits_closed(struct fc_visits *visits, const struct fc_key *key, uint64_t now_us)
 {
-    struct fc_visit *visit = find(visits, key);
+    struct fc_visit *visit = find_visit(visits, key);
     if (!visit)
         return;
     visit->open = false;
     if (visit->state != WAITING)
-        end(visits, visit, false, now_us);
+        end_visit(visits, visit, false, now_us);
 }
 
 bool fc_visits_holds(const struct fc_visits *visits, const struct fc_key *key)
 {
-    const struct fc_visit *visit = find(visits, key);
+    const struct fc_visit *visit = find_visit(visits, key);
     return visit && visit->state == SYNCING;
 }
 

@@ -15,7 +15,7 @@ struct fc_visits {
     void *ctx;
     struct fc_visit *list;
     uint32_t count;
-    bool relist;
+    bool relist; /* the host's bootstrap list must be read again */
     uint64_t due_us;
 };
 
@@ -31,7 +31,7 @@ void fc_visits_closed(struct fc_visits *visits, const struct fc_key *key, uint64
 /* Whether a visit is under way, so that the link is not idle. */
 bool fc_visits_holds(const struct fc_visits *visits, const struct fc_key *key);
 bool fc_visits_under_way(const struct fc_visits *visits); /* with any peer */
-/* Due at `due_us`; does nothing before. */
+/* Starts and ends visits. Does nothing before `visits->due_us`. */
 void fc_visits_tick(struct fc_visits *visits, uint64_t now_us);
 
 #endif

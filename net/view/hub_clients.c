@@ -21,7 +21,8 @@ static size_t position(const struct fc_served_nodes *served, const struct fc_key
     return fc_lower_bound(i, served->count, fc_key_cmp(&served->peers[i].key, key) < 0);
 }
 
-static struct fc_served_peer *find(const struct fc_served_nodes *served, const struct fc_key *key)
+static struct fc_served_peer *find_peer(const struct fc_served_nodes *served,
+                                        const struct fc_key *key)
 {
     size_t at = position(served, key);
     return at < served->count && fc_key_eq(&served->peers[at].key, key) ? &served->peers[at] : NULL;
@@ -29,7 +30,7 @@ static struct fc_served_peer *find(const struct fc_served_nodes *served, const s
 
 bool fc_served_has(const struct fc_served_nodes *served, const struct fc_key *key)
 {
-    return find(served, key) != NULL;
+    return find_peer(served, key) != NULL;
 }
 
 /* Rounds up to a whole second, so that the table is scanned at most once a second. */
@@ -59,7 +60,7 @@ bool fc_served_add(struct fc_served_nodes *served, const struct fc_key *key,
 
 bool fc_served_remove(struct fc_served_nodes *served, const struct fc_key *key)
 {
-    struct fc_served_peer *peer = find(served, key);
+    struct fc_served_peer *peer = find_peer(served, key);
     if (!peer)
         return false;
     served->active -= peer->state == FC_SERVED_ACTIVE;
@@ -84,6 +85,7 @@ static void retire(struct fc_served_nodes *served, struct fc_served_peer *peer, 
     served->host->retire(served->host->ctx, &key);
 }
 
+/* Orders the priorities: a node asks with HIGH for its first link, and SWAP for its second. */
 static int urgency(enum fc_view_priority priority)
 {
     return priority == FC_VIEW_HIGH ? 2 : priority == FC_VIEW_SWAP;
@@ -118,13 +120,13 @@ static void on_neighbor(struct fc_served_nodes *served, const struct fc_key *key
 {
     const struct fc_view_host *host = served->host;
     bool accepted =
-        find(served, key)->state == FC_SERVED_ACTIVE || served->active < host->dial_only_max;
+        find_peer(served, key)->state == FC_SERVED_ACTIVE || served->active < host->dial_only_max;
     if (!accepted) {
         fc_view_report(host, &served->report_us, FC_REGISTRY_HUB_FULL, host->dial_only_max, now_us);
         accepted = evict(served, priority, now_us);
     }
     fc_view_send(host, key, (struct fc_view_message){.kind = FC_VIEW_REPLY, .accepted = accepted});
-    struct fc_served_peer *peer = find(served, key); /* sending may close links */
+    struct fc_served_peer *peer = find_peer(served, key); /* sending may close links */
     if (!peer || !accepted)
         return;
     peer->priority = priority;
@@ -139,7 +141,7 @@ static void on_neighbor(struct fc_served_nodes *served, const struct fc_key *key
 void fc_served_on_message(struct fc_served_nodes *served, const struct fc_key *key,
                           const struct fc_view_message *message, uint64_t now_us)
 {
-    struct fc_served_peer *peer = find(served, key);
+    struct fc_served_peer *peer = find_peer(served, key);
     if (peer->state == FC_SERVED_LEAVING)
         return;
     if (message->kind == FC_VIEW_NEIGHBOR)

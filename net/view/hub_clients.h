@@ -12,7 +12,7 @@ struct fc_served_peer {
     struct fc_key key;
     enum fc_served_state state;
     enum fc_view_priority priority; /* of its last NEIGHBOR */
-    uint64_t close_us;              /* unless active */
+    uint64_t close_us;              /* when to close the link, unless it is active */
 };
 struct fc_served_nodes {
     const struct fc_view_host *host;
@@ -25,10 +25,10 @@ void fc_served_init(struct fc_served_nodes *served, const struct fc_view_host *h
 void fc_served_finish(struct fc_served_nodes *served);
 
 bool fc_served_has(const struct fc_served_nodes *served, const struct fc_key *key);
-/* Adds an open link that is not in the table. False: out of memory. */
+/* Adds an open link that is not in the table. Returns false if out of memory. */
 bool fc_served_add(struct fc_served_nodes *served, const struct fc_key *key,
                    enum fc_served_state state, uint64_t now_us);
-/* Forgets a link without closing it. False: it is not in the table. */
+/* Forgets a link without closing it. Returns false if it is not in the table. */
 bool fc_served_remove(struct fc_served_nodes *served, const struct fc_key *key);
 /* The sender must be in the table. */
 void fc_served_on_message(struct fc_served_nodes *served, const struct fc_key *key,

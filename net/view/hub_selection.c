@@ -5,10 +5,10 @@
 #include "store/util/splitmix.h"
 
 enum {
-    RANKED = 512,                     /* hubs compared in one search; a random sample of more */
-    LINKS = 2 * FC_VIEW_NAMED_MAX,    /* links compared at once */
-    AUDIT_SPACING_US = 2 * SECOND_US, /* between audits at one hub, on average */
-    NEAR_GAIN_US = 1000,              /* a smaller gain in round trip is noise */
+    SAMPLE_MAX = 512,                  /* hubs compared in one search; a random sample of more */
+    LINKS_MAX = 2 * FC_VIEW_NAMED_MAX, /* links compared at once */
+    AUDIT_SPACING_US = 2 * SECOND_US,  /* between audits at one hub, on average */
+    NEAR_GAIN_US = 1000,               /* a smaller gain in round trip is noise */
 };
 
 /* Compared field by field; lower is better. */
@@ -23,7 +23,7 @@ struct link {
     struct rank rank;
 };
 struct links {
-    struct link list[LINKS];
+    struct link list[LINKS_MAX];
     uint32_t count;
 };
 
@@ -60,6 +60,7 @@ static struct rank rank_of(struct fc_view *view, const struct fc_view_node *node
     return (struct rank){.operator_score = scores.of_operator, .node_score = scores.of_node};
 }
 
+/* Whether the link was chosen by rank, and so may be replaced by a better hub. */
 static bool is_ranked(const struct fc_registry_place *place)
 {
     return place->state == ACTIVE && place->ours && !place->named && !place->near;
@@ -80,16 +81,17 @@ static bool is_shared(const struct links *links, const struct fc_hash *participa
 }
 
 /* Collects the active links and, if `pending`, those being set up. Local links do not count. */
-static void gather(struct fc_view *view, bool pending, struct links *links)
+static void collect_links(struct fc_view *view, bool pending, struct links *links)
 {
     links->count = 0;
-    for (uint32_t i = 0; i < view->count && links->count < LINKS; i++) {
+    for (uint32_t i = 0; i < view->count && links->count < LINKS_MAX; i++) {
         struct fc_registry_place *place = &view->places[i];
         bool sought = place->purpose == SEEK && (place->state == DIALLING || place->state == ASKED);
         if (fc_registry_is_local(place) || (place->state != ACTIVE && !(pending && sought)))
             continue;
         struct link *link = &links->list[links->count++];
         struct fc_view_node node;
+        /* A hub that has left the registry ranks last. */
         *link = (struct link){.place = place, .rank = {.shared = true, .node_score = UINT64_MAX}};
         if (view->host.find_node(view->host.ctx, &place->key, &node)) {
             link->participant = node.participant;
@@ -98,7 +100,7 @@ static void gather(struct fc_view *view, bool pending, struct links *links)
     }
 }
 
-static const struct link *worst_of(struct links *links)
+static const struct link *find_worst_link(struct links *links)
 {
     const struct link *worst = NULL;
     for (uint32_t i = 0; i < links->count; i++) {
@@ -118,11 +120,11 @@ static bool may_ask(void *ctx, const struct fc_key *key)
     return fc_registry_may_seek(view, key) && !fc_view_noted(&view->hubs.full, key, view->now_us);
 }
 
-/* Finds the best hub that may be asked, above `bar` if there is one. Hubs that were missed come
- * last and in random order, so that dead ones do not hold up the others. `*exists` is whether there
- * is any hub above the bar without an active link. */
-static bool search(struct fc_view *view, const struct links *links, const struct rank *bar,
-                   struct fc_key *out, bool *exists)
+/* Finds the best hub that may be asked, and that outranks `to_beat` unless that is NULL. Hubs that
+ * did not respond come last and in random order, so that dead ones do not hold up the others. Sets
+ * `*exists` if a hub of such a rank has no active link, even if it may not be asked now. */
+static bool find_best_hub(struct fc_view *view, const struct links *links,
+                          const struct rank *to_beat, struct fc_key *out, bool *exists)
 {
     const struct fc_view_host *host = &view->host;
     struct fc_view_walk walk = fc_view_walk_begin(host, host->random(host->ctx, INT64_MAX));
@@ -130,10 +132,10 @@ static bool search(struct fc_view *view, const struct links *links, const struct
     struct rank best = {0};
     bool found = false;
     *exists = false;
-    for (uint32_t i = 0; i < RANKED && fc_view_walk_next(&walk, &node); i++) {
+    for (uint32_t i = 0; i < SAMPLE_MAX && fc_view_walk_next(&walk, &node); i++) {
         struct rank rank = rank_of(view, &node);
-        rank.shared = is_shared(links, &node.participant, bar ? rank.node_score : UINT64_MAX);
-        if ((bar && !is_better(&rank, bar)) || (found && !is_better(&rank, &best)))
+        rank.shared = is_shared(links, &node.participant, to_beat ? rank.node_score : UINT64_MAX);
+        if ((to_beat && !is_better(&rank, to_beat)) || (found && !is_better(&rank, &best)))
             continue;
         const struct fc_registry_place *place = fc_registry_find(view, &node.key);
         *exists |= !place || place->state != ACTIVE || fc_registry_is_local(place);
@@ -150,7 +152,7 @@ static bool search(struct fc_view *view, const struct links *links, const struct
     return found;
 }
 
-static uint32_t count_in(const struct fc_view *view, enum fc_registry_state state)
+static uint32_t count_links(const struct fc_view *view, enum fc_registry_state state)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++)
@@ -169,7 +171,7 @@ uint32_t fc_hubs_wanted(const struct fc_view *view)
 
 enum fc_view_priority fc_hubs_priority(const struct fc_view *view)
 {
-    uint32_t links = count_in(view, ACTIVE) + count_in(view, ASKED);
+    uint32_t links = count_links(view, ACTIVE) + count_links(view, ASKED);
     if (links == 0)
         return FC_VIEW_HIGH;
     return links == 1 ? FC_VIEW_SWAP : FC_VIEW_LOW;
@@ -177,10 +179,10 @@ enum fc_view_priority fc_hubs_priority(const struct fc_view *view)
 
 static void report_if_full(struct fc_view *view)
 {
-    uint32_t links = count_in(view, ACTIVE), full = 0;
+    uint32_t links = count_links(view, ACTIVE), full = 0;
     for (uint32_t i = 0; i < view->hubs.full.count; i++)
         full += view->hubs.full.list[i].until_us > view->now_us;
-    if (links < 2 && full > 0 && count_in(view, ASKED) == 0) {
+    if (links < 2 && full > 0 && count_links(view, ASKED) == 0) {
         fc_view_report(&view->host, &view->hubs.report_us, FC_REGISTRY_NO_ROOM, links,
                        view->now_us);
     }
@@ -190,9 +192,9 @@ bool fc_hubs_pick(struct fc_view *view, struct fc_key *out)
 {
     struct links links;
     bool exists;
-    gather(view, true, &links);
+    collect_links(view, true, &links);
     view->hubs.settled_count = 0;
-    bool found = search(view, &links, NULL, out, &exists);
+    bool found = find_best_hub(view, &links, NULL, out, &exists);
     /* A bootstrap peer is a better try than a hub that did not respond. */
     struct fc_key bootstrap;
     if ((!found || fc_view_noted(&view->missed, out, view->now_us)) &&
@@ -212,10 +214,10 @@ bool fc_hubs_pick_better(struct fc_view *view, struct fc_key *out)
     size_t nodes = view->host.node_count(view->host.ctx);
     if (view->hubs.settled_count == nodes)
         return false;
-    gather(view, false, &links);
-    const struct link *worst = worst_of(&links);
+    collect_links(view, false, &links);
+    const struct link *worst = find_worst_link(&links);
     bool exists = false;
-    bool found = worst && search(view, &links, &worst->rank, out, &exists);
+    bool found = worst && find_best_hub(view, &links, &worst->rank, out, &exists);
     view->hubs.settled_count = exists ? 0 : nodes;
     return found;
 }
@@ -232,8 +234,8 @@ struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
     }
     if (chosen <= wanted)
         return NULL;
-    gather(view, false, &links);
-    const struct link *worst = worst_of(&links);
+    collect_links(view, false, &links);
+    const struct link *worst = find_worst_link(&links);
     view->hubs.settled_count = 0;
     return worst ? worst->place : NULL;
 }
@@ -267,12 +269,12 @@ bool fc_hubs_may_audit(const struct fc_view *view)
 void fc_hubs_on_refused(struct fc_view *view, const struct fc_key *key)
 {
     static const uint64_t wait_s[] = {15, 60, 300}; /* by the number of links */
-    uint32_t links = count_in(view, ACTIVE);
+    uint32_t links = count_links(view, ACTIVE);
     fc_view_note(&view->hubs.full, key, view->now_us + (wait_s[links < 2 ? links : 2] * SECOND_US));
 }
 
 void fc_hubs_on_lost(struct fc_view *view)
 {
-    if (count_in(view, ACTIVE) < 2) /* the priority has risen, so full hubs may make room */
+    if (count_links(view, ACTIVE) < 2) /* the priority has risen, so full hubs may make room */
         fc_view_notes_finish(&view->hubs.full);
 }

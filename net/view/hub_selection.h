@@ -28,9 +28,10 @@ struct fc_hub_score fc_hubs_score(struct fc_view *view, const struct fc_view_nod
 uint32_t fc_hubs_wanted(const struct fc_view *view);
 /* The priority of the next NEIGHBOR: high for a first link, swap for a second, then low. */
 enum fc_view_priority fc_hubs_priority(const struct fc_view *view);
-/* The best hub for one more link. False: there is none, which is reported if hubs are full. */
+/* Picks the best hub for one more link. Returns false if there is none, and reports it if that is
+ * because hubs are full. */
 bool fc_hubs_pick(struct fc_view *view, struct fc_key *out);
-/* A hub that ranks above one of the current ones. */
+/* Picks a hub that ranks above one of the current ones. Returns false if there is none. */
 bool fc_hubs_pick_better(struct fc_view *view, struct fc_key *out);
 /* The link to give up if there are too many, or NULL. */
 struct fc_registry_place *fc_hubs_surplus(struct fc_view *view);
@@ -39,6 +40,7 @@ bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key);
 /* Whether to run the audit that is due. Dial-only nodes skip enough of them to spare the hubs. */
 bool fc_hubs_may_audit(const struct fc_view *view);
 
+/* Avoids a hub that refused or evicted this node: the more links it has, the longer. */
 void fc_hubs_on_refused(struct fc_view *view, const struct fc_key *key);
 void fc_hubs_on_lost(struct fc_view *view); /* an active link ended */
 

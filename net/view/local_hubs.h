@@ -16,7 +16,7 @@ struct fc_local_hubs {        /* all zero at first */
     uint64_t at_us;           /* when to go on, or to begin the next pass */
 };
 
-/* The next local hub to dial. False: none is due. */
+/* Picks the next local hub to dial. Returns false if none is due. */
 bool fc_local_hubs_pick(struct fc_view *view, struct fc_key *out);
 uint64_t fc_local_hubs_deadline_us(const struct fc_view *view);
 /* A local link to give up because the node has enough links without it, or NULL. */

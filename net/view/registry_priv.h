@@ -1,4 +1,5 @@
-/* State and timing of the registry view, shared by its source files. */
+/* State and timing of the registry view, shared by its source files. An audit is a short link to a
+ * random node, to compare data with it. A node is "missed" after it failed to respond. */
 #ifndef FC_NET_VIEW_REGISTRY_PRIV_H
 #define FC_NET_VIEW_REGISTRY_PRIV_H
 
@@ -14,27 +15,28 @@
 #define NEVER UINT64_MAX
 enum {
     SECOND_US = 1000000,
-    DIAL_US = 12 * SECOND_US,    /* until a link is open */
-    ASK_US = 5 * SECOND_US,      /* until a NEIGHBOR is answered */
-    CONTACT_US = 15 * SECOND_US, /* a link that was not to last; its pings have told by then */
-    IDLE_US = 60 * SECOND_US,    /* one that another node opened and makes nothing of */
-    CROWD = 64,                  /* so many idle links, and more must go sooner */
+    DIAL_US = 12 * SECOND_US, /* timeout for opening a link */
+    ASK_US = 5 * SECOND_US,   /* timeout for the reply to NEIGHBOR */
+    /* lifetime of a temporary link; enough to measure its round trip */
+    CONTACT_US = 15 * SECOND_US,
+    IDLE_US = 60 * SECOND_US, /* lifetime of an unused inbound link */
+    CROWD = 64,               /* above this many links, idle ones get only CROWD_US */
     CROWD_US = 5 * SECOND_US,
-    AUDIT_US = 30 * SECOND_US,
-    AUDIT_MISSED_US = 10 * SECOND_US, /* while some nodes are missed */
-    SWAP_EVERY = 16,                  /* audits that end in another neighbour, one in so many */
-    SWAP_NODES = 32, /* and fewer with the number of nodes: all together keep the rate */
-    SEEK_MIN_US = SECOND_US / 10,
+    AUDIT_US = 30 * SECOND_US,        /* between audits */
+    AUDIT_MISSED_US = 10 * SECOND_US, /* the same while some nodes are missed */
+    SWAP_EVERY = 16,                  /* one in this many audits replaces a neighbour */
+    SWAP_NODES = 32, /* above this many nodes, swaps get rarer to keep their total rate */
+    SEEK_MIN_US = SECOND_US / 10, /* initial backoff of the search for neighbours */
     SEEK_DOUBLINGS_MAX = 6,
-    SEEK_REJECTED_MAX = 3, /* in a row; then it asks to be let in between others */
-    ASKS_MAX = 2,          /* under way to fill the view */
+    SEEK_REJECTED_MAX = 3, /* consecutive rejections before it asks with swap priority */
+    ASKS_MAX = 2,          /* concurrent requests to fill the view */
     NAMED_RETRY_US = 5 * SECOND_US,
-    AVOID_US = 5 * SECOND_US,
-    MISSED_US = 1800 * SECOND_US,
-    EVICTIONS = 2, /* for others, in EVICTION_US */
+    AVOID_US = 5 * SECOND_US,     /* before a node that failed or refused is asked again */
+    MISSED_US = 1800 * SECOND_US, /* how long a node counts as missed */
+    EVICTIONS = 2,                /* most neighbours evicted for other nodes per EVICTION_US */
     EVICTION_US = 20 * SECOND_US,
-    FAVOUR_US = 120 * SECOND_US, /* nobody is made room for twice within it */
-    LEAVE_US = 3 * SECOND_US, /* a link that is given up stays so long, for trees to move off it */
+    FAVOUR_US = 120 * SECOND_US, /* between two evictions in favour of the same node */
+    LEAVE_US = 3 * SECOND_US,    /* a retired link stays this long, for trees to move off it */
 };
 
 enum fc_registry_state { DIALLING, CONTACT, ASKED, ACTIVE, LEAVING };
@@ -43,12 +45,12 @@ struct fc_registry_place {
     struct fc_key key;
     enum fc_registry_state state;
     enum fc_registry_purpose purpose;
-    bool ours;     /* this node chose it */
-    bool outbound; /* this node opened the link, if only to sync with a bootstrap peer */
-    bool early;    /* from a much smaller registry: net/view/redraw.c */
-    bool near;     /* for its round trip; all others count as random */
-    bool named;    /* by the operator: never given up, and not counted towards the bound */
-    uint64_t due_us;
+    bool ours;       /* this node chose it */
+    bool outbound;   /* this node opened the link, if only to sync with a bootstrap peer */
+    bool early;      /* chosen from a much smaller registry (redraw.c) */
+    bool near;       /* chosen for its round trip; all others count as random */
+    bool named;      /* by the operator: never given up, and not counted towards the bound */
+    uint64_t due_us; /* when the current state times out */
 };
 struct fc_redraw {     /* all zero at first */
     uint64_t nodes;    /* reachable ones in the registry, when it last grew by a quarter */
@@ -60,19 +62,20 @@ struct fc_view {
     struct fc_registry_place *places; /* links with reachable nodes, and dials under way */
     uint32_t count, cap;
     uint64_t now_us, seek_at_us, audit_at_us;
-    uint32_t rejected; /* in a row */
+    uint32_t rejected; /* consecutive failures to find a neighbour */
     bool starved;      /* nobody was left to ask */
+    /* Sets of keys that expire after AVOID_US, MISSED_US and FAVOUR_US. */
     struct fc_view_notes avoided, missed, favoured;
     struct fc_visits visits;
     struct fc_redraw redraw;
     struct fc_served_nodes served; /* links with dial-only nodes */
     bool dial_only;                /* this node has no endpoint */
-    struct fc_hubs hubs;           /* if so */
-    struct fc_local_hubs local;    /* likewise */
+    struct fc_hubs hubs;           /* used only if `dial_only` */
+    struct fc_local_hubs local;    /* used only if `dial_only` */
     struct fc_key *named;          /* the named hubs; NULL until there is one */
     uint32_t named_count;
     uint64_t named_at_us;           /* when to dial those without a link */
-    uint64_t evicted_us[EVICTIONS]; /* from when on the next may be */
+    uint64_t evicted_us[EVICTIONS]; /* when each eviction may be used again */
 };
 
 /* An additional link with a hub of the node's own country: see local_hubs.h. */
@@ -83,9 +86,10 @@ static inline bool fc_registry_is_local(const struct fc_registry_place *place)
 
 /* The functions of neighbour_table.c. */
 
-/* NULL: no link or dial. The pointer is valid until the next call to the host. */
+/* Returns NULL if there is no link or dial. The pointer is valid until the next call to the
+ * host. */
 struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key);
-/* Records an idle link with a reachable node. NULL: out of memory. */
+/* Records an idle link with a reachable node. Returns NULL if out of memory. */
 struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_key *key);
 /* Ends a neighbourship; an active link carries updates for a few more seconds. */
 void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *place);
@@ -103,8 +107,9 @@ bool fc_registry_may_seek(void *ctx, const struct fc_key *key);
 
 /* How many of the random links that a node chose itself are never evicted. */
 uint32_t fc_redraw_protected(const struct fc_view *view);
+/* Starts a redraw if a bootstrap peer has made the registry much larger. */
 void fc_redraw_on_membership(struct fc_view *view);
-/* A node to ask with swap now. False: none is due. */
+/* Picks a node to ask with swap priority. Returns false if none is due. */
 bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struct fc_key *key),
                     struct fc_key *out);
 uint64_t fc_redraw_deadline_us(const struct fc_view *view);

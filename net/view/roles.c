@@ -48,13 +48,14 @@ static void promote(struct fc_view *view)
     }
 }
 
-static void read_named(struct fc_view *view)
+static void update_named_hubs(struct fc_view *view)
 {
     struct fc_key keys[FC_VIEW_NAMED_MAX];
     uint32_t count = view->host.named ? view->host.named(view->host.ctx, keys) : 0;
     for (uint32_t i = count; i-- > 0;)
         if (fc_key_eq(&keys[i], &view->host.self))
             keys[i] = keys[--count];
+
     if (count == view->named_count &&
         (count == 0 || memcmp(keys, view->named, count * sizeof *keys) == 0))
         return;
@@ -62,6 +63,7 @@ static void read_named(struct fc_view *view)
         view->named = malloc(sizeof keys);
     if (!view->named)
         return; /* until the next change of membership */
+
     memcpy(view->named, keys, count * sizeof *keys);
     view->named_count = count;
     view->named_at_us = view->seek_at_us = view->now_us;
@@ -72,7 +74,7 @@ static void read_named(struct fc_view *view)
     }
 }
 
-static void read_role(struct fc_view *view)
+static void update_own_role(struct fc_view *view)
 {
     struct fc_view_node self;
     bool dial_only =
@@ -94,8 +96,8 @@ static void read_role(struct fc_view *view)
 
 void fc_roles_update(struct fc_view *view)
 {
-    read_role(view);
-    read_named(view);
+    update_own_role(view);
+    update_named_hubs(view);
     demote(view);
     promote(view);
 }

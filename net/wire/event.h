@@ -6,6 +6,7 @@
 
 typedef uint32_t fc_link; /* a connection to one peer, numbered by the driver; never 0 */
 
+/* Each comment begins with the members of struct fc_event that the kind uses. */
 enum fc_event_kind {
     FC_EVENT_TICK,        /* a timer may be due (fc_core_deadline_us) */
     FC_EVENT_LINK_UP,     /* link, key, inbound: the peer proved that it holds key */
