@@ -9,9 +9,13 @@
 enum { BURST = 16 };
 static const uint64_t spacing_us = SECOND_US / 4;
 static const uint64_t dial_us = 12 * SECOND_US;
-static const uint64_t stay_us[2] = {3 * SECOND_US, MINUTE_US}; /* shortest and longest */
-static const uint64_t retry_us[2] = {2 * SECOND_US, 10 * MINUTE_US};
-static const uint64_t revisit_us[2] = {2 * MINUTE_US, 360 * MINUTE_US};
+
+struct range {
+    uint64_t min, max;
+};
+static const struct range stay_us = {3 * SECOND_US, MINUTE_US};
+static const struct range retry_us = {2 * SECOND_US, 10 * MINUTE_US};
+static const struct range revisit_us = {2 * MINUTE_US, 360 * MINUTE_US};
 
 enum state { WAITING, DIALLING, SYNCING };
 struct fc_visit {
@@ -59,11 +63,12 @@ static void schedule(struct fc_visits *visits, struct fc_visit *visit, uint64_t 
 }
 
 /* Clamps `us` to the bounds, and adds a jitter of ± 25 %. */
-static uint64_t jittered_wait_us(const struct fc_visits *visits, uint64_t us,
-                                 const uint64_t bounds[2])
+static uint64_t jittered_wait_us(const struct fc_visits *visits, uint64_t us, struct range bounds)
 {
-    us = us < bounds[0] ? bounds[0] : us;
-    us = us > bounds[1] ? bounds[1] : us;
+    if (us < bounds.min)
+        us = bounds.min;
+    if (us > bounds.max)
+        us = bounds.max;
     return us - (us / 4) + visits->host->random(visits->host->ctx, (us / 2) + 1);
 }
 
@@ -93,8 +98,8 @@ static void end_visit(struct fc_visits *visits, struct fc_visit *visit, bool syn
 static void begin_sync(struct fc_visits *visits, struct fc_visit *visit, uint64_t now_us)
 {
     visit->state = SYNCING;
-    visit->until_us = now_us + stay_us[1];
-    schedule(visits, visit, now_us + stay_us[0]);
+    visit->until_us = now_us + stay_us.max;
+    schedule(visits, visit, now_us + stay_us.min);
 }
 
 static void run_due(struct fc_visits *visits, struct fc_visit *visit, uint64_t now_us)
@@ -113,7 +118,7 @@ static void run_due(struct fc_visits *visits, struct fc_visit *visit, uint64_t n
         if (synced || now_us >= visit->until_us)
             end_visit(visits, visit, synced, now_us);
         else
-            visit->due_us = now_us + stay_us[0];
+            visit->due_us = now_us + stay_us.min;
     }
 }
 
@@ -137,10 +142,14 @@ static bool relist(struct fc_visits *visits, uint64_t now_us)
         const struct fc_visit *kept = find_visit(&old, key);
         if (fc_key_eq(key, &host->self) || find_visit(visits, key))
             continue;
-        added += !kept;
+        if (kept) {
+            list[visits->count++] = *kept;
+            continue;
+        }
+        added++;
         uint64_t due_us = now_us + (added > BURST ? (added - BURST) * spacing_us : 0);
         list[visits->count++] =
-            kept ? *kept : (struct fc_visit){.key = *key, .due_us = due_us, .listed_us = now_us};
+            (struct fc_visit){.key = *key, .due_us = due_us, .listed_us = now_us};
     }
 
     for (uint32_t i = 0; i < old.count; i++)
@@ -154,7 +163,8 @@ void fc_visits_tick(struct fc_visits *visits, uint64_t now_us)
 {
     if (now_us < visits->due_us)
         return;
-    visits->relist = visits->relist && !relist(visits, now_us);
+    if (visits->relist && relist(visits, now_us))
+        visits->relist = false;
     visits->due_us = visits->relist ? now_us + SECOND_US : UINT64_MAX;
     for (uint32_t i = 0; i < visits->count; i++) {
         struct fc_visit *visit = &visits->list[i];

@@ -47,7 +47,8 @@ bool fc_served_add(struct fc_served_nodes *served, const struct fc_key *key,
         return false;
     size_t at = position(served, key);
     struct fc_served_peer *peer = &served->peers[at];
-    memmove(peer + 1, peer, (served->count++ - at) * sizeof *peer);
+    memmove(peer + 1, peer, (served->count - at) * sizeof *peer);
+    served->count++;
     *peer = (struct fc_served_peer){.key = *key, .state = state, .close_us = NEVER};
     if (state == FC_SERVED_ACTIVE) {
         served->active++;
@@ -63,7 +64,8 @@ bool fc_served_remove(struct fc_served_nodes *served, const struct fc_key *key)
     struct fc_served_peer *peer = find_peer(served, key);
     if (!peer)
         return false;
-    served->active -= peer->state == FC_SERVED_ACTIVE;
+    if (peer->state == FC_SERVED_ACTIVE)
+        served->active--;
     served->count--;
     memmove(peer, peer + 1, (size_t)(served->peers + served->count - peer) * sizeof *peer);
     return true;
@@ -88,7 +90,9 @@ static void retire(struct fc_served_nodes *served, struct fc_served_peer *peer, 
 /* Orders the priorities: a node asks with HIGH for its first link, and SWAP for its second. */
 static int urgency(enum fc_view_priority priority)
 {
-    return priority == FC_VIEW_HIGH ? 2 : priority == FC_VIEW_SWAP;
+    if (priority == FC_VIEW_HIGH)
+        return 2;
+    return priority == FC_VIEW_SWAP ? 1 : 0;
 }
 
 /* Frees a slot that its holder needs less than the requester does: a node's third link gives way to

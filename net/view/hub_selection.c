@@ -114,6 +114,12 @@ static const struct link *find_worst_link(struct links *links)
     return worst;
 }
 
+/* Whether the node has recently failed to respond. */
+static bool is_missed(const struct fc_view *view, const struct fc_key *key)
+{
+    return fc_view_noted(&view->missed, key, view->now_us);
+}
+
 static bool may_ask(void *ctx, const struct fc_key *key)
 {
     struct fc_view *view = ctx;
@@ -138,10 +144,11 @@ static bool find_best_hub(struct fc_view *view, const struct links *links,
         if ((to_beat && !is_better(&rank, to_beat)) || (found && !is_better(&rank, &best)))
             continue;
         const struct fc_registry_place *place = fc_registry_find(view, &node.key);
-        *exists |= !place || place->state != ACTIVE || fc_registry_is_local(place);
+        if (!place || place->state != ACTIVE || fc_registry_is_local(place))
+            *exists = true;
         if (!may_ask(view, &node.key))
             continue;
-        if (fc_view_noted(&view->missed, &node.key, view->now_us))
+        if (is_missed(view, &node.key))
             rank = (struct rank){.missed = true, .node_score = host->random(host->ctx, INT64_MAX)};
         if (!found || is_better(&rank, &best)) {
             found = true;
@@ -156,7 +163,8 @@ static uint32_t count_links(const struct fc_view *view, enum fc_registry_state s
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++)
-        count += view->places[i].state == state && !fc_registry_is_local(&view->places[i]);
+        if (view->places[i].state == state && !fc_registry_is_local(&view->places[i]))
+            count++;
     return count;
 }
 
@@ -165,7 +173,8 @@ uint32_t fc_hubs_wanted(const struct fc_view *view)
     uint32_t wanted =
         view->host.active_max < FC_REGISTRY_HUBS ? view->host.active_max : FC_REGISTRY_HUBS;
     for (uint32_t i = 0; i < view->count && wanted > 1; i++)
-        wanted -= view->places[i].state == ACTIVE && view->places[i].named;
+        if (view->places[i].state == ACTIVE && view->places[i].named)
+            wanted--;
     return wanted;
 }
 
@@ -181,7 +190,8 @@ static void report_if_full(struct fc_view *view)
 {
     uint32_t links = count_links(view, ACTIVE), full = 0;
     for (uint32_t i = 0; i < view->hubs.full.count; i++)
-        full += view->hubs.full.list[i].until_us > view->now_us;
+        if (view->hubs.full.list[i].until_us > view->now_us)
+            full++;
     if (links < 2 && full > 0 && count_links(view, ASKED) == 0) {
         fc_view_report(&view->host, &view->hubs.report_us, FC_REGISTRY_NO_ROOM, links,
                        view->now_us);
@@ -195,15 +205,17 @@ bool fc_hubs_pick(struct fc_view *view, struct fc_key *out)
     collect_links(view, true, &links);
     view->hubs.settled_count = 0;
     bool found = find_best_hub(view, &links, NULL, out, &exists);
+    if (found && !is_missed(view, out))
+        return true;
+
     /* A bootstrap peer is a better try than a hub that did not respond. */
     struct fc_key bootstrap;
-    if ((!found || fc_view_noted(&view->missed, out, view->now_us)) &&
-        fc_view_pick_bootstrap(&view->host, may_ask, view, &bootstrap) &&
-        (!found || !fc_view_noted(&view->missed, &bootstrap, view->now_us))) {
+    if (fc_view_pick_bootstrap(&view->host, may_ask, view, &bootstrap) &&
+        (!found || !is_missed(view, &bootstrap))) {
         *out = bootstrap;
         found = true;
     }
-    if (!found || fc_view_noted(&view->missed, out, view->now_us))
+    if (!found || is_missed(view, out))
         report_if_full(view);
     return found;
 }
@@ -228,9 +240,10 @@ struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
     uint32_t chosen = 0, wanted = fc_hubs_wanted(view);
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
-        place->near &= wanted == FC_REGISTRY_HUBS; /* two links are always left to chance */
-        chosen +=
-            place->state == ACTIVE && place->ours && !place->named && !fc_registry_is_local(place);
+        if (wanted != FC_REGISTRY_HUBS) /* two links are always left to chance */
+            place->near = false;
+        if (place->state == ACTIVE && place->ours && !place->named && !fc_registry_is_local(place))
+            chosen++;
     }
     if (chosen <= wanted)
         return NULL;

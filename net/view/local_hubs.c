@@ -15,11 +15,15 @@ static struct link_counts count_links(const struct fc_view *view)
     for (uint32_t i = 0; i < view->count; i++) {
         const struct fc_registry_place *place = &view->places[i];
         if (fc_registry_is_local(place)) {
-            counts.local += place->state == ACTIVE;
-            counts.pending += place->state == DIALLING || place->state == ASKED;
+            if (place->state == ACTIVE)
+                counts.local++;
+            else if (place->state == DIALLING || place->state == ASKED)
+                counts.pending++;
         } else if (place->state == ACTIVE) {
-            counts.named += place->named;
-            counts.ordinary += !place->named;
+            if (place->named)
+                counts.named++;
+            else
+                counts.ordinary++;
         }
     }
     return counts;
@@ -50,8 +54,9 @@ static bool next_in_order(struct fc_view *view, struct fc_key *out)
         return false;
     for (struct fc_view_walk walk = fc_view_walk_begin(host, 0); fc_view_walk_next(&walk, &node);) {
         const struct fc_hub_score score = fc_hubs_score(view, &node);
-        if (!precedes(view->local.last, score) || (found && !precedes(score, best)) ||
-            !host->same_country(host->ctx, &self, &node) || fc_registry_find(view, &node.key) ||
+        if (!precedes(view->local.last, score) || (found && !precedes(score, best)))
+            continue;
+        if (!host->same_country(host->ctx, &self, &node) || fc_registry_find(view, &node.key) ||
             fc_registry_is_named(view, &node.key))
             continue;
         found = true;

@@ -44,7 +44,8 @@ uint32_t fc_registry_degree(const struct fc_view *view)
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++) {
         const struct fc_registry_place *place = &view->places[i];
-        count += place->state == ACTIVE && !place->named && !fc_registry_is_local(place);
+        if (place->state == ACTIVE && !place->named && !fc_registry_is_local(place))
+            count++;
     }
     return count;
 }

@@ -38,8 +38,10 @@ bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struc
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
         /* Colluders accept every request, but a full honest node accepts only a swap. */
-        place->early = place->early || (place->ours && place->purpose == SEEK);
-        chosen += place->state == ACTIVE && place->ours && !place->early && !place->named;
+        if (place->ours && place->purpose == SEEK)
+            place->early = true;
+        if (place->state == ACTIVE && place->ours && !place->early && !place->named)
+            chosen++;
     }
     bool found = !view->dial_only && chosen < fc_redraw_protected(view) &&
                  fc_view_pick(&view->host, usable, view, out);

@@ -39,8 +39,25 @@ enum {
     LEAVE_US = 3 * SECOND_US,    /* a retired link stays this long, for trees to move off it */
 };
 
-enum fc_registry_state { DIALLING, CONTACT, ASKED, ACTIVE, LEAVING };
-enum fc_registry_purpose { SEEK, AUDIT, SWAP, NEAR, NAMED, LOCAL };
+enum fc_registry_state {
+    DIALLING,
+    CONTACT, /* connected, but not a neighbour */
+    ASKED,   /* NEIGHBOR was sent */
+    ACTIVE,  /* a neighbour: the link carries broadcasts */
+    LEAVING, /* a former neighbour, about to be disconnected */
+};
+
+/* Why this node wants a link. */
+enum fc_registry_purpose {
+    SEEK,  /* to fill the view */
+    AUDIT, /* only to compare data */
+    SWAP,  /* to replace a neighbour */
+    NEAR,  /* to replace a neighbour with a longer round trip */
+    NAMED, /* the operator named this hub */
+    LOCAL, /* see local_hubs.h */
+};
+
+/* A link with a reachable node, or a dial in progress. */
 struct fc_registry_place {
     struct fc_key key;
     enum fc_registry_state state;

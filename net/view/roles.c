@@ -70,7 +70,8 @@ static void update_named_hubs(struct fc_view *view)
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
         place->named = fc_registry_is_named(view, &place->key);
-        place->near &= !place->named;
+        if (place->named)
+            place->near = false;
     }
 }
 
