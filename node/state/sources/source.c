@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -26,12 +25,6 @@ static const char *const outcome_names[] = {
 #undef END_NAME
 };
 
-static const char *const access_names[] = {
-#define ACCESS_NAME(id, name) name,
-    FC_SOURCE_ACCESS_TABLE(ACCESS_NAME)
-#undef ACCESS_NAME
-};
-
 const char *fc_source_end_name(enum fc_source_end end)
 {
     return outcome_names[end];
@@ -43,6 +36,60 @@ static enum fc_source_end parse_outcome(const char *name)
         if (strcmp(name, outcome_names[i]) == 0)
             return (enum fc_source_end)i;
     return FC_SOURCE_NEVER;
+}
+
+bool fc_source_has_credential(const struct fc_source *source)
+{
+    return source->token_file[0] || source->login[0] || fc_token_supply_is_set(&source->token);
+}
+
+const char *fc_source_group(const struct fc_source *source)
+{
+    bool uses_group =
+        source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
+    return uses_group && source->group[0] ? source->group : NULL;
+}
+
+bool fc_source_publishes_all(const struct fc_source *source)
+{
+    return source->access == FC_SOURCE_PUBLIC || source->access == FC_SOURCE_UNCONFIRMED;
+}
+
+bool fc_source_is_listed(const struct fc_source *source)
+{
+    return !source->provider_added && source->access != FC_SOURCE_RESTRICTED;
+}
+
+void fc_source_pause(struct fc_source *source)
+{
+    if (source->restored.resumes_itself)
+        source->restored.pause_reason[0] = '\0';
+    source->restored.resumes_itself = false;
+    source->paused = true;
+}
+
+static void end_restore_pause(struct fc_source *source)
+{
+    source->paused = source->restored.resumes_itself = false;
+    source->restored.pause_reason[0] = '\0';
+}
+
+void fc_source_resume(struct fc_source *source)
+{
+    if (source->restored.pause_reason[0])
+        source->restored.accepted |= source->restored.named;
+    end_restore_pause(source);
+}
+
+void fc_source_confirm_audience(struct fc_source *source, bool is_public)
+{
+    if (!source->restored.needs_check)
+        return;
+    /* The operator's statement replaces any earlier one about the audience. */
+    source->restored.accepted &= FC_RISK_DELETED;
+    source->restored.accepted |= is_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP;
+    if (source->restored.pause_reason[0])
+        end_restore_pause(source);
 }
 
 char *fc_source_path(const struct fc_home *home, const char *name, const char *file)
@@ -122,23 +169,6 @@ static void read_group(const struct fc_json_value *value, struct fc_source *sour
         (void)get_text(restricted, "kind", source->kind, sizeof source->kind);
 }
 
-const char *fc_source_group(const struct fc_source *source)
-{
-    bool uses_group =
-        source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
-    return uses_group && source->group[0] ? source->group : NULL;
-}
-
-bool fc_source_publishes_all(const struct fc_source *source)
-{
-    return source->access == FC_SOURCE_PUBLIC || source->access == FC_SOURCE_UNCONFIRMED;
-}
-
-bool fc_source_is_listed(const struct fc_source *source)
-{
-    return !source->provider_added && source->access != FC_SOURCE_RESTRICTED;
-}
-
 static void write_restored(struct fc_json *json, const struct fc_source_restored *restored)
 {
     if (!restored->needs_check)
@@ -160,38 +190,6 @@ static void read_restored(const struct fc_json_value *value, struct fc_source_re
     restored->accepted = (unsigned)(fc_state_file_number(value, "accepted") & FC_RISKS_ALL);
     restored->version = fc_state_file_number(value, "version");
     (void)get_text(value, "pause_reason", restored->pause_reason, sizeof restored->pause_reason);
-}
-
-void fc_source_pause(struct fc_source *source)
-{
-    if (source->restored.resumes_itself)
-        source->restored.pause_reason[0] = '\0';
-    source->restored.resumes_itself = false;
-    source->paused = true;
-}
-
-static void end_restore_pause(struct fc_source *source)
-{
-    source->paused = source->restored.resumes_itself = false;
-    source->restored.pause_reason[0] = '\0';
-}
-
-void fc_source_resume(struct fc_source *source)
-{
-    if (source->restored.pause_reason[0])
-        source->restored.accepted |= source->restored.named;
-    end_restore_pause(source);
-}
-
-void fc_source_confirm_audience(struct fc_source *source, bool is_public)
-{
-    if (!source->restored.needs_check)
-        return;
-    /* The operator's statement replaces any earlier one about the audience. */
-    source->restored.accepted &= FC_RISK_DELETED;
-    source->restored.accepted |= is_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP;
-    if (source->restored.pause_reason[0])
-        end_restore_pause(source);
 }
 
 enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source, bool is_new)
@@ -229,11 +227,6 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     write_restored(json, &source->restored);
     fc_json_end(json);
     return fc_state_file_save(fc_source_path(home, source->name, "source.json"), json, 0600);
-}
-
-bool fc_source_has_credential(const struct fc_source *source)
-{
-    return source->token_file[0] || source->login[0] || fc_token_supply_is_set(&source->token);
 }
 
 /* Reads the credential, and derives the access mode from it. */
@@ -397,6 +390,13 @@ enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **source
     return err;
 }
 
+const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1])
+{
+    snprintf(out, FC_SOURCE_URL_BYTES_MAX + 1, "%s", url);
+    fc_login_remove(out);
+    return out;
+}
+
 static bool is_same_url(const char *a, const char *b)
 {
     char left[FC_SOURCE_URL_BYTES_MAX + 1], right[FC_SOURCE_URL_BYTES_MAX + 1];
@@ -506,103 +506,4 @@ uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint
     if (retry_ms > RETRY_MS_MAX)
         retry_ms = RETRY_MS_MAX;
     return now_ms + (retry_ms > wait_ms ? retry_ms : wait_ms);
-}
-
-const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1])
-{
-    snprintf(out, FC_SOURCE_URL_BYTES_MAX + 1, "%s", url);
-    fc_login_remove(out);
-    return out;
-}
-
-const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
-{
-    snprintf(out, FC_SOURCE_TEXT_BYTES,
-             "everything that its token or password gives access to is published to everyone. "
-             "Confirm that with \"fedcat source add %s --public\", or publish only what is visible "
-             "without it with \"fedcat source add %s --no-public\"",
-             source->name, source->name);
-    return source->access == FC_SOURCE_UNCONFIRMED ? out : NULL;
-}
-
-static const char *audience_text(const struct fc_source *source)
-{
-    if (source->access == FC_SOURCE_RESTRICTED)
-        return "its old group";
-    return fc_source_group(source) ? "everyone and to its old group" : "everyone";
-}
-
-const char *fc_source_pause_text(const struct fc_source *source,
-                                 char out[FC_SOURCE_PAUSE_TEXT_BYTES])
-{
-    const struct fc_source_restored *restored = &source->restored;
-    if (!restored->pause_reason[0])
-        return NULL;
-    snprintf(out, FC_SOURCE_PAUSE_TEXT_BYTES,
-             "paused after the restore, because %s. %sSee what it would do with \"fedcat source "
-             "run %s --dry-run\". Then restrict it with \"source add %s --for GROUP\", remove it, "
-             "or let it publish to %s with \"source resume %s\"",
-             restored->pause_reason,
-             restored->resumes_itself ? "A harvest that would undo none of that resumes it. " : "",
-             source->name, source->name, audience_text(source), source->name);
-    return out;
-}
-
-const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
-{
-    const struct fc_source_counts *counts = &source->counts;
-    char details[64] = "";
-    if (counts->reduced > 0)
-        snprintf(details, sizeof details, " and details of %" PRIu64 " %s", counts->reduced,
-                 counts->reduced == 1 ? "other" : "others");
-    snprintf(out, FC_SOURCE_TEXT_BYTES,
-             "held back %" PRIu64 " %s%s, visible only with the token or password. To publish "
-             "everything to everyone: fedcat source add %s --public",
-             counts->held_back, counts->held_back == 1 ? "entry" : "entries", details,
-             source->name);
-    const bool held_back_any = counts->held_back + counts->reduced > 0;
-    return source->access == FC_SOURCE_FILTERED && held_back_any ? out : NULL;
-}
-
-static void put_members(struct fc_json *json, const struct fc_source *source)
-{
-    char url[FC_SOURCE_URL_BYTES_MAX + 1], warning[FC_SOURCE_TEXT_BYTES];
-    fc_json_text(json, "name", source->name);
-    fc_json_text(json, "url", fc_source_url(source->url, url));
-    fc_json_text(json, "catalogue", fc_source_url(source->catalogue, url));
-    fc_json_text(json, "access", access_names[source->access]);
-    fc_json_text(json, "warning", fc_source_warning(source, warning));
-    fc_json_text(json, "as", source->as[0] ? source->as : NULL);
-    fc_json_uint(json, "every_seconds", source->every_ms / 1000);
-    fc_json_bool(json, "paused", source->paused);
-    if (source->provider_added)
-        fc_json_bool(json, "provider_added", true);
-    fc_json_text(json, "result", fc_source_end_name(source->end));
-    fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
-    fc_json_uint(json, "failures", source->failures);
-    fc_json_time(json, "reading_since", source->reading ? source->started_ms : 0);
-    fc_json_time(json, "last", source->ended_ms);
-    fc_json_time(json, "good", source->good_ms);
-    fc_json_time(json, "next", source->paused ? 0 : source->next_ms);
-#define SHOW_COUNT(id, name) fc_json_uint(json, name, source->counts.id);
-    FC_SOURCE_COUNT_TABLE(SHOW_COUNT)
-#undef SHOW_COUNT
-}
-
-void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source)
-{
-    fc_json_object(json, key);
-    put_members(json, source);
-    fc_json_end(json);
-}
-
-void fc_source_json_own(struct fc_json *json, const char *key, const struct fc_source *source)
-{
-    fc_json_object(json, key);
-    put_members(json, source);
-    if (fc_source_group(source))
-        fc_json_text(json, "group", source->group);
-    if (source->restored.pause_reason[0])
-        fc_json_text(json, "pause_reason", source->restored.pause_reason);
-    fc_json_end(json);
 }
