@@ -158,7 +158,7 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
 {
     if (!fc_call_is_done(&forwarder->call))
         return;
-    if (forwarder->ledger) {
+    if (forwarder->ledger) { /* a round has just ended */
         fc_ledger_destroy(forwarder->ledger);
         forwarder->ledger = NULL;
         if (now_us >= forwarder->submit_us)

@@ -108,6 +108,7 @@ static enum fc_err answer_request(struct slot *slot)
         err = fc_reader_begin(slot->reader, &service.replica);
     if (err != FC_OK)
         return respond(slot->client, err, fc_span(NULL, 0));
+    /* fc_service_look runs the request without beginning a transaction of its own. */
     err = fc_service_look(&service, fc_buf_span(&slot->request), fc_clock_wall_ms(), &response);
     if (slot->reader)
         fc_reader_end(slot->reader);

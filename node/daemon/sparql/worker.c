@@ -44,16 +44,18 @@ struct worker {
      * was emptied or restored, or has another writer. Empty: none was written yet. */
     char position[64];
     uint64_t positions; /* how many were written */
-    /* Stored with it: '1' for each shard that may have a manifest. The others need no request. */
-    char used[FC_SPARQL_SHARDS + 1];
-    bool checked, changed; /* in this slice: the position was checked; graphs were written */
-    const char *refusal;   /* why no entries may be sent; or NULL */
-    bool undecided;        /* and that is because the node does not know the rules yet */
-    struct fc_arrival_mark arrivals;
-    struct fc_buf takedowns; /* see fc_sparql_takedowns */
-    uint64_t takedowns_commit;
+    /* Stored with the position: '1' for each shard that may have a manifest. The others need no
+     * request. */
+    char used_shards[FC_SPARQL_SHARDS + 1];
+    bool position_checked, graphs_changed; /* in this slice */
+    const char *refusal;                   /* why no entries may be sent; or NULL */
+    bool rules_unknown; /* the refusal is only because the node does not know the rules yet */
+    struct fc_arrival_mark arrivals; /* the end of the arrival log when it was last read */
+    struct fc_buf takedowns;         /* see fc_sparql_takedowns */
+    uint64_t takedowns_commit;       /* the commit at which `takedowns` was read */
+    /* The commit that the last scan began with, and the time that the scan has taken. */
     uint64_t scanned_commit, scan_cost_us;
-    uint64_t scan_ms, probe_ms, retry_ms, resume_ms, report_ms; /* when each is next due */
+    uint64_t next_scan_ms, next_probe_ms, next_retry_ms, resume_ms, next_report_ms;
     uint64_t retry_wait_ms, backoff_ms;
     struct fc_sparql_status status, reported;
     struct fc_sparql_status before; /* the status when work on the current shard began */
@@ -141,7 +143,7 @@ static enum fc_err begin_read(struct worker *worker, struct fc_replica **replica
         queue_all(worker);
     }
     worker->refusal = refusal;
-    worker->undecided = refusal && state.setting == FC_PRIVACY_BY_RULE && !state.rule_on;
+    worker->rules_unknown = refusal && state.setting == FC_PRIVACY_BY_RULE && !state.rule_on;
 
     if (!worker->prefix[0]) {
         char id[17];
@@ -156,9 +158,13 @@ static enum fc_err begin_read(struct worker *worker, struct fc_replica **replica
 struct hinting {
     struct worker *worker;
     struct fc_replica *replica;
-    uint64_t index, heads; /* of the previous arrival; heads left to read */
+    /* The index of the last arrival before this search, and the heads left to read in the current
+     * feed. */
+    uint64_t index, heads;
 };
 
+/* Hints the shards that one delta touches. Stops the history with FC_E_AGAIN after the last
+ * head. */
 static enum fc_err hint_ops(void *ctx, struct fc_span head, struct fc_span packed)
 {
     struct hinting *hinting = ctx;
@@ -175,13 +181,15 @@ static enum fc_err hint_arrival(void *ctx, const struct fc_arrival *arrival)
 {
     struct hinting *hinting = ctx;
     if (arrival->type == FC_RECORD_HEAD) {
-        hinting->heads = arrival->index - hinting->index; /* a feed is listed only once */
+        /* The log lists only a feed's latest head, so any of the arrivals since the last search may
+         * have been one of its heads. */
+        hinting->heads = arrival->index - hinting->index;
         enum fc_err err =
             fc_replica_history(hinting->replica, &arrival->subject, 0, hint_ops, hinting);
         return err == FC_E_NOMEM ? err : FC_OK;
     }
     if (arrival->type != FC_RECORD_CHECKPOINT && arrival->type != FC_RECORD_DESCRIPTOR)
-        hinting->worker->scan_ms = 0;
+        hinting->worker->next_scan_ms = 0; /* other records may affect any shard: scan now */
     return FC_OK;
 }
 
@@ -195,16 +203,17 @@ static enum fc_err find_changes(struct worker *worker)
     const uint64_t commit = fc_replica_commit_number(hinting.replica);
     if (mark.epoch != worker->arrivals.epoch ||
         mark.index - worker->arrivals.index > HINT_ARRIVALS_MAX)
-        worker->scan_ms = 0;
+        worker->next_scan_ms = 0;
     else if (mark.index != worker->arrivals.index)
         err = fc_replica_arrivals(hinting.replica, worker->arrivals.index, hint_arrival, &hinting);
     fc_reader_end(worker->reader);
     worker->arrivals = mark;
 
-    if (commit != worker->scanned_commit && now_ms() >= worker->scan_ms) {
+    if (commit != worker->scanned_commit && now_ms() >= worker->next_scan_ms) {
         queue_all(worker);
         worker->scanned_commit = commit;
-        worker->scan_ms = now_ms() + SLICE_MS + SCAN_PAUSE_FACTOR * worker->scan_cost_us / 1000;
+        worker->next_scan_ms =
+            now_ms() + SLICE_MS + SCAN_PAUSE_FACTOR * worker->scan_cost_us / 1000;
         worker->scan_cost_us = 0;
     }
     return err;
@@ -212,6 +221,7 @@ static enum fc_err find_changes(struct worker *worker)
 
 /* -- the position ------------------------------------------------------------------------------ */
 
+/* Parses "shards=0110...", which has one digit per shard. Missing digits count as '0'. */
 static void parse_used_shards(struct worker *worker, struct fc_span text)
 {
     static const char marker[] = "shards=";
@@ -219,7 +229,7 @@ static void parse_used_shards(struct worker *worker, struct fc_span text)
         text.len > 0 ? memmem(text.data, text.len, marker, sizeof marker - 1) : NULL;
     const size_t from = at ? (size_t)(at - text.data) + sizeof marker - 1 : text.len;
     for (size_t i = 0; i < FC_SPARQL_SHARDS; i++)
-        worker->used[i] = from + i < text.len && text.data[from + i] == '1' ? '1' : '0';
+        worker->used_shards[i] = from + i < text.len && text.data[from + i] == '1' ? '1' : '0';
 }
 
 /* Reads the store's position and used shards. `*matches` says whether the position is the one last
@@ -234,7 +244,7 @@ static enum fc_err probe_position(struct worker *worker, bool *matches)
         parse_used_shards(worker, text);
     *matches = err == FC_OK && text.len > 0 && worker->position[0] &&
                memmem(text.data, text.len, worker->position, strlen(worker->position));
-    worker->probe_ms = now_ms() + PROBE_MS;
+    worker->next_probe_ms = now_ms() + PROBE_MS;
     return err;
 }
 
@@ -245,7 +255,7 @@ static enum fc_err write_position(struct worker *worker)
     snprintf(worker->position, sizeof worker->position, "position=%" PRIu64 ".%" PRIu64 ".",
              fc_clock_wall_ms(), ++worker->positions);
     snprintf(triple, sizeof triple, "<%s> <urn:fedcat:sync> \"%s shards=%s\" .\n", name,
-             worker->position, worker->used);
+             worker->position, worker->used_shards);
     const struct fc_sparql_graph graph = {name, fc_span_str(triple)};
     return fc_sparql_write(&worker->endpoint, &graph, 1);
 }
@@ -256,7 +266,7 @@ static enum fc_err check_position(struct worker *worker)
 {
     bool matches = false;
     enum fc_err err = probe_position(worker, &matches);
-    worker->checked = true;
+    worker->position_checked = true;
     if (err != FC_OK || matches)
         return err;
 
@@ -325,6 +335,7 @@ static enum fc_err reconcile(struct worker *worker, struct fc_span wanted)
                                       .render = render,
                                       .refused = record_refusal};
 
+    /* Drop this shard's refusals from the status; the job reports those that remain. */
     worker->before = worker->status;
     worker->status.listed = 0;
     for (unsigned i = 0; i < worker->before.listed; i++)
@@ -333,28 +344,29 @@ static enum fc_err reconcile(struct worker *worker, struct fc_span wanted)
     shard->refused = 0;
 
     enum fc_err err = fc_sparql_reconcile(&job);
-    worker->changed = worker->changed || job.written > 0 || job.unfinished;
+    worker->graphs_changed = worker->graphs_changed || job.written > 0 || job.unfinished;
     worker->status.written += job.written;
     if (job.unfinished && !shard->unfinished) {
         worker->retry_wait_ms = RETRY_MS;
-        worker->retry_ms = now_ms() + RETRY_MS;
+        worker->next_retry_ms = now_ms() + RETRY_MS;
     }
     shard->graphs = job.graphs;
     shard->unfinished = job.unfinished;
     return err;
 }
 
+/* Reconciles the current shard. One that is not yet marked as used in the store is marked first. */
 static enum fc_err sync_shard(struct worker *worker, struct fc_span wanted)
 {
     const struct shard *shard = &worker->shards[worker->current];
     enum fc_err err = FC_OK;
-    if (!worker->checked)
+    if (!worker->position_checked)
         err = check_position(worker);
-    if (err == FC_OK && worker->used[worker->current] != '1') {
+    if (err == FC_OK && worker->used_shards[worker->current] != '1') {
         if (wanted.len == 0 && shard->graphs == 0 && !shard->unfinished)
             return FC_OK;
         err = check_position(worker); /* or writing it could hide a restore */
-        worker->used[worker->current] = '1';
+        worker->used_shards[worker->current] = '1';
         err = err == FC_OK ? write_position(worker) : err;
     }
     return err == FC_OK ? reconcile(worker, wanted) : err;
@@ -378,7 +390,7 @@ static enum fc_err check_shard(struct worker *worker)
     if (shard->queued)
         worker->scan_cost_us += fc_clock_mono_us() - start_us;
     shard->hinted = shard->queued = false;
-    if (err == FC_OK && !worker->undecided && !fc_hash_eq(&digest, &shard->digest)) {
+    if (err == FC_OK && !worker->rules_unknown && !fc_hash_eq(&digest, &shard->digest)) {
         err = sync_shard(worker, fc_buf_span(&wanted));
         shard->digest = digest;
     }
@@ -406,7 +418,7 @@ static bool select_next_shard(struct worker *worker)
 static void retry_unfinished(struct worker *worker)
 {
     worker->retry_wait_ms = next_backoff(worker->retry_wait_ms, RETRY_MS, RETRY_MAX_MS);
-    worker->retry_ms = now_ms() + worker->retry_wait_ms;
+    worker->next_retry_ms = now_ms() + worker->retry_wait_ms;
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++) {
         if (worker->shards[i].unfinished) {
             worker->shards[i].digest = (struct fc_hash){0};
@@ -420,21 +432,21 @@ static enum fc_err run_slice(struct worker *worker, bool *more)
 {
     const struct fc_sparql_setup *setup = worker->setup;
     const uint64_t until_ms = now_ms() + SLICE_MS;
-    worker->checked = worker->changed = false;
+    worker->position_checked = worker->graphs_changed = false;
     fc_error_clear(&worker->endpoint.fault);
     enum fc_err err = FC_OK;
     if (!worker->reader)
         err = fc_reader_open(setup->readers, &worker->reader);
     if (err == FC_OK)
         err = find_changes(worker);
-    if (err != FC_OK || worker->undecided)
+    if (err != FC_OK || worker->rules_unknown)
         return err;
 
     if (!worker->endpoint.fetch)
         err = fc_sparql_open(&worker->endpoint, &setup->config, setup->home, &setup->stop);
-    if (err == FC_OK && (!worker->position[0] || now_ms() >= worker->probe_ms))
+    if (err == FC_OK && (!worker->position[0] || now_ms() >= worker->next_probe_ms))
         err = check_position(worker);
-    if (now_ms() >= worker->retry_ms)
+    if (now_ms() >= worker->next_retry_ms)
         retry_unfinished(worker);
 
     while (err == FC_OK && !*more && !setup->stop && select_next_shard(worker)) {
@@ -442,9 +454,9 @@ static enum fc_err run_slice(struct worker *worker, bool *more)
         *more = now_ms() >= until_ms;
     }
 
-    if (err == FC_OK && worker->changed)
+    if (err == FC_OK && worker->graphs_changed)
         err = check_position(worker);
-    if (err == FC_OK && worker->changed)
+    if (err == FC_OK && worker->graphs_changed)
         err = write_position(worker);
     return err;
 }
@@ -495,15 +507,15 @@ static void save_status(struct worker *worker)
             shards_done++;
     }
     status->percent = shards_done * 100 / FC_SPARQL_SHARDS;
-    if (worker->changed && queued && status->percent == 100)
+    if (worker->graphs_changed && queued && status->percent == 100)
         status->percent = 99; /* a scan is finding changes */
     snprintf(status->withheld, sizeof status->withheld, "%s",
              worker->refusal ? worker->refusal : "");
     memcpy(status->prefix, worker->prefix, sizeof status->prefix);
 
-    if (now_ms() < worker->report_ms || fc_sparql_status_same(status, &worker->reported))
+    if (now_ms() < worker->next_report_ms || fc_sparql_status_same(status, &worker->reported))
         return;
-    worker->report_ms = now_ms() + SLICE_MS;
+    worker->next_report_ms = now_ms() + SLICE_MS;
     if (fc_sparql_status_save(worker->setup->home, status) == FC_OK)
         worker->reported = *status;
 }

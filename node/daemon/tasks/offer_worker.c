@@ -8,11 +8,11 @@
 #include "store/derived/offers/batch.h"
 
 enum {
-    BATCH_US = 40 * 1000,        /* of computing, and so the longest that a revocation waits */
-    PAUSE_US = 10 * 1000,        /* when all is done, so that single changes share a commit */
+    BATCH_US = 40 * 1000, /* computing time per batch, and so the longest that a revocation waits */
+    PAUSE_US = 10 * 1000, /* when all is done, so that single changes share a commit */
     QUIET_PAUSE_US = 200 * 1000, /* the same while the changes concern no link or evidence */
     HEAD_START_US = 5 * 1000,    /* for a new change to reach peers, before a batch takes a core */
-    WRITING_US = 1000 * 1000,    /* after an arrival, others are expected */
+    WRITING_US = 1000 * 1000,    /* how long after an arrival more are expected */
     RECHECK_US = 10 * 1000 * 1000, /* some changes, such as a pinned charter, leave no mark */
     START_US = 500 * 1000,         /* for a node that has just started to catch up first */
     RETRY_US = 1000 * 1000,
@@ -24,7 +24,7 @@ struct fc_offer_worker {
     const struct fc_log *log;
     struct fc_batch_thread thread;
     struct fc_offer_batch batch; /* the thread's while it is busy */
-    struct fc_offer_mark mark;   /* when the last batch began */
+    struct fc_offer_mark mark;   /* the store's state when the last batch began */
     bool has_index, has_changes;
     uint64_t next_us;              /* earliest time of the next batch */
     uint64_t recheck_us;           /* when to run one even without changes */
@@ -91,7 +91,8 @@ uint64_t fc_offer_worker_due_us(const struct fc_offer_worker *worker)
 static void handle_failure(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)
 {
     worker->has_changes = true;
-    worker->next_us = now_us + (err == FC_E_MAP_FULL ? 0 : RETRY_US); /* the map has grown */
+    /* After FC_E_MAP_FULL the map has grown, so retry at once. */
+    worker->next_us = now_us + (err == FC_E_MAP_FULL ? 0 : RETRY_US);
     if (err == FC_E_AGAIN || err == FC_E_MAP_FULL || err == worker->failure)
         return;
     worker->failure = err;
@@ -182,6 +183,7 @@ enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)
     if (self->settled >= self->awaited_batch)
         return FC_OK;
 
+    /* The wait is over: do the remaining work on this thread. */
     fc_batch_thread_stop(&self->thread);
     self->has_changes = true;
     return fc_offers_catch_up(self->replica, &fc_issuer_checks);
