@@ -89,13 +89,15 @@ static void submit_complete(struct fc_forwarder *forwarder, uint64_t now_us)
         if (err == FC_OK) {
             fc_log_say(setup->log, FC_LOG_INFO, "%s: has enough signatures and was submitted",
                        line);
-        } else if (err != FC_E_STALE || /* superseded records are dropped */
-                   fc_hash_folder_write(setup->service->home, &fc_folder_dropped, &record.hash,
-                                        fc_span_str("")) != FC_OK) {
-            fc_log_say(setup->log, FC_LOG_WARNING, "%s: has enough signatures but was refused: %s",
-                       line, fc_err_text(err));
-            forwarder->submit_us = now_us + IDLE_US;
+            continue;
         }
+        /* A superseded record is dropped without a warning. */
+        if (err == FC_E_STALE && fc_hash_folder_write(setup->service->home, &fc_folder_dropped,
+                                                      &record.hash, fc_span_str("")) == FC_OK)
+            continue;
+        fc_log_say(setup->log, FC_LOG_WARNING, "%s: has enough signatures but was refused: %s",
+                   line, fc_err_text(err));
+        forwarder->submit_us = now_us + IDLE_US;
     }
 }
 

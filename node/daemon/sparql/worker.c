@@ -104,8 +104,8 @@ static enum fc_err read_takedowns(struct worker *worker, struct fc_replica *repl
         sums[item.key_hash.b[0]] += fc_get_be64(item.stamp);
     }
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++) {
-        worker->shards[i].hinted =
-            worker->shards[i].hinted || worker->shards[i].takedowns != sums[i];
+        if (worker->shards[i].takedowns != sums[i])
+            worker->shards[i].hinted = true;
         worker->shards[i].takedowns = sums[i];
     }
     worker->takedowns_commit = commit;
