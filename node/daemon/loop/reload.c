@@ -1,80 +1,15 @@
-/* The HTTP front end (struct fc_front: the server and what it depends on), and configuration
- * reload. On a reload, and when the TLS files change, a new front end takes over the listening
- * socket. The old one moves to `d->leaving`, keeps serving until `d->leaves_us`, and is then closed
- * on a background thread. */
+/* Configuration reload. On a reload, and when the TLS files change, a new HTTP front end (front.c)
+ * takes over the listening socket. The old one moves to `d->leaving`, keeps serving until
+ * `d->leaves_us`, and is then closed on a background thread. */
 #include <inttypes.h>
 #include <string.h>
 
 #include "node/daemon/loop/inside.h"
 #include "node/daemon/loop/setting_problems.h"
-#include "node/formats/dsp/policy.h"
-#include "node/formats/vc_proofs/trusted_roots.h"
-#include "node/http/interop/scanner.h"
-#include "node/http/server/http.h"
 #include "node/os/clock.h"
 #include "node/os/outbound_proxy.h"
 
 enum { GRACE_MS = 2000, STOP_TIMEOUT_MS = 5000 };
-
-static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *config,
-                                struct fc_interop **interop, struct fc_error *fault)
-{
-    const char *policy_path = config->http.dsp_default_policy;
-    struct fc_buf policy = {0};
-    enum fc_err err = FC_OK;
-    if (policy_path[0])
-        err = fc_dsp_policy_load(policy_path, &policy, fault);
-    struct fc_interop_setup setup = {.home = &d->cli->home,
-                                     .node_key = d->service.node_key,
-                                     .default_policy = fc_buf_span(&policy),
-                                     .contexts = config->contexts,
-                                     .budget = &d->budget};
-    if (err == FC_OK)
-        err = fc_interop_create(&setup, interop);
-    fc_buf_finish(&policy);
-    return err;
-}
-
-enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
-                          struct fc_http *before, struct fc_front *front, struct fc_error *fault)
-{
-    *front = (struct fc_front){0};
-    if (!config->http.listen[0])
-        return FC_OK;
-    enum fc_err err = open_interop(d, config, &front->interop, fault);
-    if (err == FC_OK)
-        err = fc_roots_load(config->credential_roots, &front->roots, fault);
-    err = err == FC_OK ? fc_scanner_create(d->readers, &front->scanner) : err;
-    const struct fc_http_setup setup = {.config = &config->http,
-                                        .home = &d->cli->home,
-                                        .operator_name = config->operator_name,
-                                        .log = &d->log,
-                                        .readers = d->readers,
-                                        .budget = &d->budget,
-                                        .snapshots = d->snapshots,
-                                        .private_views = d->private_views,
-                                        .interop = front->interop,
-                                        .scanner = front->scanner,
-                                        .roots = front->roots,
-                                        .groups = fc_http_groups,
-                                        .privacy = &d->privacy.shared,
-                                        .before = before};
-    if (err == FC_OK)
-        err = fc_http_create(&setup, &front->http, fault);
-    if (err != FC_OK)
-        fc_front_close(front);
-    return err;
-}
-
-void fc_front_close(struct fc_front *front)
-{
-    fc_http_destroy(front->http);
-    fc_scanner_destroy(front->scanner); /* its tasks use the interop */
-    fc_interop_destroy(front->interop);
-    fc_roots_destroy(front->roots);
-    fc_config_free(front->config);
-    *front = (struct fc_front){0};
-}
 
 static bool is_wildcard(const char *endpoint)
 {
@@ -103,8 +38,6 @@ void fc_daemon_announce(struct fc_daemon *d)
     d->service.announced = d->announced;
     d->service.announced_count = count;
 }
-
-/* -- reload ------------------------------------------------------------------------------------ */
 
 static void close_old_front(void *arg)
 {
