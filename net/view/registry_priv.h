@@ -101,7 +101,7 @@ static inline bool fc_registry_is_local(const struct fc_registry_place *place)
     return place->purpose == LOCAL && !place->named;
 }
 
-/* The functions of neighbour_table.c. */
+/* -- neighbour_table.c ------------------------------------------------------------------------- */
 
 /* Returns NULL if there is no link or dial. The pointer is valid until the next call to the
  * host. */
@@ -120,7 +120,7 @@ bool fc_registry_is_named(const struct fc_view *view, const struct fc_key *key);
 /* Whether a node may be asked to become a neighbour now. `ctx` is the view. */
 bool fc_registry_may_seek(void *ctx, const struct fc_key *key);
 
-/* The functions of redraw.c. */
+/* -- redraw.c ---------------------------------------------------------------------------------- */
 
 /* How many of the random links that a node chose itself are never evicted. */
 uint32_t fc_redraw_protected(const struct fc_view *view);
@@ -131,7 +131,7 @@ bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struc
                     struct fc_key *out);
 uint64_t fc_redraw_deadline_us(const struct fc_view *view);
 
-/* The functions of roles.c. */
+/* -- roles.c ----------------------------------------------------------------------------------- */
 
 /* A bootstrap peer is not dial-only, whatever the registry says. */
 bool fc_roles_is_dial_only(struct fc_view *view, const struct fc_key *key);
