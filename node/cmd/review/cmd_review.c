@@ -1,4 +1,6 @@
-/* `fedcat review`: lets a governor review and sign pending items. */
+/* `fedcat review`: collects the pending items, lets a governor choose among them, signs the chosen
+ * ones, and submits those that then have enough signatures. The rest are saved for the other
+ * governors. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -31,6 +33,7 @@ static const struct fc_admission default_terms = FC_ADMISSION_DEFAULT;
 struct input {
     struct fc_governance_input common; /* its keys, records and output file */
     struct fc_admission terms;
+    /* `members` holds the URLs of --send. */
     const char *only[ONLY_MAX], *dismiss[ONLY_MAX], *drop[ONLY_MAX], *members[MEMBERS_MAX];
     uint32_t only_count, dismiss_count, drop_count, member_count;
     const char *hash, *decline;
@@ -82,7 +85,8 @@ static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     int files = 0;
-    for (int i = 0; i < input->path_count; i++) /* --send URL URL... */
+    /* After --send, arguments that are URLs are further recipients, not files. */
+    for (int i = 0; i < input->path_count; i++)
         if (input->member_count == 0 || !fc_member_is_url(input->paths[i]))
             input->paths[files++] = input->paths[i];
         else if (input->member_count < MEMBERS_MAX)
@@ -90,6 +94,7 @@ static void check(struct argp_state *state)
         else
             argp_error(state, "--send takes at most %d URLs", MEMBERS_MAX);
     input->path_count = files;
+
     if (input->hash && (input->only_count > 0 || input->yes))
         argp_error(state, "--hash cannot be combined with --only or --yes");
     if (input->decline && (input->common.records || (!input->hash && input->only_count == 0)))
@@ -149,8 +154,9 @@ static void show_contact(const struct fc_cli *cli, const struct fc_ledger *ledge
     putchar('\n');
 }
 
-static void show(const struct fc_cli *cli, const struct fc_review *review,
-                 const struct fc_ledger *ledger)
+/* Prints the numbered list of items. */
+static void review_print(const struct fc_cli *cli, const struct fc_review *review,
+                         const struct fc_ledger *ledger)
 {
     const size_t count = review->count - review->part_count;
     printf("%zu to review\n", count);
@@ -212,9 +218,10 @@ static enum fc_exit choose_hash(struct fc_cli *cli, const char *text, struct fc_
     return FC_EXIT_MISSING;
 }
 
-/* Readmissions in `review`: a certificate that lifts a revocation needs an explicit choice. */
-
-static void mark_overtaking(struct fc_review *review, const struct fc_revocation *revocation)
+/* Marks the participant's certificates that are newer than the revocation, which covers those up to
+ * its number `g`. */
+static void mark_certificates_after(struct fc_review *review,
+                                    const struct fc_revocation *revocation)
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
@@ -235,13 +242,13 @@ static void review_find_readmissions(struct fc_review *review, const struct fc_l
         struct fc_revocation revocation;
         if (item->parsed.type == FC_RECORD_REVOCATION &&
             fc_revocation_parse(&item->parsed, &revocation) == FC_OK)
-            mark_overtaking(review, &revocation);
+            mark_certificates_after(review, &revocation);
         else if (fc_ledger_effect(ledger, &item->parsed) == FC_DECISION_READMITS)
             item->readmits = true;
     }
 }
 
-/* Deselects them after "all" was chosen, and says how to sign each. */
+/* Deselects the readmissions after "all" was chosen, and says how to sign each. */
 static void review_skip_readmissions(const struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++) {
@@ -288,7 +295,7 @@ static bool choose_numbers(const struct fc_cli *cli, struct fc_review *review, c
     return true;
 }
 
-static enum fc_exit ask_which(struct fc_cli *cli, struct fc_review *review)
+static enum fc_exit prompt_for_choice(struct fc_cli *cli, struct fc_review *review)
 {
     static const struct fc_question which = {
         "--yes", "\nSign which? all, none, or numbers such as 1 3", "none", NULL};
@@ -343,14 +350,16 @@ static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signi
     return FC_EXIT_OK;
 }
 
-static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
-                         const struct fc_rotation_guard *guard, struct fc_review *review,
-                         bool *refused)
+/* Signs the chosen decisions, and then the chosen charters, which must carry those decisions
+ * over. */
+static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *own,
+                                const struct fc_rotation_guard *guard, struct fc_review *review,
+                                bool *refused)
 {
     const struct fc_ledger *ledger = guard->ledger;
     struct fc_signing signing;
     enum fc_exit status = fc_signing_open(cli, own->names, own->count, own->choice, &signing);
-    bool warned = false, decided = false; /* warn once, not for every item */
+    bool warned = false, signed_decision = false; /* warn once, not for every item */
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
         if (!item->chosen)
@@ -360,15 +369,16 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
         warned = true;
         if (item->parsed.type == FC_RECORD_CHARTER)
             continue;
-        if (!decided)
+        if (!signed_decision)
             fc_rotation_warn_pending(cli, ledger, &signing, &item->parsed);
-        decided = true;
+        signed_decision = true;
         status = sign_item(cli, &signing, item);
         fc_buf_append(&signing.decisions, item->record.data, item->record.len);
     }
+
     if (status == FC_EXIT_OK)
         status = fc_review_sign_charters(cli, guard, &signing, review, refused);
-    if (status == FC_EXIT_OK && decided)
+    if (status == FC_EXIT_OK && signed_decision)
         fc_signed_decisions_add(cli, &signing, ledger, fc_buf_span(&signing.decisions));
     fc_signing_close(&signing);
     fc_review_count(review, ledger, own->keys, own->count);
@@ -376,9 +386,6 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
 }
 
 /* -- the command ------------------------------------------------------------------------------- */
-
-/* The output of `review --json`: all that a governor must know of each item. The review page is
- * drawn from it. */
 
 static void put_participant(struct fc_json *json, const struct fc_ledger *ledger,
                             const struct fc_hash *id)
@@ -472,7 +479,8 @@ static void put_item(const struct fc_cli *cli, struct fc_json *json, const struc
     fc_json_end(json);
 }
 
-/* `file` has the records that need more signatures; NULL: none was written. */
+/* Prints all that a governor must know of each item; the review page is drawn from this. `file`
+ * holds the records that need more signatures, and is NULL if none was written. */
 static enum fc_exit review_print_json(struct fc_cli *cli, const struct fc_review *review,
                                       const struct fc_ledger *ledger, const char *file)
 {
@@ -487,8 +495,10 @@ static enum fc_exit review_print_json(struct fc_cli *cli, const struct fc_review
     return fc_cli_print_json(cli, json);
 }
 
-static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const char *path,
-                           const struct fc_ledger *ledger, const struct fc_review *review)
+/* Submits the complete records, saves the others at `path`, and sends them to the URLs of
+ * --send. */
+static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *input, const char *path,
+                                    const struct fc_ledger *ledger, const struct fc_review *review)
 {
     size_t kept = 0, complete = 0, written = 0;
     /* Write the file first, so that no signature is lost if the node rejects a record. */
@@ -506,11 +516,13 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
     }
     if (status == FC_EXIT_OK && complete > 0)
         status = fc_outcome_report(cli, ledger, review, complete);
+
     bool saved = status == FC_EXIT_OK;
     for (uint32_t i = 0; i < input->member_count && saved; i++) {
         enum fc_exit sent = fc_outcome_send(cli, input->members[i], !input->common.records, review);
         status = status == FC_EXIT_OK ? sent : status;
     }
+
     if (cli->json)
         return status == FC_EXIT_OK ? review_print_json(cli, review, ledger, kept > 0 ? path : NULL)
                                     : status;
@@ -530,8 +542,10 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
     return status;
 }
 
-static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const char *path,
-                           const struct fc_ledger *ledger, struct fc_review *review)
+/* Collects the items of the FILE arguments and, on a node, those saved at `path` and all others
+ * that are pending. If there are FILE arguments, the given terms apply only to them. */
+static enum fc_exit collect_items(struct fc_cli *cli, const struct input *input, const char *path,
+                                  const struct fc_ledger *ledger, struct fc_review *review)
 {
     enum fc_exit status = FC_EXIT_OK;
     review->naming = true;
@@ -541,12 +555,14 @@ static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const 
         if (status == FC_EXIT_MISSING)
             fc_cli_fail(cli, FC_E_MISSING, "%s", input->paths[i]);
     }
+
     review->naming = false;
     review->terms = input->path_count > 0 ? default_terms : input->terms;
     for (size_t i = 0; i < review->count; i++)
         review->items[i].named = true;
     if (status != FC_EXIT_OK || input->common.records)
         return status;
+
     size_t named = review->count;
     status = fc_review_file(cli, path, ledger, review);
     for (size_t i = named; i < review->count; i++)
@@ -560,7 +576,7 @@ static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const 
     return status == FC_EXIT_OK ? fc_review_ending(cli, ledger, review) : status;
 }
 
-static bool lacks_some(const struct fc_review *review)
+static bool has_incomplete_item(const struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++)
         if (!fc_tally_complete(&review->items[i].tally))
@@ -582,8 +598,8 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
     if (input->yes)
         choose_all(cli, review);
     else if (own->count > 0 && review->count > 0 && !cli->json)
-        return ask_which(cli, review);
-    else if (lacks_some(review) && !cli->json)
+        return prompt_for_choice(cli, review);
+    else if (has_incomplete_item(review) && !cli->json)
         fc_cli_note(cli, "\nTo sign, specify your governor key with --key");
     return FC_EXIT_OK;
 }
@@ -611,7 +627,8 @@ static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *in
     return FC_EXIT_OK;
 }
 
-/* Under a charter that the ledger lacks, any key may count. */
+/* Whether a signature by one of the keys would count. Under a charter that the ledger lacks, any
+ * key may. */
 static bool would_count(const struct fc_own_keys *own, const struct fc_ledger *ledger,
                         const struct fc_record *record)
 {
@@ -630,14 +647,14 @@ static bool would_count(const struct fc_own_keys *own, const struct fc_ledger *l
 static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *own,
                            const struct fc_ledger *ledger, struct fc_review *review)
 {
-    size_t skipped = 0, left = 0;
+    size_t skipped = 0, still_chosen = 0;
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
         if (item->chosen && !would_count(own, ledger, &item->parsed)) {
             item->chosen = false;
             skipped += !fc_tally_complete(&item->tally);
         }
-        left += item->chosen;
+        still_chosen += item->chosen;
     }
     if (skipped == 0)
         return false;
@@ -646,10 +663,11 @@ static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *o
         "%zu not signed: %s is not a governor key in the charter, so its signature does not count",
         skipped, own->names[0]);
     review->skipped = true;
-    return left == 0;
+    return still_chosen == 0;
 }
 
-/* Warns if so: a retired governor's script must not go on succeeding. */
+/* Warns and returns true if none of the keys is a current governor's, so that a retired governor's
+ * script does not keep succeeding. */
 static bool is_retired(const struct fc_cli *cli, const struct fc_own_keys *own,
                        const struct fc_ledger *ledger)
 {
@@ -661,18 +679,18 @@ static bool is_retired(const struct fc_cli *cli, const struct fc_own_keys *own,
     return true;
 }
 
-static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, const char *path,
-                                 const struct fc_ledger *ledger, const struct fc_own_keys *own)
+static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, const char *path,
+                               const struct fc_ledger *ledger, const struct fc_own_keys *own)
 {
     struct fc_review review = {0};
-    bool any = false, ready = false; /* a returned file may already be fully signed */
-    bool queued =
+    bool any_chosen = false, any_complete = false; /* a returned file may already be fully signed */
+    bool must_forward =
         input->yes && input->path_count > 0 && !input->common.records; /* to be forwarded */
     bool refused = false;
     struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->common.records != NULL};
     if (!input->common.records)
         fc_review_warn_unsubmitted(cli, ledger);
-    enum fc_exit status = gather(cli, input, path, ledger, &review);
+    enum fc_exit status = collect_items(cli, input, path, ledger, &review);
     if (status == FC_EXIT_OK)
         status = fc_review_lapsed(cli, ledger, !input->common.records, &review);
     fc_review_assign_ids(&review);
@@ -688,8 +706,9 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     fc_review_assign_ids(&review); /* fewer items may share an id now */
     fc_review_find_declined(cli, own, ledger, &review);
     fc_review_find_parts(cli, &review);
+
     if (status == FC_EXIT_OK && !cli->json)
-        show(cli, &review, ledger);
+        review_print(cli, &review, ledger);
     if (status == FC_EXIT_OK)
         status = choose(cli, input, own, &review);
     fc_review_choose_parts(&review);
@@ -701,18 +720,21 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
         status = fc_review_decline(cli, own, ledger, input->decline, &review);
     if (status == FC_EXIT_OK && skip_unloadable(cli, &review))
         refused = true;
+
     for (size_t i = 0; i < review.count; i++) {
-        any = any || review.items[i].chosen;
-        ready = ready || fc_tally_complete(&review.items[i].tally);
+        any_chosen = any_chosen || review.items[i].chosen;
+        any_complete = any_complete || fc_tally_complete(&review.items[i].tally);
     }
-    if (status == FC_EXIT_OK && input->yes && !any && !ready && !refused)
+    if (status == FC_EXIT_OK && input->yes && !any_chosen && !any_complete && !refused)
         refused = is_retired(cli, own, ledger);
-    if (status == FC_EXIT_OK && any)
-        status = sign(cli, own, &guard, &review, &refused);
-    if (status == FC_EXIT_OK && (any || ready || queued || input->member_count > 0))
-        status = finish(cli, input, path, ledger, &review);
+    if (status == FC_EXIT_OK && any_chosen)
+        status = sign_chosen(cli, own, &guard, &review, &refused);
+    if (status == FC_EXIT_OK &&
+        (any_chosen || any_complete || must_forward || input->member_count > 0))
+        status = save_and_submit(cli, input, path, ledger, &review);
     else if (status == FC_EXIT_OK && cli->json)
         status = review_print_json(cli, &review, ledger, NULL);
+
     if (status == FC_EXIT_OK && review.skipped && !refused)
         status = FC_EXIT_PARTLY;
     fc_review_finish(&review);
@@ -732,6 +754,7 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
     char *path = common->out ? strdup(common->out) : fc_home_path(&cli->home, "to-sign.fcr");
     if (status == FC_EXIT_OK && !path)
         status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+
     if (status == FC_EXIT_OK && !common->records)
         status = fc_review_pass_on(cli, ledger, input->paths, &input->path_count);
     bool done = files > 0 && input->path_count == 0 && !cli->json && !input->yes &&
@@ -741,7 +764,8 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
     if (charter)
         status = fc_own_keys_find(cli, common->keys, common->key_count, &charter->charter, &own);
     if (charter && status == FC_EXIT_OK)
-        status = look_through(cli, input, path, ledger, &own);
+        status = run_review(cli, input, path, ledger, &own);
+
     fc_own_keys_finish(&own);
     free(path);
     fc_ledger_destroy(ledger);

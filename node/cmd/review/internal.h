@@ -1,4 +1,5 @@
-/* What the files of node/cmd/review share with each other only. */
+/* Internal interfaces of `fedcat review`. A review (node/governance/review_queue.h) is the list of
+ * pending items; those that are `chosen` get signed. */
 #ifndef FC_NODE_CMD_REVIEW_INTERNAL_H
 #define FC_NODE_CMD_REVIEW_INTERNAL_H
 
@@ -27,9 +28,9 @@ enum fc_exit fc_review_pass_on(struct fc_cli *cli, const struct fc_ledger *ledge
 
 /* -- review_charters.c ------------------------------------------------------------------------- */
 
-/* Removes the drafts that are rivals, or that omit decisions in force or complete in this review.
- * It is a refusal only if the governor named the draft's file, chose it, or is `signing` all items.
- * Other drafts leave silently if they have been replaced. */
+/* Removes the charter drafts that are rivals, or that omit a decision which is in force or is
+ * complete in this review. Sets `*refused` only if the governor named the draft's file, chose it,
+ * or is `signing` all items. Superseded drafts that were not named are removed silently. */
 enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                       bool signing, struct fc_review *review, bool *refused);
 /* Signs the chosen charters. Call it after the other items were signed. */
@@ -45,10 +46,10 @@ void fc_review_warn_unsubmitted(struct fc_cli *cli, const struct fc_ledger *ledg
 enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own,
                                const struct fc_ledger *ledger, const char *reason,
                                struct fc_review *review);
-/* Sets `declined_here`. */
+/* Sets `declined_here` on the items that one of these keys has declined. */
 void fc_review_find_declined(const struct fc_cli *cli, const struct fc_own_keys *own,
                              const struct fc_ledger *ledger, struct fc_review *review);
-/* Deselects those items. */
+/* Deselects the items that are `declined_here`. */
 void fc_review_skip_declined(const struct fc_cli *cli, struct fc_review *review);
 void fc_review_declines_print(const struct fc_cli *cli, const struct fc_ledger *ledger,
                               const struct fc_review_item *item);
@@ -57,8 +58,9 @@ void fc_review_declines_json(const struct fc_cli *cli, const struct fc_ledger *l
 
 /* -- review_lapsed.c --------------------------------------------------------------------------- */
 
-/* Call it when all other items are in the review. It holds back applications and renewals of the
- * participants concerned, because a newer certificate would end a lapsed revocation. */
+/* Adds the decisions that lapsed in a charter rotation. Call it when all other items are in the
+ * review. It holds back applications and renewals of the participants concerned, because a newer
+ * certificate would end a lapsed revocation. */
 enum fc_exit fc_review_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
                               struct fc_review *review);
 /* Prints who had signed a lapsed item and whether to trust it; nothing for other items. */
@@ -75,7 +77,7 @@ enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint3
 void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review);
 /* Applies the choice of each dataset's takedown to those of its parts. */
 void fc_review_choose_parts(struct fc_review *review);
-/* fc_applications_drop, which also drops the takedowns of a dataset's parts. */
+/* Like fc_applications_drop, but also drops the takedowns of a dataset's parts. */
 enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t count);
 
 /* -- review_warnings.c ------------------------------------------------------------------------- */

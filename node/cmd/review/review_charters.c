@@ -1,5 +1,5 @@
-/* Next charters in a governor's review. A refused one leaves the review, so that the other items
- * are still signed; `*refused` is then set. */
+/* Checks and signs drafts of the next charter in a governor's review. A refused draft is removed
+ * from the review and `*refused` is set, so that the other items are still signed. */
 #include "node/cmd/review/internal.h"
 
 #include <inttypes.h>
@@ -7,6 +7,7 @@
 
 #include "store/core/ledger/lapse.h"
 
+/* Appends the fully signed decisions that this review is about to submit. */
 static enum fc_err collect_complete(const struct fc_review *review, const struct fc_ledger *ledger,
                                     struct fc_buf *out)
 {
@@ -27,7 +28,9 @@ static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guar
     struct fc_signature_tally tally = fc_tally_of(draft->record, guard->ledger, NULL);
     if (fc_tally_complete(&tally) && !item->came_complete)
         return fc_rotation_check_merged(cli, guard, draft);
-    if (tally.have_before > 0) { /* for charter refresh, and the warning of a pending rotation */
+    /* Remember a draft that current governors have signed, for `fedcat charter refresh` and for the
+     * warning of a pending rotation. */
+    if (tally.have_before > 0) {
         char *path = fc_drafts_path(cli, NULL);
         if (fc_drafts_add(path, draft, false) == FC_E_NOMEM)
             fc_cli_note(cli, "cannot remember the draft of the next charter");
@@ -36,21 +39,24 @@ static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guar
     return fc_rotation_check_draft(cli, guard, draft);
 }
 
-/* Whether the rotation is over, or the draft is out of date and the review has a fuller one. */
-static bool is_replaced(const struct fc_review *review, const struct fc_ledger *ledger,
-                        const struct fc_review_item *item, const struct fc_next_charter *draft)
+/* Whether the rotation is over, or the draft omits decisions and the review has one that carries
+ * more. */
+static bool is_superseded(const struct fc_review *review, const struct fc_ledger *ledger,
+                          const struct fc_review_item *item, const struct fc_next_charter *draft)
 {
     struct fc_decisions omitted;
-    bool fuller = false;
+    bool has_fuller_draft = false;
     if (fc_ledger_successor(ledger, &draft->charter.previous))
         return true;
-    for (size_t i = 0; i < review->count && !fuller; i++) {
+    for (size_t i = 0; i < review->count && !has_fuller_draft; i++) {
         struct fc_next_charter other;
-        fuller = fc_next_charter_read(&review->items[i].parsed, (struct fc_span){0}, &other) &&
-                 fc_hash_eq(&other.charter.previous, &draft->charter.previous) &&
-                 other.charter.carried_count > draft->charter.carried_count;
+        has_fuller_draft =
+            fc_next_charter_read(&review->items[i].parsed, (struct fc_span){0}, &other) &&
+            fc_hash_eq(&other.charter.previous, &draft->charter.previous) &&
+            other.charter.carried_count > draft->charter.carried_count;
     }
-    if (!fuller || item->came_complete ||
+
+    if (!has_fuller_draft || item->came_complete ||
         fc_ledger_omitted(ledger, draft->hashes, &omitted) != FC_OK)
         return false;
     free(omitted.list);
@@ -65,15 +71,16 @@ enum fc_exit fc_review_check_charters(struct fc_cli *cli, const struct fc_rotati
     enum fc_err err = collect_complete(review, guard->ledger, &pending);
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "review");
     with_pending.pending = fc_buf_span(&pending);
+
     for (size_t i = review->count; i-- > 0 && status == FC_EXIT_OK;) {
         const struct fc_review_item *item = &review->items[i];
         struct fc_next_charter draft;
         if (!fc_next_charter_read(&item->parsed, fc_buf_span(&item->before), &draft))
             continue;
-        bool silent = !item->named && is_replaced(review, guard->ledger, item, &draft);
-        status = silent ? FC_EXIT_REFUSED : check_item(cli, &with_pending, item, &draft);
+        bool superseded = !item->named && is_superseded(review, guard->ledger, item, &draft);
+        status = superseded ? FC_EXIT_REFUSED : check_item(cli, &with_pending, item, &draft);
         if (status == FC_EXIT_REFUSED) {
-            *refused = *refused || item->named || item->chosen || (signing && !silent);
+            *refused = *refused || item->named || item->chosen || (signing && !superseded);
             fc_review_remove(review, i);
             status = FC_EXIT_OK;
         }
@@ -103,16 +110,17 @@ enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotatio
                                      bool *refused)
 {
     enum fc_exit status = fc_review_check_charters(cli, guard, false, review, refused);
-    bool completed = false;
+    bool has_complete_charter = false;
     for (size_t i = 0; i < review->count; i++)
-        completed =
-            completed || (review->items[i].parsed.type == FC_RECORD_CHARTER &&
-                          fc_next_charter_complete(&review->items[i].parsed, guard->ledger));
+        has_complete_charter = has_complete_charter ||
+                               (review->items[i].parsed.type == FC_RECORD_CHARTER &&
+                                fc_next_charter_complete(&review->items[i].parsed, guard->ledger));
+
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
         if (!item->chosen || item->parsed.type != FC_RECORD_CHARTER)
             continue;
-        if (completed && !fc_next_charter_complete(&item->parsed, guard->ledger)) {
+        if (has_complete_charter && !fc_next_charter_complete(&item->parsed, guard->ledger)) {
             fc_cli_warn(cli, "a draft of the next charter was not signed: another one is complete");
             status = FC_EXIT_REFUSED;
         } else {

@@ -43,12 +43,14 @@ static enum fc_exit decline_chosen(struct fc_cli *cli, const struct fc_signing *
     size_t count = 0;
     if (!declines)
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot decline");
+
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         const struct fc_review_item *item = &review->items[i];
         for (uint32_t key = 0; item->chosen && key < signing->count && status == FC_EXIT_OK; key++)
             status = sign_decline(cli, signing, key, reason, item, &declines[count++]);
     }
+
     for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
         enum fc_err err = fc_decline_save(&cli->home, &declines[i]);
         if (err != FC_OK)
@@ -68,6 +70,7 @@ enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own
     if (status == FC_EXIT_OK)
         status = decline_chosen(cli, &signing, reason, review);
     fc_signing_close(&signing);
+
     for (size_t i = 0; i < review->count; i++) {
         declined += review->items[i].chosen;
         review->items[i].chosen = false;

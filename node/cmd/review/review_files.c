@@ -19,17 +19,18 @@ bool fc_review_is_founding(const char *path)
 {
     struct fc_record_file file = {0};
     struct fc_charter charter;
-    bool lacking = false;
+    bool lacks_signatures = false;
     /* The first charter, alone or with the founder's certificate. */
-    bool first = is_regular(path) && fc_record_file_read(path, &file) == FC_OK && file.count <= 2 &&
-                 file.records[0].type == FC_RECORD_CHARTER &&
-                 fc_charter_parse(&file.records[0], &charter) == FC_OK && charter.version == 1;
-    for (size_t i = 0; first && i < file.count; i++) {
+    bool has_first_charter = is_regular(path) && fc_record_file_read(path, &file) == FC_OK &&
+                             file.count <= 2 && file.records[0].type == FC_RECORD_CHARTER &&
+                             fc_charter_parse(&file.records[0], &charter) == FC_OK &&
+                             charter.version == 1;
+    for (size_t i = 0; has_first_charter && i < file.count; i++) {
         struct fc_signature_tally tally = fc_tally_of(&file.records[i], NULL, &file);
-        lacking = lacking || (tally.known && !fc_tally_complete(&tally));
+        lacks_signatures = lacks_signatures || (tally.known && !fc_tally_complete(&tally));
     }
     fc_record_file_finish(&file);
-    return lacking;
+    return lacks_signatures;
 }
 
 enum fc_exit fc_review_founding(struct fc_cli *cli, const struct fc_governance_input *input,
@@ -42,6 +43,7 @@ enum fc_exit fc_review_founding(struct fc_cli *cli, const struct fc_governance_i
             fc_record_print(&file.records[i], NULL, stdout);
     fc_record_file_finish(&file);
     fflush(stdout);
+
     fc_ask_begin(&ask, cli);
     yes = yes || (input->key_count > 0 && fc_ask_yes(&ask, "\nSign the founding charter?", false));
     enum fc_exit status = ask.status;
@@ -58,25 +60,28 @@ static bool is_recovery(const struct fc_record *record)
            fc_certificate_parse(record, &certificate) == FC_OK && certificate.r > 0;
 }
 
+/* Whether the file has a signed delta, a descriptor or a recovery, and nothing that awaits a
+ * governor's signature. */
 static bool needs_no_governor(const char *path, const struct fc_ledger *ledger)
 {
     struct fc_record_file file = {0};
     bool readable = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &file.bytes) == FC_OK;
-    bool other = readable && fc_bundle_is(fc_buf_span(&file.bytes)), open = false;
-    readable = readable && !other && fc_record_file_split(&file) == FC_OK;
+    bool has_submittable = readable && fc_bundle_is(fc_buf_span(&file.bytes)),
+         needs_signature = false;
+    readable = readable && !has_submittable && fc_record_file_split(&file) == FC_OK;
     for (size_t i = 0; readable && i < file.count; i++) {
         const struct fc_record *record = &file.records[i];
         if (record->type == FC_RECORD_DESCRIPTOR || is_recovery(record)) {
-            other = true;
+            has_submittable = true;
         } else if (record->type == FC_RECORD_APPLICATION) {
-            open = true;
+            needs_signature = true;
         } else if (fc_ledger_charter_of(ledger, record) == fc_ledger_charter(ledger, NULL)) {
             struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
-            open = open || !fc_tally_complete(&tally);
+            needs_signature = needs_signature || !fc_tally_complete(&tally);
         }
     }
     fc_record_file_finish(&file);
-    return other && !open;
+    return has_submittable && !needs_signature;
 }
 
 enum fc_exit fc_review_pass_on(struct fc_cli *cli, const struct fc_ledger *ledger, char **paths,

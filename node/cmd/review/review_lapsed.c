@@ -13,15 +13,15 @@
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 
-struct offering {
+struct reissue {
     const struct fc_ledger *ledger;
     const struct fc_held *charter; /* in force */
     struct fc_review *review;
-    struct fc_buf dismissed;
+    struct fc_buf dismissed;  /* hashes of the decisions dismissed in this home */
     struct fc_buf unfinished; /* the next contents of HOME/lapsed.fcr */
 };
 
-static bool is_vouched_for(const struct fc_record *record, const struct fc_charter *charter)
+static bool is_signed_by_governor(const struct fc_record *record, const struct fc_charter *charter)
 {
     for (uint32_t i = 0; i < charter->governor_count; i++)
         if (fc_record_signed_by(record, &charter->governors[i].key))
@@ -37,59 +37,65 @@ static bool has_record(const struct fc_review *review, const struct fc_hash *has
     return false;
 }
 
-/* Adds the decision anew, unless it was dismissed or that has been done. */
-static enum fc_err offer(struct offering *at, const struct fc_record *old)
+/* Adds the decision to the review under the charter in force, unless it was dismissed or has
+ * already been reissued. */
+static enum fc_err add_reissued(struct reissue *reissue, const struct fc_record *old)
 {
-    struct fc_review *review = at->review;
+    struct fc_review *review = reissue->review;
     struct fc_review_item item = {.id = old->hash, .what = "lapsed"};
-    if (fc_carry_lists(fc_buf_span(&at->dismissed), &old->hash))
+    if (fc_carry_lists(fc_buf_span(&reissue->dismissed), &old->hash))
         return FC_OK;
+
     fc_buf_append(&item.lapsed, old->bytes.data, old->bytes.len);
     enum fc_err err = fc_buf_check(&item.lapsed);
     if (err == FC_OK)
-        err = fc_ledger_reissue(at->ledger, old, &item.record);
+        err = fc_ledger_reissue(reissue->ledger, old, &item.record);
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&item.record), &item.parsed);
-    bool wanted = err == FC_OK && !fc_ledger_find(at->ledger, &item.parsed.hash) &&
+
+    bool is_new = err == FC_OK && !fc_ledger_find(reissue->ledger, &item.parsed.hash) &&
                   !has_record(review, &item.parsed.hash);
-    if (wanted && fc_list_room_of(review->items, review->count)) {
-        item.unverified = !is_vouched_for(old, &at->charter->charter);
+    if (is_new && fc_list_room_of(review->items, review->count)) {
+        item.unverified = !is_signed_by_governor(old, &reissue->charter->charter);
         review->items[review->count++] = item;
-        if (!fc_ledger_find(at->ledger, &old->hash))
-            fc_buf_append(&at->unfinished, old->bytes.data, old->bytes.len);
+        if (!fc_ledger_find(reissue->ledger, &old->hash))
+            fc_buf_append(&reissue->unfinished, old->bytes.data, old->bytes.len);
         return FC_OK;
     }
+
     fc_buf_finish(&item.lapsed);
     fc_buf_finish(&item.record);
-    return wanted || err == FC_E_NOMEM ? FC_E_NOMEM : FC_OK; /* a recovery cannot be reissued */
+    /* Only a lack of memory is an error. A record that cannot be reissued, such as a recovery, is
+     * skipped. */
+    return is_new || err == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
 }
 
 /* Replaces the items that name another charter: further signatures would not make them count. */
-static enum fc_err offer_unfinished(struct offering *at)
+static enum fc_err reissue_unfinished(struct reissue *reissue)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = at->review->count; i-- > 0 && err == FC_OK;) {
-        struct fc_record old = at->review->items[i].parsed;
-        const struct fc_held *under = fc_ledger_charter_of(at->ledger, &old);
-        if (under && under != at->charter) {
-            err = offer(at, &old);
-            fc_review_remove(at->review, i);
+    for (size_t i = reissue->review->count; i-- > 0 && err == FC_OK;) {
+        struct fc_record old = reissue->review->items[i].parsed;
+        const struct fc_held *old_charter = fc_ledger_charter_of(reissue->ledger, &old);
+        if (old_charter && old_charter != reissue->charter) {
+            err = add_reissued(reissue, &old);
+            fc_review_remove(reissue->review, i);
         }
     }
     return err;
 }
 
-static enum fc_err offer_complete(struct offering *at)
+static enum fc_err reissue_complete(struct reissue *reissue)
 {
     struct fc_decisions lapsed;
-    enum fc_err err = fc_ledger_lapsed(at->ledger, &lapsed);
+    enum fc_err err = fc_ledger_lapsed(reissue->ledger, &lapsed);
     for (size_t i = 0; i < lapsed.count && err == FC_OK; i++)
-        err = offer(at, &lapsed.list[i]->record);
+        err = add_reissued(reissue, &lapsed.list[i]->record);
     free(lapsed.list);
     return err;
 }
 
-/* Whether the review has a certificate or revocation of the participant that governors signed. */
+/* Whether the review has a revocation or a lapsed certificate of the participant. */
 static bool is_being_decided(const struct fc_review *review, const struct fc_hash *participant)
 {
     for (size_t i = 0; i < review->count; i++) {
@@ -136,26 +142,29 @@ enum fc_exit fc_review_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger
                               struct fc_review *review)
 {
     bool disputed = false;
-    struct offering at = {
+    struct reissue reissue = {
         .ledger = ledger, .charter = fc_ledger_charter(ledger, &disputed), .review = review};
-    if (!at.charter || disputed)
+    if (!reissue.charter || disputed)
         return FC_EXIT_OK;
+
     char *path = fc_home_path(&cli->home, "lapsed.fcr");
     enum fc_exit status = on_node && path ? fc_review_file(cli, path, ledger, review) : FC_EXIT_OK;
     if (status != FC_EXIT_OK && status != FC_EXIT_MISSING) {
         free(path);
         return status;
     }
-    enum fc_err err = path ? fc_dismissed_read(&cli->home, &at.dismissed) : FC_E_NOMEM;
+
+    enum fc_err err = path ? fc_dismissed_read(&cli->home, &reissue.dismissed) : FC_E_NOMEM;
     if (err == FC_OK)
-        err = offer_unfinished(&at);
+        err = reissue_unfinished(&reissue);
     if (err == FC_OK)
-        err = offer_complete(&at);
+        err = reissue_complete(&reissue);
     if (err == FC_OK && on_node)
-        err = save_unfinished(path, &at.unfinished);
+        err = save_unfinished(path, &reissue.unfinished);
     hold_back_certificates(cli, review);
-    fc_buf_finish(&at.dismissed);
-    fc_buf_finish(&at.unfinished);
+
+    fc_buf_finish(&reissue.dismissed);
+    fc_buf_finish(&reissue.unfinished);
     free(path);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot list the lapsed decisions");
 }
@@ -165,14 +174,14 @@ void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_l
     struct fc_record old;
     if (item->lapsed.len == 0 || fc_record_parse(fc_buf_span(&item->lapsed), &old) != FC_OK)
         return;
-    const struct fc_held *under = fc_ledger_charter_of(ledger, &old);
+    const struct fc_held *old_charter = fc_ledger_charter_of(ledger, &old);
     const struct fc_charter *current = &fc_ledger_charter(ledger, NULL)->charter;
     size_t signers = 0;
     printf("    lapsed: %s under charter %" PRIu64 " by ",
            fc_ledger_find(ledger, &old.hash) ? "signed" : "partly signed",
-           under ? under->charter.version : 0);
-    for (uint32_t i = 0; under && i < under->charter.governor_count; i++) {
-        const struct fc_governor *governor = &under->charter.governors[i];
+           old_charter ? old_charter->charter.version : 0);
+    for (uint32_t i = 0; old_charter && i < old_charter->charter.governor_count; i++) {
+        const struct fc_governor *governor = &old_charter->charter.governors[i];
         if (!fc_record_signed_by(&old, &governor->key))
             continue;
         fputs(signers++ ? ", " : "", stdout);
@@ -186,7 +195,7 @@ void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_l
             "was decided,\n    then sign it by its number or with --only; otherwise use --dismiss");
 }
 
-static bool is_named(const struct fc_review_item *item, const char *id)
+static bool matches_id(const struct fc_review_item *item, const char *id)
 {
     return item->lapsed.len > 0 &&
            (strcmp(id, "unverified") == 0 ? item->unverified : fc_review_has_id(item, id));
@@ -196,7 +205,7 @@ static enum fc_exit check_id(struct fc_cli *cli, const struct fc_review *review,
 {
     size_t found = 0;
     for (size_t i = 0; i < review->count; i++)
-        found += is_named(&review->items[i], id);
+        found += matches_id(&review->items[i], id);
     if (found == 1 || strcmp(id, "unverified") == 0)
         return FC_EXIT_OK;
     fc_cli_warn(cli, "--dismiss %.64s: %s; nothing was dismissed", id,
@@ -213,15 +222,17 @@ enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint3
         status = check_id(cli, review, ids[i]);
     if (status != FC_EXIT_OK || count == 0)
         return status;
+
     for (size_t i = review->count; i-- > 0;) {
         bool named = false;
         for (uint32_t j = 0; j < count && !named; j++)
-            named = is_named(&review->items[i], ids[j]);
+            named = matches_id(&review->items[i], ids[j]);
         if (named) {
             fc_buf_append(&hashes, review->items[i].id.b, 32);
             fc_review_remove(review, i);
         }
     }
+
     enum fc_err err = fc_buf_check(&hashes);
     if (err == FC_OK)
         err = fc_dismissed_add(&cli->home, fc_buf_span(&hashes));
