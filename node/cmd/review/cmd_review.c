@@ -131,10 +131,10 @@ static struct fc_span operator_of(const struct fc_ledger *ledger, const struct f
 {
     struct fc_node node;
     struct fc_participant member;
-    return fc_ledger_node(ledger, key, &node) == FC_OK &&
-                   fc_ledger_participant(ledger, &node.participant, &member) == FC_OK
-               ? member.certificate->certificate.name
-               : fc_span_str("");
+    if (fc_ledger_node(ledger, key, &node) != FC_OK ||
+        fc_ledger_participant(ledger, &node.participant, &member) != FC_OK)
+        return fc_span_str("");
+    return member.certificate->certificate.name;
 }
 
 static void show_contact(const struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -253,9 +253,11 @@ static void review_skip_readmissions(const struct fc_cli *cli, struct fc_review 
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        if (!item->readmits || (item->named && item->came_complete) ||
-            (!item->chosen && item->tally.have < item->tally.need))
+        const bool was_passed_complete = item->named && item->came_complete;
+        const bool would_proceed = item->chosen || item->tally.have >= item->tally.need;
+        if (!item->readmits || was_passed_complete || !would_proceed)
             continue;
+
         item->chosen = false;
         review->skipped = true;
         const char *hex = fc_hex_of(&item->stable_id);
@@ -426,7 +428,10 @@ static void put_action(struct fc_json *json, const struct fc_ledger *ledger,
     struct fc_takedown takedown;
     if (record->type == FC_RECORD_CERTIFICATE &&
         fc_certificate_parse(record, &certificate) == FC_OK) {
-        action = item->readmits ? "readmit" : certificate.g > 1 ? "renew" : "admit";
+        if (item->readmits)
+            action = "readmit";
+        else
+            action = certificate.g > 1 ? "renew" : "admit";
         put_participant(json, ledger, &certificate.participant);
         const enum fc_imposed imposed = fc_ledger_imposes(ledger, &certificate);
         if (imposed != FC_IMPOSED_NOTHING)
@@ -523,10 +528,11 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
         status = status == FC_EXIT_OK ? sent : status;
     }
 
+    if (status != FC_EXIT_OK)
+        return status;
     if (cli->json)
-        return status == FC_EXIT_OK ? review_print_json(cli, review, ledger, kept > 0 ? path : NULL)
-                                    : status;
-    if (status != FC_EXIT_OK || kept == 0 || input->member_count > 0)
+        return review_print_json(cli, review, ledger, kept > 0 ? path : NULL);
+    if (kept == 0 || input->member_count > 0)
         return status;
     if (input->common.records)
         printf("%zu written to %s: send it to a node's operator, who runs fedcat review on it\n",
@@ -652,9 +658,11 @@ static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *o
         struct fc_review_item *item = &review->items[i];
         if (item->chosen && !would_count(own, ledger, &item->parsed)) {
             item->chosen = false;
-            skipped += !fc_tally_complete(&item->tally);
+            if (!fc_tally_complete(&item->tally))
+                skipped++;
         }
-        still_chosen += item->chosen;
+        if (item->chosen)
+            still_chosen++;
     }
     if (skipped == 0)
         return false;
@@ -684,8 +692,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
 {
     struct fc_review review = {0};
     bool any_chosen = false, any_complete = false; /* a returned file may already be fully signed */
-    bool must_forward =
-        input->yes && input->path_count > 0 && !input->common.records; /* to be forwarded */
+    bool must_forward = input->yes && input->path_count > 0 && !input->common.records;
     bool refused = false;
     struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->common.records != NULL};
     if (!input->common.records)
@@ -757,10 +764,13 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
 
     if (status == FC_EXIT_OK && !common->records)
         status = fc_review_pass_on(cli, ledger, input->paths, &input->path_count);
-    bool done = files > 0 && input->path_count == 0 && !cli->json && !input->yes &&
-                input->only_count + input->member_count + input->dismiss_count == 0 && !input->hash;
-    const struct fc_held *charter =
-        status == FC_EXIT_OK && !done ? fc_governance_charter(cli, ledger, &status) : NULL;
+
+    const bool all_files_submitted = files > 0 && input->path_count == 0;
+    const bool wants_review = cli->json || input->yes || input->hash || input->only_count > 0 ||
+                              input->member_count > 0 || input->dismiss_count > 0;
+    const struct fc_held *charter = NULL;
+    if (status == FC_EXIT_OK && (!all_files_submitted || wants_review))
+        charter = fc_governance_charter(cli, ledger, &status);
     if (charter)
         status = fc_own_keys_find(cli, common->keys, common->key_count, &charter->charter, &own);
     if (charter && status == FC_EXIT_OK)

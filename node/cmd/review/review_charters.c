@@ -112,9 +112,9 @@ enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotatio
     enum fc_exit status = fc_review_check_charters(cli, guard, false, review, refused);
     bool has_complete_charter = false;
     for (size_t i = 0; i < review->count; i++)
-        has_complete_charter = has_complete_charter ||
-                               (review->items[i].parsed.type == FC_RECORD_CHARTER &&
-                                fc_next_charter_complete(&review->items[i].parsed, guard->ledger));
+        if (!has_complete_charter && review->items[i].parsed.type == FC_RECORD_CHARTER)
+            has_complete_charter =
+                fc_next_charter_complete(&review->items[i].parsed, guard->ledger);
 
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];

@@ -72,7 +72,8 @@ enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own
     fc_signing_close(&signing);
 
     for (size_t i = 0; i < review->count; i++) {
-        declined += review->items[i].chosen;
+        if (review->items[i].chosen)
+            declined++;
         review->items[i].chosen = false;
     }
     if (status != FC_EXIT_OK)

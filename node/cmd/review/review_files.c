@@ -45,12 +45,14 @@ enum fc_exit fc_review_founding(struct fc_cli *cli, const struct fc_governance_i
     fflush(stdout);
 
     fc_ask_begin(&ask, cli);
-    yes = yes || (input->key_count > 0 && fc_ask_yes(&ask, "\nSign the founding charter?", false));
+    if (!yes && input->key_count > 0)
+        yes = fc_ask_yes(&ask, "\nSign the founding charter?", false);
     enum fc_exit status = ask.status;
     fc_ask_finish(&ask);
-    if (!yes)
-        fc_cli_warn(cli, "%s was not signed: give your --key, and answer yes or add --yes", path);
-    return yes ? fc_governance_cosign(cli, input, path, 0) : status;
+    if (yes)
+        return fc_governance_cosign(cli, input, path, 0);
+    fc_cli_warn(cli, "%s was not signed: give your --key, and answer yes or add --yes", path);
+    return status;
 }
 
 static bool is_recovery(const struct fc_record *record)
@@ -66,8 +68,8 @@ static bool needs_no_governor(const char *path, const struct fc_ledger *ledger)
 {
     struct fc_record_file file = {0};
     bool readable = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &file.bytes) == FC_OK;
-    bool has_submittable = readable && fc_bundle_is(fc_buf_span(&file.bytes)),
-         needs_signature = false;
+    bool has_submittable = readable && fc_bundle_is(fc_buf_span(&file.bytes));
+    bool needs_signature = false;
     readable = readable && !has_submittable && fc_record_file_split(&file) == FC_OK;
     for (size_t i = 0; readable && i < file.count; i++) {
         const struct fc_record *record = &file.records[i];

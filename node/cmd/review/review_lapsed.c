@@ -205,7 +205,8 @@ static enum fc_exit check_id(struct fc_cli *cli, const struct fc_review *review,
 {
     size_t found = 0;
     for (size_t i = 0; i < review->count; i++)
-        found += matches_id(&review->items[i], id);
+        if (matches_id(&review->items[i], id))
+            found++;
     if (found == 1 || strcmp(id, "unverified") == 0)
         return FC_EXIT_OK;
     fc_cli_warn(cli, "--dismiss %.64s: %s; nothing was dismissed", id,
@@ -228,7 +229,7 @@ enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint3
         for (uint32_t j = 0; j < count && !named; j++)
             named = matches_id(&review->items[i], ids[j]);
         if (named) {
-            fc_buf_append(&hashes, review->items[i].id.b, 32);
+            fc_buf_append(&hashes, review->items[i].id.b, sizeof(struct fc_hash));
             fc_review_remove(review, i);
         }
     }
@@ -237,7 +238,7 @@ enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint3
     if (err == FC_OK)
         err = fc_dismissed_add(&cli->home, fc_buf_span(&hashes));
     if (err == FC_OK)
-        fc_cli_note(cli, "%zu dismissed, on this node only", hashes.len / 32);
+        fc_cli_note(cli, "%zu dismissed, on this node only", hashes.len / sizeof(struct fc_hash));
     fc_buf_finish(&hashes);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot record what is dismissed");
 }
