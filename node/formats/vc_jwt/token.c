@@ -35,6 +35,7 @@ enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token)
         err = fc_sd_jwt_disclose(&token->arena, token->payload, token->jwt.disclosures);
     if (err != FC_OK)
         return err;
+
     const struct fc_json_view *vc = fc_json_view_get(token->payload, "vc");
     const struct fc_json_view *vp = fc_json_view_get(token->payload, "vp");
     token->statement = fc_json_view_is_object(vc)   ? vc
@@ -59,28 +60,28 @@ const char *fc_token_id(const struct fc_json_view *value)
     return fc_json_view_is_object(value) ? fc_member_id(value) : fc_json_view_text(value);
 }
 
-/* The issuer must be the same wherever the token names it. Otherwise returns NULL and sets *clash.
- */
-static const char *issuer_of(const struct fc_vc_token *token, bool *clash)
+/* Returns the first issuer that the token names, or NULL. Sets `*issuers_differ` if it names
+ * another one elsewhere. */
+static const char *issuer_of(const struct fc_vc_token *token, bool *issuers_differ)
 {
-    const char *said[] = {
+    const char *claimed[] = {
         fc_token_id(fc_json_view_get(token->statement, token->presentation ? "holder" : "issuer")),
         fc_token_id(fc_json_view_get(token->payload, "iss")),
         fc_token_id(fc_json_view_get(token->header, "iss")),
     };
     const char *issuer = NULL;
-    *clash = false;
-    for (size_t i = 0; i < sizeof said / sizeof said[0]; i++) {
-        if (issuer && said[i] && strcmp(issuer, said[i]) != 0)
-            *clash = true;
+    *issuers_differ = false;
+    for (size_t i = 0; i < sizeof claimed / sizeof claimed[0]; i++) {
+        if (issuer && claimed[i] && strcmp(issuer, claimed[i]) != 0)
+            *issuers_differ = true;
         if (!issuer)
-            issuer = said[i];
+            issuer = claimed[i];
     }
     return issuer;
 }
 
 /* Finds the signer's DID: the part of "kid" before the fragment, else the issuer. */
-static enum fc_err name_key(struct fc_vc_token *token, const char *issuer)
+static enum fc_err find_signer(struct fc_vc_token *token, const char *issuer)
 {
     const char *kid = fc_json_view_text(fc_json_view_get(token->header, "kid"));
     const char *did = kid && strncmp(kid, "did:", 4) == 0 ? kid : issuer;
@@ -98,63 +99,69 @@ static enum fc_err name_key(struct fc_vc_token *token, const char *issuer)
  * is never a credential, whatever it contains (RFC 8725, section 3.11). */
 static bool is_credential_type(const char *type)
 {
-    static const char *const any[] = {"JWT", "JOSE"}, *const own[] = {"vc", "vp", "dc"};
+    static const char *const generic_types[] = {"JWT", "JOSE"}, *const credential_types[] = {
+                                                                    "vc", "vp", "dc"};
     static const char prefix[] = "application/";
     if (strncasecmp(type, prefix, sizeof prefix - 1) == 0)
         type += sizeof prefix - 1;
-    for (size_t i = 0; i < sizeof any / sizeof any[0]; i++)
-        if (strcasecmp(type, any[i]) == 0)
+    for (size_t i = 0; i < sizeof generic_types / sizeof generic_types[0]; i++)
+        if (strcasecmp(type, generic_types[i]) == 0)
             return true;
-    for (size_t i = 0; i < sizeof own / sizeof own[0]; i++)
-        if (strncasecmp(type, own[i], 2) == 0 && (type[2] == '\0' || type[2] == '+'))
+    for (size_t i = 0; i < sizeof credential_types / sizeof credential_types[0]; i++)
+        if (strncasecmp(type, credential_types[i], 2) == 0 && (type[2] == '\0' || type[2] == '+'))
             return true;
     return false;
 }
 
-/* The content type, "cty", may be any more specific type; a nested JWT is not a credential. */
-static bool check_type(const struct fc_vc_token *token, const char *name, struct fc_credential *one)
+/* Checks the header's "typ" or "cty", and returns false with the verdict set if it is wrong. The
+ * content type, "cty", may be anything but a nested JWT, which is not a credential. */
+static bool check_type(const struct fc_vc_token *token, const char *name,
+                       struct fc_credential *credential)
 {
     const struct fc_json_view *value = fc_json_view_get(token->header, name);
     const char *type = fc_json_view_text(value);
     char shown[61]; /* sanitised: this is untrusted input */
-    bool content = strcmp(name, "cty") == 0;
-    if (!value || (type && (content ? strcasecmp(type, "JWT") != 0 : is_credential_type(type))))
+    bool is_content_type = strcmp(name, "cty") == 0;
+    if (!value ||
+        (type && (is_content_type ? strcasecmp(type, "JWT") != 0 : is_credential_type(type))))
         return true;
     snprintf(shown, sizeof shown, "%s: ", name);
     fc_verdict_copy(shown + strlen(shown), sizeof shown - strlen(shown), type ? type : "?");
-    fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_TYPE, shown, NULL);
+    fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_TYPE, shown, NULL);
     return false;
 }
 
 /* Checks that the header allows verification; extensions change what is signed (RFC 7515 section
- * 4.1.11, RFC 7797). False: the verdict has been set. */
+ * 4.1.11, RFC 7797). If it does not, sets the verdict and returns false. */
 static bool check_header(const struct fc_vc_token *token, enum fc_jose_alg *alg,
-                         struct fc_credential *one)
+                         struct fc_credential *credential)
 {
     const char *name = fc_json_view_text(fc_json_view_get(token->header, "alg"));
     *alg = fc_jose_alg(name);
-    fc_verdict_copy(one->algorithm, sizeof one->algorithm, name);
+    fc_verdict_copy(credential->algorithm, sizeof credential->algorithm, name);
     if (!name || strcasecmp(name, "none") == 0 || token->jwt.signature.len == 0) {
-        fc_verdict(one, FC_CREDENTIAL_WRONG,
+        fc_verdict(credential, FC_CREDENTIAL_WRONG,
                    name ? FC_CREDENTIAL_TOKEN_BARE : FC_CREDENTIAL_TOKEN_NO_ALGORITHM, name, NULL);
         return false;
     }
     if (fc_json_view_get(token->header, "crit") || fc_json_view_get(token->header, "b64")) {
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
         return false;
     }
     if (*alg == 0)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ALGORITHM_UNKNOWN, name, NULL);
-    return *alg != 0 && check_type(token, "typ", one) && check_type(token, "cty", one);
+        fc_verdict(credential, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ALGORITHM_UNKNOWN, name,
+                   NULL);
+    return *alg != 0 && check_type(token, "typ", credential) &&
+           check_type(token, "cty", credential);
 }
 
 /* -- its signature ----------------------------------------------------------------------------- */
 
 static bool has_text(const struct fc_json_view *value, const char *wanted)
 {
-    for (const struct fc_json_view *v = fc_json_view_first(value); v;
-         v = fc_json_view_after(value, v)) {
-        const char *text = fc_json_view_text(v);
+    for (const struct fc_json_view *item = fc_json_view_first(value); item;
+         item = fc_json_view_after(value, item)) {
+        const char *text = fc_json_view_text(item);
         if (text && strcmp(text, wanted) == 0)
             return true;
     }
@@ -163,31 +170,31 @@ static bool has_text(const struct fc_json_view *value, const char *wanted)
 
 /* A verifier's domain must match "aud" (RFC 7519, section 4.1.3), and its challenge "nonce". */
 void fc_token_asked(const struct fc_json_view *payload, const struct fc_credential_asked *asked,
-                    struct fc_credential *one)
+                    struct fc_credential *credential)
 {
     const struct fc_json_view *aud = fc_json_view_get(payload, "aud");
     const struct fc_json_view *nonce = fc_json_view_get(payload, "nonce");
     const char *wrong = asked->domain && !has_text(aud, asked->domain)           ? "aud"
                         : asked->challenge && !has_text(nonce, asked->challenge) ? "nonce"
                                                                                  : NULL;
-    if (wrong && one->state == FC_CREDENTIAL_VERIFIED)
-        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_ASKED, wrong, NULL);
+    if (wrong && credential->state == FC_CREDENTIAL_VERIFIED)
+        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_ASKED, wrong, NULL);
 }
 
 /* Certificates in the header override those attached to the key; a mere URL does not. */
-static void judge_certificates(const struct fc_credential_resolver *resolver,
-                               const struct fc_certificates *certificates,
-                               const struct fc_did_key *key, struct fc_credential *one)
+static void verify_certificates(const struct fc_credential_resolver *resolver,
+                                const struct fc_certificates *certificates,
+                                const struct fc_did_key *key, struct fc_credential *credential)
 {
     if (certificates->count > 0 || certificates->unreadable)
-        fc_signer_certificates(resolver, certificates, key, one);
+        fc_signer_certificates(resolver, certificates, key, credential);
     else
-        memcpy(one->chain.address, certificates->address, sizeof one->chain.address);
+        memcpy(credential->chain.address, certificates->address, sizeof credential->chain.address);
 }
 
-static enum fc_err judge_signature(const struct fc_vc_token *token,
-                                   const struct fc_credential_resolver *resolver,
-                                   enum fc_jose_alg alg, struct fc_credential *one)
+static enum fc_err verify_signature(const struct fc_vc_token *token,
+                                    const struct fc_credential_resolver *resolver,
+                                    enum fc_jose_alg alg, struct fc_credential *credential)
 {
     struct fc_signer signer = {token->did, token->key_id,
                                token->presentation ? FC_DID_PRESENTATION : FC_DID_ASSERTION};
@@ -196,19 +203,21 @@ static enum fc_err judge_signature(const struct fc_vc_token *token,
     struct fc_buf signature = {0};
     struct fc_certificates certificates = {0};
     struct fc_did_key key = {0};
+
     enum fc_err err = fc_base64url_decode(token->jwt.signature, &signature);
     if (err == FC_E_FORMAT) { /* malformed signature */
         fc_buf_clear(&signature);
         err = FC_OK;
     }
     if (err == FC_OK)
-        err = fc_signer_key(resolver, &signer, one, &key);
+        err = fc_signer_key(resolver, &signer, credential, &key);
     if (err == FC_OK && key.key && fc_certificates_read(token->header, &certificates))
-        judge_certificates(resolver, &certificates, &key, one);
+        verify_certificates(resolver, &certificates, &key, credential);
     if (err == FC_OK && key.key)
-        err = fc_signer_check(&key, alg, input, fc_buf_span(&signature), one);
+        err = fc_signer_check(&key, alg, input, fc_buf_span(&signature), credential);
     if (err == FC_OK && resolver && token->jwt.binding.len == 0) /* else checked in the binding */
-        fc_token_asked(token->payload, &resolver->asked, one);
+        fc_token_asked(token->payload, &resolver->asked, credential);
+
     fc_certificates_finish(&certificates);
     fc_did_key_finish(&key);
     fc_buf_finish(&signature);
@@ -216,27 +225,30 @@ static enum fc_err judge_signature(const struct fc_vc_token *token,
 }
 
 enum fc_err fc_token_judge(struct fc_vc_token *token, const struct fc_credential_resolver *resolver,
-                           struct fc_credential *one)
+                           struct fc_credential *credential)
 {
-    bool clash = false;
+    bool issuers_differ = false;
     enum fc_jose_alg alg = 0;
-    const char *issuer = issuer_of(token, &clash);
-    fc_verdict_copy(one->issuer, sizeof one->issuer, issuer);
-    enum fc_err err = name_key(token, issuer);
+    const char *issuer = issuer_of(token, &issuers_differ);
+    fc_verdict_copy(credential->issuer, sizeof credential->issuer, issuer);
+    enum fc_err err = find_signer(token, issuer);
     if (err != FC_OK)
         return err;
-    fc_verdict_copy(one->key_id, sizeof one->key_id, token->key_id);
-    if (!check_header(token, &alg, one))
+    fc_verdict_copy(credential->key_id, sizeof credential->key_id, token->key_id);
+    if (!check_header(token, &alg, credential))
         return FC_OK;
-    if (clash)
-        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUERS_DIFFER, NULL, NULL);
+
+    if (issuers_differ)
+        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUERS_DIFFER, NULL, NULL);
     else if (!token->did || strncmp(token->did, "did:", 4) != 0)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ISSUER_NO_DID, NULL, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ISSUER_NO_DID, NULL,
+                   NULL);
     else if (issuer && strcmp(issuer, token->did) != 0)
-        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_SIGNER_NOT_ISSUER, token->did, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_SIGNER_NOT_ISSUER, token->did,
+                   NULL);
     else if (!issuer && !token->presentation)
-        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, NULL, NULL);
+        fc_verdict(credential, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, NULL, NULL);
     else
-        return judge_signature(token, resolver, alg, one);
+        return verify_signature(token, resolver, alg, credential);
     return FC_OK;
 }

@@ -17,21 +17,23 @@ struct fc_vc_token {
     char *did; /* of the signing key; owned */
     const char *key_id;
 };
-/* FC_E_JSON, FC_E_FORMAT, FC_E_BOUND: it cannot be parsed; FC_E_DENIED, FC_E_UNKNOWN: invalid
- * disclosures (store/model/document/sd_jwt.h); FC_E_NOMEM. Close the token even on error. */
+/* Parses a token, which borrows from `text`. Returns FC_E_JSON, FC_E_FORMAT or FC_E_BOUND if it
+ * cannot be parsed, FC_E_DENIED or FC_E_UNKNOWN for invalid disclosures
+ * (store/model/document/sd_jwt.h), or FC_E_NOMEM. Close the token even on error. */
 FC_MUST_USE enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token);
 void fc_token_close(struct fc_vc_token *token);
 
-/* The id of an issuer, holder or key: the string itself, or the object's id. NULL: absent. */
+/* Returns the id of an issuer, holder or key: the string itself, the object's id, or NULL. */
 const char *fc_token_id(const struct fc_json_view *value);
 
 /* Downgrades the verdict on a valid token that lacks the domain or challenge that a verifier
  * requested. */
 void fc_token_asked(const struct fc_json_view *payload, const struct fc_credential_asked *asked,
-                    struct fc_credential *one);
-/* FC_OK with the verdict on its signature; FC_E_NOMEM, resolver errors. */
+                    struct fc_credential *credential);
+/* Verifies the token's header, issuer and signature, and returns FC_OK with the verdict in
+ * `credential`. May return FC_E_NOMEM or the resolver's errors. */
 FC_MUST_USE enum fc_err fc_token_judge(struct fc_vc_token *token,
                                        const struct fc_credential_resolver *resolver,
-                                       struct fc_credential *one);
+                                       struct fc_credential *credential);
 
 #endif

@@ -27,6 +27,7 @@ const char *fc_chain_state_name(enum fc_chain_state state)
     return names[state];
 }
 
+/* A credential's "standing" is its revocation status, and the "gap" is why that is unknown. */
 const char *fc_standing_state_name(enum fc_standing_state state)
 {
     static const char *const names[] = {NULL, "valid", "unknown", "suspended", "revoked"};
@@ -47,7 +48,7 @@ void fc_verdict_copy(char *out, size_t size, const char *text)
     out[len] = '\0';
 }
 
-/* The message for each code; {} is replaced with its arguments. */
+/* The name and message of each code. Each {} is replaced with an argument; `about` names them. */
 static const struct {
     const char *name, *text, *about[FC_CREDENTIAL_ABOUT_MAX];
 } codes[FC_CREDENTIAL_CODES] = {
@@ -185,34 +186,35 @@ const char *fc_credential_about_name(enum fc_credential_code code, unsigned at)
     return at < FC_CREDENTIAL_ABOUT_MAX ? codes[code].about[at] : NULL;
 }
 
-static void fill_in(struct fc_credential *of)
+static void format_message(struct fc_credential *credential)
 {
     char text[2 * FC_CREDENTIAL_NAME_BYTES + FC_CREDENTIAL_WHY_BYTES];
-    const char *from = codes[of->code].text, *gap;
+    const char *rest = codes[credential->code].text, *placeholder;
     size_t len = 0;
-    for (unsigned at = 0; at < FC_CREDENTIAL_ABOUT_MAX && (gap = strstr(from, "{}")); at++) {
-        len += (size_t)snprintf(text + len, sizeof text - len, "%.*s%s", (int)(gap - from), from,
-                                of->about[at]);
-        from = gap + 2;
+    for (unsigned at = 0; at < FC_CREDENTIAL_ABOUT_MAX && (placeholder = strstr(rest, "{}"));
+         at++) {
+        len += (size_t)snprintf(text + len, sizeof text - len, "%.*s%s", (int)(placeholder - rest),
+                                rest, credential->about[at]);
+        rest = placeholder + 2;
     }
-    snprintf(text + len, sizeof text - len, "%s", from);
-    fc_verdict_copy(of->why, sizeof of->why, text);
+    snprintf(text + len, sizeof text - len, "%s", rest);
+    fc_verdict_copy(credential->why, sizeof credential->why, text);
 }
 
-void fc_verdict(struct fc_credential *of, enum fc_credential_state state,
-                enum fc_credential_code code, const char *a, const char *b)
+void fc_verdict(struct fc_credential *credential, enum fc_credential_state state,
+                enum fc_credential_code code, const char *argument1, const char *argument2)
 {
-    of->state = state;
-    of->code = code;
-    fc_verdict_copy(of->about[0], sizeof of->about[0], a);
-    fc_verdict_copy(of->about[1], sizeof of->about[1], b);
-    fill_in(of);
+    credential->state = state;
+    credential->code = code;
+    fc_verdict_copy(credential->about[0], sizeof credential->about[0], argument1);
+    fc_verdict_copy(credential->about[1], sizeof credential->about[1], argument2);
+    format_message(credential);
 }
 
-void fc_verdict_narrow(struct fc_credential *of, uint64_t from_ms, uint64_t until_ms)
+void fc_verdict_narrow(struct fc_credential *credential, uint64_t from_ms, uint64_t until_ms)
 {
-    if (from_ms > of->valid_from_ms)
-        of->valid_from_ms = from_ms;
-    if (until_ms && (!of->valid_until_ms || until_ms < of->valid_until_ms))
-        of->valid_until_ms = until_ms;
+    if (from_ms > credential->valid_from_ms)
+        credential->valid_from_ms = from_ms;
+    if (until_ms && (!credential->valid_until_ms || until_ms < credential->valid_until_ms))
+        credential->valid_until_ms = until_ms;
 }

@@ -4,12 +4,13 @@
 
 #include "node/formats/vc_jwt/credential.h"
 
-/* `a` and `b` are the code's arguments, or NULL if unused. */
-void fc_verdict(struct fc_credential *of, enum fc_credential_state state,
-                enum fc_credential_code code, const char *a, const char *b);
+/* Sets the state, the reason code and its message. Arguments that the code does not use are
+ * NULL. */
+void fc_verdict(struct fc_credential *credential, enum fc_credential_state state,
+                enum fc_credential_code code, const char *argument1, const char *argument2);
 /* Copies as many whole characters as fit; NULL counts as an empty string. */
 void fc_verdict_copy(char *out, size_t size, const char *text);
 /* Intersects the validity period with another one; 0 means no limit. */
-void fc_verdict_narrow(struct fc_credential *of, uint64_t from_ms, uint64_t until_ms);
+void fc_verdict_narrow(struct fc_credential *credential, uint64_t from_ms, uint64_t until_ms);
 
 #endif

@@ -13,46 +13,40 @@
 #include "store/model/document/text.h"
 #include "store/util/json/base64.h"
 
-/* -- status entries, as store/model/description/credential_status.c writes them
- * ------------------------------------
- */
-
-struct place {
+/* A credential's reference to one bit of a status list. */
+struct status_entry {
     bool suspension;
     uint64_t index; /* UINT64_MAX: unknown */
     const char *list, *issuer;
-    char text[2 * FC_KEY_BYTES_MAX];
+    char text[2 * FC_KEY_BYTES_MAX]; /* storage for `list` and `issuer` */
 };
 
-static bool read_place(const char *text, struct place *place)
+/* Parses "PURPOSE INDEX LIST ISSUER", as store/model/description/credential_status.c writes it. */
+static bool parse_status_entry(const char *text, struct status_entry *entry)
 {
-    char *parts[4], *rest = place->text;
-    snprintf(place->text, sizeof place->text, "%s", text);
+    char *parts[4], *rest = entry->text;
+    snprintf(entry->text, sizeof entry->text, "%s", text);
     for (size_t i = 0; i < 4; i++)
         if (!(parts[i] = strsep(&rest, " ")))
             return false;
-    place->suspension = strcmp(parts[0], "suspension") == 0;
-    place->index =
+    entry->suspension = strcmp(parts[0], "suspension") == 0;
+    entry->index =
         parts[1][0] == '-' || strlen(parts[1]) > 18 ? UINT64_MAX : strtoull(parts[1], NULL, 10);
-    place->list = parts[2];
-    place->issuer = parts[3];
+    entry->list = parts[2];
+    entry->issuer = parts[3];
     return true;
 }
 
-/* -- list cache -------------------------------------------------------------------------------- */
-
 enum { CACHED_MAX = 2 * FC_STATUS_ENTRIES_MAX };
 
-/* Status list: an issuer's bitmap of revoked or suspended credentials, found among the entries and
- * verified (see node/formats/vc_proofs/credential_status.h for when it counts). */
-
+/* A status list that was found among the entries and verified. */
 struct fc_status_list {
     enum fc_standing_gap gap; /* why no valid list was found; 0: one was */
     struct fc_buf bits;
     bool revocation, suspension; /* its purposes */
     bool vouched;                /* as in fc_credential_source */
     struct fc_hash key;          /* the signing key */
-    uint64_t since_ms;
+    uint64_t since_ms;           /* the start of its validity */
 };
 
 /* There is no minimum: the standard's 16 KiB protect the holders' privacy, which ignoring a shorter
@@ -67,40 +61,41 @@ static void status_list_finish(struct fc_status_list *list)
 /* -- one document ------------------------------------------------------------------------------ */
 
 /* A credential as it was signed: the JSON object, or the payload of the token. */
-struct reading {
+struct parsed_list {
     struct fc_vc_token token;
     struct fc_arena arena;
     const struct fc_json_view *root;
     const struct fc_json_view *statement;
 };
 
-static enum fc_err open_list(struct fc_span document, struct reading *reading)
+static enum fc_err open_list(struct fc_span document, struct parsed_list *parsed)
 {
     struct fc_jwt jwt;
-    *reading = (struct reading){.statement = NULL};
-    bool bare = fc_jwt_split(document, &jwt);
-    enum fc_err err =
-        bare ? FC_OK : fc_json_view_load(&reading->arena, document, true, &reading->root, NULL);
-    const char *id = fc_member_id(reading->root);
-    struct fc_span token = bare ? document : id ? fc_jwt_in_data_url(id) : fc_span(NULL, 0);
+    *parsed = (struct parsed_list){.statement = NULL};
+    bool is_bare_jwt = fc_jwt_split(document, &jwt);
+    enum fc_err err = is_bare_jwt
+                          ? FC_OK
+                          : fc_json_view_load(&parsed->arena, document, true, &parsed->root, NULL);
+    const char *id = fc_member_id(parsed->root);
+    struct fc_span token = is_bare_jwt ? document : id ? fc_jwt_in_data_url(id) : fc_span(NULL, 0);
     if (err == FC_OK && token.len > 0)
-        err = fc_token_open(token, &reading->token);
-    reading->statement = token.len > 0 ? reading->token.statement : reading->root;
+        err = fc_token_open(token, &parsed->token);
+    parsed->statement = token.len > 0 ? parsed->token.statement : parsed->root;
     return err;
 }
 
-static void close_list(struct reading *reading)
+static void close_list(struct parsed_list *parsed)
 {
-    fc_token_close(&reading->token);
-    fc_arena_finish(&reading->arena);
+    fc_token_close(&parsed->token);
+    fc_arena_finish(&parsed->arena);
 }
 
-static bool is_for(const struct fc_json_view *subject, const char *wanted)
+static bool has_purpose(const struct fc_json_view *subject, const char *wanted)
 {
     const struct fc_json_view *purposes = fc_json_view_get(subject, "statusPurpose");
-    for (const struct fc_json_view *v = fc_json_view_first(purposes); v;
-         v = fc_json_view_after(purposes, v)) {
-        const char *purpose = fc_json_view_text(v);
+    for (const struct fc_json_view *item = fc_json_view_first(purposes); item;
+         item = fc_json_view_after(purposes, item)) {
+        const char *purpose = fc_json_view_text(item);
         if (purpose && strcmp(purpose, wanted) == 0)
             return true;
     }
@@ -114,14 +109,15 @@ static const char *read_subject(const struct fc_json_view *statement, struct fc_
         fc_json_view_first(fc_json_view_get(statement, "credentialSubject"));
     bool typed = fc_member_has_type(subject, "BitstringStatusList") ||
                  fc_member_has_type(subject, "StatusList2021");
-    list->revocation = is_for(subject, "revocation");
-    list->suspension = is_for(subject, "suspension");
+    list->revocation = has_purpose(subject, "revocation");
+    list->suspension = has_purpose(subject, "suspension");
     return typed ? fc_json_view_text(fc_json_view_get(subject, "encodedList")) : NULL;
 }
 
 enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits)
 {
     struct fc_buf packed = {0};
+    /* "u" is the Multibase prefix of base64url. */
     enum fc_err err = fc_base64_any_decode(text + (text[0] == 'u'), &packed);
     if (err == FC_OK)
         err = fc_gzip_unpack(fc_buf_span(&packed), BITS_BYTES_MAX, bits);
@@ -150,52 +146,55 @@ struct search {
 
 /* A verdict has only the start of a long DID, such as a did:jwk with an RSA key. Such a DID
  * contains its key, which is compared instead of the rest. FC_E_NOMEM. */
-static enum fc_err is_by(const struct fc_credential *by, const char *issuer, bool *is)
+static enum fc_err check_issuer(const struct fc_credential *verdict, const char *issuer,
+                                bool *is_issuer)
 {
-    struct fc_did_key own;
-    *is = strcmp(by->issuer, issuer) == 0;
-    if (*is || !fc_did_is_self_contained(issuer) ||
-        strncmp(by->issuer, issuer, sizeof by->issuer - 1) != 0)
+    struct fc_did_key issuer_key;
+    *is_issuer = strcmp(verdict->issuer, issuer) == 0;
+    if (*is_issuer || !fc_did_is_self_contained(issuer) ||
+        strncmp(verdict->issuer, issuer, sizeof verdict->issuer - 1) != 0)
         return FC_OK;
-    enum fc_err err = fc_did_self_key(issuer, NULL, &own);
+    enum fc_err err = fc_did_self_key(issuer, NULL, &issuer_key);
     if (err == FC_OK) {
-        struct fc_hash key = fc_jose_key_hash(own.key);
-        *is = fc_hash_eq(&key, &by->key);
-        fc_did_key_finish(&own);
+        struct fc_hash key = fc_jose_key_hash(issuer_key.key);
+        *is_issuer = fc_hash_eq(&key, &verdict->key);
+        fc_did_key_finish(&issuer_key);
     }
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
 /* Checks that the issuer signed it and that it is currently valid. */
-static enum fc_err judge(const struct search *search, struct fc_span document,
-                         struct fc_status_list *list)
+static enum fc_err verify_list(const struct search *search, struct fc_span document,
+                               struct fc_status_list *list)
 {
-    struct fc_credential by;
+    struct fc_credential verdict;
     enum fc_err err =
-        fc_credential_check(document, search->source->resolver, search->source->now_ms, &by);
-    bool own = false;
+        fc_credential_check(document, search->source->resolver, search->source->now_ms, &verdict);
+    bool is_issuer = false;
     if (err == FC_OK)
-        err = is_by(&by, search->issuer, &own);
+        err = check_issuer(&verdict, search->issuer, &is_issuer);
     if (err != FC_OK)
         return err;
-    if (by.state != FC_CREDENTIAL_VERIFIED || by.tokens != 1 || !own)
+    if (verdict.state != FC_CREDENTIAL_VERIFIED || verdict.tokens != 1 || !is_issuer)
         list->gap = FC_STANDING_SIGNER;
-    else if (by.period != FC_CREDENTIAL_CURRENT)
+    else if (verdict.period != FC_CREDENTIAL_CURRENT)
         list->gap = FC_STANDING_PERIOD;
-    list->since_ms = by.valid_from_ms;
-    list->vouched = by.source.vouched;
-    list->key = by.key;
+    list->since_ms = verdict.valid_from_ms;
+    list->vouched = verdict.source.vouched;
+    list->key = verdict.key;
     return FC_OK;
 }
 
-static bool is_better(const struct fc_status_list *list, const struct fc_status_list *than)
+/* A valid list beats an invalid one, and of two invalid ones the one that is closer to valid wins.
+ * Of valid lists, prefer one with a vouched key, then the newer one, then one for revocation. */
+static bool is_better(const struct fc_status_list *list, const struct fc_status_list *other)
 {
-    if (list->gap || than->gap)
-        return !list->gap || (than->gap && list->gap > than->gap);
-    if (list->vouched != than->vouched)
+    if (list->gap || other->gap)
+        return !list->gap || (other->gap && list->gap > other->gap);
+    if (list->vouched != other->vouched)
         return list->vouched;
-    return list->since_ms != than->since_ms ? list->since_ms > than->since_ms
-                                            : list->revocation && !than->revocation;
+    return list->since_ms != other->since_ms ? list->since_ms > other->since_ms
+                                             : list->revocation && !other->revocation;
 }
 
 /* Two versions of a list of which neither is known to be newer. Anyone can republish an old one, so
@@ -207,7 +206,7 @@ static bool is_tie(const struct fc_status_list *a, const struct fc_status_list *
            (a->vouched || fc_hash_eq(&a->key, &b->key));
 }
 
-static enum fc_err merge(struct fc_buf *bits, struct fc_span more)
+static enum fc_err merge_bits(struct fc_buf *bits, struct fc_span more)
 {
     size_t common = bits->len < more.len ? bits->len : more.len;
     for (size_t i = 0; i < common; i++)
@@ -218,44 +217,46 @@ static enum fc_err merge(struct fc_buf *bits, struct fc_span more)
 
 /* Every entry under the URL is examined; each participant has at most one. Only lists that the
  * issuer signed are decompressed. */
-static enum fc_err look_at(void *ctx, struct fc_span document)
+static enum fc_err consider_list(void *ctx, struct fc_span document)
 {
     struct search *search = ctx;
     struct fc_status_list list = {.gap = FC_STANDING_NO_GAP}, *best = search->best;
-    struct reading reading;
-    enum fc_err err = open_list(document, &reading);
-    const char *encoded = err == FC_OK ? read_subject(reading.statement, &list) : NULL;
+    struct parsed_list parsed;
+    enum fc_err err = open_list(document, &parsed);
+    const char *encoded = err == FC_OK ? read_subject(parsed.statement, &list) : NULL;
     if (encoded) {
-        err = judge(search, document, &list);
+        err = verify_list(search, document, &list);
     } else if (err != FC_E_NOMEM) {
         list.gap = FC_STANDING_FORM;
         err = FC_OK;
     }
     if (err == FC_OK && !list.gap && (is_better(&list, best) || is_tie(&list, best)))
         err = read_bits(encoded, &list);
-    close_list(&reading);
+    close_list(&parsed);
+
     if (err == FC_OK && is_better(&list, best)) {
         status_list_finish(best);
         *best = list;
         return FC_OK;
     }
     if (err == FC_OK && is_tie(&list, best))
-        err = merge(&best->bits, fc_buf_span(&list.bits));
+        err = merge_bits(&best->bits, fc_buf_span(&list.bits));
     status_list_finish(&list);
     return err;
 }
 
-/* FC_OK with the issuer's newest list under that URL, or the reason why there is none. FC_E_NOMEM,
- * the source's errors. */
+/* Finds the issuer's newest list under that URL; if there is none, `list->gap` says why. The caller
+ * finishes `list`. May return FC_E_NOMEM or the source's errors. */
 static enum fc_err status_list_find(const struct fc_standing_source *source, const char *address,
                                     const char *issuer, struct fc_status_list *list)
 {
     struct search search = {.source = source, .issuer = issuer, .best = list};
     *list = (struct fc_status_list){.gap = FC_STANDING_MISSING};
-    return source->entries(source->ctx, address, look_at, &search);
+    return source->entries(source->ctx, address, consider_list, &search);
 }
 
-/* False: the list has another purpose, or the index is out of range. */
+/* Reads one bit, counting from each byte's most significant. Returns false if the list has another
+ * purpose, or the index is out of range. */
 static bool status_list_bit(const struct fc_status_list *list, bool suspension, uint64_t index,
                             bool *set)
 {
@@ -265,14 +266,14 @@ static bool status_list_bit(const struct fc_status_list *list, bool suspension, 
     return true;
 }
 
-struct known {
+struct cached_list {
     char *list, *issuer;
     uint64_t document; /* the last document charged for it */
     struct fc_status_list found;
 };
 struct fc_standing_lists {
     struct fc_standing_source source;
-    struct known known[CACHED_MAX];
+    struct cached_list cached[CACHED_MAX];
     size_t count, bytes;
     uint64_t document;     /* number of documents checked */
     size_t document_bytes; /* size of the current document's lists */
@@ -286,12 +287,12 @@ struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *so
     return lists;
 }
 
-static void empty(struct fc_standing_lists *lists)
+static void clear_cache(struct fc_standing_lists *lists)
 {
     for (size_t i = 0; i < lists->count; i++) {
-        free(lists->known[i].list);
-        free(lists->known[i].issuer);
-        status_list_finish(&lists->known[i].found);
+        free(lists->cached[i].list);
+        free(lists->cached[i].issuer);
+        status_list_finish(&lists->cached[i].found);
     }
     lists->count = lists->bytes = 0;
 }
@@ -299,7 +300,7 @@ static void empty(struct fc_standing_lists *lists)
 void fc_standing_destroy(struct fc_standing_lists *lists)
 {
     if (lists)
-        empty(lists);
+        clear_cache(lists);
     free(lists);
 }
 
@@ -307,73 +308,77 @@ void fc_standing_destroy(struct fc_standing_lists *lists)
 static void begin_document(struct fc_standing_lists *lists)
 {
     if (lists->count > CACHED_MAX - FC_STATUS_ENTRIES_MAX || lists->bytes > FC_STANDING_BYTES_MAX)
-        empty(lists);
+        clear_cache(lists);
     lists->document++;
     lists->document_bytes = 0;
 }
 
-static enum fc_err load(struct fc_standing_lists *lists, const struct place *place)
+static enum fc_err load_list(struct fc_standing_lists *lists, const struct status_entry *entry)
 {
-    struct known *known = &lists->known[lists->count++];
-    *known = (struct known){.list = strdup(place->list), .issuer = strdup(place->issuer)};
-    if (!known->list || !known->issuer)
+    struct cached_list *cached = &lists->cached[lists->count++];
+    *cached = (struct cached_list){.list = strdup(entry->list), .issuer = strdup(entry->issuer)};
+    if (!cached->list || !cached->issuer)
         return FC_E_NOMEM;
-    enum fc_err err = status_list_find(&lists->source, place->list, place->issuer, &known->found);
-    lists->bytes += known->found.bits.len;
+    enum fc_err err = status_list_find(&lists->source, entry->list, entry->issuer, &cached->found);
+    lists->bytes += cached->found.bits.len;
     return err;
 }
 
-/* `*found` NULL: the document's lists exceed the limit. A cached list counts towards it too. */
-static enum fc_err find_list(struct fc_standing_lists *lists, const struct place *place,
+/* Gets a list from the cache, loading it if need be, and charges its size to the current document,
+ * cached or not. Sets `*found` to NULL if the document's lists exceed the limit. */
+static enum fc_err find_list(struct fc_standing_lists *lists, const struct status_entry *entry,
                              const struct fc_status_list **found)
 {
     size_t at = 0;
     *found = NULL;
-    while (at < lists->count && (strcmp(lists->known[at].list, place->list) != 0 ||
-                                 strcmp(lists->known[at].issuer, place->issuer) != 0))
+    while (at < lists->count && (strcmp(lists->cached[at].list, entry->list) != 0 ||
+                                 strcmp(lists->cached[at].issuer, entry->issuer) != 0))
         at++;
-    bool charged = at < lists->count && lists->known[at].document == lists->document;
+    bool charged = at < lists->count && lists->cached[at].document == lists->document;
     if (!charged && (at == CACHED_MAX || lists->document_bytes > FC_STANDING_BYTES_MAX))
         return FC_OK;
-    enum fc_err err = at == lists->count ? load(lists, place) : FC_OK;
-    struct known *known = &lists->known[at];
-    lists->document_bytes += charged ? 0 : known->found.bits.len;
-    known->document = lists->document;
-    *found = &known->found;
+    enum fc_err err = at == lists->count ? load_list(lists, entry) : FC_OK;
+    struct cached_list *cached = &lists->cached[at];
+    lists->document_bytes += charged ? 0 : cached->found.bits.len;
+    cached->document = lists->document;
+    *found = &cached->found;
     return err;
 }
 
 /* -- checking the status ----------------------------------------------------------------------- */
 
-/* If no certificate covers a DID, anyone can publish a document for it that adds their own key to
- * the issuer's. */
-static bool counts(const struct fc_status_list *list, const struct place *place,
-                   const struct fc_credential *of)
+/* Whether a list may decide this credential's status. If no certificate covers a DID, anyone can
+ * publish a document for it that adds their own key to the issuer's, so the list must then have the
+ * same key as the credential. */
+static bool is_authoritative(const struct fc_status_list *list, const struct status_entry *entry,
+                             const struct fc_credential *credential)
 {
     return list->vouched ||
-           (of->state == FC_CREDENTIAL_VERIFIED && strcmp(of->issuer, place->issuer) == 0 &&
-            !fc_hash_is_zero(&list->key) && fc_hash_eq(&of->key, &list->key));
+           (credential->state == FC_CREDENTIAL_VERIFIED &&
+            strcmp(credential->issuer, entry->issuer) == 0 && !fc_hash_is_zero(&list->key) &&
+            fc_hash_eq(&credential->key, &list->key));
 }
 
-static struct fc_standing look_up(const struct fc_status_list *list, const struct place *place,
-                                  const struct fc_credential *of)
+static struct fc_standing look_up_status(const struct fc_status_list *list,
+                                         const struct status_entry *entry,
+                                         const struct fc_credential *credential)
 {
-    struct fc_standing says = {.state = FC_STANDING_UNKNOWN};
+    struct fc_standing standing = {.state = FC_STANDING_UNKNOWN};
     bool set = false;
     if (!list)
-        says.gap = FC_STANDING_MANY;
+        standing.gap = FC_STANDING_MANY;
     else if (list->gap)
-        says.gap = list->gap;
-    else if (!counts(list, place, of))
-        says.gap = FC_STANDING_UNVOUCHED;
-    else if (!status_list_bit(list, place->suspension, place->index, &set))
-        says.gap = FC_STANDING_PLACE;
+        standing.gap = list->gap;
+    else if (!is_authoritative(list, entry, credential))
+        standing.gap = FC_STANDING_UNVOUCHED;
+    else if (!status_list_bit(list, entry->suspension, entry->index, &set))
+        standing.gap = FC_STANDING_PLACE;
     else
-        says.state = !set                ? FC_STANDING_CLEAR
-                     : place->suspension ? FC_STANDING_SUSPENDED
-                                         : FC_STANDING_REVOKED;
-    fc_verdict_copy(says.list, sizeof says.list, place->list);
-    return says;
+        standing.state = !set                ? FC_STANDING_CLEAR
+                         : entry->suspension ? FC_STANDING_SUSPENDED
+                                             : FC_STANDING_REVOKED;
+    fc_verdict_copy(standing.list, sizeof standing.list, entry->list);
+    return standing;
 }
 
 enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_document_fact *facts,
@@ -383,19 +388,20 @@ enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_d
     begin_document(lists);
     for (uint32_t i = 0; i < count; i++) {
         const struct fc_status_list *list = NULL;
-        struct place place = {.list = ""};
+        struct status_entry entry = {.list = ""};
         if (facts[i].field != FC_FIELD_STATUS)
             continue;
         if (strcmp(facts[i].text, FC_STATUS_INCOMPLETE) != 0) {
-            if (!read_place(facts[i].text, &place))
+            if (!parse_status_entry(facts[i].text, &entry))
                 continue;
-            enum fc_err err = find_list(lists, &place, &list);
+            enum fc_err err = find_list(lists, &entry, &list);
             if (err != FC_OK)
                 return err;
         }
-        struct fc_standing says = look_up(list, &place, out);
-        if (says.state > worst.state || (says.state == worst.state && says.gap == FC_STANDING_MANY))
-            worst = says;
+        struct fc_standing standing = look_up_status(list, &entry, out);
+        if (standing.state > worst.state ||
+            (standing.state == worst.state && standing.gap == FC_STANDING_MANY))
+            worst = standing;
     }
     out->standing = worst;
     return FC_OK;
@@ -404,13 +410,14 @@ enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_d
 enum fc_err fc_standing_check(const struct fc_standing_source *source, struct fc_span document,
                               struct fc_credential *out)
 {
-    struct fc_document read;
-    enum fc_err err = fc_document_show(document, &read, NULL, NULL);
+    struct fc_document description;
+    enum fc_err err = fc_document_show(document, &description, NULL, NULL);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
     struct fc_standing_lists *lists = fc_standing_create(source);
-    err = lists ? fc_standing_judge(lists, read.facts, read.fact_count, out) : FC_E_NOMEM;
+    err = lists ? fc_standing_judge(lists, description.facts, description.fact_count, out)
+                : FC_E_NOMEM;
     fc_standing_destroy(lists);
-    fc_document_finish(&read);
+    fc_document_finish(&description);
     return err;
 }

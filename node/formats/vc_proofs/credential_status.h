@@ -1,7 +1,9 @@
 /* Revocation check for credentials, using the status lists they reference (W3C "Bitstring Status
- * List 1.0", "BSL" below, and its draft "StatusList2021") if those are catalogue entries. A list
- * counts if it is signed, currently valid and from the same issuer; the newest one wins. Nothing is
- * fetched. */
+ * List 1.0", and its draft "StatusList2021") if those are catalogue entries. A list counts if it is
+ * signed, currently valid and from the same issuer; the newest one wins. Nothing is fetched.
+ *
+ * The result is the credential's "standing" (struct fc_standing). If it is unknown, its "gap" says
+ * why. */
 #ifndef FC_NODE_FORMATS_VC_PROOFS_CREDENTIAL_STATUS_H
 #define FC_NODE_FORMATS_VC_PROOFS_CREDENTIAL_STATUS_H
 
@@ -13,7 +15,8 @@ struct fc_standing_source {
     void *ctx;
     /* Calls `each` for every active entry with this key, until it returns an error. */
     enum fc_err (*entries)(void *ctx, const char *key,
-                           enum fc_err (*each)(void *to, struct fc_span document), void *to);
+                           enum fc_err (*each)(void *each_ctx, struct fc_span document),
+                           void *each_ctx);
     const struct fc_credential_resolver *resolver; /* for the signers of lists */
     uint64_t now_ms;
 };
@@ -38,7 +41,7 @@ void fc_standing_destroy(struct fc_standing_lists *lists); /* NULL is fine */
 FC_MUST_USE enum fc_err fc_standing_judge(struct fc_standing_lists *lists,
                                           const struct fc_document_fact *facts, uint32_t count,
                                           struct fc_credential *out);
-/* Likewise, starting from the document itself. */
+/* Sets `out->standing` in the same way, from the document itself and without a shared cache. */
 FC_MUST_USE enum fc_err fc_standing_check(const struct fc_standing_source *source,
                                           struct fc_span document, struct fc_credential *out);
 

@@ -1,10 +1,14 @@
+/* The supported cryptosuites, and the bytes that their proofs sign. "DI" is W3C "Verifiable
+ * Credential Data Integrity 1.0". */
 #include "node/formats/vc_proofs/graph.h"
 #include "node/formats/vc_proofs/internal.h"
 #include "store/util/crypto.h"
 #include "store/util/json/jcs.h"
 #include "store/util/json/view.h"
 
-enum { GRAPH_STEPS_MAX = 100 * 1000 }; /* for all proofs of a document; readers wait */
+/* The canonicalisation budget for all proofs of a document. It is small because a reader waits for
+ * the result. */
+enum { GRAPH_STEPS_MAX = 100 * 1000 };
 
 static const struct fc_suite suites[] = {
     {"DataIntegrityProof", "eddsa-jcs-2022", FC_SUITE_EDDSA, false},
@@ -30,121 +34,123 @@ const struct fc_suite *fc_suite_of(const struct fc_json_view *proof)
 
 /* -- previous proofs --------------------------------------------------------------------------- */
 
-static const struct fc_json_view *find_proof(const struct fc_proofs *of,
+static const struct fc_json_view *find_proof(const struct fc_proofs *verifier,
                                              const struct fc_json_view *id)
 {
-    for (size_t i = 0; i < of->count && id->kind == FC_JSON_TEXT; i++) {
-        const struct fc_json_view *own = fc_json_view_get(of->proofs[i], "id");
-        if (own && own->kind == FC_JSON_TEXT && fc_span_eq(own->text, id->text))
-            return of->proofs[i];
+    for (size_t i = 0; i < verifier->count && id->kind == FC_JSON_TEXT; i++) {
+        const struct fc_json_view *proof_id = fc_json_view_get(verifier->proofs[i], "id");
+        if (proof_id && proof_id->kind == FC_JSON_TEXT && fc_span_eq(proof_id->text, id->text))
+            return verifier->proofs[i];
     }
     return NULL;
 }
 
-/* Copy-on-write editing of parsed JSON, to build the variant of a document that a proof signs.
- * Copies share unchanged values. */
-
-static struct fc_json_view *copy(struct fc_arena *arena, const struct fc_json_view *value)
+static struct fc_json_view *copy_value(struct fc_arena *arena, const struct fc_json_view *value)
 {
-    struct fc_json_view *made = fc_arena_take(arena, sizeof *made);
-    if (made) {
-        *made = *value;
-        made->next = NULL;
+    struct fc_json_view *result = fc_arena_take(arena, sizeof *result);
+    if (result) {
+        *result = *value;
+        result->next = NULL;
     }
-    return made;
+    return result;
 }
 
-static struct fc_json_view *create(struct fc_arena *arena, enum fc_json_kind kind)
+static struct fc_json_view *create_value(struct fc_arena *arena, enum fc_json_kind kind)
 {
-    return copy(arena, &(struct fc_json_view){.kind = kind});
+    return copy_value(arena, &(struct fc_json_view){.kind = kind});
 }
 
-/* `*last`: the previous element, initially NULL. */
-static bool append(struct fc_json_view *list, struct fc_json_view **last, struct fc_json_view *one)
+/* `*last` is the previous child, initially NULL. Returns false if `item` is NULL. */
+static bool append_child(struct fc_json_view *list, struct fc_json_view **last,
+                         struct fc_json_view *item)
 {
-    if (!one)
+    if (!item)
         return false;
     if (*last)
-        (*last)->next = one;
+        (*last)->next = item;
     else
-        list->first = one;
-    *last = one;
+        list->first = item;
+    *last = item;
     list->count++;
     return true;
 }
 
-static struct fc_json_view *filter(struct fc_arena *arena, const struct fc_json_view *object,
-                                   struct fc_span name, struct fc_json_view **last)
+static struct fc_json_view *copy_other_members(struct fc_arena *arena,
+                                               const struct fc_json_view *object,
+                                               struct fc_span name, struct fc_json_view **last)
 {
-    struct fc_json_view *made = object ? create(arena, FC_JSON_OBJECT) : NULL;
+    struct fc_json_view *result = object ? create_value(arena, FC_JSON_OBJECT) : NULL;
     *last = NULL;
-    if (!made)
+    if (!result)
         return NULL;
     for (const struct fc_json_view *member = object->first; member; member = member->next)
-        if (!fc_span_eq(member->name, name) && !append(made, last, copy(arena, member)))
+        if (!fc_span_eq(member->name, name) &&
+            !append_child(result, last, copy_value(arena, member)))
             return NULL;
-    return made;
+    return result;
 }
 
-/* All functions return NULL if the arena is full (fc_arena_fault) or if they are given NULL. */
+/* Copies an object without one member. */
 static struct fc_json_view *edit_without(struct fc_arena *arena, const struct fc_json_view *object,
                                          const char *name)
 {
     struct fc_json_view *last;
-    return filter(arena, object, fc_span_str(name), &last);
+    return copy_other_members(arena, object, fc_span_str(name), &last);
 }
 
-/* Replaces or adds a member. `name` is borrowed. */
+/* Copies an object with a member replaced or added. `name` is borrowed. */
 static struct fc_json_view *edit_with(struct fc_arena *arena, const struct fc_json_view *object,
                                       const char *name, const struct fc_json_view *value)
 {
     struct fc_json_view *last;
-    struct fc_json_view *made = filter(arena, object, fc_span_str(name), &last);
-    struct fc_json_view *member = made && value ? copy(arena, value) : NULL;
+    struct fc_json_view *result = copy_other_members(arena, object, fc_span_str(name), &last);
+    struct fc_json_view *member = result && value ? copy_value(arena, value) : NULL;
     if (!member)
         return NULL;
     member->name = fc_span_str(name);
     member->hash = fc_json_view_hash(member->name);
-    return append(made, &last, member) ? made : NULL;
+    return append_child(result, &last, member) ? result : NULL;
 }
 
+/* Makes an array of copies of the items. */
 static struct fc_json_view *edit_list(struct fc_arena *arena,
                                       const struct fc_json_view *const *items, size_t count)
 {
-    struct fc_json_view *made = create(arena, FC_JSON_ARRAY), *last = NULL;
-    for (size_t i = 0; i < count && made; i++)
-        if (!append(made, &last, copy(arena, items[i])))
+    struct fc_json_view *result = create_value(arena, FC_JSON_ARRAY), *last = NULL;
+    for (size_t i = 0; i < count && result; i++)
+        if (!append_child(result, &last, copy_value(arena, items[i])))
             return NULL;
-    return made;
+    return result;
 }
 
 /* The document with only the previous proofs that this one names, which it also signs (DI, 4.5,
  * "Verify Proof Sets and Chains"). */
-static enum fc_err unsecure(struct fc_proofs *of, const struct fc_json_view *proof,
-                            const struct fc_json_view **document)
+static enum fc_err strip_proofs(struct fc_proofs *verifier, const struct fc_json_view *proof,
+                                const struct fc_json_view **document)
 {
     const struct fc_json_view *named = fc_json_view_get(proof, "previousProof");
-    const struct fc_json_view *before[FC_PROOFS_MAX];
+    const struct fc_json_view *previous[FC_PROOFS_MAX];
     size_t count = 0;
-    *document = edit_without(&of->arena, of->document, "proof");
+    *document = edit_without(&verifier->arena, verifier->document, "proof");
     if (!named)
-        return *document ? FC_OK : fc_arena_fault(&of->arena);
-    bool many = named->kind == FC_JSON_ARRAY;
-    for (const struct fc_json_view *id = many ? named->first : named; id; id = id->next) {
-        const struct fc_json_view *found = find_proof(of, id);
+        return *document ? FC_OK : fc_arena_fault(&verifier->arena);
+    bool is_array = named->kind == FC_JSON_ARRAY;
+    for (const struct fc_json_view *id = is_array ? named->first : named; id; id = id->next) {
+        const struct fc_json_view *found = find_proof(verifier, id);
         if (!found || found == proof || count == FC_PROOFS_MAX)
             return FC_E_MISSING;
-        before[count++] = found;
-        if (!many)
+        previous[count++] = found;
+        if (!is_array)
             break;
     }
-    *document = edit_with(&of->arena, *document, "proof", edit_list(&of->arena, before, count));
-    return *document ? FC_OK : fc_arena_fault(&of->arena);
+    *document = edit_with(&verifier->arena, *document, "proof",
+                          edit_list(&verifier->arena, previous, count));
+    return *document ? FC_OK : fc_arena_fault(&verifier->arena);
 }
 
 /* -- hashes ------------------------------------------------------------------------------------ */
 
-static enum fc_err canonical(const struct fc_json_view *value, struct fc_buf *out)
+static enum fc_err canonical_json(const struct fc_json_view *value, struct fc_buf *out)
 {
     return fc_jcs_write_view(value, out, NULL);
 }
@@ -162,61 +168,63 @@ static enum fc_err append_hash(struct fc_span text, bool sha384, struct fc_buf *
     return fc_buf_check(out);
 }
 
-/* Whether the two values are equivalent. */
-static enum fc_err compare(const struct fc_json_view *a, const struct fc_json_view *b)
+/* Returns FC_OK if the two values have the same canonical form, and FC_E_DENIED if not. */
+static enum fc_err check_equal(const struct fc_json_view *a, const struct fc_json_view *b)
 {
-    struct fc_buf one = {0}, other = {0};
-    enum fc_err err = canonical(a, &one);
+    struct fc_buf a_text = {0}, b_text = {0};
+    enum fc_err err = canonical_json(a, &a_text);
     if (err == FC_OK)
-        err = canonical(b, &other);
-    if (err == FC_OK && !fc_span_eq(fc_buf_span(&one), fc_buf_span(&other)))
+        err = canonical_json(b, &b_text);
+    if (err == FC_OK && !fc_span_eq(fc_buf_span(&a_text), fc_buf_span(&b_text)))
         err = FC_E_DENIED;
-    fc_buf_finish(&one);
-    fc_buf_finish(&other);
+    fc_buf_finish(&a_text);
+    fc_buf_finish(&b_text);
     return err;
 }
 
 /* The document's context must begin with the proof's, which then replaces it, because others may
  * have extended it since ("Data Integrity EdDSA Cryptosuites", 3.3.2; likewise for ECDSA). */
-static enum fc_err use_context(struct fc_proofs *of, const struct fc_json_view *proof,
-                               const struct fc_json_view **document)
+static enum fc_err apply_proof_context(struct fc_proofs *verifier, const struct fc_json_view *proof,
+                                       const struct fc_json_view **document)
 {
     const struct fc_json_view *wanted = fc_json_view_get(proof, "@context");
-    const struct fc_json_view *has = fc_json_view_get(*document, "@context");
+    const struct fc_json_view *actual = fc_json_view_get(*document, "@context");
     if (!wanted)
         return FC_OK;
-    if (!has)
+    if (!actual)
         return FC_E_DENIED;
-    bool many = wanted->kind == FC_JSON_ARRAY;
-    const struct fc_json_view *at = has->kind == FC_JSON_ARRAY ? has->first : has;
-    for (const struct fc_json_view *one = many ? wanted->first : wanted; one; one = one->next) {
-        enum fc_err err = at ? compare(one, at) : FC_E_DENIED;
+    bool is_array = wanted->kind == FC_JSON_ARRAY;
+    const struct fc_json_view *at = actual->kind == FC_JSON_ARRAY ? actual->first : actual;
+    for (const struct fc_json_view *item = is_array ? wanted->first : wanted; item;
+         item = item->next) {
+        enum fc_err err = at ? check_equal(item, at) : FC_E_DENIED;
         if (err != FC_OK)
             return err;
-        at = has->kind == FC_JSON_ARRAY ? at->next : NULL;
-        if (!many)
+        at = actual->kind == FC_JSON_ARRAY ? at->next : NULL;
+        if (!is_array)
             break;
     }
-    *document = edit_with(&of->arena, *document, "@context", wanted);
-    return *document ? FC_OK : fc_arena_fault(&of->arena);
+    *document = edit_with(&verifier->arena, *document, "@context", wanted);
+    return *document ? FC_OK : fc_arena_fault(&verifier->arena);
 }
 
-/* The hash function used in canonicalisation also depends on the key ("Data Integrity ECDSA
- * Cryptosuites", 3.2). `whole`: every part of the value must be covered. */
-static enum fc_err append_value(struct fc_proofs *of, const struct fc_suite *suite,
-                                const struct fc_json_view *value, bool whole, bool sha384,
-                                struct fc_buf *out)
+/* Appends the hash of a value's canonical form. The hash function used in canonicalisation also
+ * depends on the key ("Data Integrity ECDSA Cryptosuites", 3.2). With `cover_all`, every part of
+ * the value must be defined by its contexts. */
+static enum fc_err append_value_hash(struct fc_proofs *verifier, const struct fc_suite *suite,
+                                     const struct fc_json_view *value, bool cover_all, bool sha384,
+                                     struct fc_buf *out)
 {
     const struct fc_graph_options options = {.hash = sha384 ? FC_CANON_SHA384 : FC_CANON_SHA256,
-                                             .whole = whole,
-                                             .built_in_contexts =
-                                                 of->resolver && of->resolver->pinned_key,
-                                             .work_max = GRAPH_STEPS_MAX / of->count,
-                                             .limit = &of->limit,
-                                             .approximation = &of->approximation};
+                                             .whole = cover_all,
+                                             .built_in_contexts = verifier->resolver &&
+                                                                  verifier->resolver->pinned_key,
+                                             .work_max = GRAPH_STEPS_MAX / verifier->count,
+                                             .limit = &verifier->limit,
+                                             .approximation = &verifier->approximation};
     struct fc_buf text = {0};
-    enum fc_err err = suite->graph ? fc_graph_canonical(value, &options, &text, &of->gap)
-                                   : canonical(value, &text);
+    enum fc_err err = suite->graph ? fc_graph_canonical(value, &options, &text, &verifier->gap)
+                                   : canonical_json(value, &text);
     if (err == FC_OK)
         err = append_hash(fc_buf_span(&text), sha384, out);
     fc_buf_finish(&text);
@@ -225,53 +233,55 @@ static enum fc_err append_value(struct fc_proofs *of, const struct fc_suite *sui
 
 /* The proof without its value, which is also signed. RDF-based suites give it the document's
  * context, ignoring its own. */
-static enum fc_err read_options(struct fc_proofs *of, const struct fc_suite *suite,
+static enum fc_err read_options(struct fc_proofs *verifier, const struct fc_suite *suite,
                                 const struct fc_json_view *proof,
                                 const struct fc_json_view **options)
 {
-    const struct fc_json_view *context = fc_json_view_get(of->document, "@context");
-    *options = edit_without(&of->arena, proof, suite->kind == FC_SUITE_JWS ? "jws" : "proofValue");
+    const struct fc_json_view *context = fc_json_view_get(verifier->document, "@context");
+    *options =
+        edit_without(&verifier->arena, proof, suite->kind == FC_SUITE_JWS ? "jws" : "proofValue");
     if (suite->graph && !context)
         return FC_E_FORMAT;
     if (suite->graph)
-        *options = edit_with(&of->arena, *options, "@context", context);
-    return *options ? FC_OK : fc_arena_fault(&of->arena);
+        *options = edit_with(&verifier->arena, *options, "@context", context);
+    return *options ? FC_OK : fc_arena_fault(&verifier->arena);
 }
 
 /* Canonicalising a large document is slow, so it is done once for all of its proofs. */
-static enum fc_err append_document(struct fc_proofs *of, const struct fc_suite *suite,
-                                   const struct fc_json_view *proof,
-                                   const struct fc_json_view *document, bool sha384,
-                                   struct fc_buf *out)
+static enum fc_err append_document_hash(struct fc_proofs *verifier, const struct fc_suite *suite,
+                                        const struct fc_json_view *proof,
+                                        const struct fc_json_view *document, bool sha384,
+                                        struct fc_buf *out)
 {
-    struct fc_buf *known = &of->hashes[sha384];
+    struct fc_buf *cached = &verifier->hashes[sha384];
     if (!suite->graph || fc_json_view_get(proof, "previousProof"))
-        return append_value(of, suite, document, true, sha384, out);
-    enum fc_err err =
-        known->len > 0 ? FC_OK : append_value(of, suite, document, true, sha384, known);
+        return append_value_hash(verifier, suite, document, true, sha384, out);
+    enum fc_err err = cached->len > 0
+                          ? FC_OK
+                          : append_value_hash(verifier, suite, document, true, sha384, cached);
     if (err != FC_OK)
         return err;
-    fc_buf_append(out, known->data, known->len);
+    fc_buf_append(out, cached->data, cached->len);
     return fc_buf_check(out);
 }
 
-enum fc_err fc_suite_document_hash(struct fc_proofs *of, const struct fc_suite *suite,
+enum fc_err fc_suite_document_hash(struct fc_proofs *verifier, const struct fc_suite *suite,
                                    const struct fc_json_view *proof, bool sha384,
                                    struct fc_buf *out)
 {
     const struct fc_json_view *document = NULL;
-    enum fc_err err = unsecure(of, proof, &document);
+    enum fc_err err = strip_proofs(verifier, proof, &document);
     if (err == FC_OK && !suite->graph)
-        err = use_context(of, proof, &document);
-    return err == FC_OK ? append_document(of, suite, proof, document, sha384, out) : err;
+        err = apply_proof_context(verifier, proof, &document);
+    return err == FC_OK ? append_document_hash(verifier, suite, proof, document, sha384, out) : err;
 }
 
-enum fc_err fc_suite_signed_bytes(struct fc_proofs *of, const struct fc_suite *suite,
+enum fc_err fc_suite_signed_bytes(struct fc_proofs *verifier, const struct fc_suite *suite,
                                   const struct fc_json_view *proof, bool sha384, struct fc_buf *out)
 {
     const struct fc_json_view *options = NULL;
-    enum fc_err err = read_options(of, suite, proof, &options);
+    enum fc_err err = read_options(verifier, suite, proof, &options);
     if (err == FC_OK)
-        err = append_value(of, suite, options, false, sha384, out);
-    return err == FC_OK ? fc_suite_document_hash(of, suite, proof, sha384, out) : err;
+        err = append_value_hash(verifier, suite, options, false, sha384, out);
+    return err == FC_OK ? fc_suite_document_hash(verifier, suite, proof, sha384, out) : err;
 }
