@@ -38,9 +38,12 @@ enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token)
 
     const struct fc_json_view *vc = fc_json_view_get(token->payload, "vc");
     const struct fc_json_view *vp = fc_json_view_get(token->payload, "vp");
-    token->statement = fc_json_view_is_object(vc)   ? vc
-                       : fc_json_view_is_object(vp) ? vp
-                                                    : token->payload;
+    if (fc_json_view_is_object(vc))
+        token->statement = vc;
+    else if (fc_json_view_is_object(vp))
+        token->statement = vp;
+    else
+        token->statement = token->payload;
     token->presentation = fc_json_view_get(token->statement, "verifiableCredential") != NULL ||
                           fc_member_has_type(token->statement, "VerifiablePresentation");
     return FC_OK;

@@ -189,10 +189,12 @@ const char *fc_credential_about_name(enum fc_credential_code code, unsigned at)
 static void format_message(struct fc_credential *credential)
 {
     char text[2 * FC_CREDENTIAL_NAME_BYTES + FC_CREDENTIAL_WHY_BYTES];
-    const char *rest = codes[credential->code].text, *placeholder;
+    const char *rest = codes[credential->code].text;
     size_t len = 0;
-    for (unsigned at = 0; at < FC_CREDENTIAL_ABOUT_MAX && (placeholder = strstr(rest, "{}"));
-         at++) {
+    for (unsigned at = 0; at < FC_CREDENTIAL_ABOUT_MAX; at++) {
+        const char *placeholder = strstr(rest, "{}");
+        if (!placeholder)
+            break;
         len += (size_t)snprintf(text + len, sizeof text - len, "%.*s%s", (int)(placeholder - rest),
                                 rest, credential->about[at]);
         rest = placeholder + 2;

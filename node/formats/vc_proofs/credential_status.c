@@ -26,9 +26,11 @@ static bool parse_status_entry(const char *text, struct status_entry *entry)
 {
     char *parts[4], *rest = entry->text;
     snprintf(entry->text, sizeof entry->text, "%s", text);
-    for (size_t i = 0; i < 4; i++)
-        if (!(parts[i] = strsep(&rest, " ")))
+    for (size_t i = 0; i < 4; i++) {
+        parts[i] = strsep(&rest, " ");
+        if (!parts[i])
             return false;
+    }
     entry->suspension = strcmp(parts[0], "suspension") == 0;
     entry->index =
         parts[1][0] == '-' || strlen(parts[1]) > 18 ? UINT64_MAX : strtoull(parts[1], NULL, 10);
@@ -72,12 +74,13 @@ static enum fc_err open_list(struct fc_span document, struct parsed_list *parsed
 {
     struct fc_jwt jwt;
     *parsed = (struct parsed_list){.statement = NULL};
-    bool is_bare_jwt = fc_jwt_split(document, &jwt);
-    enum fc_err err = is_bare_jwt
-                          ? FC_OK
-                          : fc_json_view_load(&parsed->arena, document, true, &parsed->root, NULL);
-    const char *id = fc_member_id(parsed->root);
-    struct fc_span token = is_bare_jwt ? document : id ? fc_jwt_in_data_url(id) : fc_span(NULL, 0);
+    struct fc_span token = document;
+    enum fc_err err = FC_OK;
+    if (!fc_jwt_split(document, &jwt)) { /* JSON, which may be the envelope of a JWT */
+        err = fc_json_view_load(&parsed->arena, document, true, &parsed->root, NULL);
+        const char *id = fc_member_id(parsed->root);
+        token = id ? fc_jwt_in_data_url(id) : fc_span(NULL, 0);
+    }
     if (err == FC_OK && token.len > 0)
         err = fc_token_open(token, &parsed->token);
     parsed->statement = token.len > 0 ? parsed->token.statement : parsed->root;
@@ -118,7 +121,9 @@ enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits)
 {
     struct fc_buf packed = {0};
     /* "u" is the Multibase prefix of base64url. */
-    enum fc_err err = fc_base64_any_decode(text + (text[0] == 'u'), &packed);
+    if (text[0] == 'u')
+        text++;
+    enum fc_err err = fc_base64_any_decode(text, &packed);
     if (err == FC_OK)
         err = fc_gzip_unpack(fc_buf_span(&packed), BITS_BYTES_MAX, bits);
     fc_buf_finish(&packed);
@@ -337,9 +342,13 @@ static enum fc_err find_list(struct fc_standing_lists *lists, const struct statu
     bool charged = at < lists->count && lists->cached[at].document == lists->document;
     if (!charged && (at == CACHED_MAX || lists->document_bytes > FC_STANDING_BYTES_MAX))
         return FC_OK;
-    enum fc_err err = at == lists->count ? load_list(lists, entry) : FC_OK;
+
+    enum fc_err err = FC_OK;
+    if (at == lists->count)
+        err = load_list(lists, entry);
     struct cached_list *cached = &lists->cached[at];
-    lists->document_bytes += charged ? 0 : cached->found.bits.len;
+    if (!charged)
+        lists->document_bytes += cached->found.bits.len;
     cached->document = lists->document;
     *found = &cached->found;
     return err;
