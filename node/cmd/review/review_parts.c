@@ -8,7 +8,8 @@
 #include "store/core/record/part.h"
 #include "store/core/record/rule.h"
 
-/* False for a lift, and for rules that are not about an entry. */
+/* Parses a takedown or block. Returns false for other items, including lapsed ones, lifts and rules
+ * that are not about an entry. */
 static bool read_takedown(const struct fc_review_item *item, struct fc_takedown *takedown,
                           struct fc_rule *rule)
 {
@@ -18,7 +19,7 @@ static bool read_takedown(const struct fc_review_item *item, struct fc_takedown 
     return !fc_rule_read(takedown->reason, rule) || rule->kind == FC_RULE_BLOCK;
 }
 
-static enum fc_err note_dataset(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err find_parent_dataset(void *ctx, const struct fc_message_entry *entry)
 {
     struct fc_hash *dataset = ctx;
     if (fc_part_is(entry->entry.key))
@@ -26,7 +27,8 @@ static enum fc_err note_dataset(void *ctx, const struct fc_message_entry *entry)
     return FC_OK;
 }
 
-/* A record is hidden only behind one for the same participant, charter and reason. */
+/* Finds the dataset's takedown that a part's belongs to. It must have the same participant, charter
+ * and reason. */
 static struct fc_review_item *find_dataset_item(struct fc_review *review,
                                                 const struct fc_takedown *part,
                                                 const struct fc_hash *dataset)
@@ -51,9 +53,10 @@ static void mark_if_part(struct fc_client *client, struct fc_review *review,
     struct fc_hash dataset = {{0}};
     if (!read_takedown(item, &takedown, &rule) || rule.kind == FC_RULE_BLOCK ||
         fc_client_covered(client, &takedown.participant, &takedown.key, FC_COVERED_ENTRY,
-                          note_dataset, &dataset) != FC_OK ||
+                          find_parent_dataset, &dataset) != FC_OK ||
         fc_hash_is_zero(&dataset))
         return;
+
     struct fc_review_item *shown = find_dataset_item(review, &takedown, &dataset);
     if (!shown)
         return;
@@ -77,14 +80,15 @@ static void move_parts_last(struct fc_review *review)
 
 void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review)
 {
-    struct fc_cli own = *cli; /* a node that cannot be asked does not fail the command */
+    struct fc_cli cli_copy = *cli; /* a node that cannot be asked does not fail the command */
     struct fc_client *client = NULL;
     size_t takedowns = 0;
     for (size_t i = 0; i < review->count; i++)
         takedowns += review->items[i].parsed.type == FC_RECORD_TAKEDOWN;
-    if (takedowns < 2 || !fc_home_has(&own.home, "store/data.mdb") ||
-        fc_client_open(&own, &client) != FC_OK)
+    if (takedowns < 2 || !fc_home_has(&cli_copy.home, "store/data.mdb") ||
+        fc_client_open(&cli_copy, &client) != FC_OK)
         return;
+
     for (size_t i = 0; i < review->count; i++)
         mark_if_part(client, review, &review->items[i]);
     fc_client_close(client);
@@ -110,7 +114,7 @@ void fc_review_choose_parts(struct fc_review *review)
     }
 }
 
-static bool is_named(const struct fc_review_item *item, const char *const *ids, size_t count)
+static bool matches_any_id(const struct fc_review_item *item, const char *const *ids, size_t count)
 {
     for (size_t i = 0; i < count; i++)
         if (fc_review_has_id(item, ids[i]))
@@ -143,11 +147,12 @@ enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t c
     /* A damaged item can be dropped even if it cannot be listed. */
     if (fc_home_has(&cli->home, "store/data.mdb"))
         (void)list_pending(&quiet, &review);
+
     enum fc_exit status = fc_applications_drop(cli, ids, count);
     for (size_t i = review.count - review.part_count; i < review.count; i++) {
         const struct fc_review_item *part = &review.items[i];
-        if (status == FC_EXIT_OK && is_named(shown_item_of(&review, part), ids, count) &&
-            !is_named(part, ids, count))
+        if (status == FC_EXIT_OK && matches_any_id(shown_item_of(&review, part), ids, count) &&
+            !matches_any_id(part, ids, count))
             status = fc_applications_drop(&quiet, &(const char *){fc_hex_of(&part->id)}, 1);
     }
     fc_review_finish(&review);

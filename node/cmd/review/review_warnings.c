@@ -4,7 +4,8 @@
 #include "node/governance/duplicates.h"
 #include "node/governance/records_age.h"
 
-static enum fc_err describe(const struct fc_duplicates *index, struct fc_review_item *item)
+static enum fc_err describe_conflicts(const struct fc_duplicates *index,
+                                      struct fc_review_item *item)
 {
     struct fc_json *json = fc_json_create();
     fc_json_array(json, NULL);
@@ -22,12 +23,13 @@ enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledge
     for (size_t i = 0; records && i < review->count; i++)
         if (fc_records_warn_behind(cli, records, ledger, &review->items[i].parsed))
             break;
+
     struct fc_duplicates *index = fc_duplicates_create(ledger);
     enum fc_err err = index ? FC_OK : FC_E_NOMEM;
     for (size_t i = 0; i < review->count && err == FC_OK; i++)
         err = fc_duplicates_add(index, &review->items[i].parsed);
     for (size_t i = 0; i < review->count && err == FC_OK; i++)
-        err = describe(index, &review->items[i]);
+        err = describe_conflicts(index, &review->items[i]);
     fc_duplicates_destroy(index);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot check for duplicates");
 }
