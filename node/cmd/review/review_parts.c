@@ -84,7 +84,8 @@ void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review)
     struct fc_client *client = NULL;
     size_t takedowns = 0;
     for (size_t i = 0; i < review->count; i++)
-        takedowns += review->items[i].parsed.type == FC_RECORD_TAKEDOWN;
+        if (review->items[i].parsed.type == FC_RECORD_TAKEDOWN)
+            takedowns++;
     if (takedowns < 2 || !fc_home_has(&cli_copy.home, "store/data.mdb") ||
         fc_client_open(&cli_copy, &client) != FC_OK)
         return;
@@ -126,8 +127,11 @@ static enum fc_exit list_pending(struct fc_cli *cli, struct fc_review *review)
 {
     struct fc_ledger *ledger = NULL;
     char *path = fc_home_path(&cli->home, "to-sign.fcr");
-    enum fc_exit status = path ? fc_governance_open(cli, NULL, &ledger)
-                               : fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    enum fc_exit status;
+    if (path)
+        status = fc_governance_open(cli, NULL, &ledger);
+    else
+        status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
     if (status == FC_EXIT_OK)
         status = fc_review_file(cli, path, ledger, review);
     if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
