@@ -5,8 +5,9 @@
 #include "node/formats/vc_proofs/proofs.h"
 #include "store/util/url.h"
 
-static enum fc_err verify(struct fc_span credential, const struct fc_issuer *issuer,
-                          uint64_t *from_ms, uint64_t *until_ms)
+static enum fc_err verify_with_listed_keys(struct fc_span credential,
+                                           const struct fc_issuer *issuer, uint64_t *from_ms,
+                                           uint64_t *until_ms)
 {
     for (uint32_t i = 0; i < issuer->key_count; i++) {
         const struct fc_credential_resolver resolver = {.proofs = fc_proofs_check_found,
@@ -36,4 +37,5 @@ static bool speaks_for(struct fc_span certified, const char *id)
     return fc_span_ends(certified, "/") || id[certified.len] == '/' || id[certified.len] == '#';
 }
 
-const struct fc_issuer_checks fc_issuer_checks = {verify, fc_status_list_decode, speaks_for};
+const struct fc_issuer_checks fc_issuer_checks = {verify_with_listed_keys, fc_status_list_decode,
+                                                  speaks_for};

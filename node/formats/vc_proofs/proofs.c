@@ -23,29 +23,31 @@ static bool has_type(const struct fc_json_view *document, const char *name)
     return false;
 }
 
-static const char *proofs_text(struct fc_proofs *of, const struct fc_json_view *value)
+/* Returns a NUL-terminated copy of a JSON string, or NULL if it is not one, is empty or has a
+ * NUL. */
+static const char *copy_text(struct fc_proofs *verifier, const struct fc_json_view *value)
 {
     if (!value || value->kind != FC_JSON_TEXT || value->text.len == 0 ||
         memchr(value->text.data, 0, value->text.len))
         return NULL;
-    char *text = fc_arena_copy(&of->arena, value->text);
-    of->starved = of->starved || !text;
+    char *text = fc_arena_copy(&verifier->arena, value->text);
+    verifier->starved = verifier->starved || !text;
     return text;
 }
 
-static const char *identifier(struct fc_proofs *of, const char *name)
+static const char *party_id(struct fc_proofs *verifier, const char *name)
 {
-    const struct fc_json_view *value = fc_json_view_get(of->document, name);
-    bool within = value && value->kind == FC_JSON_OBJECT;
-    return proofs_text(of, within ? fc_json_view_get(value, "id") : value);
+    const struct fc_json_view *value = fc_json_view_get(verifier->document, name);
+    bool is_object = value && value->kind == FC_JSON_OBJECT;
+    return copy_text(verifier, is_object ? fc_json_view_get(value, "id") : value);
 }
 
-/* -- all proofs -------------------------------------------------------------------------------- */
-
-static void conclude(const struct fc_proofs *of, const char *issuer, bool own, const char *signer,
-                     struct fc_credential *out)
+/* Valid proofs are not enough: one must be the issuer's, except in a presentation without a
+ * holder. */
+static void require_issuer_proof(const struct fc_proofs *verifier, const char *issuer,
+                                 bool by_issuer, const char *signer, struct fc_credential *out)
 {
-    if (out->state != FC_CREDENTIAL_VERIFIED || own || (!issuer && of->presentation))
+    if (out->state != FC_CREDENTIAL_VERIFIED || by_issuer || (!issuer && verifier->presentation))
         return;
     if (issuer)
         fc_verdict(out, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_SIGNER_NOT_ISSUER, signer, NULL);
@@ -53,53 +55,55 @@ static void conclude(const struct fc_proofs *of, const char *issuer, bool own, c
         fc_verdict(out, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, NULL, NULL);
 }
 
-static const char *text_of(struct fc_proofs *of, const struct fc_json_view *proof, const char *name)
+static const char *text_of(struct fc_proofs *verifier, const struct fc_json_view *proof,
+                           const char *name)
 {
-    return proofs_text(of, fc_json_view_get(proof, name));
+    return copy_text(verifier, fc_json_view_get(proof, name));
 }
 
 /* Sets a verdict that names the invalid member. */
-static void refuse(struct fc_credential *one, const char *member)
+static void refuse_member(struct fc_credential *verdict, const char *member)
 {
-    fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, member, NULL);
+    fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, member, NULL);
 }
 
 /* -- proof options (DI, 2.1 and 4.4) ----------------------------------------------------------- */
 
 /* Data Integrity requires a time zone offset; the time parser and the older proof types do not. */
-static bool read_stamp(const char *text, bool older, uint64_t *ms)
+static bool read_timestamp(const char *text, bool is_legacy, uint64_t *ms)
 {
     enum { SHORTEST = 20, OFFSET = 6 };
     size_t len = text ? strlen(text) : 0;
-    if (older)
+    if (is_legacy)
         return text && fc_time_read(text, ms);
     return len >= SHORTEST &&
            (text[len - 1] == 'Z' || text[len - OFFSET] == '+' || text[len - OFFSET] == '-') &&
            fc_time_read(text, ms);
 }
 
-static bool times_ok(struct fc_proofs *of, const struct fc_json_view *proof,
-                     struct fc_credential *one)
+static bool times_ok(struct fc_proofs *verifier, const struct fc_json_view *proof,
+                     struct fc_credential *verdict)
 {
     uint64_t ms = 0;
-    bool older = !fc_suite_of(proof)->name;
+    bool is_legacy = !fc_suite_of(proof)->name;
     if (fc_json_view_get(proof, "created") &&
-        !read_stamp(text_of(of, proof, "created"), older, &ms)) {
-        refuse(one, "created");
+        !read_timestamp(text_of(verifier, proof, "created"), is_legacy, &ms)) {
+        refuse_member(verdict, "created");
         return false;
     }
     if (!fc_json_view_get(proof, "expires"))
         return true;
-    if (!read_stamp(text_of(of, proof, "expires"), older, &ms)) {
-        refuse(one, "expires");
+    if (!read_timestamp(text_of(verifier, proof, "expires"), is_legacy, &ms)) {
+        refuse_member(verdict, "expires");
         return false;
     }
-    fc_verdict_narrow(one, 0, ms);
+    fc_verdict_narrow(verdict, 0, ms);
     return true;
 }
 
-/* Whether the value is this string, or an array of only this string. */
-static bool says(const struct fc_json_view *value, const char *wanted)
+/* Whether the value is this string, or an array of only this string. A NULL `wanted` matches
+ * anything. */
+static bool matches_request(const struct fc_json_view *value, const char *wanted)
 {
     if (!wanted)
         return true;
@@ -108,75 +112,81 @@ static bool says(const struct fc_json_view *value, const char *wanted)
     return value && fc_json_view_is(value, wanted);
 }
 
-static bool purpose_ok(const struct fc_proofs *of, const struct fc_json_view *proof,
+/* Any proof may be an assertion, but only a presentation's may be an authentication. */
+static bool purpose_ok(const struct fc_proofs *verifier, const struct fc_json_view *proof,
                        enum fc_did_use *use)
 {
     const struct fc_json_view *purpose = fc_json_view_get(proof, "proofPurpose");
-    bool login = purpose && fc_json_view_is(purpose, "authentication");
-    *use = login ? FC_DID_AUTHENTICATION : FC_DID_ASSERTION;
-    return login ? of->presentation : purpose && fc_json_view_is(purpose, "assertionMethod");
+    bool is_authentication = purpose && fc_json_view_is(purpose, "authentication");
+    *use = is_authentication ? FC_DID_AUTHENTICATION : FC_DID_ASSERTION;
+    return is_authentication ? verifier->presentation
+                             : purpose && fc_json_view_is(purpose, "assertionMethod");
 }
 
-static bool options_ok(struct fc_proofs *of, const struct fc_json_view *proof, enum fc_did_use *use,
-                       struct fc_credential *one)
+/* Checks the proof's times, purpose, domain and challenge. If one is wrong, sets the verdict and
+ * returns false. */
+static bool options_ok(struct fc_proofs *verifier, const struct fc_json_view *proof,
+                       enum fc_did_use *use, struct fc_credential *verdict)
 {
-    if (!times_ok(of, proof, one))
+    if (!times_ok(verifier, proof, verdict))
         return false;
-    const char *wrong = !purpose_ok(of, proof, use) ? "proofPurpose"
-                        : !says(fc_json_view_get(proof, "domain"), of->asked.domain) ? "domain"
-                        : !says(fc_json_view_get(proof, "challenge"), of->asked.challenge)
-                            ? "challenge"
-                            : NULL;
+    const char *wrong =
+        !purpose_ok(verifier, proof, use) ? "proofPurpose"
+        : !matches_request(fc_json_view_get(proof, "domain"), verifier->asked.domain) ? "domain"
+        : !matches_request(fc_json_view_get(proof, "challenge"), verifier->asked.challenge)
+            ? "challenge"
+            : NULL;
     if (wrong)
-        refuse(one, wrong);
+        refuse_member(verdict, wrong);
     return !wrong;
 }
 
 /* -- its signature ----------------------------------------------------------------------------- */
 
-static enum fc_err check_signature(struct fc_proofs *of, const struct fc_json_view *proof,
+static enum fc_err check_signature(struct fc_proofs *verifier, const struct fc_json_view *proof,
                                    const struct fc_suite *suite, const struct fc_did_key *key,
-                                   struct fc_credential *one)
+                                   struct fc_credential *verdict)
 {
-    uint8_t signature[2 * 48];
+    uint8_t signature[2 * 48]; /* the largest is that of P-384 */
     size_t len = 0;
     const struct fc_json_view *value = fc_json_view_get(proof, "proofValue");
     enum fc_jose_alg alg = suite->kind == FC_SUITE_EDDSA                ? FC_JOSE_EDDSA
                            : fc_jose_key_alg(key->key) == FC_JOSE_ES384 ? FC_JOSE_ES384
                                                                         : FC_JOSE_ES256;
     struct fc_buf bytes = {0};
-    fc_verdict_copy(one->algorithm, sizeof one->algorithm, fc_jose_alg_name(alg));
+    fc_verdict_copy(verdict->algorithm, sizeof verdict->algorithm, fc_jose_alg_name(alg));
     if (!value || value->kind != FC_JSON_TEXT ||
         !fc_multibase_decode(value->text, signature, sizeof signature, &len)) {
-        refuse(one, "proofValue");
+        refuse_member(verdict, "proofValue");
         return FC_OK;
     }
-    enum fc_err err = fc_suite_signed_bytes(of, suite, proof, alg == FC_JOSE_ES384, &bytes);
+    enum fc_err err = fc_suite_signed_bytes(verifier, suite, proof, alg == FC_JOSE_ES384, &bytes);
     if (err == FC_OK)
-        err = fc_signer_check(key, alg, fc_buf_span(&bytes), fc_span(signature, len), one);
+        err = fc_signer_check(key, alg, fc_buf_span(&bytes), fc_span(signature, len), verdict);
     fc_buf_finish(&bytes);
     return err;
 }
 
 /* Sets the verdict when the signed bytes cannot be computed. */
-static enum fc_err explain(struct fc_proofs *of, enum fc_err err, struct fc_credential *one)
+static enum fc_err error_to_verdict(struct fc_proofs *verifier, enum fc_err err,
+                                    struct fc_credential *verdict)
 {
-    struct fc_json_view gap = {.kind = FC_JSON_TEXT, .text = fc_buf_span(&of->gap)};
+    struct fc_json_view gap = {.kind = FC_JSON_TEXT, .text = fc_buf_span(&verifier->gap)};
     if (err == FC_E_FORMAT)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_FORM, NULL, NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_FORM, NULL, NULL);
     else if (err == FC_E_DENIED)
-        refuse(one, "@context");
+        refuse_member(verdict, "@context");
     else if (err == FC_E_MISSING)
-        refuse(one, "previousProof");
+        refuse_member(verdict, "previousProof");
     else if (err == FC_E_UNKNOWN)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT,
-                   proofs_text(of, &gap), NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT,
+                   copy_text(verifier, &gap), NULL);
     else if (err == FC_E_CORRUPT)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT_FILE,
-                   proofs_text(of, &gap), NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_CONTEXT_FILE,
+                   copy_text(verifier, &gap), NULL);
     else if (err == FC_E_GAP)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_GAP,
-                   proofs_text(of, &gap), NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_GAP,
+                   copy_text(verifier, &gap), NULL);
     else
         return err;
     return FC_OK;
@@ -185,59 +195,52 @@ static enum fc_err explain(struct fc_proofs *of, enum fc_err err, struct fc_cred
 /* With an approximated context the node may compute other statements than the signer did, so a
  * mismatch, an undefined term or invalid JSON-LD says nothing about the document. A match is
  * conclusive: the statements that the node reads are the signed ones. */
-static void allow_for_approximation(struct fc_proofs *of, struct fc_credential *one)
+static void allow_for_approximation(struct fc_proofs *verifier, struct fc_credential *verdict)
 {
-    const struct fc_json_view url = {.kind = FC_JSON_TEXT, .text = fc_buf_span(&of->approximation)};
-    const bool depends_on_contexts = one->code == FC_CREDENTIAL_BYTES_DIFFER ||
-                                     one->code == FC_CREDENTIAL_PROOF_GAP ||
-                                     one->code == FC_CREDENTIAL_PROOF_FORM;
+    const struct fc_json_view url = {.kind = FC_JSON_TEXT,
+                                     .text = fc_buf_span(&verifier->approximation)};
+    const bool depends_on_contexts = verdict->code == FC_CREDENTIAL_BYTES_DIFFER ||
+                                     verdict->code == FC_CREDENTIAL_PROOF_GAP ||
+                                     verdict->code == FC_CREDENTIAL_PROOF_FORM;
     if (url.text.len > 0 && depends_on_contexts) {
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_APPROXIMATION,
-                   proofs_text(of, &url), NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_APPROXIMATION,
+                   copy_text(verifier, &url), NULL);
     }
 }
 
-/* JsonWebSignature2020: a detached JWS with an unencoded payload (RFC 7797).
- *
- * Gaia-X clearing houses up to Tagus, and their clients, signed three different payloads:
- * - as specified: the hashes of the proof's options and of the document, 64 bytes;
- * - only the document's hash, as 64 hexadecimal digits, as in the notary's credentials and in
- *   published examples: this covers the document, but not the time and purpose of the proof;
- * - in 2022, the "hash" string in the credential's subject, which is the hash of another
- *   document: this covers nothing else, so the credential counts as not verifiable. */
-
 struct detached {
-    struct fc_span header; /* the signed bytes */
+    struct fc_span header; /* still encoded, as it was signed */
     struct fc_buf signature;
     enum fc_jose_alg alg;
 };
 
-/* False: the verdict has been set. */
+/* Returns false, with the verdict set, if the header does not allow verification. */
 static bool check_header(const struct fc_json_view *header, struct detached *jws,
-                         struct fc_credential *one)
+                         struct fc_credential *verdict)
 {
     const struct fc_json_view *extensions = fc_json_view_get(header, "crit");
     const char *extension = fc_json_view_text(fc_json_view_first(extensions));
     const char *name = fc_json_view_text(fc_json_view_get(header, "alg"));
     const struct fc_json_view *b64 = fc_json_view_get(header, "b64");
-    bool plain = b64 && b64->kind == FC_JSON_BOOL && !b64->truth;
-    fc_verdict_copy(one->algorithm, sizeof one->algorithm, name);
+    bool is_unencoded = b64 && b64->kind == FC_JSON_BOOL && !b64->truth;
+    fc_verdict_copy(verdict->algorithm, sizeof verdict->algorithm, name);
     jws->alg = fc_jose_alg(name);
-    if (!plain || fc_json_view_count(extensions) != 1 || !extension ||
+    if (!is_unencoded || fc_json_view_count(extensions) != 1 || !extension ||
         strcmp(extension, "b64") != 0)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
     else if (!name)
-        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_NO_ALGORITHM, NULL, NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_NO_ALGORITHM, NULL, NULL);
     else if (!jws->alg)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ALGORITHM_UNKNOWN, name, NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ALGORITHM_UNKNOWN, name,
+                   NULL);
     else
         return true;
     return false;
 }
 
-/* Splits "header..signature". FC_E_FORMAT: it is malformed. */
-static enum fc_err split(struct fc_span text, struct fc_arena *arena, struct detached *jws,
-                         const struct fc_json_view **header)
+/* Splits "header..signature". Returns FC_E_FORMAT if it is malformed. */
+static enum fc_err split_jws(struct fc_span text, struct fc_arena *arena, struct detached *jws,
+                             const struct fc_json_view **header)
 {
     struct fc_buf json = {0};
     const uint8_t *dots = text.len ? memmem(text.data, text.len, "..", 2) : NULL;
@@ -255,7 +258,7 @@ static enum fc_err split(struct fc_span text, struct fc_arena *arena, struct det
 }
 
 static enum fc_err try_payload(const struct detached *jws, const struct fc_did_key *key,
-                               struct fc_span payload, struct fc_credential *one)
+                               struct fc_span payload, struct fc_credential *verdict)
 {
     struct fc_buf input = {0};
     fc_buf_append(&input, jws->header.data, jws->header.len);
@@ -263,168 +266,185 @@ static enum fc_err try_payload(const struct detached *jws, const struct fc_did_k
     fc_buf_append(&input, payload.data, payload.len);
     enum fc_err err = fc_buf_check(&input);
     if (err == FC_OK)
-        err =
-            fc_signer_check(key, jws->alg, fc_buf_span(&input), fc_buf_span(&jws->signature), one);
+        err = fc_signer_check(key, jws->alg, fc_buf_span(&input), fc_buf_span(&jws->signature),
+                              verdict);
     fc_buf_finish(&input);
     return err;
 }
 
 /* Checks whether only the subject's "hash" is signed, and sets the verdict if so. */
-static enum fc_err try_subject(const struct fc_proofs *of, const struct detached *jws,
-                               const struct fc_did_key *key, struct fc_credential *one, bool *is)
+static enum fc_err try_subject(const struct fc_proofs *verifier, const struct detached *jws,
+                               const struct fc_did_key *key, struct fc_credential *verdict,
+                               bool *matched)
 {
     const struct fc_json_view *hash =
-        fc_json_view_get(fc_json_view_get(of->document, "credentialSubject"), "hash");
-    *is = false;
+        fc_json_view_get(fc_json_view_get(verifier->document, "credentialSubject"), "hash");
+    *matched = false;
     if (!hash || hash->kind != FC_JSON_TEXT)
         return FC_OK;
-    enum fc_err err = try_payload(jws, key, hash->text, one);
-    *is = err == FC_OK && one->state == FC_CREDENTIAL_VERIFIED;
-    if (*is)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_PART, "hash", NULL);
+    enum fc_err err = try_payload(jws, key, hash->text, verdict);
+    *matched = err == FC_OK && verdict->state == FC_CREDENTIAL_VERIFIED;
+    if (*matched)
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_PART, "hash", NULL);
     return err;
 }
 
-static enum fc_err check(struct fc_proofs *of, const struct fc_suite *suite,
-                         const struct fc_json_view *proof, const struct detached *jws,
-                         const struct fc_did_key *key, struct fc_credential *one)
+static enum fc_err try_payloads(struct fc_proofs *verifier, const struct fc_suite *suite,
+                                const struct fc_json_view *proof, const struct detached *jws,
+                                const struct fc_did_key *key, struct fc_credential *verdict)
 {
-    enum { HASH = 32 };
-    char digits[2 * HASH + 1];
+    enum { HASH_BYTES = 32 };
+    char digits[2 * HASH_BYTES + 1];
     struct fc_buf hashes = {0};
     bool done;
-    enum fc_err err = try_subject(of, jws, key, one, &done);
+    enum fc_err err = try_subject(verifier, jws, key, verdict, &done);
     if (err != FC_OK || done)
         return err;
-    err = fc_suite_signed_bytes(of, suite, proof, false, &hashes);
-    bool alone = err == FC_E_FORMAT; /* the contexts do not define the proof's members */
-    if (alone) {
+
+    err = fc_suite_signed_bytes(verifier, suite, proof, false, &hashes);
+    bool document_only = err == FC_E_FORMAT; /* the contexts do not define the proof's members */
+    if (document_only) {
         fc_buf_clear(&hashes);
-        err = fc_suite_document_hash(of, suite, proof, false, &hashes);
+        err = fc_suite_document_hash(verifier, suite, proof, false, &hashes);
     } else if (err == FC_OK) {
-        err = try_payload(jws, key, fc_buf_span(&hashes), one);
+        err = try_payload(jws, key, fc_buf_span(&hashes), verdict);
     }
-    if (err == FC_OK && (alone || one->code == FC_CREDENTIAL_BYTES_DIFFER)) {
-        fc_hex(hashes.data + hashes.len - HASH, HASH, digits);
-        err = try_payload(jws, key, fc_span_str(digits), one);
+    if (err == FC_OK && (document_only || verdict->code == FC_CREDENTIAL_BYTES_DIFFER)) {
+        fc_hex(hashes.data + hashes.len - HASH_BYTES, HASH_BYTES, digits);
+        err = try_payload(jws, key, fc_span_str(digits), verdict);
     }
     fc_buf_finish(&hashes);
     return err;
 }
 
-static enum fc_err proofs_check_jws(struct fc_proofs *of, const struct fc_suite *suite,
+/* Verifies a JsonWebSignature2020 proof and sets the verdict. Errors are those of
+ * fc_suite_signed_bytes. */
+static enum fc_err proofs_check_jws(struct fc_proofs *verifier, const struct fc_suite *suite,
                                     const struct fc_json_view *proof, const struct fc_did_key *key,
-                                    struct fc_credential *one)
+                                    struct fc_credential *verdict)
 {
     const struct fc_json_view *value = fc_json_view_get(proof, "jws");
     struct detached jws = {.alg = 0};
     struct fc_arena arena = {0};
     const struct fc_json_view *header = NULL;
     bool text = value && value->kind == FC_JSON_TEXT;
-    enum fc_err err = text ? split(value->text, &arena, &jws, &header) : FC_E_FORMAT;
+    enum fc_err err = text ? split_jws(value->text, &arena, &jws, &header) : FC_E_FORMAT;
     if (err == FC_E_FORMAT) {
-        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, "jws", NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, "jws", NULL);
         err = FC_OK;
-    } else if (err == FC_OK && check_header(header, &jws, one)) {
-        err = check(of, suite, proof, &jws, key, one);
+    } else if (err == FC_OK && check_header(header, &jws, verdict)) {
+        err = try_payloads(verifier, suite, proof, &jws, key, verdict);
     }
     fc_arena_finish(&arena);
     fc_buf_finish(&jws.signature);
     return err;
 }
 
-static enum fc_err find_and_check(struct fc_proofs *of, const struct fc_json_view *proof,
-                                  const struct fc_signer *signer, struct fc_credential *one)
+static enum fc_err verify_with_signer_key(struct fc_proofs *verifier,
+                                          const struct fc_json_view *proof,
+                                          const struct fc_signer *signer,
+                                          struct fc_credential *verdict)
 {
     const struct fc_suite *suite = fc_suite_of(proof);
     struct fc_did_key key = {0};
-    enum fc_err err = fc_signer_key(of->resolver, signer, one, &key);
+    enum fc_err err = fc_signer_key(verifier->resolver, signer, verdict, &key);
     if (err == FC_OK && key.key && suite->kind == FC_SUITE_JWS)
-        err = explain(of, proofs_check_jws(of, suite, proof, &key, one), one);
+        err = error_to_verdict(verifier, proofs_check_jws(verifier, suite, proof, &key, verdict),
+                               verdict);
     else if (err == FC_OK && key.key)
-        err = explain(of, check_signature(of, proof, suite, &key, one), one);
+        err = error_to_verdict(verifier, check_signature(verifier, proof, suite, &key, verdict),
+                               verdict);
     if (err == FC_OK && suite->graph)
-        allow_for_approximation(of, one);
+        allow_for_approximation(verifier, verdict);
     fc_did_key_finish(&key);
     return err;
 }
 
-static void name_kind(struct fc_proofs *of, const struct fc_json_view *proof,
-                      struct fc_credential *one)
+static void refuse_unknown_suite(struct fc_proofs *verifier, const struct fc_json_view *proof,
+                                 struct fc_credential *verdict)
 {
-    const char *type = text_of(of, proof, "type"), *suite = text_of(of, proof, "cryptosuite");
+    const char *type = text_of(verifier, proof, "type"),
+               *suite = text_of(verifier, proof, "cryptosuite");
     char shown[61]; /* sanitised: this is untrusted input */
     fc_verdict_copy(shown, sizeof shown, suite ? suite : type);
     if (shown[0])
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_KIND, shown, NULL);
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_KIND, shown, NULL);
     else
-        refuse(one, "type");
+        refuse_member(verdict, "type");
 }
 
-static enum fc_err proofs_judge(struct fc_proofs *of, const struct fc_json_view *proof,
-                                const char **signer, struct fc_credential *one)
+static enum fc_err verify_proof(struct fc_proofs *verifier, const struct fc_json_view *proof,
+                                const char **signer, struct fc_credential *verdict)
 {
-    const char *method = text_of(of, proof, "verificationMethod");
-    struct fc_signer who = {.key_id = method};
+    const char *method = text_of(verifier, proof, "verificationMethod");
+    struct fc_signer key_owner = {.key_id = method};
     *signer = NULL;
-    fc_verdict_copy(one->key_id, sizeof one->key_id, method);
+    fc_verdict_copy(verdict->key_id, sizeof verdict->key_id, method);
     if (method) {
         struct fc_json_view did = {.kind = FC_JSON_TEXT,
                                    .text = fc_span(method, strcspn(method, "#?"))};
-        who.did = *signer = proofs_text(of, &did);
+        key_owner.did = *signer = copy_text(verifier, &did);
     }
+
     if (!fc_suite_of(proof))
-        name_kind(of, proof, one);
-    else if (!who.did)
-        refuse(one, "verificationMethod");
-    else if (!options_ok(of, proof, &who.use, one))
+        refuse_unknown_suite(verifier, proof, verdict);
+    else if (!key_owner.did)
+        refuse_member(verdict, "verificationMethod");
+    else if (!options_ok(verifier, proof, &key_owner.use, verdict))
         return FC_OK;
-    else if (strncmp(who.did, "did:", 4) != 0)
-        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_DID_MISSING, who.did, NULL);
+    else if (strncmp(key_owner.did, "did:", 4) != 0)
+        fc_verdict(verdict, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_DID_MISSING, key_owner.did,
+                   NULL);
     else
-        return find_and_check(of, proof, &who, one);
+        return verify_with_signer_key(verifier, proof, &key_owner, verdict);
     return FC_OK;
 }
 
-static enum fc_err judge_all(struct fc_proofs *of, struct fc_credential *out)
+/* The worst verdict wins, and among equals the issuer's first. The earliest expiry of any proof
+ * applies. */
+static enum fc_err verify_all(struct fc_proofs *verifier, struct fc_credential *out)
 {
-    const char *issuer = identifier(of, of->presentation ? "holder" : "issuer");
-    const char *decisive = NULL;
-    bool any_own = false;
-    for (size_t i = 0; i < of->count; i++) {
-        struct fc_credential one = {0};
+    const char *issuer = party_id(verifier, verifier->presentation ? "holder" : "issuer");
+    const char *decisive_signer = NULL;
+    bool any_by_issuer = false;
+    for (size_t i = 0; i < verifier->count; i++) {
+        struct fc_credential verdict = {0};
         uint64_t until_ms = out->valid_until_ms;
         const char *signer;
-        fc_verdict_copy(one.issuer, sizeof one.issuer, issuer);
-        enum fc_err err = proofs_judge(of, of->proofs[i], &signer, &one);
+        fc_verdict_copy(verdict.issuer, sizeof verdict.issuer, issuer);
+        enum fc_err err = verify_proof(verifier, verifier->proofs[i], &signer, &verdict);
         if (err != FC_OK)
             return err;
-        bool own = issuer && signer && strcmp(issuer, signer) == 0;
-        uint64_t own_until_ms = one.valid_until_ms;
-        if (i == 0 || one.state > out->state || (one.state == out->state && own && !any_own)) {
-            *out = one;
-            decisive = signer;
+
+        bool by_issuer = issuer && signer && strcmp(issuer, signer) == 0;
+        uint64_t proof_until_ms = verdict.valid_until_ms;
+        if (i == 0 || verdict.state > out->state ||
+            (verdict.state == out->state && by_issuer && !any_by_issuer)) {
+            *out = verdict;
+            decisive_signer = signer;
         }
         fc_verdict_narrow(out, 0, until_ms);
-        fc_verdict_narrow(out, 0, own_until_ms);
-        any_own = any_own || own;
+        fc_verdict_narrow(out, 0, proof_until_ms);
+        any_by_issuer = any_by_issuer || by_issuer;
     }
-    conclude(of, issuer, any_own, decisive, out);
-    return of->starved ? fc_arena_fault(&of->arena) : FC_OK;
+    require_issuer_proof(verifier, issuer, any_by_issuer, decisive_signer, out);
+    return verifier->starved ? fc_arena_fault(&verifier->arena) : FC_OK;
 }
 
-/* False: there are too many proofs. */
-static bool gather(struct fc_proofs *of)
+/* Returns false if there are too many proofs. */
+static bool collect_proofs(struct fc_proofs *verifier)
 {
-    const struct fc_json_view *proof = fc_json_view_get(of->document, "proof");
-    bool many = proof && proof->kind == FC_JSON_ARRAY;
-    for (const struct fc_json_view *one = many ? proof->first : proof; one; one = one->next) {
-        if (of->count == FC_PROOFS_MAX) {
-            fc_rdf_say(&of->limit, 0, 0, "it has more proofs than the limit of %d", FC_PROOFS_MAX);
+    const struct fc_json_view *proof = fc_json_view_get(verifier->document, "proof");
+    bool is_array = proof && proof->kind == FC_JSON_ARRAY;
+    for (const struct fc_json_view *item = is_array ? proof->first : proof; item;
+         item = item->next) {
+        if (verifier->count == FC_PROOFS_MAX) {
+            fc_rdf_say(&verifier->limit, 0, 0, "it has more proofs than the limit of %d",
+                       FC_PROOFS_MAX);
             return false;
         }
-        of->proofs[of->count++] = one;
-        if (!many)
+        verifier->proofs[verifier->count++] = item;
+        if (!is_array)
             break;
     }
     return true;
@@ -434,34 +454,37 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
                             const struct fc_credential_resolver *resolver,
                             struct fc_credential *out)
 {
-    struct fc_proofs of = {.arena = {.bound = MEMORY_MAX}, .resolver = resolver};
+    struct fc_proofs verifier = {.arena = {.bound = MEMORY_MAX}, .resolver = resolver};
     *out = (struct fc_credential){0};
     if (asked)
-        of.asked = *asked;
-    enum fc_err err = fc_json_view_read(&of.arena, document, NULL, &of.document, NULL);
-    if (err == FC_E_BOUND && !of.arena.full)
-        fc_rdf_say(&of.limit, 0, 0, "it is nested deeper than the limit of %d levels",
+        verifier.asked = *asked;
+
+    enum fc_err err = fc_json_view_read(&verifier.arena, document, NULL, &verifier.document, NULL);
+    if (err == FC_E_BOUND && !verifier.arena.full)
+        fc_rdf_say(&verifier.limit, 0, 0, "it is nested deeper than the limit of %d levels",
                    FC_JSON_VIEW_DEPTH_MAX);
     if (err == FC_OK) {
-        of.presentation = !fc_json_view_get(of.document, "issuer") &&
-                          (has_type(of.document, "VerifiablePresentation") ||
-                           fc_json_view_get(of.document, "verifiableCredential"));
-        err = gather(&of) ? FC_OK : FC_E_BOUND;
+        verifier.presentation = !fc_json_view_get(verifier.document, "issuer") &&
+                                (has_type(verifier.document, "VerifiablePresentation") ||
+                                 fc_json_view_get(verifier.document, "verifiableCredential"));
+        err = collect_proofs(&verifier) ? FC_OK : FC_E_BOUND;
     }
-    if (err == FC_OK && of.count > 0)
-        err = judge_all(&of, out);
+    if (err == FC_OK && verifier.count > 0)
+        err = verify_all(&verifier, out);
     else if (err == FC_OK || err == FC_E_JSON)
         fc_verdict(out, FC_CREDENTIAL_UNSIGNED, FC_CREDENTIAL_BARE, NULL, NULL);
-    fc_arena_finish(&of.arena);
-    fc_buf_finish(&of.gap);
-    fc_buf_finish(&of.approximation);
-    fc_buf_finish(&of.hashes[0]);
-    fc_buf_finish(&of.hashes[1]);
+
+    fc_arena_finish(&verifier.arena);
+    fc_buf_finish(&verifier.gap);
+    fc_buf_finish(&verifier.approximation);
+    fc_buf_finish(&verifier.hashes[0]);
+    fc_buf_finish(&verifier.hashes[1]);
+
     if (err == FC_E_BOUND) {
-        fc_rdf_say(&of.limit, 0, 0, "checking its proofs needs more than the limit of %d MiB",
+        fc_rdf_say(&verifier.limit, 0, 0, "checking its proofs needs more than the limit of %d MiB",
                    MEMORY_MAX >> 20);
         fc_verdict(out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_VALUES_MANY, NULL, NULL);
-        fc_verdict_copy(out->why, sizeof out->why, of.limit.text);
+        fc_verdict_copy(out->why, sizeof out->why, verifier.limit.text);
     }
     return err == FC_E_BOUND || err == FC_E_JSON ? FC_OK : err;
 }
