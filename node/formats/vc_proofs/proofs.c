@@ -254,7 +254,9 @@ static enum fc_err split_jws(struct fc_span text, struct fc_arena *arena, struct
     if (err == FC_OK)
         err = fc_json_view_load(arena, fc_buf_span(&json), true, header, NULL);
     fc_buf_finish(&json);
-    return err == FC_E_NOMEM ? err : err == FC_OK ? FC_OK : FC_E_FORMAT;
+    if (err == FC_OK || err == FC_E_NOMEM)
+        return err;
+    return FC_E_FORMAT;
 }
 
 static enum fc_err try_payload(const struct detached *jws, const struct fc_did_key *key,
