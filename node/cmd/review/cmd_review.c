@@ -6,28 +6,24 @@
 #include <unistd.h>
 
 #include "node/cmd/review/internal.h"
+#include "node/cmd/review/review_output.h"
+#include "node/cmd/review/review_readmissions.h"
 #include "node/control/cli/mistyped_option.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/cli/prompt.h"
-#include "node/control/render/record_text.h"
 #include "node/governance/entry_preview.h"
 #include "node/governance/member_client.h"
 #include "node/governance/own_keys.h"
-#include "node/governance/record_summary.h"
 #include "node/governance/review_outcome.h"
 #include "node/governance/review_queue.h"
 #include "node/governance/signed_decisions.h"
 #include "node/governance/signing.h"
-#include "node/os/terminal.h"
 #include "node/state/pending/contacts.h"
 #include "node/state/pending/outbox.h"
-#include "store/core/ledger/imposed.h"
 #include "store/core/ledger/lapse.h"
-#include "store/core/ledger/preview.h"
 #include "store/core/proof/proof.h"
-#include "store/core/record/rule.h"
 
-enum { ONLY_MAX = 256, ID_DIGITS = 8, MEMBERS_MAX = 32 };
+enum { ONLY_MAX = 256, MEMBERS_MAX = 32 };
 static const struct fc_admission default_terms = FC_ADMISSION_DEFAULT;
 
 struct input {
@@ -109,78 +105,6 @@ static void check(struct argp_state *state)
         argp_error(state, "--records requires FILE and --out, because no node is consulted");
 }
 
-/* -- choosing ---------------------------------------------------------------------------------- */
-
-static void show_signers(const struct fc_review_item *item, const struct fc_ledger *ledger)
-{
-    struct fc_span names[FC_TALLY_SIGNERS_MAX];
-    uint32_t count = fc_tally_signers(&item->parsed, ledger, names);
-    if (count == 0)
-        return;
-    printf("    signed by %u of %u%s", item->tally.have, item->tally.need,
-           item->signed_here ? ", including you" : "");
-    for (uint32_t i = 0; i < count; i++) {
-        fputs(i == 0 ? ": " : ", ", stdout);
-        fc_terminal_put(stdout, names[i], FC_TEXT_BYTES_MAX, false);
-    }
-    putchar('\n');
-}
-
-/* The name of the member who runs the node; empty if it is no member's. */
-static struct fc_span operator_of(const struct fc_ledger *ledger, const struct fc_key *key)
-{
-    struct fc_node node;
-    struct fc_participant member;
-    if (fc_ledger_node(ledger, key, &node) != FC_OK ||
-        fc_ledger_participant(ledger, &node.participant, &member) != FC_OK)
-        return fc_span_str("");
-    return member.certificate->certificate.name;
-}
-
-static void show_contact(const struct fc_cli *cli, const struct fc_ledger *ledger,
-                         const struct fc_record *record)
-{
-    struct fc_contact contact;
-    if (!fc_contact_read(&cli->home, record, &contact))
-        return;
-    const struct fc_span host = operator_of(ledger, &contact.node);
-    printf("    unverified: hosted on node %.12s of ", fc_hex_of(&contact.node));
-    fc_terminal_put_unwrapped(stdout, host.len > 0 ? host : fc_span_str("no member"));
-    for (size_t i = 0; i < FC_CONTACT_FIELDS; i++) {
-        if (contact.texts[i][0])
-            printf("\n      %s: ", fc_contact_field_names[i]);
-        fc_terminal_put_unwrapped(stdout, fc_span_str(contact.texts[i]));
-    }
-    putchar('\n');
-}
-
-/* Prints the numbered list of items. */
-static void review_print(const struct fc_cli *cli, const struct fc_review *review,
-                         const struct fc_ledger *ledger)
-{
-    const size_t count = review->count - review->part_count;
-    printf("%zu to review\n", count);
-    for (size_t i = 0; i < count; i++) {
-        const struct fc_review_item *item = &review->items[i];
-        printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, fc_hex_of(&item->stable_id));
-        fc_summary_print(&item->parsed, ledger, stdout);
-        fc_entry_preview_record(cli, &item->parsed, stdout);
-        if (item->part_count > 0)
-            printf("    with the %u parts in which the dataset continues\n", item->part_count);
-        show_contact(cli, ledger, &item->parsed);
-        if (strcmp(item->what, "takedown") == 0)
-            puts("    a new version of a blocked key: nodes of earlier releases still show it");
-        if (item->readmits)
-            puts("    READMISSION: it lifts a revocation; sign it only by its number or with "
-                 "--only");
-        fc_review_lapsed_print(item, ledger);
-        fc_review_duplicates_print(item);
-        fc_review_declines_print(cli, ledger, item);
-        show_signers(item, ledger);
-    }
-    fflush(stdout);
-}
-
 static enum fc_exit choose_ids(struct fc_cli *cli, const struct input *input,
                                struct fc_review *review)
 {
@@ -218,62 +142,12 @@ static enum fc_exit choose_hash(struct fc_cli *cli, const char *text, struct fc_
     return FC_EXIT_MISSING;
 }
 
-/* Marks the participant's certificates that are newer than the revocation, which covers those up to
- * its number `g`. */
-static void mark_certificates_after(struct fc_review *review,
-                                    const struct fc_revocation *revocation)
-{
-    for (size_t i = 0; i < review->count; i++) {
-        struct fc_review_item *item = &review->items[i];
-        struct fc_certificate certificate;
-        if (item->parsed.type == FC_RECORD_CERTIFICATE &&
-            fc_certificate_parse(&item->parsed, &certificate) == FC_OK &&
-            fc_hash_eq(&certificate.participant, &revocation->participant) &&
-            certificate.g > revocation->g)
-            item->readmits = true;
-    }
-}
-
-/* Marks the certificates that lift a revocation, be it in force or in this review. */
-static void review_find_readmissions(struct fc_review *review, const struct fc_ledger *ledger)
-{
-    for (size_t i = 0; i < review->count; i++) {
-        struct fc_review_item *item = &review->items[i];
-        struct fc_revocation revocation;
-        if (item->parsed.type == FC_RECORD_REVOCATION &&
-            fc_revocation_parse(&item->parsed, &revocation) == FC_OK)
-            mark_certificates_after(review, &revocation);
-        else if (fc_ledger_effect(ledger, &item->parsed) == FC_DECISION_READMITS)
-            item->readmits = true;
-    }
-}
-
-/* Deselects the readmissions after "all" was chosen, and says how to sign each. */
-static void review_skip_readmissions(const struct fc_cli *cli, struct fc_review *review)
-{
-    for (size_t i = 0; i < review->count; i++) {
-        struct fc_review_item *item = &review->items[i];
-        const bool was_passed_complete = item->named && item->came_complete;
-        const bool would_proceed = item->chosen || item->tally.have >= item->tally.need;
-        if (!item->readmits || was_passed_complete || !would_proceed)
-            continue;
-
-        item->chosen = false;
-        review->skipped = true;
-        const char *hex = fc_hex_of(&item->stable_id);
-        fc_cli_warn(cli,
-                    "%.8s was skipped: it is a readmission, which lifts a revocation. To readmit, "
-                    "use --only %.8s; otherwise run fedcat review --drop %.8s",
-                    hex, hex, hex);
-    }
-}
-
 static void choose_all(const struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++)
         review->items[i].chosen = !review->items[i].signed_here && !review->items[i].unverified;
     fc_review_skip_declined(cli, review);
-    review_skip_readmissions(cli, review);
+    fc_review_skip_readmissions(cli, review);
     fc_review_skip_duplicates(cli, review);
 }
 
@@ -330,8 +204,6 @@ static bool skip_unloadable(const struct fc_cli *cli, struct fc_review *review)
     return skipped;
 }
 
-/* -- signing ----------------------------------------------------------------------------------- */
-
 /* Leaves the item unchanged on failure. */
 static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signing,
                               struct fc_review_item *item)
@@ -387,119 +259,6 @@ static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *ow
     return status;
 }
 
-/* -- the command ------------------------------------------------------------------------------- */
-
-static void put_participant(struct fc_json *json, const struct fc_ledger *ledger,
-                            const struct fc_hash *id)
-{
-    struct fc_participant known;
-    if (fc_ledger_participant(ledger, id, &known) != FC_OK)
-        return;
-    fc_json_object(json, "member");
-    fc_json_span(json, "name", known.certificate->certificate.name);
-    fc_json_span(json, "country", known.certificate->certificate.country);
-    fc_json_span(json, "url", known.certificate->certificate.url);
-    fc_json_time(json, "not_after", known.certificate->certificate.not_after_ms);
-    if (known.revocation)
-        fc_json_span(json, "revoked_because", known.revocation->revocation.reason);
-    if (known.revocation)
-        fc_json_bool(json, "frozen", known.revocation->revocation.mode == FC_REVOKE_FREEZE);
-    fc_json_end(json);
-}
-
-static const char *takedown_action(const struct fc_takedown *takedown)
-{
-    static const char *const actions[] = {[FC_RULE_BLOCK] = "block",
-                                          [FC_RULE_LIFT] = "lift",
-                                          [FC_RULE_SECTION] = "section",
-                                          [FC_RULE_UNKNOWN] = "rule"};
-    struct fc_rule rule;
-    return fc_rule_shown(takedown, &rule) ? actions[rule.kind] : "takedown";
-}
-
-/* Writes what signing would do, and to which member. */
-static void put_action(struct fc_json *json, const struct fc_ledger *ledger,
-                       const struct fc_review_item *item)
-{
-    const struct fc_record *record = &item->parsed;
-    const char *action = fc_record_type_name(record->type);
-    struct fc_certificate certificate;
-    struct fc_revocation revocation;
-    struct fc_takedown takedown;
-    if (record->type == FC_RECORD_CERTIFICATE &&
-        fc_certificate_parse(record, &certificate) == FC_OK) {
-        if (item->readmits)
-            action = "readmit";
-        else
-            action = certificate.g > 1 ? "renew" : "admit";
-        put_participant(json, ledger, &certificate.participant);
-        const enum fc_imposed imposed = fc_ledger_imposes(ledger, &certificate);
-        if (imposed != FC_IMPOSED_NOTHING)
-            fc_json_text(json, "imposed_keys", fc_imposed_name(imposed));
-    } else if (record->type == FC_RECORD_REVOCATION &&
-               fc_revocation_parse(record, &revocation) == FC_OK) {
-        action = revocation.mode == FC_REVOKE_REMOVE ? "remove" : "freeze";
-        put_participant(json, ledger, &revocation.participant);
-    } else if (record->type == FC_RECORD_TAKEDOWN &&
-               fc_takedown_parse(record, &takedown) == FC_OK) {
-        action = takedown_action(&takedown);
-        put_participant(json, ledger, &takedown.participant);
-    }
-    fc_json_text(json, "action", action);
-}
-
-static void put_item(const struct fc_cli *cli, struct fc_json *json, const struct fc_ledger *ledger,
-                     const struct fc_review_item *item)
-{
-    fc_json_object(json, NULL);
-    fc_json_hash(json, "id", &item->id);
-    fc_json_text(json, "what", item->what);
-    fc_json_uint(json, "signatures", item->tally.have);
-    fc_json_uint(json, "needed", item->tally.need);
-    fc_json_bool(json, "signed", item->chosen);
-    fc_json_bool(json, "complete", fc_tally_complete(&item->tally));
-    fc_json_bool(json, "unverified", item->unverified);
-    fc_json_bool(json, "readmission", item->readmits);
-    if (item->part_count > 0)
-        fc_json_uint(json, "parts", item->part_count);
-    fc_review_duplicates_json(json, item);
-    fc_record_json(json, "record", &item->parsed, ledger);
-    fc_json_uint(json, "missing", fc_tally_missing(&item->tally));
-    fc_json_hash(json, "stable_id", &item->stable_id);
-    struct fc_span names[FC_TALLY_SIGNERS_MAX];
-    fc_json_array(json, "signers");
-    for (uint32_t i = 0, count = fc_tally_signers(&item->parsed, ledger, names); i < count; i++)
-        fc_json_span(json, NULL, names[i]);
-    fc_json_end(json);
-    put_action(json, ledger, item);
-    fc_review_declines_json(cli, ledger, item, json);
-    fc_entry_preview_json(cli, &item->parsed, json);
-    struct fc_contact contact;
-    if (fc_contact_read(&cli->home, &item->parsed, &contact)) {
-        fc_json_object(json, "contact");
-        fc_contact_json(json, &contact);
-        fc_json_span(json, "operator", operator_of(ledger, &contact.node));
-        fc_json_end(json);
-    }
-    fc_json_end(json);
-}
-
-/* Prints all that a governor must know of each item; the review page is drawn from this. `file`
- * holds the records that need more signatures, and is NULL if none was written. */
-static enum fc_exit review_print_json(struct fc_cli *cli, const struct fc_review *review,
-                                      const struct fc_ledger *ledger, const char *file)
-{
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_json_array(json, "items");
-    for (size_t i = 0; i < review->count - review->part_count; i++)
-        put_item(cli, json, ledger, &review->items[i]);
-    fc_json_end(json);
-    fc_json_text(json, "file", file);
-    fc_json_end(json);
-    return fc_cli_print_json(cli, json);
-}
-
 /* Submits the complete records, saves the others at `path`, and sends them to the URLs of
  * --send. */
 static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *input, const char *path,
@@ -531,7 +290,7 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
     if (status != FC_EXIT_OK)
         return status;
     if (cli->json)
-        return review_print_json(cli, review, ledger, kept > 0 ? path : NULL);
+        return fc_review_print_json(cli, review, ledger, kept > 0 ? path : NULL);
     if (kept == 0 || input->member_count > 0)
         return status;
     if (input->common.records)
@@ -703,7 +462,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     fc_review_assign_ids(&review);
     if (status == FC_EXIT_OK)
         status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
-    review_find_readmissions(&review, ledger);
+    fc_review_find_readmissions(&review, ledger);
     if (status == FC_EXIT_OK)
         status = fc_review_check_charters(cli, &guard, input->yes, &review, &refused);
     if (status == FC_EXIT_OK)
@@ -715,7 +474,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     fc_review_find_parts(cli, &review);
 
     if (status == FC_EXIT_OK && !cli->json)
-        review_print(cli, &review, ledger);
+        fc_review_print(cli, &review, ledger);
     if (status == FC_EXIT_OK)
         status = choose(cli, input, own, &review);
     fc_review_choose_parts(&review);
@@ -740,7 +499,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
         (any_chosen || any_complete || must_forward || input->member_count > 0))
         status = save_and_submit(cli, input, path, ledger, &review);
     else if (status == FC_EXIT_OK && cli->json)
-        status = review_print_json(cli, &review, ledger, NULL);
+        status = fc_review_print_json(cli, &review, ledger, NULL);
 
     if (status == FC_EXIT_OK && review.skipped && !refused)
         status = FC_EXIT_PARTLY;
