@@ -1,22 +1,19 @@
 /* `fedcat setup`: founds a federation and its first node. It can be repeated to resume. */
-#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "node/cmd/node/setup/bind_federation.h"
+#include "node/cmd/node/setup/founding_draft.h"
 #include "node/cmd/node/setup/next_steps.h"
 #include "node/cmd/node/setup/operator_details.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/output_files.h"
 #include "node/control/cli/passphrase.h"
-#include "node/governance/admission.h"
 #include "node/governance/founding_charter.h"
 #include "node/governance/governance.h"
 #include "node/governance/signature_count.h"
 #include "node/governance/signing.h"
-#include "node/state/home/cosigned.h"
 #include "store/core/proof/proof.h"
 
 struct input {
@@ -144,154 +141,6 @@ static enum fc_exit find_governor_key(struct fc_cli *cli, const struct input *in
     return status == FC_EXIT_OK ? fc_cli_key_path(cli, "governor", name, path) : status;
 }
 
-struct fc_founding_draft {
-    struct fc_record_file file;
-    const struct fc_record *charter, *certificate; /* point into the file */
-    struct fc_charter *terms;                      /* the parsed `charter`; owned */
-    struct fc_certificate *operator_certificate;   /* the parsed `certificate`; owned */
-    struct fc_signature_tally charter_tally, certificate_tally;
-};
-
-static void draft_finish(struct fc_founding_draft *draft)
-{
-    fc_record_file_finish(&draft->file);
-    free(draft->terms);
-    free(draft->operator_certificate);
-    *draft = (struct fc_founding_draft){0};
-}
-
-/* Returns FC_E_ARG if the file is not a first charter with a certificate under it. */
-static enum fc_err parse_draft(struct fc_founding_draft *draft)
-{
-    draft->charter = fc_record_file_last(&draft->file, FC_RECORD_CHARTER);
-    draft->certificate = fc_record_file_last(&draft->file, FC_RECORD_CERTIFICATE);
-    draft->terms = calloc(1, sizeof *draft->terms);
-    draft->operator_certificate = calloc(1, sizeof *draft->operator_certificate);
-    if (!draft->terms || !draft->operator_certificate)
-        return FC_E_NOMEM;
-    if (!draft->charter || !draft->certificate)
-        return FC_E_ARG;
-    enum fc_err err = fc_charter_parse(draft->charter, draft->terms);
-    if (err == FC_OK)
-        err = fc_certificate_parse(draft->certificate, draft->operator_certificate);
-    if (err == FC_OK && (draft->terms->version != 1 ||
-                         !fc_hash_eq(&draft->operator_certificate->charter, &draft->charter->hash)))
-        err = FC_E_ARG;
-    return err;
-}
-
-/* Reads a draft, which the caller finishes on success. Prints an error if the file is not valid. */
-static enum fc_exit draft_read(struct fc_cli *cli, const char *path, struct fc_founding_draft *out)
-{
-    *out = (struct fc_founding_draft){0};
-    enum fc_err err = fc_record_file_read(path, &out->file);
-    if (err == FC_OK)
-        err = parse_draft(out);
-    if (err == FC_OK) {
-        out->charter_tally = fc_tally_of(out->charter, NULL, &out->file);
-        out->certificate_tally = fc_tally_of(out->certificate, NULL, &out->file);
-        return FC_EXIT_OK;
-    }
-
-    draft_finish(out);
-    if (err != FC_E_ARG) {
-        enum fc_exit status = fc_governance_unread(cli, err, path);
-        assert(status != FC_EXIT_OK);
-        return status;
-    }
-    fc_cli_warn(cli,
-                "%s: not a file written by fedcat setup: expected a first charter and its "
-                "operator's certificate",
-                path);
-    return FC_EXIT_USAGE;
-}
-
-/* Whether both records have enough signatures. */
-static bool draft_complete(const struct fc_founding_draft *draft)
-{
-    return fc_tally_complete(&draft->charter_tally) && fc_tally_complete(&draft->certificate_tally);
-}
-
-/* Writes both records unsigned. */
-static enum fc_exit write_unsigned(struct fc_cli *cli, struct fc_span charter_body,
-                                   struct fc_span application, struct fc_record_file *out)
-{
-    struct fc_record charter, application_record;
-    enum fc_err err = fc_record_write(FC_RECORD_CHARTER, charter_body, NULL, 0, &out->bytes);
-    if (err == FC_OK)
-        err = fc_record_parse(fc_buf_span(&out->bytes), &charter);
-    if (err == FC_OK)
-        err = fc_record_parse(application, &application_record);
-    if (err != FC_OK)
-        return fc_cli_fail(cli, err, "cannot create the charter");
-
-    struct fc_buf certificate = {0};
-    enum fc_exit status = fc_admission_first(cli, &application_record, &charter, &certificate);
-    if (status == FC_EXIT_OK) {
-        fc_buf_append(&out->bytes, certificate.data, certificate.len);
-        err = fc_record_file_split(out);
-        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the charter");
-    }
-    fc_buf_finish(&certificate);
-    return status;
-}
-
-static enum fc_exit save_records(struct fc_cli *cli, const char *path, const struct fc_buf *bytes)
-{
-    enum fc_err err = fc_buf_check(bytes);
-    if (err == FC_OK)
-        err = fc_output_write(cli, NULL, path, fc_buf_span(bytes), 0644);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
-}
-
-/* Writes both records, signed with the governor's key (a file or a name in keys/). */
-static enum fc_exit draft_write(struct fc_cli *cli, const char *path, struct fc_span charter_body,
-                                struct fc_span application, const char *key,
-                                enum fc_key_choice choice)
-{
-    struct fc_record_file unsigned_records = {0};
-    struct fc_buf signed_records = {0};
-    struct fc_signing signing = {0};
-    enum fc_exit status = write_unsigned(cli, charter_body, application, &unsigned_records);
-    if (status == FC_EXIT_OK)
-        status = fc_signing_open(cli, &key, 1, choice, &signing);
-    for (size_t i = 0; i < unsigned_records.count && status == FC_EXIT_OK; i++)
-        status = fc_signing_add(cli, &signing, &unsigned_records.records[i], &signed_records);
-    if (status == FC_EXIT_OK)
-        status = save_records(cli, path, &signed_records);
-    fc_signing_close(&signing);
-    fc_buf_finish(&signed_records);
-    fc_record_file_finish(&unsigned_records);
-    return status;
-}
-
-/* Merges the signatures of a circulated copy into the file at `path`. */
-static enum fc_exit draft_gather(struct fc_cli *cli, const char *path, const char *copy)
-{
-    struct fc_founding_draft ours, theirs;
-    struct fc_buf merged = {0};
-    enum fc_exit status = draft_read(cli, path, &ours);
-    if (status != FC_EXIT_OK)
-        return status;
-    status = draft_read(cli, copy, &theirs);
-    if (status == FC_EXIT_OK) {
-        enum fc_err err = fc_cosigned_merge(ours.charter, theirs.charter, &merged);
-        if (err == FC_OK)
-            err = fc_cosigned_merge(ours.certificate, theirs.certificate, &merged);
-        if (err == FC_E_ARG) {
-            fc_cli_warn(cli, "%s founds a different federation from %s", copy, path);
-            status = FC_EXIT_REFUSED;
-        } else {
-            status =
-                err == FC_OK ? save_records(cli, path, &merged) : fc_cli_fail(cli, err, "%s", copy);
-        }
-        draft_finish(&theirs);
-    }
-    fc_buf_finish(&merged);
-    draft_finish(&ours);
-    return status;
-}
-
 static enum fc_exit create_draft(struct fc_cli *cli, struct input *input, const char *draft_path)
 {
     struct fc_buf charter = {0}, application = {0};
@@ -307,8 +156,9 @@ static enum fc_exit create_draft(struct fc_cli *cli, struct input *input, const 
         status = fc_operator_apply(cli, &input->operator, & federation, &application, &participant);
     }
     if (status == FC_EXIT_OK)
-        status = draft_write(cli, draft_path, fc_buf_span(&charter), fc_buf_span(&application), key,
-                             input->key ? FC_KEY_BY_OPTION : FC_KEY_BY_DEFAULT);
+        status = fc_founding_draft_write(cli, draft_path, fc_buf_span(&charter),
+                                         fc_buf_span(&application), key,
+                                         input->key ? FC_KEY_BY_OPTION : FC_KEY_BY_DEFAULT);
     fc_buf_finish(&charter);
     fc_buf_finish(&application);
     free(key);
@@ -343,7 +193,7 @@ static enum fc_exit report_json(struct fc_cli *cli, const char *path,
     fc_json_hash(json, "federation", &draft->charter->hash);
     fc_json_span(json, "name", draft->terms->name);
     fc_json_hash(json, "participant", &draft->operator_certificate->participant);
-    fc_json_bool(json, "complete", draft_complete(draft));
+    fc_json_bool(json, "complete", fc_founding_draft_is_complete(draft));
     fc_json_text(json, "file", path);
     fc_json_uint(json, "signatures", draft->charter_tally.have);
     fc_json_uint(json, "needed", draft->charter_tally.need);
@@ -396,10 +246,10 @@ static void report_founded(struct fc_cli *cli, const struct fc_founding_draft *d
 static enum fc_exit finish_if_signed(struct fc_cli *cli, const char *path)
 {
     struct fc_founding_draft draft;
-    enum fc_exit status = draft_read(cli, path, &draft);
+    enum fc_exit status = fc_founding_draft_read(cli, path, &draft);
     if (status != FC_EXIT_OK)
         return status;
-    bool complete = draft_complete(&draft), is_running = fc_client_node_runs(cli);
+    bool complete = fc_founding_draft_is_complete(&draft), is_running = fc_client_node_runs(cli);
     if (complete && !is_running)
         status = enter_federation(cli, path, &draft);
     if (status == FC_EXIT_OK && cli->json)
@@ -408,7 +258,7 @@ static enum fc_exit finish_if_signed(struct fc_cli *cli, const char *path)
         report_founded(cli, &draft, is_running);
     else if (status == FC_EXIT_OK)
         report_waiting(path, &draft);
-    draft_finish(&draft);
+    fc_founding_draft_finish(&draft);
     return status;
 }
 
@@ -420,7 +270,7 @@ static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input
     struct fc_founding_draft draft;
     struct fc_keyfile key;
     char *key_path = NULL;
-    enum fc_exit status = draft_read(cli, path, &draft);
+    enum fc_exit status = fc_founding_draft_read(cli, path, &draft);
     if (status != FC_EXIT_OK)
         return status;
     if (find_governor_key(cli, input, &key_path) == FC_EXIT_OK &&
@@ -433,7 +283,7 @@ static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input
         status = FC_EXIT_USAGE;
     }
     free(key_path);
-    draft_finish(&draft);
+    fc_founding_draft_finish(&draft);
     return status;
 }
 
@@ -466,7 +316,7 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
             status = create_draft(cli, input, draft_path);
         fc_ask_finish(&ask);
     } else if (input->copy) {
-        status = draft_gather(cli, draft_path, input->copy);
+        status = fc_founding_draft_merge(cli, draft_path, input->copy);
     }
     return status == FC_EXIT_OK ? finish_if_signed(cli, draft_path) : status;
 }
