@@ -8,10 +8,10 @@
 #include "store/util/os/file.h"
 #include "store/util/pack.h"
 
-static void find_list(struct fc_span beside, struct fc_next_charter *draft)
+static void find_carry_list(struct fc_span records, struct fc_next_charter *draft)
 {
     struct fc_unpack in;
-    fc_unpack_init(&in, beside);
+    fc_unpack_init(&in, records);
     while (!draft->has_list && in.pos < in.len && in.err == FC_OK) {
         struct fc_record record;
         struct fc_carry carry;
@@ -28,7 +28,7 @@ static void find_list(struct fc_span beside, struct fc_next_charter *draft)
     }
 }
 
-bool fc_next_charter_read(const struct fc_record *record, struct fc_span beside,
+bool fc_next_charter_read(const struct fc_record *record, struct fc_span records,
                           struct fc_next_charter *out)
 {
     if (record->type != FC_RECORD_CHARTER)
@@ -37,7 +37,7 @@ bool fc_next_charter_read(const struct fc_record *record, struct fc_span beside,
     if (fc_charter_parse(record, &out->charter) != FC_OK || out->charter.version == 1)
         return false;
     out->has_list = out->charter.carried_count == 0;
-    find_list(beside, out);
+    find_carry_list(records, out);
     return true;
 }
 
@@ -106,6 +106,7 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
             append_draft(&bytes, old.carry, old.record);
         }
     }
+
     append_draft(&bytes, carry, newest);
     if (err == FC_OK)
         err = fc_buf_check(&bytes);

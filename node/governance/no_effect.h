@@ -5,11 +5,12 @@
 #include "node/control/cli/cli.h"
 #include "store/core/ledger/preview.h"
 
-/* Explains why a record that is not submitted yet can have no effect, if that is so. Returns true
- * if what it asks for is then not the case. */
+/* Checks a record that is not submitted yet. If a later decision overrides it, prints why and
+ * returns true. A record that merely repeats one in force gets a note, and the result is false. */
 bool fc_no_effect_pending(const struct fc_cli *cli, const struct fc_ledger *ledger,
                           const struct fc_record *record);
-/* The same for a certificate or revocation that the ledger holds and that counts. */
+/* Like fc_no_effect_pending, for a certificate or revocation that is in the ledger and counts under
+ * the charter. */
 bool fc_no_effect_stored(const struct fc_cli *cli, const struct fc_ledger *ledger,
                          const struct fc_held *held);
 

@@ -11,11 +11,12 @@ struct fc_own_keys {
     struct fc_key keys[FC_GOVERNANCE_KEYS_MAX];
     uint32_t count;
     enum fc_key_choice choice;
-    char **found; /* in keys/ */
+    char **found; /* the names of all governor keys in keys/; owned */
     size_t found_count;
 };
-/* Considers only the keys in keys/ that belong to the charter's governors and run no command.
- * If there are several, selects none and prints a note. Prints any error. */
+/* Selects the `count` keys in `names`. If none are named, looks in keys/ for a key that belongs to
+ * one of the charter's governors and runs no command; if there are several, selects none and prints
+ * a note. Prints any error. */
 enum fc_exit fc_own_keys_find(struct fc_cli *cli, const char *const *names, uint32_t count,
                               const struct fc_charter *charter, struct fc_own_keys *out);
 void fc_own_keys_finish(struct fc_own_keys *own);

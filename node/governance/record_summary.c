@@ -13,7 +13,7 @@
 
 enum { KEY_DIGITS = 16 };
 
-static void put(FILE *out, struct fc_span text)
+static void put_text(FILE *out, struct fc_span text)
 {
     fc_terminal_put(out, text, FC_TEXT_BYTES_MAX, false);
 }
@@ -26,16 +26,16 @@ static void put_key(FILE *out, const char *what, const struct fc_key *key)
 /* Prints the applicant's identity and the keys to compare. */
 static void put_applicant(FILE *out, const struct fc_certificate *certificate)
 {
-    put(out, certificate->name);
+    put_text(out, certificate->name);
     fputs(" (", out);
-    put(out, certificate->country);
+    put_text(out, certificate->country);
     fputs("), ", out);
-    put(out, certificate->url);
+    put_text(out, certificate->url);
     put_key(out, "\n    keys  feed", &certificate->feed_key);
     put_key(out, ", recovery", &certificate->recovery_key);
     for (uint32_t i = 0; i < certificate->endpoint_count; i++) {
         fputs(i == 0 ? "\n    node  " : ", ", out);
-        put(out, certificate->endpoints[i]);
+        put_text(out, certificate->endpoints[i]);
     }
     fputc('\n', out);
 }
@@ -43,13 +43,13 @@ static void put_applicant(FILE *out, const struct fc_certificate *certificate)
 static void put_charter(FILE *out, const struct fc_charter *charter)
 {
     fprintf(out, "charter %llu of ", (unsigned long long)charter->version);
-    put(out, charter->name);
+    put_text(out, charter->name);
     fprintf(out,
             "\n    %u of %u governors must sign the next charter, %u to admit:", charter->quorum,
             charter->governor_count, charter->admit);
     for (uint32_t i = 0; i < charter->governor_count; i++) {
         fputs(i == 0 ? " " : ", ", out);
-        put(out, charter->governors[i].name);
+        put_text(out, charter->governors[i].name);
     }
     fputc('\n', out);
 }
@@ -58,7 +58,7 @@ static void put_participant(FILE *out, const struct fc_ledger *ledger, const str
 {
     const struct fc_span name = fc_record_name(ledger, id);
     if (name.len > 0)
-        put(out, name);
+        put_text(out, name);
     else
         fprintf(out, "participant %.*s", KEY_DIGITS, fc_hex_of(id));
 }
@@ -66,7 +66,7 @@ static void put_participant(FILE *out, const struct fc_ledger *ledger, const str
 static void put_reason(FILE *out, struct fc_span reason)
 {
     fputs("\n    reason: ", out);
-    put(out, reason.len ? reason : fc_span_str("none given"));
+    put_text(out, reason.len ? reason : fc_span_str("none given"));
     fputc('\n', out);
 }
 
@@ -84,13 +84,14 @@ static void put_terms(FILE *out, const struct fc_certificate *new, const struct 
         if (quotas[i].now != quotas[i].before)
             fprintf(out, "    quota: %" PRIu64 " %s instead of %" PRIu64 "\n", quotas[i].now,
                     quotas[i].unit, quotas[i].before);
+
     if (old && new->incarnation > old->incarnation)
         fputs("    the feed restarts with a new incarnation\n", out);
     if (old && (!fc_span_eq(new->name, old->name) || !fc_span_eq(new->url, old->url))) {
         fputs("    until now it is ", out);
-        put(out, old->name);
+        put_text(out, old->name);
         fputs(", ", out);
-        put(out, old->url);
+        put_text(out, old->url);
         fputc('\n', out);
     }
     if (old && !fc_key_eq(&new->node_key, &old->node_key) && !fc_key_is_zero(&new->node_key)) {
@@ -99,25 +100,28 @@ static void put_terms(FILE *out, const struct fc_certificate *new, const struct 
     }
 }
 
-/* Anyone can resubmit the old application of a participant that was revoked. */
+/* Warns of a readmission in particular, because anyone can resubmit the old application of a
+ * revoked participant. */
 static void put_certificate(FILE *out, const struct fc_certificate *certificate,
                             const struct fc_ledger *ledger)
 {
     struct fc_participant known;
     char until[FC_DATE_TEXT_BYTES];
     const struct fc_held *charter = ledger ? fc_ledger_charter(ledger, NULL) : NULL;
-    bool member =
+    bool is_member =
         ledger && fc_ledger_participant(ledger, &certificate->participant, &known) == FC_OK;
-    bool lifts = member && known.revocation && known.revocation->revocation.g < certificate->g;
+    bool lifts_revocation =
+        is_member && known.revocation && known.revocation->revocation.g < certificate->g;
     fprintf(out, "%s until %.10s: ",
-            lifts                ? "readmit"
+            lifts_revocation     ? "readmit"
             : certificate->g > 1 ? "renew"
                                  : "admit",
             fc_date_text(certificate->not_after_ms, until));
     put_applicant(out, certificate);
     if (charter)
-        put_terms(out, certificate, member ? &known.certificate->certificate : NULL,
+        put_terms(out, certificate, is_member ? &known.certificate->certificate : NULL,
                   &charter->charter);
+
     if (ledger && fc_ledger_imposes(ledger, certificate) != FC_IMPOSED_NOTHING)
         fputs("    WARNING: the participant's first recovery key did not choose these keys. Every "
               "node will mark it \"keys set by the governors\"\n",
@@ -128,7 +132,7 @@ static void put_certificate(FILE *out, const struct fc_certificate *certificate,
         fputs("    WARNING: its numbers are so high that they may block the participant's feed, "
               "renewals or recoveries\n",
               out);
-    if (!lifts)
+    if (!lifts_revocation)
         return;
     fputs("    WARNING: this participant is revoked, and signing lifts the revocation", out);
     put_reason(out, known.revocation->revocation.reason);
@@ -153,18 +157,18 @@ static void put_takedown(FILE *out, const struct fc_takedown *takedown,
                          const struct fc_ledger *ledger)
 {
     struct fc_rule rule;
-    bool on;
+    bool is_private;
     fc_rule_shown(takedown, &rule);
-    if (fc_privacy_rule_is(takedown, &on)) {
-        fputs(on ? "make the federation private: reading needs a sign-in"
-                 : "make the federation public: anyone can read the catalogue",
+    if (fc_privacy_rule_is(takedown, &is_private)) {
+        fputs(is_private ? "make the federation private: reading needs a sign-in"
+                         : "make the federation public: anyone can read the catalogue",
               out);
         put_reason(out, rule.reason);
         return;
     }
     if (rule.kind == FC_RULE_SECTION || rule.kind == FC_RULE_UNKNOWN) {
         fputs("change the federation's rules: ", out);
-        put(out, takedown->reason);
+        put_text(out, takedown->reason);
         fputc('\n', out);
         return;
     }

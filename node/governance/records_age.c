@@ -26,18 +26,19 @@ void fc_records_warn_age(const struct fc_cli *cli, const char *path, const struc
 {
     const struct fc_held *newest = fc_records_newest_checkpoint(ledger);
     uint64_t now_ms = fc_clock_wall_ms(), dated_ms = newest ? newest->checkpoint.time_ms : now_ms;
-    struct stat about;
+    struct stat info;
     char age[FC_CLOCK_TEXT_BYTES];
-    if (stat(path, &about) == 0 && S_ISREG(about.st_mode) && about.st_mtime > 0 &&
-        (uint64_t)about.st_mtime * 1000 < dated_ms)
-        dated_ms = (uint64_t)about.st_mtime * 1000;
+    if (stat(path, &info) == 0 && S_ISREG(info.st_mode) && info.st_mtime > 0 &&
+        (uint64_t)info.st_mtime * 1000 < dated_ms)
+        dated_ms = (uint64_t)info.st_mtime * 1000;
     if (dated_ms + week_ms < now_ms)
         fc_cli_warn(cli, "warning: %s is %s old and may be out of date: %s", path,
                     fc_clock_age(now_ms - dated_ms, age), remedy);
 }
 
-static const char *lacks(const struct fc_ledger *ledger, enum fc_record_type type,
-                         const union fc_record_any *body)
+/* Returns the kind of thing that the record refers to and the ledger lacks, or NULL. */
+static const char *missing_reference(const struct fc_ledger *ledger, enum fc_record_type type,
+                                     const union fc_record_any *body)
 {
     struct fc_participant known;
     if (type == FC_RECORD_CHARTER)
@@ -65,7 +66,7 @@ bool fc_records_warn_behind(const struct fc_cli *cli, const char *path,
 {
     union fc_record_any *body = calloc(1, sizeof *body);
     const char *missing = body && fc_record_read_body(record, body) == FC_OK
-                              ? lacks(ledger, record->type, body)
+                              ? missing_reference(ledger, record->type, body)
                               : NULL;
     free(body);
     if (missing)

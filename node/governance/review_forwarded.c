@@ -8,7 +8,7 @@ enum fc_exit fc_review_drafts(struct fc_cli *cli, const struct fc_ledger *ledger
                               struct fc_review *review)
 {
     struct fc_hash_files copies;
-    size_t before = review->count;
+    size_t first_new = review->count;
     enum fc_err err = fc_hash_folder_list(&cli->home, &fc_folder_drafts, &copies);
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "charter drafts");
     for (size_t i = 0; i < copies.count && status == FC_EXIT_OK; i++) {
@@ -18,7 +18,7 @@ enum fc_exit fc_review_drafts(struct fc_cli *cli, const struct fc_ledger *ledger
         status = status == FC_EXIT_MISSING ? FC_EXIT_OK : status; /* removed meanwhile */
         free(path);
     }
-    for (size_t i = before; i < review->count; i++)
+    for (size_t i = first_new; i < review->count; i++)
         review->items[i].handed_in = true;
     free(copies.files);
     return status;
@@ -40,14 +40,16 @@ static struct fc_hash undated_hash(const struct fc_review_item *item)
     return hash;
 }
 
-static bool supersedes(const struct fc_review_item *one, const struct fc_review_item *other)
+/* Whether both are the same certificate apart from its start, and `item` is the one to keep. */
+static bool supersedes(const struct fc_review_item *item, const struct fc_review_item *other)
 {
-    if (!one->certifies || !other->certifies || !fc_hash_eq(&one->participant, &other->participant))
+    if (!item->certifies || !other->certifies ||
+        !fc_hash_eq(&item->participant, &other->participant))
         return false;
-    bool ahead = one->tally.have != other->tally.have
-                     ? one->tally.have > other->tally.have
-                     : fc_hash_cmp(&one->parsed.hash, &other->parsed.hash) < 0;
-    struct fc_hash first = undated_hash(one), second = undated_hash(other);
+    bool ahead = item->tally.have != other->tally.have
+                     ? item->tally.have > other->tally.have
+                     : fc_hash_cmp(&item->parsed.hash, &other->parsed.hash) < 0;
+    struct fc_hash first = undated_hash(item), second = undated_hash(other);
     return ahead && !fc_hash_is_zero(&first) && fc_hash_eq(&first, &second);
 }
 

@@ -12,7 +12,8 @@
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
-/* An item that came over HTTP and was not signed here stays in applications/. */
+/* Whether the item goes into the output file. A partly signed one that came over HTTP and was not
+ * signed here stays in applications/ instead. */
 static bool is_kept(const struct fc_review_item *item, bool also_complete)
 {
     bool complete = fc_tally_complete(&item->tally);
@@ -21,7 +22,7 @@ static bool is_kept(const struct fc_review_item *item, bool also_complete)
 }
 
 enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_complete,
-                             const struct fc_ledger *unread, const struct fc_review *review,
+                             const struct fc_ledger *backup_ledger, const struct fc_review *review,
                              size_t *kept)
 {
     struct fc_buf bytes = {0};
@@ -35,8 +36,8 @@ enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_com
         ++*kept;
     }
     enum fc_err err = fc_buf_check(&bytes);
-    if (err == FC_OK && *kept > 0 && unread)
-        err = fc_output_keep(cli, unread, path, fc_buf_span(&bytes));
+    if (err == FC_OK && *kept > 0 && backup_ledger)
+        err = fc_output_keep(cli, backup_ledger, path, fc_buf_span(&bytes));
     if (err == FC_OK && *kept > 0)
         err = fc_file_write(path, fc_buf_span(&bytes), 0644, false);
     fc_buf_finish(&bytes);
@@ -70,14 +71,14 @@ static bool has_newer_copy(const struct fc_cli *cli, const struct fc_review_item
     struct fc_buf bytes = {0};
     struct fc_record stored;
     bool newer = false;
-    bool there =
+    bool has_copy =
         fc_hash_folder_read(&cli->home, &fc_folder_applications, &item->id, &bytes) == FC_OK &&
         fc_record_parse(fc_buf_span(&bytes), &stored) == FC_OK &&
         fc_record_is_governed(stored.type);
-    for (uint32_t i = 0; there && i < stored.signature_count; i++) {
-        struct fc_signature one;
-        fc_record_signature(&stored, i, &one);
-        newer = newer || !fc_record_signed_by(&item->parsed, &one.signer);
+    for (uint32_t i = 0; has_copy && i < stored.signature_count; i++) {
+        struct fc_signature signature;
+        fc_record_signature(&stored, i, &signature);
+        newer = newer || !fc_record_signed_by(&item->parsed, &signature.signer);
     }
     fc_buf_finish(&bytes);
     return newer;
@@ -110,13 +111,14 @@ static enum fc_exit send_item(struct fc_cli *cli, struct fc_member_client *membe
     }
     if (item->parsed.type != FC_RECORD_CHARTER)
         return fc_member_hand_in(member, record);
-    struct fc_buf both = {0};
-    fc_buf_put(&both, fc_buf_span(&item->before));
-    fc_buf_put(&both, record);
-    enum fc_exit status = fc_buf_check(&both) == FC_OK
-                              ? fc_member_propose_charter(member, fc_buf_span(&both))
+
+    struct fc_buf with_carry_list = {0};
+    fc_buf_put(&with_carry_list, fc_buf_span(&item->before));
+    fc_buf_put(&with_carry_list, record);
+    enum fc_exit status = fc_buf_check(&with_carry_list) == FC_OK
+                              ? fc_member_propose_charter(member, fc_buf_span(&with_carry_list))
                               : fc_cli_fail(cli, FC_E_NOMEM, "charter");
-    fc_buf_finish(&both);
+    fc_buf_finish(&with_carry_list);
     if (status == FC_EXIT_REFUSED)
         fc_cli_warn(cli, "the charter was not sent: older releases take charters only as files");
     return status;
@@ -139,6 +141,7 @@ static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
         status = status == FC_EXIT_OK ? last : status;
     }
     fc_member_close(member);
+
     if (sent[true] > 0)
         fc_cli_note(cli, "%zu complete and submitted to %s, which will broadcast them", sent[true],
                     url);
@@ -157,15 +160,16 @@ enum fc_exit fc_outcome_send(struct fc_cli *cli, const char *urls, bool submitte
     do {
         size_t len = strcspn(urls, ", ");
         char *url = strndup(urls, len);
-        enum fc_exit one =
+        enum fc_exit send_status =
             url ? send_to(cli, url, submitted, review) : fc_cli_fail(cli, FC_E_NOMEM, "%s", urls);
-        status = status == FC_EXIT_OK ? one : status;
+        status = status == FC_EXIT_OK ? send_status : status;
         free(url);
         urls += len + strspn(urls + len, ", ");
     } while (*urls);
     return status;
 }
 
+/* Whether the ledger lists this node. If the node's key cannot be read, that is assumed. */
 static bool is_member(const struct fc_cli *cli, const struct fc_ledger *ledger)
 {
     struct fc_keyfile key;
@@ -204,6 +208,7 @@ enum fc_exit fc_outcome_report(struct fc_cli *cli, const struct fc_ledger *ledge
                member ? "; this node will broadcast them" : " to this node");
     if (member)
         return FC_EXIT_OK;
+
     char *path = fc_home_path(&cli->home, "finished.fcr");
     enum fc_err err = path ? append_finished(path, review) : FC_E_NOMEM;
     enum fc_exit status = FC_EXIT_OK;

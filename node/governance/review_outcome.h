@@ -6,12 +6,13 @@
 #include "node/governance/review_queue.h"
 
 /* Writes the partly signed records to one file, and the fully signed ones too if `also_complete`.
- * Writes no file if there are none. `unread` is NULL if the review includes the file's records;
- * otherwise it is the ledger for fc_output_keep. */
+ * Sets `*kept` to their number, and writes no file if there are none. Pass `backup_ledger` if the
+ * review does not include the file's present records: fc_output_keep then saves those that would be
+ * lost. */
 enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_complete,
-                             const struct fc_ledger *unread, const struct fc_review *review,
+                             const struct fc_ledger *backup_ledger, const struct fc_review *review,
                              size_t *kept);
-/* Submits the fully signed records to this node. */
+/* Submits the fully signed records to this node, and adds their number to `*count`. */
 enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *review, size_t *count);
 /* Removes the handled items from applications/. */
 void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review);

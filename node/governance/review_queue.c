@@ -67,16 +67,17 @@ bool fc_review_has_id(const struct fc_review_item *item, const char *prefix)
 static bool participant_of(const struct fc_record *record, struct fc_hash *participant)
 {
     union fc_record_any *body = calloc(1, sizeof *body);
-    bool is =
+    bool is_certificate =
         body && record->type == FC_RECORD_CERTIFICATE && fc_record_read_body(record, body) == FC_OK;
-    if (is)
+    if (is_certificate)
         *participant = body->certificate.participant;
     free(body);
-    return is;
+    return is_certificate;
 }
 
 /* Takes ownership of the item, even on failure. */
-static enum fc_exit add(struct fc_cli *cli, struct fc_review *review, struct fc_review_item *item)
+static enum fc_exit add_item(struct fc_cli *cli, struct fc_review *review,
+                             struct fc_review_item *item)
 {
     enum fc_err err = fc_buf_check(&item->record);
     if (err == FC_OK)
@@ -92,13 +93,15 @@ static enum fc_exit add(struct fc_cli *cli, struct fc_review *review, struct fc_
     return FC_EXIT_OK;
 }
 
-/* Whether the review has a certificate for the participant; with `sent`, one from a governor. */
-static bool is_there(const struct fc_review *review, const struct fc_hash *participant, bool sent)
+/* Whether the review has a certificate for the participant; with `from_governor`, one from a
+ * governor. */
+static bool has_certificate_for(const struct fc_review *review, const struct fc_hash *participant,
+                                bool from_governor)
 {
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
         if (item->certifies && fc_hash_eq(&item->participant, participant) &&
-            (!sent || strcmp(item->what, "signature") == 0))
+            (!from_governor || strcmp(item->what, "signature") == 0))
             return true;
     }
     return false;
@@ -108,7 +111,7 @@ static bool is_there(const struct fc_review *review, const struct fc_hash *parti
 static bool is_answered_by_others(const struct fc_review *review, const struct fc_record *record)
 {
     struct fc_hash participant;
-    return participant_of(record, &participant) && is_there(review, &participant, true);
+    return participant_of(record, &participant) && has_certificate_for(review, &participant, true);
 }
 
 /* -- applications ------------------------------------------------------------------------------ */
@@ -121,6 +124,7 @@ static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *
     for (size_t i = 0; i < review->count; i++)
         if (fc_hash_eq(&review->items[i].id, &record->hash))
             return FC_EXIT_OK;
+
     snprintf(name, sizeof name, "application %.12s", fc_hex_of(&record->hash));
     /* Skip an application that fails and continue with the others. */
     bool failed = fc_admission_certificate(cli, name, record, ledger, &review->terms,
@@ -131,26 +135,27 @@ static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *
         item_finish(&item);
         return FC_EXIT_OK;
     }
-    return add(cli, review, &item);
+    return add_item(cli, review, &item);
 }
 
 /* -- records that lack signatures -------------------------------------------------------------- */
 
 /* Merges the record's signatures into an existing copy; returns false if there is none. */
-static bool merge(struct fc_review *review, const struct fc_record *record, enum fc_err *err)
+static bool merge_signatures(struct fc_review *review, const struct fc_record *record,
+                             enum fc_err *err)
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        struct fc_buf both = {0};
+        struct fc_buf merged = {0};
         if (!fc_hash_eq(&item->parsed.hash, &record->hash))
             continue;
-        *err = fc_cosigned_merge(&item->parsed, record, &both);
+        *err = fc_cosigned_merge(&item->parsed, record, &merged);
         if (*err == FC_OK) {
             fc_buf_finish(&item->record);
-            item->record = both;
-            *err = fc_record_parse(fc_buf_span(&both), &item->parsed);
+            item->record = merged;
+            *err = fc_record_parse(fc_buf_span(&merged), &item->parsed);
         } else {
-            fc_buf_finish(&both);
+            fc_buf_finish(&merged);
         }
         return true;
     }
@@ -158,20 +163,21 @@ static bool merge(struct fc_review *review, const struct fc_record *record, enum
 }
 
 static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struct fc_record *record,
-                               const struct fc_buf *before, struct fc_review *review)
+                               const struct fc_buf *carry_list, struct fc_review *review)
 {
     struct fc_review_item item = {.id = record->hash, .what = "signature"};
     enum fc_err err = fc_record_check_body(record);
-    if (err != FC_OK || merge(review, record, &err))
+    if (err != FC_OK || merge_signatures(review, record, &err))
         return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
-    fc_buf_append(&item.before, before->data, before->len);
+    fc_buf_append(&item.before, carry_list->data, carry_list->len);
     fc_buf_append(&item.record, record->bytes.data, record->bytes.len);
-    return add(cli, review, &item);
+    return add_item(cli, review, &item);
 }
 
-/* Says why not if the user named the record, or if a revocation would otherwise vanish unseen. */
-static bool is_open(const struct fc_cli *cli, const struct fc_ledger *ledger,
-                    const struct fc_record *record, struct fc_review *review)
+/* Whether the record still needs a decision. If it can have no effect, prints why, provided that
+ * the user named its file or that it was outranked and would otherwise vanish unseen. */
+static bool is_undecided(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                         const struct fc_record *record, struct fc_review *review)
 {
     if (fc_ledger_find(ledger, &record->hash))
         return false;
@@ -184,8 +190,9 @@ static bool is_open(const struct fc_cli *cli, const struct fc_ledger *ledger,
     return !outranked && !fc_cosigned_over(ledger, record);
 }
 
-static void note_complete(struct fc_review *review, const struct fc_record *record,
-                          const struct fc_ledger *ledger)
+/* Notes whether this one copy of the record has enough signatures by itself. */
+static void mark_if_complete(struct fc_review *review, const struct fc_record *record,
+                             const struct fc_ledger *ledger)
 {
     struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
     for (size_t i = 0; i < review->count && fc_tally_complete(&tally); i++)
@@ -203,6 +210,7 @@ enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct f
         return FC_EXIT_MISSING;
     if (err != FC_OK)
         return fc_governance_unread(cli, err, path);
+
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
         const struct fc_record *record = &file.records[i];
@@ -211,10 +219,10 @@ enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct f
         } else if (record->type == FC_RECORD_APPLICATION) {
             status = add_application(cli, ledger, record, review);
         } else if ((record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type)) &&
-                   is_open(cli, ledger, record, review)) {
+                   is_undecided(cli, ledger, record, review)) {
             status = add_record(cli, path, record, &carry, review);
             if (record->type == FC_RECORD_CHARTER || review->naming)
-                note_complete(review, record, ledger);
+                mark_if_complete(review, record, ledger);
             fc_buf_finish(&carry);
         }
     }
@@ -225,49 +233,54 @@ enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct f
 
 /* -- received over HTTP ------------------------------------------------------------------------ */
 
-struct gathering {
+struct collector {
     struct fc_cli *cli;
     const struct fc_ledger *ledger;
     struct fc_review *review;
     enum fc_exit status;
 };
 
-static enum fc_err take_record(void *ctx, const struct fc_record *record, uint64_t came_ms)
+static enum fc_err add_received_record(void *ctx, const struct fc_record *record,
+                                       uint64_t received_ms)
 {
-    const struct fc_buf none = {0};
-    struct gathering *at = ctx;
-    size_t before = at->review->count;
-    (void)came_ms;
-    if (fc_record_is_governed(record->type) && is_open(at->cli, at->ledger, record, at->review))
-        at->status = add_record(at->cli, "applications", record, &none, at->review);
-    if (at->review->count > before)
-        at->review->items[before].handed_in = true;
-    return at->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
+    const struct fc_buf no_carry_list = {0};
+    struct collector *collector = ctx;
+    size_t old_count = collector->review->count;
+    (void)received_ms;
+    if (fc_record_is_governed(record->type) &&
+        is_undecided(collector->cli, collector->ledger, record, collector->review))
+        collector->status =
+            add_record(collector->cli, "applications", record, &no_carry_list, collector->review);
+    if (collector->review->count > old_count)
+        collector->review->items[old_count].handed_in = true;
+    return collector->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
 }
 
-static enum fc_err take_application(void *ctx, const struct fc_record *record, uint64_t came_ms)
+static enum fc_err add_received_application(void *ctx, const struct fc_record *record,
+                                            uint64_t received_ms)
 {
-    struct gathering *at = ctx;
+    struct collector *collector = ctx;
     if (record->type == FC_RECORD_APPLICATION &&
-        !fc_receipt_answered(&at->cli->home, at->ledger, record, came_ms))
-        at->status = add_application(at->cli, at->ledger, record, at->review);
-    return at->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
+        !fc_receipt_answered(&collector->cli->home, collector->ledger, record, received_ms))
+        collector->status =
+            add_application(collector->cli, collector->ledger, record, collector->review);
+    return collector->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
 }
 
-static enum fc_exit add_received(struct gathering *at,
-                                 enum fc_err (*take)(void *ctx, const struct fc_record *record,
-                                                     uint64_t came_ms))
+static enum fc_exit add_received(struct collector *collector,
+                                 enum fc_err (*visit)(void *ctx, const struct fc_record *record,
+                                                      uint64_t received_ms))
 {
-    enum fc_err err = fc_applications_each(&at->cli->home, at, take);
-    if (at->status != FC_EXIT_OK || err == FC_OK)
-        return at->status;
-    return fc_cli_fail(at->cli, err, "applications");
+    enum fc_err err = fc_applications_each(&collector->cli->home, collector, visit);
+    if (collector->status != FC_EXIT_OK || err == FC_OK)
+        return collector->status;
+    return fc_cli_fail(collector->cli, err, "applications");
 }
 
 enum fc_exit fc_review_signed_records(struct fc_cli *cli, const struct fc_ledger *ledger,
                                       struct fc_review *review)
 {
-    return add_received(&(struct gathering){cli, ledger, review, FC_EXIT_OK}, take_record);
+    return add_received(&(struct collector){cli, ledger, review, FC_EXIT_OK}, add_received_record);
 }
 
 enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -277,7 +290,8 @@ enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *
     if (status != FC_EXIT_OK)
         return status;
     /* This adds only the applications that no governor has answered. */
-    return add_received(&(struct gathering){cli, ledger, review, FC_EXIT_OK}, take_application);
+    return add_received(&(struct collector){cli, ledger, review, FC_EXIT_OK},
+                        add_received_application);
 }
 
 /* -- expiring certificates --------------------------------------------------------------------- */
@@ -288,14 +302,14 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
     uint64_t now_ms = fc_clock_wall_ms();
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger) && status == FC_EXIT_OK; i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
-        struct fc_review_item item = {.id = one.id, .what = "renewal"};
-        if (!fc_renewal_is_due(&one, now_ms) || is_there(review, &one.id, false))
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        struct fc_review_item item = {.id = member.id, .what = "renewal"};
+        if (!fc_renewal_is_due(&member, now_ms) || has_certificate_for(review, &member.id, false))
             continue;
-        status = fc_admission_renewal(cli, &one, ledger, &review->terms, &item.record);
+        status = fc_admission_renewal(cli, &member, ledger, &review->terms, &item.record);
         if (status == FC_EXIT_OK)
-            status = add(cli, review, &item);
+            status = add_item(cli, review, &item);
         else
             item_finish(&item);
     }
@@ -307,7 +321,7 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
 enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
                                struct fc_review *review)
 {
-    const struct fc_buf none = {0};
+    const struct fc_buf no_carry_list = {0};
     struct fc_record_file file = {0};
     struct fc_client *client = NULL;
     if (fc_client_open(cli, &client) != FC_OK)
@@ -320,10 +334,10 @@ enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledge
                               ? FC_EXIT_OK
                               : fc_cli_fail(cli, err, "cannot list the blocked entries");
     for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
-        size_t before = review->count;
-        status = add_record(cli, "blocked entries", &file.records[i], &none, review);
-        if (review->count > before)
-            review->items[before].what = "takedown";
+        size_t old_count = review->count;
+        status = add_record(cli, "blocked entries", &file.records[i], &no_carry_list, review);
+        if (review->count > old_count)
+            review->items[old_count].what = "takedown";
     }
     fc_record_file_finish(&file);
     return status;

@@ -6,37 +6,41 @@
 #include "node/governance/admission.h"
 #include "node/governance/signature_count.h"
 
+/* One decision for the governor to make. The item owns its buffers. */
 struct fc_review_item {
     bool certifies; /* it is a certificate for `participant` */
     struct fc_hash participant;
-    struct fc_hash id;            /* of what it was made from; changes with the first signature */
-    struct fc_hash stable_id;     /* the one that is shown; either selects it in --only */
-    const char *what;             /* "application", "signature", "renewal" or "lapsed" */
+    /* The hash of the application or record that it was made from, or for a renewal the
+     * participant's id. It changes with the first signature. */
+    struct fc_hash id;
+    struct fc_hash stable_id; /* the id that is shown; --only accepts both */
+    const char *what;         /* "application", "signature", "renewal", "takedown" or "lapsed" */
     struct fc_buf before, record; /* accompanying records; the record to sign */
     struct fc_record parsed;      /* `record`, parsed */
     struct fc_signature_tally tally;
     bool signed_here; /* by the selected keys */
     bool handed_in;   /* received over HTTP and stored only in applications/ */
     bool saved; /* it was read from the output file, and stays there even without a signature */
-    bool declined_here; /* by one of the selected keys */
-    bool chosen;
+    bool declined_here;        /* by one of the selected keys */
+    bool chosen;               /* the governor chose to sign it */
     struct fc_buf duplicates;  /* lines that name others with its name, URL or key */
     struct fc_buf shared_site; /* a line if its URL is on another participant's site */
-    struct fc_buf conflicts;   /* both as a JSON array */
+    struct fc_buf conflicts;   /* the two above as a JSON array */
     bool named;                /* from a file on the command line */
     bool came_complete;        /* one copy had all its signatures */
     bool readmits;             /* it lifts a revocation */
     struct fc_buf lapsed; /* the record under an earlier charter that this one repeats; or empty */
     bool unverified;      /* no current governor signed `lapsed` */
-    struct fc_hash shown_with; /* of the takedown of a part: the `id` of its dataset's; else zero */
-    uint32_t part_count;       /* items that are shown with this one */
+    /* For the takedown of a part, the `id` of its dataset's takedown; otherwise zero. */
+    struct fc_hash shown_with;
+    uint32_t part_count; /* items that are shown with this one */
 };
 struct fc_review {
     struct fc_review_item *items;
     size_t count;
     size_t part_count;         /* the last items, which are shown with others */
     struct fc_admission terms; /* of the certificates that are added from now on */
-    bool skipped;              /* "all" left some out */
+    bool skipped;              /* signing "all" left some items out */
     bool naming;               /* the files being read are from the command line */
     bool named_void;           /* one of their records cannot take effect */
 };
@@ -46,20 +50,22 @@ void fc_review_remove(struct fc_review *review, size_t index);
 
 /* The next functions add to `review`. They report and skip invalid items. */
 
-/* Items received over HTTP: applications without a certificate, and partly signed records. */
+/* Adds the items received over HTTP: applications without a certificate, and partly signed
+ * records. */
 enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
                                     struct fc_review *review);
-/* Only the latter. */
+/* Adds only the partly signed records received over HTTP. */
 enum fc_exit fc_review_signed_records(struct fc_cli *cli, const struct fc_ledger *ledger,
                                       struct fc_review *review);
-/* Applications and records from a file. Skips records that the ledger has and merges copies.
- * Returns FC_EXIT_MISSING silently if the file does not exist. */
+/* Adds the applications and records of a file. Skips records that the ledger has, and merges
+ * copies. Returns FC_EXIT_MISSING silently if the file does not exist. */
 enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,
                             struct fc_review *review);
-/* Renewals of certificates that expire soon (fc_expiry_soon), unless the review has one already. */
+/* Adds a renewal for each certificate that expires soon (fc_expiry_soon), unless the review has one
+ * already. */
 enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger,
                               struct fc_review *review);
-/* Ordinary takedowns of new versions of blocked keys, for nodes that ignore blocks. */
+/* Adds ordinary takedowns of new versions of blocked keys, for nodes that ignore blocks. */
 enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
                                struct fc_review *review);
 

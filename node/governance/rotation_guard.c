@@ -10,17 +10,17 @@
 #include "store/core/ledger/lapse.h"
 #include "store/util/pack.h"
 
-enum { DIGITS = 12 };
+enum { HASH_DIGITS = 12 };
 
-static void list_decision(const struct fc_record *record, const struct fc_ledger *ledger)
+static void print_decision(const struct fc_record *record, const struct fc_ledger *ledger)
 {
     fputs("  - ", stderr);
     fc_summary_print(record, ledger, stderr);
 }
 
 /* Counts the decisions in force or pending that the draft omits, and prints them if `print`. */
-static enum fc_err omissions(const struct fc_rotation_guard *guard,
-                             const struct fc_next_charter *draft, bool print, size_t *count)
+static enum fc_err count_omissions(const struct fc_rotation_guard *guard,
+                                   const struct fc_next_charter *draft, bool print, size_t *count)
 {
     const struct fc_held *charter = guard->ledger ? fc_ledger_charter(guard->ledger, NULL) : NULL;
     struct fc_decisions omitted;
@@ -29,11 +29,13 @@ static enum fc_err omissions(const struct fc_rotation_guard *guard,
     if (!charter || !draft->has_list ||
         !fc_hash_eq(&charter->record.hash, &draft->charter.previous))
         return FC_OK;
+
     enum fc_err err = fc_ledger_omitted(guard->ledger, draft->hashes, &omitted);
     for (size_t i = 0; i < omitted.count && print; i++)
-        list_decision(&omitted.list[i]->record, guard->ledger);
+        print_decision(&omitted.list[i]->record, guard->ledger);
     *count = omitted.count;
     free(omitted.list);
+
     fc_unpack_init(&in, guard->pending);
     while (in.pos < in.len && in.err == FC_OK) {
         struct fc_record record;
@@ -44,19 +46,19 @@ static enum fc_err omissions(const struct fc_rotation_guard *guard,
             continue;
         ++*count;
         if (print)
-            list_decision(&record, guard->ledger);
+            print_decision(&record, guard->ledger);
     }
     return err;
 }
 
-static enum fc_exit list_omissions(struct fc_cli *cli, const struct fc_rotation_guard *guard,
-                                   const struct fc_next_charter *draft, size_t *count)
+static enum fc_exit report_omissions(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                     const struct fc_next_charter *draft, size_t *count)
 {
-    enum fc_err err = omissions(guard, draft, false, count);
+    enum fc_err err = count_omissions(guard, draft, false, count);
     if (err == FC_OK && *count > 0) {
         fc_cli_warn(cli, "charter %" PRIu64 " is out of date: it does not carry over %zu %s:",
                     draft->charter.version, *count, *count == 1 ? "decision" : "decisions");
-        err = omissions(guard, draft, true, count);
+        err = count_omissions(guard, draft, true, count);
     }
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot check the next charter");
 }
@@ -72,11 +74,11 @@ static enum fc_exit check_rival(struct fc_cli *cli, const struct fc_rotation_gua
                 "the federation already has another charter %" PRIu64 " (%.*s), and a rival would "
                 "halt governance: delete every copy of this one. For further changes, start again "
                 "with fedcat charter rotate",
-                draft->charter.version, DIGITS, fc_hex_of(&other->record.hash));
+                draft->charter.version, HASH_DIGITS, fc_hex_of(&other->record.hash));
     return FC_EXIT_REFUSED;
 }
 
-static enum fc_exit check_list(struct fc_cli *cli, const struct fc_next_charter *draft)
+static enum fc_exit check_has_carry_list(struct fc_cli *cli, const struct fc_next_charter *draft)
 {
     if (draft->has_list)
         return FC_EXIT_OK;
@@ -87,15 +89,17 @@ static enum fc_exit check_list(struct fc_cli *cli, const struct fc_next_charter 
     return FC_EXIT_REFUSED;
 }
 
-/* The list has only hashes. A record that nobody has seen would count whenever the retired keys
- * sign it. */
-static enum fc_exit check_unknown(struct fc_cli *cli, const struct fc_rotation_guard *guard,
-                                  const struct fc_next_charter *draft)
+/* Refuses a carry list that names unknown records. The list has only hashes, and a record that
+ * nobody has seen would count whenever the retired keys sign it. */
+static enum fc_exit check_carried_are_known(struct fc_cli *cli,
+                                            const struct fc_rotation_guard *guard,
+                                            const struct fc_next_charter *draft)
 {
     struct fc_hash hash, example;
     size_t unknown = 0;
     if (!guard->ledger || !fc_ledger_find(guard->ledger, &draft->charter.previous))
         return FC_EXIT_OK;
+
     for (size_t at = 0; at < draft->hashes.len; at += sizeof hash.b) {
         memcpy(hash.b, draft->hashes.data + at, sizeof hash.b);
         if (!fc_ledger_find(guard->ledger, &hash) && unknown++ == 0)
@@ -103,12 +107,14 @@ static enum fc_exit check_unknown(struct fc_cli *cli, const struct fc_rotation_g
     }
     if (unknown == 0)
         return FC_EXIT_OK;
+
     fc_cli_warn(cli,
                 "charter %" PRIu64 " keeps %zu %s in force that %s does not have, such as %.*s, so "
                 "it was not signed. %s, or ask its author to submit them; otherwise draft it "
                 "again with fedcat charter refresh",
                 draft->charter.version, unknown, unknown == 1 ? "record" : "records",
-                guard->from_file ? "the records file" : "this node", DIGITS, fc_hex_of(&example),
+                guard->from_file ? "the records file" : "this node", HASH_DIGITS,
+                fc_hex_of(&example),
                 guard->from_file ? "Fetch the file again" : "Wait until the node is in sync");
     return FC_EXIT_REFUSED;
 }
@@ -120,11 +126,12 @@ enum fc_exit fc_rotation_check_draft(struct fc_cli *cli, const struct fc_rotatio
     enum fc_exit status = check_rival(cli, guard, draft);
     if (status != FC_EXIT_OK || fc_next_charter_complete(draft->record, guard->ledger))
         return status;
-    status = check_list(cli, draft);
+
+    status = check_has_carry_list(cli, draft);
     if (status == FC_EXIT_OK)
-        status = check_unknown(cli, guard, draft);
+        status = check_carried_are_known(cli, guard, draft);
     if (status == FC_EXIT_OK)
-        status = list_omissions(cli, guard, draft, &omitted);
+        status = report_omissions(cli, guard, draft, &omitted);
     if (status != FC_EXIT_OK || omitted == 0 || guard->allow_lapse)
         return status;
     fc_cli_warn(cli, "the charter was not signed, because it would undo the above. Write an "
@@ -141,6 +148,7 @@ static enum fc_exit check_with_node(struct fc_cli *cli, const struct fc_rotation
     struct fc_ledger *ledger = NULL;
     if (guard->ledger && !guard->from_file)
         return FC_EXIT_OK;
+
     if (guard->from_file)
         fc_governance_try(cli, NULL, &ledger);
     with_node.ledger = ledger;
@@ -170,62 +178,73 @@ static bool carries_more(const struct fc_next_charter *next, const struct fc_nex
     return more;
 }
 
-/* Any two quorums share a governor, so there are no rivals while each key signs one draft. The
+/* Checks `draft` against `old`, another draft with the same predecessor from the file at `path`.
+ * `key_name` is set if `old` is the latest draft that this key signed.
+ *
+ * Any two quorums share a governor, so there are no rivals while each key signs one draft. The
  * exception is a draft that is out of date, which no governor with current records completes. */
-static enum fc_exit check_earlier(struct fc_cli *cli, const struct fc_rotation_guard *guard,
-                                  const struct fc_next_charter *draft,
-                                  const struct fc_next_charter *old, const char *key,
-                                  const char *path)
+static enum fc_exit check_earlier_draft(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                        const struct fc_next_charter *draft,
+                                        const struct fc_next_charter *old, const char *key_name,
+                                        const char *path)
 {
-    size_t omitted = 0, len = guard->abandon ? strlen(guard->abandon) : 0;
+    size_t omitted = 0, abandon_len = guard->abandon ? strlen(guard->abandon) : 0;
     const char *hex = fc_hex_of(&old->record->hash);
     if (fc_next_charter_complete(old->record, guard->ledger)) {
         fc_cli_warn(cli,
                     "another charter %" PRIu64 " (%.*s) is already complete, and a rival would "
                     "halt governance: submit that one first (fedcat review %s), then rotate again",
-                    old->charter.version, DIGITS, hex, path);
+                    old->charter.version, HASH_DIGITS, hex, path);
         return FC_EXIT_REFUSED;
     }
-    if (!key || (len >= 4 && strncmp(hex, guard->abandon, len) == 0) || carries_more(draft, old) ||
-        (!guard->allow_lapse && omissions(guard, old, false, &omitted) == FC_OK && omitted > 0))
+
+    if (!key_name || (abandon_len >= 4 && strncmp(hex, guard->abandon, abandon_len) == 0) ||
+        carries_more(draft, old) ||
+        (!guard->allow_lapse && count_omissions(guard, old, false, &omitted) == FC_OK &&
+         omitted > 0))
         return FC_EXIT_OK;
     fc_cli_warn(cli,
                 "%s has already signed another draft of charter %" PRIu64 " (%.*s), and two "
                 "complete ones would halt governance. Agree on one. To sign this one, make sure "
                 "that every copy of the other is deleted, and run fedcat charter with --abandon "
                 "%.*s",
-                key, old->charter.version, DIGITS, hex, DIGITS, hex);
+                key_name, old->charter.version, HASH_DIGITS, hex, HASH_DIGITS, hex);
     return FC_EXIT_REFUSED;
 }
 
-/* Checks against the file of a key, or against that of the home if `of_key` is false. No other
- * draft may be complete; of those that the key signed, the latest must have become void. */
+/* Checks against the drafts file of a key or, if `use_key_file` is false, of the home. No other
+ * draft may be complete, and the latest one that the key signed must be abandoned or out of
+ * date. */
 static enum fc_exit check_remembered(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_next_charter *draft, const char *name,
-                                     const struct fc_key *key, bool of_key)
+                                     const struct fc_key *key, bool use_key_file)
 {
     struct fc_record_file file;
-    char *path = fc_drafts_path(cli, of_key ? name : NULL);
+    char *path = fc_drafts_path(cli, use_key_file ? name : NULL);
     enum fc_exit status = fc_drafts_read(cli, path, &file);
-    bool latest = true;
+    bool none_signed_yet = true;
     for (size_t i = file.count; i-- > 0 && status == FC_EXIT_OK;) {
         struct fc_next_charter old;
         if (!fc_next_charter_read(&file.records[i], fc_buf_span(&file.bytes), &old) ||
             !fc_hash_eq(&old.charter.previous, &draft->charter.previous))
             continue;
-        bool binds = latest && (of_key || (key && fc_record_signed_by(old.record, key)));
-        latest = latest && !binds;
+        bool is_latest_signed =
+            none_signed_yet && (use_key_file || (key && fc_record_signed_by(old.record, key)));
+        none_signed_yet = none_signed_yet && !is_latest_signed;
         if (!fc_hash_eq(&old.record->hash, &draft->record->hash))
-            status = check_earlier(cli, guard, draft, &old, binds ? name : NULL, path);
+            status =
+                check_earlier_draft(cli, guard, draft, &old, is_latest_signed ? name : NULL, path);
     }
     fc_record_file_finish(&file);
     free(path);
     return status;
 }
 
-/* One of the two files is enough: a key may be on read-only media, and its owner has no home. */
-static enum fc_exit remember(struct fc_cli *cli, const struct fc_signing *signing,
-                             const struct fc_next_charter *draft, const struct fc_ledger *ledger)
+/* Adds the draft to the drafts files of the home and of each key. Either is enough: a key may be on
+ * read-only media, or its owner may have no home. */
+static enum fc_exit remember_draft(struct fc_cli *cli, const struct fc_signing *signing,
+                                   const struct fc_next_charter *draft,
+                                   const struct fc_ledger *ledger)
 {
     char *path = fc_drafts_path(cli, NULL);
     bool complete = fc_next_charter_complete(draft->record, ledger);
@@ -245,24 +264,27 @@ static enum fc_exit remember(struct fc_cli *cli, const struct fc_signing *signin
     return status;
 }
 
-static void list_decisions(struct fc_span records, const struct fc_ledger *ledger)
+static void print_decisions(struct fc_span records, const struct fc_ledger *ledger)
 {
     struct fc_unpack in;
     struct fc_record record;
     fc_unpack_init(&in, records);
     while (in.pos < in.len && fc_record_parse(fc_unpack_any(&in), &record) == FC_OK)
-        list_decision(&record, ledger);
+        print_decision(&record, ledger);
 }
 
-/* The ledger lacks what was signed after a records file was written, or is not submitted yet.
- * A node knows what is in force, so there an abandoned file must not stop a rotation. */
-static enum fc_exit check_signed(struct fc_cli *cli, const struct fc_rotation_guard *guard,
-                                 const struct fc_signing *signing,
-                                 const struct fc_next_charter *draft)
+/* Looks for decisions that these keys signed and the draft omits. The ledger lacks those that were
+ * signed after a records file was written, or are not submitted yet. With a node this only warns,
+ * because the node knows what is in force, and an abandoned decision must not stop a rotation. */
+static enum fc_exit check_signed_decisions(struct fc_cli *cli,
+                                           const struct fc_rotation_guard *guard,
+                                           const struct fc_signing *signing,
+                                           const struct fc_next_charter *draft)
 {
     struct fc_buf complete = {0}, partial = {0};
     if (!guard->ledger || fc_next_charter_complete(draft->record, guard->ledger))
         return FC_EXIT_OK;
+
     enum fc_exit status = fc_signed_decisions_lacking(
         cli, signing, guard->ledger, !guard->from_file, draft, &complete, &partial);
     if (status == FC_EXIT_OK && partial.len > 0 && !cli->json && !cli->quiet) {
@@ -270,14 +292,15 @@ static enum fc_exit check_signed(struct fc_cli *cli, const struct fc_rotation_gu
             cli,
             "these decisions were partly signed when last seen, and the draft lacks them: complete "
             "them and run fedcat charter refresh, or sign them again after the rotation:");
-        list_decisions(fc_buf_span(&partial), guard->ledger);
+        print_decisions(fc_buf_span(&partial), guard->ledger);
     }
+
     if (status == FC_EXIT_OK && complete.len > 0) {
         fc_cli_warn(cli,
                     "charter %" PRIu64
                     " does not carry over these complete decisions, which you signed:",
                     draft->charter.version);
-        list_decisions(fc_buf_span(&complete), guard->ledger);
+        print_decisions(fc_buf_span(&complete), guard->ledger);
     }
     if (status == FC_EXIT_OK && complete.len > 0 && !guard->from_file) {
         fc_cli_warn(cli, "this node does not have them: unless they were abandoned, submit them "
@@ -289,6 +312,7 @@ static enum fc_exit check_signed(struct fc_cli *cli, const struct fc_rotation_gu
                     "they were abandoned, run fedcat charter with --allow-lapse");
         status = FC_EXIT_REFUSED;
     }
+
     fc_buf_finish(&complete);
     fc_buf_finish(&partial);
     return status;
@@ -298,43 +322,46 @@ enum fc_exit fc_rotation_check_merged(struct fc_cli *cli, const struct fc_rotati
                                       const struct fc_next_charter *draft)
 {
     struct fc_record unsigned_record = *draft->record;
-    struct fc_next_charter before = *draft;
+    struct fc_next_charter unsigned_draft = *draft;
     unsigned_record.signature_count = 0;
-    before.record = &unsigned_record;
-    enum fc_exit status = fc_rotation_check_draft(cli, guard, &before);
+    unsigned_draft.record = &unsigned_record;
+    enum fc_exit status = fc_rotation_check_draft(cli, guard, &unsigned_draft);
     if (status == FC_EXIT_OK)
-        status = check_with_node(cli, guard, &before);
+        status = check_with_node(cli, guard, &unsigned_draft);
     if (status == FC_EXIT_OK)
         status = check_remembered(cli, guard, draft, NULL, NULL, false);
-    return status == FC_EXIT_OK ? remember(cli, &(struct fc_signing){0}, draft, guard->ledger)
+    return status == FC_EXIT_OK ? remember_draft(cli, &(struct fc_signing){0}, draft, guard->ledger)
                                 : status;
 }
 
 enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                               const struct fc_signing *signing, const struct fc_record *record,
-                              struct fc_span beside, struct fc_buf *out)
+                              struct fc_span records, struct fc_buf *out)
 {
     struct fc_next_charter draft;
-    struct fc_record after;
+    struct fc_record signed_record;
     size_t start = out->len;
-    if (!fc_next_charter_read(record, beside, &draft) ||
+    if (!fc_next_charter_read(record, records, &draft) ||
         (guard->ledger && fc_ledger_find(guard->ledger, &record->hash)))
         return fc_signing_add(cli, signing, record, out);
+
     enum fc_exit status = fc_rotation_check_draft(cli, guard, &draft);
     if (status == FC_EXIT_OK)
         status = check_with_node(cli, guard, &draft);
+    /* Each key is checked twice: against its own drafts file, then against the home's. */
     for (uint32_t i = 0; i < 2 * signing->count && status == FC_EXIT_OK && !guard->allow_rival; i++)
         status = check_remembered(cli, guard, &draft, signing->names[i / 2],
                                   &signing->keys[i / 2].public_key, i % 2 == 0);
     if (status == FC_EXIT_OK)
-        status = check_signed(cli, guard, signing, &draft);
+        status = check_signed_decisions(cli, guard, signing, &draft);
     if (status == FC_EXIT_OK)
         status = fc_signing_add(cli, signing, record, out);
     if (status != FC_EXIT_OK)
         return status;
-    enum fc_err err = fc_record_parse(fc_span(out->data + start, out->len - start), &after);
-    draft.record = &after;
-    return err == FC_OK ? remember(cli, signing, &draft, guard->ledger)
+
+    enum fc_err err = fc_record_parse(fc_span(out->data + start, out->len - start), &signed_record);
+    draft.record = &signed_record;
+    return err == FC_OK ? remember_draft(cli, signing, &draft, guard->ledger)
                         : fc_cli_fail(cli, err, "signing");
 }
 
@@ -356,9 +383,10 @@ enum fc_exit fc_rotation_check_submission(struct fc_cli *cli, const struct fc_ro
         return FC_EXIT_OK;
     enum fc_exit status = check_rival(cli, guard, draft);
     if (status == FC_EXIT_OK)
-        status = list_omissions(cli, guard, draft, &omitted);
+        status = report_omissions(cli, guard, draft, &omitted);
     if (status != FC_EXIT_OK || omitted == 0)
         return status;
+
     if (keeps_a_participant(guard->ledger, draft)) {
         fc_cli_warn(cli, "the charter already has all its signatures, so it is submitted, and the "
                          "above will lapse: sign them again at once with fedcat review");
@@ -370,7 +398,8 @@ enum fc_exit fc_rotation_check_submission(struct fc_cli *cli, const struct fc_ro
     return FC_EXIT_REFUSED;
 }
 
-static bool is_pending(struct fc_cli *cli, const char *key, const struct fc_hash *charter)
+static bool has_pending_successor(struct fc_cli *cli, const char *key,
+                                  const struct fc_hash *charter)
 {
     struct fc_record_file file;
     char *path = fc_drafts_path(cli, key);
@@ -393,9 +422,10 @@ void fc_rotation_warn_pending(struct fc_cli *cli, const struct fc_ledger *ledger
     const struct fc_held *held = ledger ? fc_ledger_charter(ledger, &disputed) : NULL;
     if (!held || disputed || fc_ledger_charter_of(ledger, decision) != held)
         return;
-    bool pending = is_pending(cli, NULL, &held->record.hash);
+
+    bool pending = has_pending_successor(cli, NULL, &held->record.hash);
     for (uint32_t i = 0; i < signing->count && !pending; i++)
-        pending = is_pending(cli, signing->names[i], &held->record.hash);
+        pending = has_pending_successor(cli, signing->names[i], &held->record.hash);
     if (pending)
         fc_cli_warn(cli,
                     "a rotation to charter %" PRIu64 " is pending, and its draft lacks this "
