@@ -49,8 +49,9 @@ bool fc_next_charter_complete(const struct fc_record *record, const struct fc_le
 
 char *fc_drafts_path(const struct fc_cli *cli, const char *key)
 {
-    return key ? fc_beside_key_path(cli, key, "charters")
-               : fc_home_path(&cli->home, "charters.fcr");
+    if (key)
+        return fc_beside_key_path(cli, key, "charters");
+    return fc_home_path(&cli->home, "charters.fcr");
 }
 
 char *fc_beside_key_path(const struct fc_cli *cli, const char *key, const char *suffix)
@@ -59,8 +60,9 @@ char *fc_beside_key_path(const struct fc_cli *cli, const char *key, const char *
     if (!fc_governance_is_file(key) &&
         fc_home_key_path(&cli->home, "governor", key, &in_home) != FC_OK)
         return NULL;
-    char *real = realpath(in_home ? in_home : key, NULL); /* one file for all links to a key */
-    if (asprintf(&path, "%s.%s", real ? real : in_home ? in_home : key, suffix) < 0)
+    const char *key_path = in_home ? in_home : key;
+    char *real = realpath(key_path, NULL); /* one file for all links to a key */
+    if (asprintf(&path, "%s.%s", real ? real : key_path, suffix) < 0)
         path = NULL;
     free(real);
     free(in_home);
@@ -93,6 +95,8 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
     struct fc_buf bytes = {0};
     const struct fc_record *newest = draft->record;
     struct fc_span carry = draft->carry;
+    const uint64_t oldest_kept = complete ? draft->charter.version + 1 : draft->charter.version;
+
     enum fc_err err = read_drafts(path, &file);
     for (size_t i = 0; i < file.count; i++) {
         struct fc_next_charter old;
@@ -101,7 +105,7 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
         if (fc_hash_eq(&old.record->hash, &newest->hash)) {
             newest = old.record->signature_count > newest->signature_count ? old.record : newest;
             carry = old.has_list ? old.carry : carry;
-        } else if (old.charter.version >= draft->charter.version + complete ||
+        } else if (old.charter.version >= oldest_kept ||
                    !fc_hash_eq(&old.charter.federation, &draft->charter.federation)) {
             append_draft(&bytes, old.carry, old.record);
         }

@@ -9,6 +9,16 @@ static const char admit_again[] =
     "the participant was removed after it was written; to readmit it, sign its application again "
     "with fedcat review";
 
+static const char *override_explanation(enum fc_record_type type)
+{
+    if (type == FC_RECORD_REVOCATION)
+        return revoke_again;
+    if (type == FC_RECORD_CERTIFICATE)
+        return admit_again;
+    return "a later rule has replaced it; if it is "
+           "still wanted, write and sign a new one";
+}
+
 bool fc_no_effect_pending(const struct fc_cli *cli, const struct fc_ledger *ledger,
                           const struct fc_record *record)
 {
@@ -20,10 +30,7 @@ bool fc_no_effect_pending(const struct fc_cli *cli, const struct fc_ledger *ledg
     if (effect != FC_DECISION_SETTLED && effect != FC_DECISION_OUTRANKED)
         return false;
     fc_cli_warn(cli, "%s cannot take effect: %s", fc_record_line(record, line),
-                record->type == FC_RECORD_REVOCATION    ? revoke_again
-                : record->type == FC_RECORD_CERTIFICATE ? admit_again
-                                                        : "a later rule has replaced it; if it is "
-                                                          "still wanted, write and sign a new one");
+                override_explanation(record->type));
     return true;
 }
 
@@ -36,8 +43,8 @@ bool fc_no_effect_stored(const struct fc_cli *cli, const struct fc_ledger *ledge
     enum fc_decision_effect effect = fc_ledger_effect(ledger, &held->record);
     bool overtaken = effect == FC_DECISION_SETTLED || effect == FC_DECISION_OUTRANKED;
     /* A first certificate is still needed: without it, the removal names no participant. */
-    if (overtaken &&
-        (revokes || (held->record.type == FC_RECORD_CERTIFICATE && held->certificate.g > 1))) {
+    bool renews = held->record.type == FC_RECORD_CERTIFICATE && held->certificate.g > 1;
+    if (overtaken && (revokes || renews)) {
         fc_cli_warn(cli, "%s is stored but is not in force: %s",
                     fc_record_line(&held->record, line), revokes ? revoke_again : admit_again);
         return true;

@@ -11,7 +11,9 @@ static enum fc_exit add_key(struct fc_cli *cli, struct fc_own_keys *own, const c
     char *in_home = NULL;
     struct fc_keyfile key;
     bool is_file = fc_governance_is_file(name);
-    enum fc_exit status = is_file ? FC_EXIT_OK : fc_cli_key_path(cli, "governor", name, &in_home);
+    enum fc_exit status = FC_EXIT_OK;
+    if (!is_file)
+        status = fc_cli_key_path(cli, "governor", name, &in_home);
     if (status != FC_EXIT_OK)
         return status;
 

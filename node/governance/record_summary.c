@@ -112,11 +112,13 @@ static void put_certificate(FILE *out, const struct fc_certificate *certificate,
         ledger && fc_ledger_participant(ledger, &certificate->participant, &known) == FC_OK;
     bool lifts_revocation =
         is_member && known.revocation && known.revocation->revocation.g < certificate->g;
-    fprintf(out, "%s until %.10s: ",
-            lifts_revocation     ? "readmit"
-            : certificate->g > 1 ? "renew"
-                                 : "admit",
-            fc_date_text(certificate->not_after_ms, until));
+
+    const char *action = "admit";
+    if (lifts_revocation)
+        action = "readmit";
+    else if (certificate->g > 1)
+        action = "renew";
+    fprintf(out, "%s until %.10s: ", action, fc_date_text(certificate->not_after_ms, until));
     put_applicant(out, certificate);
     if (charter)
         put_terms(out, certificate, is_member ? &known.certificate->certificate : NULL,
@@ -172,11 +174,13 @@ static void put_takedown(FILE *out, const struct fc_takedown *takedown,
         fputc('\n', out);
         return;
     }
-    fputs(rule.kind == FC_RULE_LIFT ? "lift the block on one entry of "
-          : rule.kind == FC_RULE_BLOCK
-              ? "take down the content, and block the key, of one entry of "
-              : "take down the content of one entry of ",
-          out);
+
+    if (rule.kind == FC_RULE_LIFT)
+        fputs("lift the block on one entry of ", out);
+    else if (rule.kind == FC_RULE_BLOCK)
+        fputs("take down the content, and block the key, of one entry of ", out);
+    else
+        fputs("take down the content of one entry of ", out);
     put_participant(out, ledger, &takedown->participant);
     put_reason(out, rule.reason);
 }

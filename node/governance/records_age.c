@@ -41,33 +41,31 @@ static const char *missing_reference(const struct fc_ledger *ledger, enum fc_rec
                                      const union fc_record_any *body)
 {
     struct fc_participant known;
-    if (type == FC_RECORD_CHARTER)
-        return body->charter.version > 1 && !fc_ledger_find(ledger, &body->charter.previous)
-                   ? "charter"
-                   : NULL;
-    if (type == FC_RECORD_CERTIFICATE) {
+    if (type == FC_RECORD_CHARTER) {
+        if (body->charter.version > 1 && !fc_ledger_find(ledger, &body->charter.previous))
+            return "charter";
+    } else if (type == FC_RECORD_CERTIFICATE) {
         if (!fc_ledger_find(ledger, &body->certificate.charter))
             return "charter";
-        return body->certificate.g > fc_ledger_last_g(ledger, &body->certificate.participant) + 1
-                   ? "certificate"
-                   : NULL;
+        /* `g` numbers a participant's certificates, so a gap means that one is missing. */
+        if (body->certificate.g > fc_ledger_last_g(ledger, &body->certificate.participant) + 1)
+            return "certificate";
+    } else if (fc_record_is_governed(type)) {
+        if (!fc_ledger_find(ledger, &body->governed.charter))
+            return "charter";
+        if (fc_ledger_participant(ledger, &body->governed.participant, &known) != FC_OK)
+            return "participant";
     }
-    if (!fc_record_is_governed(type))
-        return NULL;
-    if (!fc_ledger_find(ledger, &body->governed.charter))
-        return "charter";
-    return fc_ledger_participant(ledger, &body->governed.participant, &known) != FC_OK
-               ? "participant"
-               : NULL;
+    return NULL;
 }
 
 bool fc_records_warn_behind(const struct fc_cli *cli, const char *path,
                             const struct fc_ledger *ledger, const struct fc_record *record)
 {
     union fc_record_any *body = calloc(1, sizeof *body);
-    const char *missing = body && fc_record_read_body(record, body) == FC_OK
-                              ? missing_reference(ledger, record->type, body)
-                              : NULL;
+    const char *missing = NULL;
+    if (body && fc_record_read_body(record, body) == FC_OK)
+        missing = missing_reference(ledger, record->type, body);
     free(body);
     if (missing)
         fc_cli_warn(cli, "warning: %s is out of date: it lacks the %s that a %s refers to; %s",

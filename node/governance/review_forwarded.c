@@ -13,8 +13,10 @@ enum fc_exit fc_review_drafts(struct fc_cli *cli, const struct fc_ledger *ledger
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "charter drafts");
     for (size_t i = 0; i < copies.count && status == FC_EXIT_OK; i++) {
         char *path = fc_hash_folder_path(&cli->home, &fc_folder_drafts, &copies.files[i].name);
-        status = path ? fc_review_file(cli, path, ledger, review)
-                      : fc_cli_fail(cli, FC_E_NOMEM, "charter drafts");
+        if (path)
+            status = fc_review_file(cli, path, ledger, review);
+        else
+            status = fc_cli_fail(cli, FC_E_NOMEM, "charter drafts");
         status = status == FC_EXIT_MISSING ? FC_EXIT_OK : status; /* removed meanwhile */
         free(path);
     }

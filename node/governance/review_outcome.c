@@ -16,9 +16,11 @@
  * signed here stays in applications/ instead. */
 static bool is_kept(const struct fc_review_item *item, bool also_complete)
 {
-    bool complete = fc_tally_complete(&item->tally);
-    return (item->tally.have > 0 || item->saved) &&
-           (complete ? also_complete : item->chosen || !item->handed_in);
+    if (item->tally.have == 0 && !item->saved)
+        return false;
+    if (fc_tally_complete(&item->tally))
+        return also_complete;
+    return item->chosen || !item->handed_in;
 }
 
 enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_complete,
@@ -56,10 +58,10 @@ enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *revi
         }
     }
     enum fc_err err = fc_buf_check(&complete);
-    enum fc_exit status = err == FC_OK
-                              ? FC_EXIT_OK
-                              : fc_cli_fail(cli, err, "cannot collect the fully signed records");
-    if (status == FC_EXIT_OK && *count > 0)
+    enum fc_exit status = FC_EXIT_OK;
+    if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "cannot collect the fully signed records");
+    else if (*count > 0)
         status = fc_rotation_submit(cli, fc_buf_span(&complete), false, NULL);
     fc_buf_finish(&complete);
     return status;
@@ -105,9 +107,9 @@ static enum fc_exit send_item(struct fc_cli *cli, struct fc_member_client *membe
     struct fc_span record = fc_buf_span(&item->record);
     if (finished) {
         enum fc_exit status = fc_member_submit(member, record);
-        return status == FC_EXIT_OK && item->before.len > 0
-                   ? fc_member_submit(member, fc_buf_span(&item->before))
-                   : status;
+        if (status == FC_EXIT_OK && item->before.len > 0)
+            status = fc_member_submit(member, fc_buf_span(&item->before));
+        return status;
     }
     if (item->parsed.type != FC_RECORD_CHARTER)
         return fc_member_hand_in(member, record);
@@ -115,9 +117,11 @@ static enum fc_exit send_item(struct fc_cli *cli, struct fc_member_client *membe
     struct fc_buf with_carry_list = {0};
     fc_buf_put(&with_carry_list, fc_buf_span(&item->before));
     fc_buf_put(&with_carry_list, record);
-    enum fc_exit status = fc_buf_check(&with_carry_list) == FC_OK
-                              ? fc_member_propose_charter(member, fc_buf_span(&with_carry_list))
-                              : fc_cli_fail(cli, FC_E_NOMEM, "charter");
+    enum fc_exit status;
+    if (fc_buf_check(&with_carry_list) == FC_OK)
+        status = fc_member_propose_charter(member, fc_buf_span(&with_carry_list));
+    else
+        status = fc_cli_fail(cli, FC_E_NOMEM, "charter");
     fc_buf_finish(&with_carry_list);
     if (status == FC_EXIT_REFUSED)
         fc_cli_warn(cli, "the charter was not sent: older releases take charters only as files");
@@ -128,8 +132,9 @@ static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
                             const struct fc_review *review)
 {
     struct fc_member_client *member = NULL;
-    size_t sent[2] = {0};
-    enum fc_exit last = fc_member_open(cli, url, &member), status = last;
+    size_t sent_finished = 0, sent_for_review = 0;
+    enum fc_exit last = fc_member_open(cli, url, &member);
+    enum fc_exit status = last; /* the first failure */
     for (size_t i = 0; i < review->count && (last == FC_EXIT_OK || last == FC_EXIT_REFUSED); i++) {
         const struct fc_review_item *item = &review->items[i];
         bool finished = fc_tally_complete(&item->tally) &&
@@ -137,18 +142,21 @@ static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
         if (item->tally.have == 0)
             continue;
         last = send_item(cli, member, item, finished);
-        sent[finished] += last == FC_EXIT_OK;
+        if (last == FC_EXIT_OK && finished)
+            sent_finished++;
+        else if (last == FC_EXIT_OK)
+            sent_for_review++;
         status = status == FC_EXIT_OK ? last : status;
     }
     fc_member_close(member);
 
-    if (sent[true] > 0)
-        fc_cli_note(cli, "%zu complete and submitted to %s, which will broadcast them", sent[true],
-                    url);
-    if (sent[false] > 0)
+    if (sent_finished > 0)
+        fc_cli_note(cli, "%zu complete and submitted to %s, which will broadcast them",
+                    sent_finished, url);
+    if (sent_for_review > 0)
         fc_cli_note(cli, "%zu sent to %s: its governors can continue with fedcat review",
-                    sent[false], url);
-    if (status == FC_EXIT_OK && sent[true] + sent[false] == 0)
+                    sent_for_review, url);
+    if (status == FC_EXIT_OK && sent_finished + sent_for_review == 0)
         fc_cli_note(cli, "nothing to send: no governor has signed any pending item");
     return status;
 }
@@ -160,8 +168,11 @@ enum fc_exit fc_outcome_send(struct fc_cli *cli, const char *urls, bool submitte
     do {
         size_t len = strcspn(urls, ", ");
         char *url = strndup(urls, len);
-        enum fc_exit send_status =
-            url ? send_to(cli, url, submitted, review) : fc_cli_fail(cli, FC_E_NOMEM, "%s", urls);
+        enum fc_exit send_status;
+        if (url)
+            send_status = send_to(cli, url, submitted, review);
+        else
+            send_status = fc_cli_fail(cli, FC_E_NOMEM, "%s", urls);
         status = status == FC_EXIT_OK ? send_status : status;
         free(url);
         urls += len + strspn(urls + len, ", ");
@@ -174,9 +185,9 @@ static bool is_member(const struct fc_cli *cli, const struct fc_ledger *ledger)
 {
     struct fc_keyfile key;
     struct fc_node node;
-    bool outside = fc_home_key_read(&cli->home, "node", "", &key) == FC_OK &&
-                   fc_ledger_node(ledger, &key.public_key, &node) != FC_OK;
-    return !outside;
+    if (fc_home_key_read(&cli->home, "node", "", &key) != FC_OK)
+        return true;
+    return fc_ledger_node(ledger, &key.public_key, &node) == FC_OK;
 }
 
 /* Appends, because an earlier review's records may not have been passed on yet. */

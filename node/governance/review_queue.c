@@ -29,7 +29,8 @@ void fc_review_remove(struct fc_review *review, size_t index)
 {
     struct fc_review_item *item = &review->items[index];
     item_finish(item);
-    memmove(item, item + 1, (--review->count - index) * sizeof *item);
+    review->count--;
+    memmove(item, item + 1, (review->count - index) * sizeof *item);
 }
 
 void fc_review_finish(struct fc_review *review)
@@ -129,7 +130,8 @@ static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *
     /* Skip an application that fails and continue with the others. */
     bool failed = fc_admission_certificate(cli, name, record, ledger, &review->terms,
                                            &item.record) != FC_EXIT_OK;
-    review->named_void = review->named_void || (failed && review->naming);
+    if (failed && review->naming)
+        review->named_void = true;
     if (failed || fc_record_parse(fc_buf_span(&item.record), &item.parsed) != FC_OK ||
         is_answered_by_others(review, &item.parsed)) {
         item_finish(&item);
@@ -167,8 +169,12 @@ static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struc
 {
     struct fc_review_item item = {.id = record->hash, .what = "signature"};
     enum fc_err err = fc_record_check_body(record);
-    if (err != FC_OK || merge_signatures(review, record, &err))
-        return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    const bool was_merged = err == FC_OK && merge_signatures(review, record, &err);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", path);
+    if (was_merged)
+        return FC_EXIT_OK;
+
     fc_buf_append(&item.before, carry_list->data, carry_list->len);
     fc_buf_append(&item.record, record->bytes.data, record->bytes.len);
     return add_item(cli, review, &item);
@@ -182,11 +188,14 @@ static bool is_undecided(const struct fc_cli *cli, const struct fc_ledger *ledge
     if (fc_ledger_find(ledger, &record->hash))
         return false;
     bool outranked = fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED;
-    if ((review->naming || outranked) && fc_no_effect_pending(cli, ledger, record))
-        review->named_void = review->named_void || review->naming;
-    if (outranked && !review->naming)
+    if (review->naming) {
+        if (fc_no_effect_pending(cli, ledger, record))
+            review->named_void = true;
+    } else if (outranked) {
+        (void)fc_no_effect_pending(cli, ledger, record);
         fc_cli_note(cli, "Discard the old one with fedcat review --drop %.8s",
                     fc_hex_of(&record->hash));
+    }
     return !outranked && !fc_cosigned_over(ledger, record);
 }
 
@@ -330,9 +339,10 @@ enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledge
     fc_client_close(client);
     if (err == FC_OK && file.bytes.len > 0)
         err = fc_record_file_split(&file);
-    enum fc_exit status = err == FC_OK || err == FC_E_VERSION
-                              ? FC_EXIT_OK
-                              : fc_cli_fail(cli, err, "cannot list the blocked entries");
+
+    enum fc_exit status = FC_EXIT_OK;
+    if (err != FC_OK && err != FC_E_VERSION)
+        status = fc_cli_fail(cli, err, "cannot list the blocked entries");
     for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
         size_t old_count = review->count;
         status = add_record(cli, "blocked entries", &file.records[i], &no_carry_list, review);

@@ -15,8 +15,9 @@ struct fc_review_item {
     struct fc_hash id;
     struct fc_hash stable_id; /* the id that is shown; --only accepts both */
     const char *what;         /* "application", "signature", "renewal", "takedown" or "lapsed" */
-    struct fc_buf before, record; /* accompanying records; the record to sign */
-    struct fc_record parsed;      /* `record`, parsed */
+    struct fc_buf before;     /* of a charter, as a record; or empty */
+    struct fc_buf record;     /* the record to sign */
+    struct fc_record parsed;  /* `record`, parsed */
     struct fc_signature_tally tally;
     bool signed_here; /* by the selected keys */
     bool handed_in;   /* received over HTTP and stored only in applications/ */
