@@ -35,8 +35,10 @@ static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_fi
     return status;
 }
 
-static enum fc_exit report_void(struct fc_cli *cli, const struct fc_record_file *file,
-                                const struct fc_ledger *ledger, enum fc_submitted *became)
+/* Warns of submitted records that have no effect, and marks them in `results`, which may be
+ * NULL. */
+static enum fc_exit report_ineffective(struct fc_cli *cli, const struct fc_record_file *file,
+                                       const struct fc_ledger *ledger, enum fc_submitted *results)
 {
     const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
     enum fc_exit status = FC_EXIT_OK;
@@ -47,9 +49,10 @@ static enum fc_exit report_void(struct fc_cli *cli, const struct fc_record_file 
         if (record->type == FC_RECORD_CARRY && !held) {
             fc_cli_warn(cli, "%s is not stored until its charter is: submit both in one file",
                         fc_record_line(record, line));
-            if (became)
-                became[i] = FC_SUBMITTED_VOID;
+            if (results)
+                results[i] = FC_SUBMITTED_VOID;
         }
+
         if (!fc_record_is_governed(record->type) || !held)
             continue;
         bool counts = fc_ledger_in_force(ledger, &record->hash);
@@ -60,15 +63,15 @@ static enum fc_exit report_void(struct fc_cli *cli, const struct fc_record_file 
                         "%s is stored but has no effect: it was not signed under the charter in "
                         "force; governors can sign it again with fedcat review",
                         fc_record_line(record, line));
-        if (became)
-            became[i] = FC_SUBMITTED_VOID;
+        if (results)
+            results[i] = FC_SUBMITTED_VOID;
         status = FC_EXIT_REFUSED;
     }
     return status;
 }
 
 enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool allow_rival,
-                                enum fc_submitted *became)
+                                enum fc_submitted *results)
 {
     struct fc_record_file file = {0};
     struct fc_ledger *ledger = NULL;
@@ -77,17 +80,19 @@ enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool
     if (err == FC_OK)
         err = fc_record_file_split(&file);
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "records");
+
     bool has_charter = err == FC_OK && fc_record_file_last(&file, FC_RECORD_CHARTER);
     if (has_charter)
         status = fc_governance_of_node(cli, true, &ledger);
     if (ledger)
         status = check_charters(cli, &file, ledger, allow_rival);
     if (status == FC_EXIT_OK)
-        status = fc_governance_submit(cli, records, became);
+        status = fc_governance_submit(cli, records, results);
     if (status == FC_EXIT_OK && !has_charter)
         status = fc_ledger_load_of_node(cli, true, FC_LEDGER_DECISIONS, &ledger);
     if (status == FC_EXIT_OK && !has_charter && ledger)
-        status = report_void(cli, &file, ledger, became);
+        status = report_ineffective(cli, &file, ledger, results);
+
     fc_ledger_destroy(ledger);
     fc_record_file_finish(&file);
     return status;

@@ -23,7 +23,8 @@ bool fc_proposal_is_ruleset(const struct fc_takedown *takedown)
            (fc_span_eq(rule.section, name) || fc_hash_eq(&takedown->key, &name_hash));
 }
 
-static void load(struct fc_client *client, const struct fc_hash *hash, struct proposal *proposal)
+static void load_proposal(struct fc_client *client, const struct fc_hash *hash,
+                          struct proposal *proposal)
 {
     struct fc_error ignored;
     *proposal = (struct proposal){
@@ -38,7 +39,7 @@ static void load(struct fc_client *client, const struct fc_hash *hash, struct pr
     proposal->before_unknown = err != FC_OK && err != FC_E_MISSING;
 }
 
-static void finish(struct proposal *proposal)
+static void finish_proposal(struct proposal *proposal)
 {
     fc_ruleset_release(proposal->before);
     fc_ruleset_release(proposal->after);
@@ -65,7 +66,7 @@ void fc_proposal_print_change(const struct fc_ruleset *before, const struct fc_r
 void fc_proposal_print(struct fc_client *client, const struct fc_hash *hash, FILE *out)
 {
     struct proposal proposal;
-    load(client, hash, &proposal);
+    load_proposal(client, hash, &proposal);
     if (proposal.err == FC_OK) {
         fputs("    a new rule set for validation:\n", out);
         fc_proposal_print_change(proposal.before, proposal.after, out);
@@ -77,13 +78,13 @@ void fc_proposal_print(struct fc_client *client, const struct fc_hash *hash, FIL
     }
     if (proposal.before_unknown)
         fputs("    it replaces the whole rule set in force, which this node cannot load\n", out);
-    finish(&proposal);
+    finish_proposal(&proposal);
 }
 
 void fc_proposal_json(struct fc_client *client, const struct fc_hash *hash, struct fc_json *json)
 {
     struct proposal proposal;
-    load(client, hash, &proposal);
+    load_proposal(client, hash, &proposal);
     fc_json_object(json, "ruleset");
     fc_json_text(json, "state",
                  proposal.err == FC_OK        ? "ready"
@@ -97,7 +98,7 @@ void fc_proposal_json(struct fc_client *client, const struct fc_hash *hash, stru
         fc_json_end(json);
     }
     fc_json_end(json);
-    finish(&proposal);
+    finish_proposal(&proposal);
 }
 
 bool fc_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,

@@ -4,19 +4,21 @@
 
 #include "node/control/cli/rules_client.h"
 
-/* Whether the takedown is a rule that names a rule set. Its hash is the commitment. */
+/* Whether the takedown is a rule that names a rule set. If so, its `commitment` is the rule set's
+ * hash. */
 bool fc_proposal_is_ruleset(const struct fc_takedown *takedown);
 
 /* Prints the change in indented lines. `before` may be NULL. */
 void fc_proposal_print_change(const struct fc_ruleset *before, const struct fc_ruleset *after,
                               FILE *out);
 
-/* These compare the rule set that has this hash with the one in force. `client` is NULL for a
- * governor without a node. */
+/* Prints how the rule set with this hash differs from the one in force. Here and below, `client` is
+ * NULL for a governor without a node. */
 void fc_proposal_print(struct fc_client *client, const struct fc_hash *hash, FILE *out);
-/* Writes the member "ruleset". */
+/* Adds the same comparison to an open object, as "ruleset". */
 void fc_proposal_json(struct fc_client *client, const struct fc_hash *hash, struct fc_json *json);
-/* Prints why it must not be signed. Without a node it only warns. */
+/* Whether the rule set loads, and so may be signed; prints why not. Without a node it warns and
+ * returns true. */
 bool fc_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,
                           const struct fc_hash *hash);
 

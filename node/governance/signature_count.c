@@ -33,8 +33,8 @@ static void count_charter(const struct fc_record *record, const struct fc_ledger
 }
 
 /* Finds the charter that the record was written under, if it is in the same file. */
-static bool charter_beside(const struct fc_record *record, const struct fc_record_file *file,
-                           struct fc_charter *out)
+static bool find_charter_in_file(const struct fc_record *record, const struct fc_record_file *file,
+                                 struct fc_charter *out)
 {
     union fc_record_any *body = calloc(1, sizeof *body);
     bool found = false;
@@ -72,7 +72,7 @@ struct fc_signature_tally fc_tally_of(const struct fc_record *record,
         count_governed(record, &held->charter, &tally);
     } else if (file && fc_record_is_governed(record->type)) {
         struct fc_charter *charter = calloc(1, sizeof *charter);
-        if (charter && charter_beside(record, file, charter))
+        if (charter && find_charter_in_file(record, file, charter))
             count_governed(record, charter, &tally);
         free(charter);
     }
@@ -87,10 +87,10 @@ bool fc_tally_complete(const struct fc_signature_tally *tally)
 
 uint32_t fc_tally_missing(const struct fc_signature_tally *tally)
 {
-    uint32_t more = tally->have < tally->need ? tally->need - tally->have : 0;
-    uint32_t before =
+    uint32_t missing = tally->have < tally->need ? tally->need - tally->have : 0;
+    uint32_t missing_before =
         tally->have_before < tally->need_before ? tally->need_before - tally->have_before : 0;
-    return more > before ? more : before;
+    return missing > missing_before ? missing : missing_before;
 }
 
 uint32_t fc_tally_signers(const struct fc_record *record, const struct fc_ledger *ledger,

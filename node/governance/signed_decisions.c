@@ -42,8 +42,8 @@ static enum fc_err split_unique(struct fc_record_file *file)
     return FC_OK;
 }
 
-static enum fc_err add(const char *path, const struct fc_key *key, const struct fc_ledger *ledger,
-                       struct fc_span records)
+static enum fc_err add_to_file(const char *path, const struct fc_key *key,
+                               const struct fc_ledger *ledger, struct fc_span records)
 {
     struct fc_record_file file = {0};
     struct fc_buf kept = {0};
@@ -51,14 +51,16 @@ static enum fc_err add(const char *path, const struct fc_key *key, const struct 
     fc_buf_put(&file.bytes, records);
     if (err == FC_OK)
         err = split_unique(&file);
+
     for (size_t i = 0; i < file.count && err == FC_OK; i++) {
         const struct fc_record *record = &file.records[i];
-        const struct fc_held *under = ledger ? fc_ledger_charter_of(ledger, record) : NULL;
+        const struct fc_held *charter = ledger ? fc_ledger_charter_of(ledger, record) : NULL;
         if (fc_record_is_governed(record->type) &&
-            (!under || under == fc_ledger_charter(ledger, NULL)) &&
+            (!charter || charter == fc_ledger_charter(ledger, NULL)) &&
             fc_record_signed_by(record, key))
             fc_buf_put(&kept, record->bytes);
     }
+
     if (err == FC_OK)
         err = fc_buf_check(&kept);
     if (err == FC_OK && kept.len > 0)
@@ -73,7 +75,7 @@ void fc_signed_decisions_add(struct fc_cli *cli, const struct fc_signing *signin
 {
     for (uint32_t i = 0; i < signing->count; i++) {
         char *path = fc_beside_key_path(cli, signing->names[i], "decisions");
-        enum fc_err err = add(path, &signing->keys[i].public_key, ledger, records);
+        enum fc_err err = add_to_file(path, &signing->keys[i].public_key, ledger, records);
         if (err != FC_OK)
             fc_cli_note(cli, "cannot update %s (%s): fetch fresh records before you sign a charter",
                         path ? path : "the list of decisions", fc_err_text(err));
@@ -81,6 +83,7 @@ void fc_signed_decisions_add(struct fc_cli *cli, const struct fc_signing *signin
     }
 }
 
+/* Appends the partly signed records that wait in the home. */
 static enum fc_err read_waiting(const struct fc_cli *cli, const struct fc_ledger *ledger,
                                 struct fc_buf *out)
 {
@@ -109,10 +112,11 @@ enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_sig
     fc_buf_put(&file.bytes, fc_buf_span(&signing->decisions));
     if (err == FC_OK)
         err = split_unique(&file);
+
     for (size_t i = 0; i < file.count && err == FC_OK; i++) {
         const struct fc_record *record = &file.records[i];
-        const struct fc_held *under = fc_ledger_charter_of(ledger, record);
-        if (!under || !fc_hash_eq(&under->record.hash, &draft->charter.previous) ||
+        const struct fc_held *charter = fc_ledger_charter_of(ledger, record);
+        if (!charter || !fc_hash_eq(&charter->record.hash, &draft->charter.previous) ||
             fc_carry_lists(draft->hashes, &record->hash) || fc_cosigned_over(ledger, record) ||
             fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED)
             continue;

@@ -129,7 +129,8 @@ static enum fc_exit add_signature(struct fc_cli *cli, const struct fc_signing *s
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot sign with %s", signing->names[index]);
     if (has_valid_signature(&record, &signature.signer))
-        return FC_EXIT_OK;                /* a token need not ask for its PIN again */
+        return FC_EXIT_OK; /* a hardware token need not ask for its PIN again */
+
     if (signing->keys[index].has_command) /* a PIN prompt does not say what it is for */
         fc_cli_note(cli, "signing with %s: %s", signing->names[index],
                     fc_record_line(&record, line));

@@ -21,58 +21,67 @@ enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_t
     return err;
 }
 
-struct writing {
+struct writer {
     const struct fc_ledger *ledger;
-    const struct fc_takedown *whole; /* gives the reason; NULL: the entry's block does */
+    const struct fc_takedown *dataset; /* supplies the reason; if NULL, each entry's block does */
     struct fc_buf *out;
 };
 
+/* Appends a takedown of the entry's current version, unless it has one. */
 static enum fc_err write_version(void *ctx, const struct fc_message_entry *found)
 {
-    const struct writing *writing = ctx;
+    const struct writer *writer = ctx;
     const struct fc_entry *entry = &found->entry;
     const struct fc_held *block =
-        fc_ledger_block(writing->ledger, &found->participant, entry->key, &entry->key_hash);
-    const struct fc_takedown *cause = writing->whole || !block ? writing->whole : &block->takedown;
-    if (!cause || fc_ledger_takedown(writing->ledger, &found->participant, &entry->key_hash,
+        fc_ledger_block(writer->ledger, &found->participant, entry->key, &entry->key_hash);
+    const struct fc_takedown *cause =
+        writer->dataset || !block ? writer->dataset : &block->takedown;
+    if (!cause || fc_ledger_takedown(writer->ledger, &found->participant, &entry->key_hash,
                                      &entry->commitment))
         return FC_OK;
+
     struct fc_rule rule = {.reason = cause->reason};
     char tagged[FC_TEXT_BYTES_MAX + 1];
     uint64_t serial = 0;
-    while (fc_rule_read(rule.reason, &rule)) /* what remains must not read as a rule */
+    /* Strip all rule tags from the reason, so that the new record does not read as a rule. The
+     * outermost tag has the block's serial. */
+    while (fc_rule_read(rule.reason, &rule))
         serial = serial ? serial : rule.serial;
-    if (!writing->whole) { /* so that a lift withdraws it; the rule's own tag was longer */
+
+    /* Tag the takedown with that serial, so that lifting the block withdraws it. The text fits,
+     * because the rule's own tag was longer. */
+    if (!writer->dataset) {
         snprintf(tagged, sizeof tagged, "%.*s%s" FC_UNDER_BLOCK, (int)rule.reason.len,
                  (const char *)rule.reason.data, rule.reason.len > 0 ? " " : "", serial);
         rule.reason = fc_span_str(tagged);
     }
+
     struct fc_takedown takedown = {.participant = found->participant,
                                    .key = entry->key_hash,
                                    .commitment = entry->commitment,
                                    .reason = rule.reason};
-    return fc_takedowns_write(writing->ledger, &takedown, writing->out);
+    return fc_takedowns_write(writer->ledger, &takedown, writer->out);
 }
 
 enum fc_err fc_takedowns_of_parts(struct fc_client *client, const struct fc_ledger *ledger,
-                                  const struct fc_takedown *whole, struct fc_buf *out)
+                                  const struct fc_takedown *dataset, struct fc_buf *out)
 {
-    struct writing writing = {ledger, whole, out};
-    return fc_client_covered(client, &whole->participant, &whole->key, FC_COVERED_PARTS,
-                             write_version, &writing);
+    struct writer writer = {ledger, dataset, out};
+    return fc_client_covered(client, &dataset->participant, &dataset->key, FC_COVERED_PARTS,
+                             write_version, &writer);
 }
 
 enum fc_err fc_takedowns_of_blocked(struct fc_client *client, const struct fc_ledger *ledger,
                                     struct fc_buf *out)
 {
-    struct writing writing = {ledger, NULL, out};
+    struct writer writer = {ledger, NULL, out};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
-        if (fc_ledger_has_rules(ledger, &one.id))
-            err = fc_client_covered(client, &one.id, NULL, FC_COVERED_BLOCKED, write_version,
-                                    &writing);
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        if (fc_ledger_has_rules(ledger, &member.id))
+            err = fc_client_covered(client, &member.id, NULL, FC_COVERED_BLOCKED, write_version,
+                                    &writer);
     }
     return err;
 }
@@ -103,9 +112,10 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
         (rule.kind != FC_RULE_SECTION ||
          fc_hash_eq(&ruling.held->takedown.commitment, &takedown.commitment)))
         return FC_EXIT_OK;
+
     if (fc_ledger_is_suspended(ledger, &record->hash)) {
-        bool on;
-        if (!fc_privacy_rule_is(&takedown, &on) || !on)
+        bool is_private;
+        if (!fc_privacy_rule_is(&takedown, &is_private) || !is_private)
             fc_cli_warn(cli, "the rule was stored but is suspended, because a rival charter omits "
                              "it: once a charter is pinned, sign it again with fedcat review");
         return FC_EXIT_OK;
