@@ -81,15 +81,19 @@ void fc_proposal_print(struct fc_client *client, const struct fc_hash *hash, FIL
     finish_proposal(&proposal);
 }
 
+static const char *state_name(enum fc_err err)
+{
+    if (err == FC_OK)
+        return "ready";
+    return err == FC_E_AGAIN ? "arriving" : "unusable";
+}
+
 void fc_proposal_json(struct fc_client *client, const struct fc_hash *hash, struct fc_json *json)
 {
     struct proposal proposal;
     load_proposal(client, hash, &proposal);
     fc_json_object(json, "ruleset");
-    fc_json_text(json, "state",
-                 proposal.err == FC_OK        ? "ready"
-                 : proposal.err == FC_E_AGAIN ? "arriving"
-                                              : "unusable");
+    fc_json_text(json, "state", state_name(proposal.err));
     fc_json_text(json, "problem", proposal.err == FC_OK ? NULL : proposal.fault.text);
     if (proposal.err == FC_OK) {
         fc_ruleset_change_json(json, proposal.before, proposal.after);

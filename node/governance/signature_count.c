@@ -8,7 +8,8 @@ static uint32_t valid_signatures(const struct fc_record *record, const struct fc
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < charter->governor_count; i++)
-        count += fc_record_signed_by(record, &charter->governors[i].key);
+        if (fc_record_signed_by(record, &charter->governors[i].key))
+            count++;
     return count;
 }
 

@@ -32,8 +32,12 @@ static enum fc_err split_unique(struct fc_record_file *file)
 {
     size_t kept = 0;
     enum fc_err err = fc_buf_check(&file->bytes);
-    if (err != FC_OK || file->bytes.len == 0 || (err = fc_record_file_split(file)) != FC_OK)
+    if (err != FC_OK || file->bytes.len == 0)
         return err;
+    err = fc_record_file_split(file);
+    if (err != FC_OK)
+        return err;
+
     qsort(file->records, file->count, sizeof *file->records, by_hash_then_signatures);
     for (size_t i = 0; i < file->count; i++)
         if (kept == 0 || !fc_hash_eq(&file->records[i].hash, &file->records[kept - 1].hash))
@@ -103,7 +107,9 @@ enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_sig
                                          struct fc_buf *complete, struct fc_buf *partial)
 {
     struct fc_record_file file = {0};
-    enum fc_err err = on_node ? read_waiting(cli, ledger, &file.bytes) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (on_node)
+        err = read_waiting(cli, ledger, &file.bytes);
     for (uint32_t i = 0; i < signing->count && err == FC_OK; i++) {
         char *path = fc_beside_key_path(cli, signing->names[i], "decisions");
         err = read_into(path, &file.bytes);
@@ -116,18 +122,23 @@ enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_sig
     for (size_t i = 0; i < file.count && err == FC_OK; i++) {
         const struct fc_record *record = &file.records[i];
         const struct fc_held *charter = fc_ledger_charter_of(ledger, record);
-        if (!charter || !fc_hash_eq(&charter->record.hash, &draft->charter.previous) ||
-            fc_carry_lists(draft->hashes, &record->hash) || fc_cosigned_over(ledger, record) ||
-            fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED)
+        if (!charter || !fc_hash_eq(&charter->record.hash, &draft->charter.previous))
             continue;
+        if (fc_carry_lists(draft->hashes, &record->hash))
+            continue;
+        if (fc_cosigned_over(ledger, record) ||
+            fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED)
+            continue; /* it can no longer take effect */
+
         struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
         struct fc_buf *out = fc_tally_complete(&tally) ? complete : partial;
         fc_buf_put(out, record->bytes);
         err = fc_buf_check(out);
     }
     fc_record_file_finish(&file);
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_cli_fail(cli, err,
-                                      "cannot read the pending decisions, or the .decisions file "
-                                      "beside the key");
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err,
+                           "cannot read the pending decisions, or the .decisions file "
+                           "beside the key");
+    return FC_EXIT_OK;
 }

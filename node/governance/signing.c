@@ -70,7 +70,8 @@ enum fc_exit fc_signing_open(struct fc_cli *cli, const char *const *names, uint3
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++) {
         status = open_key(cli, names[i], choice, &out->keys[i], &out->commands[i]);
-        out->count += status == FC_EXIT_OK;
+        if (status == FC_EXIT_OK)
+            out->count++;
     }
     if (status != FC_EXIT_OK)
         fc_signing_close(out);
@@ -103,7 +104,8 @@ enum fc_exit fc_signing_sign(struct fc_cli *cli, const struct fc_signing *signin
         FC_OK)
         return FC_EXIT_OK;
     fc_cli_warn(cli, "nothing was signed: the command in %s %s", signing->names[index], error.text);
-    return cli->status = FC_EXIT_FAILED;
+    cli->status = FC_EXIT_FAILED;
+    return FC_EXIT_FAILED;
 }
 
 static bool has_valid_signature(const struct fc_record *record, const struct fc_key *key)
@@ -169,8 +171,9 @@ void fc_signing_warn(const struct fc_cli *cli, const struct fc_signing *signing,
         next && record->type == FC_RECORD_CHARTER && fc_charter_parse(record, next) == FC_OK;
     for (uint32_t i = 0; i < signing->count && (held || is_charter); i++) {
         const struct fc_key *key = &signing->keys[i].public_key;
-        if (!(is_charter && fc_proof_governs(next, key)) &&
-            !(held && fc_proof_governs(&held->charter, key)))
+        const bool governs_next = is_charter && fc_proof_governs(next, key);
+        const bool governs_now = held && fc_proof_governs(&held->charter, key);
+        if (!governs_next && !governs_now)
             fc_cli_warn(cli,
                         "%s is not a governor key in the charter: its signature does not count",
                         signing->names[i]);

@@ -34,8 +34,9 @@ static enum fc_err write_version(void *ctx, const struct fc_message_entry *found
     const struct fc_entry *entry = &found->entry;
     const struct fc_held *block =
         fc_ledger_block(writer->ledger, &found->participant, entry->key, &entry->key_hash);
-    const struct fc_takedown *cause =
-        writer->dataset || !block ? writer->dataset : &block->takedown;
+    const struct fc_takedown *cause = writer->dataset;
+    if (!cause && block)
+        cause = &block->takedown;
     if (!cause || fc_ledger_takedown(writer->ledger, &found->participant, &entry->key_hash,
                                      &entry->commitment))
         return FC_OK;
