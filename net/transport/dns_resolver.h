@@ -5,28 +5,11 @@
 #define FC_NET_TRANSPORT_DNS_RESOLVER_H
 
 #include "net/transport/endpoint.h"
+#include "net/transport/host_lookup.h"
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
-
-#define FC_LOOKUP_UNANSWERED SIZE_MAX
-
-struct fc_address {
-    char text[46]; /* numeric, without brackets */
-    bool ipv6;
-};
-struct fc_lookup {
-    void *ctx;
-    /* Writes at most `max` addresses in order of preference (RFC 6724) and returns their number; 0:
-     * there are none; FC_LOOKUP_UNANSWERED: no name server answered. May block indefinitely, and is
-     * called from several threads at once. */
-    size_t (*find)(void *ctx, const char *host, struct fc_address *list, size_t max);
-};
-extern const struct fc_lookup fc_lookup_system;
-/* The addresses of a network interface such as "eth0" that need no scope id; 0: there are none, or
- * no such interface. */
-size_t fc_lookup_interface(const char *name, struct fc_address *list, size_t max);
 
 enum {
     FC_ADDRESSES_MAX = 5, /* per name: more are not tried */
