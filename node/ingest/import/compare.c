@@ -5,22 +5,22 @@
 
 #include "node/ingest/publish/existing_entries.h"
 
-enum { ITEMS = 256, BYTES = 1024 * 1024 }; /* per batch */
+enum { ITEMS_MAX = 256, BYTES_MAX = 1024 * 1024 }; /* per batch */
 
 struct item {
     size_t key, document, document_len; /* offsets into the texts */
-    void *made;
-    enum fc_err held;
+    void *attachment;
+    enum fc_err lookup_err;
     bool same;
 };
 struct fc_feed_comparison {
     struct fc_compare_plan plan;
-    struct item items[ITEMS];
+    struct item items[ITEMS_MAX];
     size_t count;
     struct fc_buf texts;
-    struct fc_hash asked[ITEMS]; /* keys that the feed may have, */
-    size_t asked_items[ITEMS];   /* and their items */
-    size_t asked_count;
+    struct fc_hash lookup_keys[ITEMS_MAX]; /* keys that the feed may have */
+    size_t lookup_items[ITEMS_MAX];        /* the index in `items` for each of them */
+    size_t lookup_count;
 };
 
 enum fc_err fc_compare_create(const struct fc_compare_plan *plan,
@@ -36,9 +36,9 @@ enum fc_err fc_compare_create(const struct fc_compare_plan *plan,
 static void clear(struct fc_feed_comparison *compare)
 {
     for (size_t i = 0; i < compare->count; i++)
-        if (compare->items[i].made)
-            compare->plan.forget(compare->items[i].made);
-    compare->count = compare->asked_count = 0;
+        if (compare->items[i].attachment)
+            compare->plan.forget(compare->items[i].attachment);
+    compare->count = compare->lookup_count = 0;
     fc_buf_clear(&compare->texts);
 }
 
@@ -56,39 +56,40 @@ static struct fc_span document_of(const struct fc_feed_comparison *compare, cons
     return fc_span(compare->texts.data + item->document, item->document_len);
 }
 
-static void note(struct fc_feed_comparison *compare, struct item *item, enum fc_err code,
-                 struct fc_span content)
+static void set_result(struct fc_feed_comparison *compare, struct item *item, enum fc_err code,
+                       struct fc_span content)
 {
-    item->held = code;
+    item->lookup_err = code;
     item->same = code == FC_OK && fc_span_eq(content, document_of(compare, item));
 }
 
-static enum fc_err take_held(void *ctx, size_t index, enum fc_err code, struct fc_span content)
+static enum fc_err on_content(void *ctx, size_t index, enum fc_err code, struct fc_span content)
 {
     struct fc_feed_comparison *compare = ctx;
-    note(compare, &compare->items[compare->asked_items[index]], code, content);
+    set_result(compare, &compare->items[compare->lookup_items[index]], code, content);
     return FC_OK;
 }
 
-static enum fc_err make_way(const struct fc_feed_comparison *compare)
+static enum fc_err await_connection(const struct fc_feed_comparison *compare)
 {
     return compare->plan.before_asking ? compare->plan.before_asking(compare->plan.ctx) : FC_OK;
 }
 
 /* Repeats a failed look-up on its own, to get the node's error message. */
-static enum fc_err ask_again(struct fc_feed_comparison *compare, struct item *item)
+static enum fc_err retry_lookup(struct fc_feed_comparison *compare, struct item *item)
 {
     const struct fc_publisher *publisher = compare->plan.publisher;
     struct fc_hash key_hash =
         fc_key_hash(fc_span_str((const char *)compare->texts.data + item->key));
     struct fc_buf content = {0};
-    if (item->held == FC_OK || item->held == FC_E_MISSING || item->held == FC_E_WITHHELD)
+    if (item->lookup_err == FC_OK || item->lookup_err == FC_E_MISSING ||
+        item->lookup_err == FC_E_WITHHELD)
         return FC_OK;
-    enum fc_err err = make_way(compare);
+    enum fc_err err = await_connection(compare);
     if (err != FC_OK)
         return err;
     err = fc_held_content(publisher, &key_hash, &content);
-    note(compare, item, err, fc_buf_span(&content));
+    set_result(compare, item, err, fc_buf_span(&content));
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
 }
@@ -98,26 +99,27 @@ enum fc_err fc_compare_flush(struct fc_feed_comparison *compare)
     const struct fc_publisher *publisher = compare->plan.publisher;
     const struct fc_client_wanted wanted = {
         .participant = &publisher->participant,
-        .key_hashes = compare->asked,
-        .count = compare->asked_count,
+        .key_hashes = compare->lookup_keys,
+        .count = compare->lookup_count,
         .ctx = compare,
-        .each = take_held,
+        .each = on_content,
     };
-    enum fc_err err = wanted.count > 0 ? make_way(compare) : FC_OK;
+    enum fc_err err = wanted.count > 0 ? await_connection(compare) : FC_OK;
     if (err == FC_OK && wanted.count > 0)
         err = fc_held_contents(publisher, &wanted);
+
     for (size_t i = 0; i < compare->count && err == FC_OK; i++) {
         struct item *item = &compare->items[i];
-        err = ask_again(compare, item);
+        err = retry_lookup(compare, item);
         const struct fc_compared compared = {
             .key = (const char *)compare->texts.data + item->key,
             .document = document_of(compare, item),
-            .made = item->made,
-            .held = item->held,
+            .made = item->attachment,
+            .held = item->lookup_err,
             .same = item->same,
         };
         if (err == FC_OK) {
-            item->made = NULL;
+            item->attachment = NULL;
             err = compare->plan.each(compare->plan.ctx, &compared);
         }
     }
@@ -126,7 +128,7 @@ enum fc_err fc_compare_flush(struct fc_feed_comparison *compare)
 }
 
 enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
-                           struct fc_span document, void *made)
+                           struct fc_span document, void *attachment)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     const struct fc_harvest_keys *known = compare->plan.known;
@@ -134,16 +136,17 @@ enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
     *item = (struct item){.key = compare->texts.len,
                           .document = compare->texts.len + strlen(key) + 1,
                           .document_len = document.len,
-                          .made = made,
-                          .held = FC_E_MISSING};
+                          .attachment = attachment,
+                          .lookup_err = FC_E_MISSING};
     fc_buf_append(&compare->texts, key, strlen(key) + 1);
     fc_buf_append(&compare->texts, document.data, document.len);
+
     if (!known || fc_harvest_keys_have(known, &key_hash)) {
-        compare->asked_items[compare->asked_count] = compare->count - 1;
-        compare->asked[compare->asked_count++] = key_hash;
+        compare->lookup_items[compare->lookup_count] = compare->count - 1;
+        compare->lookup_keys[compare->lookup_count++] = key_hash;
     }
     enum fc_err err = fc_buf_check(&compare->texts);
-    return err == FC_OK && (compare->count == ITEMS || compare->texts.len >= BYTES)
+    return err == FC_OK && (compare->count == ITEMS_MAX || compare->texts.len >= BYTES_MAX)
                ? fc_compare_flush(compare)
                : err;
 }

@@ -22,7 +22,7 @@ struct fc_span fc_harvest_host_of(const char *iri)
     const struct fc_span authority = fc_url_split(fc_span_str(iri)).authority;
     const char *colon = strchr(iri, ':');
     if (authority.len > 0)
-        return fc_span(authority.data + 2, authority.len - 2);
+        return fc_span(authority.data + 2, authority.len - 2); /* without its "//" */
     return fc_span(iri, colon ? (size_t)(colon - iri) + 1 + strcspn(colon + 1, ":/") : strlen(iri));
 }
 

@@ -10,15 +10,15 @@
 #include "node/ingest/publish/existing_entries.h"
 #include "store/rdf/graph/names.h"
 
-struct matching {
+struct matcher {
     const struct fc_publisher *publisher;
     const struct fc_key_owners *owners;
     const struct fc_rdf *records;
     struct fc_rdf *entry; /* the statements of one entry of the feed */
 };
 
-static bool agree(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b,
-                  enum fc_dcat_trait trait)
+static bool share_trait(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b,
+                        enum fc_dcat_trait trait)
 {
     return a->of[trait] != 0 && a->of[trait] == b->of[trait];
 }
@@ -26,12 +26,12 @@ static bool agree(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b
 /* The identifiers are equal, but that says nothing: they may be as plain as "budget". */
 static bool is_same_dataset(const struct fc_dcat_traits *a, const struct fc_dcat_traits *b)
 {
-    if (agree(a, b, FC_TRAIT_PAGE) || agree(a, b, FC_TRAIT_FIRST_FILE) ||
-        agree(a, b, FC_TRAIT_LAST_FILE))
+    if (share_trait(a, b, FC_TRAIT_PAGE) || share_trait(a, b, FC_TRAIT_FIRST_FILE) ||
+        share_trait(a, b, FC_TRAIT_LAST_FILE))
         return true;
     if (a->of[FC_TRAIT_PUBLISHER] != 0 && b->of[FC_TRAIT_PUBLISHER] != 0)
-        return agree(a, b, FC_TRAIT_PUBLISHER);
-    return agree(a, b, FC_TRAIT_TITLE) || agree(a, b, FC_TRAIT_DESCRIPTION);
+        return share_trait(a, b, FC_TRAIT_PUBLISHER);
+    return share_trait(a, b, FC_TRAIT_TITLE) || share_trait(a, b, FC_TRAIT_DESCRIPTION);
 }
 
 /* The host of the data.json that a dataset links to as its original; empty if there is none. */
@@ -46,41 +46,42 @@ static struct fc_span portal_of(const struct fc_rdf *rdf, fc_rdf_id dataset)
     return fc_span(host + 3, strcspn(host + 3, ":/?#"));
 }
 
-static bool came_from(const struct matching *matching, fc_rdf_id entry, fc_rdf_id record)
+/* Whether the feed's entry was imported from this record. */
+static bool came_from(const struct matcher *matcher, fc_rdf_id entry, fc_rdf_id record)
 {
-    const struct fc_span portal = portal_of(matching->entry, entry);
+    const struct fc_span portal = portal_of(matcher->entry, entry);
     if (portal.len > 0)
-        return fc_span_eq(portal, portal_of(matching->records, record));
-    const struct fc_dcat_traits published = fc_dcat_traits_of(matching->entry, entry);
-    const struct fc_dcat_traits listed = fc_dcat_traits_of(matching->records, record);
+        return fc_span_eq(portal, portal_of(matcher->records, record));
+    const struct fc_dcat_traits published = fc_dcat_traits_of(matcher->entry, entry);
+    const struct fc_dcat_traits listed = fc_dcat_traits_of(matcher->records, record);
     return is_same_dataset(&published, &listed);
 }
 
-/* Sets `*has` to whether the feed has the record under `key`. */
-static enum fc_err feed_has_record(struct matching *matching, const char *key, fc_rdf_id record,
-                                   bool *has)
+/* Sets `*found` to whether the feed has the record under `key`. */
+static enum fc_err feed_has_record(struct matcher *matcher, const char *key, fc_rdf_id record,
+                                   bool *found)
 {
-    const struct fc_key_owners *owners = matching->owners;
+    const struct fc_key_owners *owners = matcher->owners;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    *has = fc_harvest_keys_have(owners->own_public, &key_hash) ||
-           fc_harvest_keys_have(owners->own_restricted, &key_hash);
-    if (*has || fc_harvest_keys_have(owners->others, &key_hash))
+    *found = fc_harvest_keys_have(owners->own_public, &key_hash) ||
+             fc_harvest_keys_have(owners->own_restricted, &key_hash);
+    if (*found || fc_harvest_keys_have(owners->others, &key_hash))
         return FC_OK;
     struct fc_buf document = {0};
     fc_rdf_id entry;
-    enum fc_err err = fc_held_content_anywhere(matching->publisher, &key_hash, &document);
+    enum fc_err err = fc_held_content_anywhere(matcher->publisher, &key_hash, &document);
     if (err == FC_OK)
-        err = fc_imported_read(matching->entry, key, FC_OK, fc_buf_span(&document), &entry);
+        err = fc_imported_read(matcher->entry, key, FC_OK, fc_buf_span(&document), &entry);
     if (err == FC_OK)
-        *has = came_from(matching, entry, record);
+        *found = came_from(matcher, entry, record);
     fc_buf_finish(&document);
     /* A takedown has erased the evidence, and a new key would publish the record again. */
-    *has = *has || err == FC_E_WITHHELD;
+    *found = *found || err == FC_E_WITHHELD;
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_DENIED ? FC_OK : err;
 }
 
 /* Sets `*name` to the record's earlier key, if it keeps that. */
-static enum fc_err choose_name(struct matching *matching, struct fc_catalogue *catalogue,
+static enum fc_err choose_name(struct matcher *matcher, struct fc_catalogue *catalogue,
                                fc_rdf_id record, fc_rdf_id *name)
 {
     const struct fc_rdf_term term = fc_rdf_term(catalogue->rdf, record);
@@ -91,7 +92,7 @@ static enum fc_err choose_name(struct matching *matching, struct fc_catalogue *c
         return FC_OK;
     if (asprintf(&key, FC_DKAN_DEFAULT_PREFIX "%s", (const char *)term.text.data + prefix.len) < 0)
         return FC_E_NOMEM;
-    enum fc_err err = feed_has_record(matching, key, record, &keeps);
+    enum fc_err err = feed_has_record(matcher, key, record, &keeps);
     if (err == FC_OK && keeps)
         err = fc_rdf_intern_iri(catalogue->rdf, key, name);
     free(key);
@@ -103,19 +104,19 @@ enum fc_err fc_dkan_keys_keep(const struct fc_publisher *publisher,
 {
     if (!catalogue->dkan_prefix[0])
         return FC_OK;
-    struct matching matching = {publisher, owners, catalogue->rdf, NULL};
+    struct matcher matcher = {publisher, owners, catalogue->rdf, NULL};
     const uint32_t terms = fc_rdf_term_count(catalogue->rdf);
     fc_rdf_id *names = malloc(((size_t)terms + 1) * sizeof *names);
-    enum fc_err err = names ? fc_rdf_create(&matching.entry) : FC_E_NOMEM;
+    enum fc_err err = names ? fc_rdf_create(&matcher.entry) : FC_E_NOMEM;
     for (fc_rdf_id id = 0; id < terms && err == FC_OK; id++) {
         names[id] = FC_RDF_NONE;
-        err = choose_name(&matching, catalogue, id, &names[id]);
+        err = choose_name(&matcher, catalogue, id, &names[id]);
     }
     if (err == FC_OK) {
         fc_rdf_rename(catalogue->rdf, names);
         fc_rdf_sort(catalogue->rdf);
     }
-    fc_rdf_destroy(matching.entry);
+    fc_rdf_destroy(matcher.entry);
     free(names);
     return err;
 }

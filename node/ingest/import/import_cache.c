@@ -9,14 +9,15 @@
 #include "store/util/os/file.h"
 #include "store/util/os/spill.h"
 
-struct name {
+struct short_hash {
     uint8_t b[16]; /* a truncated hash */
 };
+/* The file is a 32-byte header, followed by these rows in order of key. */
 struct row {
-    struct name key;
-    fc_version version;     /* of the entry with this document; 0: none */
-    struct name statements; /* zero: unknown */
-    uint64_t work;
+    struct short_hash key;
+    fc_version version;           /* of the entry with this document; 0: none */
+    struct short_hash statements; /* zero: unknown */
+    uint64_t work;                /* as in struct fc_dcat_source */
 };
 _Static_assert(sizeof(struct row) == 48, "a row has no padding");
 
@@ -26,17 +27,17 @@ struct rows {
 };
 struct fc_harvest_memory {
     char *folder, *path;
-    struct fc_hash head; /* identifies the feed and the document format */
-    struct fc_spill_text before;
-    struct rows there; /* one per entry, sorted by key */
-    struct rows put;   /* newly put, without their versions, */
-    struct rows signed_as;
-    bool fresh; /* there are changes to save */
+    struct fc_hash header;       /* identifies the feed and the document format */
+    struct fc_spill_text stored; /* the file, until the feed has been scanned */
+    struct rows in_feed;         /* one per entry, sorted by key */
+    struct rows put;             /* the documents being published, without their versions */
+    struct rows versions;        /* the versions in which they were signed */
+    bool dirty;                  /* there are changes to save */
 };
 
-static struct name name_of(const struct fc_hash *hash)
+static struct short_hash shorten(const struct fc_hash *hash)
 {
-    struct name name;
+    struct short_hash name;
     memcpy(name.b, hash->b, sizeof name.b);
     return name;
 }
@@ -44,10 +45,10 @@ static struct name name_of(const struct fc_hash *hash)
 static int by_key(const void *a, const void *b)
 {
     return memcmp(((const struct row *)a)->key.b, ((const struct row *)b)->key.b,
-                  sizeof(struct name));
+                  sizeof(struct short_hash));
 }
 
-static enum fc_err add(struct rows *rows, const struct row *row)
+static enum fc_err add_row(struct rows *rows, const struct row *row)
 {
     if (!fc_spill_room(rows->list, rows->count, rows->cap))
         return FC_E_NOMEM;
@@ -55,7 +56,7 @@ static enum fc_err add(struct rows *rows, const struct row *row)
     return FC_OK;
 }
 
-static void sort(struct rows *rows)
+static void sort_rows(struct rows *rows)
 {
     size_t i = 1;
     while (i < rows->count && by_key(&rows->list[i - 1], &rows->list[i]) <= 0)
@@ -64,9 +65,9 @@ static void sort(struct rows *rows)
         qsort(rows->list, rows->count, sizeof *rows->list, by_key);
 }
 
-static struct row *find(const struct rows *rows, const struct fc_hash *key_hash)
+static struct row *find_row(const struct rows *rows, const struct fc_hash *key_hash)
 {
-    const struct row wanted = {.key = name_of(key_hash)};
+    const struct row wanted = {.key = shorten(key_hash)};
     return rows->count ? bsearch(&wanted, rows->list, rows->count, sizeof wanted, by_key) : NULL;
 }
 
@@ -75,187 +76,190 @@ static struct row *find(const struct rows *rows, const struct fc_hash *key_hash)
 enum fc_err fc_harvest_memory_open(const struct fc_home *home, const struct fc_hash *participant,
                                    struct fc_harvest_memory **out)
 {
-    static const char form[] = FEDCAT_VERSION " " FC_DCAT_DOCUMENTS;
+    static const char format[] = FEDCAT_VERSION " " FC_DCAT_DOCUMENTS;
     char name[80] = "imports/";
-    struct fc_harvest_memory *memory = calloc(1, sizeof *memory);
-    *out = memory;
-    if (!memory)
+    struct fc_harvest_memory *cache = calloc(1, sizeof *cache);
+    *out = cache;
+    if (!cache)
         return FC_E_NOMEM;
+
     fc_hex(participant->b, sizeof participant->b, name + strlen(name));
-    memory->head = fc_hash2("fedcat.imports.1", fc_span(participant->b, sizeof participant->b),
-                            fc_span(form, sizeof form));
-    memory->folder = fc_home_path(home, "imports");
-    memory->path = fc_home_path(home, name);
-    enum fc_err err = memory->folder && memory->path
-                          ? fc_spill_text_load(&memory->before, memory->path)
-                          : FC_E_NOMEM;
+    cache->header = fc_hash2("fedcat.imports.1", fc_span(participant->b, sizeof participant->b),
+                             fc_span(format, sizeof format));
+    cache->folder = fc_home_path(home, "imports");
+    cache->path = fc_home_path(home, name);
+    enum fc_err err =
+        cache->folder && cache->path ? fc_spill_text_load(&cache->stored, cache->path) : FC_E_NOMEM;
     if (err == FC_E_NOMEM) {
-        fc_harvest_memory_close(memory);
+        fc_harvest_memory_close(cache);
         *out = NULL;
         return err;
     }
-    if (err != FC_OK || memory->before.len % sizeof(struct row) != sizeof memory->head ||
-        memcmp(memory->before.bytes, &memory->head, sizeof memory->head) != 0)
-        fc_spill_text_finish(&memory->before);
+
+    if (err != FC_OK || cache->stored.len % sizeof(struct row) != sizeof cache->header ||
+        memcmp(cache->stored.bytes, &cache->header, sizeof cache->header) != 0)
+        fc_spill_text_finish(&cache->stored);
     return FC_OK;
 }
 
-static void give_rows(struct rows *rows)
+static void free_rows(struct rows *rows)
 {
     fc_spill_free(rows->list, rows->cap * sizeof *rows->list);
 }
 
-void fc_harvest_memory_close(struct fc_harvest_memory *memory)
+void fc_harvest_memory_close(struct fc_harvest_memory *cache)
 {
-    if (!memory)
+    if (!cache)
         return;
-    fc_spill_text_finish(&memory->before);
-    give_rows(&memory->there);
-    give_rows(&memory->put);
-    give_rows(&memory->signed_as);
-    free(memory->folder);
-    free(memory->path);
-    free(memory);
+    fc_spill_text_finish(&cache->stored);
+    free_rows(&cache->in_feed);
+    free_rows(&cache->put);
+    free_rows(&cache->versions);
+    free(cache->folder);
+    free(cache->path);
+    free(cache);
 }
 
 static bool is_known(const struct row *row)
 {
-    static const struct name unknown;
+    static const struct short_hash unknown;
     return row && row->version != 0 && memcmp(&row->statements, &unknown, sizeof unknown) != 0;
 }
 
 /* Merges both sorted lists; new rows replace old ones. */
-static bool write_rows(const struct fc_harvest_memory *memory, FILE *out)
+static bool write_rows(const struct fc_harvest_memory *cache, FILE *out)
 {
-    const struct rows *there = &memory->there, *put = &memory->put;
-    bool fine = fwrite(&memory->head, sizeof memory->head, 1, out) == 1;
-    for (size_t i = 0, j = 0; fine && (i < there->count || j < put->count);) {
-        int order = i == there->count ? 1
-                    : j == put->count ? -1
-                                      : by_key(&there->list[i], &put->list[j]);
+    const struct rows *in_feed = &cache->in_feed, *put = &cache->put;
+    bool ok = fwrite(&cache->header, sizeof cache->header, 1, out) == 1;
+    for (size_t i = 0, j = 0; ok && (i < in_feed->count || j < put->count);) {
+        int order = i == in_feed->count ? 1
+                    : j == put->count   ? -1
+                                        : by_key(&in_feed->list[i], &put->list[j]);
         bool stays = order < 0 || (order == 0 && put->list[j].version == 0);
-        const struct row *row = stays ? &there->list[i] : &put->list[j];
-        fine = !is_known(row) || fwrite(row, sizeof *row, 1, out) == 1;
+        const struct row *row = stays ? &in_feed->list[i] : &put->list[j];
+        ok = !is_known(row) || fwrite(row, sizeof *row, 1, out) == 1;
         i += order <= 0;
         j += order >= 0;
     }
-    return fine;
+    return ok;
 }
 
-static void note_versions(struct fc_harvest_memory *memory)
+static void assign_versions(struct fc_harvest_memory *cache)
 {
-    struct rows *put = &memory->put, *signed_as = &memory->signed_as;
-    sort(put);
-    sort(signed_as);
-    for (size_t i = 0, j = 0; i < put->count && j < signed_as->count;) {
-        int order = by_key(&put->list[i], &signed_as->list[j]);
+    struct rows *put = &cache->put, *versions = &cache->versions;
+    sort_rows(put);
+    sort_rows(versions);
+    for (size_t i = 0, j = 0; i < put->count && j < versions->count;) {
+        int order = by_key(&put->list[i], &versions->list[j]);
         if (order == 0)
-            put->list[i].version = signed_as->list[j].version;
+            put->list[i].version = versions->list[j].version;
         i += order <= 0;
         j += order >= 0;
     }
 }
 
-void fc_harvest_memory_save(struct fc_harvest_memory *memory)
+void fc_harvest_memory_save(struct fc_harvest_memory *cache)
 {
     struct fc_file_draft draft;
-    if ((!memory->fresh && memory->signed_as.count == 0) ||
-        (mkdir(memory->folder, 0700) != 0 && errno != EEXIST) ||
-        fc_file_draft_open(memory->path, &draft) != FC_OK)
+    if ((!cache->dirty && cache->versions.count == 0) ||
+        (mkdir(cache->folder, 0700) != 0 && errno != EEXIST) ||
+        fc_file_draft_open(cache->path, &draft) != FC_OK)
         return;
-    note_versions(memory);
-    (void)!fc_file_draft_close(&draft, 0600, write_rows(memory, draft.stream));
+    assign_versions(cache);
+    (void)!fc_file_draft_close(&draft, 0600, write_rows(cache, draft.stream));
 }
 
 /* -- the feed's entries ------------------------------------------------------------------------ */
 
 enum fc_err fc_harvest_memory_see(void *ctx, const struct fc_message_entry *entry)
 {
-    struct fc_harvest_memory *memory = ctx;
-    bool whole = entry->entry.state == FC_CONTENT_PRESENT && !entry->hidden;
-    const struct row row = {.key = name_of(&entry->entry.key_hash),
-                            .version = whole ? entry->entry.version : 0};
-    return add(&memory->there, &row);
+    struct fc_harvest_memory *cache = ctx;
+    bool is_readable = entry->entry.state == FC_CONTENT_PRESENT && !entry->hidden;
+    const struct row row = {.key = shorten(&entry->entry.key_hash),
+                            .version = is_readable ? entry->entry.version : 0};
+    return add_row(&cache->in_feed, &row);
 }
 
 /* Restores the cached hashes of entries that have not changed since. */
-void fc_harvest_memory_seen(struct fc_harvest_memory *memory)
+void fc_harvest_memory_seen(struct fc_harvest_memory *cache)
 {
-    struct rows *there = &memory->there;
-    const uint8_t *before = memory->before.bytes;
+    struct rows *in_feed = &cache->in_feed;
+    const uint8_t *stored = cache->stored.bytes;
     struct row row;
-    sort(there);
-    if (!before)
+    sort_rows(in_feed);
+    if (!stored)
         return;
-    const uint8_t *end = before + memory->before.len;
-    before += sizeof memory->head;
-    for (size_t i = 0; i < there->count && before < end;) {
-        memcpy(&row, before, sizeof row);
-        int order = by_key(&there->list[i], &row);
-        if (order == 0 && there->list[i].version == row.version)
-            there->list[i] = row;
+
+    const uint8_t *end = stored + cache->stored.len;
+    stored += sizeof cache->header;
+    for (size_t i = 0; i < in_feed->count && stored < end;) {
+        memcpy(&row, stored, sizeof row);
+        int order = by_key(&in_feed->list[i], &row);
+        if (order == 0 && in_feed->list[i].version == row.version)
+            in_feed->list[i] = row;
         i += order <= 0;
-        before += order >= 0 ? sizeof row : 0;
+        stored += order >= 0 ? sizeof row : 0;
     }
-    fc_spill_text_finish(&memory->before);
+    fc_spill_text_finish(&cache->stored);
 }
 
-bool fc_harvest_memory_knows(const struct fc_harvest_memory *memory, const struct fc_hash *key_hash,
+bool fc_harvest_memory_knows(const struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
                              struct fc_dcat_source *source)
 {
-    const struct name statements = name_of(&source->statements);
-    const struct row *row = find(&memory->there, key_hash);
+    const struct short_hash statements = shorten(&source->statements);
+    const struct row *row = find_row(&cache->in_feed, key_hash);
     if (!row || row->version == 0 || memcmp(&row->statements, &statements, sizeof statements) != 0)
         return false;
     source->work = row->work;
     return true;
 }
 
-void fc_harvest_memory_same(struct fc_harvest_memory *memory, const struct fc_hash *key_hash,
+void fc_harvest_memory_same(struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
                             const struct fc_dcat_source *source)
 {
-    struct row *row = find(&memory->there, key_hash);
+    struct row *row = find_row(&cache->in_feed, key_hash);
     if (!row)
         return;
-    row->statements = name_of(&source->statements);
+    row->statements = shorten(&source->statements);
     row->work = source->work;
-    memory->fresh = true;
+    cache->dirty = true;
 }
 
-enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *memory, const struct fc_hash *key_hash,
+enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
                                   const struct fc_dcat_source *source)
 {
     const struct row row = {
-        .key = name_of(key_hash), .statements = name_of(&source->statements), .work = source->work};
-    return add(&memory->put, &row);
+        .key = shorten(key_hash), .statements = shorten(&source->statements), .work = source->work};
+    return add_row(&cache->put, &row);
 }
 
-enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *memory,
+enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *cache,
                                      const struct fc_hash *key_hash, fc_version version)
 {
-    const struct row row = {.key = name_of(key_hash), .version = version};
-    return add(&memory->signed_as, &row);
+    const struct row row = {.key = shorten(key_hash), .version = version};
+    return add_row(&cache->versions, &row);
 }
 
 uint64_t fc_harvest_memory_digest(const struct fc_publisher *publisher,
                                   const struct fc_harvest_keys *keys,
                                   const struct fc_harvest_keys *others)
 {
-    struct fc_harvest_memory *memory = NULL;
+    struct fc_harvest_memory *cache = NULL;
     struct fc_hasher hasher;
     bool known =
         keys->count > 0 &&
-        fc_harvest_memory_open(publisher->home, &publisher->participant, &memory) == FC_OK &&
-        fc_held_entries(publisher, fc_harvest_memory_see, memory) == FC_OK;
+        fc_harvest_memory_open(publisher->home, &publisher->participant, &cache) == FC_OK &&
+        fc_held_entries(publisher, fc_harvest_memory_see, cache) == FC_OK;
     if (known)
-        fc_harvest_memory_seen(memory);
+        fc_harvest_memory_seen(cache);
+
     fc_hasher_init(&hasher, "fedcat.imports.1");
     for (size_t i = 0; i < keys->count && known; i++) {
-        const struct row *row = find(&memory->there, &keys->list[i]);
+        const struct row *row = find_row(&cache->in_feed, &keys->list[i]);
         known = is_known(row) && !fc_harvest_keys_have(others, &keys->list[i]);
         if (known)
             fc_hasher_add(&hasher, fc_span(&row->statements, sizeof row->statements));
     }
-    fc_harvest_memory_close(memory);
+    fc_harvest_memory_close(cache);
     return known ? fc_get_be64(fc_hasher_end(&hasher).b) : 0;
 }

@@ -9,39 +9,42 @@
 #include "node/ingest/import/key_list.h"
 #include "node/ingest/publish/publisher.h"
 
+/* The import cache of one feed. */
 struct fc_harvest_memory;
 /* Loads the cache of the last import into a participant's feed; empty if there is none. FC_E_NOMEM.
  */
 FC_MUST_USE enum fc_err fc_harvest_memory_open(const struct fc_home *home,
                                                const struct fc_hash *participant,
-                                               struct fc_harvest_memory **memory);
-void fc_harvest_memory_close(struct fc_harvest_memory *memory); /* NULL is fine */
+                                               struct fc_harvest_memory **cache);
+void fc_harvest_memory_close(struct fc_harvest_memory *cache); /* NULL is fine */
 
-/* Call `see` for every entry of the feed, then `seen`. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_memory_see(void *memory, const struct fc_message_entry *entry);
-void fc_harvest_memory_seen(struct fc_harvest_memory *memory);
+/* Scans the feed: call this for every entry, and then fc_harvest_memory_seen once. Fails only with
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_harvest_memory_see(void *cache, const struct fc_message_entry *entry);
+void fc_harvest_memory_seen(struct fc_harvest_memory *cache);
 
-/* Whether the feed has exactly the document that these statements produce; if so, its work is
- * filled in. Thread-safe. */
-bool fc_harvest_memory_knows(const struct fc_harvest_memory *memory, const struct fc_hash *key_hash,
+/* Whether the feed has exactly the document that these statements produce. If so, sets
+ * `source->work` to its cached value. Thread-safe. */
+bool fc_harvest_memory_knows(const struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
                              struct fc_dcat_source *source);
 /* Records that a comparison found the document unchanged in the feed, as of the scan of its
  * entries. */
-void fc_harvest_memory_same(struct fc_harvest_memory *memory, const struct fc_hash *key_hash,
+void fc_harvest_memory_same(struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
                             const struct fc_dcat_source *source);
-/* Record that a document is being published and, afterwards, its version; one other thread may do
- * the latter. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *memory,
+/* Records that a document is being published. Fails only with FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *cache,
                                               const struct fc_hash *key_hash,
                                               const struct fc_dcat_source *source);
-FC_MUST_USE enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *memory,
+/* Records the version in which it was published. One other thread may call this. Fails only with
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *cache,
                                                  const struct fc_hash *key_hash,
                                                  fc_version version);
 /* Saves the cache if it has changed. A failure only makes the next import slower. */
-void fc_harvest_memory_save(struct fc_harvest_memory *memory);
+void fc_harvest_memory_save(struct fc_harvest_memory *cache);
 
-/* A digest of the statements that the feed's entries with these keys were built from. 0: that is
- * not known for all of them, or one belongs to `others`. */
+/* Returns a digest of the statements that the feed's entries with these keys were built from, or 0
+ * if that is not known for all of them, or if one belongs to `others`. */
 uint64_t fc_harvest_memory_digest(const struct fc_publisher *publisher,
                                   const struct fc_harvest_keys *keys,
                                   const struct fc_harvest_keys *others);

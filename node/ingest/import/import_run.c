@@ -19,75 +19,76 @@ enum fc_err fc_harvesting_note(const struct fc_harvesting *run, const struct fc_
     return run->harvest->now ? fc_harvest_keys_add(run->harvest->now, key_hash) : FC_OK;
 }
 
-static void tell(struct fc_harvesting *run, const char *name, const char *text)
+static void report_failure(struct fc_harvesting *run, const char *name, const char *text)
 {
     run->counts->failed++;
     run->harvest->fault(run->harvest->ctx, name, text);
 }
 
 /* Reports errors in order: those of earlier documents come first. */
-static void tell_in_turn(void *ctx, const char *name, const char *text)
+static void report_in_order(void *ctx, const char *name, const char *text)
 {
     struct fc_harvesting *run = ctx;
     if (run->err == FC_OK)
         run->err = fc_compare_flush(run->compare);
     if (run->err == FC_OK)
-        tell(run, name, text);
+        report_failure(run, name, text);
 }
 
 /* The document was counted when it entered the batch, but was not published. Parts are not counted.
  */
-static void batch_fault(void *ctx, const char *iri, const char *text)
+static void on_rejected(void *ctx, const char *iri, const char *text)
 {
     struct fc_harvesting *run = ctx;
     const struct fc_publisher *publisher = run->harvest->publisher;
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
-    struct fc_buf held = {0};
-    tell(run, iri, text); /* before the client overwrites its message */
+    struct fc_buf existing = {0};
+    report_failure(run, iri, text); /* before the client overwrites its message */
     if (fc_part_is(fc_span_str(iri)))
         return;
-    bool known = fc_held_content(publisher, &key_hash, &held) != FC_E_MISSING;
+    bool known = fc_held_content(publisher, &key_hash, &existing) != FC_E_MISSING;
     known ? run->counts->changed-- : run->counts->fresh--;
-    fc_buf_finish(&held);
+    fc_buf_finish(&existing);
 }
 
 /* Data attached to a document that was prepared ahead. */
-struct reading {
+struct prepared {
     struct fc_dcat_source source;
-    bool done;
-    struct fc_document about; /* its metadata, once parsed */
-    char *problem;            /* why it cannot be read */
+    bool done;                   /* read_document has run */
+    struct fc_document metadata; /* its metadata, once parsed */
+    char *problem;               /* why it cannot be read */
     enum fc_err err;
 };
 
-static void forget(void *made)
+static void free_prepared(void *attachment)
 {
-    struct reading *reading = made;
-    fc_document_finish(&reading->about);
-    free(reading->problem);
-    free(reading);
+    struct prepared *prepared = attachment;
+    fc_document_finish(&prepared->metadata);
+    free(prepared->problem);
+    free(prepared);
 }
 
 /* Of a larger catalogue, only a sample is parsed for the sake of warnings. */
 enum { CHECKED_ENTRIES = 10000, SAMPLE_ONE_IN = 32 };
 
 /* Skips parsing if the key is already known (`plain`) and no warnings are wanted. */
-static void read_document(const struct fc_harvesting *run, struct reading *reading, const char *iri,
-                          struct fc_span document)
+static void read_document(const struct fc_harvesting *run, struct prepared *prepared,
+                          const char *iri, struct fc_span document)
 {
-    reading->done = true;
-    if (!reading->source.plain || run->total <= CHECKED_ENTRIES ||
+    prepared->done = true;
+    if (!prepared->source.plain || run->total <= CHECKED_ENTRIES ||
         fc_key_hash(fc_span_str(iri)).b[0] % SAMPLE_ONE_IN == 0) {
         struct fc_error fault;
-        reading->err = fc_document_read(document, &reading->about, &fault);
-        if (reading->err != FC_OK && !(reading->problem = strdup(fault.text)))
-            reading->err = FC_E_NOMEM;
+        prepared->err = fc_document_read(document, &prepared->metadata, &fault);
+        if (prepared->err != FC_OK && !(prepared->problem = strdup(fault.text)))
+            prepared->err = FC_E_NOMEM;
         return;
     }
-    reading->about.key = fc_arena_copy(&reading->about.arena, fc_span_str(iri));
-    reading->about.media_type =
-        fc_arena_copy(&reading->about.arena, fc_span_str(FC_DCAT_DOCUMENT_TYPE));
-    reading->err = reading->about.key && reading->about.media_type ? FC_OK : FC_E_NOMEM;
+
+    prepared->metadata.key = fc_arena_copy(&prepared->metadata.arena, fc_span_str(iri));
+    prepared->metadata.media_type =
+        fc_arena_copy(&prepared->metadata.arena, fc_span_str(FC_DCAT_DOCUMENT_TYPE));
+    prepared->err = prepared->metadata.key && prepared->metadata.media_type ? FC_OK : FC_E_NOMEM;
 }
 
 /* A document whose key is already in the feed is parsed only if it turns out to have changed. */
@@ -96,69 +97,72 @@ static void *read_ahead(void *ctx, const char *iri, struct fc_span document,
 {
     const struct fc_harvesting *run = ctx;
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
-    struct reading *reading = calloc(1, sizeof *reading);
-    if (!reading)
+    struct prepared *prepared = calloc(1, sizeof *prepared);
+    if (!prepared)
         return NULL;
-    reading->source = *source;
+    prepared->source = *source;
     if (run->memory && !fc_harvest_keys_have(&run->there, &key_hash))
-        read_document(run, reading, iri, document);
-    return reading;
+        read_document(run, prepared, iri, document);
+    return prepared;
 }
 
-/* The document's key must be the IRI that the catalogue uses for it. */
-static enum fc_err put(struct fc_harvesting *run, const struct fc_compared *compared,
-                       const struct reading *reading)
+/* Publishes a new or changed document. Its key must be the IRI that the catalogue uses for it. */
+static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_compared *compared,
+                                    const struct prepared *prepared)
 {
     const char *iri = compared->key;
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
-    if (reading->err == FC_E_NOMEM)
-        return reading->err;
-    if (reading->err != FC_OK) {
-        tell(run, iri, reading->problem);
+    if (prepared->err == FC_E_NOMEM)
+        return prepared->err;
+    if (prepared->err != FC_OK) {
+        report_failure(run, iri, prepared->problem);
         return FC_OK;
     }
-    if (strcmp(reading->about.key, iri) != 0) {
-        tell(run, iri, "its description would be published under a different key than its IRI");
+    if (strcmp(prepared->metadata.key, iri) != 0) {
+        report_failure(run, iri,
+                       "its description would be published under a different key than its IRI");
         return FC_OK;
     }
+
     if (!fc_part_is(fc_span_str(iri)))
         compared->held == FC_OK ? run->counts->changed++ : run->counts->fresh++;
     if (run->harvest->dry_run)
-        fc_batch_warn(run->batch, iri, &reading->about);
+        fc_batch_warn(run->batch, iri, &prepared->metadata);
     if (run->harvest->dry_run && compared->held == FC_OK)
         fc_label_warnings_preview(run->harvest->publisher, iri, compared->document);
-    enum fc_err err = run->harvest->dry_run
-                          ? FC_OK
-                          : fc_batch_add_read(run->batch, iri, compared->document, &reading->about);
+    enum fc_err err = run->harvest->dry_run ? FC_OK
+                                            : fc_batch_add_read(run->batch, iri, compared->document,
+                                                                &prepared->metadata);
     if (err == FC_OK && run->memory && compared->made)
-        err = fc_harvest_memory_put(run->memory, &key_hash, &reading->source);
+        err = fc_harvest_memory_put(run->memory, &key_hash, &prepared->source);
     return err == FC_OK ? fc_harvesting_note(run, &key_hash) : err;
 }
 
-static enum fc_err leave(struct fc_harvesting *run, const char *iri, const struct reading *reading)
+static enum fc_err keep_unchanged(struct fc_harvesting *run, const char *iri,
+                                  const struct prepared *prepared)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
     run->counts->unchanged += !fc_part_is(fc_span_str(iri));
-    if (run->memory && reading)
-        fc_harvest_memory_same(run->memory, &key_hash, &reading->source);
+    if (run->memory && prepared)
+        fc_harvest_memory_same(run->memory, &key_hash, &prepared->source);
     return fc_harvesting_note(run, &key_hash);
 }
 
-static enum fc_err put_or_leave(void *ctx, const struct fc_compared *compared)
+static enum fc_err on_compared(void *ctx, const struct fc_compared *compared)
 {
     struct fc_harvesting *run = ctx;
-    struct reading *reading = compared->made;
+    struct prepared *prepared = compared->made;
     enum fc_err err;
     if (compared->same) {
-        err = leave(run, compared->key, reading);
+        err = keep_unchanged(run, compared->key, prepared);
     } else {
-        reading = reading ? reading : calloc(1, sizeof *reading);
-        if (reading && !reading->done)
-            read_document(run, reading, compared->key, compared->document);
-        err = reading ? put(run, compared, reading) : FC_E_NOMEM;
+        prepared = prepared ? prepared : calloc(1, sizeof *prepared);
+        if (prepared && !prepared->done)
+            read_document(run, prepared, compared->key, compared->document);
+        err = prepared ? publish_document(run, compared, prepared) : FC_E_NOMEM;
     }
-    if (reading)
-        forget(reading);
+    if (prepared)
+        free_prepared(prepared);
     return err;
 }
 
@@ -170,9 +174,9 @@ static enum fc_err await_sent(void *ctx)
 }
 
 /* Publishes the operations atomically; runs on the sending thread. */
-static enum fc_err send(void *ctx, const struct fc_op *ops, uint32_t op_count,
-                        const struct fc_content *contents, uint32_t content_count,
-                        uint32_t *changed)
+static enum fc_err send_delta(void *ctx, const struct fc_op *ops, uint32_t op_count,
+                              const struct fc_content *contents, uint32_t content_count,
+                              uint32_t *changed)
 {
     const struct fc_harvesting *run = ctx;
     struct fc_publisher *publisher = run->harvest->publisher;
@@ -185,21 +189,21 @@ static enum fc_err send(void *ctx, const struct fc_op *ops, uint32_t op_count,
 /* Whether this catalogue may publish the document. */
 static bool is_ours(struct fc_harvesting *run, const char *iri)
 {
-    struct fc_span key = fc_span_str(iri), whole = fc_part_whole(key);
-    struct fc_hash whole_hash = fc_key_hash(whole.len > 0 ? whole : key);
-    if (fc_harvest_keys_have(run->harvest->others, &whole_hash)) {
-        run->counts->elsewhere += whole.len == 0;
+    struct fc_span key = fc_span_str(iri), main_key = fc_part_whole(key);
+    struct fc_hash main_hash = fc_key_hash(main_key.len > 0 ? main_key : key);
+    if (fc_harvest_keys_have(run->harvest->others, &main_hash)) {
+        run->counts->elsewhere += main_key.len == 0;
         return false;
     }
     if (fc_harvesting_has(run->harvest, key))
         return true;
-    if (whole.len == 0)
-        tell_in_turn(run, iri, "does not begin with the specified prefix");
+    if (main_key.len == 0)
+        report_in_order(run, iri, "does not begin with the specified prefix");
     return false;
 }
 
 /* Starts an entry of the catalogue; returns whether to publish it. */
-static bool begin(struct fc_harvesting *run, const char *iri)
+static bool begin_entry(struct fc_harvesting *run, const char *iri)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
     run->done += !fc_part_is(fc_span_str(iri));
@@ -210,39 +214,40 @@ static bool begin(struct fc_harvesting *run, const char *iri)
     return ours && run->err == FC_OK;
 }
 
-static enum fc_err take_with(void *ctx, const char *iri, struct fc_span document, void *made)
+static enum fc_err on_prepared_document(void *ctx, const char *iri, struct fc_span document,
+                                        void *attachment)
 {
     struct fc_harvesting *run = ctx;
-    if (begin(run, iri))
-        return fc_compare_add(run->compare, iri, document, made);
-    if (made)
-        forget(made);
+    if (begin_entry(run, iri))
+        return fc_compare_add(run->compare, iri, document, attachment);
+    if (attachment)
+        free_prepared(attachment);
     return run->err;
 }
 
-static enum fc_err take(void *ctx, const char *iri, struct fc_span document)
+static enum fc_err on_document(void *ctx, const char *iri, struct fc_span document)
 {
-    return take_with(ctx, iri, document, NULL);
+    return on_prepared_document(ctx, iri, document, NULL);
 }
 
-static bool is_known(void *ctx, const char *iri, struct fc_dcat_source *source)
+static bool is_cached(void *ctx, const char *iri, struct fc_dcat_source *source)
 {
     const struct fc_harvesting *run = ctx;
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
     return run->memory && fc_harvest_memory_knows(run->memory, &key_hash, source);
 }
 
-static enum fc_err take_known(void *ctx, const char *iri)
+static enum fc_err on_cached_document(void *ctx, const char *iri)
 {
     struct fc_harvesting *run = ctx;
-    return begin(run, iri) ? leave(run, iri, NULL) : run->err;
+    return begin_entry(run, iri) ? keep_unchanged(run, iri, NULL) : run->err;
 }
 
-static void tell_bare(void *ctx, const char *iri)
+static void report_undescribed(void *ctx, const char *iri)
 {
     struct fc_harvesting *run = ctx;
     if (fc_harvesting_has(run->harvest, fc_span_str(iri)))
-        tell(run, iri, "is listed in the catalogue but not described");
+        report_failure(run, iri, "is listed in the catalogue but not described");
 }
 
 enum fc_err fc_harvesting_put(struct fc_harvesting *run)
@@ -251,25 +256,26 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
                                      .ahead = true,
                                      .publisher = run->harvest->publisher,
                                      .ctx = run,
-                                     .send = send,
-                                     .fault = batch_fault};
+                                     .send = send_delta,
+                                     .fault = on_rejected};
     const bool restricted = run->harvest->publisher->audience.group != NULL;
     const struct fc_dcat_split split = {.ctx = run,
-                                        .each = take,
-                                        .fault = tell_in_turn,
+                                        .each = on_document,
+                                        .fault = report_in_order,
                                         .ahead = read_ahead,
-                                        .each_with = take_with,
-                                        .forget = forget,
-                                        .is_known = restricted ? NULL : is_known,
-                                        .each_known = take_known,
+                                        .each_with = on_prepared_document,
+                                        .forget = free_prepared,
+                                        .is_known = restricted ? NULL : is_cached,
+                                        .each_known = on_cached_document,
                                         .bytes_max =
                                             restricted ? FC_RESTRICTED_DOCUMENT_BYTES_MAX : 0};
     const struct fc_compare_plan plan = {.publisher = run->harvest->publisher,
                                          .known = run->harvest->part ? NULL : &run->there,
                                          .ctx = run,
                                          .before_asking = await_sent,
-                                         .each = put_or_leave,
-                                         .forget = forget};
+                                         .each = on_compared,
+                                         .forget = free_prepared};
+
     enum fc_err err = fc_batch_create(&config, &run->batch);
     if (err == FC_OK)
         err = fc_compare_create(&plan, &run->compare);
@@ -282,7 +288,7 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
     if (err == FC_OK)
         err = fc_batch_flush(run->batch);
     if (err == FC_OK && !run->harvest->part)
-        err = fc_dcat_listed_bare(run->rdf, tell_bare, run);
+        err = fc_dcat_listed_bare(run->rdf, report_undescribed, run);
     fc_compare_destroy(run->compare);
     fc_batch_destroy(run->batch);
     return err;

@@ -12,12 +12,12 @@ struct fc_harvesting {
     const struct fc_harvest *harvest;
     const struct fc_rdf *rdf;
     struct fc_harvest_counts *counts;
-    uint8_t *listed; /* bitmap of the terms that the catalogue lists */
-    struct fc_harvest_names gone;
+    uint8_t *listed;                  /* bitmap of the terms that the catalogue lists */
+    struct fc_harvest_names gone;     /* entries of the feed that the catalogue no longer has */
     struct fc_harvest_names parts;    /* existing parts of datasets */
     struct fc_harvest_keys given;     /* entries and parts that the catalogue has now */
-    struct fc_harvest_keys there;     /* all keys in the feed, unless only some were scanned, */
-    struct fc_harvest_memory *memory; /* in which case this is NULL */
+    struct fc_harvest_keys there;     /* all keys in the feed, unless only some were scanned */
+    struct fc_harvest_memory *memory; /* the import cache; NULL if only some keys were scanned */
     /* Used while documents are published: */
     struct fc_batch *batch;
     struct fc_feed_comparison *compare;
@@ -25,7 +25,7 @@ struct fc_harvesting {
     uint64_t done, total;
 };
 
-/* Whether a key belongs to this catalogue. */
+/* Whether a key has this catalogue's prefix, if there is one. */
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key);
 /* Records that this catalogue published the key. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvesting_note(const struct fc_harvesting *run,

@@ -1,17 +1,18 @@
-/* Lists of entry keys, used when importing a catalogue into a feed. */
+/* Lists of entry keys, used when importing a catalogue into a feed. All zero is an empty list. The
+ * functions that add to one fail only with FC_E_NOMEM. */
 #ifndef FC_NODE_INGEST_IMPORT_KEY_LIST_H
 #define FC_NODE_INGEST_IMPORT_KEY_LIST_H
 
 #include "store/util/crypto.h"
 
-/* A list of key hashes. */
+/* A list of key hashes. Its owner frees `list`. */
 struct fc_harvest_keys {
     struct fc_hash *list;
     size_t count, cap;
 };
 FC_MUST_USE enum fc_err fc_harvest_keys_add(struct fc_harvest_keys *keys,
-                                            const struct fc_hash *key_hash); /* FC_E_NOMEM */
-/* Adds all of `from`, and sorts. FC_E_NOMEM. */
+                                            const struct fc_hash *key_hash);
+/* Adds all of `from`, and sorts. */
 FC_MUST_USE enum fc_err fc_harvest_keys_merge(struct fc_harvest_keys *keys,
                                               const struct fc_harvest_keys *from);
 void fc_harvest_keys_sort(struct fc_harvest_keys *keys); /* also removes duplicates */

@@ -8,9 +8,9 @@
 #include "node/ingest/harvesters/oai/request.h"
 #include "store/util/list.h"
 
-enum { PAGES = 20, TIMEOUT_MS = 60 * 1000, PAGE_BYTES = 16 * 1024 * 1024 };
+enum { PAGES_MAX = 20, TIMEOUT_MS = 60 * 1000, PAGE_BYTES = 16 * 1024 * 1024 };
 
-/* Copies text as one line, without the controls of a terminal. */
+/* Copies text with its control characters, including C1 (U+0080 to U+009F), replaced by spaces. */
 static char *copy_line(const char *text)
 {
     char *copy = strdup(text);
@@ -35,27 +35,27 @@ static enum fc_err add_set(void *ctx, const char *spec, const char *name)
     return FC_OK;
 }
 
-/* Replaces `answer`, whose token is that of the page before. */
+/* Replaces `response`, whose token is that of the page before. */
 static bool fetch_page(const struct fc_crawl_setup *source, struct fc_fetch *fetch,
-                       struct fc_oai_sets *sets, struct fc_oai_response *answer)
+                       struct fc_oai_sets *sets, struct fc_oai_response *response)
 {
     char url[FC_FETCH_URL_BYTES];
     const struct fc_oai_request base = {.url = source->url};
     const struct fc_fetch_request request = {.url = url};
     struct fc_fetch_head head;
     struct fc_buf body = {0};
-    struct fc_rdf_diagnostics odds = {0};
+    struct fc_rdf_diagnostics diagnostics = {0};
     struct fc_error fault = {0};
     unsigned status = 0;
-    bool ok = fc_oai_request_url(&base, "ListSets", answer->token, url) &&
+    bool ok = fc_oai_request_url(&base, "ListSets", response->token, url) &&
               fc_credential_fetch(source->credential, source->url, fetch, &request, &body, &head,
                                   &status, NULL) == FC_OK;
-    *answer = (struct fc_oai_response){.ctx = sets, .set = add_set};
+    *response = (struct fc_oai_response){.ctx = sets, .set = add_set};
     ok = ok && status == 200 &&
-         fc_oai_response_read(fc_buf_span(&body), answer, &odds, &fault) == FC_OK;
-    fc_rdf_diagnostics_finish(&odds);
+         fc_oai_response_read(fc_buf_span(&body), response, &diagnostics, &fault) == FC_OK;
+    fc_rdf_diagnostics_finish(&diagnostics);
     fc_buf_finish(&body);
-    return ok && strcmp(answer->verb, "ListSets") == 0;
+    return ok && strcmp(response->verb, "ListSets") == 0;
 }
 
 void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *sets)
@@ -64,14 +64,14 @@ void fc_oai_sets_fetch(const struct fc_crawl_setup *source, struct fc_oai_sets *
                                          .bytes_max = PAGE_BYTES,
                                          .accept = fc_crawl_accepted,
                                          .public_only = !source->any_address};
-    struct fc_oai_response answer = {.records = 0};
+    struct fc_oai_response response = {.records = 0};
     struct fc_fetch *fetch = NULL;
     if (source->kind != &fc_oai_harvester || fc_fetch_create(&setup, &fetch) != FC_OK)
         return;
-    for (unsigned page = 0; page == 0 || (sets->more && page < PAGES); page++) {
-        if (!fetch_page(source, fetch, sets, &answer))
+    for (unsigned page = 0; page == 0 || (sets->more && page < PAGES_MAX); page++) {
+        if (!fetch_page(source, fetch, sets, &response))
             break;
-        sets->more = answer.token[0] != 0;
+        sets->more = response.token[0] != 0;
     }
     fc_fetch_destroy(fetch);
 }
