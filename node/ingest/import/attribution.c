@@ -115,10 +115,14 @@ static void count_present(struct attribution *attribution, fc_rdf_id entry)
     find_entry_groups(attribution, attribution->catalogue, entry, groups);
     attribution->entries++;
     for (int trait = HOST; trait < TRAITS; trait++)
-        group_at(attribution, groups[trait])->present += groups[trait] != 0;
+        if (groups[trait] != 0)
+            group_at(attribution, groups[trait])->present++;
+
     struct group *host = group_at(attribution, groups[HOST]);
-    host->largest_folder += group_at(attribution, groups[FOLDER])->present > host->largest_folder;
-    attribution->publishers += group_at(attribution, groups[PUBLISHER])->present == 1;
+    if (group_at(attribution, groups[FOLDER])->present > host->largest_folder)
+        host->largest_folder++;
+    if (group_at(attribution, groups[PUBLISHER])->present == 1)
+        attribution->publishers++;
 }
 
 static enum fc_err count_version(void *ctx, const struct fc_message_entry *message)

@@ -146,7 +146,7 @@ enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
         compare->lookup_keys[compare->lookup_count++] = key_hash;
     }
     enum fc_err err = fc_buf_check(&compare->texts);
-    return err == FC_OK && (compare->count == ITEMS_MAX || compare->texts.len >= BYTES_MAX)
-               ? fc_compare_flush(compare)
-               : err;
+    if (err == FC_OK && (compare->count == ITEMS_MAX || compare->texts.len >= BYTES_MAX))
+        return fc_compare_flush(compare);
+    return err;
 }

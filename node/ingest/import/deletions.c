@@ -23,7 +23,9 @@ struct fc_span fc_harvest_host_of(const char *iri)
     const char *colon = strchr(iri, ':');
     if (authority.len > 0)
         return fc_span(authority.data + 2, authority.len - 2); /* without its "//" */
-    return fc_span(iri, colon ? (size_t)(colon - iri) + 1 + strcspn(colon + 1, ":/") : strlen(iri));
+    if (!colon)
+        return fc_span(iri, strlen(iri));
+    return fc_span(iri, (size_t)(colon - iri) + 1 + strcspn(colon + 1, ":/"));
 }
 
 uint64_t fc_harvest_preview_deletion(struct fc_publisher *publisher,
@@ -37,6 +39,7 @@ uint64_t fc_harvest_preview_deletion(struct fc_publisher *publisher,
 enum fc_err fc_harvest_delete(struct fc_publisher *publisher, const struct fc_harvest_names *keys,
                               uint64_t *deleted)
 {
+    enum { OP_OVERHEAD_BYTES = 64 };
     struct fc_op *ops = calloc(publisher->ops_max, sizeof *ops);
     enum fc_err err = ops ? FC_OK : FC_E_NOMEM;
     size_t at = 0;
@@ -47,7 +50,7 @@ enum fc_err fc_harvest_delete(struct fc_publisher *publisher, const struct fc_ha
             struct fc_span key = fc_span_str(keys->list[at++]);
             ops[count++] =
                 (struct fc_op){.kind = FC_OP_DELETE, .key = key, .key_hash = fc_key_hash(key)};
-            bytes += key.len + 64;
+            bytes += key.len + OP_OVERHEAD_BYTES;
         }
         err = fc_publisher_send_all(publisher, ops, count, deleted);
     }

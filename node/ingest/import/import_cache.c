@@ -132,14 +132,21 @@ static bool write_rows(const struct fc_harvest_memory *cache, FILE *out)
     const struct rows *in_feed = &cache->in_feed, *put = &cache->put;
     bool ok = fwrite(&cache->header, sizeof cache->header, 1, out) == 1;
     for (size_t i = 0, j = 0; ok && (i < in_feed->count || j < put->count);) {
-        int order = i == in_feed->count ? 1
-                    : j == put->count   ? -1
-                                        : by_key(&in_feed->list[i], &put->list[j]);
+        int order;
+        if (i == in_feed->count)
+            order = 1;
+        else if (j == put->count)
+            order = -1;
+        else
+            order = by_key(&in_feed->list[i], &put->list[j]);
+
         bool stays = order < 0 || (order == 0 && put->list[j].version == 0);
         const struct row *row = stays ? &in_feed->list[i] : &put->list[j];
         ok = !is_known(row) || fwrite(row, sizeof *row, 1, out) == 1;
-        i += order <= 0;
-        j += order >= 0;
+        if (order <= 0)
+            i++;
+        if (order >= 0)
+            j++;
     }
     return ok;
 }
@@ -153,8 +160,10 @@ static void assign_versions(struct fc_harvest_memory *cache)
         int order = by_key(&put->list[i], &versions->list[j]);
         if (order == 0)
             put->list[i].version = versions->list[j].version;
-        i += order <= 0;
-        j += order >= 0;
+        if (order <= 0)
+            i++;
+        if (order >= 0)
+            j++;
     }
 }
 
@@ -197,8 +206,10 @@ void fc_harvest_memory_seen(struct fc_harvest_memory *cache)
         int order = by_key(&in_feed->list[i], &row);
         if (order == 0 && in_feed->list[i].version == row.version)
             in_feed->list[i] = row;
-        i += order <= 0;
-        stored += order >= 0 ? sizeof row : 0;
+        if (order <= 0)
+            i++;
+        if (order >= 0)
+            stored += sizeof row;
     }
     fc_spill_text_finish(&cache->stored);
 }

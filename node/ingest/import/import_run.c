@@ -47,7 +47,10 @@ static void on_rejected(void *ctx, const char *iri, const char *text)
     if (fc_part_is(fc_span_str(iri)))
         return;
     bool known = fc_held_content(publisher, &key_hash, &existing) != FC_E_MISSING;
-    known ? run->counts->changed-- : run->counts->fresh--;
+    if (known)
+        run->counts->changed--;
+    else
+        run->counts->fresh--;
     fc_buf_finish(&existing);
 }
 
@@ -80,8 +83,11 @@ static void read_document(const struct fc_harvesting *run, struct prepared *prep
         fc_key_hash(fc_span_str(iri)).b[0] % SAMPLE_ONE_IN == 0) {
         struct fc_error fault;
         prepared->err = fc_document_read(document, &prepared->metadata, &fault);
-        if (prepared->err != FC_OK && !(prepared->problem = strdup(fault.text)))
-            prepared->err = FC_E_NOMEM;
+        if (prepared->err != FC_OK) {
+            prepared->problem = strdup(fault.text);
+            if (!prepared->problem)
+                prepared->err = FC_E_NOMEM;
+        }
         return;
     }
 
@@ -124,15 +130,21 @@ static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_c
         return FC_OK;
     }
 
-    if (!fc_part_is(fc_span_str(iri)))
-        compared->held == FC_OK ? run->counts->changed++ : run->counts->fresh++;
-    if (run->harvest->dry_run)
+    if (!fc_part_is(fc_span_str(iri))) {
+        if (compared->held == FC_OK)
+            run->counts->changed++;
+        else
+            run->counts->fresh++;
+    }
+
+    enum fc_err err = FC_OK;
+    if (run->harvest->dry_run) {
         fc_batch_warn(run->batch, iri, &prepared->metadata);
-    if (run->harvest->dry_run && compared->held == FC_OK)
-        fc_label_warnings_preview(run->harvest->publisher, iri, compared->document);
-    enum fc_err err = run->harvest->dry_run ? FC_OK
-                                            : fc_batch_add_read(run->batch, iri, compared->document,
-                                                                &prepared->metadata);
+        if (compared->held == FC_OK)
+            fc_label_warnings_preview(run->harvest->publisher, iri, compared->document);
+    } else {
+        err = fc_batch_add_read(run->batch, iri, compared->document, &prepared->metadata);
+    }
     if (err == FC_OK && run->memory && compared->made)
         err = fc_harvest_memory_put(run->memory, &key_hash, &prepared->source);
     return err == FC_OK ? fc_harvesting_note(run, &key_hash) : err;
@@ -142,7 +154,8 @@ static enum fc_err keep_unchanged(struct fc_harvesting *run, const char *iri,
                                   const struct prepared *prepared)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
-    run->counts->unchanged += !fc_part_is(fc_span_str(iri));
+    if (!fc_part_is(fc_span_str(iri)))
+        run->counts->unchanged++;
     if (run->memory && prepared)
         fc_harvest_memory_same(run->memory, &key_hash, &prepared->source);
     return fc_harvesting_note(run, &key_hash);
@@ -156,7 +169,8 @@ static enum fc_err on_compared(void *ctx, const struct fc_compared *compared)
     if (compared->same) {
         err = keep_unchanged(run, compared->key, prepared);
     } else {
-        prepared = prepared ? prepared : calloc(1, sizeof *prepared);
+        if (!prepared)
+            prepared = calloc(1, sizeof *prepared);
         if (prepared && !prepared->done)
             read_document(run, prepared, compared->key, compared->document);
         err = prepared ? publish_document(run, compared, prepared) : FC_E_NOMEM;
@@ -192,7 +206,8 @@ static bool is_ours(struct fc_harvesting *run, const char *iri)
     struct fc_span key = fc_span_str(iri), main_key = fc_part_whole(key);
     struct fc_hash main_hash = fc_key_hash(main_key.len > 0 ? main_key : key);
     if (fc_harvest_keys_have(run->harvest->others, &main_hash)) {
-        run->counts->elsewhere += main_key.len == 0;
+        if (main_key.len == 0) /* parts are not counted */
+            run->counts->elsewhere++;
         return false;
     }
     if (fc_harvesting_has(run->harvest, key))
@@ -206,7 +221,8 @@ static bool is_ours(struct fc_harvesting *run, const char *iri)
 static bool begin_entry(struct fc_harvesting *run, const char *iri)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
-    run->done += !fc_part_is(fc_span_str(iri));
+    if (!fc_part_is(fc_span_str(iri)))
+        run->done++;
     fc_report_step(&run->harvest->publisher->reporter, run->done, run->total);
     bool ours = run->err == FC_OK && is_ours(run, iri);
     if (ours && run->err == FC_OK)
@@ -240,7 +256,9 @@ static bool is_cached(void *ctx, const char *iri, struct fc_dcat_source *source)
 static enum fc_err on_cached_document(void *ctx, const char *iri)
 {
     struct fc_harvesting *run = ctx;
-    return begin_entry(run, iri) ? keep_unchanged(run, iri, NULL) : run->err;
+    if (!begin_entry(run, iri))
+        return run->err;
+    return keep_unchanged(run, iri, NULL);
 }
 
 static void report_undescribed(void *ctx, const char *iri)
