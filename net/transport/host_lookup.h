@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #define FC_LOOKUP_UNANSWERED SIZE_MAX
 
