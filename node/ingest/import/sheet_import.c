@@ -16,27 +16,29 @@ struct run { /* one pass over the files */
     struct fc_publisher *publisher;
     struct fc_sheet_result *result;
     const char *path;
-    bool silent;
+    bool silent; /* this pass only checks, and reports nothing */
     struct fc_batch *batch;
-    struct fc_harvest_keys there, given;
-    struct fc_harvest_keys apart; /* entries that have another audience now */
-    fc_version exported;          /* of the oldest export in the files; 0: there is none */
+    /* The keys that the feed has for this audience, and those that the files have. */
+    struct fc_harvest_keys in_audience, in_files;
+    struct fc_harvest_keys other_audience; /* entries that have another audience now */
+    fc_version exported;                   /* of the oldest export in the files; 0: there is none */
 };
 
-static enum fc_err note_entry(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err collect_in_audience(void *ctx, const struct fc_message_entry *entry)
 {
-    return fc_harvest_keys_add(&((struct run *)ctx)->there, &entry->entry.key_hash);
+    return fc_harvest_keys_add(&((struct run *)ctx)->in_audience, &entry->entry.key_hash);
 }
 
-static enum fc_err note_apart(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err collect_other_audience(void *ctx, const struct fc_message_entry *entry)
 {
-    return fc_harvest_keys_add(&((struct run *)ctx)->apart, &entry->entry.key_hash);
+    return fc_harvest_keys_add(&((struct run *)ctx)->other_audience, &entry->entry.key_hash);
 }
 
 /* The entries of all other audiences. */
-static enum fc_err visit_apart(const struct fc_publisher *publisher,
-                               enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
-                               void *ctx)
+static enum fc_err visit_other_audiences(const struct fc_publisher *publisher,
+                                         enum fc_err (*each)(void *ctx,
+                                                             const struct fc_message_entry *entry),
+                                         void *ctx)
 {
     enum fc_err err = fc_held_for_others(publisher, each, ctx);
     if (err == FC_OK && publisher->audience.group)
@@ -46,18 +48,18 @@ static enum fc_err visit_apart(const struct fc_publisher *publisher,
 
 static enum fc_err list_feed(struct run *run)
 {
-    enum fc_err err = fc_held_entries(run->publisher, note_entry, run);
+    enum fc_err err = fc_held_entries(run->publisher, collect_in_audience, run);
     if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
-        err = visit_apart(run->publisher, note_apart, run);
-    fc_harvest_keys_sort(&run->there);
-    fc_harvest_keys_sort(&run->apart);
+        err = visit_other_audiences(run->publisher, collect_other_audience, run);
+    fc_harvest_keys_sort(&run->in_audience);
+    fc_harvest_keys_sort(&run->other_audience);
     return err;
 }
 
 static bool exists(const struct run *run, const struct fc_hash *key_hash)
 {
-    return fc_harvest_keys_have(&run->there, key_hash) ||
-           fc_harvest_keys_have(&run->apart, key_hash);
+    return fc_harvest_keys_have(&run->in_audience, key_hash) ||
+           fc_harvest_keys_have(&run->other_audience, key_hash);
 }
 
 static enum fc_err get_current(void *ctx, const char *key, struct fc_buf *document)
@@ -75,7 +77,7 @@ static bool would_expose(void *ctx, const char *key)
 {
     const struct run *run = ctx;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    return !run->publisher->audience.group && fc_harvest_keys_have(&run->apart, &key_hash);
+    return !run->publisher->audience.group && fc_harvest_keys_have(&run->other_audience, &key_hash);
 }
 
 struct listing {
@@ -108,9 +110,10 @@ static enum fc_err list_entries(void *ctx, const char *prefix,
     struct run *run = ctx;
     struct listing listing = {run, prefix, each, arg};
     enum fc_err err =
-        run->there.count == 0 ? FC_OK : fc_held_entries(run->publisher, list_entry, &listing);
-    return err == FC_OK && run->apart.count > 0 ? visit_apart(run->publisher, list_entry, &listing)
-                                                : err;
+        run->in_audience.count == 0 ? FC_OK : fc_held_entries(run->publisher, list_entry, &listing);
+    return err == FC_OK && run->other_audience.count > 0
+               ? visit_other_audiences(run->publisher, list_entry, &listing)
+               : err;
 }
 
 static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
@@ -141,23 +144,24 @@ static void report_newer(struct run *run, const char *key)
         fc_report_warning(&run->publisher->reporter, "%s: %s", run->path, message);
 }
 
-static enum fc_err note_gone(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err collect_gone(void *ctx, const struct fc_message_entry *entry)
 {
     struct run *run = ctx;
     const struct fc_span key = entry->entry.key;
     const bool newer = run->exported && entry->entry.version > run->exported;
     struct fc_buf document = {0};
     char text[FC_KEY_BYTES_MAX + 1];
-    if (fc_harvest_keys_have(&run->given, &entry->entry.key_hash) ||
+    if (fc_harvest_keys_have(&run->in_files, &entry->entry.key_hash) ||
         (run->plan->prefix && !fc_span_begins(key, fc_span_str(run->plan->prefix))))
         return FC_OK;
+
     (void)snprintf(text, sizeof text, "%.*s", (int)key.len, (const char *)key.data);
     const enum fc_err err = get_current(run, text, &document);
-    const bool made = err == FC_OK && fc_sheet_made(fc_buf_span(&document));
+    const bool from_sheet = err == FC_OK && fc_sheet_made(fc_buf_span(&document));
     fc_buf_finish(&document);
-    if (made && newer && run->plan->limited && !run->plan->keep)
+    if (from_sheet && newer && run->plan->limited && !run->plan->keep)
         report_newer(run, text);
-    if (made && (!newer || run->import->options.force))
+    if (from_sheet && (!newer || run->import->options.force))
         return fc_harvest_names_add(&run->result->gone, key);
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -182,12 +186,13 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
                           [FC_SHEET_SKIPPED] = &run->result->skipped};
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
     ++*counts[offer->change];
-    fc_report_step(&run->publisher->reporter, run->given.count, 0);
+    fc_report_step(&run->publisher->reporter, run->in_files.count, 0);
     if (offer->exported && (!run->exported || offer->exported < run->exported))
         run->exported = offer->exported;
     if (offer->change == FC_SHEET_SKIPPED)
         preview(run, "skipped", offer);
-    enum fc_err err = fc_harvest_keys_add(&run->given, &key_hash);
+
+    enum fc_err err = fc_harvest_keys_add(&run->in_files, &key_hash);
     if (err != FC_OK || offer->document.len == 0)
         return err;
     preview(run, offer->change == FC_SHEET_ADDED ? "added" : "changed", offer);
@@ -195,6 +200,7 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
         fc_label_warnings_preview(run->publisher, offer->key, offer->document);
     if (run->result->dry)
         return FC_OK;
+
     char key[FC_KEY_BYTES_MAX + 1], media_type[] = "application/ld+json";
     (void)snprintf(key, sizeof key, "%s", offer->key);
     return fc_batch_add_read(run->batch, key, offer->document,
@@ -207,7 +213,7 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
     struct run *run = ctx;
     const struct fc_audience *audience = &run->publisher->audience;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
-    if (!fc_harvest_keys_have(&run->apart, &key_hash))
+    if (!fc_harvest_keys_have(&run->other_audience, &key_hash))
         return put_offer(run, offer);
     if (!audience->group && !audience->is_public) {
         (void)snprintf(run->result->restricted, sizeof run->result->restricted, "%s", offer->key);
@@ -216,6 +222,7 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
     run->result->moved += offer->change != FC_SHEET_FAILED && offer->change != FC_SHEET_SKIPPED;
     if (offer->change != FC_SHEET_UNCHANGED)
         return put_offer(run, offer);
+
     struct fc_buf document = {0};
     struct fc_sheet_offer moved = *offer;
     enum fc_err err = get_current(run, offer->key, &document);
@@ -242,6 +249,7 @@ static enum fc_err read_files(struct run *run)
     options.audience_stated = fc_audience_is_set(&run->publisher->audience);
     options.publisher = run->publisher->name;
     options.participant = &run->publisher->participant;
+
     enum fc_err err = list_feed(run);
     if (err == FC_OK)
         err = fc_batch_create(&config, &run->batch);
@@ -253,16 +261,18 @@ static enum fc_err read_files(struct run *run)
     if (err == FC_OK)
         err = fc_batch_flush(run->batch);
     fc_report_end(&run->publisher->reporter);
-    fc_harvest_keys_sort(&run->given);
+
+    fc_harvest_keys_sort(&run->in_files);
     if (err == FC_OK)
-        err = run->there.count == 0 ? FC_OK : fc_held_entries(run->publisher, note_gone, run);
+        err = run->in_audience.count == 0 ? FC_OK
+                                          : fc_held_entries(run->publisher, collect_gone, run);
     counts->gone = run->result->gone.count;
     counts->held = counts->gone + counts->changed + counts->unchanged + run->result->skipped;
     return err;
 }
 
-static struct run start(const struct fc_sheet_import *import, struct fc_sheet_result *result,
-                        bool silent)
+static struct run start_run(const struct fc_sheet_import *import, struct fc_sheet_result *result,
+                            bool silent)
 {
     return (struct run){.import = import,
                         .plan = import->plan,
@@ -271,12 +281,12 @@ static struct run start(const struct fc_sheet_import *import, struct fc_sheet_re
                         .silent = silent};
 }
 
-static void finish(struct run *run)
+static void finish_run(struct run *run)
 {
     fc_batch_destroy(run->batch);
-    free(run->there.list);
-    free(run->apart.list);
-    free(run->given.list);
+    free(run->in_audience.list);
+    free(run->other_audience.list);
+    free(run->in_files.list);
 }
 
 static enum fc_err stop_at_first(void *ctx, const struct fc_message_entry *entry)
@@ -285,15 +295,15 @@ static enum fc_err stop_at_first(void *ctx, const struct fc_message_entry *entry
     return FC_E_KNOWN;
 }
 
-/* Finds what refuses the import before anything is signed. */
+/* A silent first pass, which finds any reason to refuse the import before something is signed. */
 static void check_files(const struct fc_sheet_import *import, struct fc_sheet_result *result)
 {
-    struct run run = start(import, result, true);
+    struct run run = start_run(import, result, true);
     result->dry = true;
     const bool invalid =
         read_files(&run) != FC_OK ||
         (import->strict && result->problem_counts[0] + result->problem_counts[1] > 0);
-    finish(&run);
+    finish_run(&run);
     if (result->restricted[0]) {
         result->end = FC_SHEET_NEEDS_AUDIENCE;
     } else if (!invalid && run.plan->limited && !fc_harvest_may_delete(run.plan, &result->counts)) {
@@ -308,14 +318,15 @@ static enum fc_err import_files(const struct fc_sheet_import *import,
                                 struct fc_sheet_result *result)
 {
     const struct fc_harvest *plan = import->plan;
-    struct run run = start(import, result, false);
+    struct run run = start_run(import, result, false);
     result->dry = plan->dry_run || result->invalid;
     enum fc_err err = read_files(&run);
-    finish(&run);
+    finish_run(&run);
     if ((err == FC_E_FORMAT || err == FC_E_BOUND) && result->problem_counts[0] > 0) {
         result->end = FC_SHEET_UNREADABLE;
         return err;
     }
+
     const bool deletes = plan->limited && !plan->keep && result->counts.failed == 0;
     for (size_t i = 0; i < result->gone.count && !plan->keep; i++)
         preview(&run, deletes ? "deleted" : "kept",
@@ -333,6 +344,8 @@ enum fc_err fc_sheet_import(const struct fc_sheet_import *import, struct fc_shee
 {
     *result = (struct fc_sheet_result){.end = FC_SHEET_READ};
     fc_resident_budget_start(RESIDENT_BYTES);
+    /* The first pass is needed only if a late row could refuse the import. The last condition holds
+     * if the feed has restricted offers for another audience. */
     if (import->strict || import->plan->limited || import->count > 1 ||
         fc_held_for_others(import->plan->publisher, stop_at_first, NULL) != FC_OK)
         check_files(import, result);

@@ -26,10 +26,10 @@ struct fc_sheet_import {
 };
 enum fc_sheet_end {
     FC_SHEET_READ,
-    FC_SHEET_UNREADABLE,     /* a file is; its problems say why */
-    FC_SHEET_NEEDS_AUDIENCE, /* nothing was changed, because the offer `restricted` is in the files
-                              */
-    FC_SHEET_TOO_MANY_GONE,  /* nothing was changed, because of the deletion limit */
+    FC_SHEET_UNREADABLE, /* a file cannot be read; its problems say why */
+    /* Nothing was changed, because the files have a restricted offer and no audience was given. */
+    FC_SHEET_NEEDS_AUDIENCE,
+    FC_SHEET_TOO_MANY_GONE, /* nothing was changed, because of the deletion limit */
 };
 struct fc_sheet_result {
     enum fc_sheet_end end;
@@ -37,13 +37,13 @@ struct fc_sheet_result {
     bool dry;     /* nothing was signed, for that reason or in a dry run */
     struct fc_harvest_counts counts;
     uint64_t skipped;
-    uint64_t moved;               /* offers that had another audience */
-    uint64_t problem_counts[3];   /* errors, warnings, notes */
-    struct fc_harvest_names gone; /* the first `counts.deleted` were deleted; finish it */
-    char restricted[FC_KEY_BYTES_MAX + 1];
+    uint64_t moved;                        /* offers that had another audience */
+    uint64_t problem_counts[3];            /* errors, warnings, notes */
+    struct fc_harvest_names gone;          /* the first `counts.deleted` were deleted; finish it */
+    char restricted[FC_KEY_BYTES_MAX + 1]; /* that offer's key, for FC_SHEET_NEEDS_AUDIENCE */
 };
 /* Entries that a sheet created and these files lack are deleted only if a limit is given and no
- * offer failed. Errors of the node, unless `result->end` gives another reason. */
+ * offer failed. An error is the node's, unless `result->end` gives another reason. */
 FC_MUST_USE enum fc_err fc_sheet_import(const struct fc_sheet_import *import,
                                         struct fc_sheet_result *result);
 

@@ -9,7 +9,7 @@
 #include "store/util/text.h"
 
 enum {
-    HELD_WARNINGS = 10000, /* further ones count whatever links their entries */
+    DEFERRED_MAX = 10000, /* further warnings count even if their entries are linked */
     DIGEST_BYTES = 8,
     READ_FEED_BYTES = 4 * 1024 * 1024, /* a larger feed's earlier offers are not read for links */
 };
@@ -67,8 +67,8 @@ static bool is_linked(const struct fc_document_warnings *warnings, const struct 
     return fc_hash_map_get(&warnings->links, fc_span(digest->b, DIGEST_BYTES)) != NULL;
 }
 
-/* Without memory for a link, there is only a needless warning. */
-static void note_links(struct fc_document_warnings *warnings, struct fc_desc_strings links)
+/* If memory runs out, the only harm is a needless warning. */
+static void add_links(struct fc_document_warnings *warnings, struct fc_desc_strings links)
 {
     for (uint32_t i = 0; i < links.count; i++) {
         const struct fc_hash digest = digest_of(links.items[i]);
@@ -78,18 +78,18 @@ static void note_links(struct fc_document_warnings *warnings, struct fc_desc_str
     }
 }
 
-static bool hold_warning(struct fc_document_warnings *warnings, const char *place, const char *text,
-                         const struct fc_document *document)
+static bool defer_warning(struct fc_document_warnings *warnings, const char *place,
+                          const char *text, const struct fc_document *document)
 {
-    if (warnings->held_count == HELD_WARNINGS ||
+    if (warnings->held_count == DEFERRED_MAX ||
         !fc_list_room(warnings->held, warnings->held_count, warnings->held_cap))
         return false;
-    struct fc_held_warning *held = &warnings->held[warnings->held_count++];
-    held->key = digest_of(document->key);
-    held->subject = digest_of(document->about.node ? document->about.node->id : NULL);
-    held->document = warnings->documents;
-    copy_as_one_line(held->place, place);
-    copy_as_one_line(held->text, text);
+    struct fc_held_warning *deferred = &warnings->held[warnings->held_count++];
+    deferred->key = digest_of(document->key);
+    deferred->subject = digest_of(document->about.node ? document->about.node->id : NULL);
+    deferred->document = warnings->documents;
+    copy_as_one_line(deferred->place, place);
+    copy_as_one_line(deferred->text, text);
     return true;
 }
 
@@ -98,45 +98,46 @@ void fc_document_warnings_add(struct fc_document_warnings *warnings, const char 
 {
     const struct fc_desc_strings texts = document->about.warnings;
     warnings->documents++;
-    note_links(warnings, document->about.links);
+    add_links(warnings, document->about.links);
     for (uint32_t i = 0; i < texts.count; i++)
         if (!fc_desc_warning_is_void_if_linked(texts.items[i]) ||
-            !hold_warning(warnings, place, texts.items[i], document))
+            !defer_warning(warnings, place, texts.items[i], document))
             count_warning(warnings, warnings->documents, place, texts.items[i]);
 }
 
-static bool is_void(const struct fc_document_warnings *warnings, const struct fc_held_warning *held)
+static bool is_void(const struct fc_document_warnings *warnings,
+                    const struct fc_held_warning *deferred)
 {
-    return is_linked(warnings, &held->key) || is_linked(warnings, &held->subject);
+    return is_linked(warnings, &deferred->key) || is_linked(warnings, &deferred->subject);
 }
 
-static enum fc_err note_key(void *key_hashes, const struct fc_message_entry *entry)
+static enum fc_err collect_key(void *key_hashes, const struct fc_message_entry *entry)
 {
     fc_buf_append(key_hashes, &entry->entry.key_hash, sizeof entry->entry.key_hash);
     return fc_buf_check(key_hashes);
 }
 
-static enum fc_err note_content(void *warnings, size_t index, enum fc_err code,
-                                struct fc_span content)
+static enum fc_err add_links_of_entry(void *warnings, size_t index, enum fc_err code,
+                                      struct fc_span content)
 {
     struct fc_document document;
     (void)index;
     if (code == FC_OK && fc_document_check(NULL, content, &document, NULL) == FC_OK) {
-        note_links(warnings, document.about.links);
+        add_links(warnings, document.about.links);
         fc_document_finish(&document);
     }
     return FC_OK;
 }
 
 /* After an error, the warnings stand. */
-static void note_links_in_feed(struct fc_document_warnings *warnings,
-                               const struct fc_publisher *publisher)
+static void add_links_in_feed(struct fc_document_warnings *warnings,
+                              const struct fc_publisher *publisher)
 {
     struct fc_buf key_hashes = {0};
-    if (fc_held_entries(publisher, note_key, &key_hashes) == FC_OK && key_hashes.len > 0) {
+    if (fc_held_entries(publisher, collect_key, &key_hashes) == FC_OK && key_hashes.len > 0) {
         const struct fc_client_wanted wanted = {
             &publisher->participant, (const struct fc_hash *)(const void *)key_hashes.data,
-            key_hashes.len / sizeof(struct fc_hash), warnings, note_content};
+            key_hashes.len / sizeof(struct fc_hash), warnings, add_links_of_entry};
         (void)!fc_held_contents(publisher, &wanted);
     }
     fc_buf_finish(&key_hashes);
@@ -155,18 +156,18 @@ void fc_document_warnings_read_feed(struct fc_document_warnings *warnings,
 {
     const bool has_small_feed =
         publisher->held_bytes > 0 && publisher->held_bytes <= READ_FEED_BYTES;
-    if (has_small_feed && publisher->reporter.wants_notes && warnings->documents <= HELD_WARNINGS &&
+    if (has_small_feed && publisher->reporter.wants_notes && warnings->documents <= DEFERRED_MAX &&
         has_unlinked(warnings))
-        note_links_in_feed(warnings, publisher);
+        add_links_in_feed(warnings, publisher);
 }
 
 void fc_document_warnings_report(struct fc_document_warnings *warnings,
                                  const struct fc_reporter *reporter)
 {
     for (size_t i = 0; i < warnings->held_count; i++) {
-        const struct fc_held_warning *held = &warnings->held[i];
-        if (!is_void(warnings, held))
-            count_warning(warnings, held->document, held->place, held->text);
+        const struct fc_held_warning *deferred = &warnings->held[i];
+        if (!is_void(warnings, deferred))
+            count_warning(warnings, deferred->document, deferred->place, deferred->text);
     }
     for (size_t i = 0; i < warnings->kind_count; i++) {
         const char *place = warnings->kinds[i].place;

@@ -11,8 +11,8 @@ enum { FC_WARNING_KINDS = 20, FC_WARNING_BYTES = 400 };
 struct fc_document_warnings { /* all zero is empty */
     struct {
         char text[FC_WARNING_BYTES], place[FC_WARNING_BYTES]; /* of the first occurrence */
-        uint64_t documents, last_document;
-    } kinds[FC_WARNING_KINDS + 2]; /* a missing title and a missing kind are always named */
+        uint64_t documents, last_document; /* how many have it, and the number of the last one */
+    } kinds[FC_WARNING_KINDS + 2];         /* a missing title and a missing kind are always named */
     size_t kind_count;
     uint64_t documents, others; /* others: warnings of further kinds */
     /* Warnings that count only if no offer turns out to link their entries. */

@@ -7,15 +7,15 @@ struct listing {
     bool outside; /* list the offers that are not in the group */
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry);
     void *ctx;
-    bool answered;
+    bool answered; /* the node has listed an offer, so later errors are real */
 };
 
-struct fetching {
+struct lookup {
     const char *group; /* NULL: any */
     struct fc_buf *out;
 };
 
-static bool is_in(const struct fc_own_offer *offer, const char *group)
+static bool is_in_group(const struct fc_own_offer *offer, const char *group)
 {
     return group && fc_span_eq(offer->group, fc_span_str(group));
 }
@@ -24,7 +24,7 @@ static enum fc_err list_offer(void *ctx, const struct fc_own_offer *offer)
 {
     struct listing *listing = ctx;
     listing->answered = true;
-    return is_in(offer, listing->group) != listing->outside
+    return is_in_group(offer, listing->group) != listing->outside
                ? listing->each(listing->ctx, &offer->entry)
                : FC_OK;
 }
@@ -53,28 +53,28 @@ enum fc_err fc_held_for_others(const struct fc_publisher *publisher,
 
 static enum fc_err copy_document(void *ctx, const struct fc_own_offer *offer)
 {
-    const struct fetching *fetching = ctx;
-    if (fetching->group && !is_in(offer, fetching->group))
+    const struct lookup *lookup = ctx;
+    if (lookup->group && !is_in_group(offer, lookup->group))
         return FC_E_MISSING;
-    fc_buf_append(fetching->out, offer->document.data, offer->document.len);
-    return fc_buf_check(fetching->out);
+    fc_buf_append(lookup->out, offer->document.data, offer->document.len);
+    return fc_buf_check(lookup->out);
 }
 
 enum fc_err fc_held_content(const struct fc_publisher *publisher, const struct fc_hash *key_hash,
                             struct fc_buf *out)
 {
-    struct fetching fetching = {publisher->audience.group, out};
+    struct lookup lookup = {publisher->audience.group, out};
     const struct fc_hash *participant = &publisher->participant;
-    return fetching.group ? fc_client_own_offer(publisher->client, participant, key_hash,
-                                                copy_document, &fetching)
-                          : fc_client_content(publisher->client, participant, key_hash, out);
+    return lookup.group ? fc_client_own_offer(publisher->client, participant, key_hash,
+                                              copy_document, &lookup)
+                        : fc_client_content(publisher->client, participant, key_hash, out);
 }
 
 bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc_hash *key_hash)
 {
     struct fc_buf document = {0};
     enum fc_err err = fc_client_own_offer(publisher->client, &publisher->participant, key_hash,
-                                          copy_document, &(struct fetching){NULL, &document});
+                                          copy_document, &(struct lookup){NULL, &document});
     fc_buf_finish(&document);
     return err == FC_OK;
 }
@@ -82,11 +82,11 @@ bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc
 enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
                                      const struct fc_hash *key_hash, struct fc_buf *out)
 {
-    struct fetching fetching = {NULL, out};
+    struct lookup lookup = {NULL, out};
     const struct fc_hash *participant = &publisher->participant;
     enum fc_err err = fc_client_content(publisher->client, participant, key_hash, out);
     return err == FC_E_MISSING ? fc_client_own_offer(publisher->client, participant, key_hash,
-                                                     copy_document, &fetching)
+                                                     copy_document, &lookup)
                                : err;
 }
 

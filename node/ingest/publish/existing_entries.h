@@ -6,12 +6,15 @@
 
 #include "node/ingest/publish/publisher.h"
 
+/* Calls `each` for every entry. */
 FC_MUST_USE enum fc_err fc_held_entries(const struct fc_publisher *publisher,
                                         enum fc_err (*each)(void *ctx,
                                                             const struct fc_message_entry *entry),
                                         void *ctx);
+/* Appends one entry's document to `out`. */
 FC_MUST_USE enum fc_err fc_held_content(const struct fc_publisher *publisher,
                                         const struct fc_hash *key_hash, struct fc_buf *out);
+/* Delivers the documents of several entries to the callback in `wanted`. */
 FC_MUST_USE enum fc_err fc_held_contents(const struct fc_publisher *publisher,
                                          const struct fc_client_wanted *wanted);
 

@@ -20,7 +20,8 @@ struct fc_label_warnings {
     struct fc_sent_labels sent;
 };
 
-/* Asks what the collected changes would end. A node of an earlier release refuses. */
+/* Asks the node which labels the collected changes would end. A node of an earlier release
+ * refuses. */
 static void request_forecast(struct fc_publisher *publisher)
 {
     struct fc_label_warnings *warnings = publisher->labels;
@@ -37,7 +38,7 @@ static void request_forecast(struct fc_publisher *publisher)
         fc_buf_append(&warnings->forecast, in.data, in.len);
 }
 
-static void take_forecast(struct fc_label_warnings *warnings)
+static void apply_forecast(struct fc_label_warnings *warnings)
 {
     struct fc_unpack in;
     if (warnings->forecast.len == 0)
@@ -49,7 +50,8 @@ static void take_forecast(struct fc_label_warnings *warnings)
     fc_buf_clear(&warnings->forecast);
 }
 
-/* A feed without attested offers costs one small request in all. */
+/* Whether the feed has attested offers. The first call asks the node, so a feed without any costs
+ * one small request in all. */
 static bool may_lose_labels(struct fc_publisher *publisher)
 {
     if (!publisher->labels) {
@@ -57,7 +59,7 @@ static bool may_lose_labels(struct fc_publisher *publisher)
         if (!publisher->labels)
             return false;
         request_forecast(publisher);
-        take_forecast(publisher->labels);
+        apply_forecast(publisher->labels);
     }
     return publisher->labels->is_attested;
 }
@@ -95,7 +97,7 @@ void fc_label_warnings_after_write(struct fc_publisher *publisher, const struct 
         return;
     if (!succeeded)
         fc_buf_clear(&warnings->forecast);
-    take_forecast(warnings);
+    apply_forecast(warnings);
     for (uint32_t i = 0; i < write->content_count && succeeded; i++)
         fc_sent_labels_add(&warnings->sent, &write->contents[i].key_hash, write->contents[i].bytes,
                            write->audience.group == NULL);
@@ -114,7 +116,7 @@ void fc_label_warnings_preview(struct fc_publisher *publisher, const char *key,
                                           .document = document});
     if (warnings->change_count >= PREVIEW_CHANGES || warnings->changes.len >= PREVIEW_BYTES) {
         request_forecast(publisher);
-        take_forecast(warnings);
+        apply_forecast(warnings);
     }
 }
 
@@ -126,22 +128,24 @@ static bool is_labelled_again(struct fc_publisher *publisher, const struct fc_la
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(loss->offer));
     struct fc_offer_extras extras = {0};
     struct fc_arena arena = {0};
-    struct fc_attestations all = {0};
+    struct fc_attestations attestations = {0};
     bool found = false;
     enum fc_err err =
         fc_client_extras(publisher->client, &publisher->participant, &key_hash, &extras);
     if (err == FC_OK)
-        err = fc_attestations_unpack(fc_buf_span(&extras.attestations), &arena, &all);
-    for (uint32_t i = 0; err == FC_OK && i < all.count; i++) {
-        const struct fc_attestation *one = &all.items[i];
-        found |= fc_attestation_state(one, fc_clock_wall_ms()) == FC_ATTESTATION_CURRENT &&
-                 one->kind == FC_ATTESTATION_LABEL && strcmp(one->scheme->name, loss->scheme) == 0;
+        err = fc_attestations_unpack(fc_buf_span(&extras.attestations), &arena, &attestations);
+    for (uint32_t i = 0; err == FC_OK && i < attestations.count; i++) {
+        const struct fc_attestation *attestation = &attestations.items[i];
+        found |= fc_attestation_state(attestation, fc_clock_wall_ms()) == FC_ATTESTATION_CURRENT &&
+                 attestation->kind == FC_ATTESTATION_LABEL &&
+                 strcmp(attestation->scheme->name, loss->scheme) == 0;
     }
     fc_arena_finish(&arena);
     fc_offer_extras_finish(&extras);
     return found;
 }
 
+/* Whether more offers lose labels than `losses` names. */
 static bool has_unnamed(struct fc_label_losses *losses)
 {
     size_t named_offers = 0;
@@ -181,7 +185,7 @@ void fc_label_warnings_report(struct fc_publisher *publisher)
         return;
     if (warnings->change_count > 0) {
         request_forecast(publisher);
-        take_forecast(warnings);
+        apply_forecast(warnings);
     }
     const bool labels_were_checked = fc_sent_labels_report(&warnings->sent, publisher);
     report_losses(publisher, labels_were_checked);

@@ -6,10 +6,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+/* The comments name the members of the event that each kind uses. */
 enum fc_report_kind {
     FC_REPORT_WARNING,     /* `text` */
     FC_REPORT_NOTE,        /* `text`, of interest only to a person who watches */
-    FC_REPORT_DIAGNOSTICS, /* `diagnostics`, likewise */
+    FC_REPORT_DIAGNOSTICS, /* `diagnostics`, also only for such a person */
     FC_REPORT_BEGIN,       /* a long task begins; `text` says what it counts, and outlives it */
     FC_REPORT_STEP,        /* `done` of `total` (0: unknown); also outside a task */
     FC_REPORT_END,

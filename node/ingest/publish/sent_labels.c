@@ -14,7 +14,8 @@
 
 enum { CHECKED_LABELS_MAX = 20, CHECKED_DOCUMENTS_MAX = 1000, NAMED_MAX = 5 };
 
-struct listed_offer { /* both as H(key) */
+/* The key hashes of the entry that carries a label, and of an offer that the label lists. */
+struct listed_offer {
     struct fc_hash carrier, offer;
 };
 
@@ -33,7 +34,8 @@ static bool contains(struct fc_span text, const char *word)
     return text.len > 0 && memmem(text.data, text.len, word, strlen(word));
 }
 
-/* Looks for the types that fc_label_read accepts, and for the start of an enclosed JWT. */
+/* Looks for the types that fc_label_read accepts ("ompliance" matches either case), and for "eyJ",
+ * the start of an enclosed JWT. */
 static bool may_hold_label(struct fc_sent_labels *sent, struct fc_span document)
 {
     struct fc_jwt jwt;
@@ -52,6 +54,7 @@ static void add_label(struct fc_sent_labels *sent, const struct fc_hash *key_has
 {
     struct listed_offer listed = {.carrier = *key_hash};
     sent->labels++;
+    /* Visits the label's items, and then its subject. */
     for (uint32_t i = 0; i <= label->item_count; i++) {
         const bool is_subject = i == label->item_count;
         const char *id = is_subject ? label->subject : label->items[i].id;
@@ -68,16 +71,16 @@ static void add_label(struct fc_sent_labels *sent, const struct fc_hash *key_has
 void fc_sent_labels_add(struct fc_sent_labels *sent, const struct fc_hash *key_hash,
                         struct fc_span document, bool is_public)
 {
-    struct fc_signed_credentials all;
+    struct fc_signed_credentials credentials;
     sent->documents++;
     if (!may_hold_label(sent, document))
         return;
     fc_arena_clear(&sent->arena);
-    if (fc_signed_credentials_read(document, &sent->arena, &all) != FC_OK)
+    if (fc_signed_credentials_read(document, &sent->arena, &credentials) != FC_OK)
         return;
-    for (uint32_t i = 0; i < all.count; i++) {
+    for (uint32_t i = 0; i < credentials.count; i++) {
         struct fc_label label;
-        if (fc_label_read(&all.items[i], &sent->arena, &label) == FC_OK)
+        if (fc_label_read(&credentials.items[i], &sent->arena, &label) == FC_OK)
             add_label(sent, key_hash, &label, is_public);
     }
 }
@@ -129,24 +132,25 @@ static uint32_t report_offer(struct fc_sent_labels *sent, struct fc_publisher *p
                              const struct listed_offer *listed)
 {
     struct fc_offer_extras extras = {0};
-    struct fc_attestations all = {0};
+    struct fc_attestations attestations = {0};
     uint32_t found = 0;
     fc_arena_clear(&sent->arena);
     enum fc_err err =
         fc_client_extras(publisher->client, &publisher->participant, &listed->offer, &extras);
     if (err == FC_OK)
-        err = fc_attestations_unpack(fc_buf_span(&extras.attestations), &sent->arena, &all);
-    for (uint32_t i = 0; err == FC_OK && i < all.count; i++) {
-        const struct fc_attestation *one = &all.items[i];
-        const struct fc_hash carrier = fc_key_hash(fc_span_str(one->key));
+        err =
+            fc_attestations_unpack(fc_buf_span(&extras.attestations), &sent->arena, &attestations);
+    for (uint32_t i = 0; err == FC_OK && i < attestations.count; i++) {
+        const struct fc_attestation *attestation = &attestations.items[i];
+        const struct fc_hash carrier = fc_key_hash(fc_span_str(attestation->key));
         char text[FC_LABEL_TEXT_BYTES];
         if (!fc_hash_eq(&carrier, &listed->carrier) ||
-            !fc_hash_eq(&one->participant, &publisher->participant))
+            !fc_hash_eq(&attestation->participant, &publisher->participant))
             continue;
         found++;
-        if (fc_label_explanation(one, fc_clock_wall_ms(), text))
-            fc_report_warning(&publisher->reporter, "the label %s does not count. %s", one->key,
-                              text);
+        if (fc_label_explanation(attestation, fc_clock_wall_ms(), text))
+            fc_report_warning(&publisher->reporter, "the label %s does not count. %s",
+                              attestation->key, text);
     }
     fc_offer_extras_finish(&extras);
     return found;

@@ -9,9 +9,9 @@ struct fc_publisher;
 
 struct fc_sent_labels { /* all zero is empty */
     uint64_t documents, labels;
-    struct fc_buf offers;     /* of the first labels, the offers that they list */
-    struct fc_buf public_ids; /* H(id) of all that public labels list */
-    struct fc_buf payload;
+    struct fc_buf offers;     /* the offers that the first few labels list */
+    struct fc_buf public_ids; /* key hashes of all the ids that public labels list */
+    struct fc_buf payload;    /* scratch space for a decoded JWT */
     struct fc_arena arena;
 };
 void fc_sent_labels_finish(struct fc_sent_labels *sent);
