@@ -10,6 +10,8 @@
 
 enum { RESIDENT_BYTES = 48 * 1024 * 1024 };
 
+enum { ERRORS, WARNINGS }; /* indexes of `problem_counts` */
+
 struct run { /* one pass over the files */
     const struct fc_sheet_import *import;
     const struct fc_harvest *plan;
@@ -109,17 +111,21 @@ static enum fc_err list_entries(void *ctx, const char *prefix,
 {
     struct run *run = ctx;
     struct listing listing = {run, prefix, each, arg};
-    enum fc_err err =
-        run->in_audience.count == 0 ? FC_OK : fc_held_entries(run->publisher, list_entry, &listing);
-    return err == FC_OK && run->other_audience.count > 0
-               ? visit_other_audiences(run->publisher, list_entry, &listing)
-               : err;
+    enum fc_err err = FC_OK;
+    if (run->in_audience.count > 0)
+        err = fc_held_entries(run->publisher, list_entry, &listing);
+    if (err == FC_OK && run->other_audience.count > 0)
+        err = visit_other_audiences(run->publisher, list_entry, &listing);
+    return err;
 }
 
 static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
 {
     const struct run *run = ctx;
-    const uint64_t number = ++run->result->problem_counts[problem->warning + problem->note];
+    size_t kind = problem->warning ? WARNINGS : ERRORS;
+    if (problem->note) /* notes are marked as warnings too, and counted after them */
+        kind++;
+    const uint64_t number = ++run->result->problem_counts[kind];
     if (!run->silent)
         run->import->problem(run->import->ctx, run->path, problem, number);
 }
@@ -171,9 +177,13 @@ static void on_refused(void *ctx, const char *key, const char *text)
 {
     struct run *run = ctx;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    --*(exists(run, &key_hash) ? &run->result->counts.changed : &run->result->counts.fresh);
+    if (exists(run, &key_hash))
+        run->result->counts.changed--;
+    else
+        run->result->counts.fresh--;
     run->result->counts.failed++;
-    run->import->rejected(run->import->ctx, key, text, ++run->result->problem_counts[0]);
+    const uint64_t number = ++run->result->problem_counts[ERRORS];
+    run->import->rejected(run->import->ctx, key, text, number);
 }
 
 static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
@@ -219,7 +229,8 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
         (void)snprintf(run->result->restricted, sizeof run->result->restricted, "%s", offer->key);
         return FC_E_DENIED;
     }
-    run->result->moved += offer->change != FC_SHEET_FAILED && offer->change != FC_SHEET_SKIPPED;
+    if (offer->change != FC_SHEET_FAILED && offer->change != FC_SHEET_SKIPPED)
+        run->result->moved++;
     if (offer->change != FC_SHEET_UNCHANGED)
         return put_offer(run, offer);
 
@@ -302,7 +313,7 @@ static void check_files(const struct fc_sheet_import *import, struct fc_sheet_re
     result->dry = true;
     const bool invalid =
         read_files(&run) != FC_OK ||
-        (import->strict && result->problem_counts[0] + result->problem_counts[1] > 0);
+        (import->strict && result->problem_counts[ERRORS] + result->problem_counts[WARNINGS] > 0);
     finish_run(&run);
     if (result->restricted[0]) {
         result->end = FC_SHEET_NEEDS_AUDIENCE;
@@ -322,7 +333,7 @@ static enum fc_err import_files(const struct fc_sheet_import *import,
     result->dry = plan->dry_run || result->invalid;
     enum fc_err err = read_files(&run);
     finish_run(&run);
-    if ((err == FC_E_FORMAT || err == FC_E_BOUND) && result->problem_counts[0] > 0) {
+    if ((err == FC_E_FORMAT || err == FC_E_BOUND) && result->problem_counts[ERRORS] > 0) {
         result->end = FC_SHEET_UNREADABLE;
         return err;
     }

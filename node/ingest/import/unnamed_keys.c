@@ -46,10 +46,14 @@ static enum fc_err collect_generated_key(void *ctx, const struct fc_message_entr
     memcpy(key.text, entry->entry.key.data, entry->entry.key.len);
     fc_rdf_id id = fc_rdf_find_iri(matcher->rdf, key.text);
     enum fc_err err = fc_harvest_keys_add(&matcher->taken, hash);
-    if (err != FC_OK || !fc_harvesting_has(harvest, entry->entry.key) ||
-        (harvest->mine && !fc_harvest_keys_have(harvest->mine, hash)) ||
-        (id != FC_RDF_NONE && !is_generated(matcher, id))) /* the catalogue itself uses this IRI */
+    if (err != FC_OK)
         return err;
+    bool is_ours = fc_harvesting_has(harvest, entry->entry.key) &&
+                   (!harvest->mine || fc_harvest_keys_have(harvest->mine, hash));
+    bool is_explicit_iri =
+        id != FC_RDF_NONE && !is_generated(matcher, id); /* the catalogue itself uses it */
+    if (!is_ours || is_explicit_iri)
+        return FC_OK;
 
     if (!fc_list_room(matcher->keys, matcher->key_count, matcher->key_cap))
         return FC_E_NOMEM;

@@ -53,7 +53,8 @@ static void count_warning(struct fc_document_warnings *warnings, uint64_t docume
         copy_as_one_line(warnings->kinds[kind].place, place);
         warnings->kind_count++;
     }
-    warnings->kinds[kind].documents += warnings->kinds[kind].last_document != document;
+    if (warnings->kinds[kind].last_document != document)
+        warnings->kinds[kind].documents++;
     warnings->kinds[kind].last_document = document;
 }
 

@@ -24,9 +24,9 @@ static enum fc_err list_offer(void *ctx, const struct fc_own_offer *offer)
 {
     struct listing *listing = ctx;
     listing->answered = true;
-    return is_in_group(offer, listing->group) != listing->outside
-               ? listing->each(listing->ctx, &offer->entry)
-               : FC_OK;
+    if (is_in_group(offer, listing->group) == listing->outside)
+        return FC_OK;
+    return listing->each(listing->ctx, &offer->entry);
 }
 
 enum fc_err fc_held_entries(const struct fc_publisher *publisher,
@@ -35,9 +35,9 @@ enum fc_err fc_held_entries(const struct fc_publisher *publisher,
 {
     struct listing listing = {.group = publisher->audience.group, .each = each, .ctx = ctx};
     const struct fc_hash *participant = &publisher->participant;
-    return listing.group
-               ? fc_client_own_offers(publisher->client, participant, list_offer, &listing)
-               : fc_client_entries(publisher->client, participant, each, ctx);
+    if (listing.group)
+        return fc_client_own_offers(publisher->client, participant, list_offer, &listing);
+    return fc_client_entries(publisher->client, participant, each, ctx);
 }
 
 enum fc_err fc_held_for_others(const struct fc_publisher *publisher,
@@ -65,9 +65,10 @@ enum fc_err fc_held_content(const struct fc_publisher *publisher, const struct f
 {
     struct lookup lookup = {publisher->audience.group, out};
     const struct fc_hash *participant = &publisher->participant;
-    return lookup.group ? fc_client_own_offer(publisher->client, participant, key_hash,
-                                              copy_document, &lookup)
-                        : fc_client_content(publisher->client, participant, key_hash, out);
+    if (lookup.group)
+        return fc_client_own_offer(publisher->client, participant, key_hash, copy_document,
+                                   &lookup);
+    return fc_client_content(publisher->client, participant, key_hash, out);
 }
 
 bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc_hash *key_hash)
@@ -85,9 +86,9 @@ enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
     struct lookup lookup = {NULL, out};
     const struct fc_hash *participant = &publisher->participant;
     enum fc_err err = fc_client_content(publisher->client, participant, key_hash, out);
-    return err == FC_E_MISSING ? fc_client_own_offer(publisher->client, participant, key_hash,
-                                                     copy_document, &lookup)
-                               : err;
+    if (err != FC_E_MISSING)
+        return err;
+    return fc_client_own_offer(publisher->client, participant, key_hash, copy_document, &lookup);
 }
 
 enum fc_err fc_held_contents(const struct fc_publisher *publisher,

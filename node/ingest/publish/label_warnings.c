@@ -150,7 +150,8 @@ static bool has_unnamed(struct fc_label_losses *losses)
 {
     size_t named_offers = 0;
     for (uint32_t i = 0; i < losses->named_count; i++)
-        named_offers += i == 0 || strcmp(losses->named[i].offer, losses->named[i - 1].offer) != 0;
+        if (i == 0 || strcmp(losses->named[i].offer, losses->named[i - 1].offer) != 0)
+            named_offers++;
     return fc_label_losses_count(losses) > named_offers;
 }
 

@@ -99,8 +99,10 @@ static enum fc_err warn_if_revealed(void *ctx, const struct fc_own_offer *offer)
     struct revealed *revealed = ctx;
     const struct fc_span key = offer->entry.entry.key;
     const struct fc_hash hash = fc_key_hash(key);
-    if (bsearch(&hash, revealed->ids, revealed->id_count, sizeof hash, fc_compare_hashes) &&
-        revealed->count++ < NAMED_MAX)
+    if (!bsearch(&hash, revealed->ids, revealed->id_count, sizeof hash, fc_compare_hashes))
+        return FC_OK;
+    revealed->count++;
+    if (revealed->count <= NAMED_MAX)
         fc_report_warning(revealed->reporter,
                           "a public label lists your restricted offer %.*s, so everyone can read "
                           "that identifier. To hide it from now on, publish the label with --for "
