@@ -60,15 +60,15 @@ void fc_sparql_status_remove(const struct fc_home *home)
     free(path);
 }
 
-/* NULL: there is no such file, or it is damaged. */
-static struct fc_json_value *load(const struct fc_home *home)
+/* Returns NULL if the file is missing or damaged. */
+static struct fc_json_value *load_status(const struct fc_home *home)
 {
     struct fc_json_value *value;
     enum fc_err err = fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &value);
     return err == FC_OK ? value : NULL;
 }
 
-static const char *text(const struct fc_json_value *value, const char *key)
+static const char *text_or_empty(const struct fc_json_value *value, const char *key)
 {
     const char *found = fc_json_get_text(value, key);
     return found ? found : "";
@@ -76,28 +76,30 @@ static const char *text(const struct fc_json_value *value, const char *key)
 
 bool fc_sparql_status_is_failing(const struct fc_home *home)
 {
-    struct fc_json_value *status = load(home);
-    const bool is_failing = status && text(status, "error")[0];
+    struct fc_json_value *status = load_status(home);
+    const bool is_failing = status && text_or_empty(status, "error")[0];
     fc_json_free(status);
     return is_failing;
 }
 
 void fc_sparql_status_print(const struct fc_home *home)
 {
-    struct fc_json_value *value = load(home);
+    struct fc_json_value *value = load_status(home);
     if (!value)
         return;
     const struct fc_json_value *refusals = fc_json_get(value, "refusals");
     const uint64_t percent = fc_state_file_number(value, "percent");
     const uint64_t refused = fc_state_file_number(value, "refused");
-    printf("sparql      %s", text(value, "state"));
-    if (text(value, "error")[0])
-        printf(": %s", text(value, "error"));
-    else if (text(value, "withheld")[0] && percent < 100)
+
+    printf("sparql      %s", text_or_empty(value, "state"));
+    if (text_or_empty(value, "error")[0])
+        printf(": %s", text_or_empty(value, "error"));
+    else if (text_or_empty(value, "withheld")[0] && percent < 100)
         printf(": %s; the store may still hold entries, %" PRIu64 "%% done",
-               text(value, "withheld"), percent);
-    else if (text(value, "withheld")[0])
-        printf(": %s; to send entries anyway, set sparql.allow_private", text(value, "withheld"));
+               text_or_empty(value, "withheld"), percent);
+    else if (text_or_empty(value, "withheld")[0])
+        printf(": %s; to send entries anyway, set sparql.allow_private",
+               text_or_empty(value, "withheld"));
     else if (percent < 100)
         printf(", %" PRIu64 "%% done", percent);
     else
@@ -105,15 +107,16 @@ void fc_sparql_status_print(const struct fc_home *home)
     if (refused > 0)
         printf("; entries refused: %" PRIu64, refused);
     printf("\n");
+
     for (size_t i = 0; i < fc_json_count(refusals) && i < REFUSALS_PRINTED; i++)
-        printf("            %s: %s\n", text(fc_json_at(refusals, i), "key"),
-               text(fc_json_at(refusals, i), "reason"));
+        printf("            %s: %s\n", text_or_empty(fc_json_at(refusals, i), "key"),
+               text_or_empty(fc_json_at(refusals, i), "reason"));
     fc_json_free(value);
 }
 
 void fc_sparql_status_json(struct fc_json *json, const struct fc_home *home)
 {
-    struct fc_json_value *value = load(home);
+    struct fc_json_value *value = load_status(home);
     struct fc_buf bytes = {0};
     if (value && fc_json_dump(value, &bytes) == FC_OK)
         fc_json_made(json, "sparql", fc_buf_span(&bytes));
@@ -123,15 +126,17 @@ void fc_sparql_status_json(struct fc_json *json, const struct fc_home *home)
 
 void fc_sparql_status_metrics(const struct fc_home *home, struct fc_buf *out)
 {
-    struct fc_json_value *value = load(home);
+    struct fc_json_value *value = load_status(home);
     if (!value)
         return;
     fc_metric(out, "fedcat_sparql_in_step", "gauge", "1 if the triple store has caught up.",
-              strcmp(text(value, "state"), "in step") == 0);
+              strcmp(text_or_empty(value, "state"), "in step") == 0);
     fc_metric(out, "fedcat_sparql_failing", "gauge",
-              "1 if the last attempt to use the store failed.", text(value, "error")[0] != 0);
+              "1 if the last attempt to use the store failed.",
+              text_or_empty(value, "error")[0] != 0);
     fc_metric(out, "fedcat_sparql_withheld", "gauge",
-              "1 if entries are withheld for lack of consent.", text(value, "withheld")[0] != 0);
+              "1 if entries are withheld for lack of consent.",
+              text_or_empty(value, "withheld")[0] != 0);
     fc_metric(out, "fedcat_sparql_graphs", "gauge",
               "Entries that are up to date in the triple store.",
               fc_state_file_number(value, "graphs"));

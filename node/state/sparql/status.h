@@ -8,31 +8,35 @@
 
 enum { FC_SPARQL_TEXT_BYTES = 320, FC_SPARQL_REFUSALS_LISTED = 20 };
 
+/* An entry that the triple store has refused. */
 struct fc_sparql_refusal {
-    unsigned shard;
+    unsigned shard; /* the mirror's shard that has the entry */
     char key[FC_KEY_BYTES_MAX + 1], reason[FC_SPARQL_TEXT_BYTES];
 };
 struct fc_sparql_status {
-    uint64_t percent;           /* of the catalogue that is in step */
-    uint64_t graphs, refused;   /* entries that the store has, and that it refuses */
-    uint64_t written, failures; /* since the start */
+    uint64_t percent;         /* how much of the catalogue is mirrored */
+    uint64_t graphs, refused; /* entries that the store has, and that it refuses */
+    /* Graphs replaced or dropped, and failed attempts, since the start. */
+    uint64_t written, failures;
     char prefix[FC_CONFIG_GRAPH_PREFIX_BYTES + 1];
-    char error[FC_SPARQL_TEXT_BYTES], withheld[FC_SPARQL_TEXT_BYTES]; /* empty: none */
-    unsigned listed;
+    /* The last error, and why entries are being withheld. Each is empty if it does not apply. */
+    char error[FC_SPARQL_TEXT_BYTES], withheld[FC_SPARQL_TEXT_BYTES];
+    unsigned listed; /* the number of items in `refusals` */
     struct fc_sparql_refusal refusals[FC_SPARQL_REFUSALS_LISTED];
 };
 
 bool fc_sparql_status_same(const struct fc_sparql_status *a, const struct fc_sparql_status *b);
-/* FC_E_IO, FC_E_FULL, FC_E_NOMEM. */
+/* Fails with FC_E_IO, FC_E_FULL or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sparql_status_save(const struct fc_home *home,
                                               const struct fc_sparql_status *status);
 void fc_sparql_status_remove(const struct fc_home *home);
 
 /* Whether the last attempt to update the triple store failed. */
 bool fc_sparql_status_is_failing(const struct fc_home *home);
-/* These write nothing without the file. */
+/* These three report the saved status: as lines of `fedcat status`, as the member "sparql" of an
+ * open object, and as metrics. They write nothing if there is no file. */
 void fc_sparql_status_print(const struct fc_home *home);
-void fc_sparql_status_json(struct fc_json *json, const struct fc_home *home); /* "sparql" */
+void fc_sparql_status_json(struct fc_json *json, const struct fc_home *home);
 void fc_sparql_status_metrics(const struct fc_home *home, struct fc_buf *out);
 
 #endif

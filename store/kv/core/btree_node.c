@@ -1,6 +1,13 @@
-/* B+tree rows and nodes: allocation and reference counting. */
+/* Allocation and reference counting for the rows and nodes of the in-memory B+tree (internal.h). A
+ * row is stored in one of three ways:
+ *
+ * - FC_ROW_POOL: in the pool, where equal rows are shared.
+ * - FC_ROW_OWN: in an allocation of its own, with its key and value.
+ * - FC_ROW_APART: like that, but with a pointer to a large value in the pool. */
 #include "store/kv/core/internal.h"
 
+/* Allocates a row outside the pool. `held` is what follows the key: the value, or a pointer to
+ * it. */
 struct fc_row *fc_row_own(enum fc_row_kind kind, struct fc_span key, struct fc_span held)
 {
     struct fc_row *row = malloc(sizeof *row + key.len + held.len);
@@ -15,6 +22,7 @@ struct fc_row *fc_row_own(enum fc_row_kind kind, struct fc_span key, struct fc_s
     return row;
 }
 
+/* `alone` asks for a row of its own, in place of a shared one from the pool. */
 struct fc_row *fc_row_create(struct fc_pool *pool, bool alone, struct fc_span key,
                              struct fc_span value)
 {
@@ -22,12 +30,14 @@ struct fc_row *fc_row_create(struct fc_pool *pool, bool alone, struct fc_span ke
         return fc_pool_take(pool, key, value);
     if (value.len <= FC_BTREE_INLINE_BYTES_MAX)
         return fc_row_own(FC_ROW_OWN, key, value);
-    struct fc_row *apart = fc_pool_take(pool, fc_span(NULL, 0), value);
-    if (!apart)
+
+    struct fc_row *pooled_value = fc_pool_take(pool, fc_span(NULL, 0), value);
+    if (!pooled_value)
         return NULL;
-    struct fc_row *row = fc_row_own(FC_ROW_APART, key, fc_span(&apart, sizeof(struct fc_row *)));
+    struct fc_row *row =
+        fc_row_own(FC_ROW_APART, key, fc_span(&pooled_value, sizeof(struct fc_row *)));
     if (!row)
-        fc_pool_row_release(apart);
+        fc_pool_row_release(pooled_value);
     return row;
 }
 
@@ -46,29 +56,29 @@ void fc_row_release(struct fc_row *row)
 
 struct fc_btree_node *fc_btree_node_alloc(unsigned height, unsigned cap)
 {
-    size_t slot = height ? sizeof(struct fc_branch) : sizeof(struct fc_leaf);
-    struct fc_btree_node *made = malloc(sizeof *made + cap * slot);
-    if (!made)
+    size_t slot_bytes = height ? sizeof(struct fc_branch) : sizeof(struct fc_leaf);
+    struct fc_btree_node *node = malloc(sizeof *node + cap * slot_bytes);
+    if (!node)
         return NULL;
-    made->stamp = 0;
-    made->refs = 1;
-    made->count = 0;
-    made->cap = (uint8_t)cap;
-    made->height = (uint8_t)height;
-    return made;
+    node->stamp = 0;
+    node->refs = 1;
+    node->count = 0;
+    node->cap = (uint8_t)cap;
+    node->height = (uint8_t)height;
+    return node;
 }
 
-void fc_btree_node_release(struct fc_btree_node *at)
+void fc_btree_node_release(struct fc_btree_node *node)
 {
-    if (!at || --at->refs)
+    if (!node || --node->refs)
         return;
-    for (unsigned i = 0; i < at->count; i++) {
-        if (at->height == 0) {
-            fc_row_release(fc_btree_leaves(at)[i].row);
+    for (unsigned i = 0; i < node->count; i++) {
+        if (node->height == 0) {
+            fc_row_release(fc_btree_leaves(node)[i].row);
         } else {
-            fc_row_release(fc_btree_branches(at)[i].least);
-            fc_btree_node_release(fc_btree_branches(at)[i].child);
+            fc_row_release(fc_btree_branches(node)[i].least);
+            fc_btree_node_release(fc_btree_branches(node)[i].child);
         }
     }
-    free(at);
+    free(node);
 }

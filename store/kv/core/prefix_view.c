@@ -6,98 +6,101 @@
 
 struct cursor {
     struct fc_kv_cursor base;
-    struct fc_kv_cursor *whole;
-    uint8_t byte;
-    bool moved; /* otherwise it is before the view's first row */
-};
-struct key {
-    uint8_t
-        b[FC_KV_KEY_BYTES_MAX + 1]; /* a key that uses the last byte is too long, and is refused */
+    struct fc_kv_cursor *inner;
+    uint8_t prefix;
+    bool is_positioned; /* otherwise it is before the view's first row */
 };
 
-static const struct fc_kv_ops side_ops;
+/* Space for any key with its prefix. If the result is too long, the inner transaction refuses
+ * it. */
+struct key_buf {
+    uint8_t b[FC_KV_KEY_BYTES_MAX + 1];
+};
 
-static struct fc_span behind(uint8_t byte, struct fc_span key, struct key *room)
+static const struct fc_kv_ops view_ops;
+
+static struct fc_span add_prefix(uint8_t prefix, struct fc_span key, struct key_buf *buf)
 {
-    room->b[0] = byte;
+    buf->b[0] = prefix;
     if (key.len > 0)
-        memcpy(room->b + 1, key.data, key.len);
-    return fc_span(room->b, key.len + 1);
+        memcpy(buf->b + 1, key.data, key.len);
+    return fc_span(buf->b, key.len + 1);
 }
 
-static struct fc_span key_in(const struct fc_kv_prefix_view *side, enum fc_table table,
-                             struct fc_span key, struct key *room)
+static struct fc_span inner_key(const struct fc_kv_prefix_view *view, enum fc_table table,
+                                struct fc_span key, struct key_buf *buf)
 {
-    return table == side->table ? behind(side->byte, key, room) : key;
+    return table == view->table ? add_prefix(view->byte, key, buf) : key;
 }
 
-static enum fc_err side_get(struct fc_txn *txn, enum fc_table table, struct fc_span key,
+static enum fc_err view_get(struct fc_txn *txn, enum fc_table table, struct fc_span key,
                             struct fc_span *value)
 {
-    const struct fc_kv_prefix_view *side = (const struct fc_kv_prefix_view *)txn;
-    struct key room;
-    return fc_kv_get(side->whole, table, key_in(side, table, key, &room), value);
+    const struct fc_kv_prefix_view *view = (const struct fc_kv_prefix_view *)txn;
+    struct key_buf buf;
+    return fc_kv_get(view->whole, table, inner_key(view, table, key, &buf), value);
 }
 
-static enum fc_err side_put(struct fc_txn *txn, enum fc_table table, struct fc_span key,
+static enum fc_err view_put(struct fc_txn *txn, enum fc_table table, struct fc_span key,
                             struct fc_span value, bool append)
 {
-    const struct fc_kv_prefix_view *side = (const struct fc_kv_prefix_view *)txn;
-    struct key room;
-    key = key_in(side, table, key, &room);
-    return append ? fc_kv_append(side->whole, table, key, value)
-                  : fc_kv_put(side->whole, table, key, value);
+    const struct fc_kv_prefix_view *view = (const struct fc_kv_prefix_view *)txn;
+    struct key_buf buf;
+    key = inner_key(view, table, key, &buf);
+    return append ? fc_kv_append(view->whole, table, key, value)
+                  : fc_kv_put(view->whole, table, key, value);
 }
 
-static enum fc_err side_del(struct fc_txn *txn, enum fc_table table, struct fc_span key)
+static enum fc_err view_del(struct fc_txn *txn, enum fc_table table, struct fc_span key)
 {
-    const struct fc_kv_prefix_view *side = (const struct fc_kv_prefix_view *)txn;
-    struct key room;
-    return fc_kv_del(side->whole, table, key_in(side, table, key, &room));
+    const struct fc_kv_prefix_view *view = (const struct fc_kv_prefix_view *)txn;
+    struct key_buf buf;
+    return fc_kv_del(view->whole, table, inner_key(view, table, key, &buf));
 }
 
-struct keys {
+struct prefetch_keys {
     const struct fc_kv_keys *plain;
-    uint8_t byte;
+    uint8_t prefix;
 };
 
-static struct fc_span key_behind(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
+static struct fc_span prefixed_key_at(const void *ctx, size_t index,
+                                      uint8_t buf[FC_KV_KEY_BYTES_MAX])
 {
-    const struct keys *keys = ctx;
-    struct fc_span key = keys->plain->key(keys->plain->ctx, index, room);
+    const struct prefetch_keys *keys = ctx;
+    struct fc_span key = keys->plain->key(keys->plain->ctx, index, buf);
     if (key.len == 0 || key.len >= FC_KV_KEY_BYTES_MAX)
         return (struct fc_span){0};
-    memmove(room + 1, key.data, key.len);
-    room[0] = keys->byte;
-    return fc_span(room, key.len + 1);
+    memmove(buf + 1, key.data, key.len);
+    buf[0] = keys->prefix;
+    return fc_span(buf, key.len + 1);
 }
 
-static void side_prefetch(struct fc_txn *txn, enum fc_table table, const struct fc_kv_keys *plain)
+static void view_prefetch(struct fc_txn *txn, enum fc_table table, const struct fc_kv_keys *plain)
 {
-    const struct fc_kv_prefix_view *side = (const struct fc_kv_prefix_view *)txn;
-    const struct keys keys = {plain, side->byte};
-    const struct fc_kv_keys moved = {plain->count, &keys, key_behind};
-    fc_kv_prefetch(side->whole, table, table == side->table ? &moved : plain);
+    const struct fc_kv_prefix_view *view = (const struct fc_kv_prefix_view *)txn;
+    const struct prefetch_keys keys = {plain, view->byte};
+    const struct fc_kv_keys prefixed = {plain->count, &keys, prefixed_key_at};
+    fc_kv_prefetch(view->whole, table, table == view->table ? &prefixed : plain);
 }
 
-static uint64_t side_number(const struct fc_txn *txn)
+static uint64_t view_number(const struct fc_txn *txn)
 {
     return fc_kv_txn_number(((const struct fc_kv_prefix_view *)txn)->whole);
 }
 
 /* -- cursors ----------------------------------------------------------------------------------- */
 
-static enum fc_err side_cursor_open(struct fc_txn *txn, enum fc_table table,
+static enum fc_err view_cursor_open(struct fc_txn *txn, enum fc_table table,
                                     struct fc_kv_cursor **out)
 {
-    const struct fc_kv_prefix_view *side = (const struct fc_kv_prefix_view *)txn;
-    if (table != side->table)
-        return fc_kv_cursor_open(side->whole, table, out);
+    const struct fc_kv_prefix_view *view = (const struct fc_kv_prefix_view *)txn;
+    if (table != view->table)
+        return fc_kv_cursor_open(view->whole, table, out);
     struct cursor *cursor = malloc(sizeof *cursor);
     if (!cursor)
         return FC_E_NOMEM;
-    *cursor = (struct cursor){.base.ops = &side_ops, .byte = side->byte};
-    enum fc_err err = fc_kv_cursor_open(side->whole, table, &cursor->whole);
+    *cursor = (struct cursor){.base.ops = &view_ops, .prefix = view->byte};
+    enum fc_err err = fc_kv_cursor_open(view->whole, table, &cursor->inner);
     if (err == FC_OK)
         *out = &cursor->base;
     else
@@ -105,69 +108,72 @@ static enum fc_err side_cursor_open(struct fc_txn *txn, enum fc_table table,
     return err;
 }
 
-static void side_cursor_close(struct fc_kv_cursor *base)
+static void view_cursor_close(struct fc_kv_cursor *base)
 {
     struct cursor *cursor = (struct cursor *)base;
-    fc_kv_cursor_close(cursor->whole);
+    fc_kv_cursor_close(cursor->inner);
     free(cursor);
 }
 
-/* Maps the underlying cursor's position into the view. */
-static enum fc_err within(const struct cursor *cursor, enum fc_err err, struct fc_span *found)
+/* Takes the result of moving the inner cursor, and strips the prefix from `*found`. Returns
+ * FC_E_MISSING if the cursor has left the view. */
+static enum fc_err strip_prefix(const struct cursor *cursor, enum fc_err err, struct fc_span *found)
 {
     if (err != FC_OK)
         return err;
-    if (found->len < 2 || found->data[0] != cursor->byte)
+    if (found->len < 2 || found->data[0] != cursor->prefix)
         return FC_E_MISSING;
     *found = fc_span(found->data + 1, found->len - 1);
     return FC_OK;
 }
 
-static enum fc_err side_seek(struct fc_kv_cursor *base, struct fc_span key, struct fc_span *found,
+static enum fc_err view_seek(struct fc_kv_cursor *base, struct fc_span key, struct fc_span *found,
                              struct fc_span *value)
 {
     struct cursor *cursor = (struct cursor *)base;
-    struct key room;
-    cursor->moved = true;
-    return within(cursor, fc_kv_seek(cursor->whole, behind(cursor->byte, key, &room), found, value),
-                  found);
+    struct key_buf buf;
+    cursor->is_positioned = true;
+    return strip_prefix(
+        cursor, fc_kv_seek(cursor->inner, add_prefix(cursor->prefix, key, &buf), found, value),
+        found);
 }
 
-static enum fc_err side_next(struct fc_kv_cursor *base, struct fc_span *found,
+static enum fc_err view_next(struct fc_kv_cursor *base, struct fc_span *found,
                              struct fc_span *value)
 {
     const struct cursor *cursor = (const struct cursor *)base;
-    if (!cursor->moved)
-        return side_seek(base, (struct fc_span){0}, found, value);
-    return within(cursor, fc_kv_next(cursor->whole, found, value), found);
+    if (!cursor->is_positioned)
+        return view_seek(base, (struct fc_span){0}, found, value);
+    return strip_prefix(cursor, fc_kv_next(cursor->inner, found, value), found);
 }
 
-static enum fc_err side_seek_before(struct fc_kv_cursor *base, struct fc_span key,
+static enum fc_err view_seek_before(struct fc_kv_cursor *base, struct fc_span key,
                                     struct fc_span *found, struct fc_span *value)
 {
     struct cursor *cursor = (struct cursor *)base;
-    struct key room;
-    key = behind((uint8_t)(cursor->byte + (key.len == 0)), key, &room);
-    enum fc_err err = within(cursor, fc_kv_seek_before(cursor->whole, key, found, value), found);
-    cursor->moved = err == FC_OK;
+    struct key_buf buf;
+    key = add_prefix((uint8_t)(cursor->prefix + (key.len == 0)), key, &buf);
+    enum fc_err err =
+        strip_prefix(cursor, fc_kv_seek_before(cursor->inner, key, found, value), found);
+    cursor->is_positioned = err == FC_OK;
     return err;
 }
 
-static const struct fc_kv_ops side_ops = {.get = side_get,
-                                          .put = side_put,
-                                          .del = side_del,
-                                          .prefetch = side_prefetch,
-                                          .number = side_number,
-                                          .cursor_open = side_cursor_open,
-                                          .cursor_close = side_cursor_close,
-                                          .seek = side_seek,
-                                          .next = side_next,
-                                          .seek_before = side_seek_before};
+static const struct fc_kv_ops view_ops = {.get = view_get,
+                                          .put = view_put,
+                                          .del = view_del,
+                                          .prefetch = view_prefetch,
+                                          .number = view_number,
+                                          .cursor_open = view_cursor_open,
+                                          .cursor_close = view_cursor_close,
+                                          .seek = view_seek,
+                                          .next = view_next,
+                                          .seek_before = view_seek_before};
 
-struct fc_txn *fc_kv_prefix_view(struct fc_kv_prefix_view *side, struct fc_txn *whole,
-                                 enum fc_table table, uint8_t byte)
+struct fc_txn *fc_kv_prefix_view(struct fc_kv_prefix_view *view, struct fc_txn *inner,
+                                 enum fc_table table, uint8_t prefix)
 {
-    assert(byte < UINT8_MAX);
-    *side = (struct fc_kv_prefix_view){{&side_ops}, whole, table, byte};
-    return &side->base;
+    assert(prefix < UINT8_MAX);
+    *view = (struct fc_kv_prefix_view){{&view_ops}, inner, table, prefix};
+    return &view->base;
 }

@@ -7,13 +7,14 @@
 
 struct fc_kv_prefix_view {
     struct fc_txn base;
-    struct fc_txn *whole;
+    struct fc_txn *whole; /* the transaction that is wrapped */
     enum fc_table table;
-    uint8_t byte; /* must not be the largest byte */
+    uint8_t byte; /* must be less than UINT8_MAX */
 };
-/* Supports reads, writes and cursors while `side` and `whole` exist. Commit or abort only `whole`,
- * after closing the cursors. The maximum key length is one byte less than usual. */
-struct fc_txn *fc_kv_prefix_view(struct fc_kv_prefix_view *side, struct fc_txn *whole,
-                                 enum fc_table table, uint8_t byte);
+/* Initialises `view` and returns it as a transaction, which supports reads, writes and cursors as
+ * long as `view` and `inner` exist. Commit or abort only `inner`, after closing the cursors. The
+ * maximum key length is one byte less than usual. */
+struct fc_txn *fc_kv_prefix_view(struct fc_kv_prefix_view *view, struct fc_txn *inner,
+                                 enum fc_table table, uint8_t prefix);
 
 #endif

@@ -3,10 +3,10 @@
 #include <string.h>
 
 struct fc_kv_scan fc_kv_scan_from(struct fc_txn *txn, enum fc_table table, struct fc_span from,
-                                  size_t shared)
+                                  size_t prefix_len)
 {
     struct fc_kv_scan scan = {
-        .txn = txn, .table = table, .from = from, .shared = shared, .key_len = from.len};
+        .txn = txn, .table = table, .from = from, .shared = prefix_len, .key_len = from.len};
     scan.err = fc_kv_cursor_open(txn, table, &scan.cursor);
     return scan;
 }
@@ -23,7 +23,7 @@ struct fc_kv_scan fc_kv_scan_with(struct fc_kv_cursor *cursor, struct fc_span pr
     return (struct fc_kv_scan){.cursor = cursor, .from = prefix, .shared = prefix.len};
 }
 
-static bool is_alike(const struct fc_kv_scan *scan)
+static bool is_key_in_range(const struct fc_kv_scan *scan)
 {
     return (scan->key_len == 0 || scan->key.len == scan->key_len) &&
            fc_span_begins(scan->key, fc_span(scan->from.data, scan->shared));
@@ -36,7 +36,7 @@ bool fc_kv_scan_next(struct fc_kv_scan *scan)
     enum fc_err err = scan->begun ? fc_kv_next(scan->cursor, &scan->key, &scan->value)
                                   : fc_kv_seek(scan->cursor, scan->from, &scan->key, &scan->value);
     scan->begun = true;
-    scan->through = err != FC_OK || !is_alike(scan);
+    scan->through = err != FC_OK || !is_key_in_range(scan);
     scan->err = err == FC_E_MISSING ? FC_OK : err;
     return !scan->through;
 }

@@ -2,20 +2,21 @@
  *
  * Committing one entry changes about thirty pages all over the store's file and waits for the disk
  * twice. With the journal, the changes are written sequentially with one sync; the store then
- * commits without a sync, and its pages are flushed in the background (store/kv/journal/journal.c).
+ * commits without a sync, and its pages are flushed in the background (syncer.h).
  *
  * A power cut may therefore leave any mixture of those pages. But each record names a base: an
  * earlier commit that is complete on disk and whose pages are pinned against reuse. The next open
  * rolls the store back to the base and replays the later commits. A cleanly closed store has no
  * journal.
  *
- * The store may also defer commits: it keeps their rows in memory (store/kv/journal/overlay.h) and
- * later writes the whole batch to its file as one commit.
+ * The store may also defer commits: it keeps their rows in memory (overlay.h) and later writes the
+ * whole batch to its file as one commit.
  *
  * The store's file carries a mark while the journal exists. It makes older programs refuse the
  * store, and tells recovery whether missing records mean damage.
  *
- * Only for the store's writer. Errors come from errno or from the store's `hold`. */
+ * Only the store's writer may use the journal. Functions that return an int return 0, an errno
+ * value, or an error from one of the store's callbacks. */
 #ifndef FC_STORE_KV_JOURNAL_JOURNAL_H
 #define FC_STORE_KV_JOURNAL_JOURNAL_H
 
@@ -28,6 +29,7 @@ enum fc_journal_mark {
     FC_JOURNAL_NEEDED, /* the journal holds a record for every commit after its base */
 };
 
+/* What the journal needs from its store. */
 struct fc_journal_store {
     const char *dir; /* outlives the journal */
     int fd;          /* of the store's own file */
@@ -36,40 +38,42 @@ struct fc_journal_store {
      * `*held` is released. */
     int (*hold)(void *ctx, struct fc_journal_state *state, void **held);
     void (*release)(void *held);
-    int (*mark)(int fd, enum fc_journal_mark mark); /* writes it, without a sync */
+    /* Writes the mark into the store's file, without a sync. */
+    int (*mark)(int fd, enum fc_journal_mark mark);
 };
 
 struct fc_journal;
-/* For a store that has none. NULL: out of memory. */
+/* Creates the journal of a store that has no journal file. Returns NULL when out of memory. */
 struct fc_journal *fc_journal_create(const struct fc_journal_store *store);
-/* Leaves the file as it is, like a crash. NULL is fine. */
+/* Frees the journal and leaves its file as it is, like a crash. Accepts NULL. */
 void fc_journal_destroy(struct fc_journal *journal);
 
-/* Call before each commit that changes something. `*noted`: the changes are on disk, and the store
- * should commit without a sync; otherwise it must sync itself. After an error it must not commit.
- */
+/* Call before each commit that changes something. If `*journalled` is set, the changes are on disk,
+ * and the store should commit without a sync; otherwise it must sync itself. After an error it must
+ * not commit. */
 FC_MUST_USE int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes,
-                                 bool *noted);
-/* Call after the commit, unless the call above failed. */
+                                 bool *journalled);
+/* Call after the store has tried to commit, unless fc_journal_begin failed. */
 void fc_journal_end(struct fc_journal *journal, bool committed);
 
-/* Adds a commit to the batch. `*noted`: it is on disk; otherwise there is no room for it. The next
- * fc_journal_begin, with no changes, is for the commit of the batch; if that fails, the batch stays
- * in the journal and it can be tried again. */
+/* Adds a commit to the batch, and sets `*journalled` once it is on disk. If there is no space for
+ * it, returns 0 with `*journalled` false. The next fc_journal_begin, with no changes, is for the
+ * commit of the batch; if that fails, the batch stays in the journal and it can be tried again. */
 FC_MUST_USE int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes,
-                                 bool *noted);
+                                 bool *journalled);
 
 /* Syncs the store, removes the journal file and the mark, and releases all pinned pages. With an
  * uncommitted batch, the journal fails instead. */
 FC_MUST_USE int fc_journal_settle(struct fc_journal *journal);
-/* A sync failed, so nothing more can be committed. The file holds exactly what was committed:
- * destroy the journal and reopen the store. */
+/* Whether a sync has failed, so that nothing more can be committed. The file then holds exactly
+ * what was committed: destroy the journal and reopen the store. */
 bool fc_journal_failed(const struct fc_journal *journal);
 
-/* Reads the journal of a store that was not closed; `left->last` is 0 if there is none. Always
- * finish `left`. */
-FC_MUST_USE int fc_journal_read(const char *dir, struct fc_journal_left *left);
-/* Removes it durably. Call once the store has all of it on disk, and before any other commit. */
+/* Reads the journal of a store that was not closed; `contents->last` is 0 if there is none. Finish
+ * `contents` even on failure. */
+FC_MUST_USE int fc_journal_read(const char *dir, struct fc_journal_left *contents);
+/* Removes the journal file durably. Call once the store has all its commits on disk, and before any
+ * other commit. */
 FC_MUST_USE int fc_journal_remove(const char *dir);
 
 #endif

@@ -11,7 +11,7 @@ enum { LEVELS = 8 }; /* each has a quarter of the nodes of the one below */
 struct version {
     const struct version *older;
     struct fc_overlay_node *node;
-    const struct version *written_before; /* in the same transaction */
+    const struct version *written_before; /* the transaction's previous write, for aborting */
     uint32_t commit, len;
     bool deleted, appended;
     uint8_t value[];
@@ -20,6 +20,7 @@ struct version {
 struct fc_overlay_node {
     struct fc_span key;
     _Atomic(const struct version *) newest;
+    /* one for each of the node's levels; the key follows */
     _Atomic(struct fc_overlay_node *) next[];
 };
 
@@ -29,7 +30,7 @@ struct fc_overlay {
     struct fc_arena arena;
     uint32_t commits;
     uint64_t random;
-    const struct version *uncommitted;
+    const struct version *uncommitted; /* the open transaction's last write */
 };
 
 static struct fc_overlay_node *create_node(struct fc_overlay *overlay, struct fc_span key,
@@ -77,12 +78,12 @@ void fc_overlay_release(struct fc_overlay *overlay)
     free(overlay);
 }
 
-/* Fills `before` with each level's last node that is less than `*key`, or its last of all without a
- * key. Returns the node that followed on the lowest level; the writer may have put another there
- * since. */
-static struct fc_overlay_node *find(const struct fc_overlay *overlay, enum fc_table table,
-                                    const struct fc_span *key,
-                                    struct fc_overlay_node *before[LEVELS])
+/* Fills `before` with each level's last node that is less than `*key`, or with its very last node
+ * if `key` is NULL. Returns the node that followed on the lowest level; the writer may have
+ * inserted another there since. */
+static struct fc_overlay_node *find_node(const struct fc_overlay *overlay, enum fc_table table,
+                                         const struct fc_span *key,
+                                         struct fc_overlay_node *before[LEVELS])
 {
     struct fc_overlay_node *node = overlay->heads[table], *next = NULL;
     for (unsigned level = LEVELS; level-- > 0;) {
@@ -93,7 +94,9 @@ static struct fc_overlay_node *find(const struct fc_overlay *overlay, enum fc_ta
     return next;
 }
 
-static unsigned draw_levels(struct fc_overlay *overlay)
+/* Steps Knuth's 64-bit linear congruential generator. Each leading pair of zero bits, which has a
+ * probability of 1/4, adds a level. */
+static unsigned random_level_count(struct fc_overlay *overlay)
 {
     unsigned levels = 1;
     overlay->random = overlay->random * 6364136223846793005U + 1442695040888963407U;
@@ -105,12 +108,14 @@ static unsigned draw_levels(struct fc_overlay *overlay)
 static struct fc_overlay_node *find_or_insert(struct fc_overlay *overlay, enum fc_table table,
                                               struct fc_span key)
 {
-    struct fc_overlay_node *before[LEVELS], *node = find(overlay, table, &key, before);
+    struct fc_overlay_node *before[LEVELS], *node = find_node(overlay, table, &key, before);
     if (node && fc_span_eq(node->key, key))
         return node;
-    unsigned levels = draw_levels(overlay);
+
+    unsigned levels = random_level_count(overlay);
     node = create_node(overlay, key, levels);
-    for (unsigned level = 0; node && level < levels; level++) { /* upwards, for the readers */
+    /* Link from the bottom up, so that a reader that finds the node can always descend from it. */
+    for (unsigned level = 0; node && level < levels; level++) {
         node->next[level] = before[level]->next[level];
         before[level]->next[level] = node;
     }
@@ -124,6 +129,7 @@ enum fc_err fc_overlay_write(struct fc_overlay *overlay, enum fc_table table,
     struct version *version = fc_arena_take(&overlay->arena, sizeof *version + row->value.len);
     if (!node || !version)
         return FC_E_NOMEM;
+
     *version = (struct version){.older = node->newest,
                                 .node = node,
                                 .written_before = overlay->uncommitted,
@@ -146,8 +152,9 @@ void fc_overlay_commit(struct fc_overlay *overlay)
 
 void fc_overlay_abort(struct fc_overlay *overlay)
 {
-    for (const struct version *at = overlay->uncommitted; at; at = at->written_before)
-        at->node->newest = at->older;
+    for (const struct version *version = overlay->uncommitted; version;
+         version = version->written_before)
+        version->node->newest = version->older;
     overlay->uncommitted = NULL;
 }
 
@@ -156,6 +163,7 @@ size_t fc_overlay_bytes(const struct fc_overlay *overlay)
     return overlay->arena.held;
 }
 
+/* Returns a node's row as of a commit. The row's `node` is NULL if it did not exist yet. */
 static struct fc_overlay_row row_at(const struct fc_overlay_node *node, uint32_t commit)
 {
     const struct version *version = node->newest;
@@ -181,7 +189,7 @@ static struct fc_overlay_row first_row_from(const struct fc_overlay_node *node, 
 struct fc_overlay_row fc_overlay_get(struct fc_overlay_view view, enum fc_table table,
                                      struct fc_span key)
 {
-    struct fc_overlay_node *before[LEVELS], *node = find(view.overlay, table, &key, before);
+    struct fc_overlay_node *before[LEVELS], *node = find_node(view.overlay, table, &key, before);
     return node && fc_span_eq(node->key, key) ? row_at(node, view.commit)
                                               : (struct fc_overlay_row){.node = NULL};
 }
@@ -190,7 +198,7 @@ struct fc_overlay_row fc_overlay_seek(struct fc_overlay_view view, enum fc_table
                                       struct fc_span key)
 {
     struct fc_overlay_node *before[LEVELS];
-    return first_row_from(find(view.overlay, table, &key, before), view.commit);
+    return first_row_from(find_node(view.overlay, table, &key, before), view.commit);
 }
 
 struct fc_overlay_row fc_overlay_next(struct fc_overlay_view view, const struct fc_overlay_row *row)
@@ -203,8 +211,9 @@ struct fc_overlay_row fc_overlay_before(struct fc_overlay_view view, enum fc_tab
 {
     struct fc_overlay_node *before[LEVELS];
     struct fc_overlay_row row;
+    /* Step back past nodes that are not visible in the view, until the head with its empty key. */
     do {
-        (void)find(view.overlay, table, key.len > 0 ? &key : NULL, before);
+        (void)find_node(view.overlay, table, key.len > 0 ? &key : NULL, before);
         row = row_at(before[0], view.commit);
         key = before[0]->key;
     } while (!row.node && key.len > 0);

@@ -9,7 +9,8 @@
 #include "store/kv/core/kv.h"
 
 struct fc_overlay;
-struct fc_overlay *fc_overlay_create(void); /* with one reference; NULL: out of memory */
+/* Creates an overlay with one reference. Returns NULL when out of memory. */
+struct fc_overlay *fc_overlay_create(void);
 struct fc_overlay *fc_overlay_retain(struct fc_overlay *overlay);
 void fc_overlay_release(struct fc_overlay *overlay); /* NULL is fine */
 
@@ -17,24 +18,25 @@ struct fc_overlay_node;
 struct fc_overlay_row {
     struct fc_span key, value;
     bool deleted;
-    bool appended;                      /* with fc_kv_append */
-    const struct fc_overlay_node *node; /* NULL: there is no such row */
+    bool appended;                      /* written with fc_kv_append */
+    const struct fc_overlay_node *node; /* in a result, NULL if no row was found */
 };
 
 /* For the writer. */
 
-/* Adds to the next commit. FC_E_NOMEM. */
+/* Copies a row into the next commit. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_overlay_write(struct fc_overlay *overlay, enum fc_table table,
                                          const struct fc_overlay_row *row);
 void fc_overlay_commit(struct fc_overlay *overlay);
 void fc_overlay_abort(struct fc_overlay *overlay);
-size_t fc_overlay_bytes(const struct fc_overlay *overlay); /* aborted writes included */
+size_t fc_overlay_bytes(const struct fc_overlay *overlay); /* memory in use, with aborted writes */
 
 /* For any thread. Deleted rows are returned too, since they hide those of the file. */
 
 struct fc_overlay_view {
     struct fc_overlay *overlay;
-    uint32_t commit; /* the last one that is seen; the writer may ask for its next */
+    /* The last commit that is visible. The writer may name its next one, to see its own writes. */
+    uint32_t commit;
 };
 struct fc_overlay_row fc_overlay_get(struct fc_overlay_view view, enum fc_table table,
                                      struct fc_span key);

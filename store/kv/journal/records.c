@@ -5,23 +5,24 @@
 #include "store/util/crypto.h"
 
 enum {
-    FRONT_BYTES = 16,
-    ROOM_BYTES = FC_JOURNAL_BLOCK_BYTES - FRONT_BYTES,
-    AT_NUMBER = sizeof(struct fc_hash),
-    AT_BASE = AT_NUMBER + 8,
-    AT_HEAD = AT_BASE + 8,
-    AT_CHANGES = AT_HEAD + FC_JOURNAL_HEAD_BYTES,
+    BLOCK_HEADER_BYTES = 16,
+    PAYLOAD_BYTES = FC_JOURNAL_BLOCK_BYTES - BLOCK_HEADER_BYTES,
+    /* Offsets within a record. */
+    NUMBER_OFFSET = sizeof(struct fc_hash),
+    BASE_OFFSET = NUMBER_OFFSET + 8,
+    HEAD_OFFSET = BASE_OFFSET + 8,
+    CHANGES_OFFSET = HEAD_OFFSET + FC_JOURNAL_HEAD_BYTES,
     PART_FACTOR = 256,
 };
 _Static_assert((int)FC_JOURNAL_COMMITS_MAX < (int)PART_FACTOR, "the distance to the base fits");
 
-static struct fc_hash checksum(const uint8_t *start, struct fc_span changes)
+static struct fc_hash checksum(const uint8_t *header, struct fc_span changes)
 {
-    return fc_hash2("fedcat.journal.1", fc_span(start + AT_NUMBER, AT_CHANGES - AT_NUMBER),
-                    changes);
+    return fc_hash2("fedcat.journal.1",
+                    fc_span(header + NUMBER_OFFSET, CHANGES_OFFSET - NUMBER_OFFSET), changes);
 }
 
-static size_t least(size_t a, size_t b)
+static size_t min_size(size_t a, size_t b)
 {
     return a < b ? a : b;
 }
@@ -30,56 +31,68 @@ void fc_journal_part_write(uint64_t number, uint16_t part_number,
                            const struct fc_journal_state *base, struct fc_span changes,
                            struct fc_buf *blocks)
 {
-    uint64_t of_part = number + (uint64_t)part_number * PART_FACTOR + (number - base->number);
-    uint8_t start[AT_CHANGES];
-    fc_put_be64(start + AT_NUMBER, number);
-    fc_put_be64(start + AT_BASE, part_number > 0 ? of_part : base->number);
-    memcpy(start + AT_HEAD, base->head, sizeof base->head);
-    struct fc_hash sum = checksum(start, changes);
-    memcpy(start, sum.b, sizeof sum.b);
+    uint64_t part_base_field =
+        number + (uint64_t)part_number * PART_FACTOR + (number - base->number);
+    uint8_t header[CHANGES_OFFSET];
+    fc_put_be64(header + NUMBER_OFFSET, number);
+    fc_put_be64(header + BASE_OFFSET, part_number > 0 ? part_base_field : base->number);
+    memcpy(header + HEAD_OFFSET, base->head, sizeof base->head);
+    struct fc_hash sum = checksum(header, changes);
+    memcpy(header, sum.b, sizeof sum.b);
+
+    /* Split the record into blocks. The first begins with the record's header, and the last is
+     * padded with zeros. */
     size_t done = 0;
-    for (uint32_t place = 0; place == 0 || done < changes.len; place++) {
+    for (uint32_t block_index = 0; block_index == 0 || done < changes.len; block_index++) {
         uint8_t *block = fc_buf_extend(blocks, FC_JOURNAL_BLOCK_BYTES);
         if (!block)
             return;
         fc_put_be64(block, number);
-        fc_put_be32(block + 8, place);
-        fc_put_be32(block + 12, (uint32_t)(sizeof start + changes.len));
-        size_t used = place == 0 ? sizeof start : 0;
-        size_t part = least(ROOM_BYTES - used, changes.len - done);
-        memcpy(block + FRONT_BYTES, start, used);
-        if (part > 0)
-            memcpy(block + FRONT_BYTES + used, changes.data + done, part);
-        memset(block + FRONT_BYTES + used + part, 0, ROOM_BYTES - used - part);
-        done += part;
+        fc_put_be32(block + 8, block_index);
+        fc_put_be32(block + 12, (uint32_t)(sizeof header + changes.len));
+
+        size_t header_len = block_index == 0 ? sizeof header : 0;
+        size_t chunk_len = min_size(PAYLOAD_BYTES - header_len, changes.len - done);
+        memcpy(block + BLOCK_HEADER_BYTES, header, header_len);
+        if (chunk_len > 0)
+            memcpy(block + BLOCK_HEADER_BYTES + header_len, changes.data + done, chunk_len);
+        memset(block + BLOCK_HEADER_BYTES + header_len + chunk_len, 0,
+               PAYLOAD_BYTES - header_len - chunk_len);
+        done += chunk_len;
     }
 }
 
-/* Reassembles the record at `at`. FC_E_MISSING: none starts there, or it is incomplete. */
-static enum fc_err read_record(struct fc_span file, size_t at, struct fc_buf *record)
+/* Reassembles the record at `offset`. Returns FC_E_MISSING if none starts there, or if it is
+ * incomplete. */
+static enum fc_err read_record(struct fc_span file, size_t offset, struct fc_buf *record)
 {
-    uint64_t number = fc_get_be64(file.data + at);
-    size_t len = fc_get_be32(file.data + at + 12);
+    uint64_t number = fc_get_be64(file.data + offset);
+    size_t len = fc_get_be32(file.data + offset + 12);
     fc_buf_clear(record);
-    for (uint32_t place = 0; record->len < len; place++, at += FC_JOURNAL_BLOCK_BYTES) {
-        if (file.len - at < FC_JOURNAL_BLOCK_BYTES || fc_get_be32(file.data + at + 8) != place)
+    for (uint32_t block_index = 0; record->len < len;
+         block_index++, offset += FC_JOURNAL_BLOCK_BYTES) {
+        if (file.len - offset < FC_JOURNAL_BLOCK_BYTES ||
+            fc_get_be32(file.data + offset + 8) != block_index)
             return FC_E_MISSING;
-        fc_buf_append(record, file.data + at + FRONT_BYTES, least(ROOM_BYTES, len - record->len));
+        fc_buf_append(record, file.data + offset + BLOCK_HEADER_BYTES,
+                      min_size(PAYLOAD_BYTES, len - record->len));
         if (record->failed)
             return FC_E_NOMEM;
     }
-    if (len < AT_CHANGES || fc_get_be64(record->data + AT_NUMBER) != number)
+
+    if (len < CHANGES_OFFSET || fc_get_be64(record->data + NUMBER_OFFSET) != number)
         return FC_E_MISSING;
     struct fc_hash sum =
-        checksum(record->data, fc_span(record->data + AT_CHANGES, len - AT_CHANGES));
+        checksum(record->data, fc_span(record->data + CHANGES_OFFSET, len - CHANGES_OFFSET));
     return memcmp(sum.b, record->data, sizeof sum.b) == 0 ? FC_OK : FC_E_MISSING;
 }
 
-/* 0 for a whole commit, whose base lies before it. */
+/* Decodes a part's base field into PART_FACTOR * part number + distance from the base. Returns 0
+ * for an ordinary commit, whose base field is below its own number. */
 static uint64_t part_and_distance(const struct fc_buf *record)
 {
-    uint64_t number = fc_get_be64(record->data + AT_NUMBER);
-    uint64_t base = fc_get_be64(record->data + AT_BASE);
+    uint64_t number = fc_get_be64(record->data + NUMBER_OFFSET);
+    uint64_t base = fc_get_be64(record->data + BASE_OFFSET);
     return base > number ? base - number : 0;
 }
 
@@ -88,39 +101,44 @@ static uint16_t part_of(const struct fc_buf *record)
     return (uint16_t)(part_and_distance(record) / PART_FACTOR);
 }
 
-static void take_latest(const struct fc_buf *record, struct fc_journal_left *left)
+static void set_latest(const struct fc_buf *record, struct fc_journal_left *contents)
 {
-    left->last = fc_get_be64(record->data + AT_NUMBER);
-    left->base.number = part_of(record) > 0 ? left->last - part_and_distance(record) % PART_FACTOR
-                                            : fc_get_be64(record->data + AT_BASE);
-    memcpy(left->base.head, record->data + AT_HEAD, sizeof left->base.head);
+    contents->last = fc_get_be64(record->data + NUMBER_OFFSET);
+    contents->base.number = part_of(record) > 0
+                                ? contents->last - part_and_distance(record) % PART_FACTOR
+                                : fc_get_be64(record->data + BASE_OFFSET);
+    memcpy(contents->base.head, record->data + HEAD_OFFSET, sizeof contents->base.head);
 }
 
+/* Finds the valid record with the highest commit and part number, and sets `last` and `base` from
+ * it. `record` is scratch space. */
 static enum fc_err find_latest(struct fc_span file, struct fc_buf *record,
-                               struct fc_journal_left *left)
+                               struct fc_journal_left *contents)
 {
     uint16_t last_part = 0;
-    for (size_t at = 0; file.len - at >= FC_JOURNAL_BLOCK_BYTES; at += FC_JOURNAL_BLOCK_BYTES) {
-        uint64_t number = fc_get_be64(file.data + at);
-        if (number == 0 || number < left->last)
+    for (size_t offset = 0; file.len - offset >= FC_JOURNAL_BLOCK_BYTES;
+         offset += FC_JOURNAL_BLOCK_BYTES) {
+        uint64_t number = fc_get_be64(file.data + offset);
+        if (number == 0 || number < contents->last)
             continue;
-        enum fc_err err = read_record(file, at, record);
+        enum fc_err err = read_record(file, offset, record);
         if (err != FC_OK && err != FC_E_MISSING)
             return err;
-        if (err == FC_OK && (number > left->last || part_of(record) > last_part)) {
-            take_latest(record, left);
+        if (err == FC_OK && (number > contents->last || part_of(record) > last_part)) {
+            set_latest(record, contents);
             last_part = part_of(record);
         }
     }
     return FC_OK;
 }
 
-/* What was found of a commit. */
+/* Which records of one commit have been found. */
 struct progress {
     uint32_t parts;
     bool ended, has_gap;
 };
 
+/* Counts a record. `part` is 0 for an ordinary commit; a batch's parts must come in sequence. */
 static void count_part(struct progress *progress, uint32_t part)
 {
     progress->parts += part > 0;
@@ -128,92 +146,101 @@ static void count_part(struct progress *progress, uint32_t part)
     progress->ended = part == 0 || part >= FC_JOURNAL_PART_CLOSES;
 }
 
-static bool is_whole(const struct progress *progress, bool last)
+/* Only the last commit may be a batch without its closing part. */
+static bool is_complete(const struct progress *progress, bool last)
 {
     return !progress->has_gap && (progress->ended || (last && progress->parts > 0));
 }
 
-static enum fc_err gather(struct fc_span file, struct fc_buf *record, struct fc_journal_left *left)
+/* Collects the changes of each commit after the base, and counts how many of those commits are
+ * complete. */
+static enum fc_err collect_changes(struct fc_span file, struct fc_buf *record,
+                                   struct fc_journal_left *contents)
 {
     struct progress found[FC_JOURNAL_COMMITS_MAX] = {{0}};
-    uint32_t count = (uint32_t)(left->last - left->base.number);
-    for (size_t at = 0; file.len - at >= FC_JOURNAL_BLOCK_BYTES; at += FC_JOURNAL_BLOCK_BYTES) {
-        uint64_t number = fc_get_be64(file.data + at), index = number - left->base.number - 1;
-        if (number <= left->base.number || number > left->last || found[index].ended)
+    uint32_t count = (uint32_t)(contents->last - contents->base.number);
+    for (size_t offset = 0; file.len - offset >= FC_JOURNAL_BLOCK_BYTES;
+         offset += FC_JOURNAL_BLOCK_BYTES) {
+        uint64_t number = fc_get_be64(file.data + offset),
+                 index = number - contents->base.number - 1;
+        if (number <= contents->base.number || number > contents->last || found[index].ended)
             continue;
-        enum fc_err err = read_record(file, at, record);
+        enum fc_err err = read_record(file, offset, record);
         if (err == FC_E_MISSING)
             continue;
         if (err == FC_OK) {
-            fc_buf_append(&left->changes[index], record->data + AT_CHANGES,
-                          record->len - AT_CHANGES);
-            err = fc_buf_check(&left->changes[index]);
+            fc_buf_append(&contents->changes[index], record->data + CHANGES_OFFSET,
+                          record->len - CHANGES_OFFSET);
+            err = fc_buf_check(&contents->changes[index]);
         }
         if (err != FC_OK)
             return err;
         count_part(&found[index], part_of(record));
-        left->batched = left->batched || found[index].parts > 0;
+        contents->batched = contents->batched || found[index].parts > 0;
     }
-    while (left->intact < count && is_whole(&found[left->intact], left->intact == count - 1))
-        left->intact++;
-    left->count = left->intact == count ? count : 0;
+
+    while (contents->intact < count &&
+           is_complete(&found[contents->intact], contents->intact == count - 1))
+        contents->intact++;
+    contents->count = contents->intact == count ? count : 0;
     return FC_OK;
 }
 
-enum fc_err fc_journal_records_read(struct fc_span file, struct fc_journal_left *left)
+enum fc_err fc_journal_records_read(struct fc_span file, struct fc_journal_left *contents)
 {
     struct fc_buf record = {0};
-    *left = (struct fc_journal_left){0};
-    enum fc_err err = find_latest(file, &record, left);
-    if (err == FC_OK && left->last > left->base.number &&
-        left->last - left->base.number <= FC_JOURNAL_COMMITS_MAX)
-        err = gather(file, &record, left);
+    *contents = (struct fc_journal_left){0};
+    enum fc_err err = find_latest(file, &record, contents);
+    if (err == FC_OK && contents->last > contents->base.number &&
+        contents->last - contents->base.number <= FC_JOURNAL_COMMITS_MAX)
+        err = collect_changes(file, &record, contents);
     fc_buf_finish(&record);
     return err;
 }
 
-void fc_journal_left_finish(struct fc_journal_left *left)
+void fc_journal_left_finish(struct fc_journal_left *contents)
 {
     for (size_t i = 0; i < FC_JOURNAL_COMMITS_MAX; i++)
-        fc_buf_finish(&left->changes[i]);
+        fc_buf_finish(&contents->changes[i]);
 }
 
-/* -- changes ----------------------------------------------------------------------------------- */
-
-/* One change: table, whether it deletes, length of the key (a byte each), of the value (4,
- * big-endian); the key; the value. */
-enum { CHANGES_FRONT_BYTES = 7 };
+/* A change is encoded as: table (1 byte), whether it deletes (1), key length (1), value length (4,
+ * big-endian), key, value. */
+enum { CHANGE_HEADER_BYTES = 7 };
 
 void fc_journal_change_add(struct fc_buf *changes, const struct fc_journal_change *change)
 {
     assert(change->key.len >= 1 && change->key.len <= UINT8_MAX);
-    size_t len = CHANGES_FRONT_BYTES + change->key.len + change->value.len;
+    size_t len = CHANGE_HEADER_BYTES + change->key.len + change->value.len;
     if (changes->failed || len > FC_JOURNAL_CHANGES_BYTES_MAX - changes->len) {
         changes->failed = true;
         return;
     }
-    uint8_t front[CHANGES_FRONT_BYTES] = {change->table, change->deletes, (uint8_t)change->key.len};
-    fc_put_be32(front + 3, (uint32_t)change->value.len);
-    fc_buf_append(changes, front, sizeof front);
+
+    uint8_t header[CHANGE_HEADER_BYTES] = {change->table, change->deletes,
+                                           (uint8_t)change->key.len};
+    fc_put_be32(header + 3, (uint32_t)change->value.len);
+    fc_buf_append(changes, header, sizeof header);
     fc_buf_append(changes, change->key.data, change->key.len);
     fc_buf_append(changes, change->value.data, change->value.len);
 }
 
 bool fc_journal_change_take(struct fc_span *changes, struct fc_journal_change *change)
 {
-    if (changes->len < CHANGES_FRONT_BYTES)
+    if (changes->len < CHANGE_HEADER_BYTES)
         return false;
-    const uint8_t *front = changes->data;
-    size_t left = changes->len - CHANGES_FRONT_BYTES, key_len = front[2];
-    size_t value_len = fc_get_be32(front + 3);
-    if (front[1] > 1 || key_len == 0 || key_len > left || value_len > left - key_len)
+    const uint8_t *header = changes->data;
+    size_t remaining = changes->len - CHANGE_HEADER_BYTES, key_len = header[2];
+    size_t value_len = fc_get_be32(header + 3);
+    if (header[1] > 1 || key_len == 0 || key_len > remaining || value_len > remaining - key_len)
         return false;
+
     *change = (struct fc_journal_change){
-        .table = front[0],
-        .deletes = front[1] == 1,
-        .key = fc_span(front + CHANGES_FRONT_BYTES, key_len),
-        .value = fc_span(front + CHANGES_FRONT_BYTES + key_len, value_len),
+        .table = header[0],
+        .deletes = header[1] == 1,
+        .key = fc_span(header + CHANGE_HEADER_BYTES, key_len),
+        .value = fc_span(header + CHANGE_HEADER_BYTES + key_len, value_len),
     };
-    *changes = fc_span(change->value.data + value_len, left - key_len - value_len);
+    *changes = fc_span(change->value.data + value_len, remaining - key_len - value_len);
     return true;
 }

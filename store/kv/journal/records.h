@@ -1,16 +1,21 @@
-/* Journal file format: one record per commit, in whole blocks, at any free offset.
+/* Journal file format: one record per commit, in whole blocks, at any free offset. Numbers are
+ * big-endian, and sizes below are in bytes.
  *
- * Every block starts with the commit number, the block's index in the record and the record's
- * length (8, 4 and 4 bytes, big-endian), so that published data cannot be mistaken for the start of
- * a record. The concatenated payloads are: a hash of the rest, the commit number, the number and
- * head of its base, and the changes.
+ * block = commit number (8), index in the record (4), record length (4), payload
+ * record = hash of the rest (32), commit number (8), base field (8), base's head, changes
  *
- * A batch is a commit of the store's file that was acknowledged in parts. Each part is a record
- * with the batch's number; they lie in order. Parts count from 1, and the one that ends the batch
- * adds FC_JOURNAL_PART_CLOSES. In place of its base's number, a part has the sum of its commit
- * number, 256 times its part number, and its distance from the base. So version 0.2 takes it for a
- * record, and goes on to refuse the marked store; it would delete a journal in which it finds none.
- */
+ * A record is the concatenation of its blocks' payloads. Every block has a header, so that
+ * published data cannot be mistaken for the start of a record. For an ordinary commit, the base
+ * field is the base's commit number.
+ *
+ * A batch is one commit of the store's file that was acknowledged in parts. Each part is a record
+ * with the batch's commit number, and they lie in order. Parts count from 1, and the last one has
+ * FC_JOURNAL_PART_CLOSES added to its number. A part's base field is
+ *
+ * commit number + 256 * part number + (commit number - base's number).
+ *
+ * With this encoding, version 0.2 still takes a part for a record, and goes on to refuse the marked
+ * store. It would delete a journal in which it found no record. */
 #ifndef FC_STORE_KV_JOURNAL_RECORDS_H
 #define FC_STORE_KV_JOURNAL_RECORDS_H
 
@@ -38,20 +43,20 @@ void fc_journal_part_write(uint64_t number, uint16_t part, const struct fc_journ
 /* A parsed journal: the base of its latest record, and all commits from there to that record. */
 struct fc_journal_left {
     struct fc_journal_state base;
-    uint64_t last;   /* the latest record's number; 0: there is none */
+    uint64_t last;   /* the latest record's number, or 0 if there is none */
     uint32_t count;  /* last - base.number, or 0 if some of these records are missing */
     uint32_t intact; /* records that follow the base without a gap */
     bool batched;    /* some of these records are parts; the last batch need not be closed */
     struct fc_buf changes[FC_JOURNAL_COMMITS_MAX]; /* from the base on; empty for a missing one */
 };
-/* Accepts any bytes. FC_E_NOMEM. Always finish `left`. */
-FC_MUST_USE enum fc_err fc_journal_records_read(struct fc_span file, struct fc_journal_left *left);
-void fc_journal_left_finish(struct fc_journal_left *left);
+/* Parses a journal file, which may contain any bytes. Fails only with FC_E_NOMEM. Finish `contents`
+ * even then. */
+FC_MUST_USE enum fc_err fc_journal_records_read(struct fc_span file,
+                                                struct fc_journal_left *contents);
+void fc_journal_left_finish(struct fc_journal_left *contents);
 
-/* Redo log encoding: a transaction's changes as bytes that can be replayed. */
-
-/* Per transaction. A larger one writes mostly contiguous pages and gains nothing from the journal.
- */
+/* The limit for one transaction. A larger one writes mostly contiguous pages and gains nothing from
+ * the journal. */
 enum { FC_JOURNAL_CHANGES_BYTES_MAX = 256 * 1024 };
 
 struct fc_journal_change {
@@ -60,10 +65,10 @@ struct fc_journal_change {
     struct fc_span key; /* 1 to 255 bytes */
     struct fc_span value;
 };
-/* Sets `changes->failed` if there are too many changes or memory runs out. */
+/* Appends a change. Sets `changes->failed` if there are too many changes or memory runs out. */
 void fc_journal_change_add(struct fc_buf *changes, const struct fc_journal_change *change);
-/* Removes the first change from `*changes`; the result points into it. False: none is left, or it
- * is truncated. */
+/* Decodes the first change and advances `*changes` past it. `change` points into those bytes.
+ * Returns false if none is left, or if it is malformed. */
 bool fc_journal_change_take(struct fc_span *changes, struct fc_journal_change *change);
 
 #endif
