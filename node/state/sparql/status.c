@@ -23,15 +23,20 @@ bool fc_sparql_status_same(const struct fc_sparql_status *a, const struct fc_spa
     return same;
 }
 
+static const char *state_name(const struct fc_sparql_status *status)
+{
+    if (status->error[0])
+        return "failing";
+    if (status->withheld[0])
+        return "withheld";
+    return status->percent < 100 ? "catching up" : "in step";
+}
+
 enum fc_err fc_sparql_status_save(const struct fc_home *home, const struct fc_sparql_status *status)
 {
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    fc_json_text(json, "state",
-                 status->error[0]        ? "failing"
-                 : status->withheld[0]   ? "withheld"
-                 : status->percent < 100 ? "catching up"
-                                         : "in step");
+    fc_json_text(json, "state", state_name(status));
     fc_json_text(json, "graph_prefix", status->prefix);
     fc_json_uint(json, "percent", status->percent);
     fc_json_uint(json, "graphs", status->graphs);

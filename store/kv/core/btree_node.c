@@ -43,11 +43,13 @@ struct fc_row *fc_row_create(struct fc_pool *pool, bool alone, struct fc_span ke
 
 void fc_row_release(struct fc_row *row)
 {
-    if (row && row->kind == FC_ROW_POOL) {
+    if (!row)
+        return;
+    if (row->kind == FC_ROW_POOL) {
         fc_pool_row_release(row);
         return;
     }
-    if (!row || --row->refs)
+    if (--row->refs > 0)
         return;
     if (row->kind == FC_ROW_APART)
         fc_pool_row_release(fc_row_apart(row));
@@ -70,7 +72,7 @@ struct fc_btree_node *fc_btree_node_alloc(unsigned height, unsigned cap)
 
 void fc_btree_node_release(struct fc_btree_node *node)
 {
-    if (!node || --node->refs)
+    if (!node || --node->refs > 0)
         return;
     for (unsigned i = 0; i < node->count; i++) {
         if (node->height == 0) {

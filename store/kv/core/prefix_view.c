@@ -47,8 +47,9 @@ static enum fc_err view_put(struct fc_txn *txn, enum fc_table table, struct fc_s
     const struct fc_kv_prefix_view *view = (const struct fc_kv_prefix_view *)txn;
     struct key_buf buf;
     key = inner_key(view, table, key, &buf);
-    return append ? fc_kv_append(view->whole, table, key, value)
-                  : fc_kv_put(view->whole, table, key, value);
+    if (append)
+        return fc_kv_append(view->whole, table, key, value);
+    return fc_kv_put(view->whole, table, key, value);
 }
 
 static enum fc_err view_del(struct fc_txn *txn, enum fc_table table, struct fc_span key)
@@ -133,9 +134,8 @@ static enum fc_err view_seek(struct fc_kv_cursor *base, struct fc_span key, stru
     struct cursor *cursor = (struct cursor *)base;
     struct key_buf buf;
     cursor->is_positioned = true;
-    return strip_prefix(
-        cursor, fc_kv_seek(cursor->inner, add_prefix(cursor->prefix, key, &buf), found, value),
-        found);
+    key = add_prefix(cursor->prefix, key, &buf);
+    return strip_prefix(cursor, fc_kv_seek(cursor->inner, key, found, value), found);
 }
 
 static enum fc_err view_next(struct fc_kv_cursor *base, struct fc_span *found,
@@ -152,7 +152,9 @@ static enum fc_err view_seek_before(struct fc_kv_cursor *base, struct fc_span ke
 {
     struct cursor *cursor = (struct cursor *)base;
     struct key_buf buf;
-    key = add_prefix((uint8_t)(cursor->prefix + (key.len == 0)), key, &buf);
+    /* An empty key asks for the view's last row, which lies just before the next prefix. */
+    const uint8_t prefix = key.len == 0 ? (uint8_t)(cursor->prefix + 1) : cursor->prefix;
+    key = add_prefix(prefix, key, &buf);
     enum fc_err err =
         strip_prefix(cursor, fc_kv_seek_before(cursor->inner, key, found, value), found);
     cursor->is_positioned = err == FC_OK;

@@ -33,8 +33,11 @@ bool fc_kv_scan_next(struct fc_kv_scan *scan)
 {
     if (scan->err != FC_OK || scan->through)
         return false;
-    enum fc_err err = scan->begun ? fc_kv_next(scan->cursor, &scan->key, &scan->value)
-                                  : fc_kv_seek(scan->cursor, scan->from, &scan->key, &scan->value);
+    enum fc_err err;
+    if (scan->begun)
+        err = fc_kv_next(scan->cursor, &scan->key, &scan->value);
+    else
+        err = fc_kv_seek(scan->cursor, scan->from, &scan->key, &scan->value);
     scan->begun = true;
     scan->through = err != FC_OK || !is_key_in_range(scan);
     scan->err = err == FC_E_MISSING ? FC_OK : err;

@@ -19,8 +19,9 @@ struct fc_kv_scan {
     struct fc_txn *txn; /* NULL if the cursor is the caller's */
     enum fc_table table;
     struct fc_kv_cursor *cursor;
-    struct fc_span from;
-    size_t shared, key_len; /* 0: of any length */
+    struct fc_span from; /* the key at which the scan starts */
+    size_t shared;       /* how many bytes of `from` a key must begin with */
+    size_t key_len;      /* the length that a key must have, or 0 for any */
     bool begun;
 };
 

@@ -87,8 +87,11 @@ static struct fc_overlay_node *find_node(const struct fc_overlay *overlay, enum 
 {
     struct fc_overlay_node *node = overlay->heads[table], *next = NULL;
     for (unsigned level = LEVELS; level-- > 0;) {
-        while ((next = node->next[level]) && (!key || fc_span_cmp(next->key, *key) < 0))
+        next = node->next[level];
+        while (next && (!key || fc_span_cmp(next->key, *key) < 0)) {
             node = next;
+            next = node->next[level];
+        }
         before[level] = node;
     }
     return next;
