@@ -6,7 +6,7 @@
 enum {
     CLEAR_ROWS = 2000,  /* of outdated verdicts, per transaction */
     BATCH_ITEMS = 8192, /* a batch ends when it has this many */
-    ROOM_BYTES = 16 * 1024 * 1024,
+    RESERVED_BYTES = 16 * 1024 * 1024,
 };
 
 /* A document to add to a set: that of a verdict or, with FC_VERDICT_NONE, of a violation. */
@@ -42,26 +42,26 @@ void fc_verdict_batch_finish(struct fc_verdict_batch *batch)
 
 /* -- judging ----------------------------------------------------------------------------------- */
 
-struct due {
+struct due_entry {
     uint32_t doc, generation;
     struct fc_hash participant, key_hash;
 };
 struct plan {
     uint32_t docs[FC_VERDICT_BATCH_ENTRIES];
-    struct due list[FC_VERDICT_BATCH_ENTRIES];
+    struct due_entry list[FC_VERDICT_BATCH_ENTRIES];
     size_t count;
-    uint64_t total;
+    uint64_t total; /* all due entries, including those beyond this batch */
 };
 
-static enum fc_err locate(struct fc_txn *txn, uint32_t doc, struct due *out)
+static enum fc_err locate_entry(struct fc_txn *txn, uint32_t doc, struct due_entry *out)
 {
-    struct fc_index_doc place;
+    struct fc_index_doc location;
     struct fc_index_generation row;
-    enum fc_err err = fc_index_doc_get(txn, doc, &place);
+    enum fc_err err = fc_index_doc_get(txn, doc, &location);
     if (err == FC_OK)
-        err = fc_index_generation_get(txn, place.generation, &row);
+        err = fc_index_generation_get(txn, location.generation, &row);
     if (err == FC_OK)
-        *out = (struct due){doc, place.generation, row.participant, place.key_hash};
+        *out = (struct due_entry){doc, location.generation, row.participant, location.key_hash};
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
@@ -78,7 +78,7 @@ static enum fc_err find_due(const struct fc_verdict_sets *sets, struct plan *pla
     }
     fc_docs_destroy(docs);
     for (size_t i = 0; i < plan->count && err == FC_OK; i++)
-        err = locate(sets->txn, plan->docs[i], &plan->list[i]);
+        err = locate_entry(sets->txn, plan->docs[i], &plan->list[i]);
     return err;
 }
 
@@ -91,10 +91,10 @@ static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_assessor 
     if (err != FC_OK)
         return err;
     err = fc_verdict_sets_begin(&sets, replica);
-    bool planned = sets.txn && fc_hash_eq(&sets.stamp, &batch->mark.stamp) &&
-                   fc_hash_eq(&sets.rules, &assessor->rules);
-    batch->outdated = planned && !sets.current;
-    batch->more = !planned || !sets.current;
+    bool rules_match = sets.txn && fc_hash_eq(&sets.stamp, &batch->mark.stamp) &&
+                       fc_hash_eq(&sets.rules, &assessor->rules);
+    batch->outdated = rules_match && !sets.current;
+    batch->more = !rules_match || !sets.current;
     if (err == FC_OK && !batch->more)
         err = find_due(&sets, plan);
     fc_verdict_sets_end(&sets);
@@ -102,7 +102,7 @@ static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_assessor 
     return err;
 }
 
-static enum fc_err add(struct fc_verdict_batch *batch, const struct fc_verdict_item *item)
+static enum fc_err add_item(struct fc_verdict_batch *batch, const struct fc_verdict_item *item)
 {
     if (!fc_list_room(batch->items, batch->count, batch->cap))
         return FC_E_NOMEM;
@@ -110,9 +110,10 @@ static enum fc_err add(struct fc_verdict_batch *batch, const struct fc_verdict_i
     return FC_OK;
 }
 
-/* An entry that has changed since the plan has a new document: the old one's verdict is unused. */
-static enum fc_err judge_one(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
-                             const struct due *due)
+/* If the entry has changed since the plan, it has a new document, so the verdict for the old one is
+ * never used. */
+static enum fc_err validate_entry(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
+                                  const struct due_entry *due)
 {
     struct fc_assessment result;
     enum fc_err err = fc_assess(assessor, &due->participant, &due->key_hash, &result);
@@ -122,32 +123,35 @@ static enum fc_err judge_one(struct fc_verdict_batch *batch, struct fc_assessor 
                                    .generation = due->generation,
                                    .verdict = result.verdict,
                                    .has_parts = result.has_parts};
-    err = add(batch, &item);
+    err = add_item(batch, &item);
     item.verdict = FC_VERDICT_NONE;
     for (uint32_t i = 0; i < result.judgement.result_count && err == FC_OK; i++) {
         item.id = fc_violation_id(&result.judgement.results[i]);
-        err = add(batch, &item);
+        err = add_item(batch, &item);
     }
     return err;
 }
 
 enum fc_err fc_verdict_batch_judge(struct fc_verdict_batch *batch, struct fc_assessor *assessor,
-                                   bool (*enough)(void *ctx), void *ctx, struct fc_error *fault)
+                                   bool (*should_stop)(void *ctx), void *ctx,
+                                   struct fc_error *fault)
 {
     batch->count = 0;
     batch->more = batch->outdated = false;
     enum fc_err err = fc_assessor_load(assessor, true, fault);
     if (err != FC_OK)
         return err;
+
     struct plan *plan = malloc(sizeof *plan);
     if (!plan)
         return FC_E_NOMEM;
     plan->total = plan->count = 0;
     err = make_plan(batch, assessor, plan);
+
     size_t done = 0;
     while (err == FC_OK && done < plan->count && batch->count < BATCH_ITEMS) {
-        err = judge_one(batch, assessor, &plan->list[done++]);
-        if (enough && enough(ctx))
+        err = validate_entry(batch, assessor, &plan->list[done++]);
+        if (should_stop && should_stop(ctx))
             break;
     }
     batch->more = batch->more || done < plan->total;
@@ -186,6 +190,7 @@ static bool same_row(const struct fc_verdict_item *a, const struct fc_verdict_it
     return compare_sets(a, b) == 0 && a->doc >> FC_DOCS_CHUNK_BITS == b->doc >> FC_DOCS_CHUNK_BITS;
 }
 
+/* Sorts the items, so that each row is written once. */
 static enum fc_err write_rows(struct fc_verdict_batch *batch, struct fc_index *index)
 {
     const struct fc_verdict_item *items = batch->items;
@@ -204,8 +209,9 @@ static enum fc_err write_rows(struct fc_verdict_batch *batch, struct fc_index *i
     return err;
 }
 
-/* An entry with parts keeps its document when a part changes, and so its earlier violations. */
-static enum fc_err forget_violations(struct fc_index *index, const struct fc_verdict_item *item)
+/* Removes a document from all sets of violations. An entry keeps its document when one of its parts
+ * changes, so it may still be in some. */
+static enum fc_err clear_violations(struct fc_index *index, const struct fc_verdict_item *item)
 {
     struct fc_index_key prefix = fc_verdict_key_violation(item->generation, NULL);
     struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, fc_index_span(&prefix));
@@ -219,6 +225,7 @@ static enum fc_err forget_violations(struct fc_index *index, const struct fc_ver
     return fc_kv_scan_end(&scan);
 }
 
+/* Writes the items, except those whose document is gone or whose parts may have changed. */
 static enum fc_err write_results(struct fc_verdict_batch *batch, struct fc_index *index)
 {
     bool parts_changed = index->part_changes != batch->mark.part_changes;
@@ -226,22 +233,23 @@ static enum fc_err write_results(struct fc_verdict_batch *batch, struct fc_index
     size_t kept = 0;
     for (size_t i = 0; i < batch->count && err == FC_OK; i++) {
         const struct fc_verdict_item item = batch->items[i];
-        struct fc_index_doc place;
-        err = fc_index_doc_get(index->txn, item.doc, &place);
+        struct fc_index_doc location;
+        err = fc_index_doc_get(index->txn, item.doc, &location);
         if (err == FC_E_MISSING || (err == FC_OK && item.has_parts && parts_changed)) {
             batch->more = true;
             err = FC_OK;
             continue;
         }
         if (err == FC_OK && item.has_parts && item.verdict != FC_VERDICT_NONE)
-            err = forget_violations(index, &item);
+            err = clear_violations(index, &item);
         batch->items[kept++] = item;
     }
     batch->count = kept;
     return err == FC_OK ? write_rows(batch, index) : err;
 }
 
-/* The old stamp is the first row to go, and the new one is written after the last. */
+/* Deletes a batch of outdated rows. The old stamp is deleted first, and the new one is written once
+ * no row is left. */
 static enum fc_err clear_outdated(struct fc_index *index, const struct fc_hash *stamp)
 {
     static const uint8_t kind = FC_INDEX_VERDICTS;
@@ -262,7 +270,8 @@ enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch, struct fc_rep
     }
     if (batch->count == 0 && !batch->outdated)
         return FC_OK;
-    enum fc_err err = fc_kv_reserve(replica->kv, ROOM_BYTES);
+
+    enum fc_err err = fc_kv_reserve(replica->kv, RESERVED_BYTES);
     if (err == FC_OK)
         err = fc_replica_begin(replica);
     if (err != FC_OK)

@@ -5,12 +5,13 @@
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/pieces.h"
 
-/* No result depends on this state: it is a function of the hash. */
+/* The cache is process-wide. That is safe with several replicas, because a result depends only on
+ * the rule set's hash. */
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* guards `loading` and `kept` */
 static pthread_cond_t loaded = PTHREAD_COND_INITIALIZER;
 static bool loading;
-static struct result {
-    struct fc_hash hash; /* zero: nothing is kept */
+static struct load_result {
+    struct fc_hash hash; /* zero if nothing is cached */
     enum fc_err err;
     struct fc_ruleset *rules;
     struct fc_error fault;
@@ -33,12 +34,13 @@ bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling 
     return true;
 }
 
+/* Whether loading the same rule set again would give the same result. */
 static bool is_permanent(enum fc_err err)
 {
     return err == FC_OK || err == FC_E_VERSION || err == FC_E_FORMAT || err == FC_E_BOUND;
 }
 
-static void load(struct fc_replica *replica, struct result *result)
+static void load_rules(struct fc_replica *replica, struct load_result *result)
 {
     struct fc_buf data = {0};
     result->err = fc_rules_section(replica, fc_span_str(FC_RULESET_SECTION), &data);
@@ -50,11 +52,11 @@ static void load(struct fc_replica *replica, struct result *result)
 }
 
 /* Called with the mutex held, which is released meanwhile. */
-static void load_and_keep(struct fc_replica *replica, struct result *result)
+static void load_and_cache(struct fc_replica *replica, struct load_result *result)
 {
     loading = true;
     pthread_mutex_unlock(&mutex);
-    load(replica, result);
+    load_rules(replica, result);
     pthread_mutex_lock(&mutex);
     loading = false;
     pthread_cond_broadcast(&loaded);
@@ -71,16 +73,18 @@ enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait, struct fc
     *out = NULL;
     if (!fc_ruleset_ruling(fc_replica_ledger(replica), &ruling))
         return FC_E_MISSING;
-    struct result result = {.hash = ruling.hash, .err = FC_E_AGAIN};
+
+    struct load_result result = {.hash = ruling.hash, .err = FC_E_AGAIN};
     pthread_mutex_lock(&mutex);
     while (wait && loading && !fc_hash_eq(&kept.hash, &ruling.hash))
         pthread_cond_wait(&loaded, &mutex);
     if (!fc_hash_is_zero(&kept.hash) && fc_hash_eq(&kept.hash, &ruling.hash))
         result = kept;
     else if (!loading)
-        load_and_keep(replica, &result);
+        load_and_cache(replica, &result);
     *out = fc_ruleset_retain(result.rules);
     pthread_mutex_unlock(&mutex);
+
     if (fault)
         *fault = result.fault;
     return result.err;
@@ -90,6 +94,6 @@ void fc_ruleset_cache_clear(void)
 {
     pthread_mutex_lock(&mutex);
     fc_ruleset_release(kept.rules);
-    kept = (struct result){0};
+    kept = (struct load_result){0};
     pthread_mutex_unlock(&mutex);
 }

@@ -5,13 +5,15 @@
 #include "store/core/replica/replica.h"
 #include "store/derived/rules/ruleset.h"
 
+/* The governors' decision that puts a rule set in force. */
 struct fc_ruleset_ruling {
     struct fc_hash hash;   /* of the rule set */
     struct fc_hash record; /* of the rule that names it */
     uint64_t serial;
     struct fc_span reason; /* borrowed from the ledger */
 };
-/* Which rule set is in force. Cheap: it reads only the ledger. False: none. */
+/* Finds which rule set is in force, or returns false if none is. It is cheap, as it reads only the
+ * ledger. */
 bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling *out);
 
 /* Gives a reference to the rule set in force; release it. The process keeps the last result by
@@ -23,7 +25,7 @@ bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling 
  *   FC_E_NOMEM and errors of the store */
 FC_MUST_USE enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait,
                                             struct fc_ruleset **out, struct fc_error *fault);
-/* Drops what the process keeps. */
+/* Drops the cached result. */
 void fc_ruleset_cache_clear(void);
 
 #endif

@@ -4,8 +4,8 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-static enum fc_err merge(const struct fc_ruleset_files *files, enum fc_ruleset_role role,
-                         unsigned kind, struct fc_rdf **graph, struct fc_error *fault)
+static enum fc_err merge_files(const struct fc_ruleset_files *files, enum fc_ruleset_role role,
+                               unsigned kind, struct fc_rdf **graph, struct fc_error *fault)
 {
     enum fc_err err = fc_rdf_create(graph);
     for (uint32_t i = 0; i < files->count && err == FC_OK; i++)
@@ -16,7 +16,7 @@ static enum fc_err merge(const struct fc_ruleset_files *files, enum fc_ruleset_r
     return err;
 }
 
-/* Up to and including the last "/" or "#"; empty if there is none. */
+/* Returns the IRI up to and including its last "/" or "#", or an empty span if it has neither. */
 static struct fc_span namespace_of(struct fc_span iri)
 {
     while (iri.len > 0 && iri.data[iri.len - 1] != '/' && iri.data[iri.len - 1] != '#')
@@ -27,10 +27,10 @@ static struct fc_span namespace_of(struct fc_span iri)
 static enum fc_err list_namespaces(struct fc_ruleset_profile *profile)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(profile->vocabulary, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(profile->vocabulary, &count);
     struct fc_span last = fc_span("", 0);
     for (size_t i = 0; i < count; i++) {
-        const struct fc_rdf_term subject = fc_rdf_term(profile->vocabulary, all[i].s);
+        const struct fc_rdf_term subject = fc_rdf_term(profile->vocabulary, triples[i].s);
         const struct fc_span name = namespace_of(subject.text);
         if (subject.kind != FC_RDF_IRI || name.len == 0 || fc_span_eq(name, last))
             continue;
@@ -48,12 +48,12 @@ enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
                                     struct fc_error *fault)
 {
     *profile = (struct fc_ruleset_profile){0};
-    enum fc_err err = merge(files, FC_RULESET_SHAPES, kind, &profile->graph, fault);
+    enum fc_err err = merge_files(files, FC_RULESET_SHAPES, kind, &profile->graph, fault);
     for (uint32_t i = 0; i < files->count; i++)
         if (files->items[i].role == FC_RULESET_SHAPES && files->items[i].kinds >> kind & 1)
             fc_short_names_learn(&profile->names, files->items[i].content);
     if (err == FC_OK)
-        err = merge(files, FC_RULESET_VOCABULARY, kind, &profile->vocabulary, fault);
+        err = merge_files(files, FC_RULESET_VOCABULARY, kind, &profile->vocabulary, fault);
     if (err == FC_OK)
         err = list_namespaces(profile);
     return err == FC_OK ? fc_shacl_compile(profile->graph, profile->vocabulary, &profile->shapes)
@@ -90,7 +90,8 @@ static bool is_external_resource(const struct fc_ruleset_profile *profile,
                     fc_compare_spans);
 }
 
-/* Whether all details are external: of every member, or with `any` of at least one. */
+/* A result's details are grouped by the member shape (of sh:and, sh:or and so on) that caused them.
+ * Returns whether every group is wholly external or, if `any` is set, at least one group. */
 static bool details_are_external(const struct fc_ruleset_profile *profile,
                                  const struct fc_rdf *data, const struct fc_shacl_result *result,
                                  bool any)

@@ -8,14 +8,15 @@
 #include "store/rdf/shacl/validator.h"
 
 struct fc_ruleset_profile {
-    struct fc_rdf *graph, *vocabulary;
+    struct fc_rdf *graph, *vocabulary; /* the union of the shapes files, and of the vocabularies */
     struct fc_shacl_shapes *shapes;
     struct fc_span *namespaces; /* of the vocabularies' subjects; sorted */
     size_t namespace_count;
     struct fc_short_names names; /* the prefixes of the shapes, for messages */
 };
 
-/* Finish it after a failure too. Errors as for fc_ruleset_create. */
+/* Compiles the files that apply to `kind`. Fails like fc_ruleset_create. Finish the profile even
+ * after a failure. */
 FC_MUST_USE enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
                                                 const struct fc_ruleset_files *files, unsigned kind,
                                                 struct fc_error *fault);

@@ -23,17 +23,17 @@ static enum fc_err end_json(struct fc_json *json, enum fc_err err, struct fc_buf
 static enum fc_err check_visible(struct fc_replica *replica, const struct fc_hash *participant,
                                  const struct fc_hash *key_hash, bool *restricted)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
-    enum fc_err err = fc_replica_entry(replica, participant, key_hash, &hold, &entry);
+    enum fc_err err = fc_replica_entry(replica, participant, key_hash, &entry_buf, &entry);
     if (err == FC_OK && fc_replica_hidden(replica, participant, entry.version))
         err = FC_E_MISSING;
     *restricted = err == FC_OK && fc_restricted_is(entry.key);
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err;
 }
 
-static bool lacks_rules(enum fc_err err)
+static bool are_rules_unavailable(enum fc_err err)
 {
     return err == FC_E_MISSING || err == FC_E_AGAIN || err == FC_E_VERSION || err == FC_E_FORMAT ||
            err == FC_E_BOUND;
@@ -44,17 +44,20 @@ enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash 
 {
     struct fc_assessor assessor = {.replica = replica};
     struct fc_assessment result = {0};
-    bool restricted; /* rules cannot judge it, so it has no verdict */
+    bool restricted; /* an encrypted entry has no verdict */
     enum fc_err err = check_visible(replica, participant, key_hash, &restricted);
     if (err != FC_OK)
         return err;
+
     err = restricted ? FC_OK : fc_assessor_load(&assessor, wait, NULL);
     if (err == FC_OK && !restricted)
         err = fc_assess(&assessor, participant, key_hash, &result);
-    else if (lacks_rules(err))
+    else if (are_rules_unavailable(err))
         err = fc_verdict_of(replica, participant, key_hash, &result.verdict);
+    /* The stored verdict cannot be explained until the rules are loaded. */
     if (err == FC_OK && !result.judged && result.verdict == FC_VERDICT_NO)
         err = FC_E_AGAIN;
+
     struct fc_json *json = fc_json_create();
     struct fc_ruleset_ruling ruling;
     fc_json_object(json, NULL);
@@ -75,6 +78,7 @@ enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash 
 
 /* -- many entries ------------------------------------------------------------------------------ */
 
+/* One kind of violation, with the number of entries that have it. */
 struct row {
     struct fc_violation_id id;
     uint64_t count;
@@ -86,14 +90,15 @@ struct report {
     struct fc_verdict_sets sets;
     const struct fc_verdict_scope *scope;
     uint32_t generation;
-    struct fc_docs *docs; /* in the scope; later only the judged ones */
+    struct fc_docs *docs; /* those in scope; after counting, only the validated ones */
     struct fc_verdict_counts counts;
+    /* the spare one takes the row that drops out */
     struct row rows[FC_VERDICT_REPORT_ROWS_MAX + 1];
     uint32_t count;
-    uint64_t others;
+    uint64_t others; /* kinds of violation that did not fit */
 };
 
-static enum fc_err keep_listed(struct report *report, struct fc_span keys)
+static enum fc_err narrow_to_keys(struct report *report, struct fc_span keys)
 {
     struct fc_docs *listed = fc_docs_create();
     enum fc_err err = listed ? FC_OK : FC_E_NOMEM;
@@ -115,7 +120,7 @@ static enum fc_err count_entries(struct report *report)
 {
     enum fc_err err = fc_verdict_sets_visible(&report->sets, report->generation, report->docs);
     if (err == FC_OK && report->scope->keys)
-        err = keep_listed(report, *report->scope->keys);
+        err = narrow_to_keys(report, *report->scope->keys);
     if (err == FC_OK)
         err = fc_verdict_sets_count(&report->sets, report->docs, report->counts.entries);
     if (err != FC_OK)
@@ -127,8 +132,10 @@ static enum fc_err count_entries(struct report *report)
     return err;
 }
 
-/* Rows arrive in the order of their ids, which begin with the severity and so also break ties. */
-static void rank(struct report *report, const struct fc_violation_id *id, struct fc_docs *docs)
+/* Inserts a row, keeping the rows sorted by severity and then by descending count. They arrive in
+ * the order of their ids, whose first byte is the severity, so ties stay in that order. */
+static void insert_ranked_row(struct report *report, const struct fc_violation_id *id,
+                              struct fc_docs *docs)
 {
     fc_docs_and(docs, report->docs);
     struct row row = {.id = *id, .count = fc_docs_count(docs)};
@@ -147,6 +154,7 @@ static void rank(struct report *report, const struct fc_violation_id *id, struct
         report->others++;
 }
 
+/* Counts each kind of violation. Its keys are consecutive, and end in its id and a 2-byte chunk. */
 static enum fc_err find_rows(struct report *report)
 {
     struct fc_index_key prefix = fc_verdict_key_violation(report->generation, NULL);
@@ -154,29 +162,31 @@ static enum fc_err find_rows(struct report *report)
     struct fc_docs *docs = fc_docs_create();
     if (!docs)
         return FC_E_NOMEM;
+
     struct fc_kv_scan scan = fc_kv_scan(report->sets.txn, FC_TABLE_INDEX, fc_index_span(&prefix));
     while (fc_kv_scan_next(&scan) && scan.key.len == prefix.len + sizeof id.b + 2) {
         const uint8_t *next = scan.key.data + prefix.len, *chunk = next + sizeof id.b;
         if (memcmp(next, id.b, sizeof id.b) != 0) {
-            rank(report, &id, docs);
+            insert_ranked_row(report, &id, docs);
             fc_docs_and(docs, NULL);
             memcpy(id.b, next, sizeof id.b);
         }
         scan.err = fc_docs_unpack(docs, (uint32_t)chunk[0] << 8 | chunk[1], scan.value);
     }
-    rank(report, &id, docs);
+    insert_ranked_row(report, &id, docs);
     fc_docs_destroy(docs);
     return fc_kv_scan_end(&scan);
 }
 
-/* Words the rows whose first example is this document. */
-static enum fc_err word_rows(struct report *report, struct fc_assessor *assessor, uint32_t doc)
+/* Validates a document again, to describe the rows whose first example it is. */
+static enum fc_err describe_rows_of_doc(struct report *report, struct fc_assessor *assessor,
+                                        uint32_t doc)
 {
     struct fc_assessment result = {0};
-    struct fc_index_doc place;
-    enum fc_err err = fc_index_doc_get(report->sets.txn, doc, &place);
+    struct fc_index_doc location;
+    enum fc_err err = fc_index_doc_get(report->sets.txn, doc, &location);
     if (err == FC_OK)
-        err = fc_assess(assessor, &report->scope->participant, &place.key_hash, &result);
+        err = fc_assess(assessor, &report->scope->participant, &location.key_hash, &result);
     for (uint32_t i = 0; err == FC_OK && i < result.judgement.result_count; i++) {
         struct fc_violation_id id = fc_violation_id(&result.judgement.results[i]);
         for (struct row *row = report->rows; row < report->rows + report->count; row++) {
@@ -192,32 +202,33 @@ static enum fc_err word_rows(struct report *report, struct fc_assessor *assessor
     return err;
 }
 
-static enum fc_err word_all(struct report *report, bool wait)
+static enum fc_err describe_rows(struct report *report, bool wait)
 {
     struct fc_assessor assessor = {.replica = report->sets.replica};
     enum fc_err err = report->count > 0 ? fc_assessor_load(&assessor, wait, NULL) : FC_OK;
     for (uint32_t i = 0; i < report->count && err == FC_OK; i++)
         if (report->rows[i].violation.len == 0)
-            err = word_rows(report, &assessor, report->rows[i].examples[0]);
+            err = describe_rows_of_doc(report, &assessor, report->rows[i].examples[0]);
     fc_assessor_finish(&assessor);
     return err;
 }
 
 static enum fc_err put_example(const struct report *report, uint32_t doc, struct fc_json *json)
 {
-    struct fc_index_doc place;
-    struct fc_buf hold = {0};
+    struct fc_index_doc location;
+    struct fc_buf entry_buf = {0};
     struct fc_entry entry;
-    enum fc_err err = fc_index_doc_get(report->sets.txn, doc, &place);
+    enum fc_err err = fc_index_doc_get(report->sets.txn, doc, &location);
     if (err == FC_OK)
-        err = fc_entry_get(report->sets.txn, place.generation, &place.key_hash, &hold, &entry);
+        err = fc_entry_get(report->sets.txn, location.generation, &location.key_hash, &entry_buf,
+                           &entry);
     if (err == FC_OK) {
         fc_json_object(json, NULL);
         fc_json_span(json, "key", entry.key);
         fc_json_hash(json, "key_hash", &entry.key_hash);
         fc_json_end(json);
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err;
 }
 
@@ -249,7 +260,7 @@ static enum fc_err put_report(const struct report *report, struct fc_buf *out)
     return end_json(json, err, out);
 }
 
-static enum fc_err gather(struct report *report, bool wait)
+static enum fc_err build_report(struct report *report, bool wait)
 {
     const struct fc_span *keys = report->scope->keys;
     struct fc_feed feed;
@@ -257,17 +268,19 @@ static enum fc_err gather(struct report *report, bool wait)
     enum fc_err err = fc_replica_feed(report->sets.replica, &report->scope->participant, &feed);
     if (err != FC_OK || !report->sets.has_rules)
         return err == FC_E_MISSING ? FC_OK : err;
+    /* Without a usable index, every entry is pending. */
     if (!report->sets.txn) {
         report->counts.entries[FC_VERDICT_PENDING] =
             keys ? keys->len / sizeof(struct fc_hash) : feed.entries;
         return FC_OK;
     }
+
     report->generation = feed.generation;
     report->docs = fc_docs_create();
     err = report->docs ? count_entries(report) : FC_E_NOMEM;
     if (err == FC_OK && report->sets.current)
         err = find_rows(report);
-    return err == FC_OK ? word_all(report, wait) : err;
+    return err == FC_OK ? describe_rows(report, wait) : err;
 }
 
 enum fc_err fc_verdict_report(struct fc_replica *replica, const struct fc_verdict_scope *scope,
@@ -280,7 +293,7 @@ enum fc_err fc_verdict_report(struct fc_replica *replica, const struct fc_verdic
     report->scope = scope;
     enum fc_err err = fc_verdict_sets_begin(&report->sets, replica);
     if (err == FC_OK)
-        err = gather(report, wait);
+        err = build_report(report, wait);
     if (err == FC_OK)
         err = put_report(report, out);
     fc_verdict_sets_end(&report->sets);

@@ -23,19 +23,21 @@ struct fc_ruleset {
     struct fc_ruleset_counts *counts; /* by file */
     unsigned kinds;
     struct fc_ruleset_profile owned[FC_RULESET_KINDS];
+    /* by kind; several may point to the same one in `owned` */
     const struct fc_ruleset_profile *profiles[FC_RULESET_KINDS];
     char *warnings[WARNINGS + 1];
     uint32_t warning_count;
 };
 
-struct iris {
+/* IRIs, each with the index of the file that it occurs in. */
+struct iri_list {
     char *items[IRIS];
     uint32_t files[IRIS], count;
 };
 struct loader {
     struct fc_ruleset *rules;
     struct fc_error *fault;
-    struct iris imports, ontologies;
+    struct iri_list imports, ontologies;
     bool no_memory;
 };
 
@@ -50,6 +52,7 @@ __attribute__((format(printf, 2, 3))) static void warn(struct loader *loader, co
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
+
     for (uint32_t i = 0; i < rules->warning_count; i++)
         if (strcmp(rules->warnings[i], text) == 0)
             return;
@@ -59,7 +62,7 @@ __attribute__((format(printf, 2, 3))) static void warn(struct loader *loader, co
     loader->no_memory = loader->no_memory || !copy;
 }
 
-static void add_iri(struct loader *loader, struct iris *list, uint32_t file, struct fc_span iri)
+static void add_iri(struct loader *loader, struct iri_list *list, uint32_t file, struct fc_span iri)
 {
     if (list->count == IRIS)
         return;
@@ -71,23 +74,25 @@ static void add_iri(struct loader *loader, struct iris *list, uint32_t file, str
         loader->no_memory = true;
 }
 
-static void note_imports(struct loader *loader, uint32_t file, const struct fc_rdf *graph)
+/* Collects the IRIs that a file imports, and those under which it can itself be imported. */
+static void collect_imports(struct loader *loader, uint32_t file, const struct fc_rdf *graph)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(graph, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(graph, &count);
     const fc_rdf_id imports = fc_rdf_find_iri(graph, OWL "imports");
     const fc_rdf_id version = fc_rdf_find_iri(graph, OWL "versionIRI");
     const fc_rdf_id ontology = fc_rdf_find_iri(graph, OWL "Ontology");
     const fc_rdf_id scheme =
         fc_rdf_find_iri(graph, "http://www.w3.org/2004/02/skos/core#ConceptScheme");
     const bool vocabulary = loader->rules->files.items[file].role == FC_RULESET_VOCABULARY;
+
     for (size_t i = 0; i < count; i++)
-        if (all[i].p == imports)
-            add_iri(loader, &loader->imports, file, fc_rdf_term(graph, all[i].o).text);
-        else if (all[i].p == version)
-            add_iri(loader, &loader->ontologies, file, fc_rdf_term(graph, all[i].o).text);
-        else if (all[i].o == ontology || (vocabulary && all[i].o == scheme))
-            add_iri(loader, &loader->ontologies, file, fc_rdf_term(graph, all[i].s).text);
+        if (triples[i].p == imports)
+            add_iri(loader, &loader->imports, file, fc_rdf_term(graph, triples[i].o).text);
+        else if (triples[i].p == version)
+            add_iri(loader, &loader->ontologies, file, fc_rdf_term(graph, triples[i].o).text);
+        else if (triples[i].o == ontology || (vocabulary && triples[i].o == scheme))
+            add_iri(loader, &loader->ontologies, file, fc_rdf_term(graph, triples[i].s).text);
 }
 
 static bool ends_with_name(struct fc_span iri, struct fc_span name)
@@ -96,7 +101,7 @@ static bool ends_with_name(struct fc_span iri, struct fc_span name)
            memcmp(iri.data + iri.len - name.len, name.data, name.len) == 0;
 }
 
-static void warn_of_imports(struct loader *loader)
+static void warn_of_unresolved_imports(struct loader *loader)
 {
     const struct fc_ruleset_files *files = &loader->rules->files;
     for (uint32_t i = 0; i < loader->imports.count; i++) {
@@ -120,11 +125,11 @@ static void warn_of_values(struct loader *loader, const struct fc_ruleset_file *
     char text[WARNING_BYTES / 2];
     for (int kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
         for (int i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && diagnostics->kept[kind][i].count > 0; i++) {
-            const struct fc_rdf_diagnostic *one = &diagnostics->kept[kind][i];
-            fc_rdf_diagnostic_say((enum fc_rdf_diagnostic_kind)kind, fc_span_str(one->text),
-                                  fc_span_str(one->instead), text, sizeof text);
+            const struct fc_rdf_diagnostic *diagnostic = &diagnostics->kept[kind][i];
+            fc_rdf_diagnostic_say((enum fc_rdf_diagnostic_kind)kind, fc_span_str(diagnostic->text),
+                                  fc_span_str(diagnostic->instead), text, sizeof text);
             warn(loader, "%.*s:%u: %s", (int)file->name.len, (const char *)file->name.data,
-                 one->line, text);
+                 diagnostic->line, text);
         }
     }
 }
@@ -146,7 +151,7 @@ static enum fc_err check_graph(struct loader *loader, uint32_t index)
     if (err == FC_OK) {
         fc_rdf_sort(graph);
         *counts = fc_ruleset_source_count(graph);
-        note_imports(loader, index, graph);
+        collect_imports(loader, index, graph);
         warn_of_values(loader, file, &diagnostics);
     }
     /* Shapes in a misspelt namespace are taken for a vocabulary. */
@@ -183,7 +188,7 @@ static bool have_same_files(const struct fc_ruleset_files *files, unsigned a, un
     return true;
 }
 
-static enum fc_err compile(struct loader *loader, unsigned kind)
+static enum fc_err compile_kind(struct loader *loader, unsigned kind)
 {
     struct fc_ruleset *rules = loader->rules;
     size_t count;
@@ -193,11 +198,13 @@ static enum fc_err compile(struct loader *loader, unsigned kind)
             return FC_OK;
         }
     }
+
     struct fc_ruleset_profile *profile = &rules->owned[kind];
     enum fc_err err = fc_ruleset_profile_init(profile, &rules->files, kind, loader->fault);
     if (err != FC_OK)
         return err;
     rules->profiles[kind] = profile;
+
     const struct fc_shacl_notice *notices = fc_shacl_notices(profile->shapes, &count);
     for (size_t i = 0; i < count; i++)
         warn(loader, "%s", notices[i].text);
@@ -207,7 +214,8 @@ static enum fc_err compile(struct loader *loader, unsigned kind)
     return fc_shape_mistakes(profile->graph, warn_of_mistake, loader);
 }
 
-static enum fc_err decode(struct fc_ruleset *rules, struct fc_span data, struct fc_error *fault)
+static enum fc_err decode_section(struct fc_ruleset *rules, struct fc_span data,
+                                  struct fc_error *fault)
 {
     struct fc_buf manifest = {0};
     fc_buf_put(&rules->data, data);
@@ -226,7 +234,7 @@ static enum fc_err decode(struct fc_ruleset *rules, struct fc_span data, struct 
     return rules->counts ? FC_OK : FC_E_NOMEM;
 }
 
-static enum fc_err load(struct loader *loader)
+static enum fc_err check_and_compile(struct loader *loader)
 {
     const struct fc_ruleset *rules = loader->rules;
     enum fc_err err = FC_OK;
@@ -234,10 +242,11 @@ static enum fc_err load(struct loader *loader)
         err = rules->files.items[i].role == FC_RULESET_CONTEXT ? check_context(loader, i)
                                                                : check_graph(loader, i);
     if (err == FC_OK)
-        warn_of_imports(loader);
+        warn_of_unresolved_imports(loader);
     for (unsigned kind = 0; kind < FC_RULESET_KINDS && err == FC_OK; kind++)
         if (rules->kinds >> kind & 1)
-            err = compile(loader, kind);
+            err = compile_kind(loader, kind);
+
     for (uint32_t i = 0; i < loader->imports.count; i++)
         free(loader->imports.items[i]);
     for (uint32_t i = 0; i < loader->ontologies.count; i++)
@@ -252,10 +261,10 @@ enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out, stru
     fault->text[0] = '\0';
     if (loader.rules) {
         atomic_init(&loader.rules->references, 1);
-        err = decode(loader.rules, data, fault);
+        err = decode_section(loader.rules, data, fault);
     }
     if (err == FC_OK)
-        err = load(&loader);
+        err = check_and_compile(&loader);
     if (err == FC_E_NOMEM || (err != FC_OK && !fault->text[0]))
         fc_error_set(fault, err, "%s", fc_err_text(err));
     if (err != FC_OK)

@@ -1,5 +1,6 @@
 /* A compiled rule set: the shapes, vocabularies and contexts that the governors signed. It is
- * immutable and reference-counted, and any number of threads may use it at once. */
+ * immutable and reference-counted, and any number of threads may use it at once. Pointers that it
+ * returns are valid as long as the reference is held. */
 #ifndef FC_STORE_DERIVED_RULES_RULESET_H
 #define FC_STORE_DERIVED_RULES_RULESET_H
 
@@ -8,8 +9,8 @@
 
 struct fc_ruleset;
 
-/* Compiles the section's data, which is copied. FC_E_VERSION, FC_E_FORMAT and FC_E_BOUND with the
- * fault; FC_E_NOMEM. */
+/* Copies and compiles the section's data. The caller releases the result. Returns FC_E_VERSION,
+ * FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM, with the reason in `fault`. */
 FC_MUST_USE enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out,
                                           struct fc_error *fault);
 struct fc_ruleset *fc_ruleset_retain(struct fc_ruleset *rules); /* returns it; NULL is fine */
@@ -18,7 +19,7 @@ void fc_ruleset_release(struct fc_ruleset *rules);              /* NULL is fine 
 /* The hash of the section's manifest, which the governors sign. */
 struct fc_hash fc_ruleset_hash(const struct fc_ruleset *rules);
 const struct fc_ruleset_files *fc_ruleset_files(const struct fc_ruleset *rules);
-/* The kinds that some file of shapes applies to. */
+/* Returns the kinds of entries that some shapes file applies to, one bit each. */
 unsigned fc_ruleset_kinds(const struct fc_ruleset *rules);
 
 struct fc_ruleset_counts {
@@ -26,9 +27,10 @@ struct fc_ruleset_counts {
     uint32_t node_shapes, property_shapes;
     uint32_t concepts; /* of SKOS */
 };
-/* Of the file at this index. */
+/* Returns the counts for the file at this index. */
 struct fc_ruleset_counts fc_ruleset_counts(const struct fc_ruleset *rules, uint32_t index);
-/* Malformed shapes, unchecked constraints and unresolved imports; NULL after the last. */
+/* Returns a warning, or NULL past the last one. Warnings report malformed shapes, unchecked
+ * constraints and unresolved imports. */
 const char *fc_ruleset_warning(const struct fc_ruleset *rules, uint32_t index);
 
 /* The sorted union of the shapes files for a kind (an index), for making forms; NULL: none. */
@@ -42,7 +44,8 @@ const struct fc_shacl_shapes *fc_ruleset_shapes(const struct fc_ruleset *rules, 
 struct fc_ruleset_profile;
 const struct fc_ruleset_profile *fc_ruleset_profile(const struct fc_ruleset *rules, unsigned kind);
 
-/* Appends the context for a URL: the rule set's, else a built-in one. FC_E_MISSING, FC_E_NOMEM. */
+/* Appends the JSON-LD context for a URL: the rule set's own, or else a built-in one. Returns
+ * FC_E_MISSING if there is neither, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ruleset_context(const struct fc_ruleset *rules, struct fc_span url,
                                            struct fc_buf *out);
 

@@ -38,6 +38,7 @@ bool fc_ruleset_name_ok(struct fc_span name)
            name.data[0] != '-' && fc_span_is_made_of(name, FC_ASCII_ALNUM "._-");
 }
 
+/* The names must be spelt canonically, and be in strictly ascending order. */
 static unsigned decode_kinds(struct fc_unpack *in)
 {
     unsigned set = 0;
@@ -78,6 +79,7 @@ enum fc_err fc_ruleset_decode(struct fc_span data, struct fc_ruleset_files *out)
         return FC_E_VERSION;
     if (format != FORMAT || fields != 2)
         return FC_E_FORMAT;
+
     out->count = fc_unpack_array(&in, 0, FC_RULESET_FILES_MAX);
     out->items = calloc((size_t)out->count + 1, sizeof *out->items);
     for (uint32_t i = 0; out->items && i < out->count && in.err == FC_OK; i++) {
@@ -111,6 +113,7 @@ enum fc_err fc_ruleset_encode(const struct fc_ruleset_files *files, struct fc_bu
                 fc_pack_str(out, fc_span_str(kinds[kind]));
         fc_pack_bin(out, file->content);
     }
+
     if (out->failed)
         return FC_E_NOMEM;
     if (out->len - start > FC_SECTION_BYTES_MAX)
@@ -127,7 +130,7 @@ void fc_ruleset_files_finish(struct fc_ruleset_files *files)
 }
 
 /* The index of the first file whose name is not lower. */
-static uint32_t position(const struct fc_ruleset_files *files, struct fc_span name)
+static uint32_t lower_bound(const struct fc_ruleset_files *files, struct fc_span name)
 {
     uint32_t at = 0;
     while (at < files->count && fc_span_cmp(files->items[at].name, name) < 0)
@@ -138,13 +141,13 @@ static uint32_t position(const struct fc_ruleset_files *files, struct fc_span na
 const struct fc_ruleset_file *fc_ruleset_files_find(const struct fc_ruleset_files *files,
                                                     struct fc_span name)
 {
-    uint32_t at = position(files, name);
+    uint32_t at = lower_bound(files, name);
     return at < files->count && fc_span_eq(files->items[at].name, name) ? &files->items[at] : NULL;
 }
 
 enum fc_err fc_ruleset_files_put(struct fc_ruleset_files *files, const struct fc_ruleset_file *file)
 {
-    uint32_t at = position(files, file->name);
+    uint32_t at = lower_bound(files, file->name);
     if (!fc_ruleset_files_find(files, file->name)) {
         if (files->count == FC_RULESET_FILES_MAX)
             return FC_E_BOUND;
@@ -162,7 +165,7 @@ bool fc_ruleset_files_remove(struct fc_ruleset_files *files, struct fc_span name
 {
     if (!fc_ruleset_files_find(files, name))
         return false;
-    uint32_t at = position(files, name);
+    uint32_t at = lower_bound(files, name);
     memmove(files->items + at, files->items + at + 1, (--files->count - at) * sizeof *files->items);
     return true;
 }

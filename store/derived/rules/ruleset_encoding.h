@@ -23,7 +23,8 @@ const char *fc_ruleset_role_name(enum fc_ruleset_role role); /* "shapes", "vocab
 /* The kinds of entries (store/model/description/description.h), as bits of a set. */
 enum { FC_RULESET_KINDS = 9, FC_RULESET_EVERY_KIND = (1 << FC_RULESET_KINDS) - 1 };
 const char *fc_ruleset_kind_name(unsigned index);
-/* The index of a kind; "data-service" is accepted for "data service". -1: unknown. */
+/* Returns the index of a kind, or -1 if it is unknown. Accepts "data-service" for "data
+ * service". */
 int fc_ruleset_kind_index(struct fc_span name);
 
 struct fc_ruleset_file { /* spans are borrowed */
@@ -34,27 +35,31 @@ struct fc_ruleset_file { /* spans are borrowed */
     unsigned kinds;            /* the kinds that it applies to; every kind for a context */
     struct fc_span content;
 };
-/* ASCII letters, digits, ".", "_" and "-", and no "." or "-" at the start. */
+/* A valid file name consists of ASCII letters, digits, ".", "_" and "-", and does not start with
+ * "." or "-". */
 bool fc_ruleset_name_ok(struct fc_span name);
 
 struct fc_ruleset_files {
     struct fc_ruleset_file *items;
     uint32_t count;
 };
-/* The files borrow from `data`. FC_E_VERSION: a later release wrote it. FC_E_FORMAT, FC_E_BOUND,
+/* Decodes a rule set. The files borrow from `data`, and the caller finishes `out`. Returns
+ * FC_E_VERSION if a later release wrote it, and otherwise fails with FC_E_FORMAT, FC_E_BOUND or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ruleset_decode(struct fc_span data, struct fc_ruleset_files *out);
-/* Appends the encoding. FC_E_FORMAT, FC_E_BOUND: the decoder would refuse it. FC_E_NOMEM. */
+/* Appends the encoding. Returns FC_E_FORMAT or FC_E_BOUND if the decoder would refuse it, or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ruleset_encode(const struct fc_ruleset_files *files, struct fc_buf *out);
 void fc_ruleset_files_finish(struct fc_ruleset_files *files);
 
-/* NULL: there is no such file. */
+/* Returns the file with this name, or NULL. */
 const struct fc_ruleset_file *fc_ruleset_files_find(const struct fc_ruleset_files *files,
                                                     struct fc_span name);
-/* Adds a file in order, or replaces the one with its name. FC_E_BOUND, FC_E_NOMEM. */
+/* Inserts a file in order, or replaces the one with its name. Returns FC_E_BOUND if there are too
+ * many, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ruleset_files_put(struct fc_ruleset_files *files,
                                              const struct fc_ruleset_file *file);
-/* False: there is no such file. */
+/* Returns false if there is no such file. */
 bool fc_ruleset_files_remove(struct fc_ruleset_files *files, struct fc_span name);
 
 #endif
