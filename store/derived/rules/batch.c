@@ -40,7 +40,7 @@ void fc_verdict_batch_finish(struct fc_verdict_batch *batch)
     *batch = (struct fc_verdict_batch){0};
 }
 
-/* -- judging ----------------------------------------------------------------------------------- */
+/* -- validating -------------------------------------------------------------------------------- */
 
 struct due_entry {
     uint32_t doc, generation;
@@ -163,10 +163,10 @@ enum fc_err fc_verdict_batch_judge(struct fc_verdict_batch *batch, struct fc_ass
 
 static struct fc_index_key key_of(const struct fc_verdict_item *item)
 {
-    return fc_verdict_key_chunk(item->verdict != FC_VERDICT_NONE
-                                    ? fc_verdict_key_set(item->verdict)
-                                    : fc_verdict_key_violation(item->generation, item->id.b),
-                                item->doc >> FC_DOCS_CHUNK_BITS);
+    const uint32_t chunk = item->doc >> FC_DOCS_CHUNK_BITS;
+    if (item->verdict != FC_VERDICT_NONE)
+        return fc_verdict_key_chunk(fc_verdict_key_set(item->verdict), chunk);
+    return fc_verdict_key_chunk(fc_verdict_key_violation(item->generation, item->id.b), chunk);
 }
 
 static int compare_sets(const struct fc_verdict_item *a, const struct fc_verdict_item *b)
@@ -276,8 +276,10 @@ enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch, struct fc_rep
         err = fc_replica_begin(replica);
     if (err != FC_OK)
         return err;
-    err = batch->outdated ? clear_outdated(replica->index, &stamp)
-                          : write_results(batch, replica->index);
+    if (batch->outdated)
+        err = clear_outdated(replica->index, &stamp);
+    else
+        err = write_results(batch, replica->index);
     if (err == FC_OK)
         return fc_replica_commit(replica);
     fc_replica_abort(replica);

@@ -36,7 +36,8 @@ static enum fc_err list_namespaces(struct fc_ruleset_profile *profile)
             continue;
         if (!fc_list_room_of(profile->namespaces, profile->namespace_count))
             return FC_E_NOMEM;
-        profile->namespaces[profile->namespace_count++] = last = name;
+        profile->namespaces[profile->namespace_count++] = name;
+        last = name;
     }
     if (profile->namespace_count > 0)
         qsort(profile->namespaces, profile->namespace_count, sizeof last, fc_compare_spans);
@@ -98,11 +99,14 @@ static bool details_are_external(const struct fc_ruleset_profile *profile,
 {
     for (size_t i = 0; i < result->detail_count;) {
         const uint32_t member = result->details[i].member;
-        bool all = true;
+        bool group_is_external = true;
         for (; i < result->detail_count && result->details[i].member == member; i++)
-            all = all && fc_ruleset_profile_is_external(profile, data, &result->details[i]);
-        if (all == any)
-            return any;
+            group_is_external = group_is_external &&
+                                fc_ruleset_profile_is_external(profile, data, &result->details[i]);
+        if (any && group_is_external)
+            return true;
+        if (!any && !group_is_external)
+            return false;
     }
     return !any && result->detail_count > 0;
 }

@@ -143,10 +143,13 @@ static void insert_ranked_row(struct report *report, const struct fc_violation_i
         return;
     row.example_count = fc_docs_down(docs, UINT32_MAX, row.examples, FC_VERDICT_REPORT_EXAMPLES);
     uint32_t at = report->count;
-    for (; at > 0 && report->rows[at - 1].id.b[0] == id->b[0] &&
-           report->rows[at - 1].count < row.count;
-         at--)
-        report->rows[at] = report->rows[at - 1];
+    for (; at > 0; at--) {
+        const struct row *previous = &report->rows[at - 1];
+        const bool same_severity = previous->id.b[0] == id->b[0];
+        if (!same_severity || previous->count >= row.count)
+            break;
+        report->rows[at] = *previous;
+    }
     report->rows[at] = row;
     if (report->count < report->scope->rows)
         report->count++;

@@ -239,8 +239,10 @@ static enum fc_err check_and_compile(struct loader *loader)
     const struct fc_ruleset *rules = loader->rules;
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < rules->files.count && err == FC_OK; i++)
-        err = rules->files.items[i].role == FC_RULESET_CONTEXT ? check_context(loader, i)
-                                                               : check_graph(loader, i);
+        if (rules->files.items[i].role == FC_RULESET_CONTEXT)
+            err = check_context(loader, i);
+        else
+            err = check_graph(loader, i);
     if (err == FC_OK)
         warn_of_unresolved_imports(loader);
     for (unsigned kind = 0; kind < FC_RULESET_KINDS && err == FC_OK; kind++)

@@ -33,15 +33,15 @@ struct fc_ruleset_counts fc_ruleset_counts(const struct fc_ruleset *rules, uint3
  * constraints and unresolved imports. */
 const char *fc_ruleset_warning(const struct fc_ruleset *rules, uint32_t index);
 
-/* The sorted union of the shapes files for a kind (an index), for making forms; NULL: none. */
 struct fc_rdf;
-/* The same of its vocabularies. */
-const struct fc_rdf *fc_ruleset_vocabulary_graph(const struct fc_ruleset *rules, unsigned kind);
-/* Its compiled shapes; NULL: none. */
-struct fc_shacl_shapes;
-const struct fc_shacl_shapes *fc_ruleset_shapes(const struct fc_ruleset *rules, unsigned kind);
-/* All three (profile.h); NULL: no shapes apply to the kind. */
 struct fc_ruleset_profile;
+struct fc_shacl_shapes;
+
+/* These three return what applies to a kind of entries (fc_ruleset_kind_index): the sorted union of
+ * its vocabularies, its compiled shapes, and its whole profile (profile.h). They return NULL if no
+ * shapes apply to the kind. */
+const struct fc_rdf *fc_ruleset_vocabulary_graph(const struct fc_ruleset *rules, unsigned kind);
+const struct fc_shacl_shapes *fc_ruleset_shapes(const struct fc_ruleset *rules, unsigned kind);
 const struct fc_ruleset_profile *fc_ruleset_profile(const struct fc_ruleset *rules, unsigned kind);
 
 /* Appends the JSON-LD context for a URL: the rule set's own, or else a built-in one. Returns

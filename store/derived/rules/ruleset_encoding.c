@@ -15,9 +15,9 @@ static const char *const kinds[FC_RULESET_KINDS + 1] = {
 
 const char *fc_ruleset_role_name(enum fc_ruleset_role role)
 {
-    return role == FC_RULESET_SHAPES       ? "shapes"
-           : role == FC_RULESET_VOCABULARY ? "vocabulary"
-                                           : "context";
+    if (role == FC_RULESET_SHAPES)
+        return "shapes";
+    return role == FC_RULESET_VOCABULARY ? "vocabulary" : "context";
 }
 
 const char *fc_ruleset_kind_name(unsigned index)
@@ -154,7 +154,8 @@ enum fc_err fc_ruleset_files_put(struct fc_ruleset_files *files, const struct fc
         struct fc_ruleset_file *items = realloc(files->items, (files->count + 1) * sizeof *items);
         if (!items)
             return FC_E_NOMEM;
-        memmove(items + at + 1, items + at, (files->count++ - at) * sizeof *items);
+        memmove(items + at + 1, items + at, (files->count - at) * sizeof *items);
+        files->count++;
         files->items = items;
     }
     files->items[at] = *file;
@@ -166,6 +167,7 @@ bool fc_ruleset_files_remove(struct fc_ruleset_files *files, struct fc_span name
     if (!fc_ruleset_files_find(files, name))
         return false;
     uint32_t at = lower_bound(files, name);
-    memmove(files->items + at, files->items + at + 1, (--files->count - at) * sizeof *files->items);
+    files->count--;
+    memmove(files->items + at, files->items + at + 1, (files->count - at) * sizeof *files->items);
     return true;
 }
