@@ -12,12 +12,12 @@
 /* The first block is small and in memory; later ones are file-backed (store/util/os/spill.h). */
 enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 1, BLOCK_BYTES_LARGE = 2 * FC_SPILL_BYTES };
 
-/* Locates a document: a `struct head`, its three strings, then its bytes. */
+/* Locates a document: a `struct header`, its three strings, then its bytes. */
 struct row {
     uint64_t order; /* see order_of */
     uint32_t block, at;
 };
-struct head {
+struct header {
     uint64_t number;
     struct fc_hash key_hash;
     size_t len;
@@ -56,7 +56,7 @@ void fc_spool_destroy(struct fc_spool *spool)
 
 /* Finds a block with `len` free bytes; NULL: out of memory. A document may exceed the usual block
  * size. */
-static struct block *find_room(struct fc_spool *spool, size_t len)
+static struct block *find_block(struct fc_spool *spool, size_t len)
 {
     while (spool->filling < spool->block_count &&
            spool->blocks[spool->filling].cap - spool->blocks[spool->filling].len < len) {
@@ -64,6 +64,7 @@ static struct block *find_room(struct fc_spool *spool, size_t len)
     }
     if (spool->filling < spool->block_count)
         return &spool->blocks[spool->filling];
+
     struct block block = {.cap =
                               spool->block_count < BLOCKS_SMALL ? BLOCK_BYTES : BLOCK_BYTES_LARGE};
     block.cap = len > block.cap ? len : block.cap;
@@ -76,22 +77,23 @@ static struct block *find_room(struct fc_spool *spool, size_t len)
     return &spool->blocks[spool->block_count++];
 }
 
-static void add(struct block *block, const void *bytes, size_t len)
+static void append_bytes(struct block *block, const void *bytes, size_t len)
 {
     if (len > 0)
         memcpy(block->bytes + block->len, bytes, len);
     block->len += len;
 }
 
-/* A prefix of the key's hash, in the lower half of the range. The upper half has datasets with
- * parts at odd numbers, and their parts at the number before. */
+/* The sort key. An ordinary entry gets a prefix of its key's hash, shifted into the lower half of
+ * the range. In the upper half, a dataset with parts gets an odd number, and its parts the number
+ * before. */
 static uint64_t order_of(const struct fc_spooled *document)
 {
     const uint64_t upper_half = 1ULL << 63;
     const struct fc_span key = fc_span_str(document->key);
     if (fc_part_is(key)) {
-        const struct fc_hash whole = fc_key_hash(fc_part_whole(key));
-        return (fc_get_be64(whole.b) | upper_half) & ~1ULL;
+        const struct fc_hash dataset = fc_key_hash(fc_part_whole(key));
+        return (fc_get_be64(dataset.b) | upper_half) & ~1ULL;
     }
     const uint64_t prefix = fc_get_be64(document->key_hash.b);
     return fc_part_has(key, document->bytes) ? prefix | upper_half | 1 : prefix >> 1;
@@ -100,23 +102,24 @@ static uint64_t order_of(const struct fc_spooled *document)
 enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *document)
 {
     const char *const texts[] = {document->place, document->key, document->media_type};
-    const struct head head = {document->number, document->key_hash, document->bytes.len,
-                              document->status};
-    size_t lens[3], len = sizeof head + document->bytes.len;
+    const struct header header = {document->number, document->key_hash, document->bytes.len,
+                                  document->status};
+    size_t lens[3], len = sizeof header + document->bytes.len;
     assert(spool->next == 0);
     for (size_t i = 0; i < 3; i++) {
         lens[i] = strlen(texts[i]) + 1;
         len += lens[i];
     }
-    struct block *block = find_room(spool, len);
+
+    struct block *block = find_block(spool, len);
     if (!block || !fc_spill_room(spool->rows, spool->count, spool->cap))
         return FC_E_NOMEM;
     spool->rows[spool->count++] =
         (struct row){order_of(document), (uint32_t)(block - spool->blocks), (uint32_t)block->len};
-    add(block, &head, sizeof head);
+    append_bytes(block, &header, sizeof header);
     for (size_t i = 0; i < 3; i++)
-        add(block, texts[i], lens[i]);
-    add(block, document->bytes.data, document->bytes.len);
+        append_bytes(block, texts[i], lens[i]);
+    append_bytes(block, document->bytes.data, document->bytes.len);
     spool->bytes += len;
     return FC_OK;
 }
@@ -126,7 +129,7 @@ size_t fc_spool_bytes(const struct fc_spool *spool)
     return spool->bytes;
 }
 
-static int compare(const void *a, const void *b)
+static int compare_rows(const void *a, const void *b)
 {
     const struct row *left = a, *right = b;
     if (left->order != right->order)
@@ -139,10 +142,10 @@ static int compare(const void *a, const void *b)
 void fc_spool_sort(struct fc_spool *spool)
 {
     if (spool->count > 0)
-        qsort(spool->rows, spool->count, sizeof *spool->rows, compare);
+        qsort(spool->rows, spool->count, sizeof *spool->rows, compare_rows);
 }
 
-static const char *take_text(const uint8_t **at)
+static const char *read_string(const uint8_t **at)
 {
     const char *text = (const char *)*at;
     *at += strlen(text) + 1;
@@ -151,20 +154,20 @@ static const char *take_text(const uint8_t **at)
 
 bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out)
 {
-    struct head head;
+    struct header header;
     if (spool->next == spool->count)
         return false;
     const struct row *row = &spool->rows[spool->next];
     const uint8_t *at = spool->blocks[row->block].bytes + row->at;
-    memcpy(&head, at, sizeof head);
-    at += sizeof head;
-    out->number = head.number;
-    out->key_hash = head.key_hash;
-    out->status = head.status;
-    out->place = take_text(&at);
-    out->key = take_text(&at);
-    out->media_type = take_text(&at);
-    out->bytes = fc_span(at, head.len);
+    memcpy(&header, at, sizeof header);
+    at += sizeof header;
+    out->number = header.number;
+    out->key_hash = header.key_hash;
+    out->status = header.status;
+    out->place = read_string(&at);
+    out->key = read_string(&at);
+    out->media_type = read_string(&at);
+    out->bytes = fc_span(at, header.len);
     return true;
 }
 

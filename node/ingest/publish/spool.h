@@ -26,8 +26,10 @@ size_t fc_spool_bytes(const struct fc_spool *spool); /* total added since it was
 void fc_spool_sort(struct fc_spool *spool);
 /* Peeks at the next document, which is valid until the spool is cleared. False: there is none. */
 bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out);
+/* Moves past the document that fc_spool_front shows. */
 void fc_spool_take(struct fc_spool *spool);
-void fc_spool_put_back(struct fc_spool *spool, size_t count); /* of those taken last */
+/* Undoes the last `count` calls of fc_spool_take. */
+void fc_spool_put_back(struct fc_spool *spool, size_t count);
 void fc_spool_clear(struct fc_spool *spool);
 
 #endif

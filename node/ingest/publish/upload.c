@@ -59,13 +59,13 @@ void fc_shipment_destroy(struct fc_shipment *shipment)
 }
 
 /* Whether the documents caused the error, rather than the node, the disk or the connection. */
-static bool is_theirs(enum fc_err err)
+static bool is_document_error(enum fc_err err)
 {
     return err == FC_E_QUOTA || err == FC_E_BOUND || err == FC_E_FORMAT || err == FC_E_ARG;
 }
 
-static enum fc_err send_some(const struct fc_shipment *shipment, uint32_t from, uint32_t count,
-                             uint32_t *changed)
+static enum fc_err send_delta(const struct fc_shipment *shipment, uint32_t from, uint32_t count,
+                              uint32_t *changed)
 {
     const struct fc_batch_config *config = shipment->config;
     const struct fc_op *ops = shipment->ops + from;
@@ -82,22 +82,26 @@ static const char *explain(const struct fc_shipment *shipment, enum fc_err err)
                            : fc_publisher_explain(config->publisher, err);
 }
 
-static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint32_t to, bool *full)
+/* Sends the items in [from, to). If the node rejects them, bisects the range to find the invalid
+ * ones. */
+static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint32_t to,
+                              bool *quota_full)
 {
     struct fc_batch_counts *counts = &shipment->outcome->counts;
     uint32_t changed = 0, count = to - from;
-    enum fc_err err = *full ? FC_E_QUOTA : send_some(shipment, from, count, &changed);
+    enum fc_err err = *quota_full ? FC_E_QUOTA : send_delta(shipment, from, count, &changed);
     if (err == FC_OK) {
         shipment->outcome->settled += count;
         counts->published += changed;
         counts->unchanged += changed < count ? count - changed : 0;
         return FC_OK;
     }
-    if (!is_theirs(err))
+
+    if (!is_document_error(err))
         return err;
-    if (count == 1 || *full) {
+    if (count == 1 || *quota_full) {
         /* Once the quota is full, the remaining entries need not be tried one by one. */
-        *full = *full || err == FC_E_QUOTA;
+        *quota_full = *quota_full || err == FC_E_QUOTA;
         shipment->outcome->settled += count;
         counts->failed += count;
         for (uint32_t i = from; i < to; i++) {
@@ -106,8 +110,9 @@ static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint3
         }
         return FC_OK;
     }
-    err = send_range(shipment, from, from + count / 2, full);
-    return err == FC_OK ? send_range(shipment, from + count / 2, to, full) : err;
+
+    err = send_range(shipment, from, from + count / 2, quota_full);
+    return err == FC_OK ? send_range(shipment, from + count / 2, to, quota_full) : err;
 }
 
 static int compare_numbers(const void *a, const void *b)
@@ -117,7 +122,7 @@ static int compare_numbers(const void *a, const void *b)
 }
 
 /* Returns a copy, or `bytes` itself if there is no room. */
-static const void *copy(struct fc_shipment *shipment, const void *bytes, size_t len)
+static const void *copy_bytes(struct fc_shipment *shipment, const void *bytes, size_t len)
 {
     if (!shipment->copies || len > COPIES_BYTES - shipment->copied)
         return bytes;
@@ -129,9 +134,9 @@ static const void *copy(struct fc_shipment *shipment, const void *bytes, size_t 
  * them would map most of it again. */
 static void copy_item(struct fc_shipment *shipment, struct fc_spooled *item)
 {
-    item->key = copy(shipment, item->key, strlen(item->key) + 1);
-    item->media_type = copy(shipment, item->media_type, strlen(item->media_type) + 1);
-    item->bytes.data = copy(shipment, item->bytes.data, item->bytes.len);
+    item->key = copy_bytes(shipment, item->key, strlen(item->key) + 1);
+    item->media_type = copy_bytes(shipment, item->media_type, strlen(item->media_type) + 1);
+    item->bytes.data = copy_bytes(shipment, item->bytes.data, item->bytes.len);
 }
 
 /* A restricted offer may also delete its public version, and its group may need two operations. */
@@ -173,6 +178,7 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
     shipment->copied = 0;
     if (!shipment->copies && fc_resident_is_tight())
         shipment->copies = malloc(COPIES_BYTES);
+
     for (; shipment->count < shipment->config->ops_max && fc_spool_front(spool, item); item++) {
         content_bytes += item->bytes.len;
         op_bytes += strlen(item->key) + strlen(item->media_type) + OP_OVERHEAD;
@@ -185,6 +191,7 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
         fc_spool_take(spool);
         shipment->count++;
     }
+
     if (fc_spool_front(spool, &(struct fc_spooled){0})) {
         shipment->is_bulk = true;
         put_back_parts(shipment, spool);
@@ -219,17 +226,17 @@ static size_t next_delta_bytes(struct fc_shipment *shipment)
     return fc_pace_next(&shipment->pace, changes, fc_clock_mono_us());
 }
 
-/* As one delta, or as several while others write. Parts stay with their dataset. */
+/* Sends the items as one delta, or as several while others write. Parts stay with their dataset. */
 static enum fc_err send_items(struct fc_shipment *shipment)
 {
     enum fc_err err = FC_OK;
-    bool full = false;
+    bool quota_full = false;
     for (uint32_t from = 0, to = 0; err == FC_OK && from < shipment->count; from = to) {
         size_t bytes = 0, wanted = next_delta_bytes(shipment);
         while (to < shipment->count && (bytes < wanted || is_part(&shipment->items[to - 1])))
             bytes += shipment->items[to++].bytes.len + FC_PACE_ENTRY_BYTES;
         make_ops(shipment, from, to);
-        err = send_range(shipment, from, to, &full);
+        err = send_range(shipment, from, to, &quota_full);
     }
     return err;
 }
@@ -248,8 +255,6 @@ enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spoo
     }
     return err;
 }
-
-/* -- pace -------------------------------------------------------------------------------------- */
 
 size_t fc_pace_next(struct fc_pace *pace, uint64_t changes, uint64_t now_us)
 {

@@ -9,6 +9,7 @@
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/spool.h"
 
+/* A shipment holds the buffers for sending one spool after another. */
 struct fc_shipment;
 /* `config` is borrowed. */
 FC_MUST_USE enum fc_err fc_shipment_create(const struct fc_batch_config *config,
@@ -30,9 +31,6 @@ FC_MUST_USE enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc
                                          const struct fc_shipment_faults *faults,
                                          struct fc_shipment_outcome *outcome);
 
-/* Pacing of a bulk publish. The node commits one delta at a time, so other writers wait for each.
- * While there are any, deltas are kept small. Without them, full deltas are twice as fast. */
-
 enum {
     /* Much smaller deltas take the node just as long: each rewrites the common words' postings. */
     FC_PACE_DELTA_BYTES = 640 * 1024,
@@ -44,8 +42,9 @@ struct fc_pace { /* all zero: no other writer has been seen */
     uint64_t busy_until_us;
 };
 
-/* The size of the next delta; SIZE_MAX: full. `changes` is how many changes of others the node has
- * accepted since the last call. One alone, such as a heartbeat, does not start the pacing. */
+/* Returns the size of the next delta, or SIZE_MAX for a full one. `changes` is how many changes of
+ * others the node has accepted since the last call. A single one, such as a heartbeat, does not
+ * start the pacing. */
 size_t fc_pace_next(struct fc_pace *pace, uint64_t changes, uint64_t now_us);
 
 #endif

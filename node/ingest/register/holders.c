@@ -21,7 +21,7 @@ static struct fc_span plain_url(struct fc_span url)
     return fc_span_ends(url, "/") ? fc_span_head(url, url.len - 1) : url;
 }
 
-static enum fc_err add(void *ctx, const struct fc_message_participant *participant)
+static enum fc_err add_holder(void *ctx, const struct fc_message_participant *participant)
 {
     struct fc_holders *holders = ctx;
     struct fc_arena *arena = &holders->arena;
@@ -46,7 +46,7 @@ static enum fc_err add(void *ctx, const struct fc_message_participant *participa
 enum fc_err fc_holders_load(struct fc_holders *holders, struct fc_client *client)
 {
     *holders = (struct fc_holders){0};
-    return fc_client_participants(client, add, holders);
+    return fc_client_participants(client, add_holder, holders);
 }
 
 void fc_holders_finish(struct fc_holders *holders)

@@ -16,7 +16,7 @@ struct fc_holders { /* all zero is empty */
     size_t count;
     struct fc_arena arena;
 };
-/* Errors of the node, FC_E_NOMEM. Finish `holders` in any case. */
+/* Loads all participants. Returns the node's errors or FC_E_NOMEM. Finish `holders` in any case. */
 FC_MUST_USE enum fc_err fc_holders_load(struct fc_holders *holders, struct fc_client *client);
 void fc_holders_finish(struct fc_holders *holders);
 

@@ -34,12 +34,12 @@ static enum fc_err add_subject(const struct search *search, const char *subject,
     return fc_hash_map_add(&lookup->subjects, span_of(&name), &offer, sizeof offer);
 }
 
-static enum fc_err read_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
-                              struct fc_span content)
+static enum fc_err read_entry(void *ctx, const struct fc_message_entry *entry,
+                              enum fc_err lookup_err, struct fc_span content)
 {
     struct fc_document document = {0};
-    if (held != FC_OK)
-        return held == FC_E_MISSING || held == FC_E_WITHHELD ? FC_OK : held;
+    if (lookup_err != FC_OK)
+        return lookup_err == FC_E_MISSING || lookup_err == FC_E_WITHHELD ? FC_OK : lookup_err;
     enum fc_err err = fc_document_read(content, &document, NULL);
     if (err == FC_OK && document.subject)
         err = add_subject(ctx, document.subject, entry->entry.key, content);

@@ -11,6 +11,7 @@ enum { FC_REGISTER_SEARCHED_ENTRIES_MAX = 10000 };
 
 struct fc_offer_lookup { /* set `client`; the rest starts as zero */
     struct fc_client *client;
+    /* The holders whose feeds have been read, and their offers by a hash of holder and subject. */
     struct fc_hash_map searched, subjects;
     struct fc_arena arena;
 };

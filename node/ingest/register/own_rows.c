@@ -10,19 +10,19 @@ bool fc_own_row_is(const struct fc_message_entry *entry)
     return fc_span_eq(entry->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
 }
 
-static enum fc_err add(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
-                       struct fc_span content)
+static enum fc_err add_row(void *ctx, const struct fc_message_entry *entry, enum fc_err err,
+                           struct fc_span content)
 {
     struct fc_own_rows *rows = ctx;
     struct fc_own_row own = {.status = entry->entry.status};
-    if (held != FC_OK && held != FC_E_MISSING && held != FC_E_WITHHELD)
-        return held;
-    if (held == FC_OK)
-        held = fc_register_row_read(entry->entry.key, content, &rows->arena, &own.row);
-    own.readable = held == FC_OK;
+    if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
+        return err;
+    if (err == FC_OK)
+        err = fc_register_row_read(entry->entry.key, content, &rows->arena, &own.row);
+    own.readable = err == FC_OK;
     if (!own.readable)
         own.row = (struct fc_register_row){.key = fc_arena_copy(&rows->arena, entry->entry.key)};
-    if (held == FC_E_NOMEM || !own.row.key || !fc_list_room_of(rows->items, rows->count))
+    if (err == FC_E_NOMEM || !own.row.key || !fc_list_room_of(rows->items, rows->count))
         return FC_E_NOMEM;
     rows->items[rows->count++] = own;
     return FC_OK;
@@ -37,7 +37,7 @@ static int compare_keys(const void *a, const void *b)
 enum fc_err fc_own_rows_load(struct fc_own_rows *rows, struct fc_client *client,
                              const struct fc_hash *participant)
 {
-    const struct fc_client_documents wanted = {participant, fc_own_row_is, rows, add};
+    const struct fc_client_documents wanted = {participant, fc_own_row_is, rows, add_row};
     *rows = (struct fc_own_rows){0};
     const enum fc_err err = fc_client_documents(client, &wanted);
     rows->count = fc_sort_unique(rows->items, rows->count, sizeof *rows->items, compare_keys);
@@ -115,7 +115,7 @@ static enum fc_err withdraw(struct fc_withdrawal *withdrawal, const struct fc_ow
         fc_batch_fault(batch, key, "the row cannot be read; remove it with fedcat delete");
     } else if (own->row.withdrawn) {
         withdrawal->unchanged++;
-    } else if (!fc_batch_place(batch, &key_hash)) {
+    } else if (!fc_batch_place(batch, &key_hash)) { /* unless the key was given twice */
         struct fc_register_row row = own->row;
         row.withdrawn = true;
         return fc_own_row_publish(batch, &row);

@@ -16,7 +16,8 @@ struct fc_own_rows {          /* all zero is empty */
     struct fc_arena arena;
 };
 bool fc_own_row_is(const struct fc_message_entry *entry); /* by its media type */
-/* Errors of the node, FC_E_NOMEM. Finish `rows` in any case. */
+/* Loads a participant's rows. Returns the node's errors or FC_E_NOMEM. Finish `rows` in any
+ * case. */
 FC_MUST_USE enum fc_err fc_own_rows_load(struct fc_own_rows *rows, struct fc_client *client,
                                          const struct fc_hash *participant);
 void fc_own_rows_finish(struct fc_own_rows *rows);
@@ -35,12 +36,13 @@ const char *fc_own_row_state_name(enum fc_own_row_state state);
 /* Whether it attests something now or later, provided that the governors trust its issuer. */
 bool fc_own_row_counts(const struct fc_own_row *own, uint64_t now_ms);
 
-/* Adds a row to a batch, with its key as the place. Errors of fc_batch_add_read. */
+/* Adds a row to a batch, which reports problems under the row's key. Returns the errors of
+ * fc_batch_add_read. */
 FC_MUST_USE enum fc_err fc_own_row_publish(struct fc_batch *batch,
                                            const struct fc_register_row *row);
 
 struct fc_withdrawal {
-    struct fc_publisher *publisher; /* for everyone */
+    struct fc_publisher *publisher; /* its audience must be public */
     const char *const *keys;
     size_t key_count;
     void *ctx;

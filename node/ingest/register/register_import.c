@@ -69,17 +69,19 @@ static void report_duplicate(const struct run *run, const struct plan *plan,
 }
 
 /* A line that has failed gets its key too, so that its published row is not taken for absent. */
-static enum fc_err identify(struct run *run, size_t index)
+static enum fc_err assign_key(struct run *run, size_t index)
 {
     struct plan *plan = &run->plans[index];
     struct fc_register_row *row = &plan->line->row;
     plan->holder = plan->line->holder ? find_holder(run, plan) : NULL;
     if (!plan->holder || !row->scheme)
         return FC_OK;
+
     row->holder = plan->holder->id;
     row->holder_name = plan->holder->name;
     plan->key = fc_row_key(&run->import->publisher->participant, row);
     row->key = plan->key.text;
+
     const struct plan *first = plan_of(run, row->key);
     if (!first)
         return fc_hash_map_add(&run->by_key, fc_span_str(row->key), &index, sizeof index);
@@ -121,7 +123,7 @@ static bool same_text(const char *a, const char *b)
 }
 
 /* Compares what a sheet states, which excludes the hashes and the holder's name. */
-static bool states_the_same(const struct fc_register_row *a, const struct fc_register_row *b)
+static bool has_same_content(const struct fc_register_row *a, const struct fc_register_row *b)
 {
     bool same = a->scheme == b->scheme && fc_hash_eq(&a->holder, &b->holder) &&
                 a->withdrawn == b->withdrawn && a->offer_count == b->offer_count &&
@@ -143,12 +145,12 @@ static bool keep_hashes(const struct run *run, const struct plan *plan,
     for (uint32_t i = 0; i < old->offer_count; i++) {
         struct fc_register_offer *offer = &plan->line->offers[i];
         const struct fc_hash *listed = &old->offers[i].sha256;
-        const bool is_there = !old->withdrawn && !fc_hash_is_zero(&offer->sha256);
-        if (fc_hash_is_zero(listed) && is_there) {
+        const bool is_in_feed = !old->withdrawn && !fc_hash_is_zero(&offer->sha256);
+        if (fc_hash_is_zero(listed) && is_in_feed) {
             learned = true;
             continue;
         }
-        if (is_there && !fc_hash_eq(listed, &offer->sha256))
+        if (is_in_feed && !fc_hash_eq(listed, &offer->sha256))
             fc_register_sheet_report(&run->sheet, place_of(plan, FC_REGISTER_OFFERS),
                                      FC_REGISTER_NOTE, "offer_edited",
                                      "%s was edited after this row listed it, and is shown so "
@@ -159,13 +161,13 @@ static bool keep_hashes(const struct run *run, const struct plan *plan,
     return learned;
 }
 
-static enum fc_register_change compare(const struct run *run, const struct plan *plan,
-                                       const struct fc_own_row *old)
+static enum fc_register_change classify_change(const struct run *run, const struct plan *plan,
+                                               const struct fc_own_row *old)
 {
     const struct fc_register_row *row = &plan->line->row;
     if (!old)
         return FC_REGISTER_NEW;
-    if (!old->readable || !states_the_same(row, &old->row))
+    if (!old->readable || !has_same_content(row, &old->row))
         return FC_REGISTER_CHANGED;
     if (keep_hashes(run, plan, &old->row) || !same_text(row->holder_name, old->row.holder_name))
         return FC_REGISTER_CHANGED;
@@ -198,7 +200,7 @@ static void check_effect(const struct run *run, const struct plan *plan,
             fc_status_name(old->status), row->key);
 }
 
-static enum fc_err decide(struct run *run, struct plan *plan)
+static enum fc_err plan_line(struct run *run, struct plan *plan)
 {
     const struct fc_register_row *row = &plan->line->row;
     if (!plan->holder || !row->key)
@@ -211,10 +213,11 @@ static enum fc_err decide(struct run *run, struct plan *plan)
                 "the row has an error, so %s still counts as it was published", row->key);
         return FC_OK;
     }
+
     const enum fc_err err = resolve_offers(run, plan);
     if (err != FC_OK)
         return err;
-    plan->change = compare(run, plan, old);
+    plan->change = classify_change(run, plan, old);
     if (!row->withdrawn)
         check_effect(run, plan, old);
     return FC_OK;
@@ -273,7 +276,7 @@ static void on_refused(void *ctx, const char *key, const char *text)
                              "refused", "%s", text);
 }
 
-static enum fc_err publish(struct run *run)
+static enum fc_err publish_rows(struct run *run)
 {
     struct fc_publisher *publisher = run->import->publisher;
     const struct fc_batch_config config = {
@@ -319,16 +322,17 @@ static enum fc_err plan_all(struct run *run)
     enum fc_err err = fc_holders_load(&run->holders, publisher->client);
     if (err == FC_OK)
         err = fc_own_rows_load(&run->published, publisher->client, &publisher->participant);
+
     for (size_t i = 0; i < count; i++)
         run->plans[i].line = &run->sheet.lines[i];
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        err = identify(run, i);
+        err = assign_key(run, i);
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        err = decide(run, &run->plans[i]);
+        err = plan_line(run, &run->plans[i]);
     return err;
 }
 
-static void conclude(const struct run *run)
+static void report_results(const struct run *run)
 {
     const struct fc_register_import *import = run->import;
     for (size_t i = 0; i < run->published.count; i++)
@@ -346,9 +350,9 @@ enum fc_err fc_register_import(const struct fc_register_import *import, bool *un
     if (err == FC_OK)
         err = plan_all(&run);
     if (err == FC_OK && !import->dry_run)
-        err = publish(&run);
+        err = publish_rows(&run);
     if (err == FC_OK)
-        conclude(&run);
+        report_results(&run);
     fc_offer_lookup_finish(&run.lookup);
     fc_own_rows_finish(&run.published);
     fc_holders_finish(&run.holders);

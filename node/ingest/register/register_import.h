@@ -15,7 +15,7 @@ enum fc_register_change {
 };
 
 struct fc_register_import {
-    struct fc_publisher *publisher; /* for everyone */
+    struct fc_publisher *publisher; /* its audience must be public */
     const struct fc_issuers *issuers;
     struct fc_span bytes;
     struct fc_register_sheet_options options; /* its callback gets all errors and warnings */
@@ -23,10 +23,11 @@ struct fc_register_import {
     bool dry_run;
     /* These get the options' `ctx`, at the end. A failed line may have no key. */
     void (*line)(void *ctx, const struct fc_register_line *line, enum fc_register_change change);
-    void (*absent)(void *ctx, const struct fc_own_row *own); /* it still counts */
+    /* Receives each published row that the sheet lacks, and that still counts. */
+    void (*absent)(void *ctx, const struct fc_own_row *own);
 };
-/* A row with an error is left out. `*unreadable`: the error is that the file was refused, and a
- * problem says why. Errors of the node, FC_E_NOMEM. */
+/* Runs the import. A row with an error is left out. If the whole file is refused, `*unreadable` is
+ * set and a reported problem says why. Other errors are the node's, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_register_import(const struct fc_register_import *import,
                                            bool *unreadable);
 
