@@ -70,9 +70,9 @@ static enum fc_err send_delta(const struct fc_shipment *shipment, uint32_t from,
     const struct fc_batch_config *config = shipment->config;
     const struct fc_op *ops = shipment->ops + from;
     const struct fc_content *contents = shipment->contents + from;
-    return config->send
-               ? config->send(config->ctx, ops, count, contents, count, changed)
-               : fc_publisher_send(config->publisher, ops, count, contents, count, changed);
+    if (config->send)
+        return config->send(config->ctx, ops, count, contents, count, changed);
+    return fc_publisher_send(config->publisher, ops, count, contents, count, changed);
 }
 
 static const char *explain(const struct fc_shipment *shipment, enum fc_err err)
@@ -258,7 +258,8 @@ enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spoo
 
 size_t fc_pace_next(struct fc_pace *pace, uint64_t changes, uint64_t now_us)
 {
-    if (changes >= (now_us < pace->busy_until_us ? 1 : 2))
+    const bool is_pacing = now_us < pace->busy_until_us;
+    if (changes > 1 || (is_pacing && changes > 0))
         pace->busy_until_us = now_us + FC_PACE_QUIET_US;
     return now_us < pace->busy_until_us ? FC_PACE_DELTA_BYTES : SIZE_MAX;
 }

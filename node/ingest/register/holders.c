@@ -76,8 +76,11 @@ size_t fc_holders_find(const struct fc_holders *holders, const char *text,
             found[0] = holder;
             return 1;
         }
-        if (matches(holder, folded) && count++ < 2)
-            found[count - 1] = holder;
+        if (!matches(holder, folded))
+            continue;
+        if (count < 2)
+            found[count] = holder;
+        count++;
     }
     return count;
 }

@@ -231,8 +231,11 @@ static bool is_valid_row_of(const struct fc_register_line *line, const struct fc
 static void check_schemes(const struct run *run, const struct fc_issuer *issuer)
 {
     const struct fc_register_sheet *sheet = &run->sheet;
-    const struct fc_code *scheme;
-    for (size_t position = 0; (scheme = fc_code_each(FC_CODES_SCHEME, &position));) {
+    size_t position = 0;
+    for (;;) {
+        const struct fc_code *scheme = fc_code_each(FC_CODES_SCHEME, &position);
+        if (!scheme)
+            break;
         size_t i = 0;
         while (i < sheet->line_count && !is_valid_row_of(&sheet->lines[i], scheme))
             i++;
