@@ -19,6 +19,7 @@ const char *fc_ruleset_media_type(enum fc_rdf_syntax syntax)
     return media_types[syntax];
 }
 
+/* Returns 0 for an unknown media type. */
 static enum fc_rdf_syntax syntax_of(struct fc_span media_type)
 {
     for (enum fc_rdf_syntax syntax = FC_RDF_TURTLE; syntax <= FC_RDF_TRIG; syntax++)
@@ -38,8 +39,8 @@ enum fc_err fc_ruleset_source_fail(const struct fc_ruleset_file *file, struct fc
                         (const char *)file->name.data, fault->text);
 }
 
-static enum fc_err parse(const struct fc_ruleset_file *file, struct fc_rdf *graph,
-                         struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
+static enum fc_err parse_rdf(const struct fc_ruleset_file *file, struct fc_rdf *graph,
+                             struct fc_rdf_diagnostics *diagnostics, struct fc_error *fault)
 {
     char base[FC_RULESET_URL_BYTES_MAX + 1];
     struct fc_error problem;
@@ -49,6 +50,7 @@ static enum fc_err parse(const struct fc_ruleset_file *file, struct fc_rdf *grap
         return fc_ruleset_source_fail(file, fault, "its media type is not an RDF syntax");
     if (file->url.len > 0 && !fc_rdf_iri_ok(file->url))
         return fc_ruleset_source_fail(file, fault, "its URL is not an absolute IRI");
+
     fc_rdf_format(base, sizeof base, "%s%.*s", file->url.len ? "" : "file:///", (int)location.len,
                   (const char *)location.data);
     enum fc_err err = fc_rdf_read(graph, syntax, file->content, base, diagnostics, &problem);
@@ -67,7 +69,7 @@ enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file, struct fc
 {
     struct fc_rdf_diagnostics ignored = {0};
     diagnostics = diagnostics ? diagnostics : &ignored;
-    enum fc_err err = parse(file, graph, diagnostics, fault);
+    enum fc_err err = parse_rdf(file, graph, diagnostics, fault);
     const struct fc_rdf_diagnostic *unknown = &diagnostics->kept[FC_RDF_DIAGNOSTIC_CONTEXT][0];
     if (err == FC_OK && unknown->count > 0)
         err = fc_ruleset_source_fail(file, fault,
@@ -78,8 +80,9 @@ enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file, struct fc
     return err == FC_OK ? fc_rdf_join_graphs(graph) : err;
 }
 
-/* `*alone`: the object has no other member. */
-static enum fc_err read_context(const struct fc_ruleset_file *file, bool *alone,
+/* Checks that the file is a JSON object with "@context". Sets `*only_context` if it has no other
+ * member. */
+static enum fc_err read_context(const struct fc_ruleset_file *file, bool *only_context,
                                 struct fc_error *fault)
 {
     struct fc_arena arena = {0};
@@ -90,7 +93,7 @@ static enum fc_err read_context(const struct fc_ruleset_file *file, bool *alone,
         err = fc_ruleset_source_fail(file, fault, "line %u: %s", problem.line, problem.text);
     else if (err == FC_OK && !fc_json_view_get(top, "@context"))
         err = fc_ruleset_source_fail(file, fault, "a context is a JSON object with \"@context\"");
-    *alone = err == FC_OK && !top->first->next;
+    *only_context = err == FC_OK && !top->first->next;
     fc_arena_finish(&arena);
     return err;
 }
@@ -98,7 +101,7 @@ static enum fc_err read_context(const struct fc_ruleset_file *file, bool *alone,
 enum fc_err fc_ruleset_source_check_context(const struct fc_ruleset_file *file,
                                             struct fc_error *fault)
 {
-    bool alone;
+    bool only_context;
     if (!fc_rdf_iri_ok(file->url))
         return fc_ruleset_source_fail(file, fault,
                                       "a context needs the URL by which documents refer to it");
@@ -107,7 +110,7 @@ enum fc_err fc_ruleset_source_check_context(const struct fc_ruleset_file *file,
     if (file->content.len > FC_CONTEXT_BYTES_MAX)
         return fc_ruleset_source_fail(file, fault, "a context has at most %d MiB",
                                       FC_CONTEXT_BYTES_MAX >> 20);
-    return read_context(file, &alone, fault);
+    return read_context(file, &only_context, fault);
 }
 
 static bool is_node_shape(const struct fc_rdf *graph, const struct fc_rdf_triple *triple)
@@ -120,16 +123,17 @@ static bool is_node_shape(const struct fc_rdf *graph, const struct fc_rdf_triple
 struct fc_ruleset_counts fc_ruleset_source_count(const struct fc_rdf *graph)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(graph, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(graph, &count);
     const fc_rdf_id path = fc_rdf_find_iri(graph, FC_SHACL_NS "path");
     const fc_rdf_id concept = fc_rdf_find_iri(graph, "http://www.w3.org/2004/02/skos/core#Concept");
     struct fc_ruleset_counts counts = {.statements = count};
     for (size_t i = 0; i < count;) {
         bool node = false, property = false;
-        for (const fc_rdf_id subject = all[i].s; i < count && all[i].s == subject; i++) {
-            property = property || all[i].p == path;
-            counts.concepts += all[i].o == concept && fc_rdf_is(graph, all[i].p, FC_RDF_TYPE);
-            node = node || is_node_shape(graph, &all[i]);
+        for (const fc_rdf_id subject = triples[i].s; i < count && triples[i].s == subject; i++) {
+            property = property || triples[i].p == path;
+            counts.concepts +=
+                triples[i].o == concept && fc_rdf_is(graph, triples[i].p, FC_RDF_TYPE);
+            node = node || is_node_shape(graph, &triples[i]);
         }
         counts.property_shapes += property;
         counts.node_shapes += node && !property;
@@ -141,9 +145,9 @@ struct fc_ruleset_counts fc_ruleset_source_count(const struct fc_rdf *graph)
 static bool has_named_subject(const struct fc_rdf *graph)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(graph, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(graph, &count);
     for (size_t i = 0; i < count; i++)
-        if (fc_rdf_kind(graph, all[i].s) == FC_RDF_IRI)
+        if (fc_rdf_kind(graph, triples[i].s) == FC_RDF_IRI)
             return true;
     return false;
 }
@@ -151,13 +155,14 @@ static bool has_named_subject(const struct fc_rdf *graph)
 enum fc_err fc_ruleset_source_detect_role(struct fc_ruleset_file *file, struct fc_error *fault)
 {
     struct fc_rdf *graph = NULL;
-    bool alone = false;
+    bool only_context = false;
     enum fc_err err = FC_OK;
     if (syntax_of(file->media_type) == FC_RDF_JSON_LD)
-        err = read_context(file, &alone, fault);
+        err = read_context(file, &only_context, fault);
     file->role = FC_RULESET_CONTEXT;
-    if (alone || err == FC_E_NOMEM)
+    if (only_context || err == FC_E_NOMEM)
         return err;
+
     const bool has_context = err == FC_OK && syntax_of(file->media_type) == FC_RDF_JSON_LD;
     err = fc_rdf_create(&graph);
     if (err == FC_OK)
@@ -174,7 +179,7 @@ enum fc_err fc_ruleset_source_detect_role(struct fc_ruleset_file *file, struct f
     return err;
 }
 
-static struct fc_span without_variants(struct fc_span url)
+static struct fc_span normalise_url(struct fc_span url)
 {
     static const char *const schemes[] = {"http://", "https://"};
     const uint8_t *fragment = url.len ? memchr(url.data, '#', url.len) : NULL;
@@ -190,5 +195,5 @@ static struct fc_span without_variants(struct fc_span url)
 
 bool fc_ruleset_same_url(struct fc_span a, struct fc_span b)
 {
-    return fc_span_eq(without_variants(a), without_variants(b));
+    return fc_span_eq(normalise_url(a), normalise_url(b));
 }

@@ -1,4 +1,5 @@
-/* Parses one file of a rule set. */
+/* Parses one file of a rule set. Functions that can fail return FC_E_FORMAT or FC_E_BOUND, with the
+ * reason in `fault`, or FC_E_NOMEM. */
 #ifndef FC_STORE_DERIVED_RULES_RULESET_FILE_H
 #define FC_STORE_DERIVED_RULES_RULESET_FILE_H
 
@@ -9,20 +10,18 @@
 const char *fc_ruleset_media_type(enum fc_rdf_syntax syntax);
 
 /* Adds the statements of shapes or of a vocabulary to the default graph. JSON-LD may refer only to
- * built-in contexts. `diagnostics` may be NULL. FC_E_FORMAT and FC_E_BOUND with the fault;
- * FC_E_NOMEM. */
+ * built-in contexts. `diagnostics` may be NULL. */
 FC_MUST_USE enum fc_err fc_ruleset_source_read(const struct fc_ruleset_file *file,
                                                struct fc_rdf *graph,
                                                struct fc_rdf_diagnostics *diagnostics,
                                                struct fc_error *fault);
-/* Checks that a context has a URL and is a JSON object with "@context". Errors as above. */
+/* Checks that a context has a URL, and is a JSON object with "@context". */
 FC_MUST_USE enum fc_err fc_ruleset_source_check_context(const struct fc_ruleset_file *file,
                                                         struct fc_error *fault);
-/* Of a sorted graph. */
+/* Counts the statements, shapes and concepts in a sorted graph. */
 struct fc_ruleset_counts fc_ruleset_source_count(const struct fc_rdf *graph);
 
-/* Sets the role from the content: a context, a graph with shapes, or else a vocabulary. Errors as
- * above. */
+/* Sets the file's role from its content: a context, a graph with shapes, or else a vocabulary. */
 FC_MUST_USE enum fc_err fc_ruleset_source_detect_role(struct fc_ruleset_file *file,
                                                       struct fc_error *fault);
 

@@ -32,7 +32,7 @@ static void warnings_json(struct fc_json *json, const struct fc_ruleset *rules)
     fc_json_end(json);
 }
 
-static void file_members(struct fc_json *json, const struct fc_ruleset *rules, uint32_t index)
+static void write_file_members(struct fc_json *json, const struct fc_ruleset *rules, uint32_t index)
 {
     const struct fc_ruleset_file *file = &fc_ruleset_files(rules)->items[index];
     const struct fc_ruleset_counts counts = fc_ruleset_counts(rules, index);
@@ -56,7 +56,7 @@ static void files_json(struct fc_json *json, const struct fc_ruleset *rules, con
     fc_json_array(json, "files");
     for (uint32_t i = 0; rules && i < fc_ruleset_files(rules)->count; i++) {
         fc_json_object(json, NULL);
-        file_members(json, rules, i);
+        write_file_members(json, rules, i);
         if (href) {
             fc_buf_clear(&link);
             fc_buf_text(&link, href);
@@ -154,82 +154,85 @@ static bool same_file(const struct fc_ruleset_file *a, const struct fc_ruleset_f
            fc_span_eq(a->media_type, b->media_type) && fc_span_eq(a->content, b->content);
 }
 
-static bool next_difference(struct difference *d)
+static bool next_difference(struct difference *diff)
 {
-    for (;; d->unchanged++) {
+    for (;; diff->unchanged++) {
         for (int side = 0; side < 2; side++) {
             const struct fc_ruleset_files *files =
-                d->rules[side] ? fc_ruleset_files(d->rules[side]) : NULL;
-            d->index[side] = d->next[side];
-            d->files[side] =
-                files && d->next[side] < files->count ? &files->items[d->next[side]] : NULL;
+                diff->rules[side] ? fc_ruleset_files(diff->rules[side]) : NULL;
+            diff->index[side] = diff->next[side];
+            diff->files[side] =
+                files && diff->next[side] < files->count ? &files->items[diff->next[side]] : NULL;
         }
-        const int order =
-            d->files[0] && d->files[1] ? fc_span_cmp(d->files[0]->name, d->files[1]->name) : 0;
+        const int order = diff->files[0] && diff->files[1]
+                              ? fc_span_cmp(diff->files[0]->name, diff->files[1]->name)
+                              : 0;
         if (order != 0)
-            d->files[order < 0] = NULL;
-        d->next[0] += d->files[0] != NULL;
-        d->next[1] += d->files[1] != NULL;
-        if (!same_file(d->files[0], d->files[1]))
-            return d->files[0] || d->files[1];
+            diff->files[order < 0] = NULL;
+        diff->next[0] += diff->files[0] != NULL;
+        diff->next[1] += diff->files[1] != NULL;
+        if (!same_file(diff->files[0], diff->files[1]))
+            return diff->files[0] || diff->files[1];
     }
 }
 
-static const char *change_name(const struct difference *d)
+static const char *change_name(const struct difference *diff)
 {
-    return !d->files[0] ? "added" : d->files[1] ? "replaced" : "removed";
+    return !diff->files[0] ? "added" : diff->files[1] ? "replaced" : "removed";
 }
 
-static uint32_t shape_count(const struct difference *d, int side)
+static uint32_t shape_count(const struct difference *diff, int side)
 {
-    if (!d->files[side])
+    if (!diff->files[side])
         return 0;
-    const struct fc_ruleset_counts counts = fc_ruleset_counts(d->rules[side], d->index[side]);
+    const struct fc_ruleset_counts counts = fc_ruleset_counts(diff->rules[side], diff->index[side]);
     return counts.node_shapes + counts.property_shapes;
 }
 
 void fc_ruleset_change_json(struct fc_json *json, const struct fc_ruleset *before,
                             const struct fc_ruleset *after)
 {
-    struct difference d = {.rules = {before, after}};
+    struct difference diff = {.rules = {before, after}};
     fc_json_array(json, "files");
-    while (next_difference(&d)) {
-        const int side = d.files[1] != NULL;
+    while (next_difference(&diff)) {
+        const int side = diff.files[1] != NULL;
         fc_json_object(json, NULL);
-        fc_json_text(json, "change", change_name(&d));
-        file_members(json, d.rules[side], d.index[side]);
-        kinds_json(json, "kinds_before", d.files[0] ? d.files[0]->kinds : 0);
-        fc_json_uint(json, "shapes", shape_count(&d, 1));
-        fc_json_uint(json, "shapes_before", shape_count(&d, 0));
+        fc_json_text(json, "change", change_name(&diff));
+        write_file_members(json, diff.rules[side], diff.index[side]);
+        kinds_json(json, "kinds_before", diff.files[0] ? diff.files[0]->kinds : 0);
+        fc_json_uint(json, "shapes", shape_count(&diff, 1));
+        fc_json_uint(json, "shapes_before", shape_count(&diff, 0));
         fc_json_end(json);
     }
     fc_json_end(json);
-    fc_json_uint(json, "unchanged", d.unchanged);
+    fc_json_uint(json, "unchanged", diff.unchanged);
     warnings_json(json, after);
 }
 
 void fc_ruleset_change_text(const struct fc_ruleset *before, const struct fc_ruleset *after,
                             struct fc_buf *out)
 {
-    struct difference d = {.rules = {before, after}};
+    struct difference diff = {.rules = {before, after}};
     uint32_t warnings = 0, changes = 0;
-    for (; next_difference(&d); changes++) {
-        const int side = d.files[1] != NULL;
-        fc_buf_text(out, !d.files[0] ? "adds " : d.files[1] ? "replaces " : "removes ");
-        fc_buf_put(out, fc_ruleset_files(d.rules[side])->items[d.index[side]].name);
+    for (; next_difference(&diff); changes++) {
+        const int side = diff.files[1] != NULL;
+        fc_buf_text(out, !diff.files[0] ? "adds " : diff.files[1] ? "replaces " : "removes ");
+        fc_buf_put(out, fc_ruleset_files(diff.rules[side])->items[diff.index[side]].name);
         fc_buf_text(out, ": ");
-        fc_ruleset_file_text(d.rules[side], d.index[side], out);
-        if (d.files[0] && d.files[1]) {
+        fc_ruleset_file_text(diff.rules[side], diff.index[side], out);
+        if (diff.files[0] && diff.files[1]) {
             fc_buf_text(out, "\n    until now: ");
-            fc_ruleset_file_text(before, d.index[0], out);
+            fc_ruleset_file_text(before, diff.index[0], out);
         }
         fc_buf_text(out, "\n");
     }
-    if (d.unchanged > 0 || changes == 0) {
+
+    if (diff.unchanged > 0 || changes == 0) {
         fc_buf_text(out, "keeps ");
-        put_count(out, d.unchanged, "file");
+        put_count(out, diff.unchanged, "file");
         fc_buf_text(out, " unchanged\n");
     }
+
     for (; fc_ruleset_warning(after, warnings); warnings++)
         if (warnings < WARNINGS_SHOWN)
             fc_buf_format(out, "warning: %s\n", fc_ruleset_warning(after, warnings));

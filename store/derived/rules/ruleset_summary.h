@@ -11,16 +11,18 @@ struct fc_ruleset_status {
     struct fc_ruleset *rules;
     struct fc_error fault;
 };
-/* Writes the object of GET /v1/rules. `href` precedes a file's name in its link; NULL: no links. */
+/* Writes the object of GET /v1/rules. A file's link is `href` followed by its name. There are no
+ * links if `href` is NULL. */
 void fc_ruleset_status_json(struct fc_json *json, const struct fc_ruleset_status *status,
                             const char *href);
 /* Appends "shapes for dataset, service; 12 node shapes, 80 property shapes; 20619 bytes". */
 void fc_ruleset_file_text(const struct fc_ruleset *rules, uint32_t index, struct fc_buf *out);
 
-/* `before` may be NULL. Writes "unchanged", "files" and "warnings" into an open object. */
+/* Describes a change of rules by writing "unchanged", "files" and "warnings" into an open object.
+ * `before` may be NULL. */
 void fc_ruleset_change_json(struct fc_json *json, const struct fc_ruleset *before,
                             const struct fc_ruleset *after);
-/* Appends the same as lines. They hold text from the files, so filter them for a terminal. */
+/* Describes the change in lines of text. They quote the files, so filter them for a terminal. */
 void fc_ruleset_change_text(const struct fc_ruleset *before, const struct fc_ruleset *after,
                             struct fc_buf *out);
 

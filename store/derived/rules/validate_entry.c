@@ -47,18 +47,18 @@ enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait, struct fc_
     return err;
 }
 
-struct parts {
+struct part_reader {
     struct fc_assessor *assessor;
     const struct fc_hash *participant;
-    bool asked;
+    bool was_called;
 };
 
 static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *content)
 {
-    struct parts *parts = ctx;
+    struct part_reader *parts = ctx;
     struct fc_hash key_hash = fc_key_hash(key);
     struct fc_replica *replica;
-    parts->asked = true;
+    parts->was_called = true;
     enum fc_err err = fc_assessor_enter(parts->assessor, &replica);
     if (err != FC_OK)
         return err;
@@ -105,7 +105,7 @@ static enum fc_verdict verdict_of(enum fc_judged outcome)
 enum fc_err fc_assess(struct fc_assessor *assessor, const struct fc_hash *participant,
                       const struct fc_hash *key_hash, struct fc_assessment *out)
 {
-    struct parts parts = {assessor, participant, false};
+    struct part_reader parts = {assessor, participant, false};
     struct fc_entry entry;
     *out = (struct fc_assessment){.verdict = FC_VERDICT_PENDING};
     enum fc_err err = read_entry(assessor, participant, key_hash, &entry);
@@ -115,13 +115,14 @@ enum fc_err fc_assess(struct fc_assessor *assessor, const struct fc_hash *partic
         out->verdict = FC_VERDICT_UNCHECKED;
         return FC_OK;
     }
+
     const struct fc_judge_input input = {fc_buf_span(&assessor->content), entry.key, read_part,
                                          &parts};
     err = fc_judge_document(assessor->judge, &input, &out->judgement);
     if (err != FC_OK)
         return err;
     out->judged = true;
-    out->has_parts = parts.asked;
+    out->has_parts = parts.was_called;
     out->verdict = verdict_of(out->judgement.outcome);
     return FC_OK;
 }

@@ -1,4 +1,4 @@
-/* Judging a stored entry, with its parts. */
+/* Validates a stored entry, with its parts, under the rules in force. */
 #ifndef FC_STORE_DERIVED_RULES_VALIDATE_ENTRY_H
 #define FC_STORE_DERIVED_RULES_VALIDATE_ENTRY_H
 
@@ -7,33 +7,36 @@
 #include "store/derived/rules/verdict.h"
 #include "store/index/postings/verdict_rows.h"
 
-/* Set one of the first two members and zero the rest. With a reader, each read takes a short
- * snapshot of its own, so that the store's writer never waits for a judgement. */
+/* An assessor reads entries from a replica and validates them. Set either `replica` or `reader`,
+ * and zero the rest. With a reader, each read takes a short snapshot of its own, so that the
+ * store's writer never waits for a validation. */
 struct fc_assessor {
     struct fc_replica *replica;
     struct fc_reader *reader;
     struct fc_judge *judge;
-    struct fc_hash rules; /* of the judge */
+    struct fc_hash rules; /* the hash of the rule set that is loaded */
     struct fc_buf content, row;
 };
 void fc_assessor_finish(struct fc_assessor *assessor);
 
-/* The replica to read, until fc_assessor_leave. Errors of fc_reader_begin. */
+/* Provides the replica to read until fc_assessor_leave. Fails like fc_reader_begin. */
 FC_MUST_USE enum fc_err fc_assessor_enter(struct fc_assessor *assessor,
                                           struct fc_replica **replica);
 void fc_assessor_leave(struct fc_assessor *assessor);
 
-/* Makes a judge for the rules in force, unless it has one. See fc_ruleset_in_force. */
+/* Loads the rules in force, unless they are loaded already. Waits and fails like
+ * fc_ruleset_in_force. */
 FC_MUST_USE enum fc_err fc_assessor_load(struct fc_assessor *assessor, bool wait,
                                          struct fc_error *fault);
 
-struct fc_assessment { /* valid until the assessor's next */
+struct fc_assessment { /* valid until the assessor's next entry */
     enum fc_verdict verdict;
-    bool judged;    /* there is a judgement: the content is here */
+    bool judged;    /* the content was available, so the detailed result is set */
     bool has_parts; /* it depends on other entries of the feed */
     struct fc_judgement judgement;
 };
-/* FC_E_MISSING: there is no such entry. FC_E_NOMEM, store errors. */
+/* Validates an entry, after fc_assessor_load. Returns FC_E_MISSING if there is no such entry,
+ * FC_E_NOMEM, or a store error. */
 FC_MUST_USE enum fc_err fc_assess(struct fc_assessor *assessor, const struct fc_hash *participant,
                                   const struct fc_hash *key_hash, struct fc_assessment *out);
 

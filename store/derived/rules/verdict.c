@@ -22,8 +22,9 @@ enum fc_verdict fc_verdict_find(struct fc_span name)
     return fc_ascii_eq(name, "no-rule") ? FC_VERDICT_NO_RULE : FC_VERDICT_NONE;
 }
 
-static enum fc_err look_up(struct fc_verdict_sets *sets, const struct fc_hash *participant,
-                           const struct fc_hash *key_hash, enum fc_verdict *out)
+static enum fc_err read_stored_verdict(struct fc_verdict_sets *sets,
+                                       const struct fc_hash *participant,
+                                       const struct fc_hash *key_hash, enum fc_verdict *out)
 {
     struct fc_feed feed;
     uint32_t doc;
@@ -42,7 +43,7 @@ enum fc_err fc_verdict_of(struct fc_replica *replica, const struct fc_hash *part
     enum fc_err err = fc_verdict_sets_begin(&sets, replica);
     *out = sets.has_rules ? FC_VERDICT_PENDING : FC_VERDICT_NONE;
     if (err == FC_OK && sets.current)
-        err = look_up(&sets, participant, key_hash, out);
+        err = read_stored_verdict(&sets, participant, key_hash, out);
     fc_verdict_sets_end(&sets);
     return err;
 }
@@ -66,6 +67,7 @@ enum fc_err fc_verdict_count(struct fc_replica *replica, struct fc_verdict_count
     if (err == FC_OK && sets.has_rules && sets.txn) {
         err = count_visible(&sets, out);
     } else if (err == FC_OK && sets.has_rules) {
+        /* Without a usable index, every entry is pending. */
         err = fc_replica_digest(replica, &digest);
         out->entries[FC_VERDICT_PENDING] = digest.entries;
     }

@@ -4,7 +4,8 @@
 #include "store/derived/rules/validate_document.h"
 #include "store/index/postings/observer.h"
 
-/* The epoch tells apart indexes, whose documents have other numbers. */
+/* The stamp includes the index's epoch, because a rebuilt index numbers its documents
+ * differently. */
 static struct fc_hash stamp_of(const struct fc_hash *rules, const struct fc_index *index)
 {
     struct fc_hasher hasher;
@@ -19,7 +20,7 @@ static struct fc_hash stamp_of(const struct fc_hash *rules, const struct fc_inde
 }
 
 /* Returns whether there are rows to read. */
-static bool init(struct fc_verdict_sets *sets, const struct fc_replica *replica)
+static bool init_sets(struct fc_verdict_sets *sets, const struct fc_replica *replica)
 {
     struct fc_ruleset_ruling ruling;
     *sets = (struct fc_verdict_sets){.has_rules = fc_ruleset_ruling(replica->ledger, &ruling)};
@@ -35,7 +36,7 @@ static bool init(struct fc_verdict_sets *sets, const struct fc_replica *replica)
 bool fc_verdict_stamp(const struct fc_replica *replica, struct fc_hash *stamp)
 {
     struct fc_verdict_sets sets;
-    bool usable = init(&sets, replica);
+    bool usable = init_sets(&sets, replica);
     *stamp = sets.stamp;
     return usable;
 }
@@ -53,14 +54,14 @@ static enum fc_err read_stamp(struct fc_verdict_sets *sets, struct fc_txn *txn)
 enum fc_err fc_verdict_sets_within(struct fc_verdict_sets *sets, struct fc_replica *replica,
                                    struct fc_txn *txn)
 {
-    bool usable = init(sets, replica);
+    bool usable = init_sets(sets, replica);
     sets->replica = replica;
     return usable ? read_stamp(sets, txn) : FC_OK;
 }
 
 enum fc_err fc_verdict_sets_begin(struct fc_verdict_sets *sets, struct fc_replica *replica)
 {
-    bool usable = init(sets, replica);
+    bool usable = init_sets(sets, replica);
     sets->replica = replica;
     enum fc_err err = usable ? fc_replica_read_begin(replica, &sets->read) : FC_OK;
     if (!usable || err != FC_OK)
@@ -81,9 +82,12 @@ enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
     *out = sets->has_rules ? FC_VERDICT_PENDING : FC_VERDICT_NONE;
     if (!sets->current)
         return FC_OK;
+
+    /* Intersecting with a one-document bitmap tests a row without unpacking it. */
     uint16_t low = (uint16_t)doc;
-    struct fc_docs_bits one = {.count = 1, .few = {low}};
-    one.words[low / 64] = 1ull << low % 64;
+    struct fc_docs_bits only_doc = {.count = 1, .few = {low}};
+    only_doc.words[low / 64] = 1ull << low % 64;
+
     for (enum fc_verdict verdict = FC_VERDICT_YES; verdict < FC_VERDICT_PENDING; verdict++) {
         struct fc_index_key key =
             fc_verdict_key_chunk(fc_verdict_key_set(verdict), doc >> FC_DOCS_CHUNK_BITS);
@@ -91,7 +95,7 @@ enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
         uint32_t count = 0;
         enum fc_err err = fc_index_row_get(sets->txn, &key, &row);
         if (err == FC_OK)
-            err = fc_docs_common(&one, row, &count);
+            err = fc_docs_common(&only_doc, row, &count);
         if (err != FC_OK && err != FC_E_MISSING)
             return err;
         if (count > 0) {
@@ -127,10 +131,11 @@ enum fc_err fc_verdict_sets_visible(const struct fc_verdict_sets *sets, uint32_t
     enum fc_err err = fc_index_docs_all(sets->txn, fc_span(seen, sizeof seen), docs);
     if (err == FC_OK && generation != 0) {
         struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
-        struct fc_docs *own = fc_docs_create();
-        err = own ? fc_index_docs_all(sets->txn, fc_index_span(&prefix), own) : FC_E_NOMEM;
-        fc_docs_and(docs, own);
-        fc_docs_destroy(own);
+        struct fc_docs *feed_docs = fc_docs_create();
+        err = feed_docs ? fc_index_docs_all(sets->txn, fc_index_span(&prefix), feed_docs)
+                        : FC_E_NOMEM;
+        fc_docs_and(docs, feed_docs);
+        fc_docs_destroy(feed_docs);
     }
     return err == FC_OK ? add_unmerged(sets->txn, generation, docs) : err;
 }
@@ -146,8 +151,8 @@ static enum fc_err read_set(const struct fc_verdict_sets *sets, enum fc_verdict 
 }
 
 /* Removes the documents of all sets up to and including `last`. */
-static enum fc_err subtract(const struct fc_verdict_sets *sets, enum fc_verdict last,
-                            struct fc_docs *docs)
+static enum fc_err subtract_sets(const struct fc_verdict_sets *sets, enum fc_verdict last,
+                                 struct fc_docs *docs)
 {
     enum fc_err err = FC_OK;
     for (enum fc_verdict verdict = FC_VERDICT_YES; verdict <= last && err == FC_OK; verdict++) {
@@ -169,16 +174,17 @@ enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets, enum fc_ver
         return FC_OK;
     }
     if (verdict == FC_VERDICT_PENDING)
-        return subtract(sets, FC_VERDICT_UNCHECKED, docs);
+        return subtract_sets(sets, FC_VERDICT_UNCHECKED, docs);
     enum fc_err err = read_set(sets, verdict, &set);
     fc_docs_and(docs, set);
     fc_docs_destroy(set);
     return err;
 }
 
+/* The stored set FC_VERDICT_PENDING holds only the documents that wait for their content. */
 enum fc_err fc_verdict_sets_keep_due(const struct fc_verdict_sets *sets, struct fc_docs *docs)
 {
-    return subtract(sets, FC_VERDICT_PENDING, docs);
+    return subtract_sets(sets, FC_VERDICT_PENDING, docs);
 }
 
 enum fc_err fc_verdict_sets_count(const struct fc_verdict_sets *sets, const struct fc_docs *docs,

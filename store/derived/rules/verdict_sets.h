@@ -13,32 +13,36 @@ struct fc_verdict_sets { /* must not be moved */
     struct fc_replica *replica;
     bool has_rules;
     struct fc_hash rules;
-    struct fc_hash stamp; /* that current rows have */
-    struct fc_txn *txn;   /* as the index sees it; NULL: there are no rules, or no usable index */
+    struct fc_hash stamp; /* identifies the rules, the release and the index */
+    struct fc_txn *txn;   /* from fc_index_view; NULL without rules or a usable index */
     bool current;         /* the stored rows have that stamp; otherwise all is pending */
     struct fc_replica_read read;
     struct fc_kv_prefix_view side;
 };
-/* Reads nothing from the store if there are no rules. End it also after an error. */
+/* Opens the sets in a read transaction, unless there are no rules. End them even after a
+ * failure. */
 FC_MUST_USE enum fc_err fc_verdict_sets_begin(struct fc_verdict_sets *sets,
                                               struct fc_replica *replica);
-/* The same in a transaction that the caller has, as the index sees it. It needs no end. */
+/* Opens the sets in the caller's transaction, which comes from fc_index_view. Do not end them. */
 FC_MUST_USE enum fc_err fc_verdict_sets_within(struct fc_verdict_sets *sets,
                                                struct fc_replica *replica, struct fc_txn *txn);
 void fc_verdict_sets_end(struct fc_verdict_sets *sets);
 
-/* The stamp alone, from memory. False: there are no rules, or no usable index. */
+/* Computes the current stamp, from memory only. Returns false if there are no rules, or no usable
+ * index. */
 bool fc_verdict_stamp(const struct fc_replica *replica, struct fc_hash *stamp);
 
+/* Reads one document's verdict. */
 FC_MUST_USE enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
                                            enum fc_verdict *out);
-/* Adds the documents that searches find, of one generation or (0) of all. */
+/* Adds the documents that searches find: those of one generation, or of all if it is 0. */
 FC_MUST_USE enum fc_err fc_verdict_sets_visible(const struct fc_verdict_sets *sets,
                                                 uint32_t generation, struct fc_docs *docs);
 /* Keeps those of `docs` that have this verdict. */
 FC_MUST_USE enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets,
                                              enum fc_verdict verdict, struct fc_docs *docs);
-/* Keeps those that are to be judged: the pending ones, except those that wait for their content. */
+/* Keeps those of `docs` that need validating: the pending ones, except those that wait for their
+ * content. */
 FC_MUST_USE enum fc_err fc_verdict_sets_keep_due(const struct fc_verdict_sets *sets,
                                                  struct fc_docs *docs);
 FC_MUST_USE enum fc_err fc_verdict_sets_count(const struct fc_verdict_sets *sets,
