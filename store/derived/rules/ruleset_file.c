@@ -131,12 +131,14 @@ struct fc_ruleset_counts fc_ruleset_source_count(const struct fc_rdf *graph)
         bool node = false, property = false;
         for (const fc_rdf_id subject = triples[i].s; i < count && triples[i].s == subject; i++) {
             property = property || triples[i].p == path;
-            counts.concepts +=
-                triples[i].o == concept && fc_rdf_is(graph, triples[i].p, FC_RDF_TYPE);
+            if (triples[i].o == concept && fc_rdf_is(graph, triples[i].p, FC_RDF_TYPE))
+                counts.concepts++;
             node = node || is_node_shape(graph, &triples[i]);
         }
-        counts.property_shapes += property;
-        counts.node_shapes += node && !property;
+        if (property)
+            counts.property_shapes++;
+        else if (node)
+            counts.node_shapes++;
     }
     return counts;
 }

@@ -9,10 +9,11 @@ enum { WARNINGS_SHOWN = 10 };
 /* "none", "arriving", "in_force" or "unusable", for a result of fc_ruleset_in_force. */
 static const char *state_name(enum fc_err err)
 {
-    return err == FC_OK          ? "in_force"
-           : err == FC_E_MISSING ? "none"
-           : err == FC_E_AGAIN   ? "arriving"
-                                 : "unusable";
+    if (err == FC_OK)
+        return "in_force";
+    if (err == FC_E_MISSING)
+        return "none";
+    return err == FC_E_AGAIN ? "arriving" : "unusable";
 }
 
 static void kinds_json(struct fc_json *json, const char *key, unsigned kinds)
@@ -139,13 +140,15 @@ void fc_ruleset_file_text(const struct fc_ruleset *rules, uint32_t index, struct
     put_count(out, file->content.len, "byte");
 }
 
-/* Walks the names of two rule sets together. */
+enum { BEFORE, AFTER, SIDES };
+
+/* Walks the sorted files of two rule sets side by side. */
 struct difference {
-    const struct fc_ruleset *rules[2]; /* before and after */
-    uint32_t next[2], unchanged;
-    /* The current name: */
-    const struct fc_ruleset_file *files[2]; /* one may be NULL */
-    uint32_t index[2];
+    const struct fc_ruleset *rules[SIDES];
+    uint32_t next[SIDES];
+    uint32_t unchanged;                         /* identical files passed so far */
+    const struct fc_ruleset_file *files[SIDES]; /* with the current name; one may be NULL */
+    uint32_t index[SIDES];                      /* of those files */
 };
 
 static bool same_file(const struct fc_ruleset_file *a, const struct fc_ruleset_file *b)
@@ -154,31 +157,53 @@ static bool same_file(const struct fc_ruleset_file *a, const struct fc_ruleset_f
            fc_span_eq(a->media_type, b->media_type) && fc_span_eq(a->content, b->content);
 }
 
+/* Advances to the next name that either side has. At the end both files are NULL. */
+static void next_name(struct difference *diff)
+{
+    for (int side = 0; side < SIDES; side++) {
+        const struct fc_ruleset *rules = diff->rules[side];
+        diff->index[side] = diff->next[side];
+        diff->files[side] = NULL;
+        if (rules && diff->next[side] < fc_ruleset_files(rules)->count)
+            diff->files[side] = &fc_ruleset_files(rules)->items[diff->next[side]];
+    }
+
+    if (diff->files[BEFORE] && diff->files[AFTER]) {
+        const int order = fc_span_cmp(diff->files[BEFORE]->name, diff->files[AFTER]->name);
+        if (order < 0)
+            diff->files[AFTER] = NULL;
+        else if (order > 0)
+            diff->files[BEFORE] = NULL;
+    }
+
+    for (int side = 0; side < SIDES; side++)
+        if (diff->files[side])
+            diff->next[side]++;
+}
+
+/* Advances to the next file that is added, replaced or removed. Returns false at the end. */
 static bool next_difference(struct difference *diff)
 {
-    for (;; diff->unchanged++) {
-        for (int side = 0; side < 2; side++) {
-            const struct fc_ruleset_files *files =
-                diff->rules[side] ? fc_ruleset_files(diff->rules[side]) : NULL;
-            diff->index[side] = diff->next[side];
-            diff->files[side] =
-                files && diff->next[side] < files->count ? &files->items[diff->next[side]] : NULL;
-        }
-        const int order = diff->files[0] && diff->files[1]
-                              ? fc_span_cmp(diff->files[0]->name, diff->files[1]->name)
-                              : 0;
-        if (order != 0)
-            diff->files[order < 0] = NULL;
-        diff->next[0] += diff->files[0] != NULL;
-        diff->next[1] += diff->files[1] != NULL;
-        if (!same_file(diff->files[0], diff->files[1]))
-            return diff->files[0] || diff->files[1];
+    next_name(diff);
+    while (same_file(diff->files[BEFORE], diff->files[AFTER])) {
+        diff->unchanged++;
+        next_name(diff);
     }
+    return diff->files[BEFORE] || diff->files[AFTER];
 }
 
 static const char *change_name(const struct difference *diff)
 {
-    return !diff->files[0] ? "added" : diff->files[1] ? "replaced" : "removed";
+    if (!diff->files[BEFORE])
+        return "added";
+    return diff->files[AFTER] ? "replaced" : "removed";
+}
+
+static const char *change_verb(const struct difference *diff)
+{
+    if (!diff->files[BEFORE])
+        return "adds ";
+    return diff->files[AFTER] ? "replaces " : "removes ";
 }
 
 static uint32_t shape_count(const struct difference *diff, int side)
@@ -195,13 +220,13 @@ void fc_ruleset_change_json(struct fc_json *json, const struct fc_ruleset *befor
     struct difference diff = {.rules = {before, after}};
     fc_json_array(json, "files");
     while (next_difference(&diff)) {
-        const int side = diff.files[1] != NULL;
+        const int side = diff.files[AFTER] ? AFTER : BEFORE;
         fc_json_object(json, NULL);
         fc_json_text(json, "change", change_name(&diff));
         write_file_members(json, diff.rules[side], diff.index[side]);
-        kinds_json(json, "kinds_before", diff.files[0] ? diff.files[0]->kinds : 0);
-        fc_json_uint(json, "shapes", shape_count(&diff, 1));
-        fc_json_uint(json, "shapes_before", shape_count(&diff, 0));
+        kinds_json(json, "kinds_before", diff.files[BEFORE] ? diff.files[BEFORE]->kinds : 0);
+        fc_json_uint(json, "shapes", shape_count(&diff, AFTER));
+        fc_json_uint(json, "shapes_before", shape_count(&diff, BEFORE));
         fc_json_end(json);
     }
     fc_json_end(json);
@@ -215,14 +240,14 @@ void fc_ruleset_change_text(const struct fc_ruleset *before, const struct fc_rul
     struct difference diff = {.rules = {before, after}};
     uint32_t warnings = 0, changes = 0;
     for (; next_difference(&diff); changes++) {
-        const int side = diff.files[1] != NULL;
-        fc_buf_text(out, !diff.files[0] ? "adds " : diff.files[1] ? "replaces " : "removes ");
+        const int side = diff.files[AFTER] ? AFTER : BEFORE;
+        fc_buf_text(out, change_verb(&diff));
         fc_buf_put(out, fc_ruleset_files(diff.rules[side])->items[diff.index[side]].name);
         fc_buf_text(out, ": ");
         fc_ruleset_file_text(diff.rules[side], diff.index[side], out);
-        if (diff.files[0] && diff.files[1]) {
+        if (diff.files[BEFORE] && diff.files[AFTER]) {
             fc_buf_text(out, "\n    until now: ");
-            fc_ruleset_file_text(before, diff.index[0], out);
+            fc_ruleset_file_text(before, diff.index[BEFORE], out);
         }
         fc_buf_text(out, "\n");
     }

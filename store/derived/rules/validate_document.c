@@ -226,11 +226,17 @@ static fc_rdf_id value_term(struct converter *converter, const struct fc_stmt_va
 
 static fc_rdf_id list_term(struct converter *converter, const struct fc_stmt_value *items)
 {
-    const fc_rdf_id nil = iri(converter, FC_RDF_NS "nil"),
-                    head = items ? blank_term(converter, converter->next_blank++) : nil;
+
+    const fc_rdf_id nil = iri(converter, FC_RDF_NS "nil");
+    if (!items)
+        return nil;
+
+    const fc_rdf_id head = blank_term(converter, converter->next_blank++);
     for (fc_rdf_id cell = head; items; items = items->next) {
         const fc_rdf_id item = value_term(converter, items);
-        const fc_rdf_id next = items->next ? blank_term(converter, converter->next_blank++) : nil;
+        fc_rdf_id next = nil;
+        if (items->next)
+            next = blank_term(converter, converter->next_blank++);
         add_triple(converter, cell, iri(converter, FC_RDF_NS "first"), item);
         add_triple(converter, cell, iri(converter, FC_RDF_NS "rest"), next);
         cell = next;
@@ -412,7 +418,10 @@ static enum fc_err collect_results(struct validation *run, const struct fc_rules
                 out->external++;
                 continue;
             }
-            *(level == FC_SHACL_VIOLATION ? &out->violations : &out->warnings) += 1;
+            if (level == FC_SHACL_VIOLATION)
+                out->violations++;
+            else
+                out->warnings++;
             if (out->result_count < capacity)
                 err = fc_violation_describe(result, validator->graph, &profile->names,
                                             &validator->results, &results[out->result_count++]);

@@ -110,7 +110,7 @@ static enum fc_err add_unmerged(struct fc_txn *txn, uint32_t generation, struct 
 {
     static const uint8_t kind = FC_INDEX_PENDING;
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_INDEX, fc_span(&kind, 1));
-    while (fc_kv_scan_next(&scan) && scan.key.len == 5) {
+    while (fc_kv_scan_next(&scan) && scan.key.len == 1 + sizeof(uint32_t)) {
         struct fc_index_generation row;
         struct fc_terms terms;
         scan.err = fc_terms_parse(scan.value, &terms);
