@@ -31,20 +31,6 @@ FC_MUST_USE enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc
                                          const struct fc_shipment_faults *faults,
                                          struct fc_shipment_outcome *outcome);
 
-enum {
-    /* Much smaller deltas take the node just as long: each rewrites the common words' postings. */
-    FC_PACE_DELTA_BYTES = 640 * 1024,
-    FC_PACE_ENTRY_BYTES = 512,          /* an entry costs as much as so many bytes of content */
-    FC_PACE_QUIET_US = 2 * 1000 * 1000, /* without other writers, before deltas are full again */
-};
-
-struct fc_pace { /* all zero: no other writer has been seen */
-    uint64_t busy_until_us;
-};
-
-/* Returns the size of the next delta, or SIZE_MAX for a full one. `changes` is how many changes of
- * others the node has accepted since the last call. A single one, such as a heartbeat, does not
- * start the pacing. */
-size_t fc_pace_next(struct fc_pace *pace, uint64_t changes, uint64_t now_us);
+#include "node/ingest/publish/pace.h" /* until its users include it */
 
 #endif
