@@ -8,9 +8,9 @@
 
 /* -- cache ------------------------------------------------------------------------------------- */
 
-/* What is needed of a document depends only on its commitment, so the replica keeps that and it
- * never goes stale. It is kept by document, because a list meets the parts of different main
- * entries in turn. */
+/* The replica caches a summary of each document that was read: its references to parts, or its hash
+ * as a piece. The key is the document's commitment, so a summary never goes stale. Many are cached,
+ * because a listing alternates between the parts of different main entries. */
 
 enum { CACHE_BYTES = 4 * 1024 * 1024, CACHE_ITEM_OVERHEAD_BYTES = 128 };
 
@@ -33,7 +33,7 @@ static void destroy_cache(void *data)
     free(cache);
 }
 
-/* Valid until the next cache_put. NULL: it is not cached. */
+/* Returns the cached summary, which is valid until the next cache_put, or NULL. */
 static const void *cache_get(const struct fc_replica *replica, const struct cache_key *key)
 {
     const struct cache *cache = replica->strays.data;
@@ -58,7 +58,7 @@ static enum fc_err cache_put(struct fc_replica *replica, const struct cache_key 
 
 /* -- a document's references ------------------------------------------------------------------- */
 
-/* A part's binary digits, packed. */
+/* The binary digits that end a part's key, packed into bits. */
 struct reference {
     uint8_t digit_count, bits[FC_PART_DIGITS_MAX / 8];
 };
@@ -96,6 +96,7 @@ static enum fc_err collect_references(struct fc_span document, struct fc_buf *ou
     const enum fc_err err = fc_buf_check(out);
     if (err != FC_OK)
         return err;
+
     struct references *all = (void *)out->data;
     const size_t count = fc_sort_unique(all->sorted, (out->len - sizeof *all) / sizeof *all->sorted,
                                         sizeof *all->sorted, compare_references);
@@ -115,13 +116,13 @@ static enum fc_err read_document(struct fc_stray_check *check, const struct fc_e
                               &check->document);
 }
 
-static enum fc_err refers_to(struct fc_stray_check *check, const struct fc_entry *whole,
-                             const struct fc_entry *part, bool *refers)
+static enum fc_err check_refers_to(struct fc_stray_check *check, const struct fc_entry *main_entry,
+                                   const struct fc_entry *part, bool *refers)
 {
-    const struct cache_key key = {whole->commitment, SUMMARY_REFERENCES};
+    const struct cache_key key = {main_entry->commitment, SUMMARY_REFERENCES};
     const struct references *references = cache_get(check->replica, &key);
     if (!references) {
-        enum fc_err err = read_document(check, whole);
+        enum fc_err err = read_document(check, main_entry);
         if (err == FC_OK)
             err = collect_references(fc_buf_span(&check->document), &check->references);
         if (err == FC_OK)
@@ -130,29 +131,31 @@ static enum fc_err refers_to(struct fc_stray_check *check, const struct fc_entry
             return err;
         references = (const void *)check->references.data;
     }
+
     const struct reference wanted = reference_of(fc_part_digits(part->key));
     *refers = bsearch(&wanted, references->sorted, fc_get_be32(references->count), sizeof wanted,
                       compare_references) != NULL;
     return FC_OK;
 }
 
-static enum fc_err dataset_stands_for(struct fc_stray_check *check, const struct fc_entry *part,
-                                      bool *stands)
+static enum fc_err check_belongs_to_dataset(struct fc_stray_check *check,
+                                            const struct fc_entry *part, bool *belongs)
 {
     const struct fc_span key = fc_part_whole(part->key);
     const struct fc_hash key_hash = fc_key_hash(key);
-    struct fc_entry whole;
+    struct fc_entry main_entry;
     if (!fc_part_can_belong_to(key))
         return FC_OK;
     fc_buf_clear(&check->hold);
     const enum fc_err err =
-        fc_replica_entry(check->replica, check->participant, &key_hash, &check->hold, &whole);
+        fc_replica_entry(check->replica, check->participant, &key_hash, &check->hold, &main_entry);
     if (err != FC_OK)
         return err;
-    if (whole.state == FC_CONTENT_PRESENT)
-        return refers_to(check, &whole, part, stands);
-    /* A publisher can hold a document back for ever, so one that is missing hides no other. */
-    *stands = part->state != FC_CONTENT_PRESENT;
+    if (main_entry.state == FC_CONTENT_PRESENT)
+        return check_refers_to(check, &main_entry, part, belongs);
+    /* A publisher can withhold the main document for ever, so a missing one must not hide a part
+     * that has content. */
+    *belongs = part->state != FC_CONTENT_PRESENT;
     return FC_OK;
 }
 
@@ -168,8 +171,8 @@ static enum fc_err read_pieces(struct fc_stray_check *check)
     return err;
 }
 
-static enum fc_err carries(struct fc_stray_check *check, const struct fc_entry *carrier,
-                           const struct fc_hash *piece, bool *matches)
+static enum fc_err check_piece_hash(struct fc_stray_check *check, const struct fc_entry *carrier,
+                                    const struct fc_hash *piece, bool *matches)
 {
     const struct cache_key key = {carrier->commitment, SUMMARY_PIECE_HASH};
     const struct fc_hash *cached = cache_get(check->replica, &key);
@@ -185,20 +188,21 @@ static enum fc_err carries(struct fc_stray_check *check, const struct fc_entry *
     return cache_put(check->replica, &key, fc_span(&actual, sizeof actual));
 }
 
-static enum fc_err rule_stands_for(struct fc_stray_check *check, const struct fc_entry *carrier,
-                                   const struct fc_hash *piece, bool *stands)
+static enum fc_err check_belongs_to_rule(struct fc_stray_check *check,
+                                         const struct fc_entry *carrier,
+                                         const struct fc_hash *piece, bool *belongs)
 {
     const enum fc_err err = read_pieces(check);
     if (err != FC_OK || check->piece_count == 0 ||
         !bsearch(piece, check->pieces.data, check->piece_count, sizeof *piece, fc_compare_hashes))
         return err;
     if (carrier->state == FC_CONTENT_PRESENT)
-        return carries(check, carrier, piece, stands);
-    *stands = true;
+        return check_piece_hash(check, carrier, piece, belongs);
+    *belongs = true;
     return FC_OK;
 }
 
-/* What is absent or damaged stands for nothing; fc_replica_verify reports the damage. */
+/* An absent or damaged entry accounts for no part. fc_replica_verify reports the damage. */
 static bool is_unreadable(enum fc_err err)
 {
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;
@@ -208,19 +212,20 @@ enum fc_err fc_stray_check_part(struct fc_stray_check *check, const struct fc_en
                                 bool *is_stray)
 {
     struct fc_hash piece;
-    bool stands = false;
+    bool belongs = false;
     enum fc_err err = FC_OK;
     *is_stray = false;
     if (check->budget->parts == 0 || check->budget->document_bytes == 0)
         return FC_E_AGAIN;
     check->budget->parts--;
+
     if (fc_carrier_piece(part->key, &piece))
-        err = rule_stands_for(check, part, &piece, &stands);
-    if (!stands && err == FC_OK)
-        err = dataset_stands_for(check, part, &stands);
+        err = check_belongs_to_rule(check, part, &piece, &belongs);
+    if (!belongs && err == FC_OK)
+        err = check_belongs_to_dataset(check, part, &belongs);
     if (err != FC_OK && !is_unreadable(err))
         return err;
-    *is_stray = !stands;
+    *is_stray = !belongs;
     return FC_OK;
 }
 

@@ -14,7 +14,7 @@ enum {
 struct walk {
     struct fc_stray_check check;
     struct fc_strays_cursor *cursor;
-    size_t entries_left; /* without the index, which must also pass entries that are not parts */
+    size_t entries_left; /* limits a step without the index, which reads all entries */
     enum fc_err (*each)(void *ctx, const struct fc_entry *entry);
     void *ctx;
 };
@@ -55,13 +55,13 @@ static enum fc_err read_rows(const struct fc_stray_check *check, const struct fc
 
 static enum fc_err walk_rows(struct walk *walk, const struct fc_part_row *rows, size_t count)
 {
-    struct fc_buf hold = {0};
+    struct fc_buf entry_buf = {0};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_entry part;
-        fc_buf_clear(&hold);
-        err = fc_replica_entry(walk->check.replica, walk->check.participant, &rows[i].part, &hold,
-                               &part);
+        fc_buf_clear(&entry_buf);
+        err = fc_replica_entry(walk->check.replica, walk->check.participant, &rows[i].part,
+                               &entry_buf, &part);
         if (err == FC_OK)
             err = pass_if_stray(walk, &part);
         else if (err == FC_E_MISSING || err == FC_E_CORRUPT)
@@ -70,7 +70,7 @@ static enum fc_err walk_rows(struct walk *walk, const struct fc_part_row *rows, 
             *walk->cursor =
                 (struct fc_strays_cursor){FC_STRAYS_BY_INDEX, rows[i].whole, rows[i].part};
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     return err;
 }
 
@@ -149,6 +149,7 @@ enum fc_err fc_strays_count(struct fc_replica *replica, const struct fc_hash *pa
     *out = 0;
     if (!has_index(replica))
         return FC_E_AGAIN;
+
     enum fc_err err = read_rows(&walk.check, NULL, budget->parts + 1, &rows);
     const size_t count = rows.len / sizeof(struct fc_part_row);
     if (err == FC_OK && count > budget->parts) {

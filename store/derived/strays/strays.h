@@ -1,11 +1,11 @@
-/* Stray entries: entries with the key of a part (store/core/record/part.h) that nothing stands for.
- * Lists leave parts out, so a member could otherwise keep documents on every node that no operator
- * or governor sees. A part is not a stray if one of these holds:
+/* Stray entries: entries that have the key of a part (store/core/record/part.h), but belong to no
+ * dataset or rule. Lists leave parts out, so a member could otherwise keep documents on every node
+ * that no operator or governor sees. A part is not a stray if one of these holds:
  *
- * - Its main entry is listed as a public entry, and its document refers to the part.
- * - Its main entry is listed, and neither has a document here, as after a takedown of the dataset.
- * - It carries a piece that a rule that counts names (store/core/rules/section.h), or has the key
- * of such a piece and no document here.
+ * - Its main entry is listed as a public entry, and that entry's document refers to the part.
+ * - Its main entry is listed, and neither has a document here, as after a dataset's takedown.
+ * - It carries a piece (store/core/rules/section.h) that is named by a valid rule.
+ * - It has the key of such a piece, and no document here.
  *
  * Only the public replica is read. A restricted dataset's parts are encrypted entries, which lists
  * show like any restricted offer. */
@@ -31,29 +31,33 @@ static inline struct fc_strays_budget fc_strays_full_budget(void)
     return (struct fc_strays_budget){FC_STRAYS_PARTS_MAX, FC_STRAYS_DOCUMENT_BYTES_MAX};
 }
 
-/* A position in a feed; zeroed, its start. A walk keeps the order in which it began. */
+/* A position in a feed. Zero it to start. A walk keeps the order in which it began. */
 struct fc_strays_cursor {
     enum fc_strays_order {
         FC_STRAYS_AT_START,
         FC_STRAYS_BY_INDEX, /* H(main entry's key), then H(key) */
         FC_STRAYS_BY_ENTRY, /* H(key), while the search index is built */
     } order;
-    struct fc_hash whole, part; /* H(key) of the last part that was tested, and of its main entry */
+    /* The key hashes of the last part that was tested (`part`) and of its main entry. */
+    struct fc_hash whole, part;
 };
 
-/* Tests the next few thousand parts of a feed, calls back for each stray, and advances the cursor.
- * A return other than FC_OK stops before that stray and is returned. A participant without a feed
- * has none. FC_OK: the feed's end is reached. FC_E_AGAIN: call again, even if nothing was found.
- * FC_E_STALE: the index that the walk began with is being rebuilt. Store errors. */
+/* Tests the next few thousand parts of a feed, calls `each` for the strays, and advances the
+ * cursor. If `each` fails, the cursor stays before that stray and the error is returned. A
+ * participant without a feed has no strays.
+ *
+ * Returns FC_OK at the end of the feed, and FC_E_AGAIN if it must be called again, even if it found
+ * nothing. Returns FC_E_STALE if the index that the walk began with is being rebuilt, or a store
+ * error. */
 FC_MUST_USE enum fc_err fc_strays_next(struct fc_replica *replica,
                                        const struct fc_hash *participant,
                                        struct fc_strays_cursor *cursor,
                                        enum fc_err (*each)(void *ctx, const struct fc_entry *entry),
                                        void *ctx);
 
-/* Counts those that are not taken down, and charges `budget`, which several feeds may share.
- * FC_E_AGAIN: the search index is being built. FC_E_BOUND: the budget is too small for this feed.
- * Store errors. */
+/* Counts a feed's strays that are not taken down, and charges `budget`, which several feeds may
+ * share. Returns FC_E_AGAIN while the search index is being built, FC_E_BOUND if the budget is too
+ * small for this feed, or a store error. */
 FC_MUST_USE enum fc_err fc_strays_count(struct fc_replica *replica,
                                         const struct fc_hash *participant,
                                         struct fc_strays_budget *budget, uint64_t *out);

@@ -13,7 +13,8 @@ void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source)
     derived->budget = source->budget;
 }
 
-/* Caches tell by the arrival index that a replica has changed. */
+/* Stores a feed's row, and advances the arrival index, by which caches notice that the replica has
+ * changed. */
 static enum fc_err store_row(struct fc_replica *derived, const struct fc_replica_row *row)
 {
     derived->state.index++;
@@ -32,6 +33,7 @@ enum fc_err fc_derived_put(struct fc_replica *derived, const struct fc_hash *par
     next.commitment = fc_commitment(entry->salt, document);
     next.size = document.len;
     next.state = FC_CONTENT_PRESENT;
+
     fc_buf_clear(&derived->frame);
     fc_buf_clear(&derived->old);
     enum fc_err err = fc_replica_codec(derived, &codec);
@@ -41,6 +43,7 @@ enum fc_err fc_derived_put(struct fc_replica *derived, const struct fc_hash *par
         err = fc_replica_row_start(derived, participant, &row);
     if (err != FC_OK)
         return err;
+
     err = fc_entry_get(derived->txn, row.feed.generation, &next.key_hash, &derived->old, &old);
     const struct fc_entry_put put = {.old = err == FC_OK ? &old : NULL,
                                      .entry = &next,
@@ -75,10 +78,11 @@ enum fc_err fc_derived_settle(struct fc_replica *derived, struct fc_replica *sou
     enum fc_err err = fc_replica_row_get(derived, participant, &row);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
+
     err = fc_replica_row_seen(source, participant, &original);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    row.feed.aside = err == FC_E_MISSING;
+    row.feed.aside = err == FC_E_MISSING; /* a feed that is set aside is hidden */
     err = store_row(derived, &row);
     return err == FC_OK ? FC_OBSERVE(derived, standing_changed, row.feed.generation, row.feed.aside)
                         : err;

@@ -13,16 +13,17 @@
  * replicas belong to the calling thread. */
 void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source);
 
-/* [w] Adds or replaces an entry. Of `entry`, the key, media type, status, version and salt are
- * used. Store errors, after which the transaction can only be aborted. */
+/* Adds or replaces an entry, using the key, media type, status, version and salt of `entry`. Needs
+ * the write transaction, which can only be aborted after a store error. */
 FC_MUST_USE enum fc_err fc_derived_put(struct fc_replica *derived,
                                        const struct fc_hash *participant,
                                        const struct fc_entry *entry, struct fc_span document);
-/* [w] Deleting an entry that is not there is no error. */
+/* Deletes an entry, if it exists. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_derived_delete(struct fc_replica *derived,
                                           const struct fc_hash *participant,
                                           const struct fc_hash *key_hash);
-/* [w] Attaches the source, and hides or shows a feed's entries as the source does. */
+/* Attaches the source, and hides or shows a feed's entries as the source does. Needs the write
+ * transaction. */
 FC_MUST_USE enum fc_err fc_derived_settle(struct fc_replica *derived, struct fc_replica *source,
                                           const struct fc_hash *participant);
 

@@ -67,7 +67,8 @@ enum fc_err fc_note_delete(struct fc_replica *derived, const struct fc_note_key 
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err seek_after(struct fc_kv_cursor *cursor, size_t shared, struct fc_note_key *key)
+static enum fc_err seek_after(struct fc_kv_cursor *cursor, size_t prefix_len,
+                              struct fc_note_key *key)
 {
     struct fc_span from = fc_span(key->b, key->len), found, value;
     enum fc_err err = fc_kv_seek(cursor, from, &found, &value);
@@ -75,14 +76,14 @@ static enum fc_err seek_after(struct fc_kv_cursor *cursor, size_t shared, struct
         err = fc_kv_next(cursor, &found, &value);
     if (err != FC_OK)
         return err;
-    if (found.len > sizeof key->b || !fc_span_begins(found, fc_span(key->b, shared)))
+    if (found.len > sizeof key->b || !fc_span_begins(found, fc_span(key->b, prefix_len)))
         return FC_E_MISSING;
     key->len = 0;
     fc_note_key_append(key, found.data, found.len);
     return FC_OK;
 }
 
-enum fc_err fc_note_next(struct fc_replica *derived, size_t shared, struct fc_note_key *key)
+enum fc_err fc_note_next(struct fc_replica *derived, size_t prefix_len, struct fc_note_key *key)
 {
     struct fc_replica_read read;
     struct fc_kv_cursor *cursor = NULL;
@@ -91,7 +92,7 @@ enum fc_err fc_note_next(struct fc_replica *derived, size_t shared, struct fc_no
         return err;
     err = fc_kv_cursor_open(read.txn, FC_TABLE_LOCAL, &cursor);
     if (err == FC_OK) {
-        err = seek_after(cursor, shared, key);
+        err = seek_after(cursor, prefix_len, key);
         fc_kv_cursor_close(cursor);
     }
     fc_replica_read_end(&read);

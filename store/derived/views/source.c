@@ -10,6 +10,7 @@ enum { ROWS_PER_SCAN = 512, HASH_BYTES = sizeof(struct fc_hash) };
 
 /* -- stamps ------------------------------------------------------------------------------------ */
 
+/* The result is a list of pairs: a participant, and a hash that identifies the takedown. */
 enum fc_err fc_feed_stamp_takedowns(struct fc_replica *source, struct fc_buf *out)
 {
     for (size_t i = 0; i < fc_ledger_record_count(source->ledger); i++) {
@@ -20,6 +21,7 @@ enum fc_err fc_feed_stamp_takedowns(struct fc_replica *source, struct fc_buf *ou
         fc_buf_append(out, held->takedown.participant.b, HASH_BYTES);
         fc_buf_append(out, held->record.hash.b, HASH_BYTES);
     }
+
     struct fc_replica_read read;
     enum fc_err err = fc_replica_read_begin(source, &read);
     if (err != FC_OK)
@@ -33,7 +35,7 @@ enum fc_err fc_feed_stamp_takedowns(struct fc_replica *source, struct fc_buf *ou
     return err == FC_OK ? fc_buf_check(out) : err;
 }
 
-/* Independent of their order. */
+/* XORs the hashes of a participant's takedowns, so that their order does not matter. */
 static struct fc_hash combine_takedowns(struct fc_span takedowns, const struct fc_hash *participant)
 {
     struct fc_hash sum = {{0}};
@@ -55,6 +57,7 @@ enum fc_err fc_feed_stamp_read(struct fc_replica *source, struct fc_span takedow
     *out = (struct fc_feed_stamp){0};
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
+    /* This sets `contested` and `seen_max`, the last visible version, from the ledger. */
     fc_index_judge(source->ledger, row.feed.aside, &standing);
     *out = (struct fc_feed_stamp){.epoch = source->state.epoch,
                                   .generation = row.feed.generation,
@@ -129,7 +132,7 @@ enum fc_err fc_derived_source_feeds(struct fc_replica *source, struct fc_buf *id
 }
 
 enum fc_err fc_derived_source_entry(struct fc_replica *source, const struct fc_hash *participant,
-                                    const struct fc_hash *key_hash, struct fc_buf *hold,
+                                    const struct fc_hash *key_hash, struct fc_buf *storage,
                                     struct fc_entry *out)
 {
     struct fc_replica_row row;
@@ -139,7 +142,7 @@ enum fc_err fc_derived_source_entry(struct fc_replica *source, const struct fc_h
         err = fc_replica_read_begin(source, &read);
     if (err != FC_OK)
         return err;
-    err = fc_entry_get(read.txn, row.feed.generation, key_hash, hold, out);
+    err = fc_entry_get(read.txn, row.feed.generation, key_hash, storage, out);
     fc_replica_read_end(&read);
     return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
@@ -181,10 +184,10 @@ enum fc_err fc_derived_source_missing(struct fc_replica *source, uint32_t genera
 
 /* -- changes ----------------------------------------------------------------------------------- */
 
-/* `value`: the entry's row, if the scan has it at hand. */
-static enum fc_err is_wanted(struct fc_txn *txn, uint32_t generation,
-                             const struct fc_change_scan *scan, const struct fc_hash *key_hash,
-                             struct fc_span value, bool *wanted)
+/* `value` is the entry's row, or empty if it has to be looked up. */
+static enum fc_err check_wanted(struct fc_txn *txn, uint32_t generation,
+                                const struct fc_change_scan *scan, const struct fc_hash *key_hash,
+                                struct fc_span value, bool *wanted)
 {
     struct fc_entry_key key = fc_entry_key(generation, key_hash);
     struct fc_entry entry;
@@ -196,31 +199,36 @@ static enum fc_err is_wanted(struct fc_txn *txn, uint32_t generation,
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* All entries are read in the order of their keys, which is faster than by version. */
+/* A scan of all entries goes by key, which is faster. Any other goes by version. The keys of all
+ * three tables start with the generation, and end with the key hash. */
 static enum fc_err scan_rows(struct fc_txn *txn, uint32_t generation,
-                             const struct fc_change_scan *scan, struct fc_change_cursor *at,
+                             const struct fc_change_scan *scan, struct fc_change_cursor *cursor,
                              uint64_t *rows)
 {
-    bool all = scan->wanted && scan->since == 0, found = false;
-    if (!all && at->version <= scan->since)
-        *at = (struct fc_change_cursor){.version = scan->since + 1};
-    const struct fc_entry_key by_key = fc_entry_key(generation, &at->key_hash);
-    const struct fc_version_key by_version = fc_version_key(generation, at->version, &at->key_hash);
+    bool full_scan = scan->wanted && scan->since == 0, found = false;
+    if (!full_scan && cursor->version <= scan->since)
+        *cursor = (struct fc_change_cursor){.version = scan->since + 1};
+
+    const struct fc_entry_key by_key = fc_entry_key(generation, &cursor->key_hash);
+    const struct fc_version_key by_version =
+        fc_version_key(generation, cursor->version, &cursor->key_hash);
     struct fc_span from =
-        all ? fc_span(by_key.b, sizeof by_key.b) : fc_span(by_version.b, sizeof by_version.b);
+        full_scan ? fc_span(by_key.b, sizeof by_key.b) : fc_span(by_version.b, sizeof by_version.b);
     enum fc_table changes = scan->wanted ? FC_TABLE_BYVER : FC_TABLE_DELETED;
-    struct fc_kv_scan table = fc_kv_scan_from(txn, all ? FC_TABLE_ENTRY : changes, from, 4);
+    struct fc_kv_scan table = fc_kv_scan_from(txn, full_scan ? FC_TABLE_ENTRY : changes, from, 4);
+
     uint32_t read = 0;
     while (!found && read < ROWS_PER_SCAN && fc_kv_scan_next(&table)) {
         if (fc_span_eq(table.key, from))
             continue;
         read++;
-        at->version = all ? 0 : fc_get_be64(table.key.data + 4);
-        memcpy(at->key_hash.b, table.key.data + table.key.len - HASH_BYTES, HASH_BYTES);
+        cursor->version = full_scan ? 0 : fc_get_be64(table.key.data + 4);
+        memcpy(cursor->key_hash.b, table.key.data + table.key.len - HASH_BYTES, HASH_BYTES);
         found = !scan->wanted;
         if (!found)
-            table.err = is_wanted(txn, generation, scan, &at->key_hash, table.value, &found);
+            table.err = check_wanted(txn, generation, scan, &cursor->key_hash, table.value, &found);
     }
+
     *rows += read;
     enum fc_err err = fc_kv_scan_end(&table);
     if (err != FC_OK || found)
@@ -229,7 +237,7 @@ static enum fc_err scan_rows(struct fc_txn *txn, uint32_t generation,
 }
 
 enum fc_err fc_change_scan_next(struct fc_replica *source, const struct fc_change_scan *scan,
-                                struct fc_change_cursor *at, uint64_t *rows)
+                                struct fc_change_cursor *cursor, uint64_t *rows)
 {
     struct fc_replica_row row;
     struct fc_replica_read read;
@@ -238,7 +246,7 @@ enum fc_err fc_change_scan_next(struct fc_replica *source, const struct fc_chang
         err = fc_replica_read_begin(source, &read);
     if (err != FC_OK)
         return err;
-    err = scan_rows(read.txn, row.feed.generation, scan, at, rows);
+    err = scan_rows(read.txn, row.feed.generation, scan, cursor, rows);
     fc_replica_read_end(&read);
     return err;
 }

@@ -9,32 +9,35 @@
 /* The state of a feed. It changes with its entries, their contents and their visibility. */
 struct fc_feed_stamp {
     uint64_t epoch;
-    uint64_t generation; /* 0: the feed is not held */
+    uint64_t generation; /* 0 if the source does not have the feed */
     fc_version version, deletes_from;
     uint64_t missing, damaged;
-    uint64_t contested, visible_to; /* the last version that is not hidden */
+    uint64_t contested, visible_to; /* `visible_to` is the last version that is not hidden */
     struct fc_hash head, takedowns;
 };
 /* Appends all takedowns and blocks in force, in a form that only fc_feed_stamp_read reads. */
 FC_MUST_USE enum fc_err fc_feed_stamp_takedowns(struct fc_replica *source, struct fc_buf *out);
+/* Reads a feed's stamp. `takedowns` comes from fc_feed_stamp_takedowns. */
 FC_MUST_USE enum fc_err fc_feed_stamp_read(struct fc_replica *source, struct fc_span takedowns,
                                            const struct fc_hash *participant,
                                            struct fc_feed_stamp *out);
 bool fc_feed_stamp_eq(const struct fc_feed_stamp *a, const struct fc_feed_stamp *b);
-/* Whether the changes above `before->version` are all that differs in the feed's entries. */
+/* Whether the feed can be followed incrementally: its entries differ only by the changes after
+ * `before->version`. */
 bool fc_feed_stamp_continues(const struct fc_feed_stamp *before, const struct fc_feed_stamp *now);
 void fc_feed_stamp_pack(const struct fc_feed_stamp *stamp, struct fc_buf *out);
 void fc_feed_stamp_unpack(struct fc_unpack *in, struct fc_feed_stamp *out);
 
-/* Rises when stamps may have changed without a new head in the arrival log. Not stored. */
+/* Returns an in-memory counter that rises when stamps may have changed without a new head in the
+ * arrival log. */
 uint64_t fc_derived_side_changes(const struct fc_replica *source);
 /* Appends the ids of all feeds, in order. */
 FC_MUST_USE enum fc_err fc_derived_source_feeds(struct fc_replica *source, struct fc_buf *ids);
-/* As fc_replica_entry. A damaged row is FC_E_MISSING. */
+/* Like fc_replica_entry, but returns FC_E_MISSING for a damaged row. */
 FC_MUST_USE enum fc_err fc_derived_source_entry(struct fc_replica *source,
                                                 const struct fc_hash *participant,
-                                                const struct fc_hash *key_hash, struct fc_buf *hold,
-                                                struct fc_entry *out);
+                                                const struct fc_hash *key_hash,
+                                                struct fc_buf *storage, struct fc_entry *out);
 /* Whether the source would withhold an entry with this key and key hash. */
 FC_MUST_USE enum fc_err fc_derived_source_withholds(struct fc_replica *source,
                                                     const struct fc_hash *participant,
@@ -42,18 +45,19 @@ FC_MUST_USE enum fc_err fc_derived_source_withholds(struct fc_replica *source,
 
 struct fc_change_scan {
     struct fc_hash participant;
-    fc_version since;                   /* 0: all entries */
-    bool (*wanted)(struct fc_span key); /* NULL: scan the deleted entries instead */
+    fc_version since;                   /* 0 selects all entries */
+    bool (*wanted)(struct fc_span key); /* if NULL, the deleted entries are scanned instead */
 };
 struct fc_change_cursor { /* the last row that was read; all zero at first */
     fc_version version;
     struct fc_hash key_hash;
 };
-/* Moves `at` to the next wanted entry that changed after version `since`, and adds the number of
- * rows read to *rows. FC_E_AGAIN: none among the next few hundred. FC_E_MISSING: the end. */
+/* Moves `cursor` to the next wanted entry that changed after version `since`, and adds the number
+ * of rows read to `*rows`. Returns FC_E_AGAIN if there is none among the next few hundred rows, and
+ * FC_E_MISSING at the end. */
 FC_MUST_USE enum fc_err fc_change_scan_next(struct fc_replica *source,
                                             const struct fc_change_scan *scan,
-                                            struct fc_change_cursor *at, uint64_t *rows);
+                                            struct fc_change_cursor *cursor, uint64_t *rows);
 
 /* Calls back for each entry of a feed's generation whose content is missing. A return other than
  * FC_OK stops and is returned. */
