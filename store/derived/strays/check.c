@@ -72,7 +72,8 @@ static struct reference reference_of(struct fc_span digits)
 {
     struct reference reference = {.digit_count = (uint8_t)digits.len};
     for (size_t i = 0; i < digits.len; i++)
-        reference.bits[i / 8] |= (uint8_t)((digits.data[i] == '1') << (i % 8));
+        if (digits.data[i] == '1')
+            reference.bits[i / 8] |= (uint8_t)(1U << (i % 8));
     return reference;
 }
 
@@ -105,7 +106,7 @@ static enum fc_err collect_references(struct fc_span document, struct fc_buf *ou
     return FC_OK;
 }
 
-/* -- what can stand for a part ----------------------------------------------------------------- */
+/* -- what a part can belong to ----------------------------------------------------------------- */
 
 static enum fc_err read_document(struct fc_stray_check *check, const struct fc_entry *entry)
 {

@@ -30,7 +30,9 @@ static enum fc_err pass_if_stray(struct walk *walk, const struct fc_entry *entry
     if (!fc_part_is(entry->key))
         return FC_OK;
     const enum fc_err err = fc_stray_check_part(&walk->check, entry, &is_stray);
-    return is_stray ? walk->each(walk->ctx, entry) : err;
+    if (!is_stray)
+        return err;
+    return walk->each(walk->ctx, entry);
 }
 
 /* -- with the index ---------------------------------------------------------------------------- */
@@ -131,9 +133,11 @@ enum fc_err fc_strays_next(struct fc_replica *replica, const struct fc_hash *par
     return err;
 }
 
-static enum fc_err count_unless_withheld(void *count, const struct fc_entry *entry)
+static enum fc_err count_unless_withheld(void *ctx, const struct fc_entry *entry)
 {
-    *(uint64_t *)count += entry->state != FC_CONTENT_REFUSED;
+    uint64_t *count = ctx;
+    if (entry->state != FC_CONTENT_REFUSED)
+        (*count)++;
     return FC_OK;
 }
 

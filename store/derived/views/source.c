@@ -215,18 +215,20 @@ static enum fc_err scan_rows(struct fc_txn *txn, uint32_t generation,
     struct fc_span from =
         full_scan ? fc_span(by_key.b, sizeof by_key.b) : fc_span(by_version.b, sizeof by_version.b);
     enum fc_table changes = scan->wanted ? FC_TABLE_BYVER : FC_TABLE_DELETED;
-    struct fc_kv_scan table = fc_kv_scan_from(txn, full_scan ? FC_TABLE_ENTRY : changes, from, 4);
+    struct fc_kv_scan table =
+        fc_kv_scan_from(txn, full_scan ? FC_TABLE_ENTRY : changes, from, sizeof generation);
 
     uint32_t read = 0;
     while (!found && read < ROWS_PER_SCAN && fc_kv_scan_next(&table)) {
         if (fc_span_eq(table.key, from))
             continue;
         read++;
-        cursor->version = full_scan ? 0 : fc_get_be64(table.key.data + 4);
+        cursor->version = full_scan ? 0 : fc_get_be64(table.key.data + sizeof generation);
         memcpy(cursor->key_hash.b, table.key.data + table.key.len - HASH_BYTES, HASH_BYTES);
-        found = !scan->wanted;
-        if (!found)
+        if (scan->wanted)
             table.err = check_wanted(txn, generation, scan, &cursor->key_hash, table.value, &found);
+        else
+            found = true;
     }
 
     *rows += read;
