@@ -1,3 +1,10 @@
+/* The journal tracks the commits from the current base to the latest, with the place of each one's
+ * record. A new record names as its base the latest commit that the syncer has made durable. The
+ * commits before that base are then released, and the space of their records is reused.
+ *
+ * A commit that cannot get a record, for example because it is too large, bypasses the journal: the
+ * store syncs it itself. If a record was written but its commit failed, the record is "in doubt",
+ * and must be invalidated before anything else is committed. */
 #include "store/kv/journal/journal.h"
 
 #include <errno.h>
@@ -18,23 +25,17 @@
 
 /* The file is extended with zeros: syncs are fastest on blocks that were written before. */
 enum { GROWTH_BYTES = 128 * 1024 };
-/* With less free disk space, commits bypass the journal: a store cannot be opened without room to
- * replay them. */
-enum { FREE_BYTES_LEAST = 64 * 1024 * 1024 };
+/* With less free disk space, commits bypass the journal, because replaying them after a crash needs
+ * space. */
+enum { FREE_BYTES_MIN = 64 * 1024 * 1024 };
 /* A batch is contiguous. Two of them fit in the file, since one is synced while the next grows. */
 enum { BATCH_BYTES = FC_JOURNAL_FILE_BYTES_MAX / 16 * 7 };
 
 struct commit {
     struct fc_journal_state state;
-    void *held;     /* NULL: too late to pin, so this one never becomes a base */
-    size_t at, len; /* of its record in the file */
+    void *pin;          /* NULL if pinning failed; it then never becomes a base */
+    size_t offset, len; /* of its record in the file */
 };
-
-/* Background syncer: a thread that syncs the store's file when commits pause, so that the next one
- * finds the disk idle, or when many are unsynced.
- *
- * A failed sync may have dropped its pages, and the next sync would not report that, so the first
- * error is sticky. Errors come from errno. */
 
 struct fc_syncer {
     int fd;
@@ -42,13 +43,15 @@ struct fc_syncer {
     pthread_mutex_t syncing; /* guards a sync and its result */
     pthread_mutex_t mutex;   /* guards the wait for `wake` */
     pthread_cond_t wake;
-    atomic_bool ending;
-    atomic_int failure;
-    _Atomic uint64_t written, synced; /* numbers of commits */
+    atomic_bool stopping;
+    atomic_int sticky_error; /* the errno of the first failed sync, or 0 */
+    /* The numbers of the last commit written to the file, and of the last one that is on disk. */
+    _Atomic uint64_t written, synced;
 };
 
-enum { MOMENT_NS = 3 * 1000 * 1000, MANY_COMMITS = 16 };
+enum { IDLE_PAUSE_NS = 3 * 1000 * 1000, UNSYNCED_COMMITS_MAX = 16 };
 
+/* `fd` is the store's file, and is borrowed. The thread starts with the first commit. */
 static void syncer_init(struct fc_syncer *syncer, int fd)
 {
     *syncer = (struct fc_syncer){.fd = fd,
@@ -64,10 +67,10 @@ static void wake(struct fc_syncer *syncer)
     pthread_mutex_unlock(&syncer->mutex);
 }
 
-/* pending commits are not synced */
+/* Stops the thread. Pending commits are not synced. */
 static void syncer_finish(struct fc_syncer *syncer)
 {
-    syncer->ending = true;
+    syncer->stopping = true;
     wake(syncer);
     fc_thread_join(&syncer->thread);
     pthread_cond_destroy(&syncer->wake);
@@ -77,10 +80,10 @@ static void syncer_finish(struct fc_syncer *syncer)
 
 static bool has_work(const struct fc_syncer *syncer)
 {
-    return syncer->synced < syncer->written && !syncer->failure;
+    return syncer->synced < syncer->written && !syncer->sticky_error;
 }
 
-/* Syncs pending commits now. */
+/* Syncs pending commits now. Returns 0 or the sticky error. */
 static int syncer_catch_up(struct fc_syncer *syncer)
 {
     pthread_mutex_lock(&syncer->syncing);
@@ -89,88 +92,91 @@ static int syncer_catch_up(struct fc_syncer *syncer)
         if (fdatasync(syncer->fd) == 0)
             syncer->synced = written;
         else
-            syncer->failure = errno;
+            syncer->sticky_error = errno;
     }
     pthread_mutex_unlock(&syncer->syncing);
-    return syncer->failure;
+    return syncer->sticky_error;
 }
 
 /* False when the thread should exit. */
 static bool await_work(struct fc_syncer *syncer)
 {
     pthread_mutex_lock(&syncer->mutex);
-    while (!syncer->ending && !has_work(syncer))
+    while (!syncer->stopping && !has_work(syncer))
         pthread_cond_wait(&syncer->wake, &syncer->mutex);
     pthread_mutex_unlock(&syncer->mutex);
-    return !syncer->ending;
+    return !syncer->stopping;
 }
 
-static void *run(void *arg)
+/* Syncs at once if there is a backlog, and otherwise after a pause without new commits. */
+static void *run_syncer(void *arg)
 {
-    const struct timespec moment = {.tv_nsec = MOMENT_NS};
+    const struct timespec pause = {.tv_nsec = IDLE_PAUSE_NS};
     struct fc_syncer *syncer = arg;
     while (await_work(syncer)) {
-        uint64_t before = syncer->written;
-        bool many = before >= syncer->synced + MANY_COMMITS;
-        if (!many)
-            nanosleep(&moment, NULL);
-        if (!syncer->ending && (many || syncer->written == before))
+        uint64_t written_before = syncer->written;
+        bool is_backlogged = written_before >= syncer->synced + UNSYNCED_COMMITS_MAX;
+        if (!is_backlogged)
+            nanosleep(&pause, NULL);
+        if (!syncer->stopping && (is_backlogged || syncer->written == written_before))
             (void)syncer_catch_up(syncer);
     }
     return NULL;
 }
 
-/* Records that this commit and all earlier ones were written to the file. */
+/* Records that commit `number` and all earlier ones were written to the file, and schedules a sync.
+ * If the thread cannot be started, syncs at once. */
 static void syncer_written(struct fc_syncer *syncer, uint64_t number)
 {
     if (syncer->synced == syncer->written) /* any commits in between were synced by the store */
         syncer->synced = number - 1;
     syncer->written = number;
     if (syncer->thread.started ||
-        fc_thread_start(&syncer->thread, "journal-sync", FC_THREAD_STORAGE, run, syncer))
+        fc_thread_start(&syncer->thread, "journal-sync", FC_THREAD_STORAGE, run_syncer, syncer))
         wake(syncer);
     else
         (void)syncer_catch_up(syncer);
 }
 
-/* The last of those that is on disk; 0 before the first. */
+/* Returns the number of the last commit that is on disk, or 0 before the first. */
 static uint64_t syncer_synced(const struct fc_syncer *syncer)
 {
     return syncer->synced;
 }
 
+/* Returns the sticky error, or 0. */
 static int syncer_failure(const struct fc_syncer *syncer)
 {
-    return syncer->failure;
+    return syncer->sticky_error;
 }
 
 struct fc_journal {
     struct fc_journal_store store;
     struct fc_syncer syncer;
-    int fd; /* -1: there is no file */
+    int fd; /* of the journal file, or -1 if there is none */
     size_t file_bytes;
     enum fc_journal_mark mark; /* the highest that the store's file may carry */
-    /* The base that the latest record names, and all later commits. Empty: the store synced its
+    /* The base that the latest record names, and all later commits. Empty if the store synced its
      * last commit itself. */
     struct commit commits[FC_JOURNAL_COMMITS_MAX + 1];
     uint32_t count;
-    struct commit next; /* between begin and end; `len` is 0 if it is not journalled */
-    uint32_t next_base; /* which of the commits its record names */
-    bool in_doubt;      /* the record of `next` may be on disk but was not committed */
-    bool wary;          /* a commit failed: the next bypasses the journal */
-    int failure;        /* a sync or the file's removal failed: the state on disk is unknown */
-    struct fc_buf blocks;
+    /* The commit between fc_journal_begin and fc_journal_end. Its `len` is 0 if it is not
+     * journalled. */
+    struct commit next;
+    uint32_t next_base;   /* the index in `commits` of its record's base */
+    bool in_doubt;        /* the record of `next` may be on disk but was not committed */
+    bool bypass_next;     /* a commit failed: the next bypasses the journal */
+    int sticky_error;     /* a sync or the file's removal failed: the state on disk is unknown */
+    struct fc_buf blocks; /* the encoded record of `next` */
     struct batch {
-        size_t at, len; /* of its parts in the file */
-        uint16_t parts; /* 0: there is no batch */
-        bool full;      /* it takes no part but the closing one */
-        bool closed;    /* that one is on disk */
+        size_t offset, len; /* of its parts in the file */
+        uint16_t parts;     /* 0 if there is no batch */
+        bool full;          /* only the closing part may still be added */
+        bool closed;        /* the closing part is on disk */
     } batch;
 };
 
-/* the file */
-
-static int open_in(const char *dir, int flags, int *fd)
+static int open_journal_file(const char *dir, int flags, int *fd)
 {
     char *path = fc_path_join(dir, "journal");
     *fd = path ? open(path, flags | O_CLOEXEC | O_NOFOLLOW, 0600) : -1;
@@ -179,10 +185,10 @@ static int open_in(const char *dir, int flags, int *fd)
     return rc;
 }
 
-static int write_synced(int fd, struct fc_span bytes, size_t at)
+static int write_synced(int fd, struct fc_span bytes, size_t offset)
 {
     for (size_t done = 0; done < bytes.len;) {
-        ssize_t wrote = pwrite(fd, bytes.data + done, bytes.len - done, (off_t)(at + done));
+        ssize_t wrote = pwrite(fd, bytes.data + done, bytes.len - done, (off_t)(offset + done));
         if (wrote < 0 && errno != EINTR)
             return errno;
         done += wrote > 0 ? (size_t)wrote : 0;
@@ -190,34 +196,38 @@ static int write_synced(int fd, struct fc_span bytes, size_t at)
     return fdatasync(fd) == 0 ? 0 : errno;
 }
 
-static int write_zeros(int fd, size_t at, size_t len)
+static int write_zeros(int fd, size_t offset, size_t len)
 {
     uint8_t *zeros = calloc(1, len);
-    int rc = zeros ? write_synced(fd, fc_span(zeros, len), at) : ENOMEM;
+    int rc = zeros ? write_synced(fd, fc_span(zeros, len), offset) : ENOMEM;
     free(zeros);
     return rc;
 }
 
-/* Only while the syncer has no work: a failed sync is reported to one caller alone. */
+/* Writes the mark into the store's file. Call it only while the syncer has no work, because the
+ * kernel reports a failed sync to one caller alone. */
 static int set_mark(struct fc_journal *journal, enum fc_journal_mark mark, bool sync)
 {
     int rc = journal->store.mark(journal->store.fd, mark);
     if (rc == 0 && sync && fdatasync(journal->store.fd) != 0)
         rc = errno;
+    /* A failed write may still have reached the disk, so remember the higher mark. */
     if (rc == 0 || mark > journal->mark)
         journal->mark = mark;
     if (rc != 0)
-        journal->failure = rc;
+        journal->sticky_error = rc;
     return rc;
 }
 
-/* The sync also covers a store that was just copied here and will be a base. */
-static int make_file(struct fc_journal *journal)
+/* Marks the store, then creates the journal file. Syncing the mark also makes durable a store that
+ * was just copied here, and is about to become a base. */
+static int create_file(struct fc_journal *journal)
 {
     if (set_mark(journal, FC_JOURNAL_IDLE, true) != 0)
-        return journal->failure;
+        return journal->sticky_error;
+
     int dir = open(journal->store.dir, O_RDONLY | O_CLOEXEC), fd = -1;
-    int rc = dir < 0 ? errno : open_in(journal->store.dir, O_RDWR | O_CREAT, &fd);
+    int rc = dir < 0 ? errno : open_journal_file(journal->store.dir, O_RDWR | O_CREAT, &fd);
     if (rc == 0 && fsync(dir) != 0) {
         rc = errno;
         close(fd);
@@ -229,16 +239,19 @@ static int make_file(struct fc_journal *journal)
     return rc;
 }
 
-static bool make_room(struct fc_journal *journal, size_t end)
+/* Creates or extends the file to at least `end` bytes. Returns false if that fails, or if the disk
+ * is nearly full. */
+static bool ensure_file_size(struct fc_journal *journal, size_t end)
 {
     struct statvfs disk;
     if (fstatvfs(journal->store.fd, &disk) != 0 ||
-        (uint64_t)disk.f_bavail * disk.f_frsize < FREE_BYTES_LEAST)
+        (uint64_t)disk.f_bavail * disk.f_frsize < FREE_BYTES_MIN)
         return false;
-    if (end > FC_JOURNAL_FILE_BYTES_MAX || (journal->fd < 0 && make_file(journal) != 0))
+    if (end > FC_JOURNAL_FILE_BYTES_MAX || (journal->fd < 0 && create_file(journal) != 0))
         return false;
     if (end <= journal->file_bytes)
         return true;
+
     size_t bytes = (end + GROWTH_BYTES - 1) / GROWTH_BYTES * GROWTH_BYTES;
     if (write_zeros(journal->fd, journal->file_bytes, bytes - journal->file_bytes) != 0)
         return false;
@@ -246,7 +259,7 @@ static bool make_room(struct fc_journal *journal, size_t end)
     return true;
 }
 
-static int read_whole(int fd, struct fc_buf *file)
+static int read_file(int fd, struct fc_buf *file)
 {
     struct stat stat;
     if (fstat(fd, &stat) != 0)
@@ -255,6 +268,7 @@ static int read_whole(int fd, struct fc_buf *file)
         stat.st_size < FC_JOURNAL_FILE_BYTES_MAX ? (size_t)stat.st_size : FC_JOURNAL_FILE_BYTES_MAX;
     if (len > 0 && !fc_buf_extend(file, len))
         return ENOMEM;
+
     for (size_t done = 0; done < len;) {
         ssize_t got = pread(fd, file->data + done, len - done, (off_t)done);
         if (got == 0 || (got < 0 && errno != EINTR))
@@ -264,27 +278,28 @@ static int read_whole(int fd, struct fc_buf *file)
     return 0;
 }
 
-int fc_journal_read(const char *dir, struct fc_journal_left *left)
+int fc_journal_read(const char *dir, struct fc_journal_left *contents)
 {
     struct fc_buf file = {0};
     int fd;
-    *left = (struct fc_journal_left){0};
-    int rc = open_in(dir, O_RDONLY, &fd);
+    *contents = (struct fc_journal_left){0};
+    int rc = open_journal_file(dir, O_RDONLY, &fd);
     if (rc != 0)
         return rc == ENOENT ? 0 : rc;
-    rc = read_whole(fd, &file);
+    rc = read_file(fd, &file);
     close(fd);
-    if (rc == 0 && fc_journal_records_read(fc_buf_span(&file), left) != FC_OK)
+    if (rc == 0 && fc_journal_records_read(fc_buf_span(&file), contents) != FC_OK)
         rc = ENOMEM;
     fc_buf_finish(&file);
     return rc;
 }
 
-/* The file may reappear after a power cut, but its records must not. */
+/* Truncates and syncs the file first: it may reappear after a power cut, but its records must
+ * not. */
 int fc_journal_remove(const char *dir)
 {
     int fd;
-    int rc = open_in(dir, O_WRONLY, &fd);
+    int rc = open_journal_file(dir, O_WRONLY, &fd);
     if (rc != 0)
         return rc == ENOENT ? 0 : rc;
     if (ftruncate(fd, 0) != 0 || fsync(fd) != 0)
@@ -297,8 +312,6 @@ int fc_journal_remove(const char *dir)
     return rc;
 }
 
-/* commits */
-
 struct fc_journal *fc_journal_create(const struct fc_journal_store *store)
 {
     struct fc_journal *journal = calloc(1, sizeof *journal);
@@ -310,12 +323,12 @@ struct fc_journal *fc_journal_create(const struct fc_journal_store *store)
     return journal;
 }
 
-/* The first `count` commits. */
-static void forget(struct fc_journal *journal, uint32_t count)
+/* Unpins the first `count` commits, and removes them from the list. */
+static void release_commits(struct fc_journal *journal, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (journal->commits[i].held)
-            journal->store.release(journal->commits[i].held);
+        if (journal->commits[i].pin)
+            journal->store.release(journal->commits[i].pin);
     journal->count -= count;
     memmove(journal->commits, journal->commits + count, journal->count * sizeof *journal->commits);
 }
@@ -325,57 +338,61 @@ void fc_journal_destroy(struct fc_journal *journal)
     if (!journal)
         return;
     syncer_finish(&journal->syncer);
-    forget(journal, journal->count);
+    release_commits(journal, journal->count);
     if (journal->fd >= 0)
         close(journal->fd);
     fc_buf_finish(&journal->blocks);
     free(journal);
 }
 
-static int hold(const struct fc_journal *journal, struct commit *commit)
+static int pin_last_commit(const struct fc_journal *journal, struct commit *commit)
 {
-    int rc = journal->store.hold(journal->store.ctx, &commit->state, &commit->held);
+    int rc = journal->store.hold(journal->store.ctx, &commit->state, &commit->pin);
     if (rc != 0)
-        commit->held = NULL;
+        commit->pin = NULL;
     return rc;
 }
 
-/* The latest commit that is complete on disk. */
+/* Returns the index of the latest commit that is pinned and complete on disk. */
 static uint32_t best_base(const struct fc_journal *journal)
 {
     uint64_t synced = syncer_synced(&journal->syncer);
     uint32_t base = journal->count - 1;
     while (base > 0 &&
-           (!journal->commits[base].held || journal->commits[base].state.number > synced))
+           (!journal->commits[base].pin || journal->commits[base].state.number > synced))
         base--;
     return base;
 }
 
 /* The first offset where `len` bytes overlap no record that the latest one needs. */
-static size_t find_place(const struct fc_journal *journal, size_t len)
+static size_t find_free_offset(const struct fc_journal *journal, size_t len)
 {
-    size_t at = 0;
+    size_t offset = 0;
     for (uint32_t i = 1; i < journal->count; i++) {
         const struct commit *commit = &journal->commits[i];
-        if (at < commit->at + commit->len && commit->at < at + len) {
-            at = commit->at + commit->len;
-            i = 0; /* and all of them again */
+        if (offset < commit->offset + commit->len && commit->offset < offset + len) {
+            offset = commit->offset + commit->len;
+            i = 0; /* check all records again at the new offset */
         }
     }
-    return at;
+    return offset;
 }
 
-/* Builds the next record. False: there can be none. */
-static bool build(struct fc_journal *journal, const struct fc_buf *changes, uint16_t part)
+/* Chooses a base, and encodes the next record into `journal->blocks`. Returns false if the commit
+ * cannot be journalled. */
+static bool encode_record(struct fc_journal *journal, const struct fc_buf *changes, uint16_t part)
 {
-    if (changes->failed || journal->wary)
+    if (changes->failed || journal->bypass_next)
         return false;
-    if (journal->count == 0 && hold(journal, &journal->commits[0]) != 0)
+
+    /* If the list is empty, the store's last commit becomes the base. */
+    if (journal->count == 0 && pin_last_commit(journal, &journal->commits[0]) != 0)
         return false;
     journal->count += journal->count == 0;
     journal->next_base = best_base(journal);
     if (journal->count - journal->next_base > FC_JOURNAL_COMMITS_MAX)
         return false;
+
     uint64_t number = journal->commits[0].state.number + journal->count;
     fc_buf_clear(&journal->blocks);
     fc_journal_part_write(number, part, &journal->commits[journal->next_base].state,
@@ -384,182 +401,199 @@ static bool build(struct fc_journal *journal, const struct fc_buf *changes, uint
     return !journal->blocks.failed;
 }
 
-/* Builds the next commit's record and allocates space for it. False: it bypasses the journal. */
-static bool plan(struct fc_journal *journal, const struct fc_buf *changes)
+/* Encodes the next commit's record and allocates space for it. Returns false if the commit must
+ * bypass the journal. */
+static bool prepare_record(struct fc_journal *journal, const struct fc_buf *changes)
 {
-    if (!build(journal, changes, 0))
+    if (!encode_record(journal, changes, 0))
         return false;
-    size_t at = find_place(journal, journal->blocks.len);
-    if (!make_room(journal, at + journal->blocks.len))
+    size_t offset = find_free_offset(journal, journal->blocks.len);
+    if (!ensure_file_size(journal, offset + journal->blocks.len))
         return false;
-    journal->next.at = at;
+    journal->next.offset = offset;
     journal->next.len = journal->blocks.len;
     return true;
 }
 
-/* The same for a part, and the closing part after it. */
-static bool plan_part(struct fc_journal *journal, const struct fc_buf *changes)
+/* Like prepare_record, for the batch's next part. Also reserves a block for the closing part. */
+static bool prepare_part(struct fc_journal *journal, const struct fc_buf *changes)
 {
     struct batch *batch = &journal->batch;
-    if (batch->full || !build(journal, changes, (uint16_t)(batch->parts + 1)))
+    if (batch->full || !encode_record(journal, changes, (uint16_t)(batch->parts + 1)))
         return false;
     if (batch->parts == 0)
-        batch->at = find_place(journal, BATCH_BYTES);
+        batch->offset = find_free_offset(journal, BATCH_BYTES);
     size_t len = batch->len + journal->blocks.len + FC_JOURNAL_BLOCK_BYTES;
-    if (len > BATCH_BYTES || !make_room(journal, batch->at + len))
+    if (len > BATCH_BYTES || !ensure_file_size(journal, batch->offset + len))
         return false;
-    journal->next.at = batch->at + batch->len;
+    journal->next.offset = batch->offset + batch->len;
     journal->next.len = journal->blocks.len;
     return true;
 }
 
-/* Otherwise recovery would replay a commit that was reported as failed, instead of the ones after
- * it. The only record is not erased but marked as not needed: a needed journal without records is
- * damaged. */
-static void end_doubt(struct fc_journal *journal)
+/* Invalidates the record of a failed commit. Otherwise recovery would replay that commit instead of
+ * the ones after it. If it is the only record, it is not erased, because a needed journal without
+ * records counts as damaged; the journal is marked as not needed instead. */
+static void invalidate_doubtful_record(struct fc_journal *journal)
 {
     if (!journal->in_doubt)
         return;
     int rc = journal->count > 1 || journal->batch.parts > 0
-                 ? write_zeros(journal->fd, journal->next.at, FC_JOURNAL_BLOCK_BYTES)
+                 ? write_zeros(journal->fd, journal->next.offset, FC_JOURNAL_BLOCK_BYTES)
                  : set_mark(journal, FC_JOURNAL_IDLE, true);
     journal->in_doubt = rc != 0;
 }
 
 int fc_journal_settle(struct fc_journal *journal)
 {
-    end_doubt(journal);
+    invalidate_doubtful_record(journal);
     if (journal->batch.parts > 0)
-        return journal->failure = EIO;
+        return journal->sticky_error = EIO;
+
     int rc = syncer_catch_up(&journal->syncer);
-    /* Also if it is idle already: that mark may not have been synced. */
+    /* Set the mark even if it is idle already, because it may not have been synced. */
     if (rc == 0 && journal->mark != FC_JOURNAL_NONE)
         rc = set_mark(journal, FC_JOURNAL_IDLE, true);
     if (rc == 0)
-        rc = journal->failure = fc_journal_remove(journal->store.dir);
+        rc = journal->sticky_error = fc_journal_remove(journal->store.dir);
     if (rc == 0 && journal->mark != FC_JOURNAL_NONE)
         rc = set_mark(journal, FC_JOURNAL_NONE, true);
     if (rc != 0)
         return rc;
+
     if (journal->fd >= 0)
         close(journal->fd);
     journal->fd = -1;
     journal->in_doubt = false;
-    forget(journal, journal->count);
+    release_commits(journal, journal->count);
     return 0;
 }
 
-static int failure(const struct fc_journal *journal)
+static int sticky_error(const struct fc_journal *journal)
 {
-    return journal->failure ? journal->failure : syncer_failure(&journal->syncer);
+    return journal->sticky_error ? journal->sticky_error : syncer_failure(&journal->syncer);
 }
 
-/* Before a commit without a record. If the store's own sync failed, it would lose the pages of
- * earlier commits too. That sync makes the mark durable before the commit is. */
-static int step_aside(struct fc_journal *journal)
+/* Prepares for a commit without a record. Earlier commits are synced first: if the store's own sync
+ * failed, it would lose their pages too. The mark needs no sync here, because the store's sync
+ * makes it durable before the commit is. */
+static int prepare_bypass(struct fc_journal *journal)
 {
-    int rc = journal->failure ? journal->failure : syncer_catch_up(&journal->syncer);
+    int rc = journal->sticky_error ? journal->sticky_error : syncer_catch_up(&journal->syncer);
     if (rc == 0 && journal->mark == FC_JOURNAL_NEEDED)
         rc = set_mark(journal, FC_JOURNAL_IDLE, false);
     return rc;
 }
 
+/* Deals with a record that is in doubt. Returns 0 if the next record may be written. */
 static int check_ready(struct fc_journal *journal)
 {
     if (journal->batch.parts == 0)
-        return journal->in_doubt ? fc_journal_settle(journal) : failure(journal);
-    end_doubt(journal);
-    return journal->in_doubt ? EIO : failure(journal);
+        return journal->in_doubt ? fc_journal_settle(journal) : sticky_error(journal);
+    invalidate_doubtful_record(journal);
+    return journal->in_doubt ? EIO : sticky_error(journal);
 }
 
-static int write_next(struct fc_journal *journal)
+static int write_next_record(struct fc_journal *journal)
 {
-    int rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), journal->next.at);
+    int rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), journal->next.offset);
     if (rc == 0 && journal->mark != FC_JOURNAL_NEEDED)
         rc = set_mark(journal, FC_JOURNAL_NEEDED, true);
     return rc;
 }
 
-int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes, bool *noted)
+int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes, bool *journalled)
 {
     struct batch *batch = &journal->batch;
-    *noted = false;
+    *journalled = false;
     int rc = check_ready(journal);
-    if (rc != 0 || !plan_part(journal, changes))
+    if (rc != 0 || !prepare_part(journal, changes))
         return rc;
-    rc = write_next(journal);
+
+    rc = write_next_record(journal);
     if (rc == 0) {
         batch->parts++;
         batch->len += journal->next.len;
-        forget(journal, journal->next_base);
+        release_commits(journal, journal->next_base);
     } else if (batch->parts > 0) {
         batch->full = journal->in_doubt = true;
-        end_doubt(journal);
+        invalidate_doubtful_record(journal);
     } else {
         fc_journal_end(journal, false);
     }
-    *noted = rc == 0;
+    *journalled = rc == 0;
     return rc;
 }
 
-/* The closing part has no changes, so it does no harm if the batch's commit then fails. */
+/* Writes the batch's closing part. That has no changes, so it does no harm if the batch's commit
+ * then fails. */
 static int close_batch(struct fc_journal *journal)
 {
     struct batch *batch = &journal->batch;
     if (batch->closed)
         return 0;
     batch->full = true;
-    if (!build(journal, &(struct fc_buf){0}, (uint16_t)(FC_JOURNAL_PART_CLOSES + batch->parts + 1)))
+    if (!encode_record(journal, &(struct fc_buf){0},
+                       (uint16_t)(FC_JOURNAL_PART_CLOSES + batch->parts + 1)))
         return ENOMEM;
-    int rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), batch->at + batch->len);
-    journal->next.at = batch->at;
+
+    int rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), batch->offset + batch->len);
+    journal->next.offset = batch->offset;
     journal->next.len = batch->len + journal->blocks.len;
     batch->closed = rc == 0;
     return rc;
 }
 
-int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, bool *noted)
+int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, bool *journalled)
 {
-    *noted = false;
+    *journalled = false;
     int rc = check_ready(journal);
     if (rc != 0)
         return rc;
+
     if (journal->batch.parts > 0) {
         rc = close_batch(journal);
-        *noted = rc == 0;
+        *journalled = rc == 0;
         return rc;
     }
+
     journal->next = (struct commit){0};
-    if (!plan(journal, changes))
-        return step_aside(journal);
-    rc = write_next(journal);
+    if (!prepare_record(journal, changes))
+        return prepare_bypass(journal);
+    rc = write_next_record(journal);
     if (rc != 0)
         fc_journal_end(journal, false);
-    *noted = rc == 0;
+    *journalled = rc == 0;
     return rc;
 }
 
 void fc_journal_end(struct fc_journal *journal, bool committed)
 {
-    bool noted = journal->next.len > 0;
+    bool journalled = journal->next.len > 0;
+    /* A batch whose commit failed stays in the journal, to be tried again. */
     if (!committed && journal->batch.parts > 0)
         return;
+
     journal->batch = (struct batch){0};
-    journal->wary = !committed;
-    if (!committed) { /* on a full disk, the pinned pages may be the only free space */
-        journal->in_doubt = noted;
-        (void)!fc_journal_settle(journal); /* or before the next commit */
+    journal->bypass_next = !committed;
+    if (!committed) {
+        /* Give up the journal: on a full disk, its pinned pages may be the only free space. If this
+         * fails with a record in doubt, check_ready tries again before the next commit. */
+        journal->in_doubt = journalled;
+        (void)!fc_journal_settle(journal);
         return;
     }
-    forget(journal, noted ? journal->next_base : journal->count);
-    if (!noted)
+
+    release_commits(journal, journalled ? journal->next_base : journal->count);
+    if (!journalled)
         return;
-    (void)hold(journal, &journal->next); /* the base pins its pages too */
+    /* A failure is harmless, because the base's pin also protects this commit's pages. */
+    (void)pin_last_commit(journal, &journal->next);
     journal->commits[journal->count++] = journal->next;
     syncer_written(&journal->syncer, journal->commits[0].state.number + journal->count - 1);
 }
 
 bool fc_journal_failed(const struct fc_journal *journal)
 {
-    return failure(journal) != 0 && !journal->in_doubt;
+    return sticky_error(journal) != 0 && !journal->in_doubt;
 }
