@@ -38,7 +38,7 @@ static const struct {
 struct input {
     const char *path, *from, *to, *base;
     struct fc_file_format format;
-    enum output_format output_format;
+    enum output_format output_format; /* 0 if --to was not given */
     bool strict;
     uint64_t max_steps;
 };
@@ -91,8 +91,8 @@ struct conversion {
     struct fc_catalogue catalogue;
     struct fc_rdf_diagnostics odds;
     struct fc_error fault;
-    bool wrote_statements; /* statements were written */
-    bool write_failed;     /* the error occurred while writing */
+    bool wrote_statements;
+    bool write_failed; /* the error occurred while writing */
 };
 
 static enum fc_err write_turtle(FILE *out, struct fc_rdf *rdf, bool has_graphs)
@@ -129,24 +129,24 @@ static enum fc_err write_canonical(struct conversion *conversion, const struct f
 
 static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
 {
-    size_t count, named;
-    const struct fc_rdf_quad *quads = fc_rdf_named(rdf, &named);
+    size_t default_count, named_count;
+    const struct fc_rdf_quad *quads = fc_rdf_named(rdf, &named_count);
     enum output_format output_format = conversion->input->output_format;
     if (!output_format)
-        output_format = named > 0 ? TRIG : TURTLE;
-    fc_rdf_all(rdf, &count);
-    if (count + named == 0 &&
+        output_format = named_count > 0 ? TRIG : TURTLE;
+    fc_rdf_all(rdf, &default_count);
+    if (default_count + named_count == 0 &&
         (conversion->fault.text[0] || fc_rdf_diagnostics_values(&conversion->odds) > 0))
         return FC_OK; /* nothing was parsed: write nothing, not even a header */
-    conversion->wrote_statements = conversion->wrote_statements || count + named > 0;
+    conversion->wrote_statements = conversion->wrote_statements || default_count + named_count > 0;
 
-    if (named > 0 && !output_formats[output_format].has_graphs) {
-        char what[96];
-        fc_rdf_format(what, sizeof what,
+    if (named_count > 0 && !output_formats[output_format].has_graphs) {
+        char message[96];
+        fc_rdf_format(message, sizeof message,
                       "%s has no named graphs: graph names omitted (trig and nquads keep them)",
                       output_formats[output_format].name);
         (void)fc_rdf_diagnostics_add(&conversion->odds, FC_RDF_DIAGNOSTIC_PLACE,
-                                     fc_rdf_term(rdf, quads->graph).text, fc_span_str(what));
+                                     fc_rdf_term(rdf, quads->graph).text, fc_span_str(message));
         enum fc_err err = fc_rdf_join_graphs(rdf);
         if (err != FC_OK)
             return err;
@@ -168,7 +168,7 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
     case RDF_XML:
         return fc_rdf_write_xml(conversion->out, rdf, &conversion->odds);
     case CANONICAL:
-        return write_canonical(conversion, rdf, count + named);
+        return write_canonical(conversion, rdf, default_count + named_count);
     }
     return FC_E_ARG;
 }
@@ -216,8 +216,8 @@ static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_
     fc_spill_text_finish(&text); /* free it before writing allocates more */
 
     if (err == FC_OK || (!conversion->input->strict && (err == FC_E_FORMAT || err == FC_E_BOUND))) {
-        enum fc_err written = write_piece(conversion, rdf);
-        err = err == FC_OK || conversion->write_failed ? written : err;
+        enum fc_err write_err = write_piece(conversion, rdf);
+        err = err == FC_OK || conversion->write_failed ? write_err : err;
     }
     /* If the input is not RDF at all, report what it appears to be. */
     if (err == FC_E_FORMAT && !conversion->wrote_statements && !conversion->input->format.syntax)

@@ -78,7 +78,8 @@ struct key_list {
     uint64_t count;
 };
 
-/* The node would publish a part of the federation's rules again if it were deleted. */
+/* Whether the entry holds a piece of the federation's rules. Those are kept, because the node would
+ * publish them again. */
 static bool carries_rules(const struct fc_message_entry *entry)
 {
     struct fc_hash piece;

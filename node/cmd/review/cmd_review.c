@@ -226,13 +226,14 @@ static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signi
 
 /* Signs the chosen decisions, and then the chosen charters, which must carry those decisions
  * over. */
-static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *own,
+static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *own_keys,
                                 const struct fc_rotation_guard *guard, struct fc_review *review,
                                 bool *refused)
 {
     const struct fc_ledger *ledger = guard->ledger;
     struct fc_signing signing;
-    enum fc_exit status = fc_signing_open(cli, own->names, own->count, own->choice, &signing);
+    enum fc_exit status =
+        fc_signing_open(cli, own_keys->names, own_keys->count, own_keys->choice, &signing);
     bool warned = false, signed_decision = false; /* warn once, not for every item */
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
@@ -255,12 +256,12 @@ static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *ow
     if (status == FC_EXIT_OK && signed_decision)
         fc_signed_decisions_add(cli, &signing, ledger, fc_buf_span(&signing.decisions));
     fc_signing_close(&signing);
-    fc_review_count(review, ledger, own->keys, own->count);
+    fc_review_count(review, ledger, own_keys->keys, own_keys->count);
     return status;
 }
 
-/* Submits the complete records, saves the others at `path`, and sends them to the URLs of
- * --send. */
+/* Submits the complete records and saves the others at `path`. Then sends the signed records to the
+ * URLs of --send. */
 static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *input, const char *path,
                                     const struct fc_ledger *ledger, const struct fc_review *review)
 {
@@ -350,9 +351,9 @@ static bool has_incomplete_item(const struct fc_review *review)
 }
 
 static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
-                           const struct fc_own_keys *own, struct fc_review *review)
+                           const struct fc_own_keys *own_keys, struct fc_review *review)
 {
-    if (own->count == 0 && (input->yes || input->only_count > 0 || input->hash)) {
+    if (own_keys->count == 0 && (input->yes || input->only_count > 0 || input->hash)) {
         fc_cli_warn(cli, "no governor key found: specify yours with --key");
         return FC_EXIT_USAGE;
     }
@@ -362,7 +363,7 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
         return choose_ids(cli, input, review);
     if (input->yes)
         choose_all(cli, review);
-    else if (own->count > 0 && review->count > 0 && !cli->json)
+    else if (own_keys->count > 0 && review->count > 0 && !cli->json)
         return prompt_for_choice(cli, review);
     else if (has_incomplete_item(review) && !cli->json)
         fc_cli_note(cli, "\nTo sign, specify your governor key with --key");
@@ -373,20 +374,21 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
 static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *input,
                                 const struct fc_review *review)
 {
-    const bool given = memcmp(&input->terms, &default_terms, sizeof default_terms) != 0;
-    if (given && review->count == 0 && input->path_count == 0)
+    const bool has_terms = memcmp(&input->terms, &default_terms, sizeof default_terms) != 0;
+    if (has_terms && review->count == 0 && input->path_count == 0)
         fc_cli_warn(cli,
                     "new terms need an application: the member sends one with fedcat join URL");
-    for (size_t i = 0; given && i < review->count; i++) {
+    for (size_t i = 0; has_terms && i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
-        bool drafted = fc_is_one_of(item->what, (const char *[]){"application", "renewal", NULL});
-        if (!item->chosen || (drafted && (item->named || input->path_count == 0)))
+        bool takes_terms =
+            fc_is_one_of(item->what, (const char *[]){"application", "renewal", NULL});
+        if (!item->chosen || (takes_terms && (item->named || input->path_count == 0)))
             continue;
         fc_cli_warn(
             cli,
             "nothing was signed: --days, --quota-* and --restart-after do not apply to %.8s, "
             "which is %s. Choose the application by its number or with --only ID",
-            fc_hex_of(&item->stable_id), drafted ? "not in FILE" : "already written");
+            fc_hex_of(&item->stable_id), takes_terms ? "not in FILE" : "already written");
         return FC_EXIT_USAGE;
     }
     return FC_EXIT_OK;
@@ -394,7 +396,7 @@ static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *in
 
 /* Whether a signature by one of the keys would count. Under a charter that the ledger lacks, any
  * key may. */
-static bool would_count(const struct fc_own_keys *own, const struct fc_ledger *ledger,
+static bool would_count(const struct fc_own_keys *own_keys, const struct fc_ledger *ledger,
                         const struct fc_record *record)
 {
     struct fc_charter next;
@@ -402,20 +404,20 @@ static bool would_count(const struct fc_own_keys *own, const struct fc_ledger *l
     const struct fc_held *held =
         is_charter ? fc_ledger_find(ledger, &next.previous) : fc_ledger_charter_of(ledger, record);
     bool counts = !held || held->record.type != FC_RECORD_CHARTER;
-    for (uint32_t i = 0; i < own->count && !counts; i++)
-        counts = fc_proof_governs(&held->charter, &own->keys[i]) ||
-                 (is_charter && fc_proof_governs(&next, &own->keys[i]));
+    for (uint32_t i = 0; i < own_keys->count && !counts; i++)
+        counts = fc_proof_governs(&held->charter, &own_keys->keys[i]) ||
+                 (is_charter && fc_proof_governs(&next, &own_keys->keys[i]));
     return counts;
 }
 
 /* Deselects what the keys cannot sign. Returns true if that leaves nothing of the choice. */
-static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *own,
+static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *own_keys,
                            const struct fc_ledger *ledger, struct fc_review *review)
 {
     size_t skipped = 0, still_chosen = 0;
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        if (item->chosen && !would_count(own, ledger, &item->parsed)) {
+        if (item->chosen && !would_count(own_keys, ledger, &item->parsed)) {
             item->chosen = false;
             if (!fc_tally_complete(&item->tally))
                 skipped++;
@@ -428,32 +430,34 @@ static bool skip_uncounted(const struct fc_cli *cli, const struct fc_own_keys *o
     fc_cli_warn(
         cli,
         "%zu not signed: %s is not a governor key in the charter, so its signature does not count",
-        skipped, own->names[0]);
+        skipped, own_keys->names[0]);
     review->skipped = true;
     return still_chosen == 0;
 }
 
 /* Warns and returns true if none of the keys is a current governor's, so that a retired governor's
  * script does not keep succeeding. */
-static bool is_retired(const struct fc_cli *cli, const struct fc_own_keys *own,
+static bool is_retired(const struct fc_cli *cli, const struct fc_own_keys *own_keys,
                        const struct fc_ledger *ledger)
 {
-    for (uint32_t i = 0; i < own->count; i++)
-        if (fc_proof_governs(&fc_ledger_charter(ledger, NULL)->charter, &own->keys[i]))
+    for (uint32_t i = 0; i < own_keys->count; i++)
+        if (fc_proof_governs(&fc_ledger_charter(ledger, NULL)->charter, &own_keys->keys[i]))
             return false;
     fc_cli_warn(cli, "%s is not a governor key in the charter: its signature does not count",
-                own->names[0]);
+                own_keys->names[0]);
     return true;
 }
 
 static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, const char *path,
-                               const struct fc_ledger *ledger, const struct fc_own_keys *own)
+                               const struct fc_ledger *ledger, const struct fc_own_keys *own_keys)
 {
     struct fc_review review = {0};
     bool any_chosen = false, any_complete = false; /* a returned file may already be fully signed */
     bool must_forward = input->yes && input->path_count > 0 && !input->common.records;
     bool refused = false;
     struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->common.records != NULL};
+
+    /* Build and annotate the list. */
     if (!input->common.records)
         fc_review_warn_unsubmitted(cli, ledger);
     enum fc_exit status = collect_items(cli, input, path, ledger, &review);
@@ -467,34 +471,37 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
         status = fc_review_check_charters(cli, &guard, input->yes, &review, &refused);
     if (status == FC_EXIT_OK)
         status = fc_review_find_duplicates(cli, ledger, input->common.records, &review);
-    fc_review_count(&review, ledger, own->keys, own->count);
+    fc_review_count(&review, ledger, own_keys->keys, own_keys->count);
     fc_review_keep_one_certificate(&review);
     fc_review_assign_ids(&review); /* fewer items may share an id now */
-    fc_review_find_declined(cli, own, ledger, &review);
+    fc_review_find_declined(cli, own_keys, ledger, &review);
     fc_review_find_parts(cli, &review);
 
+    /* Let the governor choose, and deselect what cannot be signed. */
     if (status == FC_EXIT_OK && !cli->json)
         fc_review_print(cli, &review, ledger);
     if (status == FC_EXIT_OK)
-        status = choose(cli, input, own, &review);
+        status = choose(cli, input, own_keys, &review);
     fc_review_choose_parts(&review);
     if (status == FC_EXIT_OK)
         status = check_terms(cli, input, &review);
-    if (status == FC_EXIT_OK && (skip_uncounted(cli, own, ledger, &review) || review.named_void))
+    if (status == FC_EXIT_OK &&
+        (skip_uncounted(cli, own_keys, ledger, &review) || review.named_void))
         refused = true;
     if (status == FC_EXIT_OK && input->decline)
-        status = fc_review_decline(cli, own, ledger, input->decline, &review);
+        status = fc_review_decline(cli, own_keys, ledger, input->decline, &review);
     if (status == FC_EXIT_OK && skip_unloadable(cli, &review))
         refused = true;
 
+    /* Sign, and pass on the results. */
     for (size_t i = 0; i < review.count; i++) {
         any_chosen = any_chosen || review.items[i].chosen;
         any_complete = any_complete || fc_tally_complete(&review.items[i].tally);
     }
     if (status == FC_EXIT_OK && input->yes && !any_chosen && !any_complete && !refused)
-        refused = is_retired(cli, own, ledger);
+        refused = is_retired(cli, own_keys, ledger);
     if (status == FC_EXIT_OK && any_chosen)
-        status = sign_chosen(cli, own, &guard, &review, &refused);
+        status = sign_chosen(cli, own_keys, &guard, &review, &refused);
     if (status == FC_EXIT_OK &&
         (any_chosen || any_complete || must_forward || input->member_count > 0))
         status = save_and_submit(cli, input, path, ledger, &review);
@@ -511,7 +518,7 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
 {
     const struct fc_governance_input *common = &input->common;
     struct fc_ledger *ledger = NULL;
-    struct fc_own_keys own = {0};
+    struct fc_own_keys own_keys = {0};
     const int files = input->path_count;
     /* This may switch to the system-wide node. */
     enum fc_exit status = fc_governance_open(cli, common->records, &ledger);
@@ -531,11 +538,12 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
     if (status == FC_EXIT_OK && (!all_files_submitted || wants_review))
         charter = fc_governance_charter(cli, ledger, &status);
     if (charter)
-        status = fc_own_keys_find(cli, common->keys, common->key_count, &charter->charter, &own);
+        status =
+            fc_own_keys_find(cli, common->keys, common->key_count, &charter->charter, &own_keys);
     if (charter && status == FC_EXIT_OK)
-        status = run_review(cli, input, path, ledger, &own);
+        status = run_review(cli, input, path, ledger, &own_keys);
 
-    fc_own_keys_finish(&own);
+    fc_own_keys_finish(&own_keys);
     free(path);
     fc_ledger_destroy(ledger);
     return status;
