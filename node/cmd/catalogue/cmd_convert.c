@@ -302,14 +302,17 @@ static enum fc_err copy_to_stdout(FILE *buffered)
 static enum fc_err convert_strictly(struct conversion *conversion)
 {
     conversion->out = tmpfile();
-    enum fc_err err = conversion->out ? convert(conversion) : FC_E_IO;
-    conversion->write_failed = conversion->write_failed || !conversion->out;
+    if (!conversion->out) {
+        conversion->write_failed = true;
+        return FC_E_IO;
+    }
+
+    enum fc_err err = convert(conversion);
     if (err == FC_OK && !fc_rdf_diagnostics_any(&conversion->odds)) {
         err = copy_to_stdout(conversion->out);
         conversion->write_failed = err != FC_OK;
     }
-    if (conversion->out)
-        (void)fclose(conversion->out);
+    (void)fclose(conversion->out);
     return err;
 }
 

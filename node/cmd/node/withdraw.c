@@ -122,7 +122,9 @@ static enum fc_err delete_keys(struct fc_publisher *publisher, const struct key_
         struct fc_span key = fc_unpack_bin(&in, FC_KEY_BYTES_MAX);
         ops[count++] =
             (struct fc_op){.kind = FC_OP_DELETE, .key = key, .key_hash = fc_key_hash(key)};
-        if (count < DELETES_PER_DELTA && count < publisher->ops_max && i + 1 < keys->count)
+        const bool is_full = count >= DELETES_PER_DELTA || count >= publisher->ops_max;
+        const bool is_last = i + 1 == keys->count;
+        if (!is_full && !is_last)
             continue;
         err = fc_publisher_send_all(publisher, ops, count, deleted);
         count = 0;
