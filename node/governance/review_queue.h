@@ -70,6 +70,10 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
 enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
                                struct fc_review *review);
 
+/* Adds the charter drafts received over HTTP, merging their copies. */
+enum fc_exit fc_review_drafts(struct fc_cli *cli, const struct fc_ledger *ledger,
+                              struct fc_review *review);
+
 /* Sets each stable_id. Items that would share one, such as certificates with different terms for
  * one applicant, keep their `id` instead. */
 void fc_review_assign_ids(struct fc_review *review);
@@ -82,10 +86,6 @@ bool fc_review_is_on_hold(const struct fc_review_item *item);
 /* Recounts the signatures and marks the items that these keys have signed. */
 void fc_review_count(struct fc_review *review, const struct fc_ledger *ledger,
                      const struct fc_key *keys, uint32_t key_count);
-
-/* Adds the charter drafts received over HTTP, merging their copies. */
-enum fc_exit fc_review_drafts(struct fc_cli *cli, const struct fc_ledger *ledger,
-                              struct fc_review *review);
 /* Governors who were out of touch may each have signed a certificate that differs only in when it
  * starts. Keeps the one with the most signatures, then the lowest hash, so that all governors
  * continue with the same. Call after fc_review_count. */

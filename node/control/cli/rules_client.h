@@ -46,7 +46,7 @@ FC_MUST_USE enum fc_err fc_client_section(struct fc_client *client, const struct
                                           struct fc_buf *out);
 
 /* Fetches the rule set with this hash, or the one in force if `hash` is NULL, and compiles it in
- * this process. The caller destroys `*out`. Returns the errors of fc_ruleset_in_force and of the
+ * this process. The caller releases `*out`. Returns the errors of fc_ruleset_in_force and of the
  * call, and describes them in `fault`. A node of an earlier release has no rule set. */
 FC_MUST_USE enum fc_err fc_client_ruleset(struct fc_client *client, const struct fc_hash *hash,
                                           struct fc_ruleset **out, struct fc_error *fault);

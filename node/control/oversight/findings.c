@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
+#include "node/control/oversight/claimants.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/os/metrics.h"
@@ -12,13 +13,12 @@
 #include "store/core/ledger/traits.h"
 #include "store/core/local/imposed_keys.h"
 #include "store/core/local/settling.h"
-#include "store/util/append.h"
 #include "store/util/sorted.h"
 
 /* How long newly imposed keys are reported, and how long a checkpoint is taken to show which
  * charter its operator follows. */
 static const uint64_t recent_ms = 7ull * 24 * 3600 * 1000;
-enum { TEXT_BYTES = 1024, CLAIMANTS_NAMED = 4 };
+enum { TEXT_BYTES = 1024 };
 
 const char *fc_finding_name(enum fc_finding_kind kind)
 {
@@ -201,42 +201,6 @@ static enum fc_err find_imposed_keys(const struct inspection *inspection)
     return err;
 }
 
-static void write_claimants(const struct fc_ledger *ledger, const struct fc_node *node,
-                            struct fc_buf *out)
-{
-    fc_buf_text(out, node->claims == 2 ? "claimed by both " : "claimed by ");
-    for (uint32_t i = 0; i < node->claims && i < CLAIMANTS_NAMED; i++) {
-        struct fc_node claim;
-        fc_ledger_node_claim_at(ledger, &node->key, i, &claim);
-        fc_buf_format(out, "%s%.8s%s", i == 0 ? "" : " and ", fc_hex_of(&claim.participant),
-                      fc_name_suffix(fc_record_name(ledger, &claim.participant)).text);
-    }
-    if (node->claims > CLAIMANTS_NAMED)
-        fc_buf_format(out, " and %u others", node->claims - CLAIMANTS_NAMED);
-}
-
-void fc_claimants_print(const struct fc_ledger *ledger, const struct fc_node *node)
-{
-    struct fc_buf text = {0};
-    if (node->claims > 1)
-        write_claimants(ledger, node, &text);
-    if (text.len > 0)
-        printf("    %.*s\n", (int)text.len, (const char *)text.data);
-    fc_buf_finish(&text);
-}
-
-void fc_claimants_json(struct fc_json *json, const struct fc_ledger *ledger,
-                       const struct fc_node *node)
-{
-    fc_json_array(json, "claimed_by");
-    for (uint32_t i = 0; node->claims > 1 && i < node->claims; i++) {
-        struct fc_node claim;
-        fc_ledger_node_claim_at(ledger, &node->key, i, &claim);
-        fc_json_hash(json, NULL, &claim.participant);
-    }
-    fc_json_end(json);
-}
-
 static enum fc_err find_claimed_nodes(const struct inspection *inspection)
 {
     struct fc_buf names = {0};
@@ -245,7 +209,7 @@ static enum fc_err find_claimed_nodes(const struct inspection *inspection)
     size_t cursor = 0;
     while (err == FC_OK && fc_ledger_next_claimed_twice(inspection->ledger, &cursor, &node)) {
         fc_buf_clear(&names);
-        write_claimants(inspection->ledger, &node, &names);
+        fc_claimants_append(inspection->ledger, &node, &names);
         err = fc_buf_check(&names);
         if (err == FC_OK)
             report(inspection, FC_FINDING_CLAIMED_NODE, node.key.b,

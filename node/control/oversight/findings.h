@@ -32,12 +32,6 @@ FC_MUST_USE enum fc_err fc_findings_each(const struct fc_home *home, struct fc_r
 void fc_findings_metrics(const struct fc_home *home, struct fc_replica *replica, uint64_t now_ms,
                          struct fc_buf *out);
 
-/* Prints the indented line "claimed by both X and Y" if the node has several claims. */
-void fc_claimants_print(const struct fc_ledger *ledger, const struct fc_node *node);
-struct fc_json;
-/* Adds the member "claimed_by" to an open object: the ids of the claimants if there are several,
- * otherwise an empty array. */
-void fc_claimants_json(struct fc_json *json, const struct fc_ledger *ledger,
-                       const struct fc_node *node);
+#include "node/control/oversight/claimants.h" /* until its users include it */
 
 #endif

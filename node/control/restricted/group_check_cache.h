@@ -28,16 +28,6 @@ bool fc_group_checks_has(const struct fc_group_checks *checks, const struct fc_g
  * memory runs out. */
 void fc_group_checks_add(struct fc_group_checks *checks, const struct fc_group_check *check);
 
-#define FC_RESTRICTED_SECTION "restricted"
-
-/* The section's data. */
-static inline const char *fc_restricted_rule_data(bool forbids)
-{
-    return forbids ? "forbid\n" : "allow\n";
-}
-struct fc_group_context;
-/* Returns FC_E_DENIED, with a message in `context`, if the rules in force forbid restricted offers.
- * May also return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context);
+#include "node/control/restricted/restricted_rule.h" /* until its users include it */
 
 #endif

@@ -4,7 +4,6 @@
 
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/status_snapshot.h"
-#include "node/state/home/key_problems.h"
 #include "node/state/home/lapsed_decisions.h"
 #include "node/state/home/restored.h"
 #include "node/state/home/revocation.h"
@@ -120,36 +119,4 @@ void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)
     fc_health_get_basic_status(in, out);
     out->core.current_with = current_with;
     out->core.feeds_waiting = feeds_waiting;
-}
-
-struct problem_list {
-    struct fc_buf items;
-    uint32_t count;
-};
-
-static void put_problem(void *ctx, const struct fc_key_problem *problem)
-{
-    struct problem_list *list = ctx;
-    fc_pack_array(&list->items, 4);
-    fc_pack_uint(&list->items, problem->reason);
-    fc_pack_bin(&list->items, fc_span_str(problem->key_name));
-    fc_message_put_hash(&list->items, &problem->participant);
-    fc_pack_bin(&list->items, problem->name);
-    list->count++;
-}
-
-enum fc_err fc_service_key_problems(struct fc_call *call)
-{
-    struct problem_list list = {0};
-    enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK)
-        err = fc_key_problems_each(call->service->home, call->replica, put_problem, &list);
-    if (err == FC_OK)
-        err = fc_buf_check(&list.items);
-    if (err == FC_OK) {
-        fc_pack_array(&call->body, list.count);
-        fc_buf_append(&call->body, list.items.data, list.items.len);
-    }
-    fc_buf_finish(&list.items);
-    return err;
 }

@@ -1,0 +1,23 @@
+/* The section of the governors' rules that can forbid restricted offers. Its two values are told
+ * apart by their manifests' hashes, so the ledger alone decides. The rule binds what a node signs
+ * or prepares, and never makes it refuse another node's delta. */
+#ifndef FC_NODE_CONTROL_RESTRICTED_RESTRICTED_RULE_H
+#define FC_NODE_CONTROL_RESTRICTED_RESTRICTED_RULE_H
+
+#include <stdbool.h>
+
+#include "store/util/err.h"
+
+#define FC_RESTRICTED_SECTION "restricted"
+
+/* The section's data. */
+static inline const char *fc_restricted_rule_data(bool forbids)
+{
+    return forbids ? "forbid\n" : "allow\n";
+}
+struct fc_group_context;
+/* Returns FC_E_DENIED, with a message in `context`, if the rules in force forbid restricted offers.
+ * May also return FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context);
+
+#endif
