@@ -89,7 +89,7 @@ struct conversion {
     struct fc_buf prefix; /* the prefix that was read to detect the format */
     /* Used for input that is not plain RDF. The diagnostics borrow its file names. */
     struct fc_catalogue catalogue;
-    struct fc_rdf_diagnostics odds;
+    struct fc_rdf_diagnostics diagnostics;
     struct fc_error fault;
     bool wrote_statements;
     bool write_failed; /* the error occurred while writing */
@@ -136,7 +136,7 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
         output_format = named_count > 0 ? TRIG : TURTLE;
     fc_rdf_all(rdf, &default_count);
     if (default_count + named_count == 0 &&
-        (conversion->fault.text[0] || fc_rdf_diagnostics_values(&conversion->odds) > 0))
+        (conversion->fault.text[0] || fc_rdf_diagnostics_values(&conversion->diagnostics) > 0))
         return FC_OK; /* nothing was parsed: write nothing, not even a header */
     conversion->wrote_statements = conversion->wrote_statements || default_count + named_count > 0;
 
@@ -145,7 +145,7 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
         fc_rdf_format(message, sizeof message,
                       "%s has no named graphs: graph names omitted (trig and nquads keep them)",
                       output_formats[output_format].name);
-        (void)fc_rdf_diagnostics_add(&conversion->odds, FC_RDF_DIAGNOSTIC_PLACE,
+        (void)fc_rdf_diagnostics_add(&conversion->diagnostics, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_rdf_term(rdf, quads->graph).text, fc_span_str(message));
         enum fc_err err = fc_rdf_join_graphs(rdf);
         if (err != FC_OK)
@@ -154,7 +154,7 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
 
     fc_rdf_sort(rdf);
     /* Repair and report invalid terms here, because the writers would repair them silently. */
-    if (output_format != CANONICAL && fc_rdf_strict(rdf, &conversion->odds) != FC_OK)
+    if (output_format != CANONICAL && fc_rdf_strict(rdf, &conversion->diagnostics) != FC_OK)
         return FC_E_NOMEM;
     switch (output_format) {
     case NTRIPLES:
@@ -166,7 +166,7 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
     case JSON_LD:
         return fc_rdf_json_print(rdf, conversion->out);
     case RDF_XML:
-        return fc_rdf_write_xml(conversion->out, rdf, &conversion->odds);
+        return fc_rdf_write_xml(conversion->out, rdf, &conversion->diagnostics);
     case CANONICAL:
         return write_canonical(conversion, rdf, default_count + named_count);
     }
@@ -207,11 +207,11 @@ static enum fc_err convert_in_memory(struct conversion *conversion, enum fc_rdf_
     if (err == FC_OK) {
         const struct fc_span bytes = fc_spill_text_span(&text);
         if (conversion->input->strict)
-            err = fc_rdf_read_strictly(rdf, syntax, bytes, &from, &conversion->odds,
+            err = fc_rdf_read_strictly(rdf, syntax, bytes, &from, &conversion->diagnostics,
                                        &conversion->fault);
         else
-            err =
-                fc_rdf_read_from(rdf, syntax, bytes, &from, &conversion->odds, &conversion->fault);
+            err = fc_rdf_read_from(rdf, syntax, bytes, &from, &conversion->diagnostics,
+                                   &conversion->fault);
     }
     fc_spill_text_finish(&text); /* free it before writing allocates more */
 
@@ -241,7 +241,7 @@ static enum fc_err convert_catalogue(struct conversion *conversion)
         err = fc_catalogue_file_add(catalogue, &file, &input->format, &conversion->fault);
     fc_spill_text_finish(&text);
 
-    conversion->odds = catalogue->odds;
+    conversion->diagnostics = catalogue->odds;
     catalogue->odds = (struct fc_rdf_diagnostics){0};
     if (err == FC_E_ARG)
         fc_rdf_say(&conversion->fault, 0, 0, "%s", unknown_format_message);
@@ -280,8 +280,9 @@ static enum fc_err convert(struct conversion *conversion)
     const bool writes_lines = input->output_format == NTRIPLES || input->output_format == NQUADS;
     if (!reads_lines || !writes_lines)
         return convert_in_memory(conversion, syntax);
-    struct fc_rdf_stream stream = {conversion->in, syntax,     input->base, &conversion->odds,
-                                   input->strict,  conversion, write_piece};
+    struct fc_rdf_stream stream = {
+        conversion->in, syntax,     input->base, &conversion->diagnostics,
+        input->strict,  conversion, write_piece};
     return fc_rdf_stream_read(&stream, &conversion->prefix, &conversion->fault);
 }
 
@@ -308,7 +309,7 @@ static enum fc_err convert_strictly(struct conversion *conversion)
     }
 
     enum fc_err err = convert(conversion);
-    if (err == FC_OK && !fc_rdf_diagnostics_any(&conversion->odds)) {
+    if (err == FC_OK && !fc_rdf_diagnostics_any(&conversion->diagnostics)) {
         err = copy_to_stdout(conversion->out);
         conversion->write_failed = err != FC_OK;
     }
@@ -325,8 +326,8 @@ static enum fc_exit report_result(struct conversion *conversion, enum fc_err err
         path = "standard output";
 
     const struct fc_error *fault = &conversion->fault;
-    bool refused = conversion->input->strict && fc_rdf_diagnostics_any(&conversion->odds);
-    fc_rdf_diagnostics_print(&conversion->odds, refused || !conversion->cli->quiet);
+    bool refused = conversion->input->strict && fc_rdf_diagnostics_any(&conversion->diagnostics);
+    fc_rdf_diagnostics_print(&conversion->diagnostics, refused || !conversion->cli->quiet);
     if (conversion->write_failed || (err != FC_OK && !fault->text[0] && !refused))
         return fc_cli_fail(conversion->cli, err, "%s", path);
     if (err != FC_OK && fault->line > 0)
@@ -339,7 +340,7 @@ static enum fc_exit report_result(struct conversion *conversion, enum fc_err err
                     path);
         return FC_EXIT_FAILED;
     }
-    if (err == FC_OK && fc_rdf_diagnostics_values(&conversion->odds) == 0)
+    if (err == FC_OK && fc_rdf_diagnostics_values(&conversion->diagnostics) == 0)
         return FC_EXIT_OK;
     return conversion->wrote_statements ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
 }
@@ -357,7 +358,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
     conversion.contexts.folder = folder;
     bool is_stdin = strcmp(input.path, "-") == 0;
-    conversion.odds.file = input.path;
+    conversion.diagnostics.file = input.path;
     conversion.in = is_stdin ? stdin : fopen(input.path, "re");
     enum fc_err err;
     if (!conversion.in)
@@ -375,7 +376,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (conversion.in && !is_stdin)
         (void)fclose(conversion.in);
     fc_buf_finish(&conversion.prefix);
-    fc_rdf_diagnostics_finish(&conversion.odds);
+    fc_rdf_diagnostics_finish(&conversion.diagnostics);
     fc_catalogue_finish(&conversion.catalogue);
     free(folder);
     return status;

@@ -164,7 +164,9 @@ static enum fc_exit read_keys(const struct fc_issuer_edit *edit, struct fc_cli *
     struct key_reader reader = {.issuer = issuer};
     const struct fc_public_keys keys = {arena, add_key, &reader, &reader.fault};
     const char *source = issuer->id;
-    enum fc_err err = edit->key_file_count == 0 ? fc_public_keys_of_did(&keys, issuer->id) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (edit->key_file_count == 0)
+        err = fc_public_keys_of_did(&keys, issuer->id);
     for (uint32_t i = 0; i < edit->key_file_count && err == FC_OK; i++) {
         source = edit->key_files[i];
         err = read_key_file(&keys, source, issuer->id);

@@ -152,7 +152,9 @@ static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *e
         file.url = old->url;
     if (old && !file.role)
         file.role = old->role;
-    enum fc_err err = file.role ? FC_OK : fc_ruleset_source_detect_role(&file, &fault);
+    enum fc_err err = FC_OK;
+    if (!file.role)
+        err = fc_ruleset_source_detect_role(&file, &fault);
     if (err != FC_OK)
         return refuse(cli, err, &fault);
     file.kinds = edit->kinds;

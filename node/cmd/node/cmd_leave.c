@@ -121,7 +121,9 @@ static enum fc_exit confirm(struct departure *departure, uint64_t entries)
 static enum fc_exit wait_for_peer(struct departure *departure)
 {
     uint64_t entries = 0;
-    enum fc_err err = departure->needs_peer ? fc_peer_wait_replicated(&departure->wait) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (departure->needs_peer)
+        err = fc_peer_wait_replicated(&departure->wait);
     if (err == FC_OK)
         err = fc_withdraw_count_entries(&departure->publisher, &entries);
     if (err == FC_OK && entries == 0)

@@ -224,7 +224,9 @@ static enum fc_exit add_or_drop_node(struct fc_cli *cli, struct fc_client *clien
         return FC_EXIT_MISSING;
     }
 
-    enum fc_exit status = known ? FC_EXIT_OK : check_node_quota(cli, ledger, owner);
+    enum fc_exit status = FC_EXIT_OK;
+    if (!known)
+        status = check_node_quota(cli, ledger, owner);
     if (status == FC_EXIT_OK)
         status = submit_descriptor(cli, client, path, ledger, owner, &descriptor);
     if (status == FC_EXIT_OK && !known)

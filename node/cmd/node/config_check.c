@@ -76,7 +76,9 @@ static enum fc_err check_policy(struct check *check, struct fc_error *fault)
 {
     const char *path = check->config->http.dsp_default_policy;
     struct fc_buf policy = {0};
-    const enum fc_err err = path[0] ? fc_dsp_policy_load(path, &policy, fault) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (path[0])
+        err = fc_dsp_policy_load(path, &policy, fault);
     fc_buf_finish(&policy);
     return err;
 }

@@ -1,5 +1,6 @@
 #include "node/cmd/node/withdraw.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
 #include <sys/file.h>
 #include <unistd.h>

@@ -211,7 +211,9 @@ static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signi
     struct fc_buf record = {0};
     struct fc_record parsed;
     enum fc_exit status = fc_signing_add(cli, signing, &item->parsed, &record);
-    enum fc_err err = status == FC_EXIT_OK ? fc_record_parse(fc_buf_span(&record), &parsed) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (status == FC_EXIT_OK)
+        err = fc_record_parse(fc_buf_span(&record), &parsed);
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "signing");
     if (status != FC_EXIT_OK) {

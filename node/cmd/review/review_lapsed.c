@@ -148,7 +148,9 @@ enum fc_exit fc_review_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger
         return FC_EXIT_OK;
 
     char *path = fc_home_path(&cli->home, "lapsed.fcr");
-    enum fc_exit status = on_node && path ? fc_review_file(cli, path, ledger, review) : FC_EXIT_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    if (on_node && path)
+        status = fc_review_file(cli, path, ledger, review);
     if (status != FC_EXIT_OK && status != FC_EXIT_MISSING) {
         free(path);
         return status;

@@ -75,7 +75,9 @@ enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_
         return *path ? FC_OK : FC_E_NOMEM;
     }
 
-    enum fc_err err = options->as ? FC_OK : fc_cli_config(cli, &config);
+    enum fc_err err = FC_OK;
+    if (!options->as)
+        err = fc_cli_config(cli, &config);
     if (err != FC_OK)
         return err;
     const char *name = options->as ? options->as : config->operator_name;

@@ -177,7 +177,9 @@ enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *cl
         .ctx = &catalogue_check, .each = check_entry, .fault = ignore_error};
     const struct fc_conformity *check = &catalogue_check.check;
     enum fc_exit status = fc_conformity_init(&catalogue_check.check, cli, client, strict);
-    enum fc_err err = check->judge ? fc_dcat_split(catalogue, &split) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (check->judge)
+        err = fc_dcat_split(catalogue, &split);
     if (err != FC_OK && err != FC_E_CLOSED) {
         status = fc_cli_fail(cli, err, "cannot check the entries against the rules");
     } else if (strict && check->failed > 0) {

@@ -141,7 +141,9 @@ static enum fc_exit print_summary(struct output *output)
     char text[FC_VERSION_TEXT_BYTES], skipped[32] = "";
     const char *version =
         output->publisher->version ? fc_version_text(output->publisher->version, text) : NULL;
-    enum fc_exit status = output->cli->json ? print_json(output, version) : FC_EXIT_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    if (output->cli->json)
+        status = print_json(output, version);
 
     if (output->result.skipped > 0)
         (void)snprintf(skipped, sizeof skipped, ", %" PRIu64 " skipped", output->result.skipped);

@@ -171,7 +171,9 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
 {
     struct fc_message_status status = {0};
     struct fc_file_draft draft;
-    enum fc_err err = input->txt ? fc_client_status(client, &status) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (input->txt)
+        err = fc_client_status(client, &status);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "status");
 

@@ -305,8 +305,9 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
         return FC_EXIT_MISSING;
     }
 
-    enum fc_exit status =
-        has_draft && input->key ? check_same_key(cli, input, draft_path) : FC_EXIT_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    if (has_draft && input->key)
+        status = check_same_key(cli, input, draft_path);
     if (status != FC_EXIT_OK)
         return status;
     if (!has_draft) {

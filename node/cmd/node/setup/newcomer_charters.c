@@ -71,7 +71,9 @@ enum fc_exit fc_newcomer_charters_store(struct fc_cli *cli, const char *source,
                                         const struct fc_bootfile *boot, bool confirmed)
 {
     struct fc_hash last;
-    enum fc_exit status = boot->is_private ? stay_private(cli) : FC_EXIT_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    if (boot->is_private)
+        status = stay_private(cli);
     if (status != FC_EXIT_OK || boot->charters.len == 0)
         return status;
     status = submit_charters(cli, source, fc_buf_span(&boot->charters), &last);
@@ -94,7 +96,7 @@ enum fc_exit fc_newcomer_charters_pin(struct fc_cli *cli, const struct fc_hash *
         return cli->status;
     fc_pack_array(&arguments, 2);
     fc_message_put_hash(&arguments, charter);
-    fc_pack_uint(&arguments, 1);
+    fc_pack_uint(&arguments, 1); /* pin it on arrival if it is not here yet */
     const enum fc_err err = fc_client_call(client, FC_VERB_PIN, &arguments, NULL);
     const enum fc_exit status =
         err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "--charter");
