@@ -3,8 +3,7 @@
 #ifndef FC_NODE_STATE_SOURCES_TOKEN_SUPPLY_H
 #define FC_NODE_STATE_SOURCES_TOKEN_SUPPLY_H
 
-#include "node/state/sources/url_credentials.h"
-#include <stdbool.h>
+#include "store/util/json/json.h"
 
 enum { FC_TOKEN_SETTING_BYTES_MAX = 1000, FC_TOKEN_NAME_BYTES_MAX = 250 };
 
