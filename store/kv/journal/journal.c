@@ -9,19 +9,16 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <pthread.h>
-#include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "store/kv/journal/syncer.h"
 #include "store/util/os/path.h"
-#include "store/util/thread.h"
 
 /* The file is extended with zeros: syncs are fastest on blocks that were written before. */
 enum { GROWTH_BYTES = 128 * 1024 };
@@ -36,119 +33,6 @@ struct commit {
     void *pin;          /* NULL if pinning failed; it then never becomes a base */
     size_t offset, len; /* of its record in the file */
 };
-
-struct fc_syncer {
-    int fd;
-    struct fc_thread thread;
-    pthread_mutex_t syncing; /* guards a sync and its result */
-    pthread_mutex_t mutex;   /* guards the wait for `wake` */
-    pthread_cond_t wake;
-    atomic_bool stopping;
-    atomic_int sticky_error; /* the errno of the first failed sync, or 0 */
-    /* The numbers of the last commit written to the file, and of the last one that is on disk. */
-    _Atomic uint64_t written, synced;
-};
-
-enum { IDLE_PAUSE_NS = 3 * 1000 * 1000, UNSYNCED_COMMITS_MAX = 16 };
-
-/* `fd` is the store's file, and is borrowed. The thread starts with the first commit. */
-static void syncer_init(struct fc_syncer *syncer, int fd)
-{
-    *syncer = (struct fc_syncer){.fd = fd,
-                                 .syncing = PTHREAD_MUTEX_INITIALIZER,
-                                 .mutex = PTHREAD_MUTEX_INITIALIZER,
-                                 .wake = PTHREAD_COND_INITIALIZER};
-}
-
-static void wake(struct fc_syncer *syncer)
-{
-    pthread_mutex_lock(&syncer->mutex);
-    pthread_cond_signal(&syncer->wake);
-    pthread_mutex_unlock(&syncer->mutex);
-}
-
-/* Stops the thread. Pending commits are not synced. */
-static void syncer_finish(struct fc_syncer *syncer)
-{
-    syncer->stopping = true;
-    wake(syncer);
-    fc_thread_join(&syncer->thread);
-    pthread_cond_destroy(&syncer->wake);
-    pthread_mutex_destroy(&syncer->mutex);
-    pthread_mutex_destroy(&syncer->syncing);
-}
-
-static bool has_work(const struct fc_syncer *syncer)
-{
-    return syncer->synced < syncer->written && !syncer->sticky_error;
-}
-
-/* Syncs pending commits now. Returns 0 or the sticky error. */
-static int syncer_catch_up(struct fc_syncer *syncer)
-{
-    pthread_mutex_lock(&syncer->syncing);
-    if (has_work(syncer)) {
-        uint64_t written = syncer->written;
-        if (fdatasync(syncer->fd) == 0)
-            syncer->synced = written;
-        else
-            syncer->sticky_error = errno;
-    }
-    pthread_mutex_unlock(&syncer->syncing);
-    return syncer->sticky_error;
-}
-
-/* False when the thread should exit. */
-static bool await_work(struct fc_syncer *syncer)
-{
-    pthread_mutex_lock(&syncer->mutex);
-    while (!syncer->stopping && !has_work(syncer))
-        pthread_cond_wait(&syncer->wake, &syncer->mutex);
-    pthread_mutex_unlock(&syncer->mutex);
-    return !syncer->stopping;
-}
-
-/* Syncs at once if there is a backlog, and otherwise after a pause without new commits. */
-static void *run_syncer(void *arg)
-{
-    const struct timespec pause = {.tv_nsec = IDLE_PAUSE_NS};
-    struct fc_syncer *syncer = arg;
-    while (await_work(syncer)) {
-        uint64_t written_before = syncer->written;
-        bool is_backlogged = written_before >= syncer->synced + UNSYNCED_COMMITS_MAX;
-        if (!is_backlogged)
-            nanosleep(&pause, NULL);
-        if (!syncer->stopping && (is_backlogged || syncer->written == written_before))
-            (void)syncer_catch_up(syncer);
-    }
-    return NULL;
-}
-
-/* Records that commit `number` and all earlier ones were written to the file, and schedules a sync.
- * If the thread cannot be started, syncs at once. */
-static void syncer_written(struct fc_syncer *syncer, uint64_t number)
-{
-    if (syncer->synced == syncer->written) /* any commits in between were synced by the store */
-        syncer->synced = number - 1;
-    syncer->written = number;
-    if (syncer->thread.started ||
-        fc_thread_start(&syncer->thread, "journal-sync", FC_THREAD_STORAGE, run_syncer, syncer))
-        wake(syncer);
-    else
-        (void)syncer_catch_up(syncer);
-}
-
-/* Returns the number of the last commit that is on disk, or 0 before the first. */
-static uint64_t syncer_synced(const struct fc_syncer *syncer)
-{
-    return syncer->synced;
-}
-
-/* Returns the sticky error, or 0. */
-static int syncer_failure(const struct fc_syncer *syncer)
-{
-    return syncer->sticky_error;
-}
 
 struct fc_journal {
     struct fc_journal_store store;
@@ -319,7 +203,7 @@ struct fc_journal *fc_journal_create(const struct fc_journal_store *store)
         return NULL;
     journal->store = *store;
     journal->fd = -1;
-    syncer_init(&journal->syncer, store->fd);
+    fc_syncer_init(&journal->syncer, store->fd);
     return journal;
 }
 
@@ -337,7 +221,7 @@ void fc_journal_destroy(struct fc_journal *journal)
 {
     if (!journal)
         return;
-    syncer_finish(&journal->syncer);
+    fc_syncer_finish(&journal->syncer);
     release_commits(journal, journal->count);
     if (journal->fd >= 0)
         close(journal->fd);
@@ -356,7 +240,7 @@ static int pin_last_commit(const struct fc_journal *journal, struct commit *comm
 /* Returns the index of the latest commit that is pinned and complete on disk. */
 static uint32_t best_base(const struct fc_journal *journal)
 {
-    uint64_t synced = syncer_synced(&journal->syncer);
+    uint64_t synced = fc_syncer_last_synced(&journal->syncer);
     uint32_t base = journal->count - 1;
     while (base > 0 &&
            (!journal->commits[base].pin || journal->commits[base].state.number > synced))
@@ -450,7 +334,7 @@ int fc_journal_settle(struct fc_journal *journal)
     if (journal->batch.parts > 0)
         return journal->sticky_error = EIO;
 
-    int rc = syncer_catch_up(&journal->syncer);
+    int rc = fc_syncer_catch_up(&journal->syncer);
     /* Set the mark even if it is idle already, because it may not have been synced. */
     if (rc == 0 && journal->mark != FC_JOURNAL_NONE)
         rc = set_mark(journal, FC_JOURNAL_IDLE, true);
@@ -471,7 +355,7 @@ int fc_journal_settle(struct fc_journal *journal)
 
 static int sticky_error(const struct fc_journal *journal)
 {
-    return journal->sticky_error ? journal->sticky_error : syncer_failure(&journal->syncer);
+    return journal->sticky_error ? journal->sticky_error : fc_syncer_error(&journal->syncer);
 }
 
 /* Prepares for a commit without a record. Earlier commits are synced first: if the store's own sync
@@ -479,7 +363,7 @@ static int sticky_error(const struct fc_journal *journal)
  * makes it durable before the commit is. */
 static int prepare_bypass(struct fc_journal *journal)
 {
-    int rc = journal->sticky_error ? journal->sticky_error : syncer_catch_up(&journal->syncer);
+    int rc = journal->sticky_error ? journal->sticky_error : fc_syncer_catch_up(&journal->syncer);
     if (rc == 0 && journal->mark == FC_JOURNAL_NEEDED)
         rc = set_mark(journal, FC_JOURNAL_IDLE, false);
     return rc;
@@ -590,7 +474,7 @@ void fc_journal_end(struct fc_journal *journal, bool committed)
     /* A failure is harmless, because the base's pin also protects this commit's pages. */
     (void)pin_last_commit(journal, &journal->next);
     journal->commits[journal->count++] = journal->next;
-    syncer_written(&journal->syncer, journal->commits[0].state.number + journal->count - 1);
+    fc_syncer_schedule(&journal->syncer, journal->commits[0].state.number + journal->count - 1);
 }
 
 bool fc_journal_failed(const struct fc_journal *journal)

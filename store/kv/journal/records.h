@@ -59,16 +59,6 @@ void fc_journal_left_finish(struct fc_journal_left *contents);
  * the journal. */
 enum { FC_JOURNAL_CHANGES_BYTES_MAX = 256 * 1024 };
 
-struct fc_journal_change {
-    uint8_t table;
-    bool deletes;
-    struct fc_span key; /* 1 to 255 bytes */
-    struct fc_span value;
-};
-/* Appends a change. Sets `changes->failed` if there are too many changes or memory runs out. */
-void fc_journal_change_add(struct fc_buf *changes, const struct fc_journal_change *change);
-/* Decodes the first change and advances `*changes` past it. `change` points into those bytes.
- * Returns false if none is left, or if it is malformed. */
-bool fc_journal_change_take(struct fc_span *changes, struct fc_journal_change *change);
+#include "store/kv/journal/changes.h" /* until its users include it */
 
 #endif
