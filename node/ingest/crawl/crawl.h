@@ -72,8 +72,8 @@ struct fc_crawl_setup {
     bool any_address;                       /* allow this machine and private networks */
     bool anew;                              /* ignore cached pages */
     void *ctx;
-    /* Examines a body and calls fc_links_add for each following page. FC_E_FORMAT: it is not a
-     * catalogue page, and `fault` describes it. */
+    /* Examines a body and calls fc_links_add for each following page. Returns FC_E_FORMAT, with a
+     * message in `fault`, if it is not a catalogue page. */
     enum fc_err (*look)(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
                         struct fc_crawl_page *page, struct fc_error *fault);
     void (*progress)(void *ctx, uint64_t pages, uint64_t bytes);

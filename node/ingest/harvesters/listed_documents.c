@@ -116,6 +116,7 @@ static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
 {
     const struct fc_span text = fc_rdf_term(rdf, id).text;
     bool web = fc_url_is_web(text);
+    /* Resolving against a dummy base percent-encodes the URL and drops its fragment. */
     if (!web || !fc_fetch_resolve("http://localhost/", (const char *)text.data, url))
         return false;
     if (document)
@@ -189,8 +190,8 @@ enum fc_err fc_listing_note(struct fc_rdf *rdf, struct fc_listing_size before, c
     return err == FC_OK ? fc_rdf_add_ids(rdf, link.s, link.p, link.o) : err;
 }
 
-/* A FAIR Data Point gives its distributions the class dcat:Resource too, but they are no entries.
- */
+/* Drops the DESCRIBES links and the replaced URLs. It also drops the class dcat:Resource from
+ * distributions: a FAIR Data Point gives it to them, but they are not entries. */
 static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct listing *listing = ctx;

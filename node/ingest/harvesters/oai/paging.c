@@ -63,7 +63,8 @@ static enum fc_err try_next_format(struct planner *planner)
     return request_next(planner, "ListRecords", "");
 }
 
-/* Dublin Core is mandatory, so it is tried even if it is not listed. */
+/* Lists the offered formats, best first, and tries the first. Dublin Core is mandatory, so it is
+ * tried even if it is not listed. */
 static enum fc_err choose_format(struct planner *planner)
 {
     for (size_t i = 0; i <= FC_OAI_DUBLIN_CORE; i++) {
@@ -110,7 +111,8 @@ static enum fc_err assess_format(struct planner *planner, bool *useless)
 
 /* -- sets -------------------------------------------------------------------------------------- */
 
-/* Servers answer an unknown set like an empty one, or ignore it. */
+/* Requests the list of sets unless a record has confirmed the selected one, because servers answer
+ * an unknown set like an empty one, or ignore it. */
 static void verify_set(struct planner *planner)
 {
     struct fc_oai_step *step = planner->step;
@@ -248,7 +250,9 @@ static enum fc_err plan_next_request(struct planner *planner)
         return report_error(planner);
     if (fc_oai_request_is(request, "ListMetadataFormats"))
         return choose_format(planner);
-    /* Changes move records out of a range of dates without notice. */
+
+    /* This is the response to Identify. A selection by date rules out a history, because changes
+     * move records out of the range without notice. */
     planner->next.history = strcmp(step->answer.deleted, "persistent") == 0 &&
                             fc_oai_parameter(request->selection, "from").len == 0 &&
                             fc_oai_parameter(request->selection, "until").len == 0;
