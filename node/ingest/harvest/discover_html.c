@@ -24,7 +24,7 @@ static struct fc_span read_value(struct fc_span tag, size_t *at)
     } else {
         while (end < tag.len && !memchr(" \t\r\n", tag.data[end], 4))
             end++;
-        *at = end > start ? end : end + 1;
+        *at = end;
     }
     return fc_span(tag.data + start, end - start);
 }
