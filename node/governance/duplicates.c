@@ -127,7 +127,8 @@ static struct did_traits did_traits_of(struct fc_span url)
     return (struct did_traits){.exact = scope.document, .on_host = on_host, .overlap = scope.host};
 }
 
-/* A page on another member's site is usual for a subsidiary or a hosted participant. */
+/* Whether the URL is a page within a site, rather than a whole site or a DID. A page on another
+ * member's site is usual for a subsidiary or a hosted participant. */
 static bool is_page(struct fc_span url)
 {
     const struct did_traits traits = did_traits_of(url);
@@ -280,8 +281,8 @@ static void describe_holder(const struct holder *others[TRAITS], int first, stru
                   fc_hex_of(&holder->participant));
 }
 
-/* Someone who speaks for all DIDs on the host where this certificate speaks for one, or the
- * reverse. NULL also if a renewal keeps its URL. */
+/* Returns another participant who speaks for all DIDs on the host where this certificate speaks for
+ * one, or the reverse. Returns NULL if there is none, or if a renewal keeps its URL. */
 static const struct holder *overlapping_holder(const struct fc_duplicates *index,
                                                const struct fc_certificate *wanted)
 {
@@ -330,7 +331,7 @@ void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_r
     for (int i = 0; i < TRAITS; i++)
         if (!fc_hash_eq(&traits[i], &before[i]))
             others[i] = other_holder(index, traits[i], participant);
-    /* the same URL implies the same DID */
+    /* The same URL implies the same DID, so report only the URL. */
     others[DID] = unless_same_participant(others[DID], others[URL]);
     if (!others[DID] && !is_page(pending.wanted.url))
         others[DID] =

@@ -15,7 +15,7 @@ struct fc_review_item {
     struct fc_hash id;
     struct fc_hash stable_id; /* the id that is shown; --only accepts both */
     const char *what;         /* "application", "signature", "renewal", "takedown" or "lapsed" */
-    struct fc_buf before;     /* of a charter, as a record; or empty */
+    struct fc_buf before;     /* a charter's carry list, as a record; otherwise empty */
     struct fc_buf record;     /* the record to sign */
     struct fc_record parsed;  /* `record`, parsed */
     struct fc_signature_tally tally;

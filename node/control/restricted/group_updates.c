@@ -136,6 +136,7 @@ static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *na
     if (!rows)
         return FC_E_NOMEM;
     index->members = rows;
+    /* In the index, a member's `participant` holds the key hash of a group's entry. */
     rows[index->member_count++] = (struct fc_restricted_member){.participant = key_hash};
     fc_roster_sort(index);
     rewrite->index_is_changed = true;
@@ -155,6 +156,7 @@ enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, const char *n
         group.naming_secret = rewrite->owner.index.naming_secret;
         err = fc_roster_update(&rewrite->roster, &rewrite->owner.participant, &group, &change);
     }
+    /* FC_ROSTER_SHRANK makes the draft generate the group's first key. */
     if (err == FC_OK)
         err = add_draft(rewrite, &group, FC_ROSTER_SHRANK, out);
     fc_restricted_group_finish(&group);
@@ -170,11 +172,14 @@ enum fc_err fc_rewrite_use_group(struct fc_group_rewrite *rewrite, const char *n
     *out = find_draft(rewrite, name);
     if (*out)
         return FC_OK;
+
     enum fc_err err = fc_group_owner_load_named(&rewrite->owner, name, &group, &is_stale);
+    /* The built-in group does not exist yet: discard the error message and create it. */
     if (err == FC_E_ARG && strcmp(name, FC_GROUP_OF_MEMBERS) == 0) {
         rewrite->owner.context.text[0] = '\0';
         return fc_rewrite_new_group(rewrite, name, out);
     }
+
     if (err == FC_OK)
         err = fc_rewrite_need_key(rewrite);
     if (err == FC_OK)
@@ -269,6 +274,8 @@ enum fc_err fc_rewrite_refresh(struct fc_group_rewrite *rewrite)
         usage.is_complete = index_fits;
     }
 
+    /* Unless an earlier check still holds, check every group. The index lists their key hashes as
+     * its members. */
     bool is_cached = !owner->index_is_stale && fc_group_checks_has(context->checks, check);
     for (size_t i = 0; i < owner->index.member_count && !is_cached && err == FC_OK; i++)
         err = refresh_group(rewrite, &owner->index.members[i].participant, &usage);
@@ -287,6 +294,7 @@ static enum fc_err write_group(struct fc_group_rewrite *rewrite,
     enum fc_err err = fc_rewrite_need_key(rewrite);
     if (err != FC_OK)
         return err;
+
     err = fc_entropy_fill(seed.b, sizeof seed.b);
     if (err == FC_OK) {
         err = fc_restricted_group_seal(group, &place, &rewrite->owner.key.secret, &seed, &document,

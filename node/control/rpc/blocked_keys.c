@@ -110,7 +110,7 @@ uint64_t fc_blocked_entries(struct fc_replica *replica, const struct fc_home *ho
 struct covered_listing {
     struct fc_page page;
     struct fc_hash participant;
-    /* the key hash of the entry whose parts are wanted, or NULL for all blocked entries */
+    /* The key hash of the entry whose parts are wanted, or NULL for all blocked entries. */
     const struct fc_hash *dataset;
 };
 
@@ -141,6 +141,8 @@ static enum fc_err put_if_covered(void *ctx, const struct fc_entry *entry)
     return put_entry(covered_listing, entry);
 }
 
+/* Lists the entry with the given key hash or, with `scan`, its parts. Without a key hash, lists all
+ * of the participant's blocked entries. */
 enum fc_err fc_service_covered(struct fc_call *call)
 {
     struct covered_listing covered_listing = {.page = {.call = call, .max = UINT16_MAX}};
