@@ -9,8 +9,8 @@
 struct listing {
     struct fc_replica *replica;
     struct fc_page page; /* without a call, blocked entries are only counted */
-    /* `skip` is the number of blocks that earlier pages have listed. */
-    uint64_t skip, blocked_entries;
+    uint64_t skip;       /* the number of blocks that earlier pages have listed */
+    uint64_t blocked_entries;
     struct fc_span name; /* of the current participant */
 };
 
