@@ -31,11 +31,6 @@ enum {
     HASH_BYTES = 16,
 };
 
-struct item { /* a statement of the entry, with the nodes it reaches */
-    struct fc_rdf_triple triple;
-    uint64_t sort_hash, bytes;
-};
-
 struct word {
     struct fc_span language, text; /* original spelling */
 };
@@ -136,6 +131,11 @@ static enum fc_err collect_words(struct words *words, const struct fc_rdf *rdf, 
     fc_buf_finish(&text);
     return err;
 }
+
+struct item { /* a statement of the entry, with the nodes it reaches */
+    struct fc_rdf_triple triple;
+    uint64_t sort_hash, bytes;
+};
 
 struct partitioner {
     struct fc_dcat_cut *cut;

@@ -3,10 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/formats/vc_jwt/data_model_terms.h"
 #include "node/formats/vc_jwt/token.h"
-#include "store/rdf/contexts/built_in.h"
-#include "store/rdf/jsonld/jsonld.h"
-#include "store/util/append.h"
 #include "store/util/date.h"
 #include "store/util/json/view_load.h"
 
@@ -124,79 +122,6 @@ static bool check_type(struct checker *checker, json object)
     return true;
 }
 
-/* What the 2.0 context gave undefined terms until 2024. */
-static const char former_vocabulary[] =
-    "{\"@vocab\":\"https://www.w3.org/ns/credentials/issuer-dependent#\"}";
-
-static enum fc_err load_context(void *ctx, struct fc_span address, struct fc_buf *text)
-{
-    (void)ctx;
-    enum fc_err err = fc_context_published(address, true, text);
-    return err == FC_E_MISSING ? FC_E_UNKNOWN : err;
-}
-
-static bool has_inline_context(const struct fc_json_view *contexts)
-{
-    for (const struct fc_json_view *item = fc_json_view_first(contexts); item;
-         item = fc_json_view_after(contexts, item))
-        if (fc_json_view_is_object(item))
-            return true;
-    return false;
-}
-
-/* Writes a document with only the contexts and the types that are strings. */
-static void write_outline(const struct fc_json_view *contexts, const struct fc_json_view *types,
-                          struct fc_buf *out)
-{
-    const char *separator = "";
-    fc_buf_text(out, "{\"@context\":");
-    fc_json_view_write(contexts, out);
-    fc_buf_text(out, ",\"@type\":[");
-    for (const struct fc_json_view *type = fc_json_view_first(types); type;
-         type = fc_json_view_after(types, type)) {
-        if (!fc_json_view_text(type))
-            continue;
-        fc_buf_text(out, separator);
-        fc_json_view_write(type, out);
-        separator = ",";
-    }
-    fc_buf_text(out, "]}");
-}
-
-static bool has_unmapped_type(const struct fc_ld_item *node)
-{
-    for (const struct fc_ld_name *type = node ? node->types : NULL; type; type = type->next)
-        if (!fc_rdf_iri_ok(type->iri))
-            return true;
-    return false;
-}
-
-/* Checks the definitions that a credential's @context makes inline. It passes if it makes none, or
- * if it also names a context that is not built in. `types` may be NULL. Returns FC_E_FORMAT if they
- * are not valid JSON-LD, FC_E_GAP if a type does not expand to a URL, or FC_E_NOMEM. */
-static enum fc_err data_model_terms(const struct fc_json_view *contexts,
-                                    const struct fc_json_view *types)
-{
-    const struct fc_ld_options options = {.context = fc_span_str(former_vocabulary),
-                                          .load = load_context};
-    const struct fc_ld_items *items = NULL;
-    struct fc_ld *ld = NULL;
-    struct fc_buf outline = {0};
-    if (!has_inline_context(contexts))
-        return FC_OK;
-    write_outline(contexts, types, &outline);
-    enum fc_err err = fc_buf_check(&outline);
-    if (err == FC_OK)
-        err = fc_ld_create(&options, &ld);
-    if (err == FC_OK)
-        err = fc_ld_expand(ld, fc_buf_span(&outline), NULL, &items);
-    if (err == FC_OK && has_unmapped_type(items->first))
-        err = FC_E_GAP;
-    fc_ld_destroy(ld);
-    fc_buf_finish(&outline);
-    return err == FC_E_UNKNOWN || err == FC_E_BOUND ? FC_OK : err;
-}
-
 static void check_contexts(struct checker *checker, json object)
 {
     json list = fc_json_view_get(object, "@context"), first = fc_json_view_first(list);
@@ -211,7 +136,7 @@ static void check_contexts(struct checker *checker, json object)
             return;
         }
 
-    enum fc_err err = data_model_terms(list, get_either(object, "type", "@type"));
+    enum fc_err err = fc_data_model_check_terms(list, get_either(object, "type", "@type"));
     if (err == FC_E_FORMAT)
         report_problem(checker, list, "@context",
                        "is not valid JSON-LD, or redefines a protected term");

@@ -8,26 +8,12 @@
 #define FC_NODE_FORMATS_VC_PROOFS_CREDENTIAL_STATUS_H
 
 #include "node/formats/vc_jwt/credential.h"
+#include "node/formats/vc_proofs/status_list.h"
 #include "store/model/description/document.h"
-
-/* Where lists are looked up; all members are borrowed. */
-struct fc_standing_source {
-    void *ctx;
-    /* Calls `each` for every active entry with this key, until it returns an error. */
-    enum fc_err (*entries)(void *ctx, const char *key,
-                           enum fc_err (*each)(void *each_ctx, struct fc_span document),
-                           void *each_ctx);
-    const struct fc_credential_resolver *resolver; /* for the signers of lists */
-    uint64_t now_ms;
-};
 
 /* Limit on the decompressed lists that one document references; the last list may exceed it. It is
  * per document, so that no verdict depends on the other documents in a response. */
 enum { FC_STANDING_BYTES_MAX = 16 * 1024 * 1024 };
-
-/* Decodes a list's "encodedList" into an empty buffer, with or without (as in the draft) a
- * Multibase prefix. FC_E_FORMAT, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits);
 
 /* A cache of lists, shared by all documents in one response. */
 struct fc_standing_lists;

@@ -2,6 +2,7 @@
  * Credential Data Integrity 1.0". */
 #include "node/formats/vc_proofs/graph.h"
 #include "node/formats/vc_proofs/internal.h"
+#include "node/formats/vc_proofs/json_edit.h"
 #include "store/util/crypto.h"
 #include "store/util/json/jcs.h"
 #include "store/util/json/view.h"
@@ -45,84 +46,6 @@ static const struct fc_json_view *find_proof(const struct fc_proofs *verifier,
     return NULL;
 }
 
-static struct fc_json_view *copy_value(struct fc_arena *arena, const struct fc_json_view *value)
-{
-    struct fc_json_view *result = fc_arena_take(arena, sizeof *result);
-    if (result) {
-        *result = *value;
-        result->next = NULL;
-    }
-    return result;
-}
-
-static struct fc_json_view *create_value(struct fc_arena *arena, enum fc_json_kind kind)
-{
-    return copy_value(arena, &(struct fc_json_view){.kind = kind});
-}
-
-/* `*last` is the previous child, initially NULL. Returns false if `item` is NULL. */
-static bool append_child(struct fc_json_view *list, struct fc_json_view **last,
-                         struct fc_json_view *item)
-{
-    if (!item)
-        return false;
-    if (*last)
-        (*last)->next = item;
-    else
-        list->first = item;
-    *last = item;
-    list->count++;
-    return true;
-}
-
-static struct fc_json_view *copy_other_members(struct fc_arena *arena,
-                                               const struct fc_json_view *object,
-                                               struct fc_span name, struct fc_json_view **last)
-{
-    struct fc_json_view *result = object ? create_value(arena, FC_JSON_OBJECT) : NULL;
-    *last = NULL;
-    if (!result)
-        return NULL;
-    for (const struct fc_json_view *member = object->first; member; member = member->next)
-        if (!fc_span_eq(member->name, name) &&
-            !append_child(result, last, copy_value(arena, member)))
-            return NULL;
-    return result;
-}
-
-/* Copies an object without one member. */
-static struct fc_json_view *edit_without(struct fc_arena *arena, const struct fc_json_view *object,
-                                         const char *name)
-{
-    struct fc_json_view *last;
-    return copy_other_members(arena, object, fc_span_str(name), &last);
-}
-
-/* Copies an object with a member replaced or added. `name` is borrowed. */
-static struct fc_json_view *edit_with(struct fc_arena *arena, const struct fc_json_view *object,
-                                      const char *name, const struct fc_json_view *value)
-{
-    struct fc_json_view *last;
-    struct fc_json_view *result = copy_other_members(arena, object, fc_span_str(name), &last);
-    struct fc_json_view *member = result && value ? copy_value(arena, value) : NULL;
-    if (!member)
-        return NULL;
-    member->name = fc_span_str(name);
-    member->hash = fc_json_view_hash(member->name);
-    return append_child(result, &last, member) ? result : NULL;
-}
-
-/* Makes an array of copies of the items. */
-static struct fc_json_view *edit_list(struct fc_arena *arena,
-                                      const struct fc_json_view *const *items, size_t count)
-{
-    struct fc_json_view *result = create_value(arena, FC_JSON_ARRAY), *last = NULL;
-    for (size_t i = 0; i < count && result; i++)
-        if (!append_child(result, &last, copy_value(arena, items[i])))
-            return NULL;
-    return result;
-}
-
 /* The document with only the previous proofs that this one names, which it also signs (DI, 4.5,
  * "Verify Proof Sets and Chains"). */
 static enum fc_err strip_proofs(struct fc_proofs *verifier, const struct fc_json_view *proof,
@@ -131,7 +54,7 @@ static enum fc_err strip_proofs(struct fc_proofs *verifier, const struct fc_json
     const struct fc_json_view *named = fc_json_view_get(proof, "previousProof");
     const struct fc_json_view *previous[FC_PROOFS_MAX];
     size_t count = 0;
-    *document = edit_without(&verifier->arena, verifier->document, "proof");
+    *document = fc_json_edit_without(&verifier->arena, verifier->document, "proof");
     if (!named)
         return *document ? FC_OK : fc_arena_fault(&verifier->arena);
     bool is_array = named->kind == FC_JSON_ARRAY;
@@ -143,8 +66,8 @@ static enum fc_err strip_proofs(struct fc_proofs *verifier, const struct fc_json
         if (!is_array)
             break;
     }
-    *document = edit_with(&verifier->arena, *document, "proof",
-                          edit_list(&verifier->arena, previous, count));
+    *document = fc_json_edit_with(&verifier->arena, *document, "proof",
+                                  fc_json_edit_list(&verifier->arena, previous, count));
     return *document ? FC_OK : fc_arena_fault(&verifier->arena);
 }
 
@@ -204,7 +127,7 @@ static enum fc_err apply_proof_context(struct fc_proofs *verifier, const struct 
         if (!is_array)
             break;
     }
-    *document = edit_with(&verifier->arena, *document, "@context", wanted);
+    *document = fc_json_edit_with(&verifier->arena, *document, "@context", wanted);
     return *document ? FC_OK : fc_arena_fault(&verifier->arena);
 }
 
@@ -238,12 +161,12 @@ static enum fc_err read_options(struct fc_proofs *verifier, const struct fc_suit
                                 const struct fc_json_view **options)
 {
     const struct fc_json_view *context = fc_json_view_get(verifier->document, "@context");
-    *options =
-        edit_without(&verifier->arena, proof, suite->kind == FC_SUITE_JWS ? "jws" : "proofValue");
+    *options = fc_json_edit_without(&verifier->arena, proof,
+                                    suite->kind == FC_SUITE_JWS ? "jws" : "proofValue");
     if (suite->graph && !context)
         return FC_E_FORMAT;
     if (suite->graph)
-        *options = edit_with(&verifier->arena, *options, "@context", context);
+        *options = fc_json_edit_with(&verifier->arena, *options, "@context", context);
     return *options ? FC_OK : fc_arena_fault(&verifier->arena);
 }
 

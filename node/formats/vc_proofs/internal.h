@@ -48,4 +48,12 @@ FC_MUST_USE enum fc_err fc_suite_document_hash(struct fc_proofs *verifier,
                                                const struct fc_json_view *proof, bool sha384,
                                                struct fc_buf *out);
 
+/* Verifies a JsonWebSignature2020 proof and sets the verdict. Errors are those of
+ * fc_suite_signed_bytes. */
+FC_MUST_USE enum fc_err fc_proofs_check_jws(struct fc_proofs *verifier,
+                                            const struct fc_suite *suite,
+                                            const struct fc_json_view *proof,
+                                            const struct fc_did_key *key,
+                                            struct fc_credential *verdict);
+
 #endif

@@ -42,11 +42,6 @@ const struct fc_xml_node *fc_xml_first(const struct fc_xml_node *node, const cha
 /* Returns the first text among the matches that is not empty, or "". `node` may be NULL. */
 const char *fc_xml_text(const struct fc_xml_node *node, const char *path);
 
-enum { FC_XML_NAME_BYTES = 64 };
-
-/* Whether the text begins as XML does, and not as Turtle's "<http://...>". */
-bool fc_xml_begins(struct fc_span text);
-/* Moves past the next start tag's name and writes it without its prefix. False at the end. */
-bool fc_xml_next_name(struct fc_span *text, char name[FC_XML_NAME_BYTES]);
+#include "node/formats/convert/xml_map/xml_sniff.h" /* until its users include it */
 
 #endif
