@@ -5,8 +5,8 @@
 
 #include "node/formats/convert/converter.h"
 
-/* Adds the record of a document to the catalogue's graph, which exists, as the entry `key`.
- * FC_E_FORMAT with the fault; FC_E_BOUND, FC_E_NOMEM. */
+/* Adds the record of a document to the catalogue's graph, which exists, as the entry `key`. May
+ * return FC_E_FORMAT (with details in `fault`), FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key,
                                         struct fc_span bytes, struct fc_error *fault);
 

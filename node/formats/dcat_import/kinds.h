@@ -25,8 +25,8 @@ void fc_dcat_names_find(const struct fc_rdf *rdf, struct fc_dcat_names *names);
 /* Classifies a node from all its statements. */
 uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *names,
                         const struct fc_rdf_triple *triples, size_t count);
-/* Classifies every term of a sorted graph, one byte each. Free the result with fc_spill_free. NULL:
- * out of memory. */
+/* Classifies every term of a sorted graph, one byte each. Free the result with fc_spill_free.
+ * Returns NULL if out of memory. */
 uint8_t *fc_dcat_kinds(const struct fc_rdf *rdf);
 
 #endif

@@ -27,12 +27,13 @@ const char *fc_dcat_listed_as(const struct fc_rdf *rdf, const struct fc_rdf_trip
 /* Adds the classes that listing implies. A node listed as a dataset or service is one, even if its
  * description omits the class. A node that is listed otherwise, or has dcat:inCatalog, is a
  * resource, such as a tool or guide with a publisher-defined class. The graph is sorted before and
- * after. FC_E_BOUND, FC_E_NOMEM. */
+ * after. May return FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf);
 /* Names each listed blank node after its dct:identifier, if that is an IRI that no other node has.
- * The graph is sorted before and after. FC_E_NOMEM, FC_E_BOUND. */
+ * The graph is sorted before and after. May return FC_E_NOMEM or FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf);
-/* Calls back once, in order, for each IRI that is listed but not described. FC_E_NOMEM. */
+/* Calls back once, in order, for each IRI that is listed but not described. May return
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_listed_bare(const struct fc_rdf *rdf,
                                             void (*each)(void *ctx, const char *iri), void *ctx);
 

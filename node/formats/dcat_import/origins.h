@@ -24,7 +24,8 @@ char *fc_dcat_origin(const struct fc_hash *federation, char out[FC_DCAT_ORIGIN_B
 bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple);
 
 /* Copies origins from the catalogue's records to their entries, and removes the entries that have
- * passed through this federation; `*own` is their count. The graph is sorted. FC_E_NOMEM. */
+ * passed through this federation; `*own` is their count. The graph is sorted. May return
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_origins_settle(struct fc_rdf *rdf, const struct fc_hash *federation,
                                                size_t *own);
 

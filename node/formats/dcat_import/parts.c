@@ -104,7 +104,7 @@ static enum fc_err add_description(struct fc_rdf *to, const char *node, struct f
 
 /* Collects the words of titles, descriptions and keywords in a graph, once per language. New words
  * become descriptions of `node` in `to`, in a deterministic order. With `to` NULL they are only
- * marked as known. FC_E_NOMEM. */
+ * marked as known. May return FC_E_NOMEM. */
 static enum fc_err collect_words(struct words *words, const struct fc_rdf *rdf, struct fc_rdf *to,
                                  const char *node)
 {

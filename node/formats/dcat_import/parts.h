@@ -21,7 +21,7 @@ static inline size_t fc_dcat_split_bytes(const struct fc_dcat_split *split)
 }
 
 /* Emits the parts of an entry, then the entry itself. Anything that cannot be emitted is reported
- * through the fault callback. FC_E_NOMEM, or the error from `each`. */
+ * through the fault callback. May return FC_E_NOMEM or the error from `each`. */
 FC_MUST_USE enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
                                            const struct fc_dcat_split *split);
 

@@ -5,8 +5,8 @@
 #include "node/formats/dcat_import/split.h"
 
 /* `documents` are those of the dataset and of its parts. Of `split`, only `ctx`, `each` and
- * `bytes_max` are used. FC_E_FORMAT: the new documents would not say all that the old ones do;
- * discard them. FC_E_NOMEM, or the error of `each`. */
+ * `bytes_max` are used. Returns FC_E_FORMAT if the new documents would not say all that the old
+ * ones do; discard them. May return FC_E_NOMEM or the error of `each`. */
 FC_MUST_USE enum fc_err fc_dcat_split_again(struct fc_span key, const struct fc_span *documents,
                                             size_t count, const struct fc_dcat_split *split);
 

@@ -31,7 +31,7 @@ struct fc_dcat_cut {
 };
 /* `from` is sorted; it, `kinds` and `backlinks` are borrowed. The total work for all documents is
  * limited, because a large node is copied into every entry that refers to it, which could take
- * quadratic time. FC_E_NOMEM. */
+ * quadratic time. May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct fc_rdf *from,
                                          const uint8_t *kinds,
                                          const struct fc_dcat_backlinks *backlinks);
@@ -48,16 +48,16 @@ static inline void fc_dcat_cut_hold(struct fc_dcat_cut *cut, fc_rdf_id node)
     cut->held[node / 8] |= (uint8_t)(1u << (node % 8));
 }
 
-/* Adds a node, or one of its statements. FC_E_BOUND: too many nodes for one document; FC_E_NOMEM.
- */
+/* Adds a node, or one of its statements. Returns FC_E_BOUND if there are too many nodes for one
+ * document, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_cut_node(struct fc_dcat_cut *cut, fc_rdf_id node);
 FC_MUST_USE enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut,
                                               const struct fc_rdf_triple *triple);
 /* Starts the next document; the caller owns `to`. */
 void fc_dcat_cut_next(struct fc_dcat_cut *cut);
 
-/* Serialises a graph deterministically, with `iri` first; sorts the graph. free() the result.
- * FC_E_NOMEM. */
+/* Serialises a graph deterministically, with `iri` first; sorts the graph. free() the result. May
+ * return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf,
                                           const char *iri, char **text, size_t *len);
 

@@ -104,7 +104,7 @@ static enum fc_err report_archive_error(struct unpacker *unpacker, struct archiv
     return FC_E_FORMAT;
 }
 
-/* The name goes into messages and reports, whatever its encoding. NULL: out of memory. */
+/* The name goes into messages and reports, whatever its encoding. Returns NULL if out of memory. */
 static char *member_name(const char *archive, struct archive_entry *entry)
 {
     const char *path = archive_entry_pathname(entry);

@@ -21,7 +21,7 @@ char *fc_file_format_names(char *out, size_t size);
 /* Whether the bytes, which may be only the start of a file, are compressed or have a converter. */
 bool fc_catalogue_file_is_converted(struct fc_span bytes);
 /* Adds the file's statements. An invalid file in an archive is skipped, reported and counted in
- * `unread_files`. FC_E_ARG: its format cannot be detected. Otherwise like
+ * `unread_files`. Returns FC_E_ARG if its format cannot be detected. Otherwise like
  * fc_catalogue_add. */
 FC_MUST_USE enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
                                               const struct fc_catalogue_file *file,

@@ -14,7 +14,7 @@ struct fc_exported_offer {
     const char *error; /* why the offer is missing; it then has only the encrypted entry's key */
 };
 
-/* Appends one line. FC_E_NOMEM. */
+/* Appends one line. May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported,
                                                 struct fc_buf *out);
 /* Parses one line. `out` borrows from `*tree`, which the caller frees in any case. A malformed line

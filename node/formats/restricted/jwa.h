@@ -31,7 +31,7 @@ void fc_jwa_derive(const struct fc_jwa_key *shared, const struct fc_jwa_kdf *kdf
 /* AES Key Wrap (RFC 3394). */
 FC_MUST_USE enum fc_err fc_jwa_wrap(const uint8_t kek[FC_JWA_KEY_BYTES],
                                     const struct fc_jwa_key *key, struct fc_jwa_wrapped *wrapped);
-/* Unwraps the first of `wrapped` that was made with `kek`. FC_E_DENIED: none was. */
+/* Unwraps the first of `wrapped` that was made with `kek`. Returns FC_E_DENIED if none was. */
 FC_MUST_USE enum fc_err fc_jwa_unwrap(const uint8_t kek[FC_JWA_KEY_BYTES],
                                       const struct fc_jwa_wrapped *wrapped, size_t count,
                                       struct fc_jwa_key *key);

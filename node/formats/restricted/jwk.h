@@ -12,7 +12,7 @@ bool fc_jwk_bytes_read(const struct fc_json_view *object, const char *name, uint
 
 /* Appends the key's three members, without braces. */
 void fc_jwk_x25519_write(const struct fc_key *key, struct fc_buf *out);
-/* False for any other kind of key, a point that is not valid, or NULL. */
+/* Returns false for any other kind of key, a point that is not valid, or NULL. */
 bool fc_jwk_x25519_read(const struct fc_json_view *jwk, struct fc_key *key);
 
 #endif

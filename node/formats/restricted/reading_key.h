@@ -5,7 +5,7 @@
 
 #include "node/formats/restricted/restricted.h"
 
-/* Appends the document; equal keys give equal bytes. FC_E_NOMEM. */
+/* Appends the document; equal keys give equal bytes. May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_reading_key_entry_write(const struct fc_key *key, struct fc_buf *out);
 /* A key that this accepts can always be encrypted to. FC_E_FORMAT, also for a point of low order;
  * FC_E_NOMEM. `key` is zero after an error. */

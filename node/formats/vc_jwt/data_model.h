@@ -21,7 +21,7 @@ struct fc_data_model_problem { /* valid during the callback */
 typedef void fc_data_model_report(void *ctx, const struct fc_data_model_problem *problem);
 
 /* Reports each problem of the credentials and presentations in a JSON document or JWT. Other
- * documents, and bytes that cannot be parsed, have none. FC_E_NOMEM. */
+ * documents, and bytes that cannot be parsed, have none. May return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_data_model_check(struct fc_span bytes, fc_data_model_report *report,
                                             void *ctx);
 

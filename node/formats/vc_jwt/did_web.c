@@ -63,8 +63,8 @@ static bool read_authority(struct fc_span text, const char *colon, struct locati
     return read_host(text, out);
 }
 
-/* Consumes a percent-encoded character. False: it is malformed, or servers might treat it as the
- * end of the path or of a segment. */
+/* Consumes a percent-encoded character. Returns false if it is malformed, or servers might treat it
+ * as the end of the path or of a segment. */
 static bool take_encoded(struct fc_span *rest, uint8_t *c)
 {
     int high = rest->len >= 2 ? fc_ascii_hex(rest->data[0]) : -1;

@@ -89,7 +89,7 @@ enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits)
     return err == FC_OK && bits->len > 0 ? FC_OK : FC_E_FORMAT;
 }
 
-/* Sets the gap if the bits are invalid. FC_E_NOMEM. */
+/* Sets the gap if the bits are invalid. May return FC_E_NOMEM. */
 static enum fc_err read_bits(const char *text, struct fc_status_list *list)
 {
     const enum fc_err err = fc_status_list_decode(text, &list->bits);
@@ -107,7 +107,7 @@ struct search {
 };
 
 /* A verdict has only the start of a long DID, such as a did:jwk with an RSA key. Such a DID
- * contains its key, which is compared instead of the rest. FC_E_NOMEM. */
+ * contains its key, which is compared instead of the rest. May return FC_E_NOMEM. */
 static enum fc_err check_issuer(const struct fc_credential *verdict, const char *issuer,
                                 bool *is_issuer)
 {

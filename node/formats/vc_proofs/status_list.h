@@ -27,7 +27,7 @@ struct fc_standing_source {
 };
 
 /* Decodes a list's "encodedList" into an empty buffer, with or without (as in the draft) a
- * Multibase prefix. FC_E_FORMAT, FC_E_NOMEM. */
+ * Multibase prefix. May return FC_E_FORMAT or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits);
 
 void fc_status_list_finish(struct fc_status_list *list);

@@ -21,7 +21,7 @@ struct fc_iso_origin {   /* each may be NULL */
 const char *fc_iso_identifier(const struct fc_xml_node *record); /* "": it has none */
 /* Adds a record to `catalogue->rdf`, which exists. Records that describe no resource are skipped
  * and reported; of two with one key, the first stays. With a service, the record is also added to
- * the inventory. FC_E_BOUND, FC_E_NOMEM. */
+ * the inventory. May return FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node *record,
                                    const struct fc_iso_origin *origin);
 /* The same for a document that is one record. Invalid XML is reported in `catalogue->odds`. */

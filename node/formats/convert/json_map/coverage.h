@@ -11,7 +11,7 @@ void fc_coverage_period(struct fc_json_map *map, fc_rdf_id dataset, const char *
 /* Adds dcat:bbox to a location, or dcat:centroid if the box is a point. */
 void fc_coverage_box(struct fc_json_map *map, fc_rdf_id location, const struct fc_bbox *box);
 /* Adds a location for "west,south,east,north" or "longitude,latitude", with or without brackets.
- * False if the text is neither, or not in degrees. */
+ * Returns false if the text is neither, or not in degrees. */
 bool fc_coverage_sides(struct fc_json_map *map, fc_rdf_id dataset, const char *property,
                        const char *text);
 

@@ -15,9 +15,9 @@ struct fc_json_skim {
 
 /* Starts at an array or object; false if the text begins with anything else. */
 bool fc_json_skim_open(struct fc_json_skim *skim, struct fc_span text);
-/* The next item or member; `name` (as written, without quotes) may be NULL. False after the last,
- * with `at` behind the closing bracket, and if the text is broken. A value that is cut off is still
- * returned, with `broken` set, so that the start of a long text can be examined. */
+/* The next item or member; `name` (as written, without quotes) may be NULL. Returns false after the
+ * last, with `at` behind the closing bracket, and if the text is broken. A value that is cut off is
+ * still returned, with `broken` set, so that the start of a long text can be examined. */
 bool fc_json_skim_next(struct fc_json_skim *skim, struct fc_span *name, struct fc_span *value);
 /* The text of a member; empty if there is none, or if the text is not an object. */
 struct fc_span fc_json_skim_member(struct fc_span object, const char *name);
